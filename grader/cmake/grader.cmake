@@ -119,6 +119,7 @@ if(PATINA_ASIO AND EXISTS "${CMAKE_SOURCE_DIR}/solutions")
     target_include_directories(asio_tests PRIVATE "${CMAKE_SOURCE_DIR}/solutions/${lab}/src"
                                "${CMAKE_SOURCE_DIR}/labs/${lab}/include")
   endforeach()
+  target_include_directories(asio_tests PRIVATE "${CMAKE_SOURCE_DIR}/labs/05-cluster")
   target_link_libraries(asio_tests PRIVATE catch2 patina_mode patina_strict Threads::Threads)
   find_package(OpenSSL 3 QUIET)  # what nodes need beyond one machine
   if(OpenSSL_FOUND)
@@ -174,6 +175,7 @@ if(EXISTS "${CMAKE_SOURCE_DIR}/solutions/05-cluster")
     target_include_directories(cluster_tests PRIVATE "${CMAKE_SOURCE_DIR}/solutions/${lab}/src"
                                "${CMAKE_SOURCE_DIR}/labs/${lab}/include")
   endforeach()
+  target_include_directories(cluster_tests PRIVATE "${CMAKE_SOURCE_DIR}/labs/05-cluster")
   target_link_libraries(cluster_tests PRIVATE testkit_03 patina_mode patina_strict SQLite::SQLite3 Threads::Threads)
 endif()
 

@@ -28,6 +28,8 @@
 # What an edit seldom changes may stand in tests/surroundings.cpp. It is compiled once for both kinds of tests
 # (patina_03_..._surroundings), and optimised as simulated tests are.
 
+include(given)
+
 function(lab name)
   if(NOT EXISTS "${CMAKE_SOURCE_DIR}/labs/${name}/lab.json")  # a handout ends with an earlier lab
     return()
@@ -54,6 +56,7 @@ function(lab name)
   patina_lab_apps(${name} ${id})
   patina_lab_bench(${name} ${id})
   set_property(GLOBAL APPEND PROPERTY PATINA_LABS ${id})
+  set_property(GLOBAL APPEND PROPERTY PATINA_LAB_NAMES ${name})
 endfunction()
 
 # The code under judgement. A lab of headers alone is an interface; a .cpp makes it a library.
@@ -74,6 +77,7 @@ function(patina_lab_code name id tree base)
   else()
     target_link_libraries(${target} ${kind} patina_mode patina_lenient)
   endif()
+  patina_given_headers(${target} ${kind} ${name})
   # An engine that lab 04 gives keeps its rows in a file of SQLite's. Later labs inherit it.
   if(EXISTS "${CMAKE_SOURCE_DIR}/labs/${name}/include/patina/storage/sqlite_engine.hpp")
     find_package(SQLite3 REQUIRED)
@@ -86,6 +90,12 @@ function(patina_lab_code name id tree base)
   # Two trees of one lab in one program is a configure error.
   set_property(TARGET ${target} PROPERTY INTERFACE_PATINA_TREE_OF_${id} ${tree}_on_${base})
   set_property(TARGET ${target} APPEND PROPERTY COMPATIBLE_INTERFACE_STRING PATINA_TREE_OF_${id})
+  if(NOT base STREQUAL "auto")
+    patina_given(${target}_given ${target} ${name})
+    foreach(earlier ${earlier_labs})
+      target_link_libraries(${target}_given INTERFACE patina_${earlier}_${tree}_on_${base}_given)
+    endforeach()
+  endif()
 endfunction()
 
 # Compiles tests/FILE.cpp for the tests of a task; `result` is the name of its target.
@@ -173,7 +183,7 @@ function(patina_lab_play id)
   foreach(code solutions_on_solutions labs_on_labs)
     set(target patina_${id}_${code}_play)
     add_executable(${target} EXCLUDE_FROM_ALL ${units})
-    target_link_libraries(${target} PRIVATE patina_${id}_${code} Threads::Threads)
+    target_link_libraries(${target} PRIVATE patina_${id}_${code}_given Threads::Threads)
     target_compile_options(${target} PRIVATE -Wno-error)  # a scratch program may be untidy
     set_target_properties(${target} PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/bin")
   endforeach()
@@ -192,8 +202,17 @@ function(patina_lab_apps name id)
     file(GLOB units CONFIGURE_DEPENDS "${folder}/${app}/*.cpp")
     foreach(code solutions_on_solutions labs_on_labs labs_on_auto)
       set(target patina_${id}_${code}_app_${app})
+      set(given patina_${id}_${code}_given)
+      if(NOT TARGET ${given})  # on base auto: the programs of a lab have equal overlays, and share the first one's
+        get_property(earlier GLOBAL PROPERTY PATINA_LAB_NAMES)
+        patina_given(${given} patina_${id}_${code} ${earlier} ${name})
+        get_target_property(type ${given} TYPE)
+        if(type STREQUAL "STATIC_LIBRARY")
+          target_include_directories(${given} BEFORE PRIVATE "${CMAKE_BINARY_DIR}/overlay/${name}/${app}")
+        endif()
+      endif()
       add_executable(${target} EXCLUDE_FROM_ALL ${units})
-      target_link_libraries(${target} PRIVATE patina_${id}_${code} Threads::Threads
+      target_link_libraries(${target} PRIVATE ${given} Threads::Threads
                             $<TARGET_NAME_IF_EXISTS:SQLite::SQLite3>
                             $<$<BOOL:${PATINA_LIBEDIT}>:${PATINA_LIBEDIT}>)
       target_compile_definitions(${target} PRIVATE $<$<BOOL:${PATINA_LIBEDIT}>:PATINA_HAS_LIBEDIT>)
@@ -224,7 +243,7 @@ function(patina_lab_bench name id)
   foreach(code solutions_on_solutions labs_on_labs)
     set(target patina_${id}_${code}_bench)
     add_executable(${target} EXCLUDE_FROM_ALL ${units})
-    target_link_libraries(${target} PRIVATE patina_${id}_${code} benchmark::benchmark Threads::Threads
+    target_link_libraries(${target} PRIVATE patina_${id}_${code}_given benchmark::benchmark Threads::Threads
                           $<TARGET_NAME_IF_EXISTS:SQLite::SQLite3>)
     # A loop of four instructions takes half as long again where it lies across two cache lines.
     target_compile_options(${target} PRIVATE -falign-functions=64 -falign-loops=64

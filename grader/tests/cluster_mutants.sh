@@ -49,7 +49,7 @@ esac
 # As CMake compiles this file, but the changed header comes first. A mutant may leave something unused.
 launcher=$(command -v ccache) || launcher=
 command=$(sed -n 's|^ *"command": "\(.*\) -o [^ ]* -c '"$PATINA_ROOT/$file"'",*$|\1 -w|p' build/grader/compile_commands.json |
-  sed "s| -I| -I$folder/labs/05-cluster/include -I|")
+  sed "s| -I| -I$folder/labs/05-cluster -I|")
 [ -n "$command" ] || { echo "FAIL  $name: CMake does not know $file"; exit 1; }
 # shellcheck disable=SC2086  # a word is a word
 $launcher $command -c "$file" -o "$folder/tests.o" >"$folder/log" 2>&1 || complain "does not compile"

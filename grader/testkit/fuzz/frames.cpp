@@ -8,10 +8,10 @@
 #include <patina/cluster/codec.hpp>
 #include <patina/cluster/command.hpp>
 #include <patina/cluster/frame.hpp>
-#include <patina/cluster/hello.hpp>
 #include <patina/cluster/log_record.hpp>
 #include <patina/cluster/questions.hpp>
 #include <patina/storage/batch.hpp>
+#include <server/net/hello.hpp>
 
 #include <optional>
 #include <string>

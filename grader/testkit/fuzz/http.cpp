@@ -4,7 +4,7 @@
 // Requests of browsers: in whatever pieces the bytes come, the request or the refusal is the same.
 #include "fuzz.hpp"
 
-#include <patina/http/request.hpp>
+#include <server/http/request.hpp>
 
 #include <string>
 

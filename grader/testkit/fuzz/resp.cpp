@@ -4,10 +4,10 @@
 // The commands of Redis' clients: in whatever pieces the bytes come, the commands are the same.
 #include "fuzz.hpp"
 
-#include <patina/resp/command_table.hpp>
-#include <patina/resp/data_commands.hpp>
-#include <patina/resp/glob.hpp>
-#include <patina/resp/parser.hpp>
+#include <server/resp/command_table.hpp>
+#include <server/resp/data_commands.hpp>
+#include <server/resp/glob.hpp>
+#include <server/resp/parser.hpp>
 
 #include <optional>
 #include <string>

@@ -18,7 +18,7 @@
 #include "folder.hpp"
 #include "processes.hpp"
 
-#include <patina/resp/client.hpp>
+#include <server/resp/client.hpp>
 
 #include <chrono>
 #include <csignal>

@@ -5,10 +5,10 @@
 // looked at here: nothing listens or connects there.
 #include "no_cluster.hpp"
 
-#include <patina/access/password.hpp>
-#include <patina/access/port.hpp>
 #include <patina/async/asio.hpp>
 #include <patina/executor.hpp>
+#include <server/net/password.hpp>
+#include <server/net/port.hpp>
 
 #include <catch2/catch.hpp>
 

@@ -8,8 +8,8 @@
 //   Trusting(files)                                          credentials of a careless stranger
 #pragma once
 
-#include <patina/access/authority.hpp>
-#include <patina/access/openssl.hpp>
+#include <server/net/authority.hpp>
+#include <server/net/openssl.hpp>
 
 #include <catch2/catch.hpp>
 

@@ -5,9 +5,9 @@
 // happens on loopback, at ports that the system chooses.
 #include <patina/async/asio.hpp>
 #include <patina/executor.hpp>
-#include <patina/http/request.hpp>
-#include <patina/http/server.hpp>
 #include <patina/task.hpp>
+#include <server/http/request.hpp>
+#include <server/http/server.hpp>
 
 #include <asio/write.hpp>
 

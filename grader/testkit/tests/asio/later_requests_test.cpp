@@ -4,8 +4,8 @@
 // Requests and fields of lab 04's tasks beyond the core, as a cluster sends, divides and joins
 // them.
 #include <patina/cluster/codec.hpp>
-#include <patina/cluster/later_requests.hpp>
 #include <patina/cluster/questions.hpp>
+#include <server/client/later_requests.hpp>
 
 #include <catch2/catch.hpp>
 

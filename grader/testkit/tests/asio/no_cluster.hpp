@@ -4,7 +4,7 @@
 // NoCluster: what is behind a session of a test whose commands are not about keys.
 #pragma once
 
-#include <patina/resp/session.hpp>
+#include <server/resp/session.hpp>
 
 #include <cstdint>
 #include <string>

@@ -3,14 +3,14 @@
 
 // What a node shows of itself: metrics, JSON and log lines, which stay what they are whatever the
 // keys of clients hold.
-#include <patina/seeing/exposition.hpp>
-#include <patina/seeing/flame_graph.hpp>
-#include <patina/seeing/json.hpp>
-#include <patina/seeing/log_line.hpp>
-#include <patina/seeing/request_book.hpp>
-#include <patina/seeing/rows_audit.hpp>
 #include <patina/seeing/scrape.hpp>
 #include <patina/storage/memory_engine.hpp>
+#include <server/observability/exposition.hpp>
+#include <server/observability/flame_graph.hpp>
+#include <server/observability/json.hpp>
+#include <server/observability/log_line.hpp>
+#include <server/observability/request_book.hpp>
+#include <server/observability/rows_audit.hpp>
 
 #include <catch2/catch.hpp>
 

@@ -6,8 +6,8 @@
 #include "no_cluster.hpp"
 #include "transport_peers.hpp"
 
-#include <patina/access/descriptors.hpp>
-#include <patina/resp/server.hpp>
+#include <server/net/descriptors.hpp>
+#include <server/resp/server.hpp>
 
 #include <asio/write.hpp>
 

@@ -7,8 +7,8 @@
 
 #include <patina/async/asio.hpp>
 #include <patina/executor.hpp>
-#include <patina/resp/client.hpp>
-#include <patina/resp/server.hpp>
+#include <server/resp/client.hpp>
+#include <server/resp/server.hpp>
 
 #include <catch2/catch.hpp>
 

@@ -10,10 +10,10 @@
 #pragma once
 
 #include <patina/async/asio.hpp>
-#include <patina/cluster/asio_transport.hpp>
 #include <patina/executor.hpp>
 #include <patina/task.hpp>
 #include <patina/timer.hpp>
+#include <server/net/asio_transport.hpp>
 
 #include <algorithm>
 #include <chrono>

@@ -2,7 +2,7 @@
 // Copyright The Patina Authors
 
 // The log of a node, on a disk that may stop at any operation.
-#include <patina/cluster/node_log.hpp>
+#include <server/wal/node_log.hpp>
 #include <testkit/storage/trial_disk.hpp>
 
 #include <testkit/catch.hpp>

@@ -2,9 +2,9 @@
 // Copyright The Patina Authors
 
 // The search for the key at which a region is split. The rows that it looks at are counted.
-#include <patina/cluster/middle_search.hpp>
 #include <patina/mvcc/key.hpp>
 #include <patina/storage/memory_engine.hpp>
+#include <server/raftstore/middle_search.hpp>
 #include <testkit/catch.hpp>
 
 #include <algorithm>

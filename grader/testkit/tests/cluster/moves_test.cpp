@@ -3,7 +3,7 @@
 
 // Replicas that move between nodes, with the reference of 5h as their planner: what a dead node had
 // is made anew elsewhere, and nothing that was acknowledged is lost.
-#include <patina/cluster/replica_planner.hpp>
+#include <server/pd/replica_planner.hpp>
 #include <testkit/cluster/moves.hpp>
 
 #include <testkit/catch.hpp>

@@ -2,8 +2,8 @@
 // Copyright The Patina Authors
 
 // A group that leaves a node, and comes back: its vote stays.
-#include <patina/cluster/groups.hpp>
 #include <patina/cluster/recovery.hpp>
+#include <server/raftstore/groups.hpp>
 #include <testkit/cluster/nodes.hpp>
 #include <testkit/sim/run.hpp>
 

@@ -6,7 +6,7 @@
 #include "ending.hpp"
 #include "load.hpp"
 
-#include <patina/resp/client.hpp>
+#include <server/resp/client.hpp>
 
 #include <algorithm>
 #include <csignal>

@@ -17,7 +17,7 @@
 #include "processes.hpp"
 
 #include <CLI/CLI.hpp>
-#include <patina/http/client.hpp>
+#include <server/http/client.hpp>
 #include <testkit/check/isolation.hpp>
 
 #include <chrono>

@@ -8,7 +8,7 @@
 // Thread rule: one thread.
 #pragma once
 
-#include <patina/resp/client.hpp>
+#include <server/resp/client.hpp>
 
 #include <chrono>
 #include <cstddef>

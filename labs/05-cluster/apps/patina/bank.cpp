@@ -7,7 +7,7 @@
 #include "ending.hpp"
 
 #include <patina/base/random.hpp>
-#include <patina/resp/client.hpp>
+#include <server/resp/client.hpp>
 
 #include <algorithm>
 #include <map>

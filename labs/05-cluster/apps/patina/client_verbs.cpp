@@ -7,7 +7,7 @@
 #include "options.hpp"
 #include "stubs.hpp"
 
-#include <patina/resp/client.hpp>
+#include <server/resp/client.hpp>
 
 #include <chrono>
 #include <iostream>

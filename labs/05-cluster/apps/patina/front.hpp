@@ -17,9 +17,9 @@
 #include "site.hpp"
 #include "status_text.hpp"
 
-#include <patina/cluster/node.hpp>
-#include <patina/http/server.hpp>
-#include <patina/resp/server.hpp>
+#include <server/http/server.hpp>
+#include <server/node/node.hpp>
+#include <server/resp/server.hpp>
 
 #include <cstddef>
 #include <cstdint>

@@ -12,8 +12,8 @@
 #include <vector>
 
 #ifdef PATINA_HAS_OPENSSL
-#include <patina/access/authority.hpp>
-#include <patina/access/openssl.hpp>
+#include <server/net/authority.hpp>
+#include <server/net/openssl.hpp>
 #endif
 
 namespace patina::app {

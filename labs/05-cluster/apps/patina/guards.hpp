@@ -15,9 +15,9 @@
 #include "addresses.hpp"
 #include "options.hpp"
 
-#include <patina/access/guards.hpp>
-#include <patina/cluster/node_config.hpp>
 #include <patina/result.hpp>
+#include <server/net/guards.hpp>
+#include <server/node/node_config.hpp>
 
 #include <string>
 

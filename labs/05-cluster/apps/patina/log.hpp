@@ -9,7 +9,7 @@
 // Thread rule: any thread; a line is written at once.
 #pragma once
 
-#include <patina/seeing/log_line.hpp>
+#include <server/observability/log_line.hpp>
 
 #include <chrono>
 #include <cstdint>

@@ -17,12 +17,12 @@
 #include "log.hpp"
 
 #include <patina/async/patience.hpp>
-#include <patina/cluster/served_question.hpp>
-#include <patina/resp/served.hpp>
-#include <patina/seeing/measured_offload.hpp>
-#include <patina/seeing/request_book.hpp>
 #include <patina/task.hpp>
 #include <patina/timer.hpp>
+#include <server/node/served_question.hpp>
+#include <server/observability/measured_offload.hpp>
+#include <server/observability/request_book.hpp>
+#include <server/resp/served.hpp>
 
 #include <chrono>
 #include <cstdint>

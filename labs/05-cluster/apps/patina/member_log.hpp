@@ -12,9 +12,9 @@
 #include "log.hpp"
 #include "status_text.hpp"
 
-#include <patina/cluster/node.hpp>
 #include <patina/task.hpp>
 #include <patina/timer.hpp>
+#include <server/node/node.hpp>
 
 #include <chrono>
 #include <map>

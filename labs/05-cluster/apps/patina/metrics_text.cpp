@@ -3,7 +3,7 @@
 
 #include "metrics_text.hpp"
 
-#include <patina/seeing/exposition.hpp>
+#include <server/observability/exposition.hpp>
 
 #include <chrono>
 #include <cstdint>

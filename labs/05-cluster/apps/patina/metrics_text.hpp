@@ -8,7 +8,7 @@
 
 #include "measures.hpp"
 
-#include <patina/cluster/node_config.hpp>
+#include <server/node/node_config.hpp>
 
 #include <cstddef>
 #include <string>

@@ -13,13 +13,13 @@
 #include "options.hpp"
 #include "stubs.hpp"
 
-#include <patina/access/descriptors.hpp>
 #include <patina/async/thread_offload.hpp>
-#include <patina/cluster/asio_transport.hpp>
-#include <patina/cluster/node.hpp>
-#include <patina/cluster/replica_planner.hpp>
-#include <patina/seeing/measured_offload.hpp>
 #include <patina/storage/posix.hpp>
+#include <server/net/asio_transport.hpp>
+#include <server/net/descriptors.hpp>
+#include <server/node/node.hpp>
+#include <server/observability/measured_offload.hpp>
+#include <server/pd/replica_planner.hpp>
 
 #include <asio/signal_set.hpp>
 

@@ -5,7 +5,7 @@
 // Thread rule: value types.
 #pragma once
 
-#include <patina/access/tls.hpp>
+#include <server/net/tls.hpp>
 
 #include <cstddef>
 #include <cstdint>

@@ -13,7 +13,7 @@
 #include "processes.hpp"
 
 #include <patina/cluster/watched_node.hpp>
-#include <patina/resp/client.hpp>
+#include <server/resp/client.hpp>
 
 #include <cstddef>
 #include <map>

@@ -6,7 +6,7 @@
 #include "prompt.hpp"
 
 #include <patina/base/not_implemented.hpp>
-#include <patina/cluster/fleet.hpp>
+#include <server/pd/fleet.hpp>
 
 #include <algorithm>
 #include <chrono>

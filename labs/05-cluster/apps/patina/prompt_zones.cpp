@@ -6,8 +6,8 @@
 #include "prompt.hpp"
 
 #include <patina/base/not_implemented.hpp>
-#include <patina/cluster/fleet.hpp>
-#include <patina/cluster/zone_planner.hpp>
+#include <server/pd/fleet.hpp>
+#include <server/pd/zone_planner.hpp>
 
 #include <algorithm>
 #include <chrono>

@@ -8,9 +8,9 @@
 #include "page.hpp"
 #include "status_json.hpp"
 
-#include <patina/seeing/exposition.hpp>
-#include <patina/seeing/flame_graph.hpp>
 #include <patina/timer.hpp>
+#include <server/observability/exposition.hpp>
+#include <server/observability/flame_graph.hpp>
 
 #include <algorithm>
 #include <chrono>

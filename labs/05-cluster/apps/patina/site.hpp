@@ -19,11 +19,11 @@
 #include "measures.hpp"
 #include "profiler.hpp"
 
-#include <patina/cluster/node.hpp>
-#include <patina/http/reply.hpp>
-#include <patina/http/request.hpp>
-#include <patina/resp/server.hpp>
-#include <patina/seeing/rows_audit.hpp>
+#include <server/http/reply.hpp>
+#include <server/http/request.hpp>
+#include <server/node/node.hpp>
+#include <server/observability/rows_audit.hpp>
+#include <server/resp/server.hpp>
 
 #include <functional>
 #include <string>

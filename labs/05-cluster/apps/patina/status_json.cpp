@@ -3,7 +3,7 @@
 
 #include "status_json.hpp"
 
-#include <patina/seeing/json.hpp>
+#include <server/observability/json.hpp>
 
 #include <algorithm>
 #include <chrono>

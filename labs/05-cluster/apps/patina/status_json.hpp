@@ -12,7 +12,7 @@
 
 #include "measures.hpp"
 
-#include <patina/cluster/node_config.hpp>
+#include <server/node/node_config.hpp>
 
 #include <cstddef>
 #include <string>

@@ -5,7 +5,7 @@
 // functions.
 #pragma once
 
-#include <patina/cluster/node_config.hpp>
+#include <server/node/node_config.hpp>
 
 #include <string>
 #include <vector>

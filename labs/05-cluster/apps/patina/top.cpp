@@ -6,7 +6,7 @@
 #include "stubs.hpp"
 
 #include <patina/cluster/slow_node.hpp>
-#include <patina/http/client.hpp>
+#include <server/http/client.hpp>
 
 #include <algorithm>
 #include <cmath>

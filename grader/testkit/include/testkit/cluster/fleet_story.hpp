@@ -13,7 +13,7 @@
 // Thread rule: one thread.
 #pragma once
 
-#include <patina/cluster/fleet.hpp>
+#include <server/pd/fleet.hpp>
 #include <testkit/channel.hpp>
 #include <testkit/cluster/scene.hpp>
 

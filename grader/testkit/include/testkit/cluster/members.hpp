@@ -10,9 +10,9 @@
 //   run.world().run_for(10s);
 #pragma once
 
-#include <patina/cluster/node.hpp>
 #include <patina/mvcc/transaction.hpp>
 #include <patina/storage/sqlite_vfs.hpp>
+#include <server/node/node.hpp>
 #include <testkit/check/isolation.hpp>
 #include <testkit/cluster/node_payload.hpp>
 #include <testkit/cluster/nodes.hpp>

@@ -19,7 +19,7 @@
 // Thread rule: one thread.
 #pragma once
 
-#include <patina/cluster/replica_planner.hpp>
+#include <server/pd/replica_planner.hpp>
 #include <testkit/check.hpp>
 #include <testkit/cluster/workload.hpp>
 

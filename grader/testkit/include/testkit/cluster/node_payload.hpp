@@ -10,8 +10,8 @@
 #pragma once
 
 #include <patina/cluster/codec.hpp>
-#include <patina/cluster/node_port.hpp>
-#include <patina/cluster/served_question.hpp>
+#include <server/node/node_port.hpp>
+#include <server/node/served_question.hpp>
 
 #include <optional>
 #include <string>

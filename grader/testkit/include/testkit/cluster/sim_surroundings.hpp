@@ -12,7 +12,7 @@
 // Thread rule: one thread.
 #pragma once
 
-#include <patina/cluster/surroundings.hpp>
+#include <server/node/surroundings.hpp>
 #include <testkit/cluster/frame_payload.hpp>
 #include <testkit/machine/parts.hpp>
 #include <testkit/sim.hpp>

@@ -17,7 +17,7 @@
 
 #include <patina/base/random.hpp>
 #include <patina/cluster/watched_node.hpp>
-#include <patina/seeing/exposition.hpp>
+#include <server/observability/exposition.hpp>
 
 #include <chrono>
 #include <cstdint>

@@ -11,7 +11,7 @@
 // Thread rule: value types.
 #pragma once
 
-#include <patina/cluster/zone_planner.hpp>
+#include <server/pd/zone_planner.hpp>
 #include <testkit/cluster/scene.hpp>
 
 #include <algorithm>

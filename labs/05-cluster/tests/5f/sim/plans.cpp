@@ -2,7 +2,7 @@
 // Copyright The Patina Authors
 
 // 5f: plans on a whole cluster, whose regions split while clients write.
-#include <patina/cluster/query.hpp>
+#include <server/client/query.hpp>
 #include <testkit/cluster/members.hpp>
 #include <testkit/cluster/orders.hpp>
 #include <testkit/cluster/sql.hpp>

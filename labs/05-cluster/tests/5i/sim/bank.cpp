@@ -2,7 +2,7 @@
 // Copyright The Patina Authors
 
 // 5i: transactions over six nodes in three zones. Your place_for says on which nodes replicas are.
-#include <patina/cluster/zone_planner.hpp>
+#include <server/pd/zone_planner.hpp>
 #include <testkit/cluster/workload.hpp>
 #include <testkit/cluster/zoned_scene.hpp>
 

@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// Flusher: writes committed rows from memory into SQLite, many at a time, and not in the loop.
+//
+// Interface:
+//   Flusher flusher(rows, sqlite, log, background, notes)
+//   flusher.flush()               begins a flush; if one is running, another one follows it
+//   co_await flusher.flushed()    waits until all current rows are durable in SQLite; false: an
+//                                 error
+//   flusher.on_done(function)     calls it after each flush: the log may be cut then
+//
+// `notes` says how far each group is applied. It is stored in the same transaction as the rows, so
+// a restart knows from which entry on to apply again. The log is synced first, because SQLite must
+// not contain rows whose entries the log could lose.
+// Invariants: one flush at a time, and none after an error.
+// Thread rule: the executor's thread; the Offload writes to SQLite.
+#pragma once
+
+#include <patina/async/offload.hpp>
+#include <patina/oneshot.hpp>
+#include <patina/storage/layered_engine.hpp>
+#include <patina/storage/sqlite_engine.hpp>
+#include <patina/task.hpp>
+#include <server/wal/node_log.hpp>
+
+#include <functional>
+#include <memory>
+#include <optional>
+#include <utility>
+#include <vector>
+
+namespace patina::cluster {
+
+class Flusher {
+ public:
+  using Notes = std::function<storage::Notes()>;
+
+  Flusher(storage::LayeredEngine& rows, storage::SqliteEngine& sqlite, NodeLog& log,
+          Offload& background, Notes notes)
+      : rows_(rows),
+        sqlite_(sqlite),
+        log_(log),
+        background_(background),
+        notes_(std::move(notes)) {}
+  Flusher(const Flusher&) = delete;
+  Flusher& operator=(const Flusher&) = delete;
+
+  void on_done(std::function<void()> done) { done_ = std::move(done); }
+  const std::optional<storage::EngineError>& failure() const { return failure_; }
+
+  void flush() {
+    if (failure_) return;
+    if (is_flushing_) {
+      is_wanted_ = true;
+      return;
+    }
+    is_flushing_ = true;
+    is_wanted_ = false;
+    told_.swap(waiting_);
+    const auto job = std::make_shared<Job>(Job{rows_.freeze(), notes_(), log_.begin_sync(), {}});
+    const std::weak_ptr<bool> alive = alive_;
+    background_.start([job, &sqlite = sqlite_] { job->run(sqlite); },
+                      [this, alive, job] {
+                        if (!alive.expired()) end(*job);
+                      });
+  }
+
+  Task<bool> flushed() {
+    auto [sender, receiver] = oneshot<bool>();
+    waiting_.push_back(std::move(sender));
+    flush();
+    const auto is_done = co_await receiver;
+    co_return is_done.has_value() && is_done.value();
+  }
+
+ private:
+  struct Job {
+    std::shared_ptr<const storage::Layer> rows;
+    storage::Notes notes;
+    LogSync log;
+    std::optional<storage::EngineError> failure;
+
+    void run(storage::SqliteEngine& sqlite) {
+      log.run();
+      if (!log.is_done()) {
+        failure = storage::EngineError{"the log could not be synced", false};
+        return;
+      }
+      const auto written = sqlite.write(rows->batch(), notes);
+      if (!written.has_value()) failure = written.error();
+    }
+  };
+
+  void end(const Job& job) {
+    failure_ = job.failure;
+    if (!failure_) rows_.flushed();
+    for (auto& sender : std::exchange(told_, {}))
+      static_cast<void>(std::move(sender).send(!failure_.has_value()));
+    if (done_) done_();
+    if (!failure_) begin_checkpoint();
+  }
+
+  // Between two flushes no View holds SQLite's log: it can begin anew, and stays short.
+  void begin_checkpoint() {
+    const auto failure = std::make_shared<std::optional<storage::EngineError>>();
+    const std::weak_ptr<bool> alive = alive_;
+    background_.start(
+        [failure, &sqlite = sqlite_] {
+          if (const auto done = sqlite.checkpoint(); !done.has_value()) *failure = done.error();
+        },
+        [this, alive, failure] {
+          if (alive.expired()) return;
+          is_flushing_ = false;
+          failure_ = *failure;
+          if (failure_ && done_) done_();
+          if (is_wanted_) flush();
+        });
+  }
+
+  storage::LayeredEngine& rows_;
+  storage::SqliteEngine& sqlite_;
+  NodeLog& log_;
+  Offload& background_;
+  Notes notes_;
+  std::function<void()> done_;
+  std::vector<OneshotSender<bool>> waiting_;  // for a flush that has not begun
+  std::vector<OneshotSender<bool>> told_;     // for the one under way
+  std::optional<storage::EngineError> failure_;
+  bool is_flushing_ = false;
+  bool is_wanted_ = false;
+  std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);
+};
+
+}  // namespace patina::cluster
