@@ -2,9 +2,9 @@
 // Copyright The Patina Authors
 
 #include <grader/cli/arguments.hpp>
+#include <grader/course/catalogue.hpp>
 #include <grader/course/manifest.hpp>
 #include <grader/course/nearest.hpp>
-#include <grader/report/catalogue.hpp>
 
 #include <CLI/CLI.hpp>
 

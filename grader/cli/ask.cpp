@@ -2,9 +2,9 @@
 // Copyright The Patina Authors
 
 #include <grader/cli/ask.hpp>
+#include <grader/course/catalogue.hpp>
 #include <grader/course/nearest.hpp>
 #include <grader/gradebook/standing.hpp>
-#include <grader/report/catalogue.hpp>
 
 #include <fmt/format.h>
 

@@ -6,10 +6,10 @@
 #include <grader/cli/choices.hpp>
 #include <grader/cli/context.hpp>
 #include <grader/cli/progress.hpp>
+#include <grader/course/catalogue.hpp>
 #include <grader/course/parts.hpp>
-#include <grader/engine/tools/packages.hpp>
-#include <grader/report/bench.hpp>
-#include <grader/report/catalogue.hpp>
+#include <grader/engine/bench/bench_report.hpp>
+#include <grader/engine/build/packages.hpp>
 #include <grader/report/compiler_error.hpp>
 
 #include <fmt/format.h>

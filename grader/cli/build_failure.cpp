@@ -2,7 +2,7 @@
 // Copyright The Patina Authors
 
 #include <grader/cli/build_failure.hpp>
-#include <grader/report/catalogue.hpp>
+#include <grader/course/catalogue.hpp>
 #include <grader/report/compiler_error.hpp>
 
 #include <fmt/format.h>

@@ -2,7 +2,7 @@
 // Copyright The Patina Authors
 
 #include <grader/cli/choices.hpp>
-#include <grader/report/catalogue.hpp>
+#include <grader/course/catalogue.hpp>
 
 namespace grader {
 

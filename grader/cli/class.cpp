@@ -6,10 +6,10 @@
 #include <grader/cli/choices.hpp>
 #include <grader/cli/context.hpp>
 #include <grader/cli/progress.hpp>
+#include <grader/course/catalogue.hpp>
 #include <grader/engine/class/class_folder.hpp>
 #include <grader/engine/judge/judge_submission.hpp>
 #include <grader/engine/os/os.hpp>
-#include <grader/report/catalogue.hpp>
 #include <grader/report/printable.hpp>
 
 #include <fmt/format.h>

@@ -4,7 +4,7 @@
 // ./grade clean: removes what can be made again, and only if asked to, the learner's records.
 #include <grader/cli/arguments.hpp>
 #include <grader/cli/ask.hpp>
-#include <grader/report/catalogue.hpp>
+#include <grader/course/catalogue.hpp>
 
 #include <fmt/format.h>
 

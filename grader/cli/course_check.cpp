@@ -4,10 +4,10 @@
 // ./grade course-check: for authors; is the course consistent with itself?
 #include <grader/cli/arguments.hpp>
 #include <grader/cli/context.hpp>
+#include <grader/course/catalogue.hpp>
 #include <grader/course/check.hpp>
 #include <grader/course/snippets.hpp>
 #include <grader/engine/os/os.hpp>
-#include <grader/report/catalogue.hpp>
 
 #include <fmt/format.h>
 

@@ -7,8 +7,8 @@
 #include <grader/cli/context.hpp>
 #include <grader/cli/debugger.hpp>
 #include <grader/cli/progress.hpp>
+#include <grader/course/catalogue.hpp>
 #include <grader/engine/os/os.hpp>
-#include <grader/report/catalogue.hpp>
 #include <grader/report/report.hpp>
 
 #include <memory>

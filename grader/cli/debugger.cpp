@@ -3,11 +3,11 @@
 
 #include <grader/cli/context.hpp>
 #include <grader/cli/debugger.hpp>
+#include <grader/course/catalogue.hpp>
+#include <grader/engine/build/packages.hpp>
 #include <grader/engine/judge/base.hpp>
 #include <grader/engine/os/os.hpp>
 #include <grader/engine/tools/debug.hpp>
-#include <grader/engine/tools/packages.hpp>
-#include <grader/report/catalogue.hpp>
 
 #include <fmt/format.h>
 

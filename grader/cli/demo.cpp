@@ -8,11 +8,11 @@
 #include <grader/cli/choices.hpp>
 #include <grader/cli/context.hpp>
 #include <grader/cli/progress.hpp>
+#include <grader/course/catalogue.hpp>
 #include <grader/course/parts.hpp>
 #include <grader/engine/build/build.hpp>
 #include <grader/engine/os/os.hpp>
 #include <grader/engine/tools/play.hpp>
-#include <grader/report/catalogue.hpp>
 
 #include <memory>
 #include <stdexcept>

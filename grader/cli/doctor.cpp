@@ -4,8 +4,8 @@
 // ./grade doctor: is this machine fit for the course, and what fixes it if not?
 #include <grader/cli/arguments.hpp>
 #include <grader/cli/context.hpp>
+#include <grader/course/catalogue.hpp>
 #include <grader/engine/tools/doctor.hpp>
-#include <grader/report/catalogue.hpp>
 
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>

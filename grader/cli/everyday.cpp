@@ -11,11 +11,11 @@
 #include <grader/cli/arguments.hpp>
 #include <grader/cli/context.hpp>
 #include <grader/cli/debugger.hpp>
+#include <grader/course/catalogue.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/class/hints_taken.hpp>
 #include <grader/engine/judge/judge_submission.hpp>
 #include <grader/engine/tools/doctor.hpp>
-#include <grader/report/catalogue.hpp>
 #include <grader/report/report.hpp>
 
 #include <unistd.h>

@@ -4,11 +4,11 @@
 // ./grade explain WHAT: a test, a task, a rule or a verdict in plain words.
 #include <grader/cli/arguments.hpp>
 #include <grader/cli/context.hpp>
+#include <grader/course/catalogue.hpp>
 #include <grader/course/nearest.hpp>
 #include <grader/course/proofs.hpp>
 #include <grader/course/sources.hpp>
 #include <grader/gradebook/progress.hpp>
-#include <grader/report/catalogue.hpp>
 
 #include <fmt/format.h>
 

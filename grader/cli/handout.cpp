@@ -4,8 +4,8 @@
 // ./grade handout DIR --through 03: for teachers; a course folder without the answers.
 #include <grader/cli/arguments.hpp>
 #include <grader/cli/context.hpp>
+#include <grader/course/catalogue.hpp>
 #include <grader/engine/handout/handout.hpp>
-#include <grader/report/catalogue.hpp>
 
 #include <fmt/format.h>
 

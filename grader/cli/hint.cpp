@@ -4,8 +4,8 @@
 // ./grade hint 1b: the next of the three rungs of a task's hints.
 #include <grader/cli/arguments.hpp>
 #include <grader/cli/ask.hpp>
+#include <grader/course/catalogue.hpp>
 #include <grader/course/hints.hpp>
-#include <grader/report/catalogue.hpp>
 
 #include <fmt/format.h>
 

@@ -5,10 +5,10 @@
 #include <grader/cli/arguments.hpp>
 #include <grader/cli/choices.hpp>
 #include <grader/cli/context.hpp>
+#include <grader/course/catalogue.hpp>
+#include <grader/engine/build/packages.hpp>
 #include <grader/engine/judge/gate.hpp>
-#include <grader/engine/tools/packages.hpp>
 #include <grader/engine/tools/practice.hpp>
-#include <grader/report/catalogue.hpp>
 #include <grader/report/layout.hpp>
 #include <grader/report/printable.hpp>
 

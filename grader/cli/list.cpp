@@ -5,8 +5,8 @@
 #include <grader/cli/arguments.hpp>
 #include <grader/cli/context.hpp>
 #include <grader/cli/titles.hpp>
+#include <grader/course/catalogue.hpp>
 #include <grader/course/sources.hpp>
-#include <grader/report/catalogue.hpp>
 
 #include <fmt/format.h>
 

@@ -4,9 +4,9 @@
 // The command `grader`, which learners call as ./grade: reads the arguments and calls one verb.
 #include <grader/cli/arguments.hpp>
 #include <grader/cli/context.hpp>
+#include <grader/course/catalogue.hpp>
 #include <grader/course/machine_error.hpp>
 #include <grader/engine/class/hints_taken.hpp>
-#include <grader/report/catalogue.hpp>
 
 #include <fmt/format.h>
 

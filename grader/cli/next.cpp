@@ -6,10 +6,10 @@
 #include <grader/cli/arguments.hpp>
 #include <grader/cli/ask.hpp>
 #include <grader/cli/progress.hpp>
+#include <grader/course/catalogue.hpp>
 #include <grader/engine/judge/engine.hpp>
 #include <grader/engine/os/os.hpp>
 #include <grader/gradebook/standing.hpp>
-#include <grader/report/catalogue.hpp>
 #include <grader/report/focus.hpp>
 #include <grader/report/races.hpp>
 #include <grader/report/report.hpp>

@@ -4,8 +4,8 @@
 // ./grade package gradescope --lab 01 -o lab01.zip: for teachers; what a course platform wants.
 #include <grader/cli/arguments.hpp>
 #include <grader/cli/context.hpp>
+#include <grader/course/catalogue.hpp>
 #include <grader/engine/package/package.hpp>
-#include <grader/report/catalogue.hpp>
 
 #include <fmt/format.h>
 

@@ -3,7 +3,7 @@
 
 #include <grader/cli/progress.hpp>
 #include <grader/cli/terminal.hpp>
-#include <grader/report/catalogue.hpp>
+#include <grader/course/catalogue.hpp>
 
 #include <unistd.h>
 

@@ -5,11 +5,11 @@
 #include <grader/cli/arguments.hpp>
 #include <grader/cli/context.hpp>
 #include <grader/cli/progress.hpp>
+#include <grader/course/catalogue.hpp>
 #include <grader/engine/os/os.hpp>
 #include <grader/engine/prove/matrix.hpp>
+#include <grader/engine/prove/proof_report.hpp>
 #include <grader/engine/prove/prove.hpp>
-#include <grader/report/catalogue.hpp>
-#include <grader/report/proof.hpp>
 
 #include <algorithm>
 #include <memory>

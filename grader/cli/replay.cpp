@@ -8,10 +8,10 @@
 #include <grader/cli/debugger.hpp>
 #include <grader/cli/progress.hpp>
 #include <grader/cli/walk.hpp>
+#include <grader/course/catalogue.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/judge/capsules.hpp>
 #include <grader/engine/os/os.hpp>
-#include <grader/report/catalogue.hpp>
 #include <grader/report/drawing.hpp>
 #include <grader/report/show.hpp>
 

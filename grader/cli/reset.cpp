@@ -4,9 +4,9 @@
 // ./grade reset FILE|TASK: back to the starter; what was there is kept under .grader/backup.
 #include <grader/cli/arguments.hpp>
 #include <grader/cli/ask.hpp>
+#include <grader/course/catalogue.hpp>
 #include <grader/course/reset.hpp>
 #include <grader/course/text.hpp>
-#include <grader/report/catalogue.hpp>
 
 #include <fmt/format.h>
 

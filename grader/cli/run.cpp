@@ -6,12 +6,12 @@
 #include <grader/cli/choices.hpp>
 #include <grader/cli/context.hpp>
 #include <grader/cli/progress.hpp>
+#include <grader/course/catalogue.hpp>
 #include <grader/engine/judge/judge_submission.hpp>
 #include <grader/engine/os/bubblewrap.hpp>
 #include <grader/engine/os/os.hpp>
 #include <grader/engine/tools/doctor.hpp>
 #include <grader/gradebook/progress.hpp>
-#include <grader/report/catalogue.hpp>
 #include <grader/report/printable.hpp>
 #include <grader/report/report.hpp>
 

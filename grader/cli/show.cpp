@@ -6,10 +6,10 @@
 #include <grader/cli/choices.hpp>
 #include <grader/cli/context.hpp>
 #include <grader/cli/progress.hpp>
+#include <grader/course/catalogue.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/judge/capsules.hpp>
 #include <grader/engine/os/os.hpp>
-#include <grader/report/catalogue.hpp>
 #include <grader/report/kept_test.hpp>
 #include <grader/report/report.hpp>
 #include <grader/report/show.hpp>

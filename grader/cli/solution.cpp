@@ -4,10 +4,10 @@
 // ./grade solution 1b: one function of the solution, after all hints were taken, and on record.
 #include <grader/cli/arguments.hpp>
 #include <grader/cli/ask.hpp>
+#include <grader/course/catalogue.hpp>
 #include <grader/course/hints.hpp>
 #include <grader/course/nearest.hpp>
 #include <grader/course/starter_files.hpp>
-#include <grader/report/catalogue.hpp>
 
 #include <fmt/format.h>
 

@@ -4,9 +4,9 @@
 // ./grade without a verb: where the learner stands, and what to do next.
 #include <grader/cli/context.hpp>
 #include <grader/cli/titles.hpp>
+#include <grader/course/catalogue.hpp>
 #include <grader/course/hints.hpp>
 #include <grader/gradebook/standing.hpp>
-#include <grader/report/catalogue.hpp>
 
 #include <fmt/format.h>
 

@@ -4,10 +4,10 @@
 // ./grade starter: for authors; compares the starters with the solutions, or derives them anew.
 #include <grader/cli/arguments.hpp>
 #include <grader/cli/context.hpp>
+#include <grader/course/catalogue.hpp>
 #include <grader/course/parts.hpp>
 #include <grader/course/starter_files.hpp>
 #include <grader/course/text.hpp>
-#include <grader/report/catalogue.hpp>
 
 #include <fmt/format.h>
 

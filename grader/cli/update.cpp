@@ -4,8 +4,8 @@
 // ./grade update [FROM]: in a handout, the course's fixes; what the learner edited stays.
 #include <grader/cli/arguments.hpp>
 #include <grader/cli/context.hpp>
+#include <grader/course/catalogue.hpp>
 #include <grader/engine/handout/update.hpp>
-#include <grader/report/catalogue.hpp>
 
 #include <fmt/format.h>
 

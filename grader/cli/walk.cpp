@@ -4,7 +4,7 @@
 #include <grader/cli/context.hpp>
 #include <grader/cli/raw_terminal.hpp>
 #include <grader/cli/walk.hpp>
-#include <grader/report/catalogue.hpp>
+#include <grader/course/catalogue.hpp>
 #include <grader/report/show.hpp>
 
 #include <fmt/format.h>

@@ -12,10 +12,10 @@
 #include <grader/cli/progress.hpp>
 #include <grader/cli/raw_terminal.hpp>
 #include <grader/cli/terminal.hpp>
+#include <grader/course/catalogue.hpp>
 #include <grader/engine/os/os.hpp>
 #include <grader/engine/tools/watch.hpp>
 #include <grader/gradebook/standing.hpp>
-#include <grader/report/catalogue.hpp>
 #include <grader/report/focus.hpp>
 #include <grader/report/layout.hpp>
 #include <grader/report/report.hpp>

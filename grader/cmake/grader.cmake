@@ -14,9 +14,9 @@ find_package(CLI11 REQUIRED)
 set(PATINA_SELDOM
     "cli/(bench|class|course_check|debug|debugger|demo|doctor|handout|lint|package|play|prove|starter|update)"
     "course/(check.*|page.*|snippets)"
-    "engine/(bench|class|handout|package|submission)/.*"
-    "engine/(build/variant|judge/judge_submission|prove/prove|tools/(debug|doctor|lint|play|practice))"
-    "report/(autolab|bench|exercism|github|gradescope|json|junit|proof|report)")
+    "engine/(bench|class|handout|package|prove|submission)/.*"
+    "engine/(build/variant|judge/judge_submission|tools/(debug|doctor|lint|play|practice))"
+    "report/(autolab|exercism|github|gradescope|json|junit|report)")
 list(JOIN PATINA_SELDOM "|" PATINA_SELDOM)
 
 # Of the everyday part, only what reads the course is optimised: the rest takes no time to run, but to compile.

@@ -16,6 +16,7 @@
 //   check_words             plain words in pages, messages, titles and comments (words.txt), and
 //                           the pages that comments name
 //   check_awaits            temporaries in co_await expressions that GCC 12 destroys twice
+//   check_rooms             the grader's includes against the table in docs/architecture.md
 //
 // A finding names a place ("file", "file:line" or an id) and says what to do. Checks read files and
 // change none.
@@ -56,5 +57,6 @@ void check_catalogue(const Course& course, CheckReport& report);
 void check_style(const Course& course, CheckReport& report);
 void check_words(const Course& course, CheckReport& report);
 void check_awaits(const Course& course, CheckReport& report);
+void check_rooms(const Course& course, CheckReport& report);
 
 }  // namespace grader

@@ -4,10 +4,10 @@
 // GCC 12 destroys some temporaries twice that stand in a co_await expression: aggregates with
 // braces, and lambdas that capture by move (docs/coroutines.md). A string of 16 characters in such
 // a temporary is a double free, and a shorter one goes unseen.
+#include <grader/course/catalogue.hpp>
 #include <grader/course/check.hpp>
 #include <grader/course/git.hpp>
 #include <grader/course/text.hpp>
-#include <grader/report/catalogue.hpp>
 
 #include <algorithm>
 #include <cctype>

@@ -4,10 +4,10 @@
 // A literal "room.slug" in a room's source, where the catalogue has ids of that room, must be an
 // id; an id must stand in a source, whole or begun by a literal that ends with a hyphen or a dot
 // ("explain.verdict-" + word). Comments are not read.
+#include <grader/course/catalogue.hpp>
 #include <grader/course/check.hpp>
 #include <grader/course/pattern.hpp>
 #include <grader/course/text.hpp>
-#include <grader/report/catalogue.hpp>
 
 #include <nlohmann/json.hpp>
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
+#include <grader/course/catalogue.hpp>
 #include <grader/course/check.hpp>
 #include <grader/course/text.hpp>
-#include <grader/report/catalogue.hpp>
-#include <grader/report/result.hpp>
+#include <grader/course/verdict.hpp>
 
 #include <nlohmann/json.hpp>
 

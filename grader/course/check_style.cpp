@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
+#include <grader/course/catalogue.hpp>
 #include <grader/course/check.hpp>
 #include <grader/course/git.hpp>
 #include <grader/course/pattern.hpp>
 #include <grader/course/text.hpp>
-#include <grader/report/catalogue.hpp>
 
 #include <algorithm>
 #include <map>

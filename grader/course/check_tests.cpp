@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
+#include <grader/course/catalogue.hpp>
 #include <grader/course/check.hpp>
 #include <grader/course/parts.hpp>
 #include <grader/course/pattern.hpp>
 #include <grader/course/sources.hpp>
 #include <grader/course/text.hpp>
-#include <grader/report/catalogue.hpp>
 
 #include <map>
 

@@ -2,9 +2,9 @@
 // Copyright The Patina Authors
 
 // Reads labs/NN-name/lab.json. A fault is told with the file, the entry and the field.
+#include <grader/course/catalogue.hpp>
 #include <grader/course/manifest.hpp>
 #include <grader/course/validate.hpp>
-#include <grader/report/catalogue.hpp>
 
 #include <nlohmann/json.hpp>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
+#include <grader/course/catalogue.hpp>
 #include <grader/course/manifest.hpp>
-#include <grader/report/catalogue.hpp>
 
 namespace grader {
 

@@ -2,9 +2,9 @@
 // Copyright The Patina Authors
 
 // What was typed, turned into tests.
+#include <grader/course/catalogue.hpp>
 #include <grader/course/manifest.hpp>
 #include <grader/course/nearest.hpp>
-#include <grader/report/catalogue.hpp>
 
 #include <set>
 

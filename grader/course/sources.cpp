@@ -86,4 +86,9 @@ SourceTests scan_tests(const fs::path& root, const std::vector<Lab>& labs) {
   return result;
 }
 
+bool is_source(const fs::path& file) {
+  const std::string kind = file.extension().string();
+  return kind == ".hpp" || kind == ".cpp" || kind == ".h" || kind == ".cc" || kind == ".ipp";
+}
+
 }  // namespace grader

@@ -6,6 +6,7 @@
 // Interface:
 //   scan_tests(root, labs)     every TEST_CASE under labs/NN/tests and grader/hidden/NN
 //   SourceTests::find(id)      null if no source holds it
+//   is_source(file)            is it a C++ file, by its name?
 //
 // A TEST_CASE is found by its text: TEST_CASE("<id> <title>", "[<id>]"). The judged program is
 // never asked which tests exist.
@@ -37,5 +38,7 @@ struct SourceTests {
 };
 
 SourceTests scan_tests(const std::filesystem::path& root, const std::vector<Lab>& labs);
+
+bool is_source(const std::filesystem::path& file);
 
 }  // namespace grader

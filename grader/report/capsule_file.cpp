@@ -2,9 +2,9 @@
 // Copyright The Patina Authors
 
 // Capsules as text: JSON lines.
+#include <grader/course/catalogue.hpp>
 #include <grader/course/text.hpp>
 #include <grader/report/capsule.hpp>
-#include <grader/report/catalogue.hpp>
 #include <grader/report/printable.hpp>
 
 #include <nlohmann/json.hpp>

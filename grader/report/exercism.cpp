@@ -7,7 +7,7 @@
 // that this mode does not judge is left out: the format has no word for it. A test is "fail" where
 // it came to a wrong answer and "error" where it came to none. test_code is left out: it is
 // optional for exercises that are practised rather than taught.
-#include <grader/report/catalogue.hpp>
+#include <grader/course/catalogue.hpp>
 #include <grader/report/printable.hpp>
 #include <grader/report/report.hpp>
 #include <grader/report/tally.hpp>

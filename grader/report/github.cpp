@@ -7,7 +7,7 @@
 //
 // What a learner's program said stands in annotations only, where the escapes below keep it inside
 // its command; no other line can begin one.
-#include <grader/report/catalogue.hpp>
+#include <grader/course/catalogue.hpp>
 #include <grader/report/printable.hpp>
 #include <grader/report/report.hpp>
 #include <grader/report/tally.hpp>

@@ -7,7 +7,7 @@
 // holds no bonus: a stretch test is shown with 0 of 0 points. No test is of visibility "hidden",
 // because then students would not see their total; what hidden tests may say is already little.
 // Whatever a program printed goes out as text, never as HTML, Markdown or ANSI.
-#include <grader/report/catalogue.hpp>
+#include <grader/course/catalogue.hpp>
 #include <grader/report/report.hpp>
 #include <grader/report/text_parts.hpp>
 #include <grader/report/told.hpp>

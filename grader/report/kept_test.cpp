@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
+#include <grader/course/catalogue.hpp>
 #include <grader/course/sources.hpp>
 #include <grader/course/text.hpp>
-#include <grader/report/catalogue.hpp>
 #include <grader/report/kept_test.hpp>
 #include <grader/report/moment_words.hpp>
 #include <grader/report/sim_drawing.hpp>

@@ -4,7 +4,6 @@
 // What a run found out: the one type that the engine fills in and every report is written from.
 //
 // Interface:
-//   Verdict, to_string, verdict_of    one word each, the same everywhere (docs/grader.md)
 //   Points                            an exact fraction; rounded once, by rounded()
 //   Failure                           the story of one red test, ready to be told
 //   TestResult, TaskResult, LabResult, RunResult
@@ -12,6 +11,8 @@
 // Invariants: a TaskResult holds every test of the task that was asked for, in manifest order.
 // Thread rule: plain values.
 #pragma once
+
+#include <grader/course/verdict.hpp>
 
 #include <cstdint>
 #include <map>
@@ -21,30 +22,6 @@
 #include <vector>
 
 namespace grader {
-
-// In order of precedence: the first that matches is the verdict (docs/grader.md, "Verdicts").
-enum class Verdict {
-  grader_error,
-  tamper,
-  not_implemented,
-  output_limit,
-  memory,
-  race,
-  ub,
-  leak,
-  deadlock,
-  timeout,
-  crash,
-  wrong,
-  premature_exit,
-  pass,
-  build,    // the program could not be built: nothing ran
-  refused,  // the gate refused the submission: nothing was built
-  skipped,  // not judged in this mode
-};
-
-std::string_view to_string(Verdict verdict);  // "NOT_IMPLEMENTED"
-std::optional<Verdict> verdict_of(std::string_view word);
 
 // An exact, reduced, non-negative fraction of points.
 class Points {

@@ -3,7 +3,7 @@
 
 // ShiViz reads a line "host {clock}" and then a line of the event. Clocks are made from what is
 // told: an event of an actor is after its earlier ones, and a delivery is after what was sent.
-#include <grader/report/catalogue.hpp>
+#include <grader/course/catalogue.hpp>
 #include <grader/report/kept_test.hpp>
 #include <grader/report/moment_words.hpp>
 #include <grader/report/sim_drawing.hpp>

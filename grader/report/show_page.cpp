@@ -3,7 +3,7 @@
 
 // The page is a table on purpose: a table is read out, zoomed, searched and copied. The drawing is
 // made of the cells' backgrounds (lines) and of words in boxes (events).
-#include <grader/report/catalogue.hpp>
+#include <grader/course/catalogue.hpp>
 #include <grader/report/drawing.hpp>
 #include <grader/report/moment_words.hpp>
 #include <grader/report/printable.hpp>

@@ -2,9 +2,9 @@
 // Copyright The Patina Authors
 
 // The learner's report: the first failure in full, the rest folded, then what it all amounts to.
+#include <grader/course/catalogue.hpp>
 #include <grader/course/text.hpp>
 #include <grader/report/campaigns.hpp>
-#include <grader/report/catalogue.hpp>
 #include <grader/report/printable.hpp>
 #include <grader/report/races.hpp>
 #include <grader/report/report.hpp>

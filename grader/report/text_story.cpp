@@ -2,7 +2,7 @@
 // Copyright The Patina Authors
 
 // The steps of a test and the lives of its objects, with the one that broke the rule marked.
-#include <grader/report/catalogue.hpp>
+#include <grader/course/catalogue.hpp>
 #include <grader/report/life_words.hpp>
 #include <grader/report/text_parts.hpp>
 

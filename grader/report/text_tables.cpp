@@ -2,7 +2,7 @@
 // Copyright The Patina Authors
 
 // What a run amounts to: a row a task, a line a lab. Denominators are always there.
-#include <grader/report/catalogue.hpp>
+#include <grader/course/catalogue.hpp>
 #include <grader/report/tally.hpp>
 #include <grader/report/text_parts.hpp>
 

@@ -6,11 +6,11 @@
 // ordinary ones: mostly REFUSED.
 //
 // Hidden from the ordinary run: the stage `abuse-judge` of ./test --full asks for [abuse-judge].
+#include <grader/course/catalogue.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/judge/judge_submission.hpp>
 #include <grader/engine/os/bubblewrap.hpp>
 #include <grader/engine/os/os.hpp>
-#include <grader/report/catalogue.hpp>
 #include <grader/report/report.hpp>
 #include <grader/tests/abuses.hpp>
 #include <grader/tests/temp_folder.hpp>

@@ -7,10 +7,10 @@
 // Hidden from the ordinary run: the stage `abuse` of ./test asks for the tag [abuse]. The course is
 // copied to build/abuse, the abused file takes the learner's place, and the engine judges it there
 // as it would anywhere.
+#include <grader/course/catalogue.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/os/os.hpp>
 #include <grader/engine/submission/pristine.hpp>
-#include <grader/report/catalogue.hpp>
 #include <grader/tests/abuses.hpp>
 
 #include <catch2/catch.hpp>

@@ -2,8 +2,8 @@
 // Copyright The Patina Authors
 
 #include <grader/cli/arguments.hpp>
+#include <grader/course/catalogue.hpp>
 #include <grader/course/manifest.hpp>
-#include <grader/report/catalogue.hpp>
 
 #include <catch2/catch.hpp>
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
+#include <grader/course/catalogue.hpp>
 #include <grader/engine/judge/blame.hpp>
 #include <grader/engine/run/records.hpp>
 #include <grader/engine/run/sim_records.hpp>
-#include <grader/report/catalogue.hpp>
 #include <grader/tests/course_fixture.hpp>
 
 #include <catch2/catch.hpp>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
+#include <grader/course/catalogue.hpp>
 #include <grader/engine/build/build_environment.hpp>
 #include <grader/engine/os/os.hpp>
-#include <grader/report/catalogue.hpp>
 
 #include <catch2/catch.hpp>
 

@@ -2,11 +2,11 @@
 // Copyright The Patina Authors
 
 // What is said of campaigns: what clean seeds prove, and how many a mutant took.
+#include <grader/course/catalogue.hpp>
 #include <grader/course/text.hpp>
+#include <grader/engine/prove/proof_report.hpp>
 #include <grader/engine/run/records.hpp>
 #include <grader/report/campaigns.hpp>
-#include <grader/report/catalogue.hpp>
-#include <grader/report/proof.hpp>
 #include <grader/report/report.hpp>
 #include <grader/tests/sample_run.hpp>
 

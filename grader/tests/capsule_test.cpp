@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
+#include <grader/course/catalogue.hpp>
 #include <grader/course/sha256.hpp>
 #include <grader/report/capsule.hpp>
-#include <grader/report/catalogue.hpp>
 #include <grader/report/printable.hpp>
 #include <grader/tests/golden.hpp>
 #include <grader/tests/sample_run.hpp>

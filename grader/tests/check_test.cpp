@@ -84,7 +84,7 @@ TEST_CASE("A gap in a task of a growing lab is a note, until nothing is missing"
   CHECK(is_about(findings_of(fixture), lab + "lab.json: its tasks are complete"));
   std::filesystem::remove_all(fixture.folder / "grader/alternates");
   CHECK(findings_of(fixture).empty());
-  CHECK(check_course(fixture.load()).notes.size() == 2);  // the other one: there is no git here
+  CHECK(check_course(fixture.load()).notes.size() == 3);  // the others: no git, no table of rooms
 }
 
 TEST_CASE("course-check asks for the modes of tests that the explorer runs") {

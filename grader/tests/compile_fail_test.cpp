@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
+#include <grader/course/catalogue.hpp>
 #include <grader/engine/judge/compile_fail.hpp>
-#include <grader/report/catalogue.hpp>
 #include <grader/tests/course_fixture.hpp>
 
 #include <catch2/catch.hpp>

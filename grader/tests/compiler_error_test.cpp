@@ -3,7 +3,7 @@
 
 // The outputs in data/compiler are GCC 12's and Clang 16's own, for the sources beside them;
 // @ROOT@ stands for the folder they were in.
-#include <grader/report/catalogue.hpp>
+#include <grader/course/catalogue.hpp>
 #include <grader/report/compiler_error.hpp>
 #include <grader/tests/golden.hpp>
 

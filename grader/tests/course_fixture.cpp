@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
+#include <grader/course/catalogue.hpp>
 #include <grader/course/starter.hpp>
-#include <grader/report/catalogue.hpp>
 #include <grader/tests/course_fixture.hpp>
 
 namespace grader {

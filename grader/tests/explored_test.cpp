@@ -2,9 +2,9 @@
 // Copyright The Patina Authors
 
 // What the schedule explorer tells: from its records to a story, a verdict, a capsule, a drawing.
+#include <grader/course/catalogue.hpp>
 #include <grader/engine/judge/judge.hpp>
 #include <grader/report/capsule.hpp>
-#include <grader/report/catalogue.hpp>
 #include <grader/report/drawing.hpp>
 #include <grader/report/show.hpp>
 

@@ -2,8 +2,8 @@
 // Copyright The Patina Authors
 
 // The machine formats: their shapes, and that nothing a program prints gets out of its field.
+#include <grader/course/catalogue.hpp>
 #include <grader/course/text.hpp>
-#include <grader/report/catalogue.hpp>
 #include <grader/report/printable.hpp>
 #include <grader/report/report.hpp>
 #include <grader/tests/golden.hpp>

@@ -3,9 +3,9 @@
 
 // A program is made of the files that are there, whatever their times say. A little project stands
 // for the course: its program leaves with the number that a learner's header holds.
+#include <grader/course/catalogue.hpp>
 #include <grader/engine/build/build.hpp>
 #include <grader/engine/os/os.hpp>
-#include <grader/report/catalogue.hpp>
 #include <grader/tests/temp_folder.hpp>
 
 #include <catch2/catch.hpp>

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
+#include <grader/course/catalogue.hpp>
 #include <grader/course/manifest.hpp>
+#include <grader/course/sources.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/judge/gate.hpp>
-#include <grader/report/catalogue.hpp>
 
 #include <catch2/catch.hpp>
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
+#include <grader/course/catalogue.hpp>
 #include <grader/course/parts.hpp>
 #include <grader/course/reset.hpp>
 #include <grader/course/starter.hpp>
@@ -8,7 +9,6 @@
 #include <grader/engine/handout/open_regions.hpp>
 #include <grader/engine/handout/update.hpp>
 #include <grader/engine/os/os.hpp>
-#include <grader/report/catalogue.hpp>
 #include <grader/tests/course_fixture.hpp>
 
 #include <catch2/catch.hpp>

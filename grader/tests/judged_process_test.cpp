@@ -2,10 +2,10 @@
 // Copyright The Patina Authors
 
 // Under what conditions a judged program runs, on whichever kernel.
+#include <grader/course/catalogue.hpp>
 #include <grader/engine/judge/judge.hpp>
 #include <grader/engine/os/os.hpp>
 #include <grader/engine/os/waiting.hpp>
-#include <grader/report/catalogue.hpp>
 #include <grader/tests/course_fixture.hpp>
 
 #include <fcntl.h>

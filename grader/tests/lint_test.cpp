@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
+#include <grader/course/catalogue.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/tools/practice.hpp>
-#include <grader/report/catalogue.hpp>
 
 #include <catch2/catch.hpp>
 #include <unistd.h>

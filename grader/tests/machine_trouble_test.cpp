@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
+#include <grader/course/catalogue.hpp>
 #include <grader/engine/build/build.hpp>
 #include <grader/engine/build/machine_trouble.hpp>
-#include <grader/engine/tools/packages.hpp>
-#include <grader/report/catalogue.hpp>
+#include <grader/engine/build/packages.hpp>
 #include <grader/tests/temp_folder.hpp>
 
 #include <catch2/catch.hpp>

@@ -2,7 +2,7 @@
 // Copyright The Patina Authors
 
 // A known mistake is named only to a learner whose tests fail as that mistake's do.
-#include <grader/engine/prove/matrix.hpp>
+#include <grader/engine/judge/misconceptions.hpp>
 #include <grader/tests/course_fixture.hpp>
 
 #include <catch2/catch.hpp>

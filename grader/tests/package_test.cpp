@@ -2,9 +2,9 @@
 // Copyright The Patina Authors
 
 // What `./grade package` refuses. What it makes is tried by platform.sh.
+#include <grader/course/catalogue.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/package/package.hpp>
-#include <grader/report/catalogue.hpp>
 #include <grader/tests/temp_folder.hpp>
 
 #include <catch2/catch.hpp>

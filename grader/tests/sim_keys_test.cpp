@@ -2,8 +2,8 @@
 // Copyright The Patina Authors
 
 // The keys of a database in the drawing of a simulated run.
+#include <grader/course/catalogue.hpp>
 #include <grader/report/capsule.hpp>
-#include <grader/report/catalogue.hpp>
 #include <grader/report/sim_drawing.hpp>
 #include <grader/report/sim_page.hpp>
 #include <grader/tests/golden.hpp>

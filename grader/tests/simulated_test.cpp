@@ -2,10 +2,10 @@
 // Copyright The Patina Authors
 
 // What a simulation tells: from its records to a story, a verdict, a capsule, a drawing.
+#include <grader/course/catalogue.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/judge/judge.hpp>
 #include <grader/report/capsule.hpp>
-#include <grader/report/catalogue.hpp>
 #include <grader/report/kept_test.hpp>
 #include <grader/report/moment_words.hpp>
 #include <grader/report/printable.hpp>

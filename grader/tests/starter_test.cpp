@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
+#include <grader/course/catalogue.hpp>
 #include <grader/course/manifest.hpp>
 #include <grader/course/starter.hpp>
 #include <grader/course/starter_files.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/os/os.hpp>
-#include <grader/report/catalogue.hpp>
 #include <grader/tests/temp_folder.hpp>
 
 #include <catch2/catch.hpp>

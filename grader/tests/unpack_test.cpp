@@ -3,12 +3,12 @@
 
 // Real archives, read by bsdtar in the sandbox. Where this machine lacks either, judge mode refuses
 // to work, and there is nothing to test.
+#include <grader/course/catalogue.hpp>
+#include <grader/engine/build/packages.hpp>
 #include <grader/engine/os/bubblewrap.hpp>
 #include <grader/engine/os/os.hpp>
 #include <grader/engine/submission/archive.hpp>
 #include <grader/engine/submission/unpack.hpp>
-#include <grader/engine/tools/packages.hpp>
-#include <grader/report/catalogue.hpp>
 #include <grader/tests/temp_folder.hpp>
 
 #include <catch2/catch.hpp>

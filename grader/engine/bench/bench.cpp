@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
+#include <grader/course/catalogue.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/bench/bench.hpp>
 #include <grader/engine/bench/bench_sides.hpp>
 #include <grader/engine/build/build.hpp>
 #include <grader/engine/os/os.hpp>
-#include <grader/report/catalogue.hpp>
 
 #include <nlohmann/json.hpp>
 

@@ -3,8 +3,8 @@
 
 #include <grader/course/text.hpp>
 #include <grader/engine/bench/bench_sides.hpp>
+#include <grader/engine/build/packages.hpp>
 #include <grader/engine/os/os.hpp>
-#include <grader/engine/tools/packages.hpp>
 
 #include <nlohmann/json.hpp>
 

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
+#include <grader/course/catalogue.hpp>
 #include <grader/engine/build/build.hpp>
 #include <grader/engine/build/build_environment.hpp>
 #include <grader/engine/build/build_inputs.hpp>
 #include <grader/engine/build/machine_trouble.hpp>
+#include <grader/engine/build/packages.hpp>
 #include <grader/engine/build/stale_objects.hpp>
 #include <grader/engine/os/file_lock.hpp>
-#include <grader/engine/tools/packages.hpp>
-#include <grader/report/catalogue.hpp>
 
 #include <algorithm>
 #include <cstdio>

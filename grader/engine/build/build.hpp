@@ -13,8 +13,8 @@
 // Thread rule: one build at a time in a build folder; a lock file keeps two graders apart.
 #pragma once
 
+#include <grader/course/request.hpp>
 #include <grader/engine/build/compile_command.hpp>
-#include <grader/engine/judge/engine.hpp>
 #include <grader/engine/os/os.hpp>
 
 #include <filesystem>

@@ -11,7 +11,7 @@
 // Thread rule: reads only.
 #pragma once
 
-#include <grader/engine/judge/engine.hpp>
+#include <grader/course/request.hpp>
 
 #include <filesystem>
 #include <string>

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
+#include <grader/course/catalogue.hpp>
 #include <grader/course/git.hpp>
 #include <grader/course/sources.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/build/variant.hpp>
-#include <grader/report/catalogue.hpp>
 
 #include <map>
 #include <mutex>

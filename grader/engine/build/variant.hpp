@@ -17,7 +17,7 @@
 
 #include <grader/course/proofs.hpp>
 #include <grader/engine/build/build.hpp>
-#include <grader/engine/run/run.hpp>
+#include <grader/engine/build/program.hpp>
 
 #include <deque>
 #include <filesystem>

@@ -2,8 +2,8 @@
 // Copyright The Patina Authors
 
 // The page is two tables without a script: they are read out, searched, copied and printed.
+#include <grader/course/catalogue.hpp>
 #include <grader/engine/class/class_sheet.hpp>
-#include <grader/report/catalogue.hpp>
 #include <grader/report/printable.hpp>
 #include <grader/report/show_style.hpp>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
+#include <grader/course/sources.hpp>
 #include <grader/engine/class/hints_taken.hpp>
-#include <grader/engine/judge/gate.hpp>
 #include <grader/engine/os/bubblewrap.hpp>
 #include <grader/engine/os/os.hpp>
 #include <grader/gradebook/database.hpp>

@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
+#include <grader/course/catalogue.hpp>
 #include <grader/course/sha256.hpp>
+#include <grader/course/sources.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/class/dependencies.hpp>
 #include <grader/engine/class/hints_taken.hpp>
 #include <grader/engine/class/judge_class.hpp>
-#include <grader/engine/judge/gate.hpp>
 #include <grader/engine/judge/score.hpp>
 #include <grader/engine/os/file_lock.hpp>
 #include <grader/engine/submission/archive.hpp>
 #include <grader/engine/submission/submission.hpp>
-#include <grader/report/catalogue.hpp>
 #include <grader/report/told.hpp>
 
 #include <algorithm>

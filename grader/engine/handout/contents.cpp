@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
+#include <grader/course/catalogue.hpp>
 #include <grader/course/git.hpp>
 #include <grader/course/parts.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/handout/contents.hpp>
 #include <grader/engine/handout/open_page.hpp>
 #include <grader/engine/handout/open_regions.hpp>
-#include <grader/report/catalogue.hpp>
 
 #include <algorithm>
 #include <set>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
+#include <grader/course/catalogue.hpp>
 #include <grader/course/parts.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/handout/handout.hpp>
@@ -8,7 +9,6 @@
 #include <grader/engine/handout/open_regions.hpp>
 #include <grader/engine/handout/record.hpp>
 #include <grader/engine/handout/repository.hpp>
-#include <grader/report/catalogue.hpp>
 
 #include <fmt/format.h>
 

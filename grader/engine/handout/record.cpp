@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
+#include <grader/course/catalogue.hpp>
 #include <grader/course/sha256.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/handout/record.hpp>
-#include <grader/report/catalogue.hpp>
 
 #include <nlohmann/json.hpp>
 

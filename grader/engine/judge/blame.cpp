@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
+#include <grader/course/catalogue.hpp>
 #include <grader/course/starter_files.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/judge/blame.hpp>
 #include <grader/engine/judge/gate.hpp>
 #include <grader/engine/judge/unclosed.hpp>
-#include <grader/report/catalogue.hpp>
 #include <grader/report/compiler_error.hpp>
 #include <grader/report/told.hpp>
 

@@ -17,7 +17,7 @@
 // Thread rule: one thread.
 #pragma once
 
-#include <grader/engine/run/run.hpp>
+#include <grader/engine/build/program.hpp>
 
 namespace grader {
 

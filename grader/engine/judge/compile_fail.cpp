@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
+#include <grader/course/catalogue.hpp>
 #include <grader/course/machine_error.hpp>
 #include <grader/course/pattern.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/build/machine_trouble.hpp>
 #include <grader/engine/judge/compile_fail.hpp>
 #include <grader/engine/os/os.hpp>
-#include <grader/report/catalogue.hpp>
 
 #include <algorithm>
 #include <fstream>

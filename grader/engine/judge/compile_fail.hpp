@@ -14,8 +14,8 @@
 #pragma once
 
 #include <grader/course/manifest.hpp>
+#include <grader/engine/build/program.hpp>
 #include <grader/engine/judge/engine.hpp>
-#include <grader/engine/run/run.hpp>
 
 namespace grader {
 

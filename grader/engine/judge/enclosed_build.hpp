@@ -13,7 +13,7 @@
 // there. Thread rule: as build().
 #pragma once
 
-#include <grader/engine/run/run.hpp>
+#include <grader/engine/build/program.hpp>
 
 #include <deque>
 

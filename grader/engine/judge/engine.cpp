@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
+#include <grader/course/catalogue.hpp>
 #include <grader/course/parts.hpp>
 #include <grader/engine/build/build.hpp>
 #include <grader/engine/build/machine_trouble.hpp>
@@ -11,12 +12,11 @@
 #include <grader/engine/judge/enclosed_build.hpp>
 #include <grader/engine/judge/engine.hpp>
 #include <grader/engine/judge/intake.hpp>
+#include <grader/engine/judge/misconceptions.hpp>
+#include <grader/engine/judge/run_program.hpp>
 #include <grader/engine/judge/score.hpp>
 #include <grader/engine/judge/symbol_gate.hpp>
 #include <grader/engine/os/os.hpp>
-#include <grader/engine/prove/matrix.hpp>
-#include <grader/engine/run/run.hpp>
-#include <grader/report/catalogue.hpp>
 
 #include <algorithm>
 #include <atomic>
@@ -223,24 +223,6 @@ RunResult refuse_all(const Course& course, const Request& request) {
 }
 
 }  // namespace
-
-std::string_view to_string(Tree tree) { return tree == Tree::labs ? "labs" : "solutions"; }
-
-std::string_view to_string(Sanitize sanitize) {
-  switch (sanitize) {
-    case Sanitize::none:
-      return "none";
-    case Sanitize::asan:
-      return "asan";
-    case Sanitize::tsan:
-      return "tsan";
-  }
-  return "";
-}
-
-std::string_view build_folder(Sanitize sanitize) {
-  return sanitize == Sanitize::none ? "plain" : to_string(sanitize);
-}
 
 RunResult judge(const Course& course, const Request& request, const Progress& progress) {
   if (!request.refusal.empty()) return refuse_all(course, request);

@@ -2,6 +2,7 @@
 // Copyright The Patina Authors
 
 #include <grader/course/pattern.hpp>
+#include <grader/course/sources.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/judge/gate.hpp>
 #include <grader/engine/judge/gate_scan.hpp>
@@ -101,11 +102,6 @@ bool holds(const GateRule& rule, const std::vector<std::string>& refused) {
 }
 
 }  // namespace
-
-bool is_source(const fs::path& file) {
-  const std::string kind = file.extension().string();
-  return kind == ".hpp" || kind == ".cpp" || kind == ".h" || kind == ".cc" || kind == ".ipp";
-}
 
 std::vector<GateFinding> gate_text(std::string_view text, const std::vector<std::string>& refused) {
   static const std::vector<Pattern> shapes = [] {

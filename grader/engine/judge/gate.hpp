@@ -7,7 +7,6 @@
 // Interface:
 //   gate(course, lab, tree)      the findings in every C++ file of the lab's src/
 //   gate_text(text)              the same for one text, without its file
-//   is_source(file)              is it one of those that are read, by its name?
 //
 // It reads tokens, not meaning: it knows comments and literals, macros only by name. In learn mode
 // its findings are advice (`./grade lint`), but for the rules that a lab refuses: code that breaks
@@ -38,8 +37,6 @@ std::vector<GateFinding> gate(const Course& course, const Lab& lab, Tree tree);
 // `refused`: the rules for some labs that hold here too (lab.json, "refuses").
 std::vector<GateFinding> gate_text(std::string_view text,
                                    const std::vector<std::string>& refused = {});
-
-bool is_source(const std::filesystem::path& file);
 
 // All rules, for the test that each has its sentence.
 std::vector<std::string> gate_rules();

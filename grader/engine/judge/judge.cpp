@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
+#include <grader/course/catalogue.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/judge/judge.hpp>
 #include <grader/engine/run/sanitizer_log.hpp>
-#include <grader/report/catalogue.hpp>
 #include <grader/report/stacks.hpp>
 #include <grader/report/told.hpp>
 

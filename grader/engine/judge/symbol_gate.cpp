@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
+#include <grader/course/catalogue.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/judge/blame.hpp>
 #include <grader/engine/judge/gate.hpp>
 #include <grader/engine/judge/symbol_gate.hpp>
-#include <grader/report/catalogue.hpp>
 
 #include <algorithm>
 #include <cstdlib>

@@ -18,7 +18,7 @@
 // Thread rule: as the file system.
 #pragma once
 
-#include <grader/engine/run/run.hpp>
+#include <grader/engine/build/program.hpp>
 
 #include <string>
 #include <string_view>

@@ -3,12 +3,12 @@
 
 // Linux: one judged process under limits. The supervisor, which is us, reads what comes and watches
 // the limits; the warden (warden.hpp) starts the judged process and ends what it leaves behind.
+#include <grader/engine/os/head_and_tail.hpp>
 #include <grader/engine/os/os.hpp>
 #include <grader/engine/os/own_children.hpp>
 #include <grader/engine/os/process_tree.hpp>
 #include <grader/engine/os/waiting.hpp>
 #include <grader/engine/os/warden.hpp>
-#include <grader/engine/run/head_and_tail.hpp>
 
 #include <fcntl.h>
 #include <poll.h>

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
+#include <grader/course/catalogue.hpp>
 #include <grader/course/machine_error.hpp>
 #include <grader/engine/build/machine_trouble.hpp>
 #include <grader/engine/os/os.hpp>
 #include <grader/engine/package/pack.hpp>
-#include <grader/report/catalogue.hpp>
 
 namespace grader {
 namespace fs = std::filesystem;

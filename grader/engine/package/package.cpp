@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
+#include <grader/course/catalogue.hpp>
 #include <grader/course/git.hpp>
 #include <grader/course/machine_error.hpp>
 #include <grader/course/parts.hpp>
@@ -9,7 +10,6 @@
 #include <grader/engine/handout/handout.hpp>
 #include <grader/engine/package/pack.hpp>
 #include <grader/engine/package/package.hpp>
-#include <grader/report/catalogue.hpp>
 
 #include <fmt/format.h>
 

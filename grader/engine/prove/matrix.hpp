@@ -1,30 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The kill matrix: which tests each mutant fails, by mode. `prove --full` writes it, and a run
-// reads it to tell a learner which known mistake their code behaves like.
+// Writes the kill matrix, which a run reads to name a known mistake (judge/misconceptions.hpp).
 //
-// Interface:
-//   write_matrix(course, result)        grader/mutants/NN-name/matrix.json, a line a mutant; the
-//                                       rows of mutants that were not proved this time stay
-//   name_misconceptions(course, run)    where the tests that a task fails are exactly one mutant's
-//                                       row, and those of its note fail at the same checks, notes
-//                                       that mutant and its sentence on each of them
-//
-// Invariants: no guess: two mutants with the same row name neither.
+// Interface: write_matrix(course, result) writes a line for each mutant into its lab's matrix.
+// Invariant: the rows of mutants that were not proved this time stay.
 // Thread rule: as the file system.
 #pragma once
 
 #include <grader/course/manifest.hpp>
 #include <grader/engine/prove/prove.hpp>
-#include <grader/report/result.hpp>
 
 namespace grader {
 
-// How a test fails, as far as another run of the same mistake fails alike: "WRONG box.size() == 2".
-std::string sign_of(const TestResult& test);
-
 void write_matrix(const Course& course, const ProveResult& result);
-void name_misconceptions(const Course& course, RunResult& run);
 
 }  // namespace grader

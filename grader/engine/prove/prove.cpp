@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
+#include <grader/course/catalogue.hpp>
 #include <grader/engine/build/variant.hpp>
+#include <grader/engine/judge/misconceptions.hpp>
+#include <grader/engine/judge/run_program.hpp>
 #include <grader/engine/os/os.hpp>
-#include <grader/engine/prove/matrix.hpp>
 #include <grader/engine/prove/prove.hpp>
-#include <grader/report/catalogue.hpp>
 
 #include <algorithm>
 #include <array>

@@ -15,7 +15,7 @@
 #pragma once
 
 #include <grader/course/manifest.hpp>
-#include <grader/engine/judge/engine.hpp>
+#include <grader/course/request.hpp>
 #include <grader/engine/os/os.hpp>
 
 #include <cstdint>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
+#include <grader/course/catalogue.hpp>
 #include <grader/engine/run/sim_records.hpp>
-#include <grader/report/catalogue.hpp>
 #include <grader/report/moment_words.hpp>
 
 namespace grader {

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
+#include <grader/course/catalogue.hpp>
 #include <grader/course/manifest.hpp>
 #include <grader/engine/submission/archive.hpp>
 #include <grader/engine/submission/unpack.hpp>
-#include <grader/report/catalogue.hpp>
 
 #include <fcntl.h>
 #include <sys/stat.h>

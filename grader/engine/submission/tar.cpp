@@ -3,8 +3,8 @@
 
 // tar as bsdtar writes it for GNU's: a head of 512 bytes before each file, and the file in whole
 // blocks. A name that is too long for the head stands in an entry of its own before it.
+#include <grader/course/catalogue.hpp>
 #include <grader/engine/submission/archive.hpp>
-#include <grader/report/catalogue.hpp>
 
 namespace grader {
 namespace {

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
+#include <grader/course/catalogue.hpp>
 #include <grader/engine/os/bubblewrap.hpp>
 #include <grader/engine/os/os.hpp>
 #include <grader/engine/submission/archive.hpp>
 #include <grader/engine/submission/unpack.hpp>
-#include <grader/report/catalogue.hpp>
 
 namespace grader {
 namespace fs = std::filesystem;

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
+#include <grader/course/catalogue.hpp>
 #include <grader/course/text.hpp>
+#include <grader/engine/build/packages.hpp>
 #include <grader/engine/os/bubblewrap.hpp>
 #include <grader/engine/os/os.hpp>
 #include <grader/engine/tools/doctor.hpp>
 #include <grader/engine/tools/doctor_programs.hpp>
 #include <grader/engine/tools/lint.hpp>
-#include <grader/engine/tools/packages.hpp>
-#include <grader/report/catalogue.hpp>
 
 #include <unistd.h>
 

@@ -18,7 +18,7 @@
 #pragma once
 
 #include <grader/course/manifest.hpp>
-#include <grader/engine/judge/engine.hpp>
+#include <grader/course/request.hpp>
 
 #include <filesystem>
 #include <string>

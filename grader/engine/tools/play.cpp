@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
+#include <grader/course/catalogue.hpp>
 #include <grader/course/parts.hpp>
 #include <grader/course/task_files.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/build/overlay.hpp>
 #include <grader/engine/tools/play.hpp>
-#include <grader/report/catalogue.hpp>
 
 #include <algorithm>
 #include <map>

@@ -12,8 +12,8 @@
 #pragma once
 
 #include <grader/course/manifest.hpp>
+#include <grader/course/request.hpp>
 #include <grader/engine/build/build.hpp>
-#include <grader/engine/judge/engine.hpp>
 
 #include <filesystem>
 #include <string>

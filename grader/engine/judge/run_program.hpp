@@ -12,26 +12,13 @@
 #pragma once
 
 #include <grader/course/manifest.hpp>
-#include <grader/engine/build/build.hpp>
-#include <grader/engine/judge/engine.hpp>
+#include <grader/course/request.hpp>
+#include <grader/engine/build/program.hpp>
 #include <grader/report/result.hpp>
 
-#include <filesystem>
 #include <functional>
-#include <string>
-#include <vector>
 
 namespace grader {
-
-struct Program {
-  std::string target;
-  Code code = Code::labs_on_labs;
-  Built built;
-  std::vector<const Test*> tests;
-  std::vector<TestResult*> results;      // parallel to tests; owned by the caller
-  std::filesystem::path variant_source;  // instead of the solution's src/, when proving
-  Sandbox sandbox;                       // of its compiler and other tools, when judging strangers
-};
 
 void run_program(const Course& course, const Request& request, Program& program,
                  const std::function<void(const TestResult&)>& on_test);

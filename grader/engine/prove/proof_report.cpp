@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
+#include <grader/course/catalogue.hpp>
+#include <grader/engine/prove/proof_report.hpp>
 #include <grader/report/campaigns.hpp>
-#include <grader/report/catalogue.hpp>
-#include <grader/report/proof.hpp>
 
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>

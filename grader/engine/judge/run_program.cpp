@@ -3,8 +3,8 @@
 
 #include <grader/engine/judge/compile_fail.hpp>
 #include <grader/engine/judge/judge.hpp>
+#include <grader/engine/judge/run_program.hpp>
 #include <grader/engine/run/callers.hpp>
-#include <grader/engine/run/run.hpp>
 #include <grader/engine/run/sandbox.hpp>
 
 #include <fmt/format.h>

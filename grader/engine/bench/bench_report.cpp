@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-#include <grader/report/bench.hpp>
-#include <grader/report/catalogue.hpp>
+#include <grader/course/catalogue.hpp>
+#include <grader/engine/bench/bench_report.hpp>
 #include <grader/report/layout.hpp>
 
 #include <fmt/format.h>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
+#include <grader/course/catalogue.hpp>
 #include <grader/course/pattern.hpp>
 #include <grader/course/text.hpp>
-#include <grader/engine/tools/packages.hpp>
-#include <grader/report/catalogue.hpp>
+#include <grader/engine/build/packages.hpp>
 
 #include <unistd.h>
 
