@@ -3,6 +3,8 @@
 
 #include <grader/course/catalogue.hpp>
 #include <grader/course/check.hpp>
+#include <grader/course/git.hpp>
+#include <grader/course/mutant_file.hpp>
 #include <grader/course/text.hpp>
 #include <grader/course/verdict.hpp>
 
@@ -60,36 +62,54 @@ Json note_of(const Course& course, const fs::path& folder, CheckReport& report) 
   return note;
 }
 
-void check_killers(const Course& course, const Json& note, const std::string& place, Counts& counts,
-                   CheckReport& report) {
-  const Json killers = note.value("killed_by", Json::array());
+void check_killers(const Course& course, const Mutant& mutant, const std::string& place,
+                   Counts& counts, CheckReport& report) {
   bool by_public = false;
-  for (const Json& killer : killers) {
-    const std::string id = killer.is_string() ? killer.get<std::string>() : "";
+  for (const std::string& id : mutant.killed_by) {
     const Test* test = course.test(id);
     if (test == nullptr) report.add(place, say("check.killer", id));
     by_public |= test != nullptr && !test->is_hidden;
   }
-  if (killers.empty()) report.add(place, say("check.no-killer"));
+  if (mutant.killed_by.empty()) report.add(place, say("check.no-killer"));
   ++counts.mutants;
   counts.killed_by_public += by_public ? 1 : 0;
 }
 
-void check_mutant(const Course& course, const fs::path& folder,
+void check_mutant(const Course& course, const Mutant& mutant, const std::string& place,
                   std::map<std::string, Counts>& counts, CheckReport& report) {
+  const std::string& mode = mutant.mode;
+  if (mode != "plain" && mode != "asan" && mode != "tsan" && mode != "explore")
+    report.add(place, say("check.mutant-mode", mode));
+  if (!verdict_of(mutant.verdict)) report.add(place, say("check.mutant-verdict", mutant.verdict));
+  if (course.rule(mutant.rule) == nullptr) report.add(place, say("check.mutant-rule", mutant.rule));
+  if (mutant.source.empty()) report.add(place, say("check.note-field", "source"));
+  check_killers(course, mutant, place, counts[mutant.task], report);
+}
+
+void check_mutant_file(const Course& course, const fs::path& file,
+                       std::map<std::string, Counts>& counts, CheckReport& report) {
+  const std::string place = file.lexically_relative(course.root).generic_string();
+  const auto [mutant, problem] = read_mutant_file(file);
+  if (!problem.empty()) return report.add(place, problem);
+  if (has_crlf_hunks(file)) report.add(place, say("mutant.crlf"));
+  if (course.task(mutant.task) == nullptr) report.add(place, say("check.note-task", mutant.task));
+  check_mutant(course, mutant, place, counts, report);
+}
+
+// Format 1: a folder with note.json and patch.diff.
+void check_mutant_folder(const Course& course, const fs::path& folder,
+                         std::map<std::string, Counts>& counts, CheckReport& report) {
   const std::string place = fs::relative(folder, course.root).generic_string();
   if (!fs::exists(folder / "patch.diff")) report.add(place, say("check.no-patch"));
   const Json note = note_of(course, folder, report);
   if (note.is_null()) return;
-  const std::string mode = text_in(note, "mode");
-  if (mode != "plain" && mode != "asan" && mode != "tsan" && mode != "explore")
-    report.add(place, say("check.mutant-mode", mode));
-  if (!verdict_of(text_in(note, "verdict")))
-    report.add(place, say("check.mutant-verdict", text_in(note, "verdict")));
-  if (course.rule(text_in(note, "rule")) == nullptr)
-    report.add(place, say("check.mutant-rule", text_in(note, "rule")));
-  if (text_in(note, "source").empty()) report.add(place, say("check.note-field", "source"));
-  check_killers(course, note, place, counts[text_in(note, "task")], report);
+  std::vector<std::string> killers;
+  for (const Json& killer : note.value("killed_by", Json::array()))
+    killers.push_back(killer.is_string() ? killer.get<std::string>() : "");
+  const Mutant mutant{text_in(note, "id"), text_in(note, "task"), text_in(note, "mode"),
+                      killers, text_in(note, "verdict"), text_in(note, "rule"),
+                      text_in(note, "what"), text_in(note, "source"), folder / "patch.diff"};
+  check_mutant(course, mutant, place, counts, report);
 }
 
 void check_alternate(const Course& course, const fs::path& folder,
@@ -121,8 +141,10 @@ void check_proofs(const Course& course, CheckReport& report) {
   }
   for (const Lab& lab : course.labs) {
     std::map<std::string, Counts> counts;
+    for (const fs::path& file : mutant_files(course.root / "grader/mutants" / lab.folder))
+      check_mutant_file(course, file, counts, report);
     for (const fs::path& folder : folders_in(course.root / "grader/mutants" / lab.folder))
-      check_mutant(course, folder, counts, report);
+      check_mutant_folder(course, folder, counts, report);
     for (const fs::path& folder : folders_in(course.root / "grader/alternates" / lab.folder))
       check_alternate(course, folder, counts, report);
     Counts sum;

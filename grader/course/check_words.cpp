@@ -4,6 +4,7 @@
 #include <grader/course/catalogue.hpp>
 #include <grader/course/check.hpp>
 #include <grader/course/git.hpp>
+#include <grader/course/mutant_file.hpp>
 #include <grader/course/pattern.hpp>
 #include <grader/course/text.hpp>
 
@@ -142,8 +143,10 @@ void check_words(const Course& course, CheckReport& report) {
   if (!tracked) return;  // check_style says so
   const Vocabulary vocabulary = read_vocabulary(course.root);
   for (const std::string& path : *tracked) {
-    if (!is_prose(path) || !fs::is_regular_file(course.root / path)) continue;
-    const auto lines = lines_of(read_text(course.root / path));
+    const bool is_mutant = path.starts_with("grader/mutants/") && path.ends_with(".diff");
+    if ((!is_prose(path) && !is_mutant) || !fs::is_regular_file(course.root / path)) continue;
+    const std::string text = read_text(course.root / path);
+    const auto lines = is_mutant ? note_lines(text) : lines_of(text);
     check_lines(path, lines, vocabulary, report);
     if (path.ends_with("pp")) check_cited_pages(course.root, path, lines, report);
   }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
+#include <grader/course/catalogue.hpp>
 #include <grader/course/git.hpp>
 #include <grader/course/manifest.hpp>
 #include <grader/course/text.hpp>
@@ -30,6 +31,9 @@ std::string apply(const std::filesystem::path& folder, const Patches& patches,
   command.environment = {"GIT_CEILING_DIRECTORIES=" + folder.parent_path().string()};
   const os::Completed completed = os::run_process(command);
   if (completed.was_started && completed.status == 0) return completed.output;
+  for (const auto& patch : patches)  // git only says that it does not apply
+    if (completed.was_started && std::filesystem::exists(patch) && has_crlf_hunks(patch))
+      throw CourseError(patch.string() + ": " + say("mutant.crlf"));
   throw CourseError(completed.was_started ? completed.output : "git is needed to apply a patch");
 }
 
@@ -57,6 +61,11 @@ std::vector<std::string> files_of(const std::filesystem::path& patch) {
   std::vector<std::string> files = lines_of(apply(patch.parent_path(), {patch}, "--numstat"));
   for (std::string& line : files) line.erase(0, line.rfind('\t') + 1);
   return files;
+}
+
+bool has_crlf_hunks(const std::filesystem::path& patch) {
+  const std::string text = read_text(patch);
+  return text.find("\r\n", text.find("\n@@ -")) != std::string::npos;
 }
 
 void apply_patch(const std::filesystem::path& folder, const std::filesystem::path& patch) {

@@ -8,6 +8,7 @@
 //   tracked_files(root)          what `git ls-files` lists; nothing without git
 //   is_edited(root, path)        does the file differ from HEAD? false where git can't tell
 //   files_of(patch)              which files a patch changes
+//   has_crlf_hunks(patch)        do its lines end in CRLF? Then it fits no file of the course
 //   apply_patch(folder, patch)   changes them below `folder`, which need be no repository. A hunk
 //                                may have moved, but each line of its context has to fit
 //   check_patches(folder, all)   does each of them fit by itself?
@@ -30,6 +31,7 @@ std::optional<std::vector<std::string>> tracked_files(const std::filesystem::pat
 bool is_edited(const std::filesystem::path& root, const std::string& path);
 
 std::vector<std::string> files_of(const std::filesystem::path& patch);
+bool has_crlf_hunks(const std::filesystem::path& patch);
 void apply_patch(const std::filesystem::path& folder, const std::filesystem::path& patch);
 using Patches = std::vector<std::filesystem::path>;
 void check_patches(const std::filesystem::path& folder, const Patches& patches);

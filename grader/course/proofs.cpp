@@ -2,6 +2,7 @@
 // Copyright The Patina Authors
 
 #include <grader/course/catalogue.hpp>
+#include <grader/course/mutant_file.hpp>
 #include <grader/course/proofs.hpp>
 #include <grader/course/text.hpp>
 
@@ -58,16 +59,27 @@ std::vector<Mutant> load_mutants(const Course& course) {
   std::vector<Mutant> mutants;
   for (const Note& note : read_notes(course, "mutants")) {
     const Json& json = note.json;
-    Mutant mutant{json.value("id", ""),     json.value("task", ""),
-                  json.value("mode", ""),   json.value("killed_by", std::vector<std::string>()),
-                  json.value("verdict", ""), json.value("rule", ""),
-                  json.value("what", ""),   json.value("source", ""),
-                  note.folder};
+    mutants.push_back({json.value("id", ""), json.value("task", ""), json.value("mode", ""),
+                       json.value("killed_by", std::vector<std::string>()),
+                       json.value("verdict", ""), json.value("rule", ""), json.value("what", ""),
+                       json.value("source", ""), note.folder / "patch.diff"});
+  }
+  for (const Lab& lab : course.labs) {
+    for (const fs::path& file : mutant_files(course.root / "grader/mutants" / lab.folder)) {
+      MutantFile read = read_mutant_file(file);
+      if (!read.problem.empty()) throw CourseError(file.string() + ": " + read.problem);
+      mutants.push_back(std::move(read.mutant));
+    }
+  }
+  std::sort(mutants.begin(), mutants.end(),
+            [](const Mutant& a, const Mutant& b) { return a.id < b.id; });
+  for (const Mutant& mutant : mutants) {
+    if (course.task(mutant.task) == nullptr)
+      throw CourseError(say("proofs.unknown-task", mutant.id, mutant.task));
     for (const std::string& test : mutant.killed_by)
       if (course.test(test) == nullptr)
         throw CourseError(say("proofs.unknown-test", mutant.id, test));
     if (mutant.killed_by.empty()) throw CourseError(say("proofs.no-killer", mutant.id));
-    mutants.push_back(std::move(mutant));
   }
   return mutants;
 }

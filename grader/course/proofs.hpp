@@ -2,7 +2,7 @@
 // Copyright The Patina Authors
 
 // What the grader is proved with: known-wrong submissions (mutants) and right-but-different ones
-// (alternates), as their folders describe them (docs/architecture.md).
+// (alternates), as their notes describe them (docs/architecture.md).
 //
 // Interface: load_mutants(course), load_alternates(course), sorted by id. A note that is malformed
 // or names a task or test that does not exist is a CourseError.
@@ -28,7 +28,7 @@ struct Mutant {
   std::string rule;
   std::string what;
   std::string source;
-  std::filesystem::path folder;  // holds patch.diff
+  std::filesystem::path patch;  // ID.diff, or in format 1 ID/patch.diff; `git apply` reads both
 };
 
 struct Alternate {

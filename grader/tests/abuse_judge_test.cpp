@@ -84,8 +84,9 @@ TEST_CASE("A hidden test that fails tells whoever handed in nothing of itself",
   const auto parts =
       telling_parts(read_text(course_folder() / "grader/hidden/01-ownership/1a/box_hidden.cpp"));
   REQUIRE(parts.size() > 50);
-  for (const char* mutant : {"1a-accepts-null", "1a-assign-destroys-first", "1a-assign-leaks"}) {
-    const RunResult run = hand_in(course, request, patched_files(mutants / mutant / "patch.diff"));
+  for (const std::string mutant :
+       {"1a-accepts-null", "1a-assign-destroys-first", "1a-assign-leaks"}) {
+    const RunResult run = hand_in(course, request, patched_files(mutants / (mutant + ".diff")));
     REQUIRE(run.exit == 1);
     const std::string told = text_report(run, course, {}) + json_report(run);
     for (const std::string& part : parts) {

@@ -8,7 +8,7 @@
 set -eu
 cd "$PATINA_ROOT"
 [ -d solutions/05-cluster ] || { echo "There are no solutions here to ask."; exit 77; }
-mutant=grader/mutants/04-mvcc/4b-ignores-locks/patch.diff
+mutant=grader/mutants/04-mvcc/4b-ignores-locks.diff
 work=$PATINA_ROOT/build/chaos
 
 complain() { tail -n 20 "$work/log"; echo "FAIL  $1"; exit 1; }

@@ -24,7 +24,7 @@ kinds=2
 for mutant in assign-leaks move-keeps-pointer upcast-slices; do
   cp "solutions/$src" "$work/kinds/solutions/$src"
   GIT_CEILING_DIRECTORIES="$work" git -C "$work/kinds" apply \
-    "$PATINA_ROOT/grader/mutants/01-ownership/1a-$mutant/patch.diff"
+    "$PATINA_ROOT/grader/mutants/01-ownership/1a-$mutant.diff"
   mv "$work/kinds/solutions/$src" "$work/kinds/$kinds.hpp"
   kinds=$((kinds + 1))
 done

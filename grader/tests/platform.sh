@@ -50,7 +50,7 @@ mkdir -p "$work/handed"
 cp solutions/01-ownership/$box "$work/handed/reference"
 cp labs/01-ownership/$box "$work/handed/starter"
 cp solutions/01-ownership/$box "$work/handed/mistake"
-patch -s "$work/handed/mistake" <grader/mutants/01-ownership/1a-assign-leaks/patch.diff
+patch -s "$work/handed/mistake" <grader/mutants/01-ownership/1a-assign-leaks.diff
 # The pattern takes the points out of a report.
 hand_in_all() {  # pattern
   for who in reference starter mistake; do

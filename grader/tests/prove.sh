@@ -18,6 +18,7 @@ named() {
     case $path in
       grader/mutants/*/*/* | grader/alternates/*/*/*)
         [ ! -e "$path" ] || echo "$path" | cut -d/ -f4 ;;
+      grader/mutants/*/*.diff) [ ! -e "$path" ] || basename "$path" .diff ;;
       labs/*/tests/transcripts/*) ;;  # of no task: the test that names one says whose it is
       labs/*/tests/*/*) echo "$path" | cut -d/ -f4 ;;
       grader/hidden/*/*/*) echo "$path" | cut -d/ -f4 ;;

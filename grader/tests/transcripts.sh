@@ -74,7 +74,7 @@ set_up() {  # setup; ends in learner's files that fit it
           cp "solutions/$folder/$file" "$work/tree/labs/$folder/$file"
         done
         [ "$step" = solution ] || sed 's|\([ab]\)/solutions/|\1/labs/|' \
-            "grader/mutants/$folder/$what/patch.diff" |
+            "grader/mutants/$folder/$what.diff" |
           (cd "$work/tree" && GIT_CEILING_DIRECTORIES="$work" git apply -) ;;
       sed) sed -i "$rest" "$work/tree/$what" ;;
       *) echo "$1: I know no setup \"$step\"" >&2; exit 1 ;;

@@ -193,7 +193,7 @@ class VariantBuild {
 fs::path make_mutant_source(const Course& course, const Mutant& mutant) {
   const Lab& lab = course.lab_of(*course.task(mutant.task));
   const fs::path folder = fresh_copy(course, lab, mutant.id);
-  apply_patch(folder, mutant.folder / "patch.diff");
+  apply_patch(folder, mutant.patch);
   return folder / "solutions" / lab.folder / "src";
 }
 
