@@ -37,6 +37,7 @@ void debug(Context& context, DebugOptions& options) {
   if (test.flavour == Flavour::compile) throw UsageError(say("debug.compile-test", test.id));
   Request& request = options.request;
   request.tests = {&test};
+  request.wants_variables = true;
   os::become_subreaper();
   const RunResult run = judge(course, request, progress_line(context));
   clear_progress();

@@ -60,7 +60,8 @@ void replay(Context& context, const ReplayOptions& options) {
   if (!std::filesystem::is_regular_file(file)) throw UsageError(say("replay.no-file", file));
   const Capsule before = read_capsule(read_text(file));
   if (options.wants_steps) return walk(context, before);
-  const Request request = request_for(course, before);
+  Request request = request_for(course, before);
+  request.wants_variables = options.wants_debugger;
   os::become_subreaper();
   const RunResult run = judge(course, request, progress_line(context));
   clear_progress();

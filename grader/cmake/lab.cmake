@@ -1,34 +1,23 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# lab(01-ownership) declares every program of a lab, all excluded from `all` and built by name:
+# lab(01-ownership) declares the code and the programs of a lab, all excluded from `all` and built by name:
 #
-#   patina_01_<tree>_on_<base>                             the learner's or the solution's code
-#   patina_01_<tree>_on_<base>_<task>_<visibility>_<flavour>   one test program
-#   patina_01_<tree>_on_<tree>_bench                       the lab's bench, in build/release
-#   patina_01_<tree>_on_<tree>_play                        the learner's scratch program, if there is one
-#   patina_03_<tree>_on_<base>_app_<name>                  a program of the lab, from its apps/<name>
+#   patina_01_<tree>_on_<base>                 the learner's or the solution's code
+#   patina_01_<tree>_on_<tree>_given           the same with the compiled given code (given.cmake)
+#   patina_01_<tree>_on_<tree>_bench           the lab's bench, in build/release
+#   patina_01_<tree>_on_<tree>_play            the learner's scratch program, if there is one
+#   patina_03_<tree>_on_<base>_app_<name>      a program of the lab, from its apps/<name>
 #
 # tree and base are labs or solutions. Base `labs` takes earlier tasks from the learner, `solutions`
-# from the reference, and `auto` from wherever the grader's overlay points: for each task a folder of
-# one-line forwarding headers that the grader writes before it builds. A lab's code rests on that of
+# from the reference, and `auto` from wherever the grader's overlay points: a folder of one-line
+# forwarding headers that the grader writes before it builds. A lab's code rests on that of
 # every earlier lab, from the same tree and base. Labs are declared in their order.
 #
-# A test's flavour is the folder its unit stands in: tests/2a/ plain, else tests/2a/FLAVOUR/. Real
-# threads are what ThreadSanitizer watches; explore means fibers under the explorer and
-# -DPATINA_EXPLORE, and is not built under ThreadSanitizer, which sees no race between fibers.
-#
-# A lab whose tests drive the code through the testkit's simulator has tests/subject.cpp: it makes
-# what the testkit asks for out of the code under judgement, and is part of each of its programs. It is
-# compiled once for all programs that see the same code:
-#
-#   patina_03_<tree>_on_<base>_subject                     an object, and _subject_sim for simulated tests
-#   patina_03_labs_on_auto_<task>_subject                  the same, since each task has an overlay
-#
-# What an edit seldom changes may stand in tests/surroundings.cpp. It is compiled once for both kinds of tests
-# (patina_03_..._surroundings), and optimised as simulated tests are.
+# The grader compiles test programs itself, by the recipes of lab_tests.cmake.
 
 include(given)
+include(lab_tests)
 
 function(lab name)
   if(NOT EXISTS "${CMAKE_SOURCE_DIR}/labs/${name}/lab.json")  # a handout ends with an earlier lab
@@ -38,20 +27,7 @@ function(lab name)
   patina_lab_code(${name} ${id} solutions solutions)
   patina_lab_code(${name} ${id} labs labs)
   patina_lab_code(${name} ${id} labs auto)
-  foreach(visibility public hidden)
-    if(visibility STREQUAL "public")
-      set(folder "${CMAKE_SOURCE_DIR}/labs/${name}/tests")
-    else()
-      set(folder "${CMAKE_SOURCE_DIR}/grader/hidden/${name}")
-    endif()
-    file(GLOB tasks RELATIVE "${folder}" CONFIGURE_DEPENDS "${folder}/*")
-    foreach(task ${tasks})
-      patina_lab_tests(${name} ${task} ${visibility} plain "${folder}/${task}")
-      foreach(flavour compile threads explore sim process)
-        patina_lab_tests(${name} ${task} ${visibility} ${flavour} "${folder}/${task}/${flavour}")
-      endforeach()
-    endforeach()
-  endforeach()
+  patina_lab_tests(${name} ${id})
   patina_lab_play(${id})
   patina_lab_apps(${name} ${id})
   patina_lab_bench(${name} ${id})
@@ -96,82 +72,6 @@ function(patina_lab_code name id tree base)
       target_link_libraries(${target}_given INTERFACE patina_${earlier}_${tree}_on_${base}_given)
     endforeach()
   endif()
-endfunction()
-
-# Compiles tests/FILE.cpp for the tests of a task; `result` is the name of its target.
-function(patina_lab_subject name task file is_simulated code result)
-  string(SUBSTRING ${name} 0 2 id)
-  set(target patina_${id}_${code}_${file})
-  if(code STREQUAL "labs_on_auto")
-    set(target patina_${id}_${code}_${task}_${file})
-  endif()
-  set(headers testkit_pch_${id})
-  if(is_simulated AND PATINA_MODE STREQUAL "plain")  # which has options of its own there
-    string(APPEND headers _sim)
-    if(file STREQUAL "subject")
-      string(APPEND target _sim)
-    endif()
-  endif()
-  set(${result} ${target} PARENT_SCOPE)
-  if(TARGET ${target})
-    return()
-  endif()
-  add_library(${target} OBJECT EXCLUDE_FROM_ALL "${CMAKE_SOURCE_DIR}/labs/${name}/tests/${file}.cpp")
-  target_link_libraries(${target} PRIVATE patina_${id}_${code} testkit_${id} Threads::Threads)
-  target_precompile_headers(${target} REUSE_FROM ${headers})
-  if(headers MATCHES "_sim$")
-    set_target_properties(${target} PROPERTIES PATINA_IS_SIMULATED ON)
-  endif()
-  if(code STREQUAL "labs_on_auto")
-    target_include_directories(${target} BEFORE PRIVATE "${CMAKE_BINARY_DIR}/overlay/${name}/${task}")
-  endif()
-endfunction()
-
-# One program per (task, visibility, flavour) and tree. Of a compile test this is the twin.
-function(patina_lab_tests name task visibility flavour folder)
-  string(SUBSTRING ${name} 0 2 id)
-  file(GLOB units CONFIGURE_DEPENDS "${folder}/*.cpp")
-  if(NOT units OR (flavour STREQUAL "explore" AND PATINA_MODE STREQUAL "tsan"))
-    return()
-  endif()
-  set(is_driven OFF)
-  if(NOT flavour STREQUAL "compile" AND EXISTS "${CMAKE_SOURCE_DIR}/labs/${name}/tests/subject.cpp")
-    set(is_driven ON)
-  endif()
-  foreach(code solutions_on_solutions labs_on_labs labs_on_auto)
-    set(target patina_${id}_${code}_${task}_${visibility}_${flavour})
-    add_executable(${target} EXCLUDE_FROM_ALL ${units} $<TARGET_OBJECTS:testkit_runner>)
-    target_link_libraries(${target} PRIVATE patina_${id}_${code} testkit Threads::Threads)
-    if(TARGET testkit_pch_${id}_${flavour})
-      target_precompile_headers(${target} REUSE_FROM testkit_pch_${id}_${flavour})
-    elseif(TARGET testkit_pch_${id})
-      target_precompile_headers(${target} REUSE_FROM testkit_pch_${id})
-    else()
-      target_precompile_headers(${target} REUSE_FROM testkit_pch)
-    endif()
-    set_target_properties(${target} PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/bin")
-    if(is_driven)
-      string(COMPARE EQUAL ${flavour} "sim" is_simulated)
-      patina_lab_subject(${name} ${task} subject ${is_simulated} ${code} subject)
-      target_sources(${target} PRIVATE $<TARGET_OBJECTS:${subject}>)
-      if(EXISTS "${CMAKE_SOURCE_DIR}/labs/${name}/tests/surroundings.cpp")
-        patina_lab_subject(${name} ${task} surroundings ON ${code} surroundings)
-        target_sources(${target} PRIVATE $<TARGET_OBJECTS:${surroundings}>)
-      endif()
-      target_link_libraries(${target} PRIVATE testkit_${id})
-    endif()
-    if(code STREQUAL "labs_on_auto")  # found before the learner's own src
-      target_include_directories(${target} BEFORE PRIVATE "${CMAKE_BINARY_DIR}/overlay/${name}/${task}")
-    endif()
-    if(flavour STREQUAL "compile")
-      target_compile_definitions(${target} PRIVATE PATINA_TWIN)
-    elseif(flavour STREQUAL "sim")
-      set_target_properties(${target} PROPERTIES PATINA_IS_SIMULATED ON)
-      target_link_libraries(${target} PRIVATE testkit_sim)
-    elseif(flavour STREQUAL "explore")
-      target_link_libraries(${target} PRIVATE testkit_explore)
-    endif()
-  endforeach()
 endfunction()
 
 # What `./grade play 01` has begun in .grader/play/01, and the learner goes on with.

@@ -20,6 +20,12 @@ if(PATINA_CCACHE)
   set(PATINA_GIVEN_LAUNCHER "${cached};CCACHE_BASEDIR=${CMAKE_SOURCE_DIR};${PATINA_CCACHE}")
 endif()
 
+# mold links a test program in a fifth of the time. GCC knows it since 12.1.
+find_program(PATINA_MOLD mold)
+if(PATINA_MOLD AND (NOT CMAKE_CXX_COMPILER_ID STREQUAL "GNU" OR CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 12.1))
+  set(PATINA_FAST_LINK -fuse-ld=mold -Wl,--no-fork)
+endif()
+
 add_library(patina_warnings INTERFACE)
 target_compile_options(patina_warnings INTERFACE
     -Wall -Wextra -Wpedantic -Wshadow -Wnon-virtual-dtor -Woverloaded-virtual -fdiagnostics-color=never

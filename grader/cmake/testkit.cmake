@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# What test programs are made of besides their units: the runner object, the testkit library and
-# precompiled headers. The runner holds Catch2's main and no judged code: it is compiled once,
+# What test programs are made of besides their units: the runner object and the testkit's
+# libraries. The runner holds Catch2's main and no judged code: it is compiled once,
 # without optimisation and without a sanitizer, because it takes longest of all.
 set(PATINA_TESTKIT "${CMAKE_SOURCE_DIR}/grader/testkit")
 set(PATINA_BASE_INCLUDE "${CMAKE_SOURCE_DIR}/labs/01-ownership/include")
@@ -11,20 +11,6 @@ include(catch2)
 add_library(testkit_include INTERFACE)
 target_include_directories(testkit_include INTERFACE "${PATINA_TESTKIT}/include" "${PATINA_BASE_INCLUDE}")
 target_link_libraries(testkit_include INTERFACE catch2)
-
-# Owners of precompiled headers, which test programs of this mode reuse: testkit_pch, and testkit_pch_03
-# where the tests of a lab have more in common. Nothing of a learner's may come in: each program finds the
-# code under judgement by folders of its own. The first one stands before all else, because a first ./grade run waits
-# for it, and Ninja begins with what was named first.
-function(patina_pch target library)
-  add_library(${target} OBJECT EXCLUDE_FROM_ALL "${PATINA_TESTKIT}/pch.cpp")
-  target_link_libraries(${target} PRIVATE ${library} patina_mode patina_warnings Threads::Threads)
-  target_precompile_headers(${target} PRIVATE <testkit/catch.hpp> ${ARGN})
-  # Not through the compiler cache: that writes the new file beside the old one, which the compiler then
-  # finds and takes for the header it was asked to read. What changed would never come in.
-  set_target_properties(${target} PROPERTIES CXX_COMPILER_LAUNCHER "")
-endfunction()
-patina_pch(testkit_pch testkit_include)
 
 add_library(testkit_runner OBJECT EXCLUDE_FROM_ALL "${PATINA_TESTKIT}/runner_catch2_v${PATINA_CATCH2_MAJOR}.cpp")
 target_link_libraries(testkit_runner PRIVATE testkit_include patina_strict)
@@ -36,12 +22,12 @@ add_library(testkit STATIC EXCLUDE_FROM_ALL ${PATINA_TESTKIT_SOURCES})
 target_link_libraries(testkit PUBLIC testkit_include PRIVATE patina_mode patina_strict)
 set_target_properties(testkit PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)  # in two fifths of the time
 
-# What every test program is linked with, for the grader, which links mutants without CMake.
-set(common "$<TARGET_OBJECTS:testkit_runner>" "$<TARGET_FILE:testkit>")
+# What every test program is linked with (lab_tests.cmake).
+set(PATINA_TEST_LINK "$<TARGET_OBJECTS:testkit_runner>" "$<TARGET_FILE:testkit>")
 if(PATINA_CATCH2_LIBRARY)
-  list(APPEND common "${PATINA_CATCH2_LIBRARY}")
+  list(APPEND PATINA_TEST_LINK "${PATINA_CATCH2_LIBRARY}")
 endif()
-file(GENERATE OUTPUT "${CMAKE_BINARY_DIR}/testkit.link" CONTENT "\"$<JOIN:${common},\"\n\">\"\n")
+file(GENERATE OUTPUT "${CMAKE_BINARY_DIR}/testkit.link" CONTENT "\"$<JOIN:${PATINA_TEST_LINK},\"\n\">\"\n")
 
 # The schedule explorer and its fibers. It is optimised in every mode and never sanitized: it is not
 # what is judged, and switches stacks behind a sanitizer's back (it tells ASan so by itself). A
@@ -80,13 +66,4 @@ target_link_libraries(testkit_04 INTERFACE testkit)
 if(PATINA_CCACHE)
   set_target_properties(testkit_runner testkit testkit_explore testkit_sim testkit_03
                         PROPERTIES CXX_COMPILER_LAUNCHER "${PATINA_GIVEN_LAUNCHER}")
-endif()
-
-set(raft <testkit/raft/cluster.hpp> <testkit/raft/ensemble.hpp> <testkit/raft/print.hpp>)
-patina_pch(testkit_pch_03 testkit_03 ${raft})
-if(PATINA_MODE STREQUAL "plain")  # where what is simulated has options of its own
-  patina_pch(testkit_pch_03_sim testkit_03 ${raft})
-  patina_pch(testkit_pch_04_sim testkit_sim <testkit/check/isolation.hpp> <testkit/sim/swarm.hpp> <sstream>)
-  patina_pch(testkit_pch_05_sim testkit_sim <testkit/sim/run.hpp>)
-  set_target_properties(testkit_pch_03_sim testkit_pch_04_sim testkit_pch_05_sim PROPERTIES PATINA_IS_SIMULATED ON)
 endif()

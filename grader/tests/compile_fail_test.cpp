@@ -18,10 +18,6 @@ class FaultyTwin {
     const std::string test = "labs/01-ownership/tests/1a/compile/1a.02-copy.cpp";
     course_.folder.write(test, "// EXPECT: is not copied\n");
     course_.folder.write("program", "");
-    course_.folder.write("build/plain/compile_commands.json",
-                         R"([{"directory": "/", "file": ")" + (course_.folder / test).string() +
-                             R"(", "command": ")" + compiler().string() +
-                             R"( -o CMakeFiles/twins.dir/copy.cpp.o"}])");
   }
 
   TestResult judged_when_compiler_says(const std::string& words) const {
@@ -31,6 +27,7 @@ class FaultyTwin {
     Program program;
     program.target = "twins";
     program.built.program = course_.folder / "program";
+    program.built.command = {{compiler().string()}, "/"};
     TestResult result;
     result.verdict = Verdict::pass;
     judge_faulty_twin(course, Sanitize::none, program, *course.test("1a.02"), result);

@@ -4,7 +4,7 @@
 // The blank starter compiles without a warning, in every program that a learner's code is part of.
 // Hidden from the ordinary run: the stage `starter-warnings`, after `starter`, asks for it.
 #include <grader/course/manifest.hpp>
-#include <grader/engine/build/build.hpp>
+#include <grader/engine/build/recipe.hpp>
 #include <grader/engine/os/os.hpp>
 
 #include <catch2/catch.hpp>
@@ -51,9 +51,9 @@ std::vector<Compiled> units_of(const Course& course) {
           return one->flavour == flavour && !one->is_hidden;
         });
         if (test == tests.end()) continue;
-        const std::string target = program_name(lab, **test, Code::labs_on_labs);
+        CompileCommand command = read_recipe(root, Sanitize::none, lab, Tree::labs, flavour).compile;
         for (const fs::path& unit : units_of(course, task, flavour))
-          units.push_back({unit, compile_command(root, Sanitize::none, target, unit), {}});
+          units.push_back({unit, command, {}});
       }
   return units;
 }

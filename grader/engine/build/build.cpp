@@ -33,7 +33,7 @@ class NinjaProgress {
     while ((end = line_.find('\n')) != std::string::npos) {
       int done = 0;
       int total = 0;
-      if (std::sscanf(line_.c_str(), "[%d/%d]", &done, &total) == 2)
+      if (std::sscanf(line_.c_str(), "[%d/%d]", &done, &total) == 2 && progress_)
         progress_("build", done, total, "");
       line_.erase(0, end + 1);
     }
@@ -92,30 +92,18 @@ bool forget_what_is_stale(const fs::path& root, const fs::path& folder, BuildInp
   return changes.is_configuration || !is_configured(root, folder);
 }
 
-std::map<std::string, Built> build_targets(const fs::path& root, const fs::path& folder,
-                                           const std::vector<std::string>& targets, int jobs,
-                                           const Progress& progress, const Sandbox& sandbox) {
-  const std::vector<std::string> environment = build_environment(root, !sandbox.empty());
-  const os::Completed all = os::run_process({build_arguments(folder, targets, jobs), root,
-                                             environment, NinjaProgress(progress), sandbox});
-  std::map<std::string, Built> programs;
+BuildResult build_targets(const BuildFolder& folder, const std::vector<std::string>& targets,
+                          int jobs, const Progress& progress) {
+  const bool is_ok = folder.build_together(targets, jobs, progress).is_ok;
+  BuildResult result;
   for (const std::string& target : targets) {
-    Built built{all.status == 0, folder / "bin" / target, "", ""};
-    if (!built.is_ok) {  // ask for each by itself: those that are up to date answer at once
-      const os::Completed one = os::run_process(
-          {build_arguments(folder, {target}, jobs), root, environment, {}, sandbox});
-      built.is_ok = one.status == 0;
-      if (!built.is_ok) {
-        built.output = one.output;
-        built.trouble = trouble_in(one.output);
-        // A sandboxed compiler has its own limit, and no honest file comes near it.
-        if (!sandbox.empty() && built.trouble == say("machine.memory")) built.trouble.clear();
-        if (built.trouble.empty()) built.trouble = absent_need_in(root, one.output);
-      }
-    }
-    programs[target] = std::move(built);
+    Built& built = result.programs[target];
+    built.is_ok = true;
+    // Ask for each by itself: those that are up to date answer at once.
+    if (!is_ok) built = folder.build_together({target}, jobs);
+    built.program = folder.path / "bin" / target;
   }
-  return programs;
+  return result;
 }
 
 }  // namespace
@@ -149,6 +137,31 @@ BuildResult build(const fs::path& root, Sanitize sanitize, const std::vector<std
 BuildResult build_in(const fs::path& root, std::string_view mode,
                      const std::vector<std::string>& targets, int jobs, const Progress& progress,
                      const Sandbox& sandbox) {
+  return in_build_folder(root, mode, sandbox, progress, [&](const BuildFolder& folder) {
+    return build_targets(folder, targets, jobs, progress);
+  });
+}
+
+Built BuildFolder::build_together(const std::vector<std::string>& targets, int jobs,
+                                  const Progress& progress) const {
+  const os::Completed done =
+      os::run_process({build_arguments(path, targets, jobs), root,
+                       build_environment(root, !sandbox.empty()), NinjaProgress(progress), sandbox});
+  if (done.status == 0) return {true, {}, "", ""};
+  return {false, {}, done.output, trouble_of_build(root, done.output, sandbox)};
+}
+
+std::string trouble_of_build(const fs::path& root, const std::string& output,
+                             const Sandbox& sandbox) {
+  std::string trouble = trouble_in(output);
+  // A sandboxed compiler has its own limit, and no honest file comes near it.
+  if (!sandbox.empty() && trouble == say("machine.memory")) trouble.clear();
+  return trouble.empty() ? absent_need_in(root, output) : trouble;
+}
+
+BuildResult in_build_folder(const fs::path& root, std::string_view mode, const Sandbox& sandbox,
+                            const Progress& progress,
+                            const std::function<BuildResult(const BuildFolder&)>& work) {
   const fs::path folder = root / "build" / mode;
   if (const std::string trouble = trouble_with(folder); !trouble.empty())
     return not_configured(trouble, "");
@@ -165,21 +178,13 @@ BuildResult build_in(const fs::path& root, std::string_view mode,
     }
     inputs.begin();
     progress("build", 0, 0, "");
-    BuildResult result;
-    result.programs = build_targets(root, folder, targets, jobs, progress, sandbox);
+    BuildResult result = work({root, folder, sandbox});
     inputs.end();
     return result;
   } catch (const std::exception& error) {  // a record that can't be written, a file not ours
     const std::string trouble = trouble_in(error.what());
     return not_configured(trouble.empty() ? trouble_with(folder) : trouble, error.what());
   }
-}
-
-void redirect_includes(CompileCommand& command, const Course& course, const Lab& lab,
-                       const fs::path& source) {
-  const std::string original = "-I" + (course.root / "solutions" / lab.folder / "src").string();
-  std::replace(command.arguments.begin(), command.arguments.end(), original,
-               "-I" + source.string());
 }
 
 }  // namespace grader

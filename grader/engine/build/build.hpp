@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Step 3, build: test programs by name, in the build folder of one mode.
+// The build folder of one mode, and what CMake builds in it: libraries, apps and benches. The grader
+// compiles test programs itself (test_programs.hpp).
 //
 // Interface:
 //   program_name(lab, test, code)     "patina_01_labs_on_labs_1a_public_plain"
 //   build(root, sanitize, targets)    configures if need be, builds; says for each target how it
 //                                     went
+//   in_build_folder(root, .., work)   configures if need be, and does the work under the lock
+//   trouble_of_build(root, output)    a sentence, if the machine and not the code made a build fail
 //
 // Invariants: a target that fails costs only itself. Nothing is configured anew to choose a tree. A
 // program is made of the files that are there, whatever their times say (build_inputs.hpp).
@@ -18,6 +21,7 @@
 #include <grader/engine/os/os.hpp>
 
 #include <filesystem>
+#include <functional>
 #include <map>
 #include <string>
 #include <vector>
@@ -33,6 +37,10 @@ struct Built {
   std::filesystem::path program;
   std::string output;   // the compiler's, when it failed
   std::string trouble;  // a sentence, when it failed for the machine's sake and not for the code's
+  // Of a test's program:
+  CompileCommand command = {};                    // by which the test's file was compiled
+  std::vector<std::string> judged_objects = {};  // tests, and given code that sees the task's files
+  std::vector<std::string> other_objects = {};
 };
 
 struct BuildResult {
@@ -55,8 +63,21 @@ BuildResult build(const std::filesystem::path& root, Sanitize sanitize,
                   const std::vector<std::string>& targets, int jobs, const Progress& progress,
                   const Sandbox& sandbox = {});
 
-// Makes the command take the lab's solution from `source` instead of solutions/NN-name/src.
-void redirect_includes(CompileCommand& command, const Course& course, const Lab& lab,
-                       const std::filesystem::path& source);
+// A folder that is configured and locked.
+struct BuildFolder {
+  std::filesystem::path root;
+  std::filesystem::path path;
+  Sandbox sandbox;
+
+  Built build_together(const std::vector<std::string>& targets, int jobs,
+                       const Progress& progress = {}) const;
+};
+
+BuildResult in_build_folder(const std::filesystem::path& root, std::string_view mode,
+                            const Sandbox& sandbox, const Progress& progress,
+                            const std::function<BuildResult(const BuildFolder&)>& work);
+
+std::string trouble_of_build(const std::filesystem::path& root, const std::string& output,
+                             const Sandbox& sandbox);
 
 }  // namespace grader

@@ -9,23 +9,28 @@
 #pragma once
 
 #include <grader/course/manifest.hpp>
-#include <grader/engine/build/build.hpp>
+#include <grader/engine/build/test_programs.hpp>
 #include <grader/report/result.hpp>
 
-#include <filesystem>
+#include <deque>
 #include <string>
 #include <vector>
 
 namespace grader {
 
 struct Program {
-  std::string target;
+  std::string target;  // empty for a variant of the solution
   Code code = Code::labs_on_labs;
   Built built;
   std::vector<const Test*> tests;
-  std::vector<TestResult*> results;      // parallel to tests; owned by the caller
-  std::filesystem::path variant_source;  // instead of the solution's src/, when proving
-  Sandbox sandbox;                       // of its compiler and other tools, when judging strangers
+  std::vector<TestResult*> results;  // parallel to tests; owned by the caller
+  Sandbox sandbox;                   // of its compiler and other tools, when judging strangers
 };
+
+// Gives each program what build_tests() has said of its tests. A program whose tests have fared
+// differently becomes several.
+void take_built(const BuildResult& result, std::deque<Program>& programs);
+
+std::vector<WantedTest> wanted_by(const std::deque<Program>& programs);
 
 }  // namespace grader

@@ -23,6 +23,8 @@ bool is_done(const Course& course, const Request& request, const Task& task,
   question.choices.clear();
   question.wants_trace = false;
   question.keep_capsules = false;
+  question.wants_variables = false;
+  question.is_being_edited = false;
   for (const Test* test : course.tests_of(task))
     if (!test->is_hidden) question.tests.push_back(test);
   return judge(course, question, progress).exit == 0;

@@ -22,14 +22,12 @@ struct CompileOutcome {
   std::string output;
 };
 
-// Linking the twin anew gives its program a new time; until then the same outcome holds.
+// The path of the twin's program names all that it is made of: with the same, the outcome holds.
 class Memory {
  public:
   Memory(const fs::path& folder, const Program& program, const Test& test)
       : file_(folder / "compile-fail" / (program.target + "." + test.id)),
-        key_(
-            std::to_string(fs::last_write_time(program.built.program).time_since_epoch().count())) {
-  }
+        key_(program.built.program.string()) {}
 
   bool recall(CompileOutcome& outcome) const {
     std::ifstream stream(file_);
@@ -52,12 +50,9 @@ class Memory {
   std::string key_;
 };
 
-CompileOutcome compile_without_twin(const Course& course, Sanitize sanitize, const Program& program,
-                                    const Test& test, const fs::path& file) {
-  CompileCommand command = compile_command(course.root, sanitize, program.target, file);
+CompileOutcome compile_without_twin(const Program& program, const fs::path& file) {
+  CompileCommand command = program.built.command;
   if (command.arguments.empty()) return {-1, ""};
-  if (!program.variant_source.empty())
-    redirect_includes(command, course, course.lab_of(course.task_of(test)), program.variant_source);
   std::erase(command.arguments, "-DPATINA_TWIN");
   command.arguments.insert(command.arguments.end(), {"-fsyntax-only", file.string()});
   const os::Completed done =
@@ -103,9 +98,9 @@ void judge_faulty_twin(const Course& course, Sanitize sanitize, const Program& p
   const fs::path file = compile_test_file(course, test);
   const Memory memory(build_folder(course.root, sanitize), program, test);
   CompileOutcome outcome;
-  const bool is_variant = !program.variant_source.empty();  // built once, gone afterwards
+  const bool is_variant = program.target.empty();  // built once, gone afterwards
   if (is_variant || !memory.recall(outcome)) {
-    outcome = compile_without_twin(course, sanitize, program, test, file);
+    outcome = compile_without_twin(program, file);
     if (const std::string trouble = trouble_in(outcome.output); !trouble.empty()) {
       result.verdict = Verdict::grader_error;
       result.message = trouble;

@@ -23,6 +23,7 @@ std::string state_of_given(const Course& course) {
   for (const Lab& lab : course.labs)
     for (const fs::path& folder :
          {fs::path("labs") / lab.folder / "include", fs::path("labs") / lab.folder / "tests",
+          fs::path("labs") / lab.folder / "given", fs::path("labs") / lab.folder / "server",
           fs::path("solutions") / lab.folder / "src"})
       folders.push_back(folder);
   for (const fs::path& folder : folders) {

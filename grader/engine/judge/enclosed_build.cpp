@@ -21,20 +21,18 @@ Sandbox compiler_sandbox(const fs::path& root, bool sees_hidden) {
 
 }  // namespace
 
-BuildResult build_enclosed(const Course& course, const Request& request, int jobs,
-                           std::deque<Program>& programs, const Progress& progress) {
+BuildResult build_enclosed(const Course& course, TestBuild options, std::deque<Program>& programs,
+                           const Progress& progress) {
   fs::create_directories(course.root / "build");
+  options.is_repeated = false;
   BuildResult all;
   for (const bool is_hidden : {false, true}) {
-    const Sandbox sandbox = compiler_sandbox(course.root, is_hidden);
-    std::vector<std::string> targets;
-    for (Program& program : programs) {
-      if (program.tests.front()->is_hidden != is_hidden) continue;
-      program.sandbox = sandbox;
-      targets.push_back(program.target);
-    }
-    if (targets.empty()) continue;
-    BuildResult part = build(course.root, request.sanitize, targets, jobs, progress, sandbox);
+    options.sandbox = compiler_sandbox(course.root, is_hidden);
+    for (Program& program : programs)
+      if (program.tests.front()->is_hidden == is_hidden) program.sandbox = options.sandbox;
+    std::vector<WantedTest> wanted = wanted_by(programs);
+    std::erase_if(wanted, [&](const WantedTest& one) { return one.test->is_hidden != is_hidden; });
+    BuildResult part = build_tests(course, wanted, options, progress);
     if (!part.is_configured) return part;
     all.programs.merge(part.programs);
   }

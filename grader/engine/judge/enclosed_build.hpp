@@ -4,8 +4,8 @@
 // Builds programs of code that nobody trusts: every compiler runs in a sandbox.
 //
 // Interface:
-//   build_enclosed(course, request, jobs, programs, progress)   as build(); each program keeps the
-//                                                               sandbox that it was built in
+//   build_enclosed(course, options, programs, progress)   as build_tests(); each program keeps the
+//                                                         sandbox that it was built in
 //
 // REQUIRES: the course is a pristine copy (submission/pristine.hpp).
 // Invariant: a compiler sees the hidden tests only while it compiles them. The build system asks
@@ -19,7 +19,7 @@
 
 namespace grader {
 
-BuildResult build_enclosed(const Course& course, const Request& request, int jobs,
-                           std::deque<Program>& programs, const Progress& progress);
+BuildResult build_enclosed(const Course& course, TestBuild options, std::deque<Program>& programs,
+                           const Progress& progress);
 
 }  // namespace grader

@@ -134,19 +134,22 @@ int job_count(const Request& request) {
 bool build_all(const Course& course, const Request& request, std::deque<Program>& programs,
                const Progress& progress) {
   if (programs.empty()) return true;  // all refused, or skipped
-  std::vector<std::string> targets;
-  for (const Program& program : programs) targets.push_back(program.target);
-  const int jobs = job_count(request);
+  TestBuild options;
+  options.sanitize = request.sanitize;
+  options.jobs = job_count(request);
+  options.wants_variables = request.wants_variables;
+  options.is_repeated = request.is_being_edited && request.tree == Tree::labs &&
+                        request.tests.front()->task == request.tests.back()->task;
   const BuildResult built = request.is_untrusted
-                                ? build_enclosed(course, request, jobs, programs, progress)
-                                : build(course.root, request.sanitize, targets, jobs, progress);
+                                ? build_enclosed(course, options, programs, progress)
+                                : build_tests(course, wanted_by(programs), options, progress);
   if (!built.is_configured) {
     for (Program& program : programs) blame_machine(built.trouble, built.output, program);
     return false;
   }
+  take_built(built, programs);
   for (Program& program : programs) {
-    program.built = built.programs.at(program.target);
-    if (program.built.is_ok && request.is_untrusted) refuse_symbols(course, request, program);
+    if (program.built.is_ok && request.is_untrusted) refuse_symbols(course, program);
     if (program.built.is_ok || program.results.front()->verdict == Verdict::refused) continue;
     if (program.built.trouble.empty())
       blame_build(course, request.tree, program);

@@ -71,34 +71,20 @@ std::string rule_of(char type, std::string_view name) {
   return is_foreign ? "foreign-symbol" : "";
 }
 
-// What drives the learner's code in a simulator is compiled beside the program (cmake/lab.cmake).
-std::vector<std::string> subjects_of(const Course& course, const Request& request,
-                                     const Program& program) {
-  const Task& task = course.task_of(*program.tests.front());
-  const std::string code =
-      "patina_" + course.lab_of(task).id + "_" + std::string(to_string(program.code));
-  const bool is_simulated =
-      program.tests.front()->flavour == Flavour::sim && request.sanitize == Sanitize::none;
-  const std::string end = is_simulated ? "_subject_sim.dir" : "_subject.dir";
-  const std::string around = "_surroundings.dir";
-  return {code + end, code + "_" + task.id + end, code + around, code + "_" + task.id + around};
-}
-
-// The objects of the program, and those of the learner's libraries if the code has a .cpp.
-std::vector<std::string> objects_of(const Course& course, const Request& request,
-                                    const Program& program) {
-  const fs::path folder = build_folder(course.root, request.sanitize) / "CMakeFiles";
-  std::vector<fs::path> parts = {folder / (program.target + ".dir")};
-  for (const std::string& subject : subjects_of(course, request, program))
-    parts.push_back(folder / subject);
-  for (const Lab& lab : course.labs)
-    parts.push_back(folder /
-                    ("patina_" + lab.id + "_" + std::string(to_string(program.code)) + ".dir"));
-  std::vector<std::string> objects;
-  for (const fs::path& part : parts)
-    for (const fs::path& file : files_under(part))
-      if (file.extension() == ".o") objects.push_back(file.string());
-  return objects;
+// The testkit's parts for labs 04 and 05 are compiled with the learner's code, and define names of
+// the testkit. A second definition of such a name does not link, unless the first is inline: so the
+// name passes only where no object has it as a weak symbol.
+void excuse_given_symbols(std::vector<ForeignSymbol>& found, std::string_view whole_listing) {
+  std::erase_if(found, [&](const ForeignSymbol& symbol) {
+    std::string_view name = symbol.name;
+    for (const std::string_view start : {"_Z", "N", "K"})
+      if (name.starts_with(start)) name.remove_prefix(start.size());
+    const auto is_inline = [&](const char* type) {
+      return has(whole_listing, type + symbol.name + "\n");
+    };
+    return (name.starts_with("7testkit4mvcc") || name.starts_with("7testkit7cluster")) &&
+           !is_inline(" W ") && !is_inline(" V ") && !is_inline(" u ");
+  });
 }
 
 GateFinding finding_for(const Course& course, const ForeignSymbol& symbol) {
@@ -141,24 +127,37 @@ std::vector<ForeignSymbol> foreign_symbols(std::string_view listing,
   return found;
 }
 
-void refuse_symbols(const Course& course, const Request& request, Program& program) {
-  const std::vector<std::string> objects = objects_of(course, request, program);
+void refuse_symbols(const Course& course, Program& program) {
   const Lab& lab = course.lab_of(course.task_of(*program.tests.front()));
-  const auto list = [&](std::vector<std::string> words) {
-    words.insert(words.end(), objects.begin(), objects.end());
+  const std::vector<std::string>& objects = program.built.judged_objects;
+  const auto list = [&](std::vector<std::string> words, const std::vector<std::string>& files) {
+    words.insert(words.end(), files.begin(), files.end());
     return os::run_process({words, course.root, {"LC_ALL=C"}, {}, program.sandbox});
   };
-  const os::Completed listed = list({"nm", "--extern-only"});
-  if (listed.status != 0 || objects.empty()) {  // nobody could look at it, so it is not run
+  const os::Completed listed = list({"nm", "--extern-only"}, objects);
+  const os::Completed others = program.built.other_objects.empty()
+                                   ? os::Completed{0, ""}
+                                   : list({"nm", "--extern-only"}, program.built.other_objects);
+  if (listed.status != 0 || others.status != 0 || objects.empty()) {  // so it is not run
     program.built.is_ok = false;
     program.built.trouble = say("engine.not-run");
     program.built.output = listed.output;
     return;
   }
-  if (foreign_symbols(listed.output, lab.permits).empty()) return;
+  const auto foreign_in = [&](const std::string& listing) {
+    std::vector<ForeignSymbol> found = foreign_symbols(listing, lab.permits);
+    excuse_given_symbols(found, listed.output + others.output);
+    return found;
+  };
+  // The rest of the given code calls the system and is the testkit, but may see earlier tasks.
+  std::vector<ForeignSymbol> elsewhere = foreign_symbols(others.output, lab.permits);
+  std::erase_if(elsewhere, [](const ForeignSymbol& symbol) {
+    return symbol.rule != "foreign-symbol" || has(symbol.name, "7testkit");
+  });
+  if (foreign_in(listed.output).empty() && elsewhere.empty()) return;
   program.built.is_ok = false;
   // Asked for places, nm reads all that is there for a debugger, which takes long.
-  const auto found = foreign_symbols(list({"nm", "-l", "--extern-only"}).output, lab.permits);
+  const auto found = foreign_in(list({"nm", "-l", "--extern-only"}, objects).output);
   const ForeignSymbol first = found.empty() ? ForeignSymbol{"foreign-symbol", "", "", 0} : found[0];
   for (TestResult* result : program.results) refuse_test(*result, finding_for(course, first));
 }

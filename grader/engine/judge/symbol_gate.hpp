@@ -10,7 +10,7 @@
 // Interface:
 //   foreign_symbols(listing, permits)    those in the output of `nm -l`, with the rule that each
 //                                        breaks; not of the rules that the lab permits
-//   refuse_symbols(course, .., program)  REFUSED for the tests of a program that has one; it is
+//   refuse_symbols(course, program)      REFUSED for the tests of a program that has one; it is
 //                                        then not run
 //
 // The labs' code is headers, so it lies in the tests' own objects: what the tests define themselves
@@ -35,6 +35,6 @@ struct ForeignSymbol {
 
 std::vector<ForeignSymbol> foreign_symbols(std::string_view listing,
                                            const std::vector<std::string>& permits = {});
-void refuse_symbols(const Course& course, const Request& request, Program& program);
+void refuse_symbols(const Course& course, Program& program);
 
 }  // namespace grader

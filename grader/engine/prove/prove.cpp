@@ -96,11 +96,21 @@ std::vector<std::string> failures_of_solution(const Course& course, const ProveR
   return failures;
 }
 
+// A task's precompiled header pays from its third mutant on.
+TestBuild variant_of(const ProveRequest& request, const std::string& task,
+                     const std::filesystem::path& source) {
+  TestBuild options;
+  options.variant = source;
+  options.is_repeated = std::count_if(request.mutants.begin(), request.mutants.end(),
+                                      [&](const Mutant& one) { return one.task == task; }) >= 3;
+  return options;
+}
+
 // Runs `tests` against a variant. A program that does not compile gives BUILD for its tests.
-std::vector<TestResult> run_variant(const Course& course, Sanitize sanitize,
-                                    const std::filesystem::path& source,
+std::vector<TestResult> run_variant(const Course& course, Sanitize sanitize, TestBuild variant,
                                     const std::vector<const Test*>& tests) {
-  std::deque<Program> programs = build_variant(course, sanitize, source, tests);
+  variant.sanitize = sanitize;
+  std::deque<Program> programs = build_variant(course, variant, tests);
   Request request;
   request.tree = Tree::solutions;
   request.sanitize = sanitize;
@@ -121,7 +131,6 @@ std::vector<TestResult> run_variant(const Course& course, Sanitize sanitize,
         result.message = program.built.output.substr(0, 2000);
       }
     }
-    std::filesystem::remove(program.built.program);
     results.insert(results.end(), own.begin(), own.end());
   }
   return results;
@@ -178,7 +187,7 @@ void judge_mutant(const std::vector<TestResult>& results, MutantProof& proof) {
 
 // Every test of the task against the mutant, in every mode: its row of the kill matrix. What did
 // not come to a judgement (no memory for the compiler, say) is no row.
-void fill_row(const Course& course, const std::filesystem::path& source, MutantProof& proof) {
+void fill_row(const Course& course, const TestBuild& source, MutantProof& proof) {
   for (const Sanitize sanitize : all_modes) {
     std::vector<std::string>& failed = proof.row[sanitize];
     for (const TestResult& result :
@@ -194,7 +203,7 @@ void fill_row(const Course& course, const std::filesystem::path& source, MutantP
 }
 
 // How many seeds do the task's other simulated tests take to see the mutant?
-void count_seeds(const Course& course, const std::filesystem::path& source, MutantProof& proof) {
+void count_seeds(const Course& course, const TestBuild& source, MutantProof& proof) {
   for (const TestResult& result :
        run_variant(course, Sanitize::none, source, simulated_for(course, proof.mutant.task)))
     note_seeds(result, proof);
@@ -207,7 +216,7 @@ MutantProof prove_mutant(const Course& course, const Mutant& mutant, const Prove
   std::vector<const Test*> tests;
   for (const std::string& id : mutant.killed_by) tests.push_back(course.test(id));
   try {
-    const auto source = make_mutant_source(course, mutant);
+    const TestBuild source = variant_of(request, mutant.task, make_mutant_source(course, mutant));
     judge_mutant(run_variant(course, mode_of(mutant), source, tests), proof);
     if (request.is_full) fill_row(course, source, proof);
     if (request.counts_seeds && !request.is_full) count_seeds(course, source, proof);
@@ -220,12 +229,14 @@ MutantProof prove_mutant(const Course& course, const Mutant& mutant, const Prove
   return proof;
 }
 
-AlternateProof prove_alternate(const Course& course, const Alternate& alternate, bool is_full) {
+AlternateProof prove_alternate(const Course& course, const Alternate& alternate,
+                               const ProveRequest& request) {
   const auto start = Clock::now();
   AlternateProof proof{alternate, false, {}, "", 0};
-  const auto source = make_alternate_source(course, alternate);
+  const TestBuild source =
+      variant_of(request, alternate.task, make_alternate_source(course, alternate));
   for (const Sanitize sanitize : all_modes) {
-    if (!is_full && sanitize != Sanitize::none) continue;
+    if (!request.is_full && sanitize != Sanitize::none) continue;
     for (const TestResult& result :
          run_variant(course, sanitize, source, tests_for(course, alternate.task, sanitize))) {
       if (result.verdict == Verdict::pass) continue;
@@ -272,7 +283,7 @@ ProveResult prove(const Course& course, const ProveRequest& request, const Progr
         result.mutants[i] = prove_mutant(course, request.mutants[i], request);
       else
         result.alternates[other] =
-            prove_alternate(course, request.alternates[other], request.is_full);
+            prove_alternate(course, request.alternates[other], request);
       const std::lock_guard lock(mutex);
       progress("prove", ++done, static_cast<int>(total),
                is_mutant ? request.mutants[i].id : request.alternates[other].id);

@@ -1,0 +1,94 @@
+# SPDX-License-Identifier: Apache-2.0
+# Copyright The Patina Authors
+
+# How a lab's tests are compiled and linked. The grader does the work (engine/build/test_programs.hpp), because
+# what it compiles depends on the tests that were asked for and on the file that is being edited. For each tree and
+# flavour, patina_lab_tests declares:
+#
+#   patina_01_<tree>_<flavour>           a target that is never built. compile_commands.json has its options, for the
+#                                        grader and for editors
+#   recipes/patina_01_<tree>_<flavour>   the rest, a word on each line (engine/build/recipe.hpp)
+#
+# A test's flavour is the folder its unit stands in: tests/2a/ plain, else tests/2a/FLAVOUR/. Real
+# threads are what ThreadSanitizer watches; explore means fibers under the explorer and
+# -DPATINA_EXPLORE. Of a compile test the twin is built.
+#
+# A .cpp file directly under tests/ is part of each of the lab's programs. In lab 03 subject.cpp and surroundings.cpp
+# make what the testkit asks for out of the code under judgement.
+
+# What comes before every unit, precompiled. A learner's file that forgets one of these compiles in all tasks alike.
+set(PATINA_PRELUDE testkit/catch.hpp algorithm array chrono coroutine cstring deque functional limits list map memory
+    numeric optional set span sstream string tuple unordered_map utility variant vector)
+set(PATINA_PRELUDE_03 testkit/raft/cluster.hpp testkit/raft/ensemble.hpp testkit/raft/print.hpp)
+
+function(patina_lab_tests name id)
+  set(public "${CMAKE_SOURCE_DIR}/labs/${name}/tests")
+  set(hidden "${CMAKE_SOURCE_DIR}/grader/hidden/${name}")
+  file(GLOB subjects "${public}/*.cpp")
+  foreach(flavour plain compile threads explore sim process)
+    set(folder "*/${flavour}")
+    if(flavour STREQUAL "plain")
+      set(folder "*")
+    endif()
+    file(GLOB units "${public}/${folder}/*.cpp" "${hidden}/${folder}/*.cpp")
+    set(libraries testkit)
+    if(flavour STREQUAL "explore")
+      list(PREPEND libraries testkit_explore)
+    elseif(flavour STREQUAL "sim" OR subjects)
+      list(PREPEND libraries testkit_sim)
+    endif()
+    if(subjects)
+      list(PREPEND libraries testkit_${id})
+    endif()
+    foreach(tree labs solutions)
+      set(target patina_${id}_${tree}_${flavour})
+      add_library(${target} OBJECT EXCLUDE_FROM_ALL "${PATINA_TESTKIT}/pch.cpp")
+      if(tree STREQUAL "labs")
+        target_sources(${target} PRIVATE ${units})
+      endif()
+      target_link_libraries(${target} PRIVATE patina_${id}_${tree}_on_${tree} ${libraries} Threads::Threads)
+      if(flavour STREQUAL "compile")
+        target_compile_definitions(${target} PRIVATE PATINA_TWIN)
+      elseif(flavour STREQUAL "sim")
+        set_target_properties(${target} PROPERTIES PATINA_IS_SIMULATED ON)
+      endif()
+      patina_write_recipe(${target} ${id} "${libraries}")
+    endforeach()
+  endforeach()
+endfunction()
+
+function(patina_write_recipe target id libraries)
+  set(prelude ${PATINA_PRELUDE} ${PATINA_PRELUDE_${id}})
+  set(precompile "")
+  if(CMAKE_CXX_COMPILER_ID MATCHES "Clang")  # its key, and not a file's time, says whether a header is up to date
+    set(precompile -fpch-instantiate-templates -Xclang -fno-pch-timestamp)
+  endif()
+  separate_arguments(link UNIX_COMMAND "${CMAKE_CXX_FLAGS} ${CMAKE_EXE_LINKER_FLAGS}")
+  get_target_property(of_mode patina_mode INTERFACE_LINK_OPTIONS)
+  if(of_mode)
+    list(APPEND link ${of_mode})
+  endif()
+  list(APPEND link "$<TARGET_OBJECTS:testkit_runner>")
+  foreach(library ${libraries})
+    list(APPEND link "$<TARGET_FILE:${library}>")
+  endforeach()
+  list(APPEND link ${PATINA_CATCH2_LIBRARY} -pthread)
+  if("testkit_explore" IN_LIST libraries)
+    list(APPEND link "${PATINA_BOOST_CONTEXT}")
+  endif()
+  if(id STRGREATER_EQUAL "04")
+    list(APPEND link "$<TARGET_FILE:SQLite::SQLite3>")
+  endif()
+  set(lines "target testkit_runner")
+  set(fast-link ${PATINA_FAST_LINK})
+  foreach(library ${libraries})
+    list(APPEND lines "target ${library}")
+  endforeach()
+  foreach(kind prelude precompile link fast-link)
+    foreach(word ${${kind}})
+      list(APPEND lines "${kind} ${word}")
+    endforeach()
+  endforeach()
+  list(JOIN lines "\n" lines)
+  file(GENERATE OUTPUT "${CMAKE_BINARY_DIR}/recipes/${target}" CONTENT "${lines}\n")
+endfunction()

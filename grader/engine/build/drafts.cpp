@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <grader/course/sources.hpp>
+#include <grader/engine/build/drafts.hpp>
+
+#include <algorithm>
+
+namespace grader {
+namespace fs = std::filesystem;
+
+bool is_listed(const SourceList& files, const SourceFile* file) {
+  return std::find(files.begin(), files.end(), file) != files.end();
+}
+
+UnitPlanner& Drafter::planner_for(const Lab& lab, const Task* task, Code code) {
+  return planners_
+      .try_emplace({task == nullptr ? lab.id : task->id, code}, course_, lab, task, code, options_,
+                   files_)
+      .first->second;
+}
+
+void Drafter::find_files(const std::vector<WantedTest>& tests) {
+  std::set<const Lab*> labs;
+  for (const WantedTest& wanted : tests)
+    labs.insert(&course_.lab_of(course_.task_of(*wanted.test)));
+  for (const Lab* lab : labs)
+    for (const SourceTest& source : scan_tests(course_.root, {*lab}).tests)
+      with_tests_.insert(file_of_[source.id] = files_.find((course_.root / source.file).string()));
+}
+
+std::list<Draft> Drafter::draft(const std::vector<WantedTest>& tests) {
+  find_files(tests);
+  std::list<Draft> drafts;
+  const bool is_one_task = tests.front().test->task == tests.back().test->task;
+  std::map<std::string, std::pair<Draft*, WantedTest>> by_name;
+  for (const WantedTest& wanted : tests) {
+    const Test& test = *wanted.test;
+    const SourceFile* const file = file_of_[test.id];
+    if (file == nullptr) continue;
+    const Task& task = course_.task_of(test);
+    const Lab& lab = course_.lab_of(task);
+    const bool is_whole = wanted.code == Code::solutions_on_solutions && !is_one_task;
+    const std::string name =
+        is_whole ? "patina_" + lab.id + "_solutions_" + std::string(to_string(test.flavour))
+                 : program_name(lab, test, wanted.code);
+    Draft*& draft = by_name.try_emplace(name, nullptr, wanted).first->second.first;
+    if (draft == nullptr) {
+      draft = &drafts.emplace_back();
+      draft->planner = &planner_for(lab, is_whole ? nullptr : &task, wanted.code);
+      draft->flavour = test.flavour;
+      draft->name = name;
+      draft->is_learners = wanted.code != Code::solutions_on_solutions;
+    }
+    if (is_listed(draft->files, file)) continue;
+    draft->files.push_back(file);
+    for (const SourceFile* beside : draft->planner->files_in(fs::path(file->path).parent_path())) {
+      draft->has_several_files = draft->has_several_files || beside != file;
+      if (!with_tests_.contains(beside) && !is_listed(draft->helpers, beside))
+        draft->helpers.push_back(beside);
+    }
+  }
+  for (auto& [name, entry] : by_name) widen_to_what_is_built(*entry.first, entry.second);
+  return drafts;
+}
+
+// After a whole task or lab, a few of its tests need no compiler.
+void Drafter::widen_to_what_is_built(Draft& draft, const WantedTest& first) {
+  const auto is_built = [&](UnitPlanner& planner, const std::vector<fs::path>& folders) {
+    Draft wider = draft;
+    wider.planner = &planner;
+    wider.files.clear();
+    for (const fs::path& folder : folders)
+      for (const SourceFile* file : planner.files_in(folder))
+        if (with_tests_.contains(file)) wider.files.push_back(file);
+    for (const SourceFile* file : draft.files)
+      if (!is_listed(wider.files, file)) return false;
+    plan(wider);
+    for (const Unit& unit : wider.units)
+      if (!store_.has(unit)) return false;
+    draft = wider;
+    return true;
+  };
+  const Task& task = course_.task_of(*first.test);
+  const Lab& lab = course_.lab_of(task);
+  if (!draft.is_learners && options_.variant.empty()) {
+    std::vector<fs::path> folders;
+    for (const Task& each : lab.tasks)
+      for (const bool is_hidden : {false, true})
+        folders.push_back(test_folder(course_, each, is_hidden, draft.flavour));
+    if (is_built(planner_for(lab, nullptr, first.code), folders)) return;
+  }
+  is_built(*draft.planner, {test_folder(course_, task, first.test->is_hidden, draft.flavour)});
+}
+
+void Drafter::plan(Draft& draft) {
+  SourceList files = draft.files;
+  std::sort(files.begin(), files.end(), [](auto* a, auto* b) { return a->path < b->path; });
+  files.insert(files.end(), draft.helpers.begin(), draft.helpers.end());
+  joining_.alone.insert(draft.helpers.begin(), draft.helpers.end());
+  draft.units = draft.planner->plan(draft.flavour, files, joining_);
+}
+
+void Drafter::join_less(const Unit& unit) {
+  const bool is_one_folder = fs::path(unit.files.front()->path).parent_path() ==
+                             fs::path(unit.files.back()->path).parent_path();
+  (is_one_folder ? joining_.alone : joining_.by_folder)
+      .insert(unit.files.begin(), unit.files.end());
+}
+
+}  // namespace grader

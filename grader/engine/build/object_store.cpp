@@ -1,0 +1,278 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <grader/course/sha256.hpp>
+#include <grader/course/text.hpp>
+#include <grader/engine/build/object_store.hpp>
+
+#include <fmt/format.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <atomic>
+#include <chrono>
+#include <map>
+#include <mutex>
+#include <set>
+#include <utility>
+
+namespace grader {
+namespace fs = std::filesystem;
+namespace {
+
+constexpr std::uintmax_t stored_bytes_max = std::uintmax_t{1} << 30;  // of objects and programs
+constexpr std::size_t precompiled_headers_max = 8;                    // each has 100 to 250 MB
+constexpr auto recent_use = std::chrono::minutes(10);  // a grader may still be running it
+
+std::mutex& mutex_of_entry(const fs::path& entry) {
+  static std::mutex mutex;
+  static std::map<std::string, std::mutex> mutexes;
+  const std::lock_guard lock(mutex);
+  return mutexes[entry.string()];
+}
+
+// A name that no other thread or process has, and that no lookup asks for.
+std::string unique_name() {
+  static std::atomic<int> count{0};
+  return fmt::format("{}-{}-{}", ::getpid(),
+                     std::chrono::system_clock::now().time_since_epoch().count(), ++count);
+}
+
+// A folder for one run of a tool.
+class Workbench {
+ public:
+  explicit Workbench(const fs::path& store) : path_(store / "work" / unique_name()) {
+    fs::create_directories(path_);
+  }
+  Workbench(const Workbench&) = delete;
+  Workbench& operator=(const Workbench&) = delete;
+  ~Workbench() {
+    std::error_code ignored;
+    fs::remove_all(path_, ignored);
+  }
+  std::string operator/(const std::string& name) const { return (path_ / name).string(); }
+
+ private:
+  fs::path path_;
+};
+
+// Returns whether the entry is there.
+bool mark_used(const fs::path& entry) {
+  std::error_code absent;
+  fs::last_write_time(entry, fs::file_time_type::clock::now(), absent);
+  return !absent;
+}
+
+void store_entry(const fs::path& made, const fs::path& entry) {
+  fs::create_directories(entry.parent_path());
+  fs::rename(made, entry);
+}
+
+// The words of a rule of make, which the compiler has written for the target "unit".
+std::vector<std::string> prerequisites_in(const std::string& rule) {
+  std::vector<std::string> words(1);
+  for (std::size_t i = rule.find(':') + 1; i < rule.size(); ++i) {
+    const std::string_view pair = std::string_view(rule).substr(i, 2);
+    if (pair == "\\ " || pair == "\\#" || pair == "$$")
+      words.back() += rule[++i];
+    else if (rule[i] != ' ' && rule[i] != '\n' && pair != "\\\n")
+      words.back() += rule[i];
+    else if (!words.back().empty())
+      words.emplace_back();
+  }
+  if (words.back().empty()) words.pop_back();
+  return words;
+}
+
+// Did the compiler read what the key was made of? What is in the build folder is the grader's own.
+bool was_read_as_keyed(const std::string& rule_file, const SourceList& closure,
+                       const fs::path& folder) {
+  std::set<std::string> keyed;
+  for (const SourceFile* file : closure) {
+    if (!is_unchanged(*file)) return false;
+    keyed.insert(file->path);
+  }
+  if (!fs::exists(rule_file)) return false;
+  const std::string own = (folder / "store/").string();
+  const std::vector<std::string> read = prerequisites_in(read_text(rule_file));
+  return std::all_of(read.begin(), read.end(), [&](const std::string& file) {
+    return keyed.contains(file) || file.starts_with(own) ||
+           keyed.contains((folder / file).lexically_normal().string()) ||
+           has(file, "/overlay/");  // clang names those that a precompiled header was made with
+  });
+}
+
+struct StoredEntry {
+  fs::path path;
+  fs::file_time_type used;
+  std::uintmax_t bytes = 0;
+};
+
+std::vector<StoredEntry> newest_first(const std::vector<fs::path>& files) {
+  std::vector<StoredEntry> entries;
+  for (const fs::path& file : files) {
+    std::error_code gone;
+    StoredEntry entry{file, fs::last_write_time(file, gone), fs::file_size(file, gone)};
+    if (!gone) entries.push_back(std::move(entry));
+  }
+  std::sort(entries.begin(), entries.end(), [](auto& a, auto& b) { return a.used > b.used; });
+  return entries;
+}
+
+// A compiler that misses a precompiled header reads the header itself, so any may go at any time.
+void trim_precompiled(const fs::path& folder) {
+  std::vector<fs::path> files = files_under(folder);
+  std::erase_if(files, [](const fs::path& file) { return file.extension() != ".gch"; });
+  const std::vector<StoredEntry> entries = newest_first(files);
+  std::error_code gone;
+  for (std::size_t i = precompiled_headers_max; i < entries.size(); ++i)
+    fs::remove(entries[i].path, gone);
+}
+
+std::string program_key(const std::vector<std::string>& objects, const Recipe& recipe) {
+  Sha256 hash;
+  for (const std::string& object : objects) hash.add(object + "\n");
+  for (const std::string& word : recipe.link) {
+    struct stat about {};
+    if (word.starts_with('/')) ::stat(word.c_str(), &about);
+    hash.add(fmt::format("{} {} {} {}\n", word, about.st_size, about.st_ctim.tv_sec,
+                         about.st_ctim.tv_nsec));
+  }
+  return hash.hex().substr(0, 32);
+}
+
+}  // namespace
+
+ObjectStore::ObjectStore(fs::path folder, const TestBuild& options)
+    : folder_(std::move(folder)),
+      shared_(folder_ / "store"),
+      own_(options.variant.empty() ? shared_ : options.variant.parent_path() / "store"),
+      sandbox_(options.sandbox) {}
+
+os::Completed ObjectStore::run(const std::vector<std::string>& arguments) const {
+  // Gettext asks LANGUAGE first, even where LC_ALL is C.UTF-8.
+  std::vector<std::string> environment = {"LC_ALL=C.UTF-8", "LANGUAGE="};
+  if (!sandbox_.empty()) environment.insert(environment.end(), {"HOME=/tmp", "TMPDIR=/tmp"});
+  return os::run_process({arguments, folder_, environment, {}, sandbox_});
+}
+
+fs::path ObjectStore::entry_of(const Unit& unit) const {
+  return (unit.sees_task ? own_ : shared_) / "objects" / (unit.key + ".o");
+}
+
+bool ObjectStore::has(const Unit& unit) const { return fs::exists(entry_of(unit)); }
+
+fs::path ObjectStore::header_of(const Prelude& prelude) const {
+  fs::path header = shared_ / "preludes" / (prelude.key + ".hpp");
+  const std::lock_guard lock(mutex_of_entry(header));  // waits for whoever precompiles it
+  if (!fs::exists(header)) {
+    const Workbench bench(shared_);
+    write_text(bench / "prelude.hpp", prelude.text);
+    store_entry(bench / "prelude.hpp", header);
+  }
+  return header;
+}
+
+// If it fails, so do the units that include it, and they tell why.
+void ObjectStore::precompile(const Prelude& prelude) const {
+  const fs::path header = header_of(prelude);
+  const fs::path entry = header.string() + ".gch";
+  const std::lock_guard lock(mutex_of_entry(header));
+  if (mark_used(entry)) return;
+  const Workbench bench(shared_);
+  const Recipe& recipe = prelude.toolchain->recipe;
+  std::vector<std::string> words = recipe.compile.arguments;
+  words.insert(words.end(), recipe.precompile.begin(), recipe.precompile.end());
+  words.insert(words.end(), {"-MMD", "-MT", "unit", "-MF", bench / "read", "-x", "c++-header",
+                             header.string(), "-o", bench / "made"});
+  if (run(words).status != 0 || !was_read_as_keyed(bench / "read", prelude.closure, folder_))
+    return;
+  store_entry(bench / "made", entry);
+  trim_precompiled(entry.parent_path());
+}
+
+CompileCommand ObjectStore::command_for(const Unit& unit) const {
+  CompileCommand command = unit.toolchain->recipe.compile;
+  const std::string task = unit.task == nullptr ? "" : header_of(*unit.task).string();
+  if (task.empty() || !mark_used(task + ".gch")) {
+    const std::string base = header_of(*unit.base).string();
+    mark_used(base + ".gch");
+    command.arguments.insert(command.arguments.end(), {"-include", base});
+  }
+  if (!task.empty()) command.arguments.insert(command.arguments.end(), {"-include", task});
+  return command;
+}
+
+Artifact ObjectStore::compile(const Unit& unit) const {
+  fs::path entry = entry_of(unit);
+  const std::lock_guard lock(mutex_of_entry(entry));
+  if (mark_used(entry)) return {true, entry, ""};
+  const Workbench bench(shared_);
+  const std::string source = unit.is_one_file() ? unit.files.front()->path : bench / "joined.cpp";
+  if (!unit.is_one_file()) write_text(source, text_of(unit));
+  std::vector<std::string> words = command_for(unit).arguments;
+  words.insert(words.end(),
+               {"-MMD", "-MT", "unit", "-MF", bench / "read", "-c", source, "-o", bench / "made"});
+  const os::Completed done = run(words);
+  if (done.status != 0) return {false, {}, done.output};
+  SourceList read = (unit.task == nullptr ? unit.base : unit.task)->closure;
+  read.insert(read.end(), unit.closure.begin(), unit.closure.end());
+  if (!was_read_as_keyed(bench / "read", read, folder_))
+    entry.replace_filename(unique_name() + ".o");
+  store_entry(bench / "made", entry);
+  return {true, entry, ""};
+}
+
+Artifact ObjectStore::link(const std::string& name, const Recipe& recipe,
+                           const std::vector<std::string>& objects,
+                           const std::vector<std::string>& archived) const {
+  std::vector<std::string> all = objects;
+  all.insert(all.end(), archived.begin(), archived.end());
+  const fs::path entry = own_ / "programs" / program_key(all, recipe) / name;
+  const std::lock_guard lock(mutex_of_entry(entry));
+  if (mark_used(entry)) return {true, entry, ""};
+  const Workbench bench(shared_);
+  std::vector<std::string> words = {recipe.compile.arguments.front(), "-o", bench / "made"};
+  words.insert(words.end(), objects.begin(), objects.end());
+  if (!archived.empty()) {
+    std::vector<std::string> pack = {"ar", "qcs", bench / "added.a"};
+    pack.insert(pack.end(), archived.begin(), archived.end());
+    if (const os::Completed done = run(pack); done.status != 0) return {false, {}, done.output};
+    words.push_back(bench / "added.a");
+  }
+  words.insert(words.end(), recipe.link.begin(), recipe.link.end());
+  std::vector<std::string> fast = words;
+  fast.insert(fast.end(), recipe.fast_link.begin(), recipe.fast_link.end());
+  os::Completed done = run(fast);
+  // The system's linker has the last word: reports read its messages.
+  if (done.status != 0 && !recipe.fast_link.empty()) done = run(words);
+  if (done.status != 0) return {false, {}, done.output};
+  store_entry(bench / "made", entry);
+  return {true, entry, ""};
+}
+
+// A proof that runs beside this grader holds no lock, but it is never in a sandbox.
+void ObjectStore::forget_unfinished() const {
+  const auto recently = fs::file_time_type::clock::now() - std::chrono::hours(1);
+  std::error_code ignored;
+  for (const auto& entry : fs::directory_iterator(shared_ / "work", ignored))
+    if (!sandbox_.empty() || entry.last_write_time(ignored) < recently)
+      fs::remove_all(entry.path(), ignored);
+}
+
+void ObjectStore::trim() const {
+  std::vector<fs::path> files = files_under(shared_ / "objects");
+  for (fs::path& program : files_under(shared_ / "programs")) files.push_back(std::move(program));
+  const auto recently = fs::file_time_type::clock::now() - recent_use;
+  std::uintmax_t bytes = 0;
+  for (const StoredEntry& entry : newest_first(files)) {
+    bytes += entry.bytes;
+    if (bytes <= stored_bytes_max || entry.used > recently) continue;
+    std::error_code kept;
+    fs::remove(entry.path, kept);
+    fs::remove(entry.path.parent_path(), kept);  // a program's own folder
+  }
+}
+
+}  // namespace grader

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// Objects, precompiled headers and programs of a build folder, each under the key of what it is
+// made of (unit.hpp). What is there is never compiled again, and never out of date.
+//
+// Interface:
+//   ObjectStore store(folder, options)
+//   store.has(unit)                  is its object there?
+//   store.precompile(prelude)        makes its precompiled header, unless that is there
+//   store.compile(unit)              its object, or the compiler's complaint
+//   store.link(name, recipe, ..)     a program, or the linker's complaint
+//   store.command_for(unit)          the unit's command, without its file and its output
+//   store.trim()                     removes what was used longest ago, down to the budget
+//
+// Invariants: an object is stored only if the compiler read the files of the unit's closure and no
+// others, and if these are still as they were read. An entry appears whole, by a rename. A joined
+// unit's text exists only while it compiles, since it may hold hidden tests.
+// Thread rule: any; two threads that want one entry make it once. trim() needs the folder's lock.
+#pragma once
+
+#include <grader/engine/build/test_programs.hpp>
+#include <grader/engine/build/unit.hpp>
+
+#include <filesystem>
+#include <string>
+#include <vector>
+
+namespace grader {
+
+struct Artifact {
+  bool is_ok = false;
+  std::filesystem::path file;
+  std::string output;  // of the tool, when it failed
+};
+
+class ObjectStore {
+ public:
+  ObjectStore(std::filesystem::path folder, const TestBuild& options);
+
+  bool has(const Unit& unit) const;
+  void precompile(const Prelude& prelude) const;
+  Artifact compile(const Unit& unit) const;
+  // `archived` objects are linked only if the others need them.
+  Artifact link(const std::string& name, const Recipe& recipe,
+                const std::vector<std::string>& objects,
+                const std::vector<std::string>& archived) const;
+  CompileCommand command_for(const Unit& unit) const;
+  os::Completed run(const std::vector<std::string>& arguments) const;
+  void forget_unfinished() const;  // what a build left that was stopped; needs the folder's lock
+  void trim() const;
+
+ private:
+  std::filesystem::path entry_of(const Unit& unit) const;
+  std::filesystem::path header_of(const Prelude& prelude) const;
+
+  std::filesystem::path folder_;
+  std::filesystem::path shared_;
+  std::filesystem::path own_;  // for what only one variant needs; otherwise the same as shared_
+  Sandbox sandbox_;
+};
+
+}  // namespace grader

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// Step 3, build: the programs that hold the tests that were asked for, and no others.
+//
+// Interface: build_tests(course, programs, options, progress) builds the programs' tests, and says
+// for each test, by its id, in which program it is or why there is none.
+//
+// Invariants: a test gets the same answer whichever other tests are built with it. A joined unit
+// that fails is built again file by file, and those results count. For a learner's code, public and
+// hidden tests share neither a unit nor a program.
+// Thread rule: a lock file keeps two graders apart. Variants may be built at once, without the
+// lock; REQUIRES for them: the solution's programs of the same tests have been built.
+#pragma once
+
+#include <grader/engine/build/build.hpp>
+
+#include <filesystem>
+#include <vector>
+
+namespace grader {
+
+struct TestBuild {
+  Sanitize sanitize = Sanitize::none;
+  int jobs = 1;
+  Sandbox sandbox;                // of every tool, if the code is nobody's that we trust
+  std::filesystem::path variant;  // files that stand in for those of the solution's src/
+  bool is_repeated = false;       // more edits will follow: precompile what they leave alone
+  bool wants_variables = false;   // for a debugger; otherwise functions and lines are enough
+};
+
+struct WantedTest {
+  const Test* test = nullptr;
+  Code code = Code::labs_on_labs;
+};
+
+BuildResult build_tests(const Course& course, const std::vector<WantedTest>& tests,
+                        const TestBuild& options, const Progress& progress);
+
+}  // namespace grader

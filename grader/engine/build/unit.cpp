@@ -1,0 +1,121 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <grader/course/sha256.hpp>
+#include <grader/course/text.hpp>
+#include <grader/engine/build/unit.hpp>
+
+#include <fmt/format.h>
+#include <sys/stat.h>
+
+#include <set>
+#include <utility>
+
+namespace grader {
+namespace {
+
+std::vector<std::string> include_folders(const CompileCommand& command) {
+  std::vector<std::string> folders;
+  for (const std::string& word : command.arguments)
+    if (word.starts_with("-I")) folders.push_back((command.folder / word.substr(2)).string());
+  return folders;
+}
+
+// Warnings change no object. -Wa, -Wl, and -Wp, are no warnings.
+bool shapes_object(const std::string& word) {
+  return !word.starts_with("-I") && !(word.starts_with("-W") && word.find(',') != 3);
+}
+
+// Another compiler empties the whole build folder. This notices another Catch2 or SQLite.
+void add_system_header(const std::string& name, Sha256& hash) {
+  for (const char* folder : {"/usr/local/include/", "/usr/include/"}) {
+    struct stat about {};
+    if (::stat((folder + name).c_str(), &about) == 0)
+      hash.add(fmt::format("{} {} {}\n", name, about.st_size, about.st_mtim.tv_sec));
+  }
+}
+
+std::string key_of(const Toolchain& toolchain, const std::string& what, const SourceList& closure) {
+  Sha256 hash;
+  hash.add(what);
+  for (const std::string& word : toolchain.recipe.compile.arguments)
+    if (shapes_object(word)) hash.add(word + "\n");
+  std::map<std::string_view, const SourceFile*> by_path;
+  std::set<std::string_view> libraries;
+  for (const SourceFile* file : closure) {
+    if (file->path.starts_with(toolchain.overlays)) continue;
+    by_path[file->path] = file;
+    for (const Include& include : file->includes)
+      if (include.name.ends_with(".h") || include.name.starts_with("catch2/"))
+        libraries.insert(include.name);
+  }
+  for (const auto& [path, file] : by_path) hash.add(file->path + " " + file->hash + "\n");
+  for (const std::string_view name : libraries) add_system_header(std::string(name), hash);
+  return hash.hex().substr(0, 32);
+}
+
+std::string include_lines(const SourceList& files) {
+  std::string text;
+  std::set<std::string> seen;
+  for (const SourceFile* file : files)
+    for (const Include& include : file->includes)
+      if (!include.is_quoted && !include.is_conditional && seen.insert(include.name).second)
+        text += "#include <" + include.name + ">\n";
+  return text;
+}
+
+// A copy without the directives, which have been obeyed outside the namespace.
+std::string wrapped_test(const SourceFile& file, std::size_t number) {
+  std::string text = fmt::format("namespace patina_unit_{} {{\n#line 1 \"", number);
+  for (const char letter : file.path) text += letter == '\\' ? "\\\\" : std::string(1, letter);
+  text += "\"\n";
+  for (const std::string& line : lines_of(file.text))
+    text += (line.starts_with("#include") ? "" : line) + "\n";
+  return text + "}\n";
+}
+
+}  // namespace
+
+Toolchain::Toolchain(Recipe given, SourceFiles& files)
+    : recipe(std::move(given)),
+      graph(files, include_folders(recipe.compile)),
+      overlays((recipe.compile.folder / "overlay/").string()) {}
+
+Prelude make_prelude(Toolchain& toolchain, const std::vector<std::string>& headers) {
+  Prelude prelude;
+  prelude.toolchain = &toolchain;
+  SourceList roots;
+  for (const std::string& name : headers) {
+    prelude.text += "#include <" + name + ">\n";
+    if (const SourceFile* file = toolchain.graph.resolve(nullptr, {name})) roots.push_back(file);
+  }
+  prelude.closure = toolchain.graph.closure(roots);
+  prelude.key = key_of(toolchain, prelude.text, prelude.closure);
+  return prelude;
+}
+
+Unit make_unit(UnitKind kind, SourceList files, Toolchain& toolchain, const Prelude& base,
+               const Prelude* task) {
+  Unit unit;
+  unit.kind = kind;
+  unit.files = std::move(files);
+  unit.toolchain = &toolchain;
+  unit.base = &base;
+  unit.task = task;
+  unit.closure = toolchain.graph.closure(unit.files);
+  std::string what = fmt::format("{} {}\n", static_cast<int>(kind), (task ? *task : base).key);
+  for (const SourceFile* file : unit.files) what += file->path + "\n";
+  unit.key = key_of(toolchain, what, unit.closure);
+  return unit;
+}
+
+std::string text_of(const Unit& unit) {
+  std::string text = unit.kind == UnitKind::given ? "" : include_lines(unit.files);
+  for (std::size_t i = 0; i < unit.files.size(); ++i) {
+    if (unit.kind == UnitKind::given) text += "#include \"" + unit.files[i]->path + "\"\n";
+    if (unit.kind == UnitKind::tests) text += wrapped_test(*unit.files[i], i);
+  }
+  return text;
+}
+
+}  // namespace grader

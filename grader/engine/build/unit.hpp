@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// A unit: what one run of the compiler is given, and the key under which its result is cached.
+//
+// Interface:
+//   Toolchain(recipe, files)      a recipe, and the files as its include path sees them
+//   make_prelude(toolchain, ..)   headers that come before a unit, and can be precompiled
+//   make_unit(kind, files, ..)
+//   text_of(unit)                 what is compiled, unless that is the unit's one file itself
+//
+// Invariant: equal keys mean equal objects. A key covers the compiler's options, and the path and
+// text of every file that is read. It covers neither the include path nor the overlay, only where
+// they lead, so that tasks, trees and mutants share what is the same for them.
+// Thread rule: made by one thread; any thread may read the result.
+#pragma once
+
+#include <grader/engine/build/includes.hpp>
+#include <grader/engine/build/recipe.hpp>
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+namespace grader {
+
+struct Toolchain {
+  Toolchain(Recipe given, SourceFiles& files);
+
+  Recipe recipe;
+  IncludeGraph graph;
+  std::string overlays;  // the folder of all forwarding headers, with a final slash
+};
+
+struct Prelude {
+  const Toolchain* toolchain = nullptr;
+  std::string text;
+  SourceList closure;
+  std::string key;
+};
+
+enum class UnitKind : std::uint8_t {
+  tests,     // joined, each file gets a namespace of its own
+  given,     // joined as they are: a name means one thing in a room
+  added,     // a learner's own .cpp file, which is never joined
+  includes,  // the #include lines of its files and nothing else
+};
+
+struct Unit {
+  UnitKind kind = UnitKind::tests;
+  SourceList files;
+  const Toolchain* toolchain = nullptr;
+  const Prelude* base = nullptr;  // the same for all tasks
+  const Prelude* task = nullptr;  // or null; it begins with the base
+  bool sees_task = false;         // is it compiled again after an edit of the task's files?
+  SourceList closure;
+  std::string key;
+
+  bool is_one_file() const { return files.size() == 1 && kind != UnitKind::includes; }
+};
+
+Prelude make_prelude(Toolchain& toolchain, const std::vector<std::string>& headers);
+Unit make_unit(UnitKind kind, SourceList files, Toolchain& toolchain, const Prelude& base,
+               const Prelude* task);
+std::string text_of(const Unit& unit);
+
+}  // namespace grader

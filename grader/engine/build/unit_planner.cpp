@@ -1,0 +1,229 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <grader/course/text.hpp>
+#include <grader/engine/build/unit_planner.hpp>
+
+#include <algorithm>
+#include <utility>
+
+namespace grader {
+namespace fs = std::filesystem;
+namespace {
+
+// Of test sources in one unit. The compiler then needs about a gigabyte, and a lab has enough
+// units for several processors.
+constexpr std::size_t joined_bytes_max = 160'000;
+
+std::vector<fs::path> entries_of(const fs::path& folder) {
+  std::vector<fs::path> entries;
+  std::error_code absent;
+  for (const auto& entry : fs::directory_iterator(folder, absent)) entries.push_back(entry.path());
+  std::sort(entries.begin(), entries.end());
+  return entries;
+}
+
+void append_sources(SourceList& to, const SourceList& more) {
+  to.insert(to.end(), more.begin(), more.end());
+}
+
+std::string folder_of_source(const SourceFile& file) {
+  return file.path.substr(0, file.path.rfind('/'));
+}
+
+Tree tree_of_code(Code code) {
+  return code == Code::solutions_on_solutions ? Tree::solutions : Tree::labs;
+}
+
+}  // namespace
+
+fs::path test_folder(const Course& course, const Task& task, bool is_hidden, Flavour flavour) {
+  const std::string& lab = course.lab_of(task).folder;
+  const fs::path folder =
+      (is_hidden ? course.root / "grader/hidden" / lab : course.root / "labs" / lab / "tests") /
+      task.id;
+  return flavour == Flavour::plain ? folder : folder / to_string(flavour);
+}
+
+UnitPlanner::UnitPlanner(const Course& course, const Lab& lab, const Task* task, Code code,
+                         const TestBuild& options, SourceFiles& files)
+    : course_(course), lab_(lab), task_(task), code_(code), options_(options), files_(files) {
+  find_given();
+  find_edited();
+}
+
+SourceList UnitPlanner::files_in(const fs::path& folder) {
+  SourceList found;
+  for (const fs::path& path : entries_of(folder)) {
+    if (path.extension() != ".cpp" || path.filename().string().starts_with('.')) continue;
+    if (const SourceFile* file = files_.find(path.string())) found.push_back(file);
+  }
+  return found;
+}
+
+void UnitPlanner::find_given() {
+  subjects_ = files_in(course_.root / "labs" / lab_.folder / "tests");
+  for (const Lab& lab : course_.labs) {
+    if (lab.id > lab_.id) break;
+    for (const char* part : {"given", "server"})
+      for (const fs::path& room : entries_of(course_.root / "labs" / lab.folder / part))
+        if (room.filename() != "tests") append_sources(given_, files_in(room));
+  }
+  if (given_.empty()) return;  // the testkit's parts below drive given code
+  for (const char* room : {"mvcc", "cluster"})
+    append_sources(given_, files_in(course_.root / "grader/testkit" / room));
+}
+
+void UnitPlanner::find_edited() {
+  const fs::path tree = course_.root / to_string(tree_of_code(code_));
+  for (const Lab& lab : course_.labs) {
+    if (lab.id > lab_.id) break;
+    for (const fs::path& path : files_under(tree / lab.folder / "src")) {
+      if (task_ != nullptr && lab.id == lab_.id) edited_.insert(path.string());
+      if (path.extension() != ".cpp" || path.filename().string().starts_with('.')) continue;
+      if (const SourceFile* file = files_.find(path.string())) added_.push_back(file);
+    }
+  }
+  for (const Task& other : lab_.tasks)
+    for (const std::string& file : other.files)
+      if (&other != task_) edited_.erase((tree / lab_.folder / file).string());
+  if (options_.variant.empty()) return;
+  for (const fs::path& path : files_under(options_.variant)) edited_.insert(path.string());
+}
+
+Toolchain& UnitPlanner::toolchain(Flavour flavour, bool has_overlay) {
+  const std::pair key(flavour, has_overlay);
+  if (const auto found = toolchains_.find(key); found != toolchains_.end()) return found->second;
+  Recipe recipe = read_recipe(course_.root, options_.sanitize, lab_, tree_of_code(code_), flavour);
+  std::vector<std::string>& words = recipe.compile.arguments;
+  if (has_overlay && code_ == Code::labs_on_auto) {
+    const fs::path overlay = recipe.compile.folder / "overlay" / lab_.folder / task_->id;
+    words.insert(words.begin() + 1, "-I" + overlay.string());
+  }
+  if (!options_.variant.empty()) {
+    words.insert(words.begin() + 1, "-I" + options_.variant.string());
+    words.emplace_back("-Wno-error");  // as for a submission: an optimiser sees some mutants
+  }
+  words.emplace_back(options_.wants_variables ? "-g2" : "-g1");
+  return toolchains_.try_emplace(key, std::move(recipe), files_).first->second;
+}
+
+bool UnitPlanner::sees_task(Flavour flavour, const SourceFile& file) {
+  if (edited_.empty()) return false;
+  const auto [at, is_new] = sees_task_.try_emplace(&file, false);
+  if (!is_new) return at->second;
+  for (const SourceFile* included : toolchain(flavour).graph.closure({&file}))
+    at->second = at->second || edited_.contains(included->path);
+  return at->second;
+}
+
+SourceList UnitPlanner::given_for(Flavour flavour, const SourceList& tests) {
+  IncludeGraph& graph = toolchain(flavour).graph;
+  SourceList roots = tests;
+  if (flavour != Flavour::compile) append_sources(roots, subjects_);
+  for (std::size_t known = 0; known != roots.size() && !given_.empty();) {
+    known = roots.size();
+    const SourceList closure = graph.closure(roots);
+    const std::set<const SourceFile*> reached(closure.begin(), closure.end());
+    for (const SourceFile* source : given_) {
+      if (reached.contains(source) || source->includes.empty()) continue;
+      if (reached.contains(graph.resolve(source, source->includes.front())))
+        roots.push_back(source);
+    }
+  }
+  roots.erase(roots.begin(), roots.begin() + static_cast<std::ptrdiff_t>(tests.size()));
+  std::sort(roots.begin(), roots.end(), [](auto* a, auto* b) { return a->path < b->path; });
+  return roots;
+}
+
+// Flavours that differ only by a macro of their own share one precompiled header.
+const Prelude& UnitPlanner::base_prelude(Flavour flavour) {
+  if (flavour != Flavour::sim) flavour = Flavour::plain;
+  const auto [at, is_new] = base_preludes_.try_emplace(flavour);
+  if (is_new) at->second = make_prelude(toolchain(flavour), toolchain(flavour).recipe.prelude);
+  return at->second;
+}
+
+// Of the task's own files only the course's headers count: the line may be inside a comment, where
+// the gate has not looked at it.
+void UnitPlanner::add_unedited_headers(Flavour flavour, const SourceFile& file,
+                                       std::set<const SourceFile*>& seen,
+                                       std::vector<std::string>& headers) {
+  if (!seen.insert(&file).second) return;
+  for (const Include& include : file.includes) {
+    if (include.is_conditional) continue;
+    const SourceFile* const header = toolchain(flavour).graph.resolve(&file, include);
+    if (header != nullptr && sees_task(flavour, *header)) {
+      add_unedited_headers(flavour, *header, seen, headers);
+      continue;
+    }
+    const bool is_of_course =
+        header != nullptr && include.name.starts_with("patina/") && !has(include.name, "..");
+    if (include.is_quoted || (edited_.contains(file.path) && !is_of_course)) continue;
+    if (std::find(headers.begin(), headers.end(), include.name) == headers.end())
+      headers.push_back(include.name);
+  }
+}
+
+const Prelude& UnitPlanner::task_prelude(Flavour flavour) {
+  const auto [at, is_new] = task_preludes_.try_emplace(flavour);
+  if (!is_new) return at->second;
+  SourceList files = files_in(test_folder(course_, *task_, false, flavour));
+  for (const SourceFile* source : given_for(flavour, files))
+    if (sees_task(flavour, *source)) files.push_back(source);
+  std::vector<std::string> headers = toolchain(flavour).recipe.prelude;
+  std::set<const SourceFile*> seen;
+  for (const SourceFile* file : files)
+    if (sees_task(flavour, *file)) add_unedited_headers(flavour, *file, seen, headers);
+  return at->second = make_prelude(toolchain(flavour), headers);
+}
+
+Unit UnitPlanner::unit_of(UnitKind kind, Flavour flavour, SourceList files) {
+  const bool is_edited = std::any_of(files.begin(), files.end(),
+                                     [&](auto* file) { return sees_task(flavour, *file); });
+  // Given code that no edit touches is compiled once, as simulated tests want it, for all flavours.
+  if (kind == UnitKind::given && !is_edited && flavour != Flavour::explore) flavour = Flavour::sim;
+  const bool has_prelude = is_edited && kind != UnitKind::added && flavour != Flavour::compile;
+  Unit unit = make_unit(kind, std::move(files), toolchain(flavour, kind != UnitKind::added),
+                        base_prelude(flavour), has_prelude ? &task_prelude(flavour) : nullptr);
+  unit.sees_task = is_edited;
+  return unit;
+}
+
+std::vector<SourceList> UnitPlanner::join(UnitKind kind, Flavour flavour, const SourceList& files,
+                                          const Joining& joining) {
+  std::vector<SourceList> lists;
+  std::map<std::string, std::pair<std::size_t, std::size_t>> open;  // a list's index and bytes
+  for (const SourceFile* file : files) {
+    const bool is_test = kind == UnitKind::tests;
+    const bool is_edited = sees_task(flavour, *file);
+    const bool is_subject = std::find(subjects_.begin(), subjects_.end(), file) != subjects_.end();
+    std::string group = is_edited ? "edited " : "";
+    if (joining.alone.contains(file) || is_subject || (is_test && !file->can_be_wrapped))
+      group += file->path;
+    else if (joining.by_folder.contains(file) || (!is_test && !is_edited))
+      group += folder_of_source(*file);
+    const auto [at, is_new] = open.try_emplace(group);
+    auto& [index, bytes] = at->second;
+    if (is_new || (is_test && bytes + file->text.size() > joined_bytes_max)) {
+      at->second = {lists.size(), 0};
+      lists.emplace_back();
+    }
+    lists[index].push_back(file);
+    bytes += file->text.size();
+  }
+  return lists;
+}
+
+std::vector<Unit> UnitPlanner::plan(Flavour flavour, const SourceList& tests,
+                                    const Joining& joining) {
+  std::vector<Unit> units;
+  for (SourceList& files : join(UnitKind::tests, flavour, tests, joining))
+    units.push_back(unit_of(UnitKind::tests, flavour, std::move(files)));
+  for (SourceList& files : join(UnitKind::given, flavour, given_for(flavour, tests), joining))
+    units.push_back(unit_of(UnitKind::given, flavour, std::move(files)));
+  for (const SourceFile* file : added_) units.push_back(unit_of(UnitKind::added, flavour, {file}));
+  return units;
+}
+
+}  // namespace grader

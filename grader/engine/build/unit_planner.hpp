@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// Which units a test program has, so that an edit compiles little
+// (docs/decisions/0040-the-grader-compiles-test-programs.md).
+//
+// Interface:
+//   UnitPlanner planner(course, lab, task, code, options, files)
+//   planner.given_for(flavour, tests)       the given sources that these test files need
+//   planner.plan(flavour, tests, joining)   the units of a program of these test files
+//
+// A given source is needed if the tests, or another needed source, reach the header that it
+// implements: its first #include. What sees the task's files is joined apart from what does not,
+// which an edit then leaves alone. Without a task, as for the reference of a whole lab, no file
+// counts as edited.
+// Invariant: a test file has the same prelude alone and joined, at home and in judge mode. It is
+// made from public files only. Thread rule: one thread.
+#pragma once
+
+#include <grader/engine/build/test_programs.hpp>
+#include <grader/engine/build/unit.hpp>
+
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+namespace grader {
+
+// What has failed to compile in a joined unit is joined less the next time.
+struct Joining {
+  std::set<const SourceFile*> by_folder;  // only with the files of the same folder
+  std::set<const SourceFile*> alone;
+};
+
+class UnitPlanner {
+ public:
+  UnitPlanner(const Course& course, const Lab& lab, const Task* task, Code code,
+              const TestBuild& options, SourceFiles& files);
+
+  SourceList given_for(Flavour flavour, const SourceList& tests);
+  std::vector<Unit> plan(Flavour flavour, const SourceList& tests, const Joining& joining);
+  Unit unit_of(UnitKind kind, Flavour flavour, SourceList files);
+  SourceList files_in(const std::filesystem::path& folder);  // its .cpp files
+  Toolchain& toolchain(Flavour flavour, bool has_overlay = true);
+
+ private:
+  void find_given();
+  void find_edited();
+  bool sees_task(Flavour flavour, const SourceFile& file);
+  const Prelude& base_prelude(Flavour flavour);
+  const Prelude& task_prelude(Flavour flavour);
+  void add_unedited_headers(Flavour flavour, const SourceFile& file,
+                            std::set<const SourceFile*>& seen, std::vector<std::string>& headers);
+  std::vector<SourceList> join(UnitKind kind, Flavour flavour, const SourceList& files,
+                               const Joining& joining);
+
+  const Course& course_;
+  const Lab& lab_;
+  const Task* task_;
+  Code code_;
+  const TestBuild& options_;
+  SourceFiles& files_;
+  SourceList given_;
+  SourceList subjects_;  // part of every program that runs
+  SourceList added_;
+  std::set<std::string> edited_;  // the task's files, and those that the learner has added
+  std::map<std::pair<Flavour, bool>, Toolchain> toolchains_;
+  std::map<Flavour, Prelude> base_preludes_;
+  std::map<Flavour, Prelude> task_preludes_;
+  std::map<const SourceFile*, bool> sees_task_;
+};
+
+// Where the tests of a task, a visibility and a flavour are.
+std::filesystem::path test_folder(const Course& course, const Task& task, bool is_hidden,
+                                  Flavour flavour);
+
+}  // namespace grader
