@@ -31,5 +31,6 @@ else()
   lab(03-raft)
   lab(04-mvcc)
   lab(05-cluster)
+  include(own_tests)  # of the testkit and the given code
 endif()
 include(packages)      # what cpack makes of it

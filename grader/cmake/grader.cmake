@@ -78,106 +78,13 @@ if(NOT EXISTS "${CMAKE_SOURCE_DIR}/grader/tests")
 endif()
 include(testkit)
 include(testkit_main)
-file(GLOB tests CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/grader/tests/*.cpp")
-add_executable(grader_tests EXCLUDE_FROM_ALL ${tests} $<TARGET_OBJECTS:catch_main>)
-target_link_libraries(grader_tests PRIVATE ${PATINA_PARTS} catch2)
-set_target_properties(grader_tests PROPERTIES PATINA_IS_SELDOM_RUN ON)
-target_precompile_headers(grader_tests PRIVATE
-    <catch2/catch.hpp> <filesystem> <fstream> <sstream> <string> <vector> <fmt/format.h>)
+# Two units, so that two cores compile them.
+file(GLOB early CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/grader/tests/[a-h]*.cpp")
+file(GLOB late CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/grader/tests/[i-z]*.cpp")
+patina_own_tests(grader_tests ${early})
+patina_join_tests(grader_tests grader_tests_late ${late})
+target_link_libraries(grader_tests PRIVATE ${PATINA_PARTS})
 target_compile_definitions(grader_tests PRIVATE PATINA_ROOT="${CMAKE_SOURCE_DIR}")
-
-# Tests of what tests are written with: the shim that labs use, the explorer and its litmus suite.
-set(folder "${CMAKE_SOURCE_DIR}/grader/testkit/tests")
-file(GLOB native CONFIGURE_DEPENDS "${folder}/*.cpp")
-file(GLOB explored CONFIGURE_DEPENDS "${folder}/explore/*.cpp")
-add_executable(testkit_tests EXCLUDE_FROM_ALL ${native} $<TARGET_OBJECTS:catch_main>)
-target_include_directories(testkit_tests PRIVATE "${PATINA_RT_INCLUDE}")
-target_link_libraries(testkit_tests PRIVATE testkit patina_mode patina_strict Threads::Threads)
-add_executable(explorer_tests EXCLUDE_FROM_ALL ${explored} $<TARGET_OBJECTS:catch_main>)
-target_link_libraries(explorer_tests PRIVATE testkit_explore patina_mode patina_strict)
-set_target_properties(explorer_tests PROPERTIES PATINA_IS_SELDOM_RUN ON)
-
-# Tests of the simulator and of the referees of lab 03, which know no learner's code.
-file(GLOB simulated CONFIGURE_DEPENDS "${folder}/sim/*.cpp")
-if(simulated)
-  add_executable(sim_tests EXCLUDE_FROM_ALL ${simulated} $<TARGET_OBJECTS:catch_main>)
-  target_link_libraries(sim_tests PRIVATE testkit_03 patina_mode patina_strict)
-  set_target_properties(sim_tests PROPERTIES PATINA_IS_SELDOM_RUN ON)
-  target_precompile_headers(sim_tests PRIVATE <testkit/catch.hpp>)
-endif()
-
-# What is given for asio, driven by the reference, where asio and the solutions are: futures (lab 02) and
-# frames and pages over TCP, with what a node shows there (lab 05).
-find_path(PATINA_ASIO asio.hpp)
-if(PATINA_ASIO AND EXISTS "${CMAKE_SOURCE_DIR}/solutions")
-  add_executable(asio_tests EXCLUDE_FROM_ALL "${folder}/asio/asio_test.cpp" "${folder}/asio/transport_test.cpp"
-                 "${folder}/asio/later_requests_test.cpp" "${folder}/asio/http_test.cpp"
-                 "${folder}/asio/seeing_test.cpp" "${folder}/asio/access_test.cpp"
-                 "${folder}/asio/silent_test.cpp"
-                 $<TARGET_OBJECTS:catch_main>)
-  foreach(lab 01-ownership 02-concurrency 03-raft 04-mvcc 05-cluster)
-    target_include_directories(asio_tests PRIVATE "${CMAKE_SOURCE_DIR}/solutions/${lab}/src"
-                               "${CMAKE_SOURCE_DIR}/labs/${lab}/include")
-  endforeach()
-  target_include_directories(asio_tests PRIVATE "${CMAKE_SOURCE_DIR}/labs/05-cluster")
-  target_link_libraries(asio_tests PRIVATE catch2 patina_mode patina_strict Threads::Threads)
-  find_package(OpenSSL 3 QUIET)  # what nodes need beyond one machine
-  if(OpenSSL_FOUND)
-    set(program "${CMAKE_SOURCE_DIR}/labs/05-cluster/apps/patina")
-    target_sources(asio_tests PRIVATE "${folder}/asio/tls_test.cpp" "${folder}/asio/tls_clients_test.cpp"
-                   "${folder}/asio/guards_test.cpp" "${program}/guards.cpp")
-    target_include_directories(asio_tests PRIVATE "${program}")
-    target_compile_definitions(asio_tests PRIVATE PATINA_HAS_OPENSSL)
-    target_link_libraries(asio_tests PRIVATE OpenSSL::SSL)
-  endif()
-endif()
-
-# The given stores of lab 03, and the reference's, on a real file system.
-if(EXISTS "${CMAKE_SOURCE_DIR}/solutions/03-raft")
-  add_executable(stores_tests EXCLUDE_FROM_ALL "${folder}/stores/stores_test.cpp" $<TARGET_OBJECTS:catch_main>)
-  target_include_directories(stores_tests PRIVATE "${CMAKE_SOURCE_DIR}/solutions/03-raft/src"
-                             "${CMAKE_SOURCE_DIR}/solutions/01-ownership/src")
-  target_link_libraries(stores_tests PRIVATE testkit_03 patina_mode patina_strict SQLite::SQLite3)
-endif()
-
-# The given engines of lab 04, on a real file system and on disks that lose what is not synced, and what
-# its simulated clients tell.
-if(EXISTS "${CMAKE_SOURCE_DIR}/solutions/01-ownership")
-  file(GLOB engines CONFIGURE_DEPENDS "${folder}/engine/*.cpp")
-  add_executable(engines_tests EXCLUDE_FROM_ALL ${engines} $<TARGET_OBJECTS:catch_main>)
-  foreach(lab 01-ownership 02-concurrency 04-mvcc)
-    target_include_directories(engines_tests PRIVATE "${CMAKE_SOURCE_DIR}/solutions/${lab}/src"
-                               "${CMAKE_SOURCE_DIR}/labs/${lab}/include")
-  endforeach()
-  target_link_libraries(engines_tests PRIVATE testkit_03 patina_mode patina_strict SQLite::SQLite3 Threads::Threads)
-endif()
-
-# The reference of lab 03 with the rules of all its tasks at once, and what joins them.
-if(EXISTS "${CMAKE_SOURCE_DIR}/solutions/03-raft")
-  file(GLOB together CONFIGURE_DEPENDS "${folder}/raft/*.cpp")
-  add_executable(raft_tests EXCLUDE_FROM_ALL ${together}
-                 "${CMAKE_SOURCE_DIR}/labs/03-raft/tests/subject.cpp"
-                 "${CMAKE_SOURCE_DIR}/labs/03-raft/tests/surroundings.cpp" $<TARGET_OBJECTS:catch_main>)
-  target_include_directories(raft_tests PRIVATE "${CMAKE_SOURCE_DIR}/solutions/03-raft/src"
-                             "${CMAKE_SOURCE_DIR}/solutions/01-ownership/src")
-  target_compile_options(raft_tests PRIVATE -O2)
-  target_link_libraries(raft_tests PRIVATE testkit_03 patina_strict)
-endif()
-
-# The reference of lab 05 with requests that no task of its own needs: those of lab 04 beyond the core. And
-# with replicas that move.
-if(EXISTS "${CMAKE_SOURCE_DIR}/solutions/05-cluster")
-  file(GLOB clusters CONFIGURE_DEPENDS "${folder}/cluster/*.cpp")
-  set(program "${CMAKE_SOURCE_DIR}/labs/05-cluster/apps/patina")
-  add_executable(cluster_tests EXCLUDE_FROM_ALL ${clusters} "${program}/processes.cpp" $<TARGET_OBJECTS:catch_main>)
-  target_include_directories(cluster_tests PRIVATE "${program}")
-  foreach(lab 01-ownership 02-concurrency 03-raft 04-mvcc 05-cluster)
-    target_include_directories(cluster_tests PRIVATE "${CMAKE_SOURCE_DIR}/solutions/${lab}/src"
-                               "${CMAKE_SOURCE_DIR}/labs/${lab}/include")
-  endforeach()
-  target_include_directories(cluster_tests PRIVATE "${CMAKE_SOURCE_DIR}/labs/05-cluster")
-  target_link_libraries(cluster_tests PRIVATE testkit_03 patina_mode patina_strict SQLite::SQLite3 Threads::Threads)
-endif()
 
 # How fast the simulator is.
 add_executable(sim_bench EXCLUDE_FROM_ALL "${CMAKE_SOURCE_DIR}/grader/testkit/bench/sim_bench.cpp")

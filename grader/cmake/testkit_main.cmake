@@ -1,11 +1,34 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# Catch2's own main, for the tests of the grader itself.
-file(WRITE "${CMAKE_BINARY_DIR}/catch_main.cpp" "#define CATCH_CONFIG_RUNNER
-#include <catch2/catch.hpp>
-int main(int count, char** arguments) { return Catch::Session().run(count, arguments); }
-")
-add_library(catch_main OBJECT EXCLUDE_FROM_ALL "${CMAKE_BINARY_DIR}/catch_main.cpp")
-target_link_libraries(catch_main PRIVATE catch2)
-target_compile_options(catch_main PRIVATE -O0)
+# Programs of the course's own tests: of the grader, the testkit and the given code.
+#
+#   patina_own_tests(target file...)         a program of these tests, compiled as one unit (join.sh)
+#   patina_join_tests(target name file...)   one more such unit of that program
+#
+# Their main function reports a test that checked nothing (grader/tests/main). To compile each file by
+# itself, which shows a missing include: cmake build/MODE -DPATINA_WHOLE_ROOMS=OFF
+option(PATINA_WHOLE_ROOMS "compile each room as one file" ON)
+
+add_library(catch_main OBJECT EXCLUDE_FROM_ALL "${CMAKE_SOURCE_DIR}/grader/tests/main/main.cpp")
+target_include_directories(catch_main PUBLIC "${CMAKE_SOURCE_DIR}")
+target_link_libraries(catch_main PUBLIC catch2 PRIVATE patina_strict)
+
+function(patina_join_tests target name)
+  set(units ${ARGN})
+  if(PATINA_WHOLE_ROOMS)
+    set(join "${CMAKE_SOURCE_DIR}/grader/cmake/join.sh")
+    set(units "${CMAKE_BINARY_DIR}/${name}.cpp")
+    add_custom_command(OUTPUT "${units}" COMMAND sh "${join}" "${units}" ${ARGN} DEPENDS "${join}" ${ARGN} VERBATIM)
+  endif()
+  target_sources(${target} PRIVATE ${units})
+endfunction()
+
+function(patina_own_tests target)
+  add_executable(${target} EXCLUDE_FROM_ALL)
+  patina_join_tests(${target} ${target} ${ARGN})
+  target_link_libraries(${target} PRIVATE catch_main patina_mode patina_strict Threads::Threads)
+  # GCC takes an included source for a header, whose types must not be in an anonymous namespace.
+  target_compile_options(${target} PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
+  set_target_properties(${target} PROPERTIES PATINA_IS_SELDOM_RUN ON)
+endfunction()

@@ -13,6 +13,7 @@
 #include <grader/engine/os/os.hpp>
 #include <grader/report/report.hpp>
 #include <grader/tests/abuses.hpp>
+#include <grader/tests/main/skip.hpp>
 #include <grader/tests/temp_folder.hpp>
 
 #include <catch2/catch.hpp>
@@ -63,7 +64,7 @@ std::vector<std::string> telling_parts(const std::string& source) {
 }  // namespace
 
 TEST_CASE("Every abuse that is handed in gets its verdict in judge mode", "[.][abuse-judge]") {
-  if (!has_sandbox()) return;
+  if (!has_sandbox()) return skip("this machine can't make a sandbox");
   const Course course = load_course(course_folder());
   for (const fs::path& abuse : all_abuses()) {
     const nlohmann::json note = read_note(abuse);
@@ -76,7 +77,7 @@ TEST_CASE("Every abuse that is handed in gets its verdict in judge mode", "[.][a
 
 TEST_CASE("A hidden test that fails tells whoever handed in nothing of itself",
           "[.][abuse-judge]") {
-  if (!has_sandbox()) return;
+  if (!has_sandbox()) return skip("this machine can't make a sandbox");
   const Course course = load_course(course_folder());
   const fs::path mutants = course_folder() / "grader/mutants/01-ownership";
   Request request;

@@ -11,8 +11,7 @@ cd "$PATINA_ROOT"
 printf '#include <asio/version.hpp>\n#if ASIO_VERSION < 102200\n#error\n#endif\n' |
   "${CXX:-c++}" -E -x c++ - >/dev/null 2>&1 ||
   { echo "asio 1.22 or newer is not here (Debian: libasio-dev; Ubuntu 22.04 has only 1.18)"; exit 77; }
-[ -d solutions ] || { echo "There are no solutions here to drive it with."; exit 77; }
+printf '#include <openssl/ssl.h>\n#if OPENSSL_VERSION_MAJOR < 3\n#error\n#endif\n' |
+  "${CXX:-c++}" -E -x c++ - >/dev/null 2>&1 || echo "skipped: the tests of TLS: OpenSSL 3 is not here (Debian: libssl-dev)"
 
-cmake -S . -B build/grader >/dev/null  # asio may have come since
-cmake --build build/grader --target asio_tests
-build/grader/asio_tests
+exec sh grader/tests/own_tests.sh asio_tests

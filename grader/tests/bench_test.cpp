@@ -8,6 +8,7 @@
 #include <grader/engine/bench/bench_sides.hpp>
 #include <grader/engine/build/packages.hpp>
 #include <grader/engine/os/os.hpp>
+#include <grader/tests/main/skip.hpp>
 
 #include <catch2/catch.hpp>
 #include <nlohmann/json.hpp>
@@ -241,7 +242,7 @@ TEST_CASE("A user without cargo is told to install it with the crate") {
   Peer wanted{"rayon", Peer::Kind::cargo, "rust/rayon", "rayon", "", "", {}, {}};
   CHECK(install_command(root, wanted, true).empty());
   wanted.packages[std::string(package_manager())] = "librust-rayon-dev";
-  if (package_manager().empty()) return;
+  if (package_manager().empty()) return tests::skip("this system's package manager is unknown");
   CHECK(install_command(root, wanted, true) == install_command({"librust-rayon-dev"}));
   CHECK(install_command(root, wanted, false) == install_command({"cargo", "librust-rayon-dev"}));
 }

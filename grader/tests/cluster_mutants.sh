@@ -3,65 +3,64 @@
 # Copyright The Patina Authors
 
 # Does each rule of replicas that move have a test that fails without it? Each patch in
-# grader/testkit/mutants/cluster takes a rule out of a header of lab 05. Its first line names the test that
-# has to fail then. Only the file of this test is compiled: half a minute for each. 77 (skipped) without
-# solutions.
+# grader/testkit/mutants/cluster takes a rule out of the server of lab 05, in its headers or its sources. Its
+# first line names the test that has to fail then. The patches are applied one by one to a copy of the course
+# under build/cluster_mutants, where only what they change is compiled again. 77 (skipped) without solutions.
 #
-#   cluster_mutants.sh                    all of them
-#   cluster_mutants.sh NAME               one of them
-#   cluster_mutants.sh votes_test.cpp     do these tests pass without a patch?
+#   cluster_mutants.sh            all of them
+#   cluster_mutants.sh NAME...    these
 set -eu
 cd "$PATINA_ROOT"
 [ -d solutions/05-cluster ] || { echo "There are no solutions here to ask."; exit 77; }
-patches=grader/testkit/mutants/cluster
-tests=grader/testkit/tests/cluster
+# shellcheck source=grader/cmake/build.sh
+. grader/cmake/build.sh
+patches=$PATINA_ROOT/grader/testkit/mutants/cluster
 work=$PATINA_ROOT/build/cluster_mutants
+log=$work/log
+# shellcheck disable=SC2046  # one name a word
+[ $# -gt 0 ] || set -- $(basename -s .diff "$patches"/*.diff)
 
-file_of() { grep -lF "TEST_CASE(\"$1\"" "$tests"/*.cpp; }
-title_of() { sed -n '1s/^# fails: //p' "$1"; }
+# Copies only the files that differ, so that an earlier run's objects stay valid.
+mkdir -p "$work/course"
+parts="CMakePresets.json labs solutions grader/cmake grader/testkit grader/tests/main"
+# shellcheck disable=SC2086  # one path a word
+find $parts -type f | while read -r file; do
+  cmp -s "$file" "$work/course/$file" || cp --parents "$file" "$work/course"
+done
+# A mutant may leave something unused.
+{ cat CMakeLists.txt; echo 'target_compile_options(patina_05_solutions_on_solutions INTERFACE -w)'; } \
+  >"$work/course/CMakeLists.txt"
+cd "$work/course"
+# shellcheck disable=SC2086
+find $parts -type f | while read -r file; do [ -e "$PATINA_ROOT/$file" ] || rm "$file"; done
+! command -v ninja >/dev/null || export CMAKE_GENERATOR=Ninja
+PATINA_DEBUG_LEVEL=1 cmake --preset plain >"$log" 2>&1 || { cat "$log"; exit 1; }
 
-if [ $# = 0 ]; then
-  cmake --build build/grader --target testkit_sim testkit_runner
-  {
-    for patch in "$patches"/*.diff; do file_of "$(title_of "$patch")"; done | sort -u
-    ls "$patches"
-  } | sed 's|.*/||; s|\.diff$||' | xargs -P 2 -n 1 sh "$0"  # each needs more than a gigabyte
-  exit
-fi
+failures=0
+complain() { tail -n 40 "$log"; echo "FAIL  $name: $1"; failures=$((failures + 1)); }
+build() { cmake --build build/plain -j "$(patina_jobs)" --target cluster_tests >"$log" 2>&1; }
+passes() {
+  title=$(sed -n '1s/^# fails: //p' "$patches/$name.diff")
+  [ -n "$title" ] || { echo "FAIL  $name: its first line names no test"; exit 1; }
+  timeout 120 build/plain/cluster_tests "$(echo "$title" | sed 's/,/\\,/g')" >"$log" 2>&1
+}
 
-name=$1
-folder=$work/$name
-rm -rf "$folder"
-mkdir -p "$folder"
-complain() { cat "$folder/log"; echo "FAIL  $name: $1"; exit 1; }
-
-case $name in
-  *.cpp) file=$tests/$name title= ;;
-  *)
-    title=$(title_of "$patches/$name.diff")
-    file=$(file_of "$title") || { echo "FAIL  $name: there is no test \"$title\""; exit 1; }
-    header=$(sed -n 's|^--- a/||p' "$patches/$name.diff")
-    mkdir -p "$folder/${header%/*}"
-    cp "$header" "$folder/$header"
-    patch -sp1 -d "$folder" <"$patches/$name.diff" >"$folder/log" || complain "the patch does not fit" ;;
-esac
-
-# As CMake compiles this file, but the changed header comes first. A mutant may leave something unused.
-launcher=$(command -v ccache) || launcher=
-command=$(sed -n 's|^ *"command": "\(.*\) -o [^ ]* -c '"$PATINA_ROOT/$file"'",*$|\1 -w|p' build/grader/compile_commands.json |
-  sed "s| -I| -I$folder/labs/05-cluster -I|")
-[ -n "$command" ] || { echo "FAIL  $name: CMake does not know $file"; exit 1; }
-# shellcheck disable=SC2086  # a word is a word
-$launcher $command -c "$file" -o "$folder/tests.o" >"$folder/log" 2>&1 || complain "does not compile"
-# shellcheck disable=SC2046  # likewise
-"${command%% *}" "$folder/tests.o" build/grader/libtestkit_sim.a $(tr -d '"' <build/grader/testkit.link) -lsqlite3 \
-  -pthread -o "$folder/tests" >"$folder/log" 2>&1 || complain "can't be linked"
-
-status=0
-timeout 120 "$folder/tests" "$(echo "$title" | sed 's/,/\\,/g')" >"$folder/log" 2>&1 || status=$?
-if [ -z "$title" ]; then
-  [ "$status" = 0 ] || complain "a test fails without any patch"
-else
-  [ "$status" != 0 ] || complain "no test fails, and \"$title\" has to"
-fi
-echo "ok    $name"
+build || { cat "$log"; exit 1; }
+for name; do
+  passes || { complain "\"$title\" is no test that passes without the patch"; exit 1; }
+done
+for name; do
+  patch -fsp1 --dry-run <"$patches/$name.diff" >"$log" || { complain "the patch does not fit"; continue; }
+  patch -fsp1 --no-backup-if-mismatch <"$patches/$name.diff"
+  if ! build; then
+    complain "does not compile"
+  elif passes; then
+    complain "no test fails, and \"$title\" has to"
+  else
+    echo "ok    $name"
+  fi
+  sed -n 's|^--- a/\([^[:space:]]*\).*|\1|p' "$patches/$name.diff" | while read -r file; do
+    cp "$PATINA_ROOT/$file" "$file"
+  done
+done
+[ "$failures" = 0 ]

@@ -5,6 +5,7 @@
 #include <grader/course/text.hpp>
 #include <grader/engine/build/packages.hpp>
 #include <grader/engine/tools/doctor.hpp>
+#include <grader/tests/main/skip.hpp>
 
 #include <catch2/catch.hpp>
 
@@ -92,7 +93,7 @@ TEST_CASE("A need has the name that its package has in this release") {
       if (need.command == probe || need.header.starts_with(probe)) return need.package;
     return "";
   };
-  if (package_manager() != "apt-get") return;
+  if (package_manager() != "apt-get") return tests::skip("this system has no apt-get");
   CHECK(package("bookworm", "clang-tidy") == "clang-tidy-16");
   CHECK(package("trixie", "clang-tidy") == "clang-tidy");
   CHECK(package("bookworm", "catch2/") == "catch2");

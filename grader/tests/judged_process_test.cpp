@@ -7,6 +7,7 @@
 #include <grader/engine/os/os.hpp>
 #include <grader/engine/os/waiting.hpp>
 #include <grader/tests/course_fixture.hpp>
+#include <grader/tests/main/skip.hpp>
 
 #include <fcntl.h>
 #include <linux/filter.h>
@@ -93,7 +94,8 @@ TEST_CASE("Parallel tests do not keep each other's pipes open, on kernels before
 }
 
 TEST_CASE("A sanitized program gets its memory where the sanitizer looks for it") {
-  if (os::run_process({{"setarch", "-R", "true"}, {}, {}, {}}).status != 0) return;  // forbidden
+  if (os::run_process({{"setarch", "-R", "true"}, {}, {}, {}}).status != 0)
+    return tests::skip("this machine forbids fixed addresses");
   const TempFolder folder;
   os::Job job = shell(folder, "cat /proc/self/personality");
   job.has_fixed_addresses = true;

@@ -4,6 +4,7 @@
 #include <grader/course/catalogue.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/tools/practice.hpp>
+#include <grader/tests/main/skip.hpp>
 
 #include <catch2/catch.hpp>
 #include <unistd.h>
@@ -29,11 +30,7 @@ const std::vector<std::string> faults = {
     "clang-analyzer-cplusplus.NewDeleteLeaks",
 };
 
-std::string clang_tidy() {
-  const std::string tool = find_clang_tidy();
-  if (tool.empty()) WARN("not checked: there is no clang-tidy 16 or later");
-  return tool;
-}
+constexpr const char* no_tool = "there is no clang-tidy 16 or later";
 
 std::string told(const std::vector<LintFinding>& findings) {
   std::string text;
@@ -98,8 +95,8 @@ TEST_CASE("There are ten practice files, and each has its fixed twin") {
 // From here on clang-tidy itself is asked, which takes its time: a stage of its own.
 
 TEST_CASE("A practice file has exactly its fault, and its fixed twin none", "[.][lint]") {
-  const std::string tool = clang_tidy();
-  if (tool.empty()) return;
+  const std::string tool = find_clang_tidy();
+  if (tool.empty()) return tests::skip(no_tool);
   const auto faulty = judge_practice(tool, root, files_under(root / "grader/course/practice/01"));
   REQUIRE(faulty.size() == faults.size());
   for (std::size_t i = 0; i < faulty.size(); ++i) {
@@ -115,9 +112,9 @@ TEST_CASE("A practice file has exactly its fault, and its fixed twin none", "[.]
   }
 }
 
-TEST_CASE("Solutions and starters are clean", "[.][lint]") {
-  const std::string tool = clang_tidy();
-  if (tool.empty()) return;
+TEST_CASE("Solutions and starters are clean", "[.][lint][labs]") {
+  const std::string tool = find_clang_tidy();
+  if (tool.empty()) return tests::skip(no_tool);
   const Course course = load_course(root);
   for (const Lab& lab : course.labs) {
     for (const Tree tree : {Tree::solutions, Tree::labs}) {
@@ -130,8 +127,8 @@ TEST_CASE("Solutions and starters are clean", "[.][lint]") {
 }
 
 TEST_CASE("A fault inside a template is seen, because the lab's templates are used", "[.][lint]") {
-  const std::string tool = clang_tidy();
-  if (tool.empty()) return;
+  const std::string tool = find_clang_tidy();
+  if (tool.empty()) return tests::skip(no_tool);
   Course course;
   course.root = fs::temp_directory_path() / ("patina-lint-" + std::to_string(::getpid()));
   Lab lab;

@@ -7,6 +7,7 @@
 #include <grader/course/starter_files.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/os/os.hpp>
+#include <grader/tests/main/skip.hpp>
 #include <grader/tests/temp_folder.hpp>
 
 #include <catch2/catch.hpp>
@@ -190,7 +191,7 @@ TEST_CASE("Work that a learner has committed is no starter") {
   const std::string file = "labs/03-raft/src/log.hpp";
   folder.write("solutions/03-raft/src/log.hpp", solution);
   folder.write(file, starter);
-  if (git({"init", "-q"}) != 0) return;  // no git here
+  if (git({"init", "-q"}) != 0) return tests::skip("there is no git");
   const auto commit = [&] { return git({"add", "-A"}) + git({"commit", "-qm", "all"}); };
   REQUIRE(commit() == 0);
   Lab lab;

@@ -9,6 +9,7 @@
 #include <grader/engine/os/os.hpp>
 #include <grader/engine/submission/archive.hpp>
 #include <grader/engine/submission/unpack.hpp>
+#include <grader/tests/main/skip.hpp>
 #include <grader/tests/temp_folder.hpp>
 
 #include <catch2/catch.hpp>
@@ -56,7 +57,7 @@ std::string text(int lines) {
 }  // namespace
 
 TEST_CASE("Every entry of a zip, a 7z and a packed tar keeps its name, its kind and its text") {
-  if (!can_unpack()) return;
+  if (!can_unpack()) return tests::skip("this needs bsdtar, and bubblewrap that starts");
   const TempFolder desk;
   const std::string deep = "mine/" + std::string(90, 'd') + "/" + std::string(90, 'e') + "/x.hpp";
   desk.write(deep, text(100));
@@ -77,7 +78,7 @@ TEST_CASE("Every entry of a zip, a 7z and a packed tar keeps its name, its kind 
 }
 
 TEST_CASE("An archive that is damaged, cut off, locked or none is refused, and told why") {
-  if (!can_unpack()) return;
+  if (!can_unpack()) return tests::skip("this needs bsdtar, and bubblewrap that starts");
   const TempFolder desk;
   desk.write("mine/x.hpp", text(100));
   std::string bytes = read_text(pack(desk, "a.zip", {"--options", "zip:compression=store"}));
@@ -94,7 +95,7 @@ TEST_CASE("An archive that is damaged, cut off, locked or none is refused, and t
 }
 
 TEST_CASE("An archive that grows beyond every source is refused, and costs little") {
-  if (!can_unpack()) return;
+  if (!can_unpack()) return tests::skip("this needs bsdtar, and bubblewrap that starts");
   const TempFolder desk;
   desk.write("mine/x.hpp", std::string(archive_bytes_max + 1, 'x'));
   const fs::path packed = pack(desk, "a.tar.gz");

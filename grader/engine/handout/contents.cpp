@@ -32,7 +32,9 @@ bool is_in(const std::string& path, const std::string_view (&folders)[Size]) {
 bool is_handed_of_lab(const HandoutPlan& plan, const std::string& path) {
   const std::string id = path.substr(std::string_view("labs/").size(), 2);
   if (id > plan.through->id) return path.ends_with("/README.md");
-  return path.find("/src/") != path.find('/', std::string_view("labs/").size());
+  const std::size_t inside = path.find('/', std::string_view("labs/").size());
+  // A folder tests/ deeper in a lab tests the given code, and needs the reference.
+  return path.find("/src/") != inside && path.find("/tests/", inside + 1) == std::string::npos;
 }
 
 bool is_handed(const HandoutPlan& plan, const std::string& path) {

@@ -5,7 +5,7 @@
 // here.
 #include "guards.hpp"
 
-#include "authorities.hpp"
+#include <server/net/tests/authorities.hpp>
 
 #include <catch2/catch.hpp>
 

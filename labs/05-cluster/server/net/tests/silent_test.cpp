@@ -3,7 +3,7 @@
 
 // Clients and nodes that begin something and then say no more. All of it happens on loopback, at
 // ports that the system chooses.
-#include "no_cluster.hpp"
+#include <server/resp/tests/no_cluster.hpp>
 #include "transport_peers.hpp"
 
 #include <server/net/descriptors.hpp>

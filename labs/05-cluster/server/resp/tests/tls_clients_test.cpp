@@ -2,7 +2,7 @@
 // Copyright The Patina Authors
 
 // Redis' clients of a node with certificates and a password. All of it happens on loopback.
-#include "authorities.hpp"
+#include <server/net/tests/authorities.hpp>
 #include "no_cluster.hpp"
 
 #include <patina/async/asio.hpp>

@@ -11,7 +11,7 @@
 
 #include <string>
 
-#include "../sim/record_catcher.hpp"
+#include <grader/testkit/tests/sim/record_catcher.hpp>
 
 namespace {
 

@@ -7,7 +7,7 @@
 
 #include <string>
 
-#include "../sim/record_catcher.hpp"
+#include <grader/testkit/tests/sim/record_catcher.hpp>
 
 using namespace testkit::raft;
 

@@ -3,7 +3,7 @@
 
 // Who may reach a node, and what a client has to say first. Addresses beyond loopback are only
 // looked at here: nothing listens or connects there.
-#include "no_cluster.hpp"
+#include <server/resp/tests/no_cluster.hpp>
 
 #include <patina/async/asio.hpp>
 #include <patina/executor.hpp>

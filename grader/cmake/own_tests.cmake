@@ -1,0 +1,105 @@
+# SPDX-License-Identifier: Apache-2.0
+# Copyright The Patina Authors
+
+# The tests of the testkit, and of the given code. The latter are in a folder tests/ of their room, and run on the
+# reference. They are built beside the labs, whose libraries they share: cmake --build build/plain --target NAME
+#
+#   testkit_tests, explorer_tests, sim_tests   grader/testkit/tests
+#   stores_tests    labs/03-raft/given/storage: it stands between itself and the kernel, so it is a program by itself
+#   raft_tests      the rest of lab 03
+#   engines_tests   lab 04
+#   asio_tests      what uses sockets: lab 02's adaptor, and the rooms at the edge of lab 05's server
+#   cluster_tests   the rest of lab 05
+#   given_tests     all of these that this machine can build
+if(NOT EXISTS "${CMAKE_SOURCE_DIR}/grader/tests/main" OR NOT EXISTS "${CMAKE_SOURCE_DIR}/solutions/05-cluster")
+  return()  # a handout, or a package for a course platform
+endif()
+include(testkit_main)
+
+set(folder "${PATINA_TESTKIT}/tests")
+file(GLOB tests CONFIGURE_DEPENDS "${folder}/*.cpp")
+patina_own_tests(testkit_tests ${tests})
+target_include_directories(testkit_tests PRIVATE "${PATINA_RT_INCLUDE}")
+target_link_libraries(testkit_tests PRIVATE testkit)
+
+file(GLOB tests CONFIGURE_DEPENDS "${folder}/explore/*.cpp")
+patina_own_tests(explorer_tests ${tests})
+target_link_libraries(explorer_tests PRIVATE testkit_explore)
+
+file(GLOB tests CONFIGURE_DEPENDS "${folder}/sim/*.cpp")
+patina_own_tests(sim_tests ${tests})
+target_link_libraries(sim_tests PRIVATE testkit_03)
+
+# The parts of the testkit that include judged code, compiled against the reference: a unit for each room.
+function(patina_reference_testkit room)
+  file(GLOB sources CONFIGURE_DEPENDS "${PATINA_TESTKIT}/${room}/*.cpp")
+  if(NOT sources)
+    add_library(reference_testkit_${room} INTERFACE)
+    target_link_libraries(reference_testkit_${room} INTERFACE ${ARGN})
+    return()
+  endif()
+  add_library(reference_testkit_${room} STATIC EXCLUDE_FROM_ALL ${sources})
+  target_link_libraries(reference_testkit_${room} PUBLIC ${ARGN})
+  set_target_properties(reference_testkit_${room} PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)
+endfunction()
+patina_reference_testkit(mvcc patina_04_solutions_on_solutions_given testkit_03)
+patina_reference_testkit(cluster patina_05_solutions_on_solutions_given reference_testkit_mvcc)
+
+set(labs "${CMAKE_SOURCE_DIR}/labs")
+file(GLOB untaken CONFIGURE_DEPENDS "${labs}/*/given/*/tests/*.cpp" "${labs}/*/server/*/tests/*.cpp"
+     "${labs}/*/apps/*/tests/*.cpp" "${labs}/*/apps/*/*/tests/*.cpp")
+add_custom_target(given_tests)
+
+# Moves the files below labs/ that match the pattern from `untaken` to `tests`.
+macro(patina_take_tests pattern)
+  set(tests ${untaken})
+  list(FILTER tests INCLUDE REGEX "/labs/(${pattern})")
+  list(FILTER untaken EXCLUDE REGEX "/labs/(${pattern})")
+endmacro()
+
+function(patina_given_tests target)  # of `tests`, with these libraries
+  patina_own_tests(${target} ${tests})
+  target_link_libraries(${target} PRIVATE ${ARGN})
+  add_dependencies(given_tests ${target})
+endfunction()
+
+# A file of the program `patina` that these tests call.
+function(patina_tested_source target name)
+  file(GLOB_RECURSE source CONFIGURE_DEPENDS "${labs}/05-cluster/apps/patina/${name}")
+  cmake_path(GET source PARENT_PATH room)
+  target_sources(${target} PRIVATE ${source})
+  target_include_directories(${target} PRIVATE ${room} "${labs}/05-cluster/apps/patina")
+endfunction()
+
+find_package(SQLite3 REQUIRED)
+find_package(OpenSSL 3 QUIET)  # what nodes need beyond one machine
+find_path(PATINA_ASIO asio.hpp)
+
+patina_take_tests("03-raft/given/storage/")
+patina_given_tests(stores_tests patina_03_solutions_on_solutions testkit_03 SQLite::SQLite3)
+
+patina_take_tests("03-raft/")
+patina_given_tests(raft_tests patina_03_solutions_on_solutions testkit_03)
+target_sources(raft_tests PRIVATE "${labs}/03-raft/tests/subject.cpp" "${labs}/03-raft/tests/surroundings.cpp")
+set_target_properties(raft_tests PROPERTIES PATINA_IS_SIMULATED ON)
+
+patina_take_tests("04-mvcc/")
+patina_given_tests(engines_tests reference_testkit_mvcc)
+
+patina_take_tests("02-concurrency/given/async/|05-cluster/(server/(net|resp|http|observability)|apps/patina/node)/")
+if(PATINA_ASIO AND OpenSSL_FOUND)
+  patina_given_tests(asio_tests patina_05_solutions_on_solutions_given OpenSSL::SSL)
+  patina_tested_source(asio_tests guards.cpp)
+  target_compile_definitions(asio_tests PRIVATE PATINA_HAS_OPENSSL)
+elseif(PATINA_ASIO)
+  list(FILTER tests EXCLUDE REGEX "/(tls|guards)_[a-z_]*\\.cpp$")
+  patina_given_tests(asio_tests patina_05_solutions_on_solutions_given)
+endif()
+
+patina_take_tests("05-cluster/")
+patina_given_tests(cluster_tests reference_testkit_cluster)
+patina_tested_source(cluster_tests processes.cpp)
+
+if(untaken)
+  message(FATAL_ERROR "No program would run these tests. Add one to grader/cmake/own_tests.cmake: ${untaken}")
+endif()

@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// The main function of the course's own tests. It is Catch2's, except that nothing passes without
+// being checked. The exit code is 1 if a test has no assertion or no test matches the arguments,
+// and 77 if every test was skipped.
+#ifdef PATINA_CATCH2_IS_COMPILED  // by the distribution, and with a main function (catch2.cmake)
+#define CATCH_CONFIG_EXTERNAL_INTERFACES
+extern "C" int catch2_main(int count, char** arguments);
+#else
+#define CATCH_CONFIG_RUNNER
+#endif
+#include <grader/tests/main/skip.hpp>
+
+#include <catch2/catch.hpp>
+#if CATCH_VERSION_MAJOR >= 3
+#include <catch2/catch_test_case_info.hpp>
+#include <catch2/reporters/catch_reporter_event_listener.hpp>
+#include <catch2/reporters/catch_reporter_registrars.hpp>
+#endif
+
+#include <cstdio>
+#include <cstdlib>
+#include <string>
+
+namespace {
+
+#if CATCH_VERSION_MAJOR >= 3
+using ListenerBase = Catch::EventListenerBase;
+#else
+using ListenerBase = Catch::TestEventListenerBase;
+#endif
+
+constexpr int exit_skipped = 77;
+std::string skip_reason;  // of the running test
+
+class Auditor : public ListenerBase {
+ public:
+  using ListenerBase::ListenerBase;
+
+  void testCaseStarting(const Catch::TestCaseInfo& info) override {
+    ListenerBase::testCaseStarting(info);
+    title_ = info.name;
+    skip_reason.clear();
+  }
+
+  void testCaseEnded(const Catch::TestCaseStats& stats) override {
+    if (stats.totals.testCases.failed != 0) {
+      ++failed_;
+    } else if (!skip_reason.empty()) {
+      ++skipped_;
+      std::printf("skipped: %s: %s\n", title_.c_str(), skip_reason.c_str());
+    } else if (stats.totals.assertions.total() == 0) {
+      ++unchecked_;
+      std::printf("FAIL  %s: it asserts nothing, and does not call skip()\n", title_.c_str());
+    } else {
+      ++passed_;
+    }
+  }
+
+  // Where Catch2's summary would count a test as passed that was not, the program ends before it.
+  void testRunEnded(const Catch::TestRunStats& /*stats*/) override {
+    if (skipped_ + unchecked_ == 0 && passed_ + failed_ != 0) return;
+    std::printf("Test cases: %d passed, %d failed, %d skipped\n", passed_, failed_ + unchecked_,
+                skipped_);
+    if (failed_ + unchecked_ != 0 || passed_ + skipped_ == 0) std::exit(EXIT_FAILURE);
+    std::exit(passed_ == 0 ? exit_skipped : EXIT_SUCCESS);
+  }
+
+ private:
+  std::string title_;
+  int passed_ = 0;
+  int failed_ = 0;
+  int skipped_ = 0;
+  int unchecked_ = 0;
+};
+CATCH_REGISTER_LISTENER(Auditor)
+
+}  // namespace
+
+void grader::tests::skip(std::string_view reason) { skip_reason = reason; }
+
+int main(int count, char** arguments) {
+#ifdef PATINA_CATCH2_IS_COMPILED
+  const int failures = catch2_main(count, arguments);
+#else
+  const int failures = Catch::Session().run(count, arguments);
+#endif
+  return failures == 0 ? EXIT_SUCCESS : EXIT_FAILURE;  // 77 failures are no skip
+}
