@@ -20,7 +20,7 @@ constexpr std::size_t title_columns = 34;
 constexpr int pairs_to_quote_min = 15;
 constexpr double others_to_mention = 0.15;  // processors
 
-std::string verdict_of(const BenchPeer& peer) {
+std::string goal_text_of(const BenchPeer& peer) {
   if (!peer.goal) return "";
   std::string bound = fmt::format("{:.2f}", *peer.goal);
   if (peer.goal_quartile != 1) bound = say("bench.for-upper", bound);
@@ -48,10 +48,10 @@ std::string text_of(const std::vector<BenchCount>& counts) {
 std::string text_of(const BenchPeer& peer) {
   if (!peer.is_measured)
     return fmt::format("{}{:<12}{}{}\n", pad("", title_columns), peer.side,
-                       say("bench.not-measured"), verdict_of(peer));
+                       say("bench.not-measured"), goal_text_of(peer));
   return fmt::format("{}  {:>6}  [{} .. {}]{}\n", line_of("", peer.side, peer.ns),
                      shown(peer.ratio[1]), shown(peer.ratio[0]), shown(peer.ratio[2]),
-                     verdict_of(peer)) +
+                     goal_text_of(peer)) +
          text_of(peer.counts);
 }
 
