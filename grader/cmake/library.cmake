@@ -58,7 +58,7 @@ if(EXISTS "${PROJECT_SOURCE_DIR}/solutions")
   patina_library(raft NEEDS patina_ownership FOLDERS solutions/03-raft/src labs/03-raft/include)
 endif()
 
-# Each folder compiles as one file, which takes a third of the time, but for two that reuse a name.
+# Each folder compiles as one file, which takes a third of the time.
 file(GLOB sources CONFIGURE_DEPENDS "${testkit}/*.cpp")
 list(FILTER sources EXCLUDE REGEX "/(runner_[^/]*|pch|signals)\\.cpp$")  # those are for Catch2
 patina_library(testkit_core SOURCES ${sources} FOLDERS grader/testkit/include labs/01-ownership/include)
@@ -67,8 +67,6 @@ file(GLOB check CONFIGURE_DEPENDS "${testkit}/check/*.cpp")
 patina_library(testkit SOURCES ${sim} ${check} NEEDS patina_testkit_core FOLDERS labs/03-raft/include)
 set_source_files_properties(${sim} PROPERTIES UNITY_GROUP sim)
 set_source_files_properties(${check} PROPERTIES UNITY_GROUP check)
-set_source_files_properties("${testkit}/sim/swarm.cpp" "${testkit}/check/isolation_settle.cpp"
-                            PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 set_target_properties(patina_testkit PROPERTIES UNITY_BUILD_MODE GROUP)
 
 # Whoever links the explorer is compiled for ThreadSanitizer and linked without it: the explorer takes its

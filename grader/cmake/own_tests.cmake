@@ -28,7 +28,7 @@ target_link_libraries(explorer_tests PRIVATE testkit_explore)
 
 file(GLOB tests CONFIGURE_DEPENDS "${folder}/sim/*.cpp")
 patina_own_tests(sim_tests ${tests})
-target_link_libraries(sim_tests PRIVATE testkit_03)
+target_link_libraries(sim_tests PRIVATE testkit_03 testkit_isolation)
 
 # The parts of the testkit that include judged code, compiled against the reference: a unit for each room.
 function(patina_reference_testkit room)
@@ -42,7 +42,7 @@ function(patina_reference_testkit room)
   target_link_libraries(reference_testkit_${room} PUBLIC ${ARGN})
   set_target_properties(reference_testkit_${room} PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)
 endfunction()
-patina_reference_testkit(mvcc patina_04_solutions_on_solutions_given testkit_03)
+patina_reference_testkit(mvcc patina_04_solutions_on_solutions_given testkit_03_nodes testkit_isolation)
 patina_reference_testkit(cluster patina_05_solutions_on_solutions_given reference_testkit_mvcc)
 
 set(labs "${CMAKE_SOURCE_DIR}/labs")

@@ -26,10 +26,11 @@ if(PATINA_MOLD AND (NOT CMAKE_CXX_COMPILER_ID STREQUAL "GNU" OR CMAKE_CXX_COMPIL
   set(PATINA_FAST_LINK -fuse-ld=mold -Wl,--no-fork)
 endif()
 
+# GCC takes a .cpp file in a joined unit for a header, and warns of file-local types in its classes and coroutines.
 add_library(patina_warnings INTERFACE)
 target_compile_options(patina_warnings INTERFACE
     -Wall -Wextra -Wpedantic -Wshadow -Wnon-virtual-dtor -Woverloaded-virtual -fdiagnostics-color=never
-    $<$<CXX_COMPILER_ID:Clang>:-Wthread-safety>)
+    $<$<CXX_COMPILER_ID:Clang>:-Wthread-safety> $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
 
 # Warnings are errors in what we wrote. A learner's warnings are advice (`grade lint`). What clang says of
 # locks is no error, because test 2b.25 forgets one on purpose; grader/tests/clang.sh finds any other.

@@ -45,18 +45,48 @@ set_target_properties(testkit_explore PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATC
 
 # The simulator and the checkers of histories, which know no lab, and what plays Raft's clients, faults
 # and referees in it, which knows lab 03's contracts. Optimised in every mode and never sanitized: neither
-# is judged, and a test runs a thousand worlds.
-file(GLOB PATINA_SIM_SOURCES CONFIGURE_DEPENDS "${PATINA_TESTKIT}/sim/*.cpp"
-     "${PATINA_TESTKIT}/check/*.cpp")
-add_library(testkit_sim STATIC EXCLUDE_FROM_ALL ${PATINA_SIM_SOURCES})
-target_include_directories(testkit_sim PUBLIC "${CMAKE_SOURCE_DIR}/labs/03-raft/include")
-target_compile_options(testkit_sim PRIVATE -O2 -g1)
-target_link_libraries(testkit_sim PUBLIC testkit PRIVATE patina_strict)
+# is judged, and a test runs a thousand worlds. They run no faster with -O2, and compile a quarter longer.
+#
+#   testkit_sim         the simulator and the checker of linearizability
+#   testkit_isolation   the checker of transactions; links testkit_sim
+#   testkit_03_nodes    what drives Raft's nodes and stores without the simulator
+#   testkit_03          clusters in the simulator, and their referee; links testkit_03_nodes and testkit_sim
+#
+# To build one of them builds none of the others, so a first test waits only for those in its recipe.
+function(patina_testkit_part target)
+  add_library(${target} STATIC EXCLUDE_FROM_ALL ${ARGN})
+  target_include_directories(${target} PUBLIC "${CMAKE_SOURCE_DIR}/labs/03-raft/include")
+  target_compile_options(${target} PRIVATE -O1 -g1)
+  target_link_libraries(${target} PUBLIC testkit PRIVATE patina_strict)
+  set_target_properties(${target} PROPERTIES UNITY_BUILD ON UNITY_BUILD_MODE GROUP OPTIMIZE_DEPENDENCIES ON)
+endfunction()
 
-file(GLOB PATINA_RAFT_SOURCES CONFIGURE_DEPENDS "${PATINA_TESTKIT}/raft/*.cpp")
-add_library(testkit_03 STATIC EXCLUDE_FROM_ALL ${PATINA_RAFT_SOURCES})
-target_compile_options(testkit_03 PRIVATE -O2 -g1)
-target_link_libraries(testkit_03 PUBLIC testkit_sim PRIVATE patina_strict)
+# Moves the files whose names match out of the list `sources` into the list `unit`. They compile as one unit.
+function(patina_take_unit unit names)
+  set(taken ${sources})
+  list(FILTER taken INCLUDE REGEX "/(${names})\\.cpp$")
+  list(REMOVE_ITEM sources ${taken})
+  set_source_files_properties(${taken} PROPERTIES UNITY_GROUP ${unit})
+  set(${unit} ${taken} PARENT_SCOPE)
+  set(sources ${sources} PARENT_SCOPE)
+endfunction()
+
+file(GLOB sources CONFIGURE_DEPENDS "${PATINA_TESTKIT}/sim/*.cpp" "${PATINA_TESTKIT}/check/*.cpp")
+patina_take_unit(isolation "isolation[a-z_]*")
+patina_take_unit(simulator "[^/]*")
+patina_testkit_part(testkit_isolation ${isolation})
+patina_testkit_part(testkit_sim ${simulator})
+target_link_libraries(testkit_isolation PUBLIC testkit_sim)
+
+# The unit `solo` calls make_node, and `cluster` calls make_replica. A program without a subject links the others.
+file(GLOB sources CONFIGURE_DEPENDS "${PATINA_TESTKIT}/raft/*.cpp")
+patina_take_unit(solo "digests|drive|ensemble|node_states|promises|run_[a-z]*|script|small_scope|solo|spoken")
+patina_take_unit(values "payload|print|store_model|trial_disk")
+patina_take_unit(cluster "campaign|changes|clients|cluster[a-z_]*|kv_clients|lease_hunt|oracle")
+patina_take_unit(referee "[^/]*")
+patina_testkit_part(testkit_03_nodes ${solo} ${values})
+patina_testkit_part(testkit_03 ${cluster} ${referee})
+target_link_libraries(testkit_03 PUBLIC testkit_03_nodes testkit_sim)
 
 # What plays lab 04's scripts is headers alone: it encodes rows with the code under judgement.
 add_library(testkit_04 INTERFACE)
@@ -64,6 +94,6 @@ target_link_libraries(testkit_04 INTERFACE testkit)
 
 # A copy of the course that a test makes (build/abuse, build/transcripts) compiles none of it again.
 if(PATINA_CCACHE)
-  set_target_properties(testkit_runner testkit testkit_explore testkit_sim testkit_03
-                        PROPERTIES CXX_COMPILER_LAUNCHER "${PATINA_GIVEN_LAUNCHER}")
+  set_target_properties(testkit_runner testkit testkit_explore testkit_isolation testkit_sim testkit_03_nodes
+                        testkit_03 PROPERTIES CXX_COMPILER_LAUNCHER "${PATINA_GIVEN_LAUNCHER}")
 endif()

@@ -19,7 +19,7 @@ namespace testkit::isolation {
 namespace {
 
 constexpr std::size_t targets_max = 64;
-constexpr std::size_t effort_max = 12'000'000;  // links and pairs to look at: or nothing is settled
+constexpr std::size_t visits_max = 12'000'000;  // links and pairs to look at: or nothing is settled
 
 struct WriteOf {
   std::uint32_t writer;
@@ -41,7 +41,7 @@ class Settling {
 
   bool run() {
     const std::size_t targets = writes_.size() * 2 + readings_ + readers_.size();
-    if (targets / targets_max * graph_.size() + pairs_ > effort_max) return false;
+    if (targets / targets_max * graph_.size() + pairs_ > visits_max) return false;
     constexpr std::size_t writes = targets_max / 2;
     for (std::size_t i = 0; i < writes_.size(); i += writes)
       settle_writes(std::span(writes_).subspan(i, std::min(writes, writes_.size() - i)));

@@ -15,8 +15,6 @@
 namespace testkit::raft {
 namespace {
 
-sim::ActorId actor_of(Which node) { return static_cast<sim::ActorId>(node.id.value()); }
-
 ClusterOptions with_store(ClusterOptions options) {
   if (options.features.persistence && options.store == StoreKind::none)
     options.store = StoreKind::memory;

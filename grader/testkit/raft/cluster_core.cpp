@@ -12,8 +12,6 @@ namespace {
 
 constexpr std::uint64_t looks_a_sweep = 1000;
 
-sim::ActorId actor_of(NodeId id) { return static_cast<sim::ActorId>(id.value()); }
-
 }  // namespace
 
 // A process whose messages pass through the core.

@@ -20,6 +20,8 @@
 
 namespace testkit::raft {
 
+inline sim::ActorId actor_of(Which node) { return static_cast<sim::ActorId>(node.id.value()); }
+
 class ClusterCore final : public sim::Observer, public ReplicaWatcher {
  public:
   ClusterCore(sim::Run& run, const ClusterOptions& options);

@@ -10,11 +10,6 @@
 #include <utility>
 
 namespace testkit::raft {
-namespace {
-
-sim::ActorId actor_of(Which node) { return static_cast<sim::ActorId>(node.id.value()); }
-
-}  // namespace
 
 void Cluster::fail(std::string_view rule, std::string_view sentence,
                    std::vector<std::uint64_t> events) const {

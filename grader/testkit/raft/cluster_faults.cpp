@@ -10,8 +10,6 @@
 namespace testkit::raft {
 namespace {
 
-sim::ActorId actor_of(Which node) { return static_cast<sim::ActorId>(node.id.value()); }
-
 std::vector<sim::ActorId> actors_of(const Cluster::Side& side) {
   std::vector<sim::ActorId> actors;
   for (const Which node : side) actors.push_back(actor_of(node));

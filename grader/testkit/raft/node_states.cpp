@@ -11,8 +11,6 @@ using patina::raft::Restored;
 
 namespace {
 
-std::string name(const NodeState& state) { return "node " + to_string(state.id); }
-
 // Is `part` how `whole` begins?
 bool begins(const std::vector<Entry>& part, const std::vector<Entry>& whole) {
   return part.size() <= whole.size() && std::equal(part.begin(), part.end(), whole.begin());

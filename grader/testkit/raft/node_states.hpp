@@ -63,6 +63,8 @@ struct NodeState {
   std::map<Stimulus, Change> changes;
 };
 
+inline std::string name(const NodeState& state) { return "node " + to_string(state.id); }
+
 struct Known {  // a message
   Message message;
   Digests digests{};

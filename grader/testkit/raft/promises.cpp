@@ -10,7 +10,6 @@
 namespace testkit::raft {
 namespace {
 
-std::string name(const NodeState& state) { return "node " + to_string(state.id); }
 std::string position(const Entry& entry) {
   return to_string(entry.index) + ":" + to_string(entry.term);
 }

@@ -27,7 +27,7 @@ std::uint64_t own_seeds(const RunOptions& options) {
   return __asan_handle_no_return != nullptr ? (options.seeds + 7) / 8 : options.seeds;
 }
 
-constexpr std::uint64_t golden = 0x9e3779b97f4a7c15u;
+constexpr std::uint64_t seed_stride = 0x9e3779b97f4a7c15u;
 
 constexpr const char* deterministic = "sim.deterministic";  // the rule
 
@@ -73,7 +73,7 @@ class Campaign {
   };
 
   std::uint64_t seed_of(std::uint64_t i) const {
-    return i == 0 ? seed() : patina::base::splitmix64(seed() + golden * i);
+    return i == 0 ? seed() : patina::base::splitmix64(seed() + seed_stride * i);
   }
 
   // Returns true iff the run that was asked for still breaks a rule.

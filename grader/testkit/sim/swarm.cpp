@@ -17,7 +17,7 @@ std::string in_percent(std::uint32_t per_million) {
   return std::to_string(thousandths / 1000) + "." + text + "%";
 }
 
-std::string in_milliseconds(Duration duration) {
+std::string whole_ms(Duration duration) {
   return std::to_string(duration.count() / 1000) + "ms";
 }
 
@@ -36,7 +36,7 @@ class Drawing {
   Duration every(const char* name, bool is_allowed) {
     const bool is_on = random_.chance(1, 2) && is_allowed;
     const Duration drawn = swarm_.limits.pace * static_cast<int>(1 << random_.below(4));
-    tell(name, is_on ? "every " + in_milliseconds(drawn) : "off");
+    tell(name, is_on ? "every " + whole_ms(drawn) : "off");
     return is_on ? drawn : Duration(0);
   }
 
@@ -44,7 +44,7 @@ class Drawing {
   Duration length(const char* name, bool is_allowed, Duration most) {
     const bool is_on = random_.chance(1, 2) && is_allowed;
     const Duration drawn = most / static_cast<int>(1 << random_.below(6));
-    tell(name, is_on ? in_milliseconds(drawn) : "off");
+    tell(name, is_on ? whole_ms(drawn) : "off");
     return is_on ? drawn : Duration(0);
   }
 
