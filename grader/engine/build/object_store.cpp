@@ -12,6 +12,7 @@
 #include <algorithm>
 #include <atomic>
 #include <chrono>
+#include <fstream>
 #include <map>
 #include <mutex>
 #include <set>
@@ -23,6 +24,7 @@ namespace {
 
 constexpr std::uintmax_t stored_bytes_max = std::uintmax_t{1} << 30;  // of objects and programs
 constexpr std::size_t precompiled_headers_max = 8;                    // each has 100 to 250 MB
+constexpr std::uintmax_t logged_bytes_max = 1 << 20;
 constexpr auto recent_use = std::chrono::minutes(10);  // a grader may still be running it
 
 std::mutex& mutex_of_entry(const fs::path& entry) {
@@ -101,6 +103,16 @@ bool was_read_as_keyed(const std::string& rule_file, const SourceList& closure,
            keyed.contains((folder / file).lexically_normal().string()) ||
            has(file, "/overlay/");  // clang names those that a precompiled header was made with
   });
+}
+
+// For whoever wonders what a build has waited for: seconds, and the unit's files.
+void note_time(const fs::path& log, const Unit& unit, std::chrono::duration<double> time) {
+  std::string line = fmt::format("{:6.1f} {}", time.count(), unit.sees_task ? "edited" : "stable");
+  for (const SourceFile* file : unit.files)
+    line += " " + file->path.substr(file->path.rfind('/', file->path.rfind('/') - 1) + 1);
+  std::error_code absent;
+  const bool is_full = fs::file_size(log, absent) > logged_bytes_max;
+  std::ofstream(log, is_full ? std::ios::trunc : std::ios::app) << line + "\n";
 }
 
 struct StoredEntry {
@@ -214,7 +226,9 @@ Artifact ObjectStore::compile(const Unit& unit) const {
   std::vector<std::string> words = command_for(unit).arguments;
   words.insert(words.end(),
                {"-MMD", "-MT", "unit", "-MF", bench / "read", "-c", source, "-o", bench / "made"});
+  const auto start = std::chrono::steady_clock::now();
   const os::Completed done = run(words);
+  note_time(shared_ / "times.log", unit, std::chrono::steady_clock::now() - start);
   if (done.status != 0) return {false, {}, done.output};
   SourceList read = (unit.task == nullptr ? unit.base : unit.task)->closure;
   read.insert(read.end(), unit.closure.begin(), unit.closure.end());

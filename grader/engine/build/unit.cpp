@@ -110,7 +110,10 @@ Unit make_unit(UnitKind kind, SourceList files, Toolchain& toolchain, const Prel
 }
 
 std::string text_of(const Unit& unit) {
-  std::string text = unit.kind == UnitKind::given ? "" : include_lines(unit.files);
+  std::string text;
+  // A name in one file's headers may shadow a name that only another file makes visible.
+  if (unit.kind != UnitKind::given)
+    text = "#pragma GCC diagnostic ignored \"-Wshadow\"\n" + include_lines(unit.files);
   for (std::size_t i = 0; i < unit.files.size(); ++i) {
     if (unit.kind == UnitKind::given) text += "#include \"" + unit.files[i]->path + "\"\n";
     if (unit.kind == UnitKind::tests) text += wrapped_test(*unit.files[i], i);
