@@ -99,14 +99,6 @@ Plan read_plan(const fs::path& file, const std::string& only) {
   return plan;
 }
 
-// How many processors other programs kept busy, on average.
-double others_since(const os::ProcessorTime& before, std::chrono::duration<double> took) {
-  const os::ProcessorTime now = os::processor_time();
-  const double busy = now.all_seconds - before.all_seconds;
-  const double ours = now.ours_seconds - before.ours_seconds;
-  return std::max(0.0, (busy - ours) / std::max(took.count(), 1e-3));
-}
-
 using Values = std::vector<double>;
 using ValuesByName = std::map<std::string, Values>;
 
@@ -205,6 +197,13 @@ bool build_bench(const Course& course, const std::string& target, const Progress
 }  // namespace
 
 // Between the neighbours where there is no element: the method that spreadsheets call inclusive.
+double others_since(const os::ProcessorTime& before, std::chrono::duration<double> took) {
+  const os::ProcessorTime now = os::processor_time();
+  const double busy = now.all_seconds - before.all_seconds;
+  const double ours = now.ours_seconds - before.ours_seconds;
+  return std::max(0.0, (busy - ours) / std::max(took.count(), 1e-3));
+}
+
 Quartiles quartiles(std::vector<double> values) {
   assert(!values.empty());
   std::sort(values.begin(), values.end());

@@ -18,8 +18,10 @@
 
 #include <grader/course/manifest.hpp>
 #include <grader/course/request.hpp>
+#include <grader/engine/os/os.hpp>
 
 #include <array>
+#include <chrono>
 #include <optional>
 #include <string>
 #include <vector>
@@ -28,6 +30,10 @@ namespace grader {
 
 using Quartiles = std::array<double, 3>;
 Quartiles quartiles(std::vector<double> values);  // REQUIRES: not empty
+
+// How many processors other programs kept busy, on average.
+double others_since(const os::ProcessorTime& before, std::chrono::duration<double> took);
+inline constexpr double others_to_mention = 0.15;  // processors
 
 // What was counted beside time, an operation: "allocations".
 struct BenchCount {

@@ -18,7 +18,6 @@ using Json = nlohmann::ordered_json;
 
 constexpr std::size_t title_columns = 34;
 constexpr int pairs_to_quote_min = 15;
-constexpr double others_to_mention = 0.15;  // processors
 
 std::string goal_text_of(const BenchPeer& peer) {
   if (!peer.goal) return "";

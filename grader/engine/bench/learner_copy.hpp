@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// A copy of the course in which a made-up learner works, so that a bench can edit files and run
+// the grader without touching the real learner's files, builds or progress.
+//
+// Interface:
+//   LearnerCopy copy(course)   a new copy under build/waits: every task a starter, nothing built
+//   copy.solve(task)           the task's files become the solution's, unless they are already
+//   copy.edit(task)            gives each of its files a text, and tokens, that it never had
+//
+// Invariants: the real learner's labs/NN/src is never read, and the copy holds no symbolic link.
+// The copy goes with the object; one that an interrupted bench left is removed first.
+// Thread rule: one owner. A second process waits until the first one's copy is gone.
+#pragma once
+
+#include <grader/course/manifest.hpp>
+#include <grader/engine/os/file_lock.hpp>
+
+#include <cstdint>
+#include <filesystem>
+#include <set>
+#include <string>
+
+namespace grader {
+
+class LearnerCopy {
+ public:
+  explicit LearnerCopy(const Course& course);
+  ~LearnerCopy();
+  LearnerCopy(const LearnerCopy&) = delete;
+  LearnerCopy& operator=(const LearnerCopy&) = delete;
+
+  const std::filesystem::path& root() const { return root_; }
+
+  // REQUIRES, for both: the course has the solutions of the task's lab.
+  void solve(const Task& task);
+  void edit(const Task& task);
+
+ private:
+  void write_solution(const Task& task, const std::string& addition);
+
+  const Course& course_;
+  const std::filesystem::path root_;
+  const FileLock lock_;
+  std::set<std::string> solved_;
+  std::int64_t last_edit_;
+};
+
+}  // namespace grader
