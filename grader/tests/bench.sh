@@ -44,4 +44,10 @@ for rows in labs/*/bench/rows.json; do
     echo "ok    lab $lab: $(grep -c '"id": ' "$report") rows"
   fi
 done
+if [ "${1-}" != quick ]; then  # the waits of a task that rests on another one, with the real grader
+  rm -f "$report"
+  "$grader" bench waits 1h --format json --out "$report" || [ $? = 1 ]
+  grep -q '"error": null' "$report" || { cat "$report"; exit 1; }
+  echo "ok    the waits of task 1h"
+fi
 exit "$failures"

@@ -171,6 +171,25 @@ TEST_CASE("bench waits says what this copy of the course lacks before it copies 
   CHECK_FALSE(fs::exists(course.folder / "build"));
 }
 
+TEST_CASE("Each first wait is one command in a new copy, with the tasks done that it needs") {
+  const TwoTasks notes;
+  notes.use_grader(R"sh(#!/bin/sh
+solved=$(grep -rl 'BEGIN SOLUTION' labs/*/src | cut -d/ -f2 | sort -u)
+echo "$1 $2: $solved" >>"${0%/*}/commands"
+mkdir build  # fails in a copy that is not new
+)sh");
+  const TempFolder folder;
+  for (const char* part : {"labs", "solutions"})
+    fs::create_directory_symlink(fs::path(PATINA_ROOT) / part, folder / part);
+  const WaitsResult result = measure_first_waits(load_course(folder.path()),
+                                                 notes.folder / "notes/grader", [](auto...) {});
+  CHECK(notes.noted("commands") == Lines{"run 3a.01: 03-raft", "demo : ", "play 04: 04-mvcc"});
+  REQUIRE(result.firsts.size() == 3);
+  CHECK_THAT(result.firsts[0].wait.error, Contains("no report"));
+  CHECK(result.firsts[1].wait.error.empty());
+  CHECK(result.firsts[2].wait.error.empty());
+}
+
 TEST_CASE("The waits meet their goals if every task meets one bound, and half of them the other") {
   CHECK(result_of({{3, 8}, {8, 20}}).is_all_met());
   CHECK_FALSE(result_of({{3, 8}, {8.1, 20}}).is_all_met());

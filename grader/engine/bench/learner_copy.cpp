@@ -18,7 +18,8 @@ fs::path lock_file_beside(const fs::path& copy) {
 
 void copy_given_files(const Course& course, const fs::path& target) {
   fs::create_directories(target);
-  for (const char* name : {"grade", "CMakeLists.txt", "CMakePresets.json", "grader", "solutions"})
+  for (const char* name :
+       {"grade", "CMakeLists.txt", "CMakePresets.json", "LICENSE", "docs", "grader", "solutions"})
     if (fs::exists(course.root / name))
       fs::copy(course.root / name, target / name, fs::copy_options::recursive);
   for (const Lab& lab : course.labs) {
