@@ -52,13 +52,24 @@ patina_finds_library() {
   return 1
 }
 
+patina_finds_command() { command -v "$1" >/dev/null; }
+patina_finds_package() { dpkg-query -s "$1" 2>/dev/null | grep -q '^Status: .* installed$'; }
+
+patina_finds_any() {  # one of the two above, "a|b"
+  for patina_name in $(echo "$2" | tr '|' ' '); do
+    ! "$1" "$patina_name" || return 0
+  done
+  return 1
+}
+
 patina_missing() {  # column, kinds
   command -v "${CXX:-g++}" >/dev/null && absent=$(patina_absent_headers) || absent=all
   patina_needs "$1" | while read -r kind probe package; do
     case " $2 " in *" $kind "*) ;; *) continue ;; esac
     [ "$package" != - ] || continue  # this release has only what is too old
     case $probe in
-      command:*) ! command -v "${probe#command:}" >/dev/null || continue ;;
+      command:*) ! patina_finds_any patina_finds_command "${probe#command:}" || continue ;;
+      package:*) ! patina_finds_any patina_finds_package "${probe#package:}" || continue ;;
       library:*) [ "$absent" = all ] || ! patina_finds_library "${probe#library:}" || continue ;;
       header:*) [ "$absent" = all ] || printf '%s\n' "$absent" | grep -qxF "${probe#header:}" || continue ;;
     esac

@@ -13,7 +13,7 @@ user=nobody
 
 echo "Judged by $(id -un):"
 "$tests" "[abuse-judge]"
-[ "$(id -u)" = 0 ] || exit 0
+[ "$(id -u)" = 0 ] || { echo "skipped: judging as root, since this is not root"; exit 0; }
 
 copy=$(mktemp -d -p "${TMPDIR:-/var/tmp}")
 trap 'rm -rf "$copy"' EXIT

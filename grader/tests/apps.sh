@@ -7,6 +7,7 @@
 # threads do one time in three shows. A script waits for conditions and never for time.
 #
 #   apps.sh             compares
+#   apps.sh --once      compares each script once, as in ./test
 #   apps.sh --rewrite   writes x.out anew: look at the difference before you commit it
 set -eu
 cd "$PATINA_ROOT"
@@ -21,19 +22,21 @@ play() {  # script
     grep -v ' s so far)$' >"$printed"  # signs of life of slow builds
 }
 
+attempts="1 2 3"
+[ "${1-}" != --once ] || attempts=1
 failures=0
 for wanted in labs/*/apps/*/*.out; do
-  [ -f "$wanted" ] || continue
+  [ -f "$wanted" ] || { echo "No program has a script with its output."; exit 1; }
   script=${wanted%.out}.txt
-  for attempt in 1 2 3; do
+  for attempt in $attempts; do
     play "$script"
     [ "${1-}" != --rewrite ] || cp "$printed" "$wanted"
     if diff "$wanted" "$printed" >"$printed.diff"; then continue; fi
     echo "FAIL  $script (attempt $attempt): < is what $wanted says, > what was printed"
     cat "$printed.diff"
     failures=$((failures + 1))
-    break
+    continue 2
   done
-  echo "done  $script"
+  echo "ok    $script"
 done
 [ "$failures" -eq 0 ] || { echo "$failures scripts differ."; exit 1; }

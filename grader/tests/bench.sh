@@ -7,7 +7,7 @@
 # 77 (skipped) where Google Benchmark or the solutions are absent.
 #
 #   bench.sh         all labs
-#   bench.sh quick   a third of the labs, chosen by the commit, as in ./test: each is compiled for speed
+#   bench.sh quick   a third of the labs, chosen by the commit: each is compiled for speed
 set -eu
 cd "$PATINA_ROOT"
 grader=$PATINA_ROOT/build/grader/grader
@@ -24,7 +24,6 @@ failures=0
 for rows in labs/*/bench/rows.json; do
   count=$((count + 1))
   [ "${chosen:-$((count % 3))}" = $((count % 3)) ] || continue
-  [ -f "$rows" ] || continue
   lab=${rows#labs/} lab=${lab%%-*} status=0
   "$grader" bench "$lab" --pairs 1 --format json --out "$report" || status=$?
   case $status in

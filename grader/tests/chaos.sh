@@ -31,3 +31,4 @@ status=0
 grep -q 'reads list/' "$work/log" || complain "chaos names no transaction that saw what it must not see"
 sed -n '/^WRONG:/,$p' "$work/log"
 rm -rf "$work/course" "$(sed -n 's/^The nodes. data and logs are in //p' "$work/log")"
+echo "ok    the reference keeps its promises, and chaos finds the mutant"

@@ -11,6 +11,8 @@
 #   - a disk that is full from the start, or runs full while the build is set up (only root can make one).
 set -eu
 cd "$PATINA_ROOT"
+# shellcheck source=grader/tests/common.sh
+. grader/tests/common.sh
 grader=$PATINA_ROOT/build/grader/grader
 copy="$PATINA_ROOT/build/circumstances/my course (1)"
 box=labs/01-ownership/src/patina/box.hpp
@@ -62,7 +64,7 @@ expect "no place for records" 0 "can't add to your progress" "$grader" run 1a.09
 expect "no place for records, and a look at them" 0 'Ownership' "$grader"
 rm .grader
 
-if [ "$(id -u)" = 0 ] && unshare --mount true 2>/dev/null; then
+if can "a full disk: only root can mount one" may_mount; then
   on_small_disk() {  # its size; then the command
     # shellcheck disable=SC2016  # for the shell inside
     unshare --mount sh -euc 'mount -t tmpfs -o "size=$1" small build/plain; shift; exec "$@"' sh "$@"
@@ -75,7 +77,7 @@ fi
 
 expect "what must not compile" 0 'ok *1a.15 *PASS' "$grader" run 1a.15 1a.16 --tree solutions
 
-if command -v script >/dev/null; then
+if can "a terminal without escapes: there is no script(1)" command -v script; then
   TERM=dumb script -qec "'$grader' run 1a.09" /dev/null >../terminal </dev/null || :
   escape=$(printf '\033')
   if grep -q "$escape" ../terminal || ! grep -q "1 passed, 1 judged here" ../terminal; then

@@ -38,3 +38,4 @@ answer=0
 [ "$answer" = 2 ] || { echo "The header says 2, and the program that ccache gave says $answer."; exit 1; }
 cd "$PATINA_ROOT"
 rm -rf "$work"
+echo "ok    ccache keeps no object under a text that it was not made of"

@@ -47,3 +47,4 @@ done 3<build/container.steps
 copy_course "$root$folder"
 chown -R "$user" "$root$folder"
 NETWORK=no enter "$root" "$user" "$home" "cd $folder && exec ./grade run 1a --tree solutions"
+echo "ok    an ordinary user judges a task in the container"

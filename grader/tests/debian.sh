@@ -17,3 +17,4 @@ root=${2:-build/debian-$release}
 make_bare_root "$release" "$root"
 copy_course "$root/course"
 enter "$root" 0:0 /root "cd /course && exec ./grade run 1a 3a --tree solutions"
+echo "ok    the course works on $release"

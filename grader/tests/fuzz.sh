@@ -45,7 +45,7 @@ done
 failures=0
 for name in $names; do
   if eval "wait \$process_$name"; then
-    echo "$name: $(sed -n 's/^stat::number_of_executed_units: *//p' "build/fuzz/$name.log") inputs, no finding"
+    echo "ok    $name: $(sed -n 's/^stat::number_of_executed_units: *//p' "build/fuzz/$name.log") inputs, no finding"
   else
     failures=$((failures + 1))
     echo "$name: a finding"

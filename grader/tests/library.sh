@@ -85,4 +85,5 @@ write_project "$work/two" fetched
 build "$work/two"
 try_project "$work/two"
 
-[ "$failures" = 0 ]
+[ "$failures" = 0 ] || exit 1
+echo "ok    the examples of docs/library.md, installed and fetched"

@@ -23,6 +23,7 @@ build() {
 if [ "$1" = --build ]; then
   shift
   build "$@"
+  echo "ok    built: $*"
 else
   build "$1"
   program=build/plain/$1

@@ -48,6 +48,7 @@ if [ "${1:-}" != unpacked ] && (make_bare_root "$release" build/packages-root); 
   expect patina-cluster "both packages are installed" there \
     "apt-get update && DEBIAN_FRONTEND=noninteractive apt-get install -y --reinstall /tmp/*.deb"
 else
+  [ "${1:-}" = unpacked ] || echo "skipped: installing the .deb packages: there is no bare root"
   root='' home=$PATINA_ROOT/build/packages-home
   there() { env -i PATH="$home/.local/bin:$PATH" HOME="$home" TERM=dumb sh -c "$1"; }
   rm -rf "$home"

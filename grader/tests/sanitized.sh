@@ -2,22 +2,27 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# The reference under a sanitizer (asan or tsan), in those tests in which it has most to see: under
-# ThreadSanitizer those that start real threads, since in a single thread it sees nothing; under
-# AddressSanitizer the public ones of core tasks that are not simulated. Hidden and simulated ones run
-# for minutes through code that those run too. ./test --full runs all tests under both.
+# A sample of the reference under a sanitizer (asan or tsan), chosen by the commit. Under AddressSanitizer: the public
+# tests that are not simulated, of one task of lab 01 and one of labs 02 to 04. Under ThreadSanitizer, which sees
+# nothing in a single thread: the tests with real threads of two tasks of lab 02. ./test --full runs all tests
+# under both.
 set -eu
 cd "$PATINA_ROOT"
+# shellcheck source=grader/tests/common.sh
+. grader/tests/common.sh
 sanitizer=${1:?asan or tsan}
 case $sanitizer in
-  asan) kinds=core visibility='public' flavours='explore\|plain\|process\|threads' ;;
-  tsan) kinds='core\|stretch' visibility='public\|hidden' flavours='threads' ;;
+  asan)
+    kind='"public".*"flavour": "(explore|plain|process|threads)"'
+    tasks=$(for labs in 1 '[2-4]'; do tasks_where "\"task\": \"$labs.\".*$kind" | pick 1; done) ;;
+  tsan)
+    kind='"flavour": "threads"'
+    tasks=$(tasks_where "\"task\": \"2.\".*$kind" | pick 2) ;;
   *) echo "There is no sanitizer \"$sanitizer\" here."; exit 2 ;;
 esac
-tasks=$(sed -n 's/.*{"id": "\([0-9a-z]*\)", "title".*"kind": "\('"$kinds"'\)".*/\1/p' labs/*/lab.json |
-  paste -sd '|' | sed 's/|/\\|/g')
-wanted='"task": "\('$tasks'\)", "visibility": "\('$visibility'\)".*"flavour": "\('$flavours'\)"'
-tests=$(sed -n 's/.*{"id": "\([0-9a-z.]*\)", '"$wanted"'.*/\1/p' labs/*/lab.json)
-[ -n "$tests" ] || { echo "No lab.json has a test with $wanted."; exit 1; }
+tasks=$(echo "$tasks" | paste -sd '|')
+tests=$(tests_where "\"task\": \"($tasks)\".*$kind")
+[ -n "$tests" ] || { echo "No lab.json has a test with $kind."; exit 1; }
 # shellcheck disable=SC2086  # one id a word
-exec build/grader/grader run $tests --tree solutions --sanitize "$sanitizer"
+build/grader/grader run $tests --tree solutions --sanitize "$sanitizer"
+echo "ok    $tasks under $sanitizer"

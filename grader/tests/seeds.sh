@@ -6,11 +6,13 @@
 # reference pass every simulated test with many seeds? A test that fails with one seed of forty rejects
 # right code. 77 (skipped) without solutions.
 #
-#   ./test --stage seeds                      sixty worlds of each test, in about a minute
-#   ./test --full                             ten times as many
-#   PATINA_WORLDS=5000 ./test --stage seeds   as many as you like
+#   ./test --stage seeds                      sixty worlds of six tests, chosen by the commit
+#   ./test --stage seeds-all                  six hundred worlds of each test
+#   PATINA_WORLDS=5000 ./test --stage seeds   as many as you like, of each test
 set -eu
 cd "$PATINA_ROOT"
+# shellcheck source=grader/tests/common.sh
+. grader/tests/common.sh
 [ -d solutions/03-raft ] || { echo "There are no solutions here to ask."; exit 77; }
 
 # campaign TEST OPTIONS...: its line in the report; nothing of a single world.
@@ -35,12 +37,10 @@ expect "3a.50 --seeds 1, judged" PASS "$(build/grader/grader run 3a.50 --tree so
 expect "3a.01 --seeds 3, run once" "$(seeds 3a.01)" "$(seeds 3a.01 --seeds 3)"
 [ "$(seeds 2e.h01)" != "$(seeds 2e.h01 --seeds 3)" ] || { echo "2e.h01 was not run with three seeds"; exit 1; }
 
-# ctest knows for whom it runs: -L full, or another label, or one stage by its name.
-is_full() { tr '\0' ' ' <"/proc/$PPID/cmdline" 2>/dev/null | grep -q -e '-L full'; }
-
-worlds=${PATINA_WORLDS:-60}
-if [ -z "${PATINA_WORLDS:-}" ] && is_full; then worlds=$((worlds * 10)); fi
-simulated=$(sed -n 's/.*{"id": "\([0-9a-z.]*\)", "task".*"flavour": "sim".*/\1/p' labs/*/lab.json)
-echo "The reference in $worlds worlds of each simulated test"
+worlds=${PATINA_WORLDS:-${1:-}}
+simulated=$(tests_where '"flavour": "sim"')
+[ -n "$worlds" ] || worlds=60 simulated=$(echo "$simulated" | pick 6)
+[ -n "$simulated" ] || { echo "No lab.json has a simulated test."; exit 1; }
 # shellcheck disable=SC2086  # one id a word
 build/grader/grader run $simulated --tree solutions --seeds "$worlds" --timeout 600
+echo "ok    the reference in $worlds worlds of $(echo "$simulated" | wc -l) simulated tests"

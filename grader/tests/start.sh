@@ -5,14 +5,17 @@
 # What does ./grade do on a machine that is not as it should be? Each check plays with a small course
 # whose "grader" prints what its one source file said when it was built, by a cmake that rebuilds only
 # what is newer, as ninja does. The everyday program hands over the verb `prove`, as the real one does. Checks
-# that need another user are left out unless this is root.
+# that need another user are skipped unless this is root.
 set -eu
+cd "$PATINA_ROOT"
+# shellcheck source=grader/tests/common.sh
+. grader/tests/common.sh
 work=$PATINA_ROOT/build/start
 rm -rf "$work"
 mkdir -p "$work/bin" "$work/home"
 unset CXX CCACHE_DIR
 export HOME="$work/home" PATH="$work/bin:$PATH"
-failures=0
+checks=0 failures=0
 
 tool() { cat >"$work/bin/$1"; chmod +x "$work/bin/$1"; }  # name; the script comes by stdin
 
@@ -57,6 +60,7 @@ new_course() {
 expect() {  # what it must print, what is checked; then the command
   wanted=$1 title=$2
   shift 2
+  checks=$((checks + 1))
   "$@" >"$work/out" 2>&1 || :
   if grep -qF -- "$wanted" "$work/out"; then return; fi
   failures=$((failures + 1))
@@ -115,8 +119,7 @@ rm -r "$HOME/.local"
 
 # The real everyday program, beside a ./grade that only tells how it was called.
 everyday=$PATINA_ROOT/build/grader/everyday
-if [ -x "$everyday" ]; then
-  cd "$PATINA_ROOT"
+if can "the everyday program: it is not built" test -x "$everyday"; then
   mkdir "$work/told"
   # shellcheck disable=SC2016  # for the script
   echo 'echo "whole: $PATINA_WHOLE, $*"' >"$work/told/grade"
@@ -152,7 +155,7 @@ expect "Make room" "a build that runs out of room is no fault of the course" \
        env CMAKE_FAILS="/usr/bin/ld: final link failed: No space left on device" "$course/grade"
 expect "The grader could not be built" "another build that fails is told as it is" \
        env CMAKE_FAILS="main.cpp:1:1: error: expected a declaration" "$course/grade"
-if [ "$(id -u)" = 0 ] && unshare --mount true 2>/dev/null; then
+if can "a full disk: only root can mount one" may_mount; then
   # shellcheck disable=SC2016  # for the shell inside
   expect "Make room" "a disk that is full from the start is told" unshare --mount sh -euc '
     mount -t tmpfs -o size=64k full "$1/build"
@@ -180,8 +183,8 @@ expect "libboost-context-dev" "a library whose headers alone are there is missin
        env PATINA_ROOT="$course" sh "$course/missing"
 rm "$work/bin/g++"
 
-if [ "$(id -u)" = 0 ] && command -v setpriv >/dev/null; then
-  as_learner() { setpriv --reuid=12345 --regid=12345 --clear-groups -- "$@"; }
+as_learner() { setpriv --reuid=12345 --regid=12345 --clear-groups -- "$@"; }
+if can "another user's folders: only root can change the user" as_learner true; then
   new_course owner
   "$course/grade" >/dev/null 2>&1
   chown 12345:12345 "$course"
@@ -192,7 +195,7 @@ if [ "$(id -u)" = 0 ] && command -v setpriv >/dev/null; then
 fi
 
 # Git for Windows turns line ends into what no shell reads, unless the course forbids it.
-if command -v git >/dev/null; then
+if can "line ends in a clone: there is no git" command -v git; then
   as_author() { git -C "$work/origin" -c user.name=x -c user.email=x@example.org "$@"; }
   mkdir "$work/origin"
   cp "$PATINA_ROOT/grade" "$PATINA_ROOT/.gitattributes" "$work/origin" || :
@@ -208,3 +211,4 @@ expect "  gradescope" "./test lists its stages when it does not know one" "$PATI
 
 [ "$failures" = 0 ] || exit 1
 rm -rf "$work"
+echo "ok    $checks checks of ./grade"

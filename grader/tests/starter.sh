@@ -5,22 +5,22 @@
 # Is the starter honest? On an untouched tree every test of every task is NOT_IMPLEMENTED, whichever
 # base it stands on, and the run leaves with 1. With edits in labs/*/src there is nothing to say.
 #
-#   starter.sh quick               public tests of a third of the tasks, chosen by the commit, on base
-#                                  auto, as in ./test: on an untouched tree every earlier task is
-#                                  undone, so it stands on the solutions
+#   starter.sh quick               public tests of one task of labs 01 and 02, and one of labs 03 and 04,
+#                                  chosen by the commit, on base auto, as in ./test: on an untouched tree
+#                                  every earlier task is undone, so it stands on the solutions
 #   starter.sh auto labs ...       all tests, on each of the bases, as in ./test --full
 set -eu
 cd "$PATINA_ROOT"
-if command -v git >/dev/null && ! git diff --quiet HEAD -- 'labs/*/src' 2>/dev/null; then
+# shellcheck source=grader/tests/common.sh
+. grader/tests/common.sh
+if [ -n "$(git diff --name-only HEAD -- 'labs/*/src/*' 2>/dev/null)" ]; then
   echo "labs/*/src is edited: this is a learner's clone, and the starter is not judged."
   exit 77
 fi
 report=build/starter.txt
 which=
 if [ "${1:?quick, or the bases}" = quick ]; then
-  commit=$(git rev-parse --short=6 HEAD 2>/dev/null) || commit=0
-  which="--public-only $(sed -n 's/.*{"id": "\([0-9][a-z]\)", "title".*/\1/p' labs/*/lab.json |
-    awk -v "third=$((0x$commit % 3))" 'NR % 3 == third' | paste -sd ' ')"
+  which="--public-only $(for labs in '[12]' '[34]'; do tasks_where "\"task\": \"$labs" | pick 1; done | paste -sd ' ')"
   set -- auto
 fi
 for base in "$@"; do
@@ -35,5 +35,5 @@ for base in "$@"; do
     echo "all must be, with exit code 1."
     exit 1
   fi
-  echo "--base $base $which: all $verdicts tests are NOT_IMPLEMENTED"
+  echo "ok    --base $base $which: all $verdicts tests are NOT_IMPLEMENTED"
 done

@@ -6,6 +6,8 @@
 # is a file, a line and what to do.
 set -eu
 cd "$PATINA_ROOT"
+# shellcheck source=grader/tests/common.sh
+. grader/tests/common.sh
 complaints=build/style.txt
 mkdir -p build
 : >"$complaints"
@@ -33,10 +35,16 @@ find grader/cli grader/course grader/engine grader/gradebook grader/report -name
   awk -F: '{ split($2, words, " "); name = words[words[2] == "class" ? 3 : 2]
              if (name in seen) print $1 ": " name " is in " seen[name]; seen[name] = $1 }' |
   complain 'too (give one of them another name)'
-if command -v shellcheck >/dev/null; then
-  shellcheck -s sh -x grade test grader/tests/*.sh >>"$complaints" || :
+# A test or a stage that leaves out a check has to say so. (A test without any assertion fails: tests/main.)
+sources -name '*_test.cpp' | xargs awk '/^TEST_CASE/ { inside = 1 } /^}/ { inside = 0 }
+    /(WARN|SUCCEED)\(/ || inside && /^  (if .* )?return;/ { print FILENAME ":" FNR }' |
+  complain 'lets a test pass without its checks (write: return skip("why");)'
+grep -nHE '^ *if (\[ "\$\(id -u|command -v )|(id -u|command -v ).*\|\| exit 0$' grader/tests/*.sh |
+  grep -vE 'ccache|ninja' | cut -d: -f1,2 |
+  complain 'leaves out checks in silence (use can of common.sh, or leave with 77)'
+if can "the shell scripts: there is no shellcheck" command -v shellcheck; then
+  shellcheck -s sh -x grade test grader/cmake/join.sh grader/cmake/stage.sh grader/tests/*.sh >>"$complaints" || :
 fi
 
-[ -s "$complaints" ] || exit 0
-cat "$complaints"
-exit 1
+[ ! -s "$complaints" ] || { cat "$complaints"; exit 1; }
+echo "ok    $(sources -name '*.[ch]pp' -o -name '*.json' -o -name '*.sh' | wc -l) files"

@@ -18,6 +18,8 @@
 #
 #   transcripts.sh [PAGE...]     all pages if none is named, and then newer_course.sh too: the commands
 #                                by which a page takes in a newer course
+#   transcripts.sh --quick       the same without `./grade demo`, which needs an optimised build of the cluster,
+#                                and without runs of whole labs. ./test has the stages apps and solution for them
 set -eu
 cd "$PATINA_ROOT"
 grader=$PATINA_ROOT/build/grader/grader
@@ -122,6 +124,7 @@ agrees() {
 
 failures=0
 check_command() {  # place, setup, command; wanted output is in $work/wanted
+  case $is_quick$3 in 'yes./grade demo'* | 'yes./grade run 0'?) return ;; esac
   case $2 in
     reference) where=$PATINA_ROOT more="--tree solutions" ;;
     *) where=$copy more= ;;
@@ -155,14 +158,21 @@ check_block() {
 
 rm -rf "$work/blocks"
 mkdir -p "$work/blocks"
+is_quick=no
+[ "${1-}" != --quick ] || { is_quick=yes; shift; }
 is_all=$(($# == 0))
 [ $# -gt 0 ] || set -- README.md docs/*.md labs/*/README.md
 for page in "$@"; do split_page "$page"; done
 make_copy
 for block in "$work"/blocks/*; do
-  [ ! -f "$block" ] || check_block "$block"
+  [ -f "$block" ] || { echo "These pages have no transcript."; exit 77; }
+  check_block "$block"
 done
 status=0
 [ "$is_all" = 0 ] || sh grader/tests/newer_course.sh || status=$?
-[ "$status" = 0 ] || [ "$status" = 77 ] || failures=$((failures + 1))
+case $status in
+  0) ;;
+  77) echo "skipped: the commands for a newer course: they need git, unzip and a clone" ;;
+  *) failures=$((failures + 1)) ;;
+esac
 [ "$failures" -eq 0 ] || { echo "$failures transcripts differ."; exit 1; }

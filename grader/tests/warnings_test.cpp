@@ -2,7 +2,7 @@
 // Copyright The Patina Authors
 
 // The blank starter compiles without a warning, in every program that a learner's code is part of.
-// Hidden from the ordinary run: the stage `starter-warnings`, after `starter`, asks for it.
+// Hidden from the ordinary run: the stage `starter-warnings` asks for it.
 #include <grader/course/manifest.hpp>
 #include <grader/engine/build/recipe.hpp>
 #include <grader/engine/os/os.hpp>

@@ -1,0 +1,54 @@
+# SPDX-License-Identifier: Apache-2.0
+# Copyright The Patina Authors
+
+# What ./test needs besides bootstrap.sh, and what ctest runs each stage with (stage.sh).
+#
+# Interface:
+#   patina_stages LABEL         the stages of quick, default or full, in their order; of "", all
+#   patina_install_for STAGE... installs what grader/tests/packages.txt lists for them, if it can
+#   patina_fingerprint          the content of the course and the compiler, as one checksum
+#   patina_tell_skips STAGE...  what these stages could not check when they last ran
+#
+# Invariant: build/stages/NAME.log is the last output of a stage, and build/stages/NAME.passed holds the
+# fingerprint of the course on which it passed in ./test --full.
+
+patina_records=$PATINA_ROOT/build/stages
+
+patina_stages() {
+  [ -d "$PATINA_ROOT/grader/tests" ] && indent='' || indent='  '  # a handout's stages are those in the if()
+  # shellcheck disable=SC2016  # CMake's variable
+  sed -n -e 's/${always}/quick,default,full/' -e "s/^${indent}stage(\([^ ]*\)  *[a-z,]*$1[a-z,]* .*/\1/p" \
+    "$PATINA_ROOT/grader/cmake/stages.cmake"
+}
+
+patina_install_for() (
+  table=$PATINA_ROOT/grader/tests/packages.txt
+  [ -f "$table" ] && command -v apt-get >/dev/null || exit 0
+  patina_packages=$PATINA_ROOT/build/stage-packages.txt
+  awk -v "stages= $* " '/^#/ { next }
+    $1 !~ /:/ { print; next }
+    { for (i = 3; i <= NF; ++i) if (index(stages, " " $i " ")) { print "wanted", $1, $2; next } }' \
+    "$table" >"$patina_packages"
+  missing=$(patina_missing debian wanted)
+  [ -n "$missing" ] || exit 0
+  if (patina_install_by_apt); then
+    touch -c "$PATINA_ROOT"/build/*/CMakeCache.txt  # CMake looks for the new libraries at the next build
+  else
+    patina_say "Going on without them: what needs them will be skipped."
+  fi
+)
+
+patina_fingerprint() (
+  cd "$PATINA_ROOT" || exit
+  {
+    "${CXX:-c++}" --version
+    find . \( -path ./build -o -path ./.grader -o -path ./.git \) -prune -o -type f -print0 |
+      LC_ALL=C sort -z | xargs -0 sha256sum
+  } | sha256sum | cut -c 1-32
+)
+
+patina_tell_skips() {
+  for stage; do
+    sed -n "s/^skipped: /  $stage: /p" "$patina_records/$stage.log" 2>/dev/null || :
+  done | sed '1s/^/\nSkipped on this machine:\n/'
+}
