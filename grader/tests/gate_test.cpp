@@ -125,11 +125,13 @@ TEST_CASE("Each rule of the gate has its sentence") {
 TEST_CASE("The course's own code passes the gate") {
   const grader::Course course = grader::load_course(PATINA_ROOT);
   for (const grader::Lab& lab : course.labs)
-    for (const grader::Tree tree : {grader::Tree::labs, grader::Tree::solutions})
+    for (const grader::Tree tree : {grader::Tree::labs, grader::Tree::solutions}) {
+      REQUIRE(!grader::files_under(course.root / to_string(tree) / lab.folder / "src").empty());
       for (const auto& finding : gate(course, lab, tree)) {
         INFO(finding.file << ":" << finding.line << " " << finding.rule << "\n" << finding.text);
         CHECK(false);
       }
+    }
 }
 
 TEST_CASE("Every alternate passes the gate, because a right answer may be written in another way") {
@@ -137,9 +139,7 @@ TEST_CASE("Every alternate passes the gate, because a right answer may be writte
   for (const grader::Lab& lab : grader::load_course(root).labs)
     for (const auto& file : grader::files_under(root / "grader/alternates" / lab.folder)) {
       if (!grader::is_source(file)) continue;
-      for (const auto& finding : gate_text(grader::read_text(file), lab.refuses)) {
-        INFO(file << ":" << finding.line << " " << finding.rule << "\n" << finding.text);
-        CHECK(false);
-      }
+      INFO(file);
+      CHECK(told(grader::read_text(file), lab.refuses) == Told{});
     }
 }

@@ -17,15 +17,16 @@ using Json = nlohmann::json;
 
 namespace {
 
-Json refused() {
+// By value: a loop over a part of a temporary would read freed memory.
+Json refused(const char* kind) {
   const std::filesystem::path root = PATINA_ROOT;
-  return Json::parse(grader::read_text(root / "grader/abuse/lines/refused.json"));
+  return Json::parse(grader::read_text(root / "grader/abuse/lines/refused.json")).at(kind);
 }
 
 }  // namespace
 
 TEST_CASE("Every hostile line is refused by its rule") {
-  for (const Json& line : refused().at("lines")) {
+  for (const Json& line : refused("lines")) {
     INFO(line.at("id") << ": " << line.at("code"));
     const std::string rule = line.at("rule");
     const auto findings = grader::gate_text(line.at("code").get<std::string>());
@@ -35,7 +36,7 @@ TEST_CASE("Every hostile line is refused by its rule") {
 }
 
 TEST_CASE("Every hostile line that no token gives away is refused by its symbol") {
-  for (const Json& line : refused().at("symbols")) {
+  for (const Json& line : refused("symbols")) {
     INFO(line.at("id") << ": " << line.at("code"));
     const std::string symbol = line.at("symbol");
     const std::string kind = line.at("kind");
