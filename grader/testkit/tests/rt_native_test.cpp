@@ -83,12 +83,13 @@ TEST_CASE("fiber_local holds one value a thread and a tag") {
   CHECK(rt::fiber_local<int, Width>::get() == 0);
 }
 
-TEST_CASE("acquire_fence and spin_hint may be called") {
-  const rt::atomic<int> count{0};
+TEST_CASE("acquire_fence and spin_hint may be called, and leave the value alone") {
+  const rt::atomic<int> count{7};
   rt::acquire_fence(count);
   rt::atomic_thread_fence(rt::memory_order_seq_cst);
   rt::spin_hint();
   rt::this_thread::yield();
+  CHECK(count.load() == 7);
 }
 
 }  // namespace
