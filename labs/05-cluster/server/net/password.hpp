@@ -17,7 +17,6 @@
 
 #include <array>
 #include <cstddef>
-#include <fstream>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -30,37 +29,15 @@ class Password {
 
   explicit Password(std::string text) : text_(std::move(text)), padded_(pad(text_)) {}
 
-  static Result<Password, std::string> read(const std::string& file) {
-    std::ifstream in(file);
-    std::string line;
-    if (!in)
-      return unexpected("cannot read the password file " + file +
-                        ": write the password into it, in one line");
-    std::getline(in, line);
-    if (line.ends_with('\r')) line.pop_back();
-    if (line.empty() || line.size() > bytes_max)
-      return unexpected("the first line of " + file + " has to be a password of 1 to " +
-                        std::to_string(bytes_max) + " bytes");
-    return Password(std::move(line));
-  }
+  static Result<Password, std::string> read(const std::string& file);
 
-  bool is(std::string_view said) const {
-    const Padded other = pad(said);
-    volatile std::size_t difference = text_.size() ^ said.size();  // volatile: no early end
-    for (std::size_t i = 0; i < bytes_max; ++i)
-      difference = difference | static_cast<unsigned char>(padded_[i] ^ other[i]);
-    return difference == 0;
-  }
+  bool is(std::string_view said) const;
   const std::string& text() const { return text_; }
 
  private:
   using Padded = std::array<char, bytes_max>;
 
-  static Padded pad(std::string_view text) {
-    Padded padded{};
-    text.copy(padded.data(), bytes_max);
-    return padded;
-  }
+  static Padded pad(std::string_view text);
 
   std::string text_;
   Padded padded_;

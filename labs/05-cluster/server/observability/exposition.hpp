@@ -20,7 +20,6 @@
 // Thread rule: one thread.
 #pragma once
 
-#include <patina/base/assert.hpp>
 #include <server/observability/histogram.hpp>
 #include <server/observability/text.hpp>
 
@@ -41,53 +40,20 @@ class Exposition {
   static constexpr std::string_view counter = "counter", gauge = "gauge", histogram = "histogram";
 
   // REQUIRES: name and labels are words of a-z, 0-9 and _; `help` is one line without backslashes.
-  void begin(std::string_view name, std::string_view type, std::string_view help) {
-    const bool is_new = names_.insert(std::string(name)).second;
-    PATINA_ASSERT(is_new, "the lines of a metric stand together");
-    name_ = name;
-    text_ += "# HELP " + name_ + " ";
-    text_ += help;
-    text_ += "\n# TYPE " + name_ + " ";
-    text_ += type;
-    text_ += "\n";
-  }
+  void begin(std::string_view name, std::string_view type, std::string_view help);
 
-  void add(const Labels& labels, std::string_view value) { line("", labels, value); }
+  void add(const Labels& labels, std::string_view value);
   template <std::integral Number>
   void add(const Labels& labels, Number value) {
     line("", labels, std::to_string(value));
   }
 
-  void add(const Labels& labels, const Histogram& measured) {
-    Labels bounded = labels;
-    bounded.emplace_back("le", "");
-    std::uint64_t so_far = 0;
-    for (std::size_t i = 0; i < measured.counts().size(); ++i) {
-      const bool is_last = i == Histogram::bounds.size();
-      bounded.back().second = is_last ? "+Inf" : seconds_text(Histogram::bounds[i]);
-      so_far += measured.counts()[i];
-      line("_bucket", bounded, std::to_string(so_far));
-    }
-    line("_sum", labels, seconds_text(measured.sum()));
-    line("_count", labels, std::to_string(measured.count()));
-  }
+  void add(const Labels& labels, const Histogram& measured);
 
   std::string take() && { return std::move(text_); }
 
  private:
-  void line(std::string_view suffix, const Labels& labels, std::string_view value) {
-    text_ += name_;
-    text_ += suffix;
-    char before = '{';
-    for (const auto& [name, shown] : labels) {
-      text_ += std::exchange(before, ',');
-      text_ += name;
-      text_ += "=\"" + label_text(shown) + "\"";
-    }
-    text_ += labels.empty() ? " " : "} ";
-    text_ += value;
-    text_ += "\n";
-  }
+  void line(std::string_view suffix, const Labels& labels, std::string_view value);
 
   std::set<std::string> names_;
   std::string name_;

@@ -15,12 +15,10 @@
 // Thread rule: one thread.
 #pragma once
 
-#include <algorithm>
 #include <array>
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
-#include <iterator>
 #include <string>
 
 namespace patina::seeing {
@@ -41,12 +39,7 @@ class Histogram {
   };
   using Counts = std::array<std::uint64_t, bounds.size() + 1>;
 
-  void add(Passed passed) {
-    const auto bound = std::lower_bound(bounds.begin(), bounds.end(), passed);
-    ++counts_[static_cast<std::size_t>(std::distance(bounds.begin(), bound))];
-    ++count_;
-    sum_ += passed;
-  }
+  void add(Passed passed);
 
   const Counts& counts() const { return counts_; }
   std::uint64_t count() const { return count_; }
@@ -58,12 +51,6 @@ class Histogram {
   Passed sum_{0};
 };
 
-inline std::string seconds_text(Passed passed) {
-  const std::int64_t nanoseconds = passed.count();
-  std::string part = std::to_string(nanoseconds % 1'000'000'000);
-  part.insert(0, 9 - std::min<std::size_t>(part.size(), 9), '0');
-  part.erase(part.find_last_not_of('0') + 1);
-  return std::to_string(nanoseconds / 1'000'000'000) + (part.empty() ? "" : "." + part);
-}
+std::string seconds_text(Passed passed);
 
 }  // namespace patina::seeing

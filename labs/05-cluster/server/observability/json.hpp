@@ -23,28 +23,16 @@ namespace patina::seeing::json {
 
 using Field = std::pair<std::string_view, std::string>;
 
-inline std::string text(std::string_view bytes) { return json_text(bytes); }
+std::string text(std::string_view bytes);
 template <std::integral Number>
 std::string number(Number number) {
   return std::to_string(number);
 }
-inline std::string nothing() { return "null"; }
-inline std::string truth(bool is_so) { return is_so ? "true" : "false"; }
+std::string nothing();
+std::string truth(bool is_so);
 
-inline std::string object(std::initializer_list<Field> fields) {
-  std::string all;
-  for (const auto& [name, value] : fields) {
-    all += all.empty() ? "\"" : ",\"";
-    all += name;
-    all += "\":" + value;
-  }
-  return '{' + all + '}';
-}
+std::string object(std::initializer_list<Field> fields);
 
-inline std::string list(const std::vector<std::string>& values) {
-  std::string all;
-  for (const std::string& value : values) all += (all.empty() ? "" : ",") + value;
-  return '[' + all + ']';
-}
+std::string list(const std::vector<std::string>& values);
 
 }  // namespace patina::seeing::json

@@ -14,10 +14,7 @@
 #include <patina/async/offload.hpp>
 #include <server/observability/histogram.hpp>
 
-#include <chrono>
 #include <functional>
-#include <memory>
-#include <utility>
 
 namespace patina::seeing {
 
@@ -25,19 +22,7 @@ class MeasuredOffload final : public Offload {
  public:
   explicit MeasuredOffload(Offload& worker) : worker_(worker) {}
 
-  void start(std::function<void()> work, std::function<void()> then) override {
-    const auto took = std::make_shared<Passed>();
-    worker_.start(
-        [took, work = std::move(work)] {
-          const auto begun = std::chrono::steady_clock::now();
-          work();
-          *took = std::chrono::steady_clock::now() - begun;
-        },
-        [this, took, then = std::move(then)] {
-          times_.add(*took);
-          then();
-        });
-  }
+  void start(std::function<void()> work, std::function<void()> then) override;
 
   void look() override { worker_.look(); }
 

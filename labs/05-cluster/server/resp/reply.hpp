@@ -20,32 +20,18 @@
 
 namespace patina::resp {
 
-inline std::string simple(std::string_view word) { return "+" + std::string(word) + "\r\n"; }
+std::string simple(std::string_view word);
 
-inline std::string error(std::string_view sentence) {
-  std::string text = "-";
-  for (const char c : sentence) text += c == '\r' || c == '\n' ? ' ' : c;
-  return text + "\r\n";
-}
+std::string error(std::string_view sentence);
 
-inline std::string number(std::int64_t number) { return ":" + std::to_string(number) + "\r\n"; }
+std::string number(std::int64_t number);
 
-inline std::string bulk(std::string_view bytes) {
-  std::string text = "$" + std::to_string(bytes.size()) + "\r\n";
-  text += bytes;
-  return text += "\r\n";
-}
+std::string bulk(std::string_view bytes);
 
-inline std::string nothing() { return "$-1\r\n"; }
+std::string nothing();
 
-inline std::string maybe(const std::optional<std::string>& value) {
-  return value ? bulk(*value) : nothing();
-}
+std::string maybe(const std::optional<std::string>& value);
 
-inline std::string list(const std::vector<std::string>& replies) {
-  std::string text = "*" + std::to_string(replies.size()) + "\r\n";
-  for (const std::string& reply : replies) text += reply;
-  return text;
-}
+std::string list(const std::vector<std::string>& replies);
 
 }  // namespace patina::resp

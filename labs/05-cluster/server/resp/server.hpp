@@ -24,11 +24,9 @@
 #pragma once
 
 #include <patina/async/asio.hpp>
-#include <patina/async/patience.hpp>
 #include <patina/executor.hpp>
 #include <server/net/guards.hpp>
 #include <server/net/port.hpp>
-#include <server/resp/line.hpp>
 #include <server/resp/parser.hpp>
 #include <server/resp/served.hpp>
 #include <server/resp/session.hpp>
@@ -47,90 +45,23 @@ class Server {
   using Socket = asio::ip::tcp::socket;
   using Endpoint = asio::ip::tcp::endpoint;
 
-  Server(asio::io_context& io, Executor& executor, mvcc::Service& service, ClusterCommands& cluster)
-      : acceptor_(io), executor_(executor), service_(service), cluster_(cluster) {}
+  Server(asio::io_context& io, Executor& executor, mvcc::Service& service,
+         ClusterCommands& cluster);
   Server(const Server&) = delete;
   Server& operator=(const Server&) = delete;
 
-  Result<Endpoint, std::string> listen(const Endpoint& at) {
-    const std::string why = access::objection(access::Port::clients, at, guards_->kinds());
-    if (!why.empty()) return unexpected(why);
-    if (const asio::error_code error = access::open_port(acceptor_, at))
-      return unexpected(access::why_not_open(error, at, "--redis"));
-    const auto welcome = [this](Socket socket) { return serve(std::move(socket)); };
-    executor_.spawn(access::accept_all(acceptor_, executor_, welcome)).detach();
-    return acceptor_.local_endpoint();
-  }
+  Result<Endpoint, std::string> listen(const Endpoint& at);
 
-  void close() {
-    is_closing_ = true;
-    asio::error_code ignored;
-    acceptor_.close(ignored);
-  }
-  void guard(const access::Guards& guards, std::function<void(const std::string&)> log) {
-    guards_ = &guards;
-    log_ = std::move(log);
-  }
+  void close();
+  void guard(const access::Guards& guards, std::function<void(const std::string&)> log);
   void admit(std::size_t count) { clients_max_ = count; }
   std::size_t clients() const { return clients_; }
   void on_served(std::function<void(const Served&)> hear) { hear_served_ = std::move(hear); }
 
  private:
-  Task<void> serve(Socket socket) {
-    if (clients_ >= clients_max_) {
-      send_away(socket);
-      co_return;
-    }
-    ++clients_;
-    Session session(service_, executor_, cursors_, cluster_, guards_->password());
-    Parser parser;
-    Line line(std::move(socket), guards_->begin(access::Side::called));
-    while (!session.is_over() && !is_closing_) {
-      const auto heard = co_await line.hear(parser.part());
-      if (!heard) {
-        if (!line.trouble().empty()) log_("a client does not get in: " + line.trouble());
-        co_await line.end();
-        break;
-      }
-      parser.feed(*heard);
-      std::string replies;
-      while (auto words = parser.next()) {
-        replies += co_await run(session, std::move(*words));
-        if (session.is_over()) break;
-        if (replies.size() < reply_bytes) continue;
-        const bool is_there = co_await line.say(std::exchange(replies, {}));
-        if (!is_there) break;
-      }
-      if (parser.error()) replies += error("ERR " + *parser.error());
-      const bool is_there = replies.empty() || co_await line.say(std::move(replies));
-      if (!is_there) break;
-      if (!parser.error()) continue;
-      co_await line.end();
-      break;
-    }
-    --clients_;
-  }
-
-  // An error fits into a new socket, so this does not wait.
-  void send_away(Socket& socket) const {
-    if (guards_->kinds().has_tls) return;
-    asio::error_code ignored;
-    socket.non_blocking(true, ignored);
-    socket.write_some(asio::buffer(error("ERR max number of clients reached")), ignored);
-  }
-
-  Task<std::string> run(Session& session, Words words) {
-    if (!hear_served_) co_return co_await session.run(std::move(words));
-    Served served = begin_served(words);
-    const Time begun = co_await time_now();
-    std::string reply = co_await session.run(std::move(words));
-    const Time ended = co_await time_now();
-    served.took = ended - begun;
-    served.transaction = session.transaction();
-    served.has_failed = reply.starts_with('-');
-    hear_served_(served);
-    co_return reply;
-  }
+  Task<void> serve(Socket socket);
+  void send_away(Socket& socket) const;
+  Task<std::string> run(Session& session, Words words);
 
   static constexpr std::size_t reply_bytes = 256 << 10;  // then a pipeline hears the first part
 

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <server/net/password.hpp>
+
+#include <fstream>
+
+namespace patina::access {
+
+Result<Password, std::string> Password::read(const std::string& file) {
+  std::ifstream in(file);
+  std::string line;
+  if (!in)
+    return unexpected("cannot read the password file " + file +
+                      ": write the password into it, in one line");
+  std::getline(in, line);
+  if (line.ends_with('\r')) line.pop_back();
+  if (line.empty() || line.size() > bytes_max)
+    return unexpected("the first line of " + file + " has to be a password of 1 to " +
+                      std::to_string(bytes_max) + " bytes");
+  return Password(std::move(line));
+}
+
+bool Password::is(std::string_view said) const {
+  const Padded other = pad(said);
+  volatile std::size_t difference = text_.size() ^ said.size();  // volatile: no early end
+  for (std::size_t i = 0; i < bytes_max; ++i)
+    difference = difference | static_cast<unsigned char>(padded_[i] ^ other[i]);
+  return difference == 0;
+}
+
+Password::Padded Password::pad(std::string_view text) {
+  Padded padded{};
+  text.copy(padded.data(), bytes_max);
+  return padded;
+}
+
+}  // namespace patina::access

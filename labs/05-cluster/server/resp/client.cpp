@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <server/resp/client.hpp>
+
+#include <cstdlib>
+
+#include <arpa/inet.h>
+#include <netinet/in.h>
+#include <netinet/tcp.h>
+#include <sys/socket.h>
+#include <sys/time.h>
+
+namespace patina::resp {
+
+bool Client::connect(const std::string& address, std::uint16_t port,
+                     std::chrono::milliseconds timeout) {
+  sockaddr_in to{};
+  to.sin_family = AF_INET;
+  to.sin_port = htons(port);
+  if (::inet_pton(AF_INET, address.c_str(), &to.sin_addr) != 1) return false;
+  socket_ = storage::detail::Descriptor(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0));
+  const timeval limit{static_cast<time_t>(timeout.count() / 1000),
+                      static_cast<suseconds_t>(timeout.count() % 1000 * 1000)};
+  const int yes = 1;
+  ::setsockopt(socket_.get(), SOL_SOCKET, SO_RCVTIMEO, &limit, sizeof limit);
+  ::setsockopt(socket_.get(), SOL_SOCKET, SO_SNDTIMEO, &limit, sizeof limit);
+  ::setsockopt(socket_.get(), IPPROTO_TCP, TCP_NODELAY, &yes, sizeof yes);
+  bytes_.clear();
+  is_open_ = ::connect(socket_.get(), reinterpret_cast<const sockaddr*>(&to), sizeof to) == 0;
+  if (is_open_ && credentials_ != nullptr) is_open_ = greet();
+  return is_open_;
+}
+
+bool Client::is_open() const {
+  char byte = 0;
+  return is_open_ && ::recv(socket_.get(), &byte, 1, MSG_PEEK | MSG_DONTWAIT) != 0;
+}
+
+std::optional<Reply> Client::run(const Words& words) {
+  std::string command = "*" + std::to_string(words.size()) + "\r\n";
+  for (const std::string& word : words)
+    command += "$" + std::to_string(word.size()) + "\r\n" + word + "\r\n";
+  if (!is_open() || !send(command)) return lost();
+  Reply reply;
+  if (!read(reply)) return lost();
+  return reply;
+}
+
+bool Client::greet() {
+  tls_ = credentials_->begin(access::Side::caller);
+  if (!send_as_it_is(tls_->take_wire())) return false;
+  while (!tls_->is_up())
+    if (!fill()) return false;
+  if (!tls_->peer().starts_with("node "))
+    trouble_ = "its certificate is for \"" + tls_->peer() + "\", which is no node";
+  return trouble_.empty();
+}
+
+std::optional<Reply> Client::lost() {
+  is_open_ = false;
+  return std::nullopt;
+}
+
+bool Client::send(std::string_view bytes) {
+  return tls_ ? send_as_it_is(access::sealed(*tls_, bytes)) : send_as_it_is(bytes);
+}
+
+bool Client::send_as_it_is(std::string_view bytes) {
+  while (!bytes.empty()) {
+    const ssize_t sent = storage::detail::unbroken(
+        [&] { return ::send(socket_.get(), bytes.data(), bytes.size(), MSG_NOSIGNAL); });
+    if (sent <= 0) return false;
+    bytes.remove_prefix(static_cast<std::size_t>(sent));
+  }
+  return true;
+}
+
+bool Client::fill() {
+  char room[16 << 10];
+  const ssize_t size =
+      storage::detail::unbroken([&] { return ::recv(socket_.get(), room, sizeof room, 0); });
+  if (size <= 0) return false;
+  const std::string_view came(room, static_cast<std::size_t>(size));
+  if (tls_) return decipher(came);
+  bytes_.append(came);
+  return true;
+}
+
+bool Client::decipher(std::string_view came) {
+  const bool is_trusted = tls_->hear(came, bytes_);
+  const std::string owed = tls_->take_wire();
+  trouble_ = tls_->trouble();
+  return send_as_it_is(owed) && is_trusted;
+}
+
+bool Client::read_line(std::string& line) {
+  std::size_t end = 0;
+  while ((end = bytes_.find("\r\n")) == std::string::npos)
+    if (!fill()) return false;
+  line = bytes_.substr(0, end);
+  bytes_.erase(0, end + 2);
+  return true;
+}
+
+bool Client::read(Reply& reply) {
+  std::string line;
+  if (!read_line(line) || line.empty()) return false;
+  const char kind = line.front();
+  line.erase(0, 1);
+  if (kind == '+' || kind == '-') {
+    reply.kind = kind == '+' ? Reply::Kind::word : Reply::Kind::error;
+    reply.text = std::move(line);
+    return true;
+  }
+  reply.number = std::strtoll(line.c_str(), nullptr, 10);
+  reply.kind = reply.number < 0 && kind != ':' ? Reply::Kind::nothing : Reply::Kind::number;
+  if (kind == ':' || reply.kind == Reply::Kind::nothing) return true;
+  return kind == '$' ? read_text(reply) : kind == '*' && read_list(reply);
+}
+
+bool Client::read_text(Reply& reply) {
+  reply.kind = Reply::Kind::text;
+  const auto size = static_cast<std::size_t>(reply.number);
+  while (bytes_.size() < size + 2)
+    if (!fill()) return false;
+  reply.text = bytes_.substr(0, size);
+  bytes_.erase(0, size + 2);
+  return true;
+}
+
+bool Client::read_list(Reply& reply) {
+  reply.kind = Reply::Kind::list;
+  for (std::int64_t left = reply.number; left > 0; --left)
+    if (!read(reply.list.emplace_back())) return false;
+  return true;
+}
+
+}  // namespace patina::resp
