@@ -26,14 +26,14 @@ struct DemoOptions {
   std::string script;
 };
 
-// Optimised, unlike what is judged: here people look how fast it is.
+// Its hot path is optimised, unlike what is judged: here people look how fast it is.
 void demo(Context& context, const DemoOptions& options) {
   const Course& course = context.course();
   const Test& any = *select(course, {"05"}, false).front();
   const Lab& lab = course.lab_of(course.task_of(any));
   if (options.tree == Tree::solutions) require_solutions(course, lab);
   const Code code = options.tree == Tree::labs ? Code::labs_on_labs : Code::solutions_on_solutions;
-  const std::string target = app_target(lab, code, "patina");
+  const std::string target = "patina_" + lab.id + "_" + std::string(to_string(code)) + "_demo";
   if (options.tree == Tree::labs) {
     const std::vector<const Task*> undone = undone_tasks(course, lab, code, "patina");
     if (!undone.empty()) {

@@ -6,10 +6,18 @@
 #
 #   patina_given_sources(result name...)   the sources of these labs
 #   patina_given(target code name...)      a library of them, compiled against the target `code`
+#   patina_join_rooms(target)              compiles the target's sources of each folder as one unit
+#   patina_optimise_across_units(target)   link-time optimisation, in build/release
 #   patina_given_headers(target kind name) lets `target` find <server/...>, and moved headers by their released paths
 #
 # A room compiles as one unit, so that its templates are instantiated once: a name means one thing in a room.
 # Test programs do not link these libraries: the grader compiles the sources that each one needs.
+# The sources that need asio or OpenSSL are left out where these are absent: the rest still builds.
+
+# asio has this header since 1.22. The build looks again each time, and so notices what was installed meanwhile.
+list(TRANSFORM CMAKE_CXX_IMPLICIT_INCLUDE_DIRECTORIES APPEND /asio/cancellation_signal.hpp OUTPUT_VARIABLE places)
+file(GLOB PATINA_ASIO_HEADERS CONFIGURE_DEPENDS ${places})
+find_package(OpenSSL 3 QUIET)
 
 function(patina_given_sources result)
   set(all "")
@@ -18,7 +26,38 @@ function(patina_given_sources result)
     file(GLOB sources CONFIGURE_DEPENDS "${folder}/given/*/*.cpp" "${folder}/server/*/*.cpp")
     list(APPEND all ${sources})
   endforeach()
+  if(NOT PATINA_ASIO_HEADERS)
+    list(FILTER all EXCLUDE REGEX "/server/(net/(asio_[a-z]+|port)|http/server|resp/(line|server))\\.cpp$")
+  endif()
+  if(NOT OpenSSL_FOUND)
+    list(FILTER all EXCLUDE REGEX "/server/net/(authority|openssl[a-z_]*)\\.cpp$")
+  endif()
   set(${result} "${all}" PARENT_SCOPE)
+endfunction()
+
+function(patina_join_rooms target)
+  set_target_properties(${target} PROPERTIES UNITY_BUILD ON UNITY_BUILD_MODE GROUP)
+  get_target_property(sources ${target} SOURCES)
+  foreach(source ${sources})
+    file(RELATIVE_PATH path "${CMAKE_SOURCE_DIR}" "${source}")
+    if(path MATCHES "^labs/(..)[^/]*/(.+)/[^/]+$")
+      string(MAKE_C_IDENTIFIER "lab${CMAKE_MATCH_1}_${CMAKE_MATCH_2}" room)
+      set_source_files_properties("${source}" PROPERTIES UNITY_GROUP ${room})
+    endif()
+  endforeach()
+endfunction()
+
+# For benches and packages: given bodies are inlined across units, as they would be from a header.
+function(patina_optimise_across_units target)
+  if(NOT PATINA_MODE STREQUAL "release")
+    return()
+  endif()
+  if(NOT DEFINED PATINA_HAS_LTO)
+    include(CheckIPOSupported)
+    check_ipo_supported(RESULT is_supported LANGUAGES CXX)
+    set(PATINA_HAS_LTO ${is_supported} CACHE INTERNAL "can the compiler and the linker optimise at link time?")
+  endif()
+  set_target_properties(${target} PROPERTIES INTERPROCEDURAL_OPTIMIZATION ${PATINA_HAS_LTO})
 endfunction()
 
 function(patina_given target code)
@@ -30,11 +69,11 @@ function(patina_given target code)
   endif()
   add_library(${target} STATIC EXCLUDE_FROM_ALL ${sources})
   target_link_libraries(${target} PUBLIC ${code} Threads::Threads)
-  set_target_properties(${target} PROPERTIES UNITY_BUILD ON UNITY_BUILD_MODE GROUP)
-  foreach(source ${sources})
-    string(REGEX REPLACE ".*/labs/(..)[^/]*/[a-z]+/([^/]+)/[^/]+$" "\\1_\\2" room "${source}")
-    set_source_files_properties("${source}" PROPERTIES UNITY_GROUP ${room})
-  endforeach()
+  if(sources MATCHES "/openssl\\.cpp")
+    target_link_libraries(${target} PUBLIC OpenSSL::SSL)
+  endif()
+  patina_join_rooms(${target})
+  patina_optimise_across_units(${target})
 endfunction()
 
 function(patina_given_headers target kind name)

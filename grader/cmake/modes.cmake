@@ -36,7 +36,9 @@ elseif(PATINA_MODE STREQUAL "tsan")
   target_compile_options(patina_mode INTERFACE -O1 ${PATINA_DEBUG} -fsanitize=thread ${PATINA_UNINITIALIZED} ${PATINA_OPTIMISED})
   target_link_options(patina_mode INTERFACE -fsanitize=thread)
 elseif(PATINA_MODE STREQUAL "release")
-  target_compile_options(patina_mode INTERFACE -O3 -g1 -DNDEBUG ${PATINA_UNINITIALIZED} ${PATINA_OPTIMISED})
+  # A target that has to be built soon, as the demo, names less in its property PATINA_OPTIMISATION.
+  target_compile_options(patina_mode INTERFACE
+      -O3 -g1 $<TARGET_PROPERTY:PATINA_OPTIMISATION> -DNDEBUG ${PATINA_UNINITIALIZED} ${PATINA_OPTIMISED})
 else()
   message(FATAL_ERROR "PATINA_MODE is '${PATINA_MODE}': use grader, plain, asan, tsan or release, "
                       "or a preset of the same name (cmake --preset plain)")

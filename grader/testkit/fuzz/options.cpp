@@ -5,8 +5,8 @@
 // is wrong, or has options that it can use.
 #include "fuzz.hpp"
 
-#include <addresses.hpp>
-#include <node_flags.hpp>
+#include "cli/addresses.hpp"
+#include "cli/node_flags.hpp"
 
 #include <memory>
 #include <optional>

@@ -5,7 +5,7 @@
 # `target`, the bench, and `code`, whose code it measures.
 set(patina_program patina_05_${code}_app_patina)
 add_dependencies(${target} ${patina_program})
-target_sources(${target} PRIVATE "${CMAKE_SOURCE_DIR}/labs/05-cluster/apps/patina/processes.cpp")
+target_sources(${target} PRIVATE "${CMAKE_SOURCE_DIR}/labs/05-cluster/apps/patina/demo/processes.cpp")
 target_include_directories(${target} PRIVATE "${CMAKE_SOURCE_DIR}/labs/05-cluster/apps/patina"
                            "${CMAKE_SOURCE_DIR}/labs/03-raft/bench")
 target_compile_definitions(${target} PRIVATE PATINA_PROGRAM="$<TARGET_FILE:${patina_program}>")

@@ -14,9 +14,9 @@
 // Thread rule: one thread; connect() and is_ending() may be called by all.
 #pragma once
 
-#include "ending.hpp"
+#include "demo/ending.hpp"
+#include "demo/processes.hpp"
 #include "folder.hpp"
-#include "processes.hpp"
 
 #include <server/resp/client.hpp>
 

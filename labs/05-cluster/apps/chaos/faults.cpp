@@ -3,7 +3,7 @@
 
 #include "faults.hpp"
 
-#include "ending.hpp"
+#include "demo/ending.hpp"
 #include "load.hpp"
 
 #include <server/resp/client.hpp>

@@ -10,8 +10,8 @@
 // Thread rule: one thread.
 #pragma once
 
+#include "demo/processes.hpp"
 #include "links.hpp"
-#include "processes.hpp"
 
 #include <patina/base/random.hpp>
 

@@ -3,7 +3,7 @@
 
 #include "load.hpp"
 
-#include "any_node.hpp"
+#include "demo/any_node.hpp"
 
 #include <patina/base/random.hpp>
 

@@ -9,12 +9,12 @@
 // Clients on all nodes read lists and add to them. A checker judges all that they were told: the
 // rules are those of snapshot isolation, and a transaction sees what was committed before it began.
 // If a rule breaks, the nodes' data and logs stay, and the last line says where.
-#include "ending.hpp"
+#include "cli/options.hpp"
+#include "demo/ending.hpp"
+#include "demo/processes.hpp"
 #include "faults.hpp"
 #include "links.hpp"
 #include "load.hpp"
-#include "options.hpp"
-#include "processes.hpp"
 
 #include <CLI/CLI.hpp>
 #include <server/http/client.hpp>

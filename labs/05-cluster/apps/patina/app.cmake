@@ -1,28 +1,54 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# `patina kv` is lab 04's prompt. grader/cmake/lab.cmake gives `target`, the program.
+# The program `patina`. grader/cmake/lab.cmake gives `target`, the program, `units`, the sources of its rooms, and
+# `code`, whose code it runs.
+#
+#   cli/      flags, addresses, certificates, and the commands that send one request
+#   node/     `patina node`: wires a Node to its ports, its disk and its log
+#   status/   what a node shows: its page, metrics and profiles, and `patina top`
+#   demo/     `patina demo`: three processes and a prompt
+set(here "${CMAKE_CURRENT_LIST_DIR}")
+
+# `patina kv` is lab 04's prompt.
 file(GLOB prompt CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/labs/04-mvcc/apps/kv/*.cpp")
 list(FILTER prompt EXCLUDE REGEX "/main\\.cpp$")
-target_sources(${target} PRIVATE ${prompt})
-target_include_directories(${target} PRIVATE "${CMAKE_SOURCE_DIR}/labs/04-mvcc/apps")
-target_compile_definitions(${target} PRIVATE PATINA_VERSION="${PROJECT_VERSION}")
 
-# The profiler asks which function of a library an address is in.
-target_link_libraries(${target} PRIVATE ${CMAKE_DL_LIBS})
+# The page is a part of the program, so that a node needs no file beside it.
+foreach(part html css js)
+  file(READ "${here}/status/page.${part}" page_${part})
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${here}/status/page.${part}")
+endforeach()
+set(page "${CMAKE_BINARY_DIR}/embedded/page.cpp")
+configure_file("${here}/status/page.cpp.in" "${page}" @ONLY)
 
-# TLS is for nodes beyond one machine: where OpenSSL is absent, the program says so.
-find_package(OpenSSL 3 QUIET)
-if(OpenSSL_FOUND)
-  target_link_libraries(${target} PRIVATE OpenSSL::SSL)
-  target_compile_definitions(${target} PRIVATE PATINA_HAS_OPENSSL)
+if(NOT TARGET patina_app_needs)
+  add_library(patina_app_needs INTERFACE)
+  target_include_directories(patina_app_needs INTERFACE "${here}" "${CMAKE_SOURCE_DIR}/labs/04-mvcc/apps")
+  target_compile_definitions(patina_app_needs INTERFACE PATINA_VERSION="${PROJECT_VERSION}")
+  # The profiler asks which function of a library an address is in.
+  target_link_libraries(patina_app_needs INTERFACE patina_prompt ${CMAKE_DL_LIBS})
+
+  # TLS is for nodes beyond one machine: where OpenSSL is absent, the program says so.
+  if(OpenSSL_FOUND)
+    target_link_libraries(patina_app_needs INTERFACE OpenSSL::SSL)
+    target_compile_definitions(patina_app_needs INTERFACE PATINA_HAS_OPENSSL)
+  endif()
+
+  # jemalloc takes less of a processor than glibc's malloc: a node allocates on one thread, and frees on others.
+  # A sanitizer brings its own. It is linked as an archive, so that an installed program needs nothing more.
+  if(PATINA_MODE STREQUAL "release")
+    find_library(PATINA_JEMALLOC NAMES libjemalloc_pic.a libjemalloc.a)
+    if(PATINA_JEMALLOC)
+      target_link_libraries(patina_app_needs INTERFACE "${PATINA_JEMALLOC}" ${CMAKE_DL_LIBS} m)
+    endif()
+  endif()
 endif()
 
-# jemalloc takes less of a processor than glibc's malloc: a node allocates on one thread, and frees on others.
-# A sanitizer brings its own. It is linked as an archive, so that an installed program needs nothing more.
-if(PATINA_MODE STREQUAL "release")
-  find_library(PATINA_JEMALLOC NAMES libjemalloc_pic.a libjemalloc.a)
-  if(PATINA_JEMALLOC)
-    target_link_libraries(${target} PRIVATE "${PATINA_JEMALLOC}" ${CMAKE_DL_LIBS} m)
-  endif()
+target_sources(${target} PRIVATE ${prompt} "${page}")
+target_link_libraries(${target} PRIVATE patina_app_needs)
+patina_join_rooms(${target})
+
+if(PATINA_MODE STREQUAL "release" AND NOT code STREQUAL "labs_on_auto")
+  include("${here}/demo/demo.cmake")
 endif()

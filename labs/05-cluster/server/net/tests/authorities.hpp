@@ -10,6 +10,7 @@
 
 #include <server/net/authority.hpp>
 #include <server/net/openssl.hpp>
+#include <server/net/openssl_session.hpp>
 
 #include <catch2/catch.hpp>
 

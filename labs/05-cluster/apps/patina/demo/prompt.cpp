@@ -3,8 +3,8 @@
 
 #include "prompt.hpp"
 
-#include "addresses.hpp"
 #include "bank.hpp"
+#include "cli/addresses.hpp"
 #include "ending.hpp"
 
 #include <patina/shell/words.hpp>

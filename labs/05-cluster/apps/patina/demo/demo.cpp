@@ -4,8 +4,8 @@
 // `patina demo`: three nodes on loopback, each a process, and a prompt. Without --keep their data
 // is in a temporary folder, which is removed at the end.
 #include "bank.hpp"
+#include "cli/options.hpp"
 #include "ending.hpp"
-#include "options.hpp"
 #include "processes.hpp"
 #include "prompt.hpp"
 

@@ -1,12 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-#include "page.hpp"
-
-namespace patina::app {
-
-std::string_view page_script() {
-  return R"('use strict';
+'use strict';
 // Asks this node every two seconds. Rates are differences between two answers.
 const pause = 2000;
 const find = (id) => document.getElementById(id);
@@ -133,7 +128,3 @@ async function look() {
   setTimeout(look, pause);
 }
 look();
-)";
-}
-
-}  // namespace patina::app

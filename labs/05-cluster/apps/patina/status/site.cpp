@@ -3,7 +3,7 @@
 
 #include "site.hpp"
 
-#include "addresses.hpp"
+#include "cli/addresses.hpp"
 #include "metrics_text.hpp"
 #include "page.hpp"
 #include "status_json.hpp"

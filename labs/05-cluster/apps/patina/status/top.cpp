@@ -3,7 +3,7 @@
 
 #include "top.hpp"
 
-#include "stubs.hpp"
+#include "cli/stubs.hpp"
 
 #include <patina/cluster/slow_node.hpp>
 #include <server/http/client.hpp>

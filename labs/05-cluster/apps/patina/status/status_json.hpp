@@ -10,7 +10,7 @@
 // Thread rule: pure functions.
 #pragma once
 
-#include "measures.hpp"
+#include "node/measures.hpp"
 
 #include <server/node/node_config.hpp>
 

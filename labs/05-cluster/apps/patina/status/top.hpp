@@ -16,7 +16,7 @@
 // Thread rule: one thread; watch() has one for each node.
 #pragma once
 
-#include "options.hpp"
+#include "cli/options.hpp"
 
 #include <patina/cluster/watched_node.hpp>
 

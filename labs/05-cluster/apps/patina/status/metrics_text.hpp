@@ -6,7 +6,7 @@
 // Thread rule: a pure function, but for what the system says of this process.
 #pragma once
 
-#include "measures.hpp"
+#include "node/measures.hpp"
 
 #include <server/node/node_config.hpp>
 

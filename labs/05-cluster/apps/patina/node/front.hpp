@@ -14,8 +14,8 @@
 #pragma once
 
 #include "measures.hpp"
-#include "site.hpp"
-#include "status_text.hpp"
+#include "status/site.hpp"
+#include "status/status_text.hpp"
 
 #include <server/http/server.hpp>
 #include <server/node/node.hpp>

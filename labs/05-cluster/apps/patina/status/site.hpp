@@ -16,7 +16,7 @@
 // Thread rule: the executor's thread.
 #pragma once
 
-#include "measures.hpp"
+#include "node/measures.hpp"
 #include "profiler.hpp"
 
 #include <server/http/reply.hpp>

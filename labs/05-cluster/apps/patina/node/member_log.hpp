@@ -10,7 +10,7 @@
 #pragma once
 
 #include "log.hpp"
-#include "status_text.hpp"
+#include "status/status_text.hpp"
 
 #include <patina/task.hpp>
 #include <patina/timer.hpp>

@@ -9,8 +9,8 @@
 
 namespace patina::app {
 
-std::string_view page_html();
-std::string_view page_css();
-std::string_view page_script();  // page_script.cpp
+std::string_view page_html();    // page.html
+std::string_view page_css();     // page.css
+std::string_view page_script();  // page.js
 
 }  // namespace patina::app

@@ -2,10 +2,10 @@
 // Copyright The Patina Authors
 
 // The commands of the demo with which one looks for a slow node: top, slow and accuse (5g).
-#include "addresses.hpp"
-#include "drill.hpp"
+#include "cli/addresses.hpp"
+#include "node/drill.hpp"
 #include "prompt.hpp"
-#include "top.hpp"
+#include "status/top.hpp"
 
 #include <patina/base/not_implemented.hpp>
 #include <patina/base/random.hpp>

@@ -12,8 +12,8 @@
 // Flags may also come from the environment (PATINA_DATA for --data) or from a file (--config).
 #include "node_flags.hpp"
 #include "options.hpp"
+#include "status/top.hpp"
 #include "stubs.hpp"
-#include "top.hpp"
 
 #include <CLI/CLI.hpp>
 #include <kv/prompt.hpp>

@@ -11,7 +11,7 @@
 // Thread rule: one thread.
 #pragma once
 
-#include "drill.hpp"
+#include "node/drill.hpp"
 #include "options.hpp"
 
 #include <CLI/CLI.hpp>
