@@ -26,14 +26,36 @@ for compiler in clang++-19 clang++-18 clang++-17 clang++-16 clang++; do
 done
 [ "${version%%.*}" -ge 16 ] 2>/dev/null || { echo "no clang++ 16 or newer with libFuzzer here"; exit 77; }
 
-includes=-Ilabs/05-cluster/apps/patina
+flags="-std=c++20 -I. -Ilabs/05-cluster -Ilabs/05-cluster/apps/patina"
 for lab in 01-ownership 02-concurrency 03-raft 04-mvcc 05-cluster; do
-  includes="$includes -Isolutions/$lab/src -Ilabs/$lab/include"
+  flags="$flags -Isolutions/$lab/src -Ilabs/$lab/include"
 done
+
+# Writes a unit for each room whose code the fuzzer reaches: a source is needed if its first include is.
+join_given() {  # the fuzzer's source, a folder for the units
+  rm -rf "$2"
+  mkdir "$2"
+  echo "#include <$1>" >"$2/fuzzer.cpp"
+  while :; do
+    # shellcheck disable=SC2086  # one flag a word
+    "$compiler" $flags -MM "$2"/*.cpp >"$2/reached"
+    is_whole=yes
+    for source in labs/*/given/*/*.cpp labs/*/server/*/*.cpp; do
+      header=$(sed -n '/^#include/{s/^#include [<"]\(.*\)[>"].*/\1/p;q;}' "$source")
+      if grep -qF "/$header" "$2/reached" && ! grep -qF "$source" "$2/reached"; then
+        echo "#include <$source>" >>"$2/$(dirname "$source" | tr / _).cpp"
+        is_whole=no
+      fi
+    done
+    [ "$is_whole" = no ] || break
+  done
+}
+
 for name in $names; do
-  # shellcheck disable=SC2086  # one folder a word
-  "$compiler" -std=c++20 -O1 -g -fsanitize=fuzzer,address,undefined -fno-sanitize-recover=all $includes \
-    -Ilabs/04-mvcc/apps "grader/testkit/fuzz/$name.cpp" -o "build/fuzz/$name"
+  join_given "grader/testkit/fuzz/$name.cpp" "build/fuzz/$name.units"
+  # shellcheck disable=SC2086  # one flag a word
+  "$compiler" $flags -O1 -g -fsanitize=fuzzer,address,undefined -fno-sanitize-recover=all \
+    "build/fuzz/$name.units"/*.cpp -lsqlite3 -o "build/fuzz/$name"
 done
 
 for name in $names; do
