@@ -37,6 +37,8 @@ endfunction()
 
 function(patina_join_rooms target)
   set_target_properties(${target} PROPERTIES UNITY_BUILD ON UNITY_BUILD_MODE GROUP)
+  # GCC takes an included source for a header, where a coroutine's frame must hold no lambda and no local type.
+  target_compile_options(${target} PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
   get_target_property(sources ${target} SOURCES)
   foreach(source ${sources})
     file(RELATIVE_PATH path "${CMAKE_SOURCE_DIR}" "${source}")
@@ -71,6 +73,9 @@ function(patina_given target code)
   target_link_libraries(${target} PUBLIC ${code} Threads::Threads)
   if(sources MATCHES "/openssl\\.cpp")
     target_link_libraries(${target} PUBLIC OpenSSL::SSL)
+  endif()
+  if(code MATCHES "_solutions_on_")  # the tests of given code link it too, and simulate whole clusters
+    set_target_properties(${target} PROPERTIES PATINA_IS_SIMULATED ON)
   endif()
   patina_join_rooms(${target})
   patina_optimise_across_units(${target})
