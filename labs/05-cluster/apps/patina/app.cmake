@@ -4,8 +4,8 @@
 # The program `patina`. grader/cmake/lab.cmake gives `target`, the program, `units`, the sources of its rooms, and
 # `code`, whose code it runs.
 #
-#   cli/      flags, addresses, certificates, and the commands that send one request
-#   node/     `patina node`: wires a Node to its ports, its disk and its log
+#   cli/      flags, addresses, and the commands that send one request
+#   node/     `patina node`: wires a Node to its ports, certificates, disk and log
 #   status/   what a node shows: its page, metrics and profiles, and `patina top`
 #   demo/     `patina demo`: three processes and a prompt
 set(here "${CMAKE_CURRENT_LIST_DIR}")

@@ -3,7 +3,7 @@
 
 // The one-shot verbs: one command to one node, its answer on standard output, as it is.
 #include "addresses.hpp"
-#include "guards.hpp"
+#include "node/guards.hpp"
 #include "options.hpp"
 #include "stubs.hpp"
 

@@ -4,11 +4,11 @@
 // `patina node`: one node of the cluster on a machine. It ends in good order on SIGTERM and SIGINT:
 // other nodes take over what it leads, and its rows go to SQLite.
 #include "cli/addresses.hpp"
-#include "cli/guards.hpp"
 #include "cli/options.hpp"
 #include "cli/stubs.hpp"
 #include "drill.hpp"
 #include "front.hpp"
+#include "guards.hpp"
 #include "log.hpp"
 #include "measures.hpp"
 #include "member_log.hpp"

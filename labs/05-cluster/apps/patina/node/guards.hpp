@@ -12,8 +12,8 @@
 // Thread rule: any.
 #pragma once
 
-#include "addresses.hpp"
-#include "options.hpp"
+#include "cli/addresses.hpp"
+#include "cli/options.hpp"
 
 #include <patina/result.hpp>
 #include <server/net/guards.hpp>

@@ -3,7 +3,7 @@
 
 #include "guards.hpp"
 
-#include "stubs.hpp"
+#include "cli/stubs.hpp"
 
 #include <iostream>
 #include <memory>
