@@ -20,6 +20,8 @@
 #include <string>
 #include <utility>
 
+#include <sys/resource.h>
+
 using namespace patina;
 using namespace std::chrono_literals;
 using asio::ip::tcp;

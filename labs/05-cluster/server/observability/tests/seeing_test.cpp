@@ -3,6 +3,8 @@
 
 // What a node shows of itself: metrics, JSON and log lines, which stay what they are whatever the
 // keys of clients hold.
+#include <patina/mvcc/key.hpp>
+#include <patina/mvcc/record.hpp>
 #include <patina/seeing/scrape.hpp>
 #include <patina/storage/memory_engine.hpp>
 #include <server/observability/exposition.hpp>
