@@ -27,7 +27,7 @@ using testkit::mvcc::Table;
 namespace {
 
 // Awkward ones, in their order.
-const std::vector<std::string> keys = {
+const std::vector<std::string> all_keys = {
     "",     std::string(1, '\0'), std::string(8, '\0'), "a",     std::string("a\0", 2),
     "aaaa", "aaaaaaaa",           "aaaaaaaaa",          "\x7fz", "\xff\xff"};
 
@@ -41,7 +41,7 @@ struct World {
   std::map<std::string, Past> keys;
 
   explicit World(Random& random) {
-    for (const std::string& key : ::keys)
+    for (const std::string& key : all_keys)
       if (random.chance(4, 5)) draw(random, key);
   }
 
@@ -92,7 +92,7 @@ struct World {
 
   std::vector<Scan::Row> rows(const Scan& scan) const {
     std::vector<Scan::Row> rows;
-    for (const std::string& key : ::keys) {
+    for (const std::string& key : all_keys) {
       if (key < scan.begin || (scan.end && key >= *scan.end)) continue;
       if (auto blocker = this->blocker(key, scan.at, scan.passes))
         rows.push_back({key, "", std::move(blocker)});
@@ -117,8 +117,8 @@ Timestamp draw_moment(Random& random) {
 
 Scan draw_scan(Random& random) {
   Scan scan;
-  scan.begin = keys[random.below(keys.size())];
-  if (random.chance(1, 2)) scan.end = keys[random.below(keys.size())];
+  scan.begin = all_keys[random.below(all_keys.size())];
+  if (random.chance(1, 2)) scan.end = all_keys[random.below(all_keys.size())];
   scan.at = draw_moment(random);
   scan.is_backward = random.chance(1, 2);
   scan.passes = draw_passes(random);
@@ -134,7 +134,7 @@ TEST_CASE("4b.h01 Reads among random locks agree with a model", "[4b.h01]") {
     const World world(random);
     const auto view = world.table.view();
     for (int i = 0; i < 60; ++i) {
-      const std::string& key = keys[random.below(keys.size())];
+      const std::string& key = all_keys[random.below(all_keys.size())];
       const Get get{key, draw_moment(random), draw_passes(random)};
       const Lock* const lock = world.lock(key);
       const bool is_undecided = get.at == newest && lock != nullptr && lock->primary == key;

@@ -6,8 +6,9 @@
 
 #include <patina/base/random.hpp>
 #include <patina/future.hpp>
-#include <testkit/mvcc/verbs.hpp>
-#include <testkit/mvcc/wire.hpp>
+#include <testkit/mvcc/mvcc_world.hpp>
+#include <testkit/mvcc/subject.hpp>
+#include <testkit/mvcc/transactions.hpp>
 
 #include <algorithm>
 #include <chrono>
@@ -44,10 +45,10 @@ TEST_CASE("4e.h01 A scan with any own writes gives what a map would", "[4e.h01]"
   for (int round = 0; round < 60; ++round) {
     MvccWorld world;
     std::map<std::string, std::string> rows;
-    Transaction first = *world.run(Transaction::begin(world.wire));
+    subject::Transaction first = *world.run(subject::Transaction::begin(world.wire));
     for (int i = 0; i < 30; ++i) first.put(rows.emplace(key(), "1").first->first, "1");
     world.run(first.commit());
-    Transaction second = *world.run(Transaction::begin(world.wire));
+    subject::Transaction second = *world.run(subject::Transaction::begin(world.wire));
     for (int i = 0; i < 20; ++i) {
       const std::string changed = key();
       if (random.chance(1, 2)) {
@@ -101,7 +102,7 @@ TEST_CASE("4e.h03 One scan that meets the locks of five transactions asks about 
     if (client < 2) static_cast<void>(world.store.execute_now(Request(commit)));
   }
   world.run(patina::sleep_for(1min));
-  Transaction reader = *world.run(Transaction::begin(world.wire));
+  subject::Transaction reader = *world.run(subject::Transaction::begin(world.wire));
   CHECK(world.run(reader.scan(Range()))->size() == 40);
   CHECK(world.wire.count<CheckStatus>() == 5);
   CHECK(world.locks() == 0);
@@ -110,8 +111,8 @@ TEST_CASE("4e.h03 One scan that meets the locks of five transactions asks about 
 TEST_CASE("4e.h04 In a ring of transactions, each of which holds what the next one wants, all end",
           "[4e.h04]") {
   MvccWorld world;
-  std::vector<Transaction> ring;
-  for (int i = 0; i < 5; ++i) ring.push_back(*world.run(Transaction::begin(world.wire)));
+  std::vector<subject::Transaction> ring;
+  for (int i = 0; i < 5; ++i) ring.push_back(*world.run(subject::Transaction::begin(world.wire)));
   for (std::size_t i = 0; i < ring.size(); ++i) {
     const std::string own = "k" + std::to_string(i), next = "k" + std::to_string((i + 1) % 5);
     const Prewrite lock{ring[i].start(), own, {{LockKind::put, own, "1"}}, 60'000, false};
@@ -120,7 +121,7 @@ TEST_CASE("4e.h04 In a ring of transactions, each of which holds what the next o
     ring[i].put(next, "1");
   }
   std::vector<Task<TransactionOutcome>> commits;
-  for (Transaction& transaction : ring) commits.push_back(transaction.commit());
+  for (subject::Transaction& transaction : ring) commits.push_back(transaction.commit());
   int committed = 0;
   for (const TransactionOutcome& outcome : world.run(patina::join_all(std::move(commits))))
     committed += outcome.kind == TransactionOutcome::committed;

@@ -2,12 +2,14 @@
 // Copyright The Patina Authors
 
 // 4f, hidden: tasks that come, go and are dropped at random.
+#include <patina/mvcc/group_commit.hpp>
 #include <testkit/catch.hpp>
 
 #include <patina/base/random.hpp>
 #include <patina/future.hpp>
-#include <testkit/mvcc/store_world.hpp>
-#include <testkit/mvcc/verbs.hpp>
+#include <testkit/mvcc/latch_world.hpp>
+#include <testkit/mvcc/slow_store.hpp>
+#include <testkit/mvcc/transactions.hpp>
 
 #include <algorithm>
 #include <map>

@@ -2,12 +2,13 @@
 // Copyright The Patina Authors
 
 // 4h, kept apart: other keys, other orders, and two that look after one dead client.
+#include <patina/mvcc/async_commit.hpp>
 #include <testkit/catch.hpp>
 
-#include <patina/mvcc/async_client.hpp>
-#include <patina/mvcc/transact.hpp>
+#include <testkit/mvcc/mvcc_world.hpp>
+#include <testkit/mvcc/subject.hpp>
+#include <testkit/mvcc/subject_async.hpp>
 #include <testkit/mvcc/table.hpp>
-#include <testkit/mvcc/wire.hpp>
 
 #include <array>
 #include <chrono>
@@ -32,13 +33,13 @@ using Keys = std::vector<std::string>;
 const Keys four = {"a", "b", "c", "d"};
 
 Task<TransactionOutcome> put_all(Service& service, std::string value) {
-  auto transaction = co_await Transaction::begin(service);
+  auto transaction = co_await subject::Transaction::begin(service);
   for (const std::string& key : four) transaction->put(key, value);
   co_return co_await transaction->commit();
 }
 
 Task<std::string> scan_all(Service& service, bool is_backward) {
-  auto transaction = co_await Transaction::begin(service);
+  auto transaction = co_await subject::Transaction::begin(service);
   const Range range("a", "e", Range::no_limit, is_backward);
   const auto pairs = co_await transaction->scan(range);
   std::string text;
@@ -75,7 +76,7 @@ TEST_CASE("4h.h02 If only the last key was locked, nothing is committed, and not
           "[4h.h02]") {
   for (const std::chrono::seconds later : {0s, 60s}) {
     MvccWorld world;
-    AsyncCommits others(world.wire, world.executor);
+    subject::AsyncCommits others(world.wire, world.executor);
     CHECK(world.run(put_all(others, "1")).kind == Kind::committed);
     const Timestamp start = world.store.timestamp_now();
     REQUIRE(world.store.execute_now(part_of(start, "d")).has_value());
@@ -96,7 +97,7 @@ TEST_CASE("4h.h03 Scans in both directions see an async commit before its locks 
   for (const bool is_backward : {false, true}) {
     MvccWorld world;
     Wire clean(world.store);
-    AsyncCommits client(world.wire, world.executor), others(clean, world.executor);
+    subject::AsyncCommits client(world.wire, world.executor), others(clean, world.executor);
     CHECK(world.run(put_all(others, "1")).kind == Kind::committed);
     world.wire.on_request = [](const Request& request, int) {
       return std::holds_alternative<Resolve>(request) ? Wire::lose_request : Wire::arrives;
@@ -112,7 +113,7 @@ TEST_CASE("4h.h03 Scans in both directions see an async commit before its locks 
 // prewrites of the four keys arrive before the requests in `before`, of both readers together.
 static std::string settled_by_two(const std::array<int, 4>& before, int number) {
   MvccWorld world;
-  AsyncCommits readers(world.wire, world.executor);
+  subject::AsyncCommits readers(world.wire, world.executor);
   const Timestamp start = world.store.timestamp_now();
   world.run(patina::sleep_for(5s));
   bool has_died = false;
@@ -159,7 +160,7 @@ TEST_CASE("4h.h05 A transaction that falls back after its first lock commits in 
           "[4h.h05]") {
   MvccWorld world;
   Wire clean(world.store);
-  AsyncCommits client(world.wire, world.executor), others(clean, world.executor);
+  subject::AsyncCommits client(world.wire, world.executor), others(clean, world.executor);
   CHECK(world.run(put_all(others, "1")).kind == Kind::committed);
   bool is_cut = true;
   world.wire.on_request = [&](const Request& request, int number) {

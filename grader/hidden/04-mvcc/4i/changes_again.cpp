@@ -2,13 +2,14 @@
 // Copyright The Patina Authors
 
 // 4i, kept apart: random histories against a model, and other circles of reads and writes.
+#include <patina/mvcc/changes.hpp>
 #include <testkit/catch.hpp>
 
 #include <patina/base/random.hpp>
-#include <patina/mvcc/serializable.hpp>
-#include <patina/mvcc/transact.hpp>
+#include <testkit/mvcc/mvcc_world.hpp>
+#include <testkit/mvcc/subject.hpp>
+#include <testkit/mvcc/subject_serializable.hpp>
 #include <testkit/mvcc/table.hpp>
-#include <testkit/mvcc/wire.hpp>
 
 #include <cstdint>
 #include <map>
@@ -29,7 +30,7 @@ namespace {
 
 struct Careful {
   explicit Careful(MvccWorld& on) : world(on), service(on.wire) {
-    transaction.emplace(*world.run(Transaction::begin(service)));
+    transaction.emplace(*world.run(subject::Transaction::begin(service)));
   }
   std::string get(const std::string& key) {
     return world.run(transaction->get(key))->value_or("none");
@@ -38,12 +39,12 @@ struct Careful {
   Kind commit() { return world.run(transaction->commit()).kind; }
 
   MvccWorld& world;
-  Serializable service;
-  std::optional<Transaction> transaction;
+  subject::Serializable service;
+  std::optional<subject::Transaction> transaction;
 };
 
 void put(MvccWorld& world, const std::vector<std::string>& keys, const std::string& value = "1") {
-  auto transaction = world.run(Transaction::begin(world.store));
+  auto transaction = world.run(subject::Transaction::begin(world.store));
   for (const std::string& key : keys) transaction->put(key, value);
   REQUIRE(world.run(transaction->commit()).kind == Kind::committed);
 }

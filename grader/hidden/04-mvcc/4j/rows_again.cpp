@@ -6,9 +6,9 @@
 #include <testkit/mvcc/collecting.hpp>
 
 #include <patina/base/random.hpp>
-#include <patina/mvcc/collect_garbage.hpp>
-#include <patina/mvcc/transaction.hpp>
-#include <testkit/mvcc/wire.hpp>
+#include <testkit/mvcc/mvcc_world.hpp>
+#include <testkit/mvcc/subject.hpp>
+#include <testkit/mvcc/subject_collector.hpp>
 
 #include <string>
 #include <vector>
@@ -86,9 +86,9 @@ TEST_CASE("4j.h03 The locks of many dead clients get the outcomes of their trans
   }
   step("40 clients are dead; 14 of them had committed their primary keys");
   const Timestamp safepoint = world.store.timestamp_now();
-  REQUIRE(world.run(collect_garbage(world.wire, safepoint)).has_value());
+  REQUIRE(world.run(subject::collect_garbage(world.wire, safepoint)).has_value());
   CHECK(world.locks() == 0);
-  auto reader = world.run(Transaction::begin(world.store));
+  auto reader = world.run(subject::Transaction::begin(world.store));
   const auto pairs = world.run(reader->scan(Range("z")));
   std::string found;
   for (const Pair& pair : *pairs) found += pair.key + " ";

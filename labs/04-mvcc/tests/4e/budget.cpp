@@ -4,8 +4,9 @@
 // 4e: what a transaction costs, counted in requests and timestamps. Each is a round trip.
 #include <testkit/catch.hpp>
 
-#include <patina/mvcc/transact.hpp>
-#include <testkit/mvcc/wire.hpp>
+#include <testkit/mvcc/mvcc_world.hpp>
+#include <testkit/mvcc/subject.hpp>
+#include <testkit/mvcc/subject_transact.hpp>
 
 #include <chrono>
 #include <string>
@@ -20,7 +21,7 @@ using patina::Task;
 static Task<TransactionOutcome> put_many(Service& service, int keys, patina::Executor* background) {
   TransactionOptions options;
   options.background = background;
-  auto transaction = co_await Transaction::begin(service, options);
+  auto transaction = co_await subject::Transaction::begin(service, options);
   for (int i = 0; i < keys; ++i) transaction->put("k" + std::to_string(i), "1");
   co_return co_await transaction->commit();
 }
@@ -40,7 +41,7 @@ TEST_CASE("4e.34 A commit takes four requests and two timestamps, however many k
 TEST_CASE("4e.35 A transaction that only reads costs its reads, and nothing to commit", "[4e.35]") {
   MvccWorld world;
   world.run(put_many(world.store, 1000, nullptr));
-  Transaction reader = *world.run(Transaction::begin(world.wire));
+  subject::Transaction reader = *world.run(subject::Transaction::begin(world.wire));
   CHECK(world.run(reader.get("k7")) == "1");
   CHECK(world.wire.requests().size() == 1);
   step("a thousand rows");
@@ -71,7 +72,7 @@ TEST_CASE("4e.37 transact gives up if no answer comes, and if there is always a 
           "[4e.37]") {
   MvccWorld world;
   int runs = 0;
-  const auto body = [&](Transaction& transaction) -> Task<Result<void, Unreachable>> {
+  const auto body = [&](subject::Transaction& transaction) -> Task<Result<void, Unreachable>> {
     ++runs;
     transaction.put("x", "mine");
     step("somebody else writes x meanwhile");
@@ -79,13 +80,13 @@ TEST_CASE("4e.37 transact gives up if no answer comes, and if there is always a 
     static_cast<void>(world.store.execute_now(Request(theirs)));
     co_return Result<void, Unreachable>();
   };
-  const auto outcome = world.run(transact(world.wire, body));
+  const auto outcome = world.run(subject::transact(world.wire, body));
   CHECK(outcome->kind == TransactionOutcome::conflict);
   CHECK(runs > 5);
   CHECK(runs < 500);
   step("nobody gives timestamps any more");
   runs = 0;
   world.wire.is_cut = true;
-  CHECK_FALSE(world.run(transact(world.wire, body)).has_value());
+  CHECK_FALSE(world.run(subject::transact(world.wire, body)).has_value());
   CHECK(runs == 0);
 }

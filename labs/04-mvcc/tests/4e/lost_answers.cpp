@@ -4,8 +4,8 @@
 // 4e: what a client may say when answers are lost, and what it leaves behind when it dies.
 #include <testkit/catch.hpp>
 
-#include <patina/mvcc/transaction.hpp>
-#include <testkit/mvcc/wire.hpp>
+#include <testkit/mvcc/mvcc_world.hpp>
+#include <testkit/mvcc/subject.hpp>
 
 #include <chrono>
 #include <string>
@@ -18,14 +18,14 @@ using patina::Task;
 
 // Sets every key to the same value, in one transaction.
 static Task<TransactionOutcome> put_all(Service& service, std::string value) {
-  auto transaction = co_await Transaction::begin(service);
+  auto transaction = co_await subject::Transaction::begin(service);
   for (const char* const key : {"a", "b", "c"}) transaction->put(key, value);
   co_return co_await transaction->commit();
 }
 
 // The values of all keys as a new transaction reads them: "1 1 1".
 static Task<std::string> read_all(Service& service) {
-  auto transaction = co_await Transaction::begin(service);
+  auto transaction = co_await subject::Transaction::begin(service);
   std::string text;
   for (const char* const key : {"a", "b", "c"}) {
     const auto value = co_await transaction->get(key);

@@ -5,8 +5,9 @@
 #include <testkit/catch.hpp>
 
 #include <patina/future.hpp>
-#include <patina/mvcc/transact.hpp>
-#include <testkit/mvcc/wire.hpp>
+#include <testkit/mvcc/mvcc_world.hpp>
+#include <testkit/mvcc/subject.hpp>
+#include <testkit/mvcc/subject_transact.hpp>
 
 #include <chrono>
 #include <optional>
@@ -25,14 +26,14 @@ using Tried = Result<void, Unreachable>;
 
 static Task<TransactionOutcome> put(Service& service, std::string key, std::string value,
                                     std::chrono::milliseconds thinks = 0ms) {
-  auto transaction = co_await Transaction::begin(service);
+  auto transaction = co_await subject::Transaction::begin(service);
   transaction->put(std::move(key), std::move(value));
   if (thinks > 0ms) co_await patina::sleep_for(thinks);
   co_return co_await transaction->commit();
 }
 
 static Task<std::string> read(Service& service, std::string key) {
-  auto transaction = co_await Transaction::begin(service);
+  auto transaction = co_await subject::Transaction::begin(service);
   const auto value = co_await transaction->get(std::move(key));
   co_return value.has_value() ? value->value_or("none") : "unreachable";
 }
@@ -94,15 +95,15 @@ TEST_CASE("4e.14 Two transactions that each hold a key that the other wants do n
           "[4e.14]") {
   MvccWorld world;
   step("two live transactions hold a lock each, and then each wants the other's key");
-  auto first = world.run(Transaction::begin(world.wire));
-  auto second = world.run(Transaction::begin(world.wire));
+  auto first = world.run(subject::Transaction::begin(world.wire));
+  auto second = world.run(subject::Transaction::begin(world.wire));
   const auto lock = [&](Timestamp start, const char* key) {
     const Mutation mutation{LockKind::put, key, "1"};
     static_cast<void>(world.store.execute_now(Prewrite{start, key, {mutation}, 60'000, false}));
   };
   lock(first->start(), "a");
   lock(second->start(), "b");
-  for (Transaction* const one : {&*first, &*second})
+  for (subject::Transaction* const one : {&*first, &*second})
     for (const char* const key : {"a", "b"}) one->put(key, "2");
   auto waits = world.executor.spawn(first->commit());
   const TransactionOutcome gave_way = world.run(second->commit());
@@ -113,15 +114,16 @@ TEST_CASE("4e.14 Two transactions that each hold a key that the other wants do n
 
 // Moves 1 from one account to the next, until it is done.
 static Task<TransactionOutcome> moves(Service& service, int from, int to) {
-  const auto outcome = co_await transact(service, [&](Transaction& transaction) -> Task<Tried> {
-    for (const auto& [account, change] : {std::pair(from, -1), std::pair(to, 1)}) {
-      const std::string key = "account" + std::to_string(account);
-      const auto balance = co_await transaction.get(key);
-      if (!balance.has_value()) co_return patina::unexpected(balance.error());
-      transaction.put(key, std::to_string(std::stoi(balance->value_or("100")) + change));
-    }
-    co_return Tried();
-  });
+  const auto outcome =
+      co_await subject::transact(service, [&](subject::Transaction& transaction) -> Task<Tried> {
+        for (const auto& [account, change] : {std::pair(from, -1), std::pair(to, 1)}) {
+          const std::string key = "account" + std::to_string(account);
+          const auto balance = co_await transaction.get(key);
+          if (!balance.has_value()) co_return patina::unexpected(balance.error());
+          transaction.put(key, std::to_string(std::stoi(balance->value_or("100")) + change));
+        }
+        co_return Tried();
+      });
   co_return *outcome;
 }
 
@@ -153,12 +155,12 @@ TEST_CASE("4e.16 transact never repeats a transaction that may be committed", "[
     return is_cut ? Wire::lose_answer : Wire::arrives;
   };
   int runs = 0;
-  const auto body = [&](Transaction& transaction) -> Task<Tried> {
+  const auto body = [&](subject::Transaction& transaction) -> Task<Tried> {
     ++runs;
     transaction.put("x", "1");
     co_return Tried();
   };
-  const auto outcome = world.run(transact(world.wire, body));
+  const auto outcome = world.run(subject::transact(world.wire, body));
   CHECK(outcome->kind == TransactionOutcome::undetermined);
   CHECK(runs == 1);
 }

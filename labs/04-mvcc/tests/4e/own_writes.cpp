@@ -4,8 +4,8 @@
 // 4e: what one transaction sees, and what it does to others.
 #include <testkit/catch.hpp>
 
-#include <patina/mvcc/transaction.hpp>
-#include <testkit/mvcc/wire.hpp>
+#include <testkit/mvcc/mvcc_world.hpp>
+#include <testkit/mvcc/subject.hpp>
 
 #include <optional>
 #include <string>
@@ -17,7 +17,8 @@ using namespace patina::mvcc;
 
 // A client whose steps are taken one by one.
 struct Client {
-  explicit Client(MvccWorld& in) : world(in), transaction(*in.run(Transaction::begin(in.wire))) {}
+  explicit Client(MvccWorld& in)
+      : world(in), transaction(*in.run(subject::Transaction::begin(in.wire))) {}
 
   std::string get(std::string key) {
     return world.run(transaction.get(std::move(key)))->value_or("none");
@@ -35,7 +36,7 @@ struct Client {
   TransactionOutcome commit() { return world.run(transaction.commit()); }
 
   MvccWorld& world;
-  Transaction transaction;
+  subject::Transaction transaction;
 };
 
 TEST_CASE("4e.01 A transaction sees its own writes at once", "[4e.01]") {

@@ -4,8 +4,9 @@
 // 4e: what a client does about locks, and what it must not do.
 #include <testkit/catch.hpp>
 
-#include <testkit/mvcc/verbs.hpp>
-#include <testkit/mvcc/wire.hpp>
+#include <testkit/mvcc/mvcc_world.hpp>
+#include <testkit/mvcc/subject.hpp>
+#include <testkit/mvcc/transactions.hpp>
 
 #include <chrono>
 #include <string>
@@ -33,7 +34,7 @@ TEST_CASE("4e.17 A reader that meets many locks of one transaction asks about it
   leave_locks(world, keys);
   world.run(patina::sleep_for(1min));
   step("scan the hundred keys");
-  Transaction reader = *world.run(Transaction::begin(world.wire));
+  subject::Transaction reader = *world.run(subject::Transaction::begin(world.wire));
   const auto rows = world.run(reader.scan(Range()));
   CHECK(rows->empty());
   CHECK(world.wire.count<CheckStatus>() == 1);
@@ -57,7 +58,7 @@ TEST_CASE(
     "longer",
     "[4e.19]") {
   MvccWorld world;
-  Transaction older = *world.run(Transaction::begin(world.wire));
+  subject::Transaction older = *world.run(subject::Transaction::begin(world.wire));
   leave_locks(world, {"a"}, 2000);
   const auto begun = world.now();
   older.put("a", "mine");

@@ -2,9 +2,9 @@
 // Copyright The Patina Authors
 
 // 4f: one write for many batches. The disk is a memory whose writes are counted.
+#include <patina/mvcc/group_commit.hpp>
 #include <testkit/catch.hpp>
-
-#include <testkit/mvcc/store_world.hpp>
+#include <testkit/mvcc/counted_engine.hpp>
 
 #include <optional>
 #include <string>

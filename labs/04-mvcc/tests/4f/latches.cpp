@@ -5,7 +5,7 @@
 #include <testkit/catch.hpp>
 
 #include <patina/future.hpp>
-#include <testkit/mvcc/store_world.hpp>
+#include <testkit/mvcc/latch_world.hpp>
 
 #include <algorithm>
 #include <memory>

@@ -5,8 +5,9 @@
 #include <testkit/catch.hpp>
 
 #include <patina/future.hpp>
-#include <testkit/mvcc/store_world.hpp>
-#include <testkit/mvcc/verbs.hpp>
+#include <testkit/mvcc/slow_store.hpp>
+#include <testkit/mvcc/subject.hpp>
+#include <testkit/mvcc/transactions.hpp>
 
 #include <string>
 #include <utility>
@@ -27,7 +28,7 @@ TEST_CASE(
     clients.push_back(add_one(world.store, "k" + std::to_string(i % 16)));
   for (const TransactionOutcome& outcome : world.run(patina::join_all(std::move(clients))))
     CHECK(outcome.kind == TransactionOutcome::committed);
-  Transaction reader = *world.run(Transaction::begin(world.store));
+  subject::Transaction reader = *world.run(subject::Transaction::begin(world.store));
   const auto counters = world.run(reader.scan(Range()));
   CHECK(counters->size() == 16);
   for (const Pair& counter : *counters) CHECK(counter.value == "4");
@@ -68,7 +69,7 @@ TEST_CASE("4f.19 A store writes nothing for a read, and once for a transaction i
   CHECK(world.run(add_one(world.store, "a")).kind == TransactionOutcome::committed);
   CHECK(world.engine.writes == 1);
   step("read a hundred times");
-  Transaction reader = *world.run(Transaction::begin(world.store));
+  subject::Transaction reader = *world.run(subject::Transaction::begin(world.store));
   for (int i = 0; i < 100; ++i) CHECK(world.run(reader.get("a")) == "1");
   CHECK(world.engine.writes == 1);
 }

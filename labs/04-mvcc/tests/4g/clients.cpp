@@ -3,9 +3,9 @@
 
 // 4g: clients that lock what they change.
 #include <testkit/catch.hpp>
-#include <testkit/mvcc/holding.hpp>
 
 #include <patina/future.hpp>
+#include <testkit/mvcc/hold_world.hpp>
 
 #include <chrono>
 #include <string>

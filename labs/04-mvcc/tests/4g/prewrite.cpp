@@ -2,10 +2,10 @@
 // Copyright The Patina Authors
 
 // 4g: transaction 20 holds keys, and now writes to them.
+#include <patina/mvcc/scan.hpp>
 #include <testkit/catch.hpp>
 #include <testkit/mvcc/table.hpp>
 
-#include <patina/mvcc/commands.hpp>
 #include <patina/mvcc/commit.hpp>
 #include <patina/mvcc/hold.hpp>
 

@@ -4,9 +4,9 @@
 // 4h: clients whose transactions are committed in one round.
 #include <testkit/catch.hpp>
 
-#include <patina/mvcc/async_client.hpp>
-#include <patina/mvcc/transact.hpp>
-#include <testkit/mvcc/wire.hpp>
+#include <testkit/mvcc/mvcc_world.hpp>
+#include <testkit/mvcc/subject.hpp>
+#include <testkit/mvcc/subject_async.hpp>
 
 #include <chrono>
 #include <string>
@@ -27,14 +27,14 @@ const std::vector<std::string> three = {"a", "b", "c"};
 // Sets every key to the same value, in one transaction.
 Task<TransactionOutcome> put_all(Service& service, std::string value,
                                  std::vector<std::string> keys = three) {
-  auto transaction = co_await Transaction::begin(service);
+  auto transaction = co_await subject::Transaction::begin(service);
   for (const std::string& key : keys) transaction->put(key, value);
   co_return co_await transaction->commit();
 }
 
 // The values of all keys as a new transaction reads them: "1 1 1".
 Task<std::string> read_all(Service& service) {
-  auto transaction = co_await Transaction::begin(service);
+  auto transaction = co_await subject::Transaction::begin(service);
   std::string text;
   for (const std::string& key : three) {
     const auto value = co_await transaction->get(key);
@@ -45,9 +45,9 @@ Task<std::string> read_all(Service& service) {
 
 // One client's wire to the store; everybody else has another one.
 struct AsyncWorld : MvccWorld {
-  AsyncCommits client{wire, executor};
+  subject::AsyncCommits client{wire, executor};
   Wire clean{store};
-  AsyncCommits others{clean, executor};
+  subject::AsyncCommits others{clean, executor};
 
   // Locks become records in the background: not if these requests get lost.
   void keep_locks() {
@@ -165,7 +165,8 @@ TEST_CASE("4h.18 A transaction that has too many keys, or would commit too late,
           "[4h.18]") {
   AsyncWorld world;
   std::vector<std::string> keys = three;
-  while (keys.size() <= AsyncCommits::keys_max) keys.push_back("k" + std::to_string(keys.size()));
+  while (keys.size() <= subject::AsyncCommits::keys_max)
+    keys.push_back("k" + std::to_string(keys.size()));
   CHECK(world.run(put_all(world.client, "1", keys)).kind == Kind::committed);
   CHECK(world.wire.count<Commit>() == 1);
   keys.pop_back();

@@ -5,10 +5,10 @@
 #include <testkit/catch.hpp>
 
 #include <patina/async/offload.hpp>
-#include <patina/mvcc/async_client.hpp>
 #include <patina/mvcc/store.hpp>
-#include <patina/mvcc/transaction.hpp>
-#include <testkit/mvcc/wire.hpp>
+#include <testkit/mvcc/mvcc_world.hpp>
+#include <testkit/mvcc/subject.hpp>
+#include <testkit/mvcc/subject_async.hpp>
 
 #include <array>
 #include <chrono>
@@ -27,7 +27,7 @@ namespace {
 const std::array<std::string, 3> keys = {"a", "b", "c"};
 
 Task<std::string> read_all(Service& service) {
-  auto transaction = co_await Transaction::begin(service);
+  auto transaction = co_await subject::Transaction::begin(service);
   std::string text;
   for (const std::string& key : keys) {
     const auto value = co_await transaction->get(key);
@@ -46,7 +46,7 @@ Prewrite part_of(Timestamp start, const std::string& key) {
 // the reader has seen, and what the next one sees.
 std::pair<std::string, std::string> meet(const std::array<int, 3>& before, bool is_late) {
   MvccWorld world;
-  AsyncCommits reader(world.wire, world.executor);
+  subject::AsyncCommits reader(world.wire, world.executor);
   const Timestamp start = world.store.timestamp_now();
   if (is_late) world.run(patina::sleep_for(1min));
   const auto arrive = [&](std::size_t i) {

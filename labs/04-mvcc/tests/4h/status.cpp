@@ -2,10 +2,10 @@
 // Copyright The Patina Authors
 
 // 4h: what the keys of an async commit say to others.
+#include <patina/mvcc/async_commit.hpp>
+#include <patina/mvcc/execute.hpp>
 #include <testkit/catch.hpp>
 #include <testkit/mvcc/table.hpp>
-
-#include <patina/mvcc/commands.hpp>
 
 #include <cstdint>
 #include <optional>

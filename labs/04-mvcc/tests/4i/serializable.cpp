@@ -4,9 +4,9 @@
 // 4i: transactions that do not commit if something that they have read was changed.
 #include <testkit/catch.hpp>
 
-#include <patina/mvcc/serializable.hpp>
-#include <patina/mvcc/transact.hpp>
-#include <testkit/mvcc/wire.hpp>
+#include <testkit/mvcc/mvcc_world.hpp>
+#include <testkit/mvcc/subject.hpp>
+#include <testkit/mvcc/subject_serializable.hpp>
 
 #include <chrono>
 #include <functional>
@@ -27,7 +27,7 @@ namespace {
 // A client that asks for serializable transactions.
 struct Careful {
   explicit Careful(MvccWorld& on) : world(on), service(on.wire) {
-    transaction.emplace(*world.run(Transaction::begin(service)));
+    transaction.emplace(*world.run(subject::Transaction::begin(service)));
   }
   std::string get(const std::string& key) {
     return world.run(transaction->get(key))->value_or("none");
@@ -41,13 +41,13 @@ struct Careful {
   Kind commit() { return world.run(transaction->commit()).kind; }
 
   MvccWorld& world;
-  Serializable service;
-  std::optional<Transaction> transaction;
+  subject::Serializable service;
+  std::optional<subject::Transaction> transaction;
 };
 
 // Others write as they like, all of it in one transaction.
 void put(MvccWorld& world, const std::vector<std::string>& keys, const std::string& value) {
-  auto transaction = world.run(Transaction::begin(world.store));
+  auto transaction = world.run(subject::Transaction::begin(world.store));
   for (const std::string& key : keys)
     value.empty() ? transaction->erase(key) : transaction->put(key, value);
   REQUIRE(world.run(transaction->commit()).kind == Kind::committed);
@@ -178,7 +178,7 @@ TEST_CASE("4i.14 A transaction does not wait for a write in progress, but makes 
   CHECK(client.get("a") == "1");
   client.transaction->put("b", "2");
   step("a transaction that began later has locked a, and does not commit yet");
-  auto other = world.run(Transaction::begin(world.store));
+  auto other = world.run(subject::Transaction::begin(world.store));
   const Mutation mutation{LockKind::put, "a", "9"};
   const auto locked =
       world.store.execute_now(Prewrite{other->start(), "a", {mutation}, 60'000, false});

@@ -5,9 +5,10 @@
 #include <testkit/catch.hpp>
 
 #include <patina/future.hpp>
-#include <patina/mvcc/collect_garbage.hpp>
-#include <patina/mvcc/transact.hpp>
-#include <testkit/mvcc/wire.hpp>
+#include <testkit/mvcc/mvcc_world.hpp>
+#include <testkit/mvcc/subject.hpp>
+#include <testkit/mvcc/subject_collector.hpp>
+#include <testkit/mvcc/subject_transact.hpp>
 
 #include <chrono>
 #include <string>
@@ -26,13 +27,13 @@ using Tried = Result<void, Unreachable>;
 
 static Task<TransactionOutcome> put(Service& service, std::vector<std::string> keys,
                                     std::string value) {
-  auto transaction = co_await Transaction::begin(service);
+  auto transaction = co_await subject::Transaction::begin(service);
   for (std::string& key : keys) transaction->put(std::move(key), value);
   co_return co_await transaction->commit();
 }
 
 static Task<std::string> read(Service& service, std::string key) {
-  auto transaction = co_await Transaction::begin(service);
+  auto transaction = co_await subject::Transaction::begin(service);
   const auto value = co_await transaction->get(std::move(key));
   co_return value.has_value() ? value->value_or("none") : "unreachable";
 }
@@ -53,12 +54,13 @@ TEST_CASE(
   world.run(put(world.store, {"a", "z"}, "old"));
   die_half_way(world);
   step("another client erases a, and the old versions are collected");
-  const auto erase = [](Transaction& transaction) -> Task<Tried> {
+  const auto erase = [](subject::Transaction& transaction) -> Task<Tried> {
     transaction.erase("a");
     co_return Tried();
   };
-  static_cast<void>(world.run(transact(world.store, erase)));
-  const auto removed = world.run(collect_garbage(world.store, world.store.timestamp_now()));
+  static_cast<void>(world.run(subject::transact(world.store, erase)));
+  const auto removed =
+      world.run(subject::collect_garbage(world.store, world.store.timestamp_now()));
   REQUIRE(removed.has_value());
   CHECK(*removed == 4);
   CHECK(world.run(read(world.store, "a")) == "none");
@@ -74,10 +76,10 @@ TEST_CASE("4j.14 As long as an old transaction is alive, no version is removed",
   step("a client has locked b, and is alive for half a minute");
   static_cast<void>(world.store.execute_now(Prewrite{start, "b", writes, 30'000, false}));
   const Timestamp safepoint = world.store.timestamp_now();
-  CHECK_FALSE(world.run(collect_garbage(world.store, safepoint, 5s)).has_value());
+  CHECK_FALSE(world.run(subject::collect_garbage(world.store, safepoint, 5s)).has_value());
   CHECK(world.rows(Family::write) == 3);
   step("the collector tries again, until the client counts as dead");
-  const auto removed = world.run(collect_garbage(world.store, safepoint, 60s));
+  const auto removed = world.run(subject::collect_garbage(world.store, safepoint, 60s));
   REQUIRE(removed.has_value());
   CHECK(world.now() > 30s);
   CHECK(world.locks() == 0);
@@ -93,7 +95,7 @@ TEST_CASE("4j.15 A collector whose answers are lost asks again, and finishes", "
            : number % 3 == 1 ? Wire::arrive_twice
                              : Wire::arrives;
   };
-  REQUIRE(world.run(collect_garbage(world.wire, world.store.timestamp_now())).has_value());
+  REQUIRE(world.run(subject::collect_garbage(world.wire, world.store.timestamp_now())).has_value());
   CHECK(world.rows(Family::write) == 3);
   CHECK(world.run(read(world.store, "b")) == "3");
 }
@@ -102,10 +104,11 @@ TEST_CASE("4j.16 A transaction that began before the safepoint learns at once th
           "[4j.16]") {
   MvccWorld world;
   world.run(put(world.store, {"a"}, "1"));
-  auto slow = world.run(Transaction::begin(world.store));
+  auto slow = world.run(subject::Transaction::begin(world.store));
   step("old versions are collected while a transaction is in progress");
   world.run(put(world.store, {"a"}, "2"));
-  REQUIRE(world.run(collect_garbage(world.store, world.store.timestamp_now())).has_value());
+  REQUIRE(
+      world.run(subject::collect_garbage(world.store, world.store.timestamp_now())).has_value());
   const auto before = world.now();
   CHECK_FALSE(world.run(slow->get("a")).has_value());
   slow->put("b", "x");

@@ -4,7 +4,7 @@
 // 4j: what comes too late once the past is closed.
 #include <testkit/catch.hpp>
 #include <testkit/mvcc/collecting.hpp>
-#include <testkit/mvcc/wire.hpp>
+#include <testkit/mvcc/mvcc_world.hpp>
 
 #include <string>
 #include <utility>

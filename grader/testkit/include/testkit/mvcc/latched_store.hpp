@@ -4,18 +4,12 @@
 // latched_store(): opens a Store in a ClientWorld, which serves many requests at once (task 4f).
 #pragma once
 
-#include <patina/mvcc/store.hpp>
 #include <testkit/mvcc/client_world.hpp>
 
 #include <memory>
 
 namespace testkit::mvcc {
 
-inline OpenStore latched_store() {
-  return [](const StoreMachine& machine) {
-    return std::make_unique<patina::mvcc::Store>(machine.executor, machine.engine, machine.offload,
-                                                 machine.clock);
-  };
-}
+OpenStore latched_store();
 
 }  // namespace testkit::mvcc

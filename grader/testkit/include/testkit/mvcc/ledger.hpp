@@ -16,10 +16,10 @@
 // Is compiled only into test programs. Thread rule: one thread.
 #pragma once
 
-#include <patina/mvcc/transaction.hpp>
 #include <testkit/check.hpp>
 #include <testkit/check/isolation.hpp>
 #include <testkit/mvcc/spoken.hpp>
+#include <testkit/mvcc/subject.hpp>
 #include <testkit/sim/run.hpp>
 
 #include <cstdint>
@@ -47,65 +47,25 @@ class Ledger {
   // A value that no other transaction writes.
   std::int64_t new_value() { return ++last_value_; }
 
-  void note(const Outcome& outcome) {
-    if (outcome.kind == Outcome::committed) ++committed;
-    if (outcome.kind == Outcome::undetermined) ++undetermined;
-  }
-  void end(isolation::Transaction told, const patina::mvcc::Transaction& transaction,
-           const Outcome& outcome) {
-    note(outcome);
-    told.start_timestamp(transaction.start().value());
-    if (outcome.kind == Outcome::conflict) return told.abort(now());
-    if (outcome.kind == Outcome::undetermined) return told.lose(now());
-    if (outcome.at != transaction.start()) told.commit_timestamp(outcome.at.value());
-    told.commit(now());
-  }
+  void note(const Outcome& outcome);
+  void end(isolation::Transaction told, const subject::Transaction& transaction,
+           const Outcome& outcome);
 
   // `seat` was free, and is the client's now.
-  void claims(sim::ActorId client, const std::string& seat) {
-    const auto [owner, is_new] = owners_.emplace(seat, client);
-    if (!is_new)
-      broken("client.no-lost-update", "clients " + std::to_string(owner->second) + " and " +
-                                          std::to_string(client) + " both were told that " + seat +
-                                          " was free and is theirs");
-  }
+  void claims(sim::ActorId client, const std::string& seat);
   const std::map<std::string, sim::ActorId>& owners() const { return owners_; }
 
   // The client has counted from value - 1 to value.
-  void counts(sim::ActorId client, std::int64_t value) {
-    const auto [other, is_new] = counted_.emplace(value, client);
-    if (!is_new)
-      broken("client.no-lost-update",
-             "clients " + std::to_string(other->second) + " and " + std::to_string(client) +
-                 " both were told that they have counted to " + std::to_string(value));
-  }
+  void counts(sim::ActorId client, std::int64_t value);
   std::int64_t highest_count() const { return counted_.empty() ? 0 : counted_.rbegin()->first; }
 
-  void broken(const std::string& rule, const std::string& sentence) {
-    if (rule_.empty()) rule_ = rule, sentence_ = sentence;
-  }
-  void expect(bool is_true, const std::string& rule, const std::string& sentence) {
-    if (!is_true) broken(rule, sentence);
-  }
+  void broken(const std::string& rule, const std::string& sentence);
+  void expect(bool is_true, const std::string& rule, const std::string& sentence);
 
-  void judge() {
-    if (!rule_.empty()) run_.fail(rule_, sentence_);
-    const auto violation = isolation::check_isolation(history, isolation::Level::strict_snapshot);
-    if (violation)
-      run_.fail(violation->rule(), isolation::text_of(*violation), events_of(*violation));
-    testkit::check(true, "the history is one of snapshot isolation");
-  }
+  void judge();
 
  private:
-  std::vector<std::uint64_t> events_of(const isolation::Violation& violation) const {
-    std::vector<std::uint64_t> events;
-    for (const std::uint32_t number : violation.transactions) {
-      const isolation::TransactionRecord& record = history.transactions()[number - 1];
-      events.push_back(record.begins);
-      if (record.ends != isolation::TransactionRecord::never) events.push_back(record.ends);
-    }
-    return events;
-  }
+  std::vector<std::uint64_t> events_of(const isolation::Violation& violation) const;
 
   sim::Run& run_;
   std::int64_t last_value_ = 0;

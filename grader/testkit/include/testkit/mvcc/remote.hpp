@@ -41,10 +41,7 @@ using Told = std::variant<patina::mvcc::Timestamp, patina::mvcc::Answer>;
 class Question final : public sim::Payload {
  public:
   Question(std::uint64_t number_, Asked asked_) : number(number_), asked(std::move(asked_)) {}
-  std::string describe() const override {
-    const auto* const request = std::get_if<patina::mvcc::Request>(&asked);
-    return request == nullptr ? "new timestamp?" : words_of(*request);
-  }
+  std::string describe() const override;
   std::uint32_t bytes() const override { return 100; }
 
   const std::uint64_t number;
@@ -54,11 +51,7 @@ class Question final : public sim::Payload {
 class Reply final : public sim::Payload {
  public:
   Reply(std::uint64_t number_, Told told_) : number(number_), told(std::move(told_)) {}
-  std::string describe() const override {
-    const auto* const answer = std::get_if<patina::mvcc::Answer>(&told);
-    return answer == nullptr ? moment_of(std::get<patina::mvcc::Timestamp>(told))
-                             : words_of(*answer);
-  }
+  std::string describe() const override;
   std::uint32_t bytes() const override { return 100; }
 
   const std::uint64_t number;
@@ -79,47 +72,16 @@ class RemoteStore final : public patina::mvcc::Service {
 
   // `numbers`: of all questions in this world.
   RemoteStore(sim::World& world, sim::Process& process, std::uint64_t& numbers,
-              const RemoteOptions& options)
-      : world_(world), process_(process), numbers_(numbers), options_(options) {}
+              const RemoteOptions& options);
 
-  patina::Task<Served<patina::mvcc::Timestamp>> timestamp() override {
-    Served<Told> told = co_await ask(Asked(NewTimestamp()));
-    if (!told.has_value()) co_return patina::unexpected(std::move(told).error());
-    co_return std::get<patina::mvcc::Timestamp>(*told);
-  }
+  patina::Task<Served<patina::mvcc::Timestamp>> timestamp() override;
 
-  patina::Task<Served<patina::mvcc::Answer>> call(patina::mvcc::Request request) override {
-    std::visit([this](const auto& asked) { note_transaction(asked); }, request);
-    std::vector<patina::Task<Served<Told>>> asked;
-    for (patina::mvcc::Request& part : divide(request, options_.places))
-      asked.push_back(ask(Asked(std::move(part))));
-    std::vector<Served<Told>> told = co_await patina::join_all(std::move(asked));
-    std::vector<patina::mvcc::Answer> parts;
-    for (Served<Told>& part : told) {
-      if (!part.has_value()) co_return patina::unexpected(std::move(part).error());
-      parts.push_back(std::get<patina::mvcc::Answer>(std::move(*part)));
-    }
-    co_return put_together(std::move(parts));
-  }
+  patina::Task<Served<patina::mvcc::Answer>> call(patina::mvcc::Request request) override;
 
-  void deliver(const Reply& reply) {
-    const auto asked = waiting_.find(reply.number);
-    if (asked == waiting_.end()) return;  // nobody waits for it any more
-    patina::OneshotSender<Told> sender = std::move(asked->second);
-    waiting_.erase(asked);
-    static_cast<void>(std::move(sender).send(reply.told));
-  }
-  sim::Lane lane() const {
-    if (transaction_ == patina::mvcc::Timestamp()) return {};
-    return {{"transaction", moment_of(transaction_)}};
-  }
+  void deliver(const Reply& reply);
+  sim::Lane lane() const;
   // Questions leave when the client's tasks have come to rest.
-  void flush() {
-    for (const sim::PayloadPtr& question : std::exchange(outgoing_, {})) {
-      process_.send(options_.store, question);
-      if (options_.repeats) repeat_beside(question);
-    }
-  }
+  void flush();
 
  private:
   // A transaction reads as of its start. Other requests may be about somebody else's.
@@ -130,23 +92,9 @@ class RemoteStore final : public patina::mvcc::Service {
   void note_transaction(const Asked&) {}
 
   // A shrunk run may leave it out.
-  void repeat_beside(const sim::PayloadPtr& question) {
-    sim::PayloadPtr& old = asked_[process_.random().below(asked_.size())];
-    const bool comes_again = process_.random().chance(1, 8) && old != nullptr;
-    if (comes_again && world_.takes("client/again", numbers_)) process_.send(options_.store, old);
-    old = question;
-  }
+  void repeat_beside(const sim::PayloadPtr& question);
 
-  patina::Task<Served<Told>> ask(Asked asked) {
-    const std::uint64_t number = ++numbers_;
-    auto [sender, receiver] = patina::oneshot<Told>();
-    waiting_.emplace(number, std::move(sender));
-    outgoing_.push_back(std::make_shared<Question>(number, std::move(asked)));
-    auto answer = co_await patina::timeout(options_.patience, std::move(receiver));
-    waiting_.erase(number);
-    if (answer.has_value() && answer->has_value()) co_return std::move(**answer);
-    co_return patina::unexpected(patina::mvcc::Unreachable{"the store has not answered in time"});
-  }
+  patina::Task<Served<Told>> ask(Asked asked);
 
   sim::World& world_;
   sim::Process& process_;

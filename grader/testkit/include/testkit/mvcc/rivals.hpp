@@ -19,9 +19,9 @@
 
 #include <patina/base/random.hpp>
 #include <patina/future.hpp>
-#include <patina/mvcc/transaction.hpp>
 #include <testkit/check/isolation.hpp>
-#include <testkit/mvcc/wire.hpp>
+#include <testkit/mvcc/mvcc_world.hpp>
+#include <testkit/mvcc/subject.hpp>
 
 #include <chrono>
 #include <cstdint>
@@ -43,23 +43,7 @@ class Rivals {
   Rivals(std::uint64_t seed, isolation::Level level, Between between)
       : random_(seed), level_(level), between_(std::move(between)) {}
 
-  void run() {
-    std::vector<patina::Task<>> lives;
-    for (std::uint32_t client = 1; client <= clients; ++client) lives.push_back(live(client));
-    world_.run(patina::join_all(std::move(lives)));
-    for (int again = 0; again < 2; ++again) {
-      world_.run(patina::sleep_for(std::chrono::minutes(1)));
-      for (const auto& line : lines_) line->wire.deliver_late();
-    }
-    Line& line = new_line();
-    line.is_reliable = true;
-    world_.run(append(line, clients + 1, lists));
-    world_.run(patina::sleep_for(std::chrono::minutes(1)));
-    check(world_.locks() == 0, "no lock is left");
-    const auto violation = isolation::check_isolation(history_, level_);
-    check(!violation,
-          violation ? "no anomaly, but there is one: " + isolation::text_of(*violation) : "");
-  }
+  void run();
   int committed() const { return committed_; }
 
  private:
@@ -78,80 +62,16 @@ class Rivals {
     bool is_reliable = false;
   };
 
-  Line& new_line() {
-    Line& line = *lines_.emplace_back(std::make_unique<Line>(world_, between_));
-    line.wire.on_request = [this, &line](const patina::mvcc::Request& request, int) {
-      return fate_of(request, line);
-    };
-    return line;
-  }
+  Line& new_line();
 
-  Wire::Fate fate_of(const patina::mvcc::Request& request, Line& line) {
-    line.wire.delay = std::chrono::milliseconds(random_.below(20));
-    if (line.is_dead) return Wire::lose_request;
-    if (line.is_reliable) return Wire::arrives;
-    const bool is_prewrite = std::holds_alternative<patina::mvcc::Prewrite>(request);
-    const bool may_die = !std::holds_alternative<patina::mvcc::Resolve>(request);
-    switch (random_.below(40)) {
-      case 0:
-        return Wire::lose_request;
-      case 1:
-        return Wire::lose_answer;
-      case 2:
-        return Wire::hold_back;
-      case 3:
-        return Wire::arrive_twice;
-      case 4:
-        return is_prewrite ? Wire::arrive_in_part : Wire::arrives;
-      case 5:
-        line.is_dead = may_die;
-        return may_die ? Wire::die : Wire::arrives;
-      default:
-        return Wire::arrives;
-    }
-  }
+  Wire::Fate fate_of(const patina::mvcc::Request& request, Line& line);
 
-  patina::Task<> live(std::uint32_t client) {
-    for (int i = 0; i < transactions; ++i) {
-      Line& line = new_line();
-      try {
-        co_await append(line, client, 2);
-      } catch (const Wire::Died&) {  // the next one takes its place
-      }
-      co_await patina::sleep_for(std::chrono::milliseconds(random_.below(50)));
-      if (random_.chance(1, 4)) lines_[random_.below(lines_.size())]->wire.deliver_late();
-    }
-  }
+  patina::Task<> live(std::uint32_t client);
 
   // Reads some lists, and appends to one of them or to several.
-  patina::Task<> append(Line& line, std::uint32_t client, std::uint64_t count) {
-    isolation::Transaction told = history_.begin(client, ++ticks_);
-    auto begun = co_await patina::mvcc::Transaction::begin(*line.service);
-    const std::uint64_t first = random_.below(lists);
-    const std::uint64_t stride = count < lists ? 1 + random_.below(lists - 1) : 1;
-    for (std::uint64_t i = 0; i < count; ++i) {
-      const std::string key(1, static_cast<char>('a' + (first + i * stride) % lists));
-      const auto text = co_await begun->get(key);
-      if (!text.has_value()) co_return told.abort(++ticks_);
-      told.read(key, numbers_of(text->value_or("")));
-      if (i > 0 && !line.is_reliable && random_.chance(2, 3)) continue;
-      told.append(key, ++last_value_);
-      begun->put(key, text->value_or("") + " " + std::to_string(last_value_));
-    }
-    const auto outcome = co_await begun->commit();
-    using Outcome = patina::mvcc::TransactionOutcome;
-    if (outcome.kind == Outcome::undetermined) co_return told.lose(++ticks_);
-    if (outcome.kind == Outcome::conflict) co_return told.abort(++ticks_);
-    ++committed_;
-    told.commit(++ticks_);
-  }
+  patina::Task<> append(Line& line, std::uint32_t client, std::uint64_t count);
 
-  static std::vector<isolation::Value> numbers_of(const std::string& text) {
-    std::vector<isolation::Value> numbers;
-    std::istringstream words(text);
-    for (isolation::Value number = 0; words >> number;) numbers.push_back(number);
-    return numbers;
-  }
+  static std::vector<isolation::Value> numbers_of(const std::string& text);
 
   patina::base::Random random_;
   const isolation::Level level_;

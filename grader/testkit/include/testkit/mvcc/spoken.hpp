@@ -19,119 +19,12 @@ namespace testkit::mvcc {
 
 inline constexpr std::uint64_t world_began_ms = 1'700'000'000'000;  // as machine/parts.hpp has it
 
-inline std::string moment_of(patina::mvcc::Timestamp timestamp) {
-  const std::uint64_t ms = milliseconds_of(timestamp);
-  const std::uint64_t count =
-      timestamp.value() & ((std::uint64_t{1} << patina::mvcc::timestamp_count_bits) - 1);
-  std::string text = "@" + std::to_string(ms < world_began_ms ? ms : ms - world_began_ms);
-  return count == 0 ? text : text + "+" + std::to_string(count);
-}
+std::string moment_of(patina::mvcc::Timestamp timestamp);
 
-inline std::string list_of(const std::vector<std::string>& keys) {
-  std::string text;
-  for (const std::string& key : keys) text += " " + key;
-  return text;
-}
+std::string list_of(const std::vector<std::string>& keys);
 
-struct RequestWords {
-  std::string operator()(const patina::mvcc::Get& asked) const {
-    return "Get " + asked.key + " " + moment_of(asked.at);
-  }
-  std::string operator()(const patina::mvcc::Scan& asked) const {
-    return "Scan from \"" + asked.begin + "\" " + moment_of(asked.at);
-  }
-  std::string operator()(const patina::mvcc::Prewrite& asked) const {
-    std::string text = "Prewrite";
-    for (const patina::mvcc::Mutation& each : asked.mutations) text += " " + each.key;
-    return text + of(asked.start);
-  }
-  std::string operator()(const patina::mvcc::Commit& asked) const {
-    return "Commit" + list_of(asked.keys) + of(asked.start) + " " + moment_of(asked.commit);
-  }
-  std::string operator()(const patina::mvcc::Rollback& asked) const {
-    return "Rollback" + list_of(asked.keys) + of(asked.start);
-  }
-  std::string operator()(const patina::mvcc::CheckStatus& asked) const {
-    return "CheckStatus " + asked.primary + of(asked.start);
-  }
-  std::string operator()(const patina::mvcc::Resolve& asked) const {
-    return "Resolve" + list_of(asked.keys) + of(asked.start) +
-           (asked.commit ? " committed " + moment_of(*asked.commit) : " rolled back");
-  }
-  std::string operator()(const patina::mvcc::Heartbeat& asked) const {
-    return "Heartbeat " + asked.primary + of(asked.start);
-  }
-  std::string operator()(const patina::mvcc::Hold& asked) const {
-    return "Hold " + asked.key + of(asked.start);
-  }
-  std::string operator()(const patina::mvcc::Release& asked) const {
-    return "Release" + list_of(asked.keys) + of(asked.start);
-  }
-  std::string operator()(const patina::mvcc::Collect& asked) const {
-    static constexpr const char* words[] = {"close", "locks", "remove"};
-    return std::string("Collect ") + words[static_cast<int>(asked.step)] + " from \"" +
-           asked.begin + "\" " + moment_of(asked.safepoint);
-  }
-  std::string operator()(const patina::mvcc::CheckSecondaries& asked) const {
-    return "CheckSecondaries" + list_of(asked.keys) + of(asked.start);
-  }
+std::string words_of(const patina::mvcc::Request& request);
 
- private:
-  // A transaction's name is the moment of its start.
-  static std::string of(patina::mvcc::Timestamp start) { return " of " + moment_of(start); }
-};
-inline std::string words_of(const patina::mvcc::Request& request) {
-  return std::visit(RequestWords(), request);
-}
-
-struct AnswerWords {
-  std::string operator()(const patina::mvcc::Get::Answer& told) const {
-    if (told.blocker) return "locked by " + moment_of(told.blocker->lock.start);
-    return told.value ? "\"" + *told.value + "\"" : "no such key";
-  }
-  std::string operator()(const patina::mvcc::Scan::Answer& told) const {
-    std::size_t locked = 0;
-    for (const patina::mvcc::Scan::Row& row : told.rows) locked += row.blocker.has_value() ? 1 : 0;
-    return std::to_string(told.rows.size()) + " rows, " + std::to_string(locked) + " locked";
-  }
-  std::string operator()(const patina::mvcc::Prewrite::Answer& told) const {
-    if (told.committed) return "committed " + moment_of(*told.committed);
-    if (told.conflict) return "conflict at " + told.conflict->key;
-    if (told.blockers.empty()) return "locked";
-    return told.blockers[0].key + " locked by " + moment_of(told.blockers[0].lock.start);
-  }
-  std::string operator()(const patina::mvcc::Commit::Answer& told) const {
-    static constexpr const char* words[] = {"committed", "rolled back", "too early"};
-    return words[static_cast<int>(told.outcome)];
-  }
-  std::string operator()(const patina::mvcc::Rollback::Answer& told) const {
-    return told.committed ? "committed " + moment_of(*told.committed) : "rolled back";
-  }
-  std::string operator()(const patina::mvcc::CheckStatus::Answer& told) const {
-    static constexpr const char* words[] = {"live", "committed", "rolled back", "unknown"};
-    return words[static_cast<int>(told.state)];
-  }
-  std::string operator()(const patina::mvcc::Resolve::Answer&) const { return "resolved"; }
-  std::string operator()(const patina::mvcc::Heartbeat::Answer& told) const {
-    return told.ttl_ms ? "lives for " + std::to_string(*told.ttl_ms) + "ms" : "no such lock";
-  }
-  std::string operator()(const patina::mvcc::Hold::Answer& told) const {
-    static constexpr const char* words[] = {"held", "blocked", "changed", "ended", "deadlock"};
-    return words[static_cast<int>(told.outcome)];
-  }
-  std::string operator()(const patina::mvcc::Release::Answer&) const { return "released"; }
-  std::string operator()(const patina::mvcc::Collect::Answer& told) const {
-    return std::to_string(told.removed) + " removed, " + std::to_string(told.locks.size()) +
-           " locked" + (told.next ? ", more to do" : "");
-  }
-  std::string operator()(const patina::mvcc::CheckSecondaries::Answer& told) const {
-    static constexpr const char* words[] = {"locked", "missing", "two phases", "rolled back",
-                                            "committed"};
-    return words[static_cast<int>(told.state)];
-  }
-};
-inline std::string words_of(const patina::mvcc::Answer& answer) {
-  return std::visit(AnswerWords(), answer);
-}
+std::string words_of(const patina::mvcc::Answer& answer);
 
 }  // namespace testkit::mvcc

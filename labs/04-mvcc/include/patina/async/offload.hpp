@@ -32,20 +32,11 @@ class Offload {
 
 class InTurn final : public Offload {
  public:
-  void start(std::function<void()> work, std::function<void()> then) override {
-    waiting_.push_back({std::move(work), std::move(then)});
-  }
+  void start(std::function<void()> work, std::function<void()> then) override;
   std::size_t size() const { return waiting_.size(); }
   // Does what was started first. REQUIRES: size() > 0
-  void run_one() {
-    const Job job = std::move(waiting_.front());
-    waiting_.pop_front();
-    job.work();
-    job.then();
-  }
-  void run() {
-    while (!waiting_.empty()) run_one();
-  }
+  void run_one();
+  void run();
 
  private:
   struct Job {

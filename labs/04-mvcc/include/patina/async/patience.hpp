@@ -46,15 +46,7 @@ class Patience {
 
   explicit Patience(Milliseconds limit) : limit_(limit) {}
 
-  Task<bool> pause(Milliseconds at_most = pause_max) {
-    const Time now = co_await time_now();
-    if (!end_) end_ = now + limit_;
-    if (now >= *end_) co_return false;
-    const Milliseconds pause = std::min(next_, at_most);
-    next_ = std::min(next_ * 2, pause_max);
-    co_await sleep_for(pause);
-    co_return true;
-  }
+  Task<bool> pause(Milliseconds at_most = pause_max);
 
  private:
   Milliseconds limit_;

@@ -34,36 +34,15 @@ namespace patina {
 
 class ThreadOffload final : public Offload {
  public:
-  explicit ThreadOffload(Executor& executor, int looks_before_sleep = 100)  // some tens of us
-      : looks_before_sleep_(looks_before_sleep),
-        returns_(executor.spawn(Returns(*this))),
-        thread_([this] { run(); }) {}
+  explicit ThreadOffload(Executor& executor, int looks_before_sleep = 100);  // some tens of us
   ThreadOffload(const ThreadOffload&) = delete;
   ThreadOffload& operator=(const ThreadOffload&) = delete;
 
-  ~ThreadOffload() override {
-    {
-      const std::lock_guard lock(mutex_);
-      is_closing_ = true;
-    }
-    has_news_.notify_one();
-    thread_.join();
-  }
+  ~ThreadOffload() override;
 
-  void start(std::function<void()> work, std::function<void()> then) override {
-    std::list<Job> job;
-    job.push_back({std::move(work), std::move(then)});
-    {
-      const std::lock_guard lock(mutex_);
-      waiting_.splice(waiting_.end(), job);
-    }
-    has_news_.notify_one();
-  }
+  void start(std::function<void()> work, std::function<void()> then) override;
 
-  void look() override {
-    if (!has_finished_.load(rt::memory_order_relaxed)) return;
-    for (const Job& job : take_finished()) job.then();
-  }
+  void look() override;
 
  private:
   struct Job {
@@ -74,57 +53,22 @@ class ThreadOffload final : public Offload {
   class Returns {
    public:
     explicit Returns(ThreadOffload& offload) noexcept : offload_(&offload) {}
-    Poll<void> poll(Context& context) {
-      offload_->set_waker(context.waker());
-      for (const Job& job : offload_->take_finished()) job.then();
-      return Pending{};
-    }
+    Poll<void> poll(Context& context);
 
    private:
     ThreadOffload* offload_;
   };
 
-  void set_waker(const Waker& waker) {
-    const std::lock_guard lock(mutex_);
-    waker_ = waker.clone();
-  }
-  std::list<Job> take_finished() {
-    const std::lock_guard lock(mutex_);
-    has_finished_.store(false, rt::memory_order_relaxed);
-    return std::exchange(finished_, {});
-  }
+  void set_waker(const Waker& waker);
+  std::list<Job> take_finished();
 
   // Waking a thread that sleeps takes as long as a short write. The next job often comes at once,
   // so the thread lets others run for a moment before it sleeps.
-  void await_news(std::unique_lock<rt::mutex>& lock) {
-    for (int looks = 0; looks < looks_before_sleep_ && !has_news(); ++looks) {
-      lock.unlock();
-      rt::this_thread::yield();
-      lock.lock();
-    }
-    has_news_.wait(lock, [this] { return has_news(); });
-  }
+  void await_news(std::unique_lock<rt::mutex>& lock);
   bool has_news() const { return is_closing_ || !waiting_.empty(); }
 
   // The thread. A job changes lists, and never its place in memory.
-  void run() {
-    std::unique_lock lock(mutex_);
-    for (;;) {
-      await_news(lock);
-      if (is_closing_) return;
-      std::list<Job> running;
-      running.splice(running.end(), waiting_, waiting_.begin());
-      lock.unlock();
-      running.front().work();
-      lock.lock();
-      finished_.splice(finished_.end(), running);
-      has_finished_.store(true, rt::memory_order_relaxed);
-      const Waker waker = waker_.clone();
-      lock.unlock();
-      waker.wake();
-      lock.lock();
-    }
-  }
+  void run();
 
   const int looks_before_sleep_;
   rt::mutex mutex_;

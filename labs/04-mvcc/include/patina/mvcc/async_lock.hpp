@@ -28,77 +28,18 @@
 
 namespace patina::mvcc {
 
-namespace detail {
+std::string encode_async(const Lock& lock);
 
-inline constexpr std::uint8_t secondaries_field = 128;
-
-inline Lock decode_async(std::string_view bytes) {
-  std::optional<Lock> lock = decode_lock(bytes);
-  PATINA_ASSERT(lock.has_value(), "a row of the family `lock` holds a lock");
-  // Equal locks have equal bytes: so this is where the fields begin that came later.
-  storage::ByteReader added(bytes.substr(encode(*lock).size()));
-  while (!added.is_at_end()) {
-    const std::uint8_t name = added.byte();
-    storage::ByteReader keys(added.text());
-    if (name != secondaries_field) continue;
-    lock->secondaries.emplace();
-    while (!keys.is_at_end()) lock->secondaries->emplace_back(keys.text());
-  }
-  return std::move(*lock);
-}
-
-}  // namespace detail
-
-inline std::string encode_async(const Lock& lock) {
-  storage::ByteWriter added;
-  if (lock.secondaries) {
-    storage::ByteWriter keys;
-    for (const std::string& key : *lock.secondaries) keys.text(key);
-    added.byte(detail::secondaries_field);
-    added.text(std::move(keys).take());
-  }
-  return encode(lock) + std::move(added).take();
-}
-
-inline std::optional<Lock> async_lock_on(const storage::View& view, std::string_view key) {
-  const std::optional<std::string> bytes = view.get(storage::Family::lock, encode_key(key));
-  if (!bytes) return std::nullopt;
-  return detail::decode_async(*bytes);
-}
+std::optional<Lock> async_lock_on(const storage::View& view, std::string_view key);
 
 // Has this transaction locked the key by async commit?
-inline bool is_async_on(const storage::View& view, std::string_view key, Timestamp start) {
-  const std::optional<Lock> lock = async_lock_on(view, key);
-  return lock && lock->start == start && lock->secondaries;
-}
+bool is_async_on(const storage::View& view, std::string_view key, Timestamp start);
 
 // For rules that know no async commit, and write a lock with another time to live.
-inline storage::Batch keep_secondaries(const storage::View& view, const storage::Batch& batch) {
-  storage::Batch kept;
-  for (const storage::Change& change : batch.changes()) {
-    if (!change.value) {
-      kept.erase(change.family, change.key);
-      continue;
-    }
-    std::string value = *change.value;
-    if (change.family == storage::Family::lock) {
-      const std::optional<std::string> before = view.get(storage::Family::lock, change.key);
-      Lock lock = detail::decode_async(value);
-      if (before) lock.secondaries = detail::decode_async(*before).secondaries;
-      value = encode_async(lock);
-    }
-    kept.put(change.family, change.key, std::move(value));
-  }
-  return kept;
-}
+storage::Batch keep_secondaries(const storage::View& view, const storage::Batch& batch);
 
 // As long as an ordinary lock stands on its primary key, the transaction is not committed: so a Get
 // at `newest` passes it (4b). An async commit may be committed while all its locks stand.
-inline std::optional<Blocker> newest_blocker(const storage::View& view, const Get& get) {
-  if (get.at != newest) return std::nullopt;
-  const std::optional<Lock> lock = async_lock_on(view, get.key);
-  if (!lock || !lock->secondaries || !is_in_the_way(*lock, get.at, get.passes)) return std::nullopt;
-  return Blocker{get.key, *lock};
-}
+std::optional<Blocker> newest_blocker(const storage::View& view, const Get& get);
 
 }  // namespace patina::mvcc

@@ -80,15 +80,7 @@ struct TransactionOutcome {
   }
 };
 
-inline std::vector<Blocker> blockers_of(const Get::Answer& answer) {
-  if (!answer.blocker) return {};
-  return {*answer.blocker};
-}
-inline std::vector<Blocker> blockers_of(const Scan::Answer& answer) {
-  std::vector<Blocker> blockers;
-  for (const Scan::Row& row : answer.rows)
-    if (row.blocker) blockers.push_back(*row.blocker);
-  return blockers;
-}
+std::vector<Blocker> blockers_of(const Get::Answer& answer);
+std::vector<Blocker> blockers_of(const Scan::Answer& answer);
 
 }  // namespace patina::mvcc

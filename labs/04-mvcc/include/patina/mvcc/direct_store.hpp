@@ -15,7 +15,7 @@
 #pragma once
 
 #include <patina/base/unexpected.hpp>
-#include <patina/mvcc/commands.hpp>
+#include <patina/mvcc/execute.hpp>
 #include <patina/mvcc/service.hpp>
 #include <patina/mvcc/time_of_day.hpp>
 #include <patina/storage/engine.hpp>
@@ -28,31 +28,13 @@ namespace patina::mvcc {
 
 class DirectStore final : public Service {
  public:
-  DirectStore(storage::Engine& engine, TimeOfDay& time)
-      : engine_(engine),
-        timestamps_(time, newest_in(*engine.view())),
-        newest_read_(timestamps_.highest()),  // clients may have outlived an earlier run
-        safepoint_(safepoint_in(*engine.view())) {}
+  DirectStore(storage::Engine& engine, TimeOfDay& time);
 
-  Task<Result<Timestamp, Unreachable>> timestamp() override { co_return timestamp_now(); }
-  Task<Result<Answer, Unreachable>> call(Request request) override {
-    co_return execute_now(request);
-  }
+  Task<Result<Timestamp, Unreachable>> timestamp() override;
+  Task<Result<Answer, Unreachable>> call(Request request) override;
 
   Timestamp timestamp_now() { return timestamps_.next(); }
-  Result<Answer, Unreachable> execute_now(const Request& request) {
-    safepoint_ = std::max(safepoint_, safepoint_of(request));
-    if (auto why = refusal(request, safepoint_)) return unexpected(Unreachable{*why, true});
-    // Before the view: whoever is committed in one phase from now on comes behind this read.
-    newest_read_ = std::max(newest_read_, timestamp_of(request));
-    const std::unique_ptr<storage::View> view = engine_.view();
-    Done done = execute(*view, request, newest_read_);
-    if (const auto failure = view->failure()) return unexpected(Unreachable{failure->what});
-    if (done.batch.is_empty()) return std::move(done.answer);
-    const auto written = engine_.write(done.batch);
-    if (!written.has_value()) return unexpected(Unreachable{written.error().what});
-    return std::move(done.answer);
-  }
+  Result<Answer, Unreachable> execute_now(const Request& request);
 
  private:
   storage::Engine& engine_;

@@ -18,10 +18,7 @@
 #pragma once
 
 #include <patina/base/unexpected.hpp>
-#include <patina/mvcc/deadlocks.hpp>
 #include <patina/mvcc/service.hpp>
-#include <patina/mvcc/status.hpp>
-#include <patina/mvcc/wait_queue.hpp>
 #include <patina/oneshot.hpp>
 #include <patina/timer.hpp>
 
@@ -50,78 +47,31 @@ class HoldDesk {
  public:
   using Served = Result<Answer, Unreachable>;
 
-  // REQUIRES: the room owns this desk.
-  Task<> serve(std::shared_ptr<HoldRoom> room, Hold asked, OneshotSender<Served> sender) {
-    const auto name = std::pair(asked.start, asked.key);
-    callers_[name].push_back(std::move(sender));
-    if (callers_[name].size() > 1) co_return;
-    const Served served = co_await wait_for(*room, std::move(asked));
-    auto callers = std::move(callers_.extract(name).mapped());
-    for (OneshotSender<Served>& caller : callers)
-      static_cast<void>(std::move(caller).send(Served(served)));
-  }
+  HoldDesk();
+  ~HoldDesk();
 
-  void call(const std::vector<std::string>& keys) {
-    if (line_.is_empty()) return;
-    for (const std::string& key : keys) line_.call(key);
-  }
+  // REQUIRES: the room owns this desk.
+  Task<> serve(std::shared_ptr<HoldRoom> room, Hold asked, OneshotSender<Served> sender);
+
+  void call(const std::vector<std::string>& keys);
 
  private:
-  Task<Served> wait_for(HoldRoom& room, Hold asked) {
-    const WaitPlace place = line_.enter(asked.key, asked.start);
-    for (bool has_waited = false;; has_waited = true) {
-      const std::optional<Lock> lock = room.lock_now(asked.key);
-      if (lock ? lock->start == asked.start : place.is_first()) {
-        if (has_waited) asked.for_update = room.now();
-        Request request = asked;
-        Served served = co_await room.run(std::move(request));
-        const std::optional<Hold::Outcome> outcome = outcome_of(served);
-        if (outcome == Hold::Outcome::held) deadlocks_.pass_on(asked.key, asked.start);
-        const bool is_overtaken =
-            outcome == Hold::Outcome::blocked || (has_waited && outcome == Hold::Outcome::changed);
-        if (!is_overtaken) co_return served;
-        continue;
-      }
-      const Timestamp now = room.now();
-      if (lock) deadlocks_.pass_on(asked.key, lock->start);
-      if (lock && is_expired(*lock, now)) co_return blocked_by({asked.key, *lock});
-      const Timestamp holder = lock ? lock->start : *line_.first(asked.key);
-      Hold::Answer answer{Hold::Outcome::deadlock, {}, {}, {}, {}};
-      answer.cycle = deadlocks_.wait({asked.start, holder, asked.key});
-      if (!answer.cycle.empty()) co_return Answer(std::move(answer));
-      const std::chrono::milliseconds left = lock ? time_left(*lock, now) : ask_again;
-      static_cast<void>(co_await timeout(left, place.turn()));
-      deadlocks_.stop(asked.start, asked.key);
-      if (has_no_caller(asked)) co_return unexpected(Unreachable{"nobody waits for the answer"});
-    }
-  }
+  Task<Served> wait_for(HoldRoom& room, Hold asked);
 
-  static std::optional<Hold::Outcome> outcome_of(const Served& served) {
-    if (!served.has_value()) return std::nullopt;
-    return std::get<Hold::Answer>(*served).outcome;
-  }
+  static std::optional<Hold::Outcome> outcome_of(const Served& served);
 
-  static Served blocked_by(Blocker blocker) {
-    return Answer(Hold::Answer{Hold::Outcome::blocked, {}, std::move(blocker), {}, {}});
-  }
+  static Served blocked_by(Blocker blocker);
 
   // Rounded up: afterwards the lock has expired, unless its client has prolonged it.
-  static std::chrono::milliseconds time_left(const Lock& lock, Timestamp now) {
-    const std::uint64_t age = milliseconds_of(now) - milliseconds_of(lock.start);
-    return std::min(std::chrono::milliseconds(lock.ttl_ms - std::min(age, lock.ttl_ms) + 1),
-                    ask_again);
-  }
+  static std::chrono::milliseconds time_left(const Lock& lock, Timestamp now);
 
-  bool has_no_caller(const Hold& asked) const {
-    const auto& callers = callers_.at({asked.start, asked.key});
-    return std::all_of(callers.begin(), callers.end(),
-                       [](const OneshotSender<Served>& caller) { return caller.is_closed(); });
-  }
+  bool has_no_caller(const Hold& asked) const;
 
   static constexpr std::chrono::milliseconds ask_again = std::chrono::hours(1);
 
-  WaitQueue line_;
-  Deadlocks deadlocks_;
+  // Task 4g's classes, which only hold_desk.cpp sees.
+  struct Waits;
+  std::unique_ptr<Waits> waits_;
   std::map<std::pair<Timestamp, std::string>, std::vector<OneshotSender<Served>>> callers_;
 };
 

@@ -59,11 +59,7 @@ class HoldingService final : public Service {
   explicit HoldingService(Service& service) : service_(service) {}
 
   Task<Result<Timestamp, Unreachable>> timestamp() override { return service_.timestamp(); }
-  Task<Result<Answer, Unreachable>> call(Request request) override {
-    if (Prewrite* const prewrite = std::get_if<Prewrite>(&request))
-      prewrite->for_update = for_update;
-    return service_.call(std::move(request));
-  }
+  Task<Result<Answer, Unreachable>> call(Request request) override;
 
   Timestamp for_update;  // 0: nothing is held
 
@@ -78,123 +74,31 @@ class LockingTransaction {
   using Value = std::optional<std::string>;
 
   static Task<Result<LockingTransaction, Unreachable>> begin(Service& service,
-                                                             TransactionOptions options = {}) {
-    const Time begun = co_await time_now();
-    auto holding = std::make_unique<detail::HoldingService>(service);
-    auto transaction = co_await Transaction::begin(*holding, options);
-    if (!transaction.has_value()) co_return unexpected(std::move(transaction).error());
-    co_return LockingTransaction(std::move(holding), std::move(*transaction), options, begun);
-  }
+                                                             TransactionOptions options = {});
 
   Timestamp start() const { return transaction_.start(); }
 
-  Task<Result<Value, NotHeld>> get_for_update(std::string key) {
-    if (const auto held = held_.find(key); held != held_.end()) co_return held->second;
-    if (refused_) co_return unexpected(NotHeld{*refused_ + " was not locked: roll back", {}});
-    refused_ = key;  // until it is locked
-    Patience patience(options_.patience);
-    for (;;) {
-      const auto now = co_await insist(patience, [&] { return service_->timestamp(); });
-      if (!now.has_value()) co_return unexpected(NotHeld{now.error().why, {}});
-      auto answer = co_await ask_for(key, *now, patience);
-      if (!answer.has_value()) co_return unexpected(NotHeld{answer.error().why, {}});
-      if (answer->outcome == Hold::Outcome::held) {
-        service_->for_update = *now;
-        held_[key] = answer->value;
-        refused_.reset();
-        co_return std::move(answer->value);
-      }
-      if (answer->outcome == Hold::Outcome::deadlock)
-        co_return unexpected(NotHeld{"to wait for " + key + " would be a deadlock", answer->cycle});
-      if (answer->outcome == Hold::Outcome::ended)
-        co_return unexpected(NotHeld{"the transaction was taken for dead", {}});
-      if (answer->outcome == Hold::Outcome::changed) continue;
-      const std::vector<Blocker> blockers = {*answer->blocker};
-      const auto settled =
-          co_await insist(patience, [&] { return settle(*service_, blockers, Timestamp()); });
-      bool is_patient = settled.has_value();
-      // A service that has no line to wait in is asked again and again.
-      if (is_patient && settled->live) is_patient = co_await patience.pause(settled->wait);
-      if (!is_patient) co_return unexpected(NotHeld{key + " stays locked", {}});
-    }
-  }
+  Task<Result<Value, NotHeld>> get_for_update(std::string key);
 
-  Task<Result<Value, Unreachable>> get(std::string key) {
-    if (const auto held = held_.find(key); held != held_.end()) co_return held->second;
-    co_return co_await transaction_.get(std::move(key));
-  }
-  Task<Result<std::vector<Pair>, Unreachable>> scan(Range range) {
-    return transaction_.scan(std::move(range));
-  }
-  void put(std::string key, std::string value) {
-    if (const auto held = held_.find(key); held != held_.end()) held->second = value;
-    transaction_.put(std::move(key), std::move(value));
-  }
-  void erase(std::string key) {
-    if (const auto held = held_.find(key); held != held_.end()) held->second.reset();
-    transaction_.erase(std::move(key));
-  }
+  Task<Result<Value, Unreachable>> get(std::string key);
+  Task<Result<std::vector<Pair>, Unreachable>> scan(Range range);
+  void put(std::string key, std::string value);
+  void erase(std::string key);
 
-  Task<TransactionOutcome> commit() {
-    if (refused_) {
-      const std::string key = *refused_;
-      co_await rollback();
-      co_return TransactionOutcome::conflict_on(key);
-    }
-    for (const auto& [key, value] : held_) {
-      if (value)
-        transaction_.put(key, *value);
-      else
-        transaction_.erase(key);
-    }
-    TransactionOutcome outcome = co_await beside(transaction_.commit(), prolong());
-    if (outcome.kind != TransactionOutcome::committed) co_await let_go();
-    co_return outcome;
-  }
-  Task<> rollback() {
-    transaction_.rollback();
-    return let_go();
-  }
+  Task<TransactionOutcome> commit();
+  Task<> rollback();
 
  private:
   LockingTransaction(std::unique_ptr<detail::HoldingService> service, Transaction transaction,
-                     TransactionOptions options, Time begun)
-      : service_(std::move(service)),
-        transaction_(std::move(transaction)),
-        options_(options),
-        begun_(begun) {}
+                     TransactionOptions options, Time begun);
 
   // The service may let the request wait for long. Meanwhile the other locks must not expire.
   Task<Result<Hold::Answer, Unreachable>> ask_for(std::string key, Timestamp now,
-                                                  Patience& patience) {
-    const Hold request{start(), key, now, static_cast<std::uint64_t>(options_.ttl.count())};
-    auto question = insist(patience, [&] { return ask(*service_, request); });
-    auto answer = co_await timeout(options_.patience, beside(std::move(question), prolong()));
-    if (!answer.has_value()) co_return unexpected(Unreachable{key + " stays locked"});
-    co_return std::move(*answer);
-  }
+                                                  Patience& patience);
 
-  Task<> prolong() {
-    for (;;) {
-      co_await sleep_for(options_.ttl / 3);
-      const Time now = co_await time_now();
-      const auto age = std::chrono::ceil<std::chrono::milliseconds>(now - begun_);
-      for (const auto& [key, value] : held_) {
-        Heartbeat request{key, start(), static_cast<std::uint64_t>((age + options_.ttl).count())};
-        static_cast<void>(co_await ask(*service_, std::move(request)));
-      }
-    }
-  }
+  Task<> prolong();
 
-  Task<> let_go() {
-    Release request{start(), {}};
-    for (const auto& [key, value] : held_) request.keys.push_back(key);
-    if (refused_) request.keys.push_back(*refused_);  // a late request may have locked it
-    held_.clear();
-    if (request.keys.empty()) co_return;
-    Patience patience(options_.patience);
-    static_cast<void>(co_await insist(patience, [&] { return ask(*service_, request); }));
-  }
+  Task<> let_go();
 
   std::unique_ptr<detail::HoldingService> service_;  // stays where it is: the Transaction knows it
   Transaction transaction_;

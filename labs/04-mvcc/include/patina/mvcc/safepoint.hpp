@@ -27,26 +27,12 @@ namespace patina::mvcc {
 
 inline constexpr std::string_view safepoint_row{"\0", 1};
 
-inline Timestamp decode_safepoint(std::string_view bytes) {
-  return Timestamp{storage::ByteReader(bytes).number()};
-}
+Timestamp decode_safepoint(std::string_view bytes);
 
-inline Timestamp safepoint_in(const storage::View& view) {
-  const std::optional<std::string> bytes = view.get(storage::Family::data, safepoint_row);
-  return bytes ? decode_safepoint(*bytes) : Timestamp{};
-}
+Timestamp safepoint_in(const storage::View& view);
 
-inline std::optional<Timestamp> safepoint_in(const storage::Batch& batch) {
-  for (const storage::Change& change : batch.changes())
-    if (change.family == storage::Family::data && change.key == safepoint_row && change.value)
-      return decode_safepoint(*change.value);
-  return std::nullopt;
-}
+std::optional<Timestamp> safepoint_in(const storage::Batch& batch);
 
-inline void keep_safepoint(storage::Batch& batch, Timestamp at) {
-  storage::ByteWriter writer;
-  writer.number(at.value());
-  batch.put(storage::Family::data, std::string(safepoint_row), std::move(writer).take());
-}
+void keep_safepoint(storage::Batch& batch, Timestamp at);
 
 }  // namespace patina::mvcc

@@ -24,10 +24,7 @@
 #include <patina/async/offload.hpp>
 #include <patina/base/unexpected.hpp>
 #include <patina/executor.hpp>
-#include <patina/mvcc/commands.hpp>
-#include <patina/mvcc/group_commit.hpp>
-#include <patina/mvcc/hold_desk.hpp>
-#include <patina/mvcc/latches.hpp>
+#include <patina/mvcc/execute.hpp>
 #include <patina/mvcc/service.hpp>
 #include <patina/mvcc/time_of_day.hpp>
 #include <patina/oneshot.hpp>
@@ -46,122 +43,26 @@ namespace patina::mvcc {
 
 class Store final : public Service {
  public:
-  Store(Executor& executor, storage::Engine& engine, Offload& offload, TimeOfDay& time)
-      : executor_(executor), state_(std::make_shared<State>(engine, offload, time)) {}
+  Store(Executor& executor, storage::Engine& engine, Offload& offload, TimeOfDay& time);
 
-  Task<Result<Timestamp, Unreachable>> timestamp() override { co_return state_->now(); }
+  Task<Result<Timestamp, Unreachable>> timestamp() override;
 
-  Task<Result<Answer, Unreachable>> call(Request request) override {
-    std::vector<std::string> keys = keys_of(request);
-    if (keys.empty() && !std::holds_alternative<Collect>(request)) {
-      state_->newest_read = std::max(state_->newest_read, timestamp_of(request));
-      keys = state_->keys_committed_before(request);
-      if (keys.empty()) co_return answer_of(state_->execute_now(request));
-    }
-    auto [sender, receiver] = oneshot<Served>();
-    if (const Hold* const hold = std::get_if<Hold>(&request))
-      executor_.spawn(state_->holds.serve(state_, *hold, std::move(sender))).detach();
-    else
-      executor_.spawn(serve(state_, std::move(request), std::move(keys), std::move(sender)))
-          .detach();
-    Result<Served, Canceled> served = co_await std::move(receiver);
-    if (served.has_value()) co_return std::move(*served);
-    co_return unexpected(Unreachable{"the store was closed"});
-  }
+  Task<Result<Answer, Unreachable>> call(Request request) override;
 
  private:
   using Served = Result<Answer, Unreachable>;
   using Executed = Result<Done, Unreachable>;
 
   // Shared with the requests that are under way.
-  struct State final : HoldRoom {
-    State(storage::Engine& engine_, Offload& offload_, TimeOfDay& time)
-        : engine(engine_),
-          offload(offload_),
-          writes(engine_, offload_),
-          timestamps(time, newest_in(*engine_.view())),
-          newest_read(timestamps.highest()),  // clients may have outlived an earlier run
-          safepoint(safepoint_in(*engine_.view())) {}
+  struct State;
 
-    Timestamp now() override { return timestamps.next(); }
-    std::optional<Lock> lock_now(const std::string& key) const override {
-      return lock_on(*engine.view(), key);
-    }
-
-    Executed execute_now(const Request& request) {
-      safepoint = std::max(safepoint, safepoint_of(request));
-      if (auto why = refusal(request, safepoint)) return unexpected(Unreachable{*why, true});
-      newest_read = std::max(newest_read, timestamp_of(request));
-      const std::unique_ptr<storage::View> view = engine.view();
-      Done done = execute(*view, request, newest_read);
-      if (const auto failure = view->failure()) return unexpected(Unreachable{failure->what});
-      return done;
-    }
-
-    Task<Served> run(Request request) override {
-      std::vector<std::string> keys = keys_of(request);
-      return Store::run(this, std::move(request), std::move(keys));
-    }
-
-    // Of a read: its keys that commit at a computed moment, at or before its own, and whose batch
-    // is not to be seen yet.
-    std::vector<std::string> keys_committed_before(const Request& request) const {
-      std::vector<std::string> keys;
-      const auto add = [&](const auto& row, Timestamp at) {
-        if (row.second <= at) keys.push_back(row.first);
-      };
-      if (const Get* const get = std::get_if<Get>(&request)) {
-        const auto row = committing.find(get->key);
-        if (row != committing.end()) add(*row, get->at);
-      } else if (const Scan* const scan = std::get_if<Scan>(&request)) {
-        for (auto row = committing.lower_bound(scan->begin); row != committing.end(); ++row) {
-          if (scan->end && row->first >= *scan->end) break;
-          add(*row, scan->at);
-        }
-      }
-      return keys;
-    }
-
-    storage::Engine& engine;
-    Offload& offload;
-    Latches latches;
-    GroupCommit writes;
-    HoldDesk holds;
-    LocalTimestamps timestamps;
-    Timestamp newest_read;
-    Timestamp safepoint;
-    // At moments that were computed here: the earliest, until the batch is written.
-    std::map<std::string, Timestamp> committing;
-  };
-
-  static Served answer_of(Executed executed) {
-    if (!executed.has_value()) return unexpected(std::move(executed).error());
-    return std::move(executed->answer);
-  }
+  static Served answer_of(Executed executed);
 
   static Task<> serve(std::shared_ptr<State> state, Request request, std::vector<std::string> keys,
-                      OneshotSender<Served> sender) {
-    Served served = co_await run(state.get(), std::move(request), std::move(keys));
-    static_cast<void>(std::move(sender).send(std::move(served)));
-  }
+                      OneshotSender<Served> sender);
 
   // REQUIRES: whoever waits for it keeps the state alive.
-  static Task<Served> run(State* state, Request request, std::vector<std::string> keys) {
-    const Latched latched = co_await state->latches.acquire(keys);
-    state->offload.look();  // many requests may run before the executor comes to the end of a write
-    Executed executed = state->execute_now(request);
-    if (executed.has_value() && !executed->batch.is_empty()) {
-      const std::optional<Timestamp> computed = computed_by(executed->answer);
-      if (computed)
-        for (const std::string& key : keys) state->committing[key] = *computed;
-      const auto written = co_await state->writes.write(std::move(executed->batch));
-      if (computed)
-        for (const std::string& key : keys) state->committing.erase(key);
-      if (!written.has_value()) executed = unexpected(Unreachable{written.error().what});
-      state->holds.call(keys);
-    }
-    co_return answer_of(std::move(executed));
-  }
+  static Task<Served> run(State* state, Request request, std::vector<std::string> keys);
 
   Executor& executor_;
   std::shared_ptr<State> state_;

@@ -47,10 +47,7 @@ class SystemTimeOfDay final : public TimeOfDay {
 class DriverTimeOfDay final : public TimeOfDay {
  public:
   explicit DriverTimeOfDay(Driver& driver) : driver_(driver) {}
-  std::uint64_t milliseconds() override {
-    const auto passed = driver_.now().time_since_epoch() + ahead_;
-    return static_cast<std::uint64_t>(passed / std::chrono::milliseconds(1));
-  }
+  std::uint64_t milliseconds() override;
   void jump(std::chrono::milliseconds by) { ahead_ += by; }
 
  private:
@@ -74,18 +71,6 @@ class LocalTimestamps {
 
 // For a program that opens a file: while it was closed the time of day may have jumped back. Reads
 // every record's key once.
-inline Timestamp newest_in(const storage::View& view) {
-  // Who began before the safepoint is refused (4j): so no timestamp may be given there again.
-  Timestamp newest_seen = safepoint_in(view);
-  const std::unique_ptr<storage::Cursor> records = view.cursor(storage::Family::write);
-  for (records->seek(""); records->is_valid(); records->next())
-    if (const auto version = decode_version(records->key()))
-      newest_seen = std::max(newest_seen, version->at);
-  const std::unique_ptr<storage::Cursor> locks = view.cursor(storage::Family::lock);
-  for (locks->seek(""); locks->is_valid(); locks->next())
-    if (const auto lock = decode_lock(locks->value()))
-      newest_seen = std::max({newest_seen, lock->start, lock->min_commit});
-  return newest_seen;
-}
+Timestamp newest_in(const storage::View& view);
 
 }  // namespace patina::mvcc

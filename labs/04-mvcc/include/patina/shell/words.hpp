@@ -32,95 +32,18 @@ namespace detail {
 inline constexpr std::pair<char, char> escapes[] = {
     {'n', '\n'}, {'t', '\t'}, {'r', '\r'}, {'"', '"'}, {'\\', '\\'}};
 
-inline int hex_digit(char digit) {
-  if (digit >= '0' && digit <= '9') return digit - '0';
-  const char lower = static_cast<char>(digit | 0x20);
-  return lower >= 'a' && lower <= 'f' ? lower - 'a' + 10 : -1;
-}
+int hex_digit(char digit);
 
 // The byte that an escape stands for, which is taken off `text`: "n", or "x0a".
-inline std::optional<char> take_escape(std::string_view& text) {
-  if (text.size() >= 3 && text[0] == 'x') {
-    const int high = hex_digit(text[1]);
-    const int low = hex_digit(text[2]);
-    if (high < 0 || low < 0) return std::nullopt;
-    text.remove_prefix(3);
-    return static_cast<char>(high * 16 + low);
-  }
-  for (const auto& [letter, byte] : escapes) {
-    if (text.empty() || text[0] != letter) continue;
-    text.remove_prefix(1);
-    return byte;
-  }
-  return std::nullopt;
-}
+std::optional<char> take_escape(std::string_view& text);
 
 // How many bytes at the beginning of `text` are one printable character in UTF-8; 0: none.
-inline std::size_t character_size(std::string_view text) {
-  const auto first = static_cast<std::uint8_t>(text[0]);
-  if (first < 0x80) return first >= 0x20 && first != 0x7f ? 1 : 0;
-  if (first < 0xc2 || first > 0xf4) return 0;
-  const std::size_t size = first < 0xe0 ? 2 : first < 0xf0 ? 3 : 4;
-  if (text.size() < size) return 0;
-  std::uint32_t code = first & (0x7fu >> size);
-  for (const char byte : text.substr(1, size - 1)) {
-    if ((byte & 0xc0) != 0x80) return 0;
-    code = code << 6 | (byte & 0x3fu);
-  }
-  constexpr std::uint32_t smallest[] = {0xa0, 0x800, 0x10000};  // below 0xa0: control characters
-  const bool is_half = code >= 0xd800 && code < 0xe000;         // of a pair in UTF-16
-  return code >= smallest[size - 2] && !is_half && code <= 0x10ffff ? size : 0;
-}
+std::size_t character_size(std::string_view text);
 
 }  // namespace detail
 
-inline Result<std::vector<std::string>, std::string> split_words(std::string_view line) {
-  constexpr std::string_view blanks = " \t\r\n";
-  std::vector<std::string> words;
-  for (;;) {
-    line.remove_prefix(std::min(line.find_first_not_of(blanks), line.size()));
-    if (line.empty()) return words;
-    std::string& word = words.emplace_back();
-    if (line[0] != '"') {
-      word = line.substr(0, line.find_first_of(blanks));
-      line.remove_prefix(word.size());
-      continue;
-    }
-    for (line.remove_prefix(1); !line.empty() && line[0] != '"';) {
-      const char byte = line[0];
-      line.remove_prefix(1);
-      const std::optional<char> meant = byte == '\\' ? detail::take_escape(line) : byte;
-      if (!meant) return unexpected(std::string("After \\ stands one of n t r \" \\ or xNN."));
-      word += *meant;
-    }
-    if (line.empty()) return unexpected(std::string("A quote is not closed."));
-    line.remove_prefix(1);
-    if (!line.empty() && blanks.find(line[0]) == blanks.npos)
-      return unexpected(std::string("Behind a closing quote stands a blank."));
-  }
-}
+Result<std::vector<std::string>, std::string> split_words(std::string_view line);
 
-inline std::string quoted(std::string_view bytes) {
-  std::string text;
-  bool needs_quotes = bytes.empty() || bytes[0] == '"';
-  while (!bytes.empty()) {
-    const char byte = bytes[0];
-    const std::size_t size = detail::character_size(bytes);
-    const auto* const escape = std::find_if(std::begin(detail::escapes), std::end(detail::escapes),
-                                            [&](const auto& one) { return one.second == byte; });
-    if (escape != std::end(detail::escapes)) {
-      text += {'\\', escape->first};
-    } else if (size == 0) {
-      constexpr char digits[] = "0123456789abcdef";
-      const auto number = static_cast<std::uint8_t>(byte);
-      text += {'\\', 'x', digits[number / 16], digits[number % 16]};
-    } else {
-      text += bytes.substr(0, size);
-    }
-    needs_quotes = needs_quotes || size == 0 || byte == ' ' || escape != std::end(detail::escapes);
-    bytes.remove_prefix(std::max<std::size_t>(size, 1));
-  }
-  return needs_quotes ? '"' + text + '"' : text;
-}
+std::string quoted(std::string_view bytes);
 
 }  // namespace patina::shell

@@ -43,18 +43,7 @@ class Layer {
   using Versions = std::forward_list<Version>;
   using Rows = std::map<std::string, Versions, std::less<>>;
 
-  void apply(const Batch& batch, const Notes& notes, std::uint64_t now, std::uint64_t seen) {
-    for (const Change& change : batch.changes()) {
-      Versions& versions = rows_[index(change.family)][change.key];
-      if (seen == 0 && !versions.empty()) versions.erase_after(versions.begin(), versions.end());
-      if (!versions.empty() && versions.front().at > seen)
-        versions.front() = {now, change.value};
-      else
-        versions.push_front({now, change.value});
-    }
-    for (const auto& [name, value] : notes) notes_.insert_or_assign(name, value);
-    changes_ += batch.changes().size();
-  }
+  void apply(const Batch& batch, const Notes& notes, std::uint64_t now, std::uint64_t seen);
 
   static const Value* find(const Versions& versions, std::uint64_t at) {
     for (const Version& version : versions)
@@ -66,15 +55,7 @@ class Layer {
     return found == rows(family).end() ? nullptr : find(found->second, at);
   }
 
-  Batch batch() const {
-    Batch batch;
-    for (const Family family : families)
-      for (const auto& [key, versions] : rows(family)) {
-        const Value& value = versions.front().value;
-        value ? batch.put(family, key, *value) : batch.erase(family, key);
-      }
-    return batch;
-  }
+  Batch batch() const;
 
   const Rows& rows(Family family) const { return rows_[index(family)]; }
   const Notes& notes() const { return notes_; }

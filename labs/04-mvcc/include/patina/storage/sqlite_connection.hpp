@@ -44,73 +44,25 @@ class SqliteConnection {
   SqliteConnection(const SqliteConnection&) = delete;
   SqliteConnection& operator=(const SqliteConnection&) = delete;
 
-  bool open(int cache_kib) {
-    // NOMUTEX: the thread rule is kept by whoever holds the connection.
-    constexpr int flags = SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE | SQLITE_OPEN_NOMUTEX;
-    const char* const files = vfs_ != nullptr ? vfs_->name() : "unix";
-    if (!is_ok(sqlite3_open_v2(path_.c_str(), &database_, flags, files), "open")) return false;
-    // Another program may look into the file and lock it for a moment. Simulated time stands still.
-    if (vfs_ == nullptr) sqlite3_busy_timeout(database_, 5000);
-    return run("PRAGMA cache_size=-" + std::to_string(cache_kib), "open");
-  }
+  bool open(int cache_kib);
 
-  bool run(const std::string& sql, const char* what) {
-    return !failure_ &&
-           is_ok(sqlite3_exec(database_, sql.c_str(), nullptr, nullptr, nullptr), what);
-  }
+  bool run(const std::string& sql, const char* what);
 
-  Statement prepare(const std::string& sql) {
-    sqlite3_stmt* statement = nullptr;
-    if (failure_) return nullptr;
-    const int code = sqlite3_prepare_v3(database_, sql.c_str(), -1, SQLITE_PREPARE_PERSISTENT,
-                                        &statement, nullptr);
-    return is_ok(code, "read"), Statement(statement);
-  }
+  Statement prepare(const std::string& sql);
 
-  bool step(sqlite3_stmt* statement, const char* what) {
-    if (failure_) return false;
-    const int code = sqlite3_step(statement);
-    return is_ok(code, what) && code == SQLITE_ROW;
-  }
-  bool finish(sqlite3_stmt* statement, const char* what) {
-    step(statement, what);
-    sqlite3_reset(statement);
-    return !failure_;
-  }
+  bool step(sqlite3_stmt* statement, const char* what);
+  bool finish(sqlite3_stmt* statement, const char* what);
 
   // Returns whether `code` is good news. Throws what the disk threw, whatever the code.
-  bool is_ok(int code, const char* what) {
-    if (vfs_ != nullptr) vfs_->throw_on();
-    if (code == SQLITE_ROW || code == SQLITE_DONE || code == SQLITE_OK) [[likely]]
-      return true;
-    if (!failure_) fail(what, reason_of(code), (code & 255) == SQLITE_FULL);
-    return false;
-  }
-  void fail(const std::string& what, const std::string& reason, bool is_full = false) {
-    fail({"Cannot " + what + " " + path_ + ": " + reason, is_full});
-  }
+  bool is_ok(int code, const char* what);
+  void fail(const std::string& what, const std::string& reason, bool is_full = false);
   void fail(EngineError error) { failure_ = std::move(error); }
 
   sqlite3* get() const { return database_; }
   const std::optional<EngineError>& failure() const { return failure_; }
 
  private:
-  std::string reason_of(int code) const {
-    switch (code & 255) {  // the rest says more than a user needs
-      case SQLITE_FULL:
-        return "the disk is full";
-      case SQLITE_NOTADB:
-        return "the file is not a database";
-      case SQLITE_CORRUPT:
-        return "the file is damaged; restore it from a copy";
-      case SQLITE_BUSY:
-        return "another program has locked it; close that program first";
-      case SQLITE_READONLY:
-        return "the file may only be read; check its permissions";
-      default:
-        return std::string(sqlite3_errmsg(database_)) + " (code " + std::to_string(code) + ")";
-    }
-  }
+  std::string reason_of(int code) const;
 
   const std::string path_;
   SqliteVfs* const vfs_;

@@ -28,45 +28,16 @@ class SqliteCursor final : public Cursor {
   void seek_before(std::string_view key) override { start(SqliteReader::down, std::string(key)); }
   void seek_last() override { start(SqliteReader::last, {}); }
 
-  void next() override {
-    PATINA_ASSERT(is_valid_, "next() needs a cursor that stands on a row");
-    if (way_ == SqliteReader::up) return step();
-    start(SqliteReader::up, std::string(key_) + '\0');  // no key is between the two
-  }
-  void previous() override {
-    PATINA_ASSERT(is_valid_, "previous() needs a cursor that stands on a row");
-    if (way_ != SqliteReader::up) return step();
-    start(SqliteReader::down, std::string(key_));
-  }
+  void next() override;
+  void previous() override;
 
   bool is_valid() const override { return is_valid_; }
-  std::string_view key() const override {
-    PATINA_ASSERT(is_valid_, "key() needs a cursor that stands on a row");
-    return key_;
-  }
-  std::string_view value() const override {
-    PATINA_ASSERT(is_valid_, "value() needs a cursor that stands on a row");
-    return column_bytes(statement_.get(), 1);
-  }
+  std::string_view key() const override;
+  std::string_view value() const override;
 
  private:
-  void start(SqliteReader::Way way, std::string from) {
-    if (way == way_ && statement_ != nullptr) {
-      sqlite3_reset(statement_.get());
-    } else {
-      reader_.give_back(std::move(statement_), family_, way_);
-      way_ = way;
-      statement_ = reader_.take(family_, way);
-    }
-    from_ = std::move(from);
-    if (statement_ == nullptr) return void(is_valid_ = false);  // the reader has failed
-    if (way != SqliteReader::last) bind_bytes(statement_.get(), 1, from_);
-    step();
-  }
-  void step() {
-    is_valid_ = reader_.connection().step(statement_.get(), "read");
-    if (is_valid_) key_ = column_bytes(statement_.get(), 0);
-  }
+  void start(SqliteReader::Way way, std::string from);
+  void step();
 
   SqliteReader& reader_;
   const Family family_;
@@ -79,19 +50,13 @@ class SqliteCursor final : public Cursor {
 
 class SqliteView final : public View {
  public:
-  explicit SqliteView(SqliteReaders::Taken reader) : reader_(std::move(reader)) {
-    reader_->begin();
-  }
+  explicit SqliteView(SqliteReaders::Taken reader);
   ~SqliteView() override { reader_->end(); }
   SqliteView(const SqliteView&) = delete;
   SqliteView& operator=(const SqliteView&) = delete;
 
-  std::optional<std::string> get(Family family, std::string_view key) const override {
-    return reader_->get(family, key);
-  }
-  std::unique_ptr<Cursor> cursor(Family family) const override {
-    return std::make_unique<SqliteCursor>(*reader_, family);
-  }
+  std::optional<std::string> get(Family family, std::string_view key) const override;
+  std::unique_ptr<Cursor> cursor(Family family) const override;
   std::optional<EngineError> failure() const override { return reader_->connection().failure(); }
 
  private:

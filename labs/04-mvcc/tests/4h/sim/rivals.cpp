@@ -4,8 +4,8 @@
 // 4h: clients that commit in one round, while requests get lost and clients die.
 #include <testkit/catch.hpp>
 
-#include <patina/mvcc/async_client.hpp>
 #include <testkit/mvcc/rivals.hpp>
+#include <testkit/mvcc/subject_async.hpp>
 
 #include <cstdint>
 #include <memory>
@@ -18,7 +18,7 @@ TEST_CASE("4h.21 Clients that commit in one round see no anomaly, whatever gets 
   for (std::uint64_t i = 0; i < 40; ++i) {
     step("four clients work, with seed " + std::to_string(testkit::seed() + i));
     const auto between = [](patina::mvcc::Service& wire, patina::Executor& executor) {
-      return std::make_unique<patina::mvcc::AsyncCommits>(wire, executor);
+      return std::make_unique<subject::AsyncCommits>(wire, executor);
     };
     Rivals rivals(testkit::seed() + i, isolation::Level::strict_snapshot, between);
     rivals.run();

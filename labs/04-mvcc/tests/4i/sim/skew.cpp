@@ -4,11 +4,11 @@
 // 4i: the checker of isolation holds transactions to serializability.
 #include <testkit/catch.hpp>
 
-#include <patina/mvcc/serializable.hpp>
-#include <patina/mvcc/transaction.hpp>
 #include <testkit/check/isolation.hpp>
+#include <testkit/mvcc/mvcc_world.hpp>
 #include <testkit/mvcc/rivals.hpp>
-#include <testkit/mvcc/wire.hpp>
+#include <testkit/mvcc/subject.hpp>
+#include <testkit/mvcc/subject_serializable.hpp>
 
 #include <cstdint>
 #include <memory>
@@ -18,19 +18,18 @@
 using namespace testkit;
 using isolation::IsolationHistory;
 using isolation::Level;
-using patina::mvcc::Serializable;
 using patina::mvcc::Service;
 
 // Two transactions read x and y, and each writes one of them. returns what they were told.
 static IsolationHistory skew(Service& first, Service& second, MvccWorld& world) {
   IsolationHistory history;
   const std::string keys[] = {"x", "y"};
-  std::vector<patina::mvcc::Transaction> transactions;
+  std::vector<subject::Transaction> transactions;
   std::vector<isolation::Transaction> told;
   for (std::uint32_t i = 0; i < 2; ++i) {
     told.push_back(history.begin(i + 1, i));
     Service& service = i == 0 ? first : second;
-    transactions.push_back(*world.run(patina::mvcc::Transaction::begin(service)));
+    transactions.push_back(*world.run(subject::Transaction::begin(service)));
     for (const std::string& key : keys) {
       REQUIRE_FALSE(world.run(transactions[i].get(key))->has_value());
       told[i].get(key, {});
@@ -58,7 +57,7 @@ TEST_CASE(
   REQUIRE(violation.has_value());
   CHECK(violation->anomaly == isolation::Anomaly::write_skew);
   step("two serializable ones do the same");
-  Serializable first(other.wire), second(other.wire);
+  subject::Serializable first(other.wire), second(other.wire);
   const IsolationHistory serial = skew(first, second, other);
   CHECK(isolation::check_isolation(serial, Level::strict_serializable) == std::nullopt);
 }
@@ -69,7 +68,7 @@ TEST_CASE("4i.16 Clients see transactions as if one ran after the other, whateve
   for (std::uint64_t i = 0; i < 40; ++i) {
     step("four clients work, with seed " + std::to_string(testkit::seed() + i));
     const auto between = [](Service& wire, patina::Executor&) {
-      return std::make_unique<Serializable>(wire);
+      return std::make_unique<subject::Serializable>(wire);
     };
     Rivals rivals(testkit::seed() + i, Level::strict_serializable, between);
     rivals.run();

@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// The learner's collect_garbage() (task 4j), compiled in one unit as subject.hpp describes.
+//
+// Interface: that of patina::mvcc::collect_garbage. Without a limit, its own default holds.
+// Thread rule: the executor's thread.
+#pragma once
+
+#include <patina/mvcc/service.hpp>
+
+#include <chrono>
+#include <cstdint>
+
+namespace testkit::subject {
+
+patina::Task<patina::Result<std::uint64_t, patina::mvcc::Unreachable>> collect_garbage(
+    patina::mvcc::Service& service, patina::mvcc::Timestamp safepoint);
+patina::Task<patina::Result<std::uint64_t, patina::mvcc::Unreachable>> collect_garbage(
+    patina::mvcc::Service& service, patina::mvcc::Timestamp safepoint,
+    std::chrono::milliseconds limit);
+
+}  // namespace testkit::subject

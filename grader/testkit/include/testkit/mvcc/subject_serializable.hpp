@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// The learner's Serializable (task 4i), compiled in one unit as subject.hpp describes.
+//
+// Interface: that of patina::mvcc::Serializable.
+// Thread rule: the executor's thread.
+#pragma once
+
+#include <testkit/mvcc/subject_service.hpp>
+
+namespace testkit::subject {
+
+class Serializable final : public BoxedService {
+ public:
+  explicit Serializable(patina::mvcc::Service& service);
+};
+
+}  // namespace testkit::subject

@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// The learner's transact() (task 4e), compiled in one unit as subject.hpp describes.
+//
+// Interface: subject::transact(service, body, options) calls patina::mvcc::transact, and hands each
+// of its transactions to `body` as a subject::Transaction.
+// Thread rule: the executor's thread.
+#pragma once
+
+#include <testkit/mvcc/subject.hpp>
+
+#include <functional>
+
+namespace testkit::subject {
+
+using Body = std::function<Transaction::Served<void>(Transaction&)>;
+
+Transaction::Served<patina::mvcc::TransactionOutcome> transact(
+    patina::mvcc::Service& service, Body body, patina::mvcc::TransactionOptions options = {});
+
+}  // namespace testkit::subject

@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <testkit/mvcc/collecting.hpp>
+
+namespace testkit::mvcc {
+
+Collect page_of(Collect::Step step, std::uint64_t safepoint, std::uint64_t limit) {
+  Collect page;
+  page.step = step;
+  page.safepoint = Timestamp{safepoint};
+  page.limit = limit;
+  return page;
+}
+
+std::uint64_t remove_old(Table& table, std::uint64_t safepoint, std::uint64_t limit) {
+  step("remove what is older than safepoint " + std::to_string(safepoint) + ", " +
+       std::to_string(limit) + " rows a page");
+  Collect page = page_of(Collect::Step::remove, safepoint, limit);
+  std::uint64_t removed = 0;
+  for (int pages = 0; pages < 20'000; ++pages) {
+    const auto answer = table.apply(collect(*table.view(), page));
+    removed += answer.removed;
+    if (!answer.next) return removed;
+    page.begin = *answer.next;
+  }
+  FAIL("the step does not come to its end");
+  return removed;
+}
+
+std::string all_reads(const Table& table, std::uint64_t from, std::uint64_t to) {
+  const auto view = table.view();
+  std::set<std::string> keys;
+  const auto cursor = view->cursor(Family::write);
+  for (cursor->seek(""); cursor->is_valid(); cursor->next())
+    keys.insert(patina::mvcc::decode_version(cursor->key()).value().key);
+  std::string text;
+  for (const std::string& key : keys)
+    for (std::uint64_t at = from; at <= to; ++at) {
+      const auto answer = read(*view, patina::mvcc::Get{key, Timestamp{at}, {}});
+      if (answer.value)
+        text += key + "@" + std::to_string(at) + " " + short_text(*answer.value) + "\n";
+    }
+  return text;
+}
+
+}  // namespace testkit::mvcc

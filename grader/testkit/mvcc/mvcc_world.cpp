@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <testkit/mvcc/mvcc_world.hpp>
+
+namespace testkit {
+
+Wire::Wire(patina::mvcc::DirectStore& store) : store_(store) {}
+Wire::~Wire() = default;
+
+patina::Task<Wire::Served<patina::mvcc::Timestamp>> Wire::timestamp() {
+  ++timestamps_;
+  if (is_cut) co_return patina::unexpected(Unreachable{"no answer came"});
+  co_return store_.timestamp_now();
+}
+
+patina::Task<Wire::Served<Wire::Answer>> Wire::call(Request request) {
+  const Fate fate = on_request ? on_request(request, static_cast<int>(requests_.size())) : arrives;
+  if (fate == die) throw Died();
+  requests_.push_back(request);
+  if (fate == hold_back || fate == arrive_in_part) held_back_.push_back(request);
+  if (fate == arrive_in_part) static_cast<void>(arrive(request, 1));
+  if (fate == arrive_twice) static_cast<void>(arrive(request));
+  Served<Answer> answer = silence();
+  if (fate == arrives || fate == lose_answer || fate == arrive_twice) answer = arrive(request);
+  if (delay.count() > 0) co_await patina::sleep_for(delay);
+  if (fate == lose_answer) co_return silence();
+  co_return answer;
+}
+
+void Wire::deliver_late() {
+  for (const Request& request : std::exchange(held_back_, {})) static_cast<void>(arrive(request));
+}
+
+Wire::Served<Wire::Answer> Wire::silence() {
+  return patina::unexpected(Unreachable{"no answer came"});
+}
+
+Wire::Served<Wire::Answer> Wire::arrive(const Request& request, std::size_t keys_max) {
+  const auto* const prewrite = std::get_if<patina::mvcc::Prewrite>(&request);
+  if (prewrite == nullptr || !is_divided) return store_.execute_now(request);
+  patina::mvcc::Prewrite::Answer all;
+  all.min_commit = patina::mvcc::Timestamp();
+  for (const patina::mvcc::Mutation& mutation : prewrite->mutations) {
+    if (keys_max-- == 0) return silence();
+    patina::mvcc::Prewrite part = *prewrite;
+    part.is_whole = false;
+    part.mutations = {mutation};
+    const Served<Answer> served = store_.execute_now(Request(std::move(part)));
+    const auto& answer = std::get<patina::mvcc::Prewrite::Answer>(*served);
+    all.blockers.insert(all.blockers.end(), answer.blockers.begin(), answer.blockers.end());
+    if (answer.conflict) all.conflict = answer.conflict;
+    if (answer.committed) all.committed = answer.committed;
+    if (all.min_commit) all.min_commit = std::max(all.min_commit, answer.min_commit);
+    if (!answer.min_commit) all.min_commit.reset();
+  }
+  return Answer(std::move(all));
+}
+
+MvccWorld::MvccWorld() = default;
+MvccWorld::~MvccWorld() = default;
+
+std::chrono::milliseconds MvccWorld::now() {
+  return std::chrono::floor<std::chrono::milliseconds>(time.now().time_since_epoch());
+}
+
+int MvccWorld::rows(patina::storage::Family family) const {
+  const auto view = engine.view();
+  const auto cursor = view->cursor(family);
+  int count = 0;
+  for (cursor->seek(""); cursor->is_valid(); cursor->next()) ++count;
+  return count;
+}
+
+}  // namespace testkit

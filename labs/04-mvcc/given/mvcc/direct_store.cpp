@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <patina/mvcc/direct_store.hpp>
+
+namespace patina::mvcc {
+
+DirectStore::DirectStore(storage::Engine& engine, TimeOfDay& time)
+    : engine_(engine),
+      timestamps_(time, newest_in(*engine.view())),
+      newest_read_(timestamps_.highest()),  // clients may have outlived an earlier run
+      safepoint_(safepoint_in(*engine.view())) {}
+
+Task<Result<Timestamp, Unreachable>> DirectStore::timestamp() { co_return timestamp_now(); }
+
+Task<Result<Answer, Unreachable>> DirectStore::call(Request request) {
+  co_return execute_now(request);
+}
+
+Result<Answer, Unreachable> DirectStore::execute_now(const Request& request) {
+  safepoint_ = std::max(safepoint_, safepoint_of(request));
+  if (auto why = refusal(request, safepoint_)) return unexpected(Unreachable{*why, true});
+  // Before the view: whoever is committed in one phase from now on comes behind this read.
+  newest_read_ = std::max(newest_read_, timestamp_of(request));
+  const std::unique_ptr<storage::View> view = engine_.view();
+  Done done = execute(*view, request, newest_read_);
+  if (const auto failure = view->failure()) return unexpected(Unreachable{failure->what});
+  if (done.batch.is_empty()) return std::move(done.answer);
+  const auto written = engine_.write(done.batch);
+  if (!written.has_value()) return unexpected(Unreachable{written.error().what});
+  return std::move(done.answer);
+}
+
+}  // namespace patina::mvcc

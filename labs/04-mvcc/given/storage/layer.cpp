@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <patina/storage/layer.hpp>
+
+namespace patina::storage {
+
+void Layer::apply(const Batch& batch, const Notes& notes, std::uint64_t now, std::uint64_t seen) {
+  for (const Change& change : batch.changes()) {
+    Versions& versions = rows_[index(change.family)][change.key];
+    if (seen == 0 && !versions.empty()) versions.erase_after(versions.begin(), versions.end());
+    if (!versions.empty() && versions.front().at > seen)
+      versions.front() = {now, change.value};
+    else
+      versions.push_front({now, change.value});
+  }
+  for (const auto& [name, value] : notes) notes_.insert_or_assign(name, value);
+  changes_ += batch.changes().size();
+}
+
+Batch Layer::batch() const {
+  Batch batch;
+  for (const Family family : families)
+    for (const auto& [key, versions] : rows(family)) {
+      const Value& value = versions.front().value;
+      value ? batch.put(family, key, *value) : batch.erase(family, key);
+    }
+  return batch;
+}
+
+}  // namespace patina::storage

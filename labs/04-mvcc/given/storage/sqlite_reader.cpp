@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <patina/storage/sqlite_reader.hpp>
+
+namespace patina::storage {
+
+bool SqliteReader::open(int cache_kib) {
+  if (!connection_.open(cache_kib)) return false;
+  pin_ = connection_.prepare("SELECT 1 FROM sqlite_master");  // on the first page
+  for (const Family family : families)
+    gets_[index(family)] =
+        connection_.prepare("SELECT v FROM " + table_of(family) + " WHERE k = ?1");
+  return !connection_.failure();
+}
+
+std::optional<std::string> SqliteReader::get(Family family, std::string_view key) {
+  if (connection_.failure()) return std::nullopt;
+  sqlite3_stmt* const statement = gets_[index(family)].get();
+  std::optional<std::string> value;
+  bind_bytes(statement, 1, key);
+  if (connection_.step(statement, "read")) value = column_bytes(statement, 0);
+  sqlite3_reset(statement);
+  return value;
+}
+
+Notes SqliteReader::notes(std::string_view prefix) {
+  if (notes_ == nullptr)
+    notes_ = connection_.prepare("SELECT name, value FROM meta WHERE name != 'format'");
+  Notes found;
+  while (connection_.step(notes_.get(), "read")) {
+    const std::string_view name = column_bytes(notes_.get(), 0);
+    if (name.starts_with(prefix)) found.emplace(name, column_bytes(notes_.get(), 1));
+  }
+  sqlite3_reset(notes_.get());
+  return found;
+}
+
+SqliteReader::Statement SqliteReader::take(Family family, Way way) {
+  std::vector<Statement>& idle = idle_[index(family)][way];
+  if (idle.empty()) return prepare(family, way);
+  Statement statement = std::move(idle.back());
+  idle.pop_back();
+  return statement;
+}
+
+void SqliteReader::give_back(Statement statement, Family family, Way way) {
+  if (statement == nullptr) return;
+  sqlite3_reset(statement.get());
+  idle_[index(family)][way].push_back(std::move(statement));
+}
+
+SqliteReader::Statement SqliteReader::prepare(Family family, Way way) {
+  static constexpr const char* ends[] = {" WHERE k >= ?1 ORDER BY k",
+                                         " WHERE k < ?1 ORDER BY k DESC", " ORDER BY k DESC"};
+  return connection_.prepare("SELECT k, v FROM " + table_of(family) + ends[way]);
+}
+
+void SqliteReaders::GiveBack::operator()(SqliteReader* reader) const {
+  std::unique_ptr<SqliteReader> back(reader);
+  if (!back->connection().failure()) readers->idle_.push_back(std::move(back));
+}
+
+SqliteReaders::Taken SqliteReaders::take() {
+  const EngineError* const refusal = refusal_.load(std::memory_order_acquire);
+  if (refusal == nullptr && !idle_.empty()) {
+    Taken reader(idle_.back().release(), {this});
+    idle_.pop_back();
+    return reader;
+  }
+  Taken reader(new SqliteReader(path_, vfs_), {this});
+  if (refusal != nullptr)
+    reader->connection().fail(*refusal);
+  else
+    reader->open(cache_kib_);
+  return reader;
+}
+
+}  // namespace patina::storage
