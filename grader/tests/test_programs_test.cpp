@@ -117,9 +117,9 @@ class LittleCourse {
 TEST_CASE("One test compiles its own file, and an edit compiles only what includes it") {
   LittleCourse course;
   CHECK(course.run({"1a.01"}) == 1);
-  CHECK(course.compiled == 1);
+  CHECK(course.compiled == 2);  // with the given source that no edit will touch
   CHECK(course.run({"1a.01", "1a.02", "1a.03"}) == 13);
-  CHECK(course.compiled == 3);  // the other two tests joined, and each given source
+  CHECK(course.compiled == 2);  // the other two tests joined, and the other given source
   course.folder.write(learners_file, value_header("2"));
   CHECK(course.run({"1a.01", "1a.02", "1a.03"}) == 16);
   CHECK(course.compiled == 2);
@@ -146,7 +146,7 @@ TEST_CASE("An object is made of the texts that are there, whatever their times s
 TEST_CASE("A test that does not compile costs no other test, alone or joined") {
   LittleCourse course;
   course.add_test("1a.04", "value", "value(4)");
-  course.give("never", "int never();\nint none() { return never(); }\n");
+  course.give("never", "");
   course.add_test("1a.05", "never", "never()");
   CHECK(course.run({"1a.01", "1a.04", "1a.05"}) == 1);
   CHECK(has(course.result.programs.at("1a.04").output, "1a.04.cpp:2"));

@@ -102,6 +102,7 @@ void Drafter::plan(Draft& draft) {
 }
 
 void Drafter::join_less(const Unit& unit) {
+  if (unit.files.size() == 1) joining_.broken.insert(unit.files.front());
   const bool is_one_folder = fs::path(unit.files.front()->path).parent_path() ==
                              fs::path(unit.files.back()->path).parent_path();
   (is_one_folder ? joining_.alone : joining_.by_folder)

@@ -141,8 +141,8 @@ bool TestPrograms::sort_out_failures(Draft& draft) {
       if (object.is_ok || (unit.kind != UnitKind::tests) != is_given) continue;
       is_whole = false;
       const SourceFile* const first = unit.files.front();
+      drafter_.join_less(unit);
       if (unit.files.size() > 1) {
-        drafter_.join_less(unit);
         if (!draft.is_learners && options_.variant.empty())  // ours should join: ./test looks here
           write_text(path_ / "unjoined" / (unit.key + ".log"), object.output);
         continue;

@@ -117,9 +117,11 @@ bool UnitPlanner::sees_task(Flavour flavour, const SourceFile& file) {
   return at->second;
 }
 
-SourceList UnitPlanner::given_for(Flavour flavour, const SourceList& tests) {
+SourceList UnitPlanner::given_for(Flavour flavour, const SourceList& tests,
+                                  const SourceList& also) {
   IncludeGraph& graph = toolchain(flavour).graph;
   SourceList roots = tests;
+  append_sources(roots, also);
   if (flavour != Flavour::compile) append_sources(roots, subjects_);
   for (std::size_t known = 0; known != roots.size() && !given_.empty();) {
     known = roots.size();
@@ -133,7 +135,33 @@ SourceList UnitPlanner::given_for(Flavour flavour, const SourceList& tests) {
   }
   roots.erase(roots.begin(), roots.begin() + static_cast<std::ptrdiff_t>(tests.size()));
   std::sort(roots.begin(), roots.end(), [](auto* a, auto* b) { return a->path < b->path; });
+  roots.erase(std::unique(roots.begin(), roots.end()), roots.end());
   return roots;
+}
+
+// More than `tests` need, so that other programs find the same units: whole rooms for a whole lab,
+// and otherwise what the task's other tests need. Of that, only what no edit touches is added to a
+// few tests.
+SourceList UnitPlanner::shared_given_for(Flavour flavour, const SourceList& tests) {
+  SourceList wanted;
+  if (task_ == nullptr) {
+    for (SourceList needed = given_for(flavour, tests); needed.size() != wanted.size();) {
+      std::set<std::string> rooms;
+      for (const SourceFile* source : needed) rooms.insert(folder_of_source(*source));
+      wanted = needed;
+      for (const SourceFile* source : given_)
+        if (rooms.contains(folder_of_source(*source))) needed.push_back(source);
+      needed = given_for(flavour, tests, needed);
+    }
+    return wanted;
+  }
+  SourceList all = tests;
+  for (const bool is_hidden : {false, true})
+    append_sources(all, files_in(test_folder(course_, *task_, is_hidden, flavour)));
+  wanted = given_for(flavour, all);
+  if (tests.size() >= files_in(folder_of_source(*tests.front())).size()) return wanted;
+  std::erase_if(wanted, [&](const SourceFile* source) { return sees_task(flavour, *source); });
+  return given_for(flavour, tests, wanted);
 }
 
 // Flavours that differ only by a macro of their own share one precompiled header.
@@ -220,7 +248,11 @@ std::vector<Unit> UnitPlanner::plan(Flavour flavour, const SourceList& tests,
   std::vector<Unit> units;
   for (SourceList& files : join(UnitKind::tests, flavour, tests, joining))
     units.push_back(unit_of(UnitKind::tests, flavour, std::move(files)));
-  for (SourceList& files : join(UnitKind::given, flavour, given_for(flavour, tests), joining))
+  SourceList given = shared_given_for(flavour, tests);
+  if (std::any_of(given.begin(), given.end(),
+                  [&](auto* one) { return joining.broken.contains(one); }))
+    given = given_for(flavour, tests);
+  for (SourceList& files : join(UnitKind::given, flavour, given, joining))
     units.push_back(unit_of(UnitKind::given, flavour, std::move(files)));
   for (const SourceFile* file : added_) units.push_back(unit_of(UnitKind::added, flavour, {file}));
   return units;

@@ -32,6 +32,7 @@ namespace grader {
 struct Joining {
   std::set<const SourceFile*> by_folder;  // only with the files of the same folder
   std::set<const SourceFile*> alone;
+  std::set<const SourceFile*> broken;  // failed alone: only a program that needs it has it
 };
 
 class UnitPlanner {
@@ -39,13 +40,14 @@ class UnitPlanner {
   UnitPlanner(const Course& course, const Lab& lab, const Task* task, Code code,
               const TestBuild& options, SourceFiles& files);
 
-  SourceList given_for(Flavour flavour, const SourceList& tests);
+  SourceList given_for(Flavour flavour, const SourceList& tests, const SourceList& also = {});
   std::vector<Unit> plan(Flavour flavour, const SourceList& tests, const Joining& joining);
   Unit unit_of(UnitKind kind, Flavour flavour, SourceList files);
   SourceList files_in(const std::filesystem::path& folder);  // its .cpp files
   Toolchain& toolchain(Flavour flavour, bool has_overlay = true);
 
  private:
+  SourceList shared_given_for(Flavour flavour, const SourceList& tests);
   void find_given();
   void find_edited();
   bool sees_task(Flavour flavour, const SourceFile& file);
