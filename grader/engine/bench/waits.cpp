@@ -155,7 +155,7 @@ WaitsResult result_on_this_machine() {
 const Lab& solved_lab(const Course& course, const std::string& id) {
   const Lab* const lab = course.lab(id);
   if (lab == nullptr) throw UsageError(say("waits.no-lab", id));
-  require_solutions(course, *lab);
+  if (!has_solutions(course, *lab)) throw UsageError(say("waits.no-solutions", id));
   return *lab;
 }
 
@@ -236,7 +236,7 @@ WaitsResult measure_waits(const Course& course, const std::vector<const Task*>& 
   for (const Lab& lab : course.labs)
     for (const Task& task : lab.tasks) done.push_back(&task);
   while (!done.empty() && (tasks.empty() || done.back() != tasks.back())) done.pop_back();
-  for (const Task* task : done) require_solutions(course, course.lab_of(*task));
+  for (const Task* task : done) solved_lab(course, course.lab_of(*task).id);
 
   TimedLearner learner(course, grader);
   WaitsResult result = result_on_this_machine();
