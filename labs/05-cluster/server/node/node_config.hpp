@@ -10,6 +10,7 @@
 #include <patina/cluster/region.hpp>
 #include <patina/raft/ready.hpp>
 #include <server/client/cluster_service.hpp>
+#include <server/pd/planner.hpp>
 
 #include <chrono>
 #include <cstdint>
@@ -20,22 +21,12 @@
 
 namespace patina::cluster {
 
-// Who says where replicas are: 5h's functions (replica_planner.hpp), or others. Without one, every
-// replica stays where it is.
-struct Planner {
-  std::function<std::vector<Directive>(const Picture&, const Limits&)> plan;
-  std::function<std::optional<raft::Configuration>(const Instruction&, Epoch,
-                                                   const raft::Configuration&)>
-      members_after;
-  explicit operator bool() const { return plan && members_after; }
-};
-
 struct NodeConfig {
   std::string cluster = "patina";  // a name: nodes and data folders of another one are refused
   NodeId id;
-  std::vector<NodeId> nodes;  // of the whole cluster, this one too, ascending
+  std::vector<NodeId> nodes;   // of the whole cluster, this one too, ascending
   std::vector<NodeId> voters;  // have the map, and at first all replicas; empty: all nodes
-  std::uint64_t seed = 1;     // of election time-outs
+  std::uint64_t seed = 1;      // of election time-outs
   std::chrono::milliseconds tick{50};
   raft::Ticks heartbeat_ticks = 2;
   raft::Ticks election_ticks = 10;         // a time-out is drawn from this up to twice as many

@@ -41,152 +41,33 @@ using MapCommand = std::variant<MoveEnd, TakeGroup, Region>;
 
 class MapServer {
  public:
-  MapServer(Groups& groups, Signal& work, const SteadyDay& day)
-      : day_(day), door_(groups, map_group, work) {
-    map_.report({{first_region, {}, Epoch{1}}, raft::no_node});
-  }
+  MapServer(Groups& groups, Signal& work, const SteadyDay& day);
 
   GroupDoor& door() { return door_; }
   std::vector<Route> routes() const { return map_.routes(); }
   raft::Index applied() const { return applied_; }
 
-  Task<Reply> answer(Question question) {
-    if (!door_.leads()) co_return door_.why_not();
-    begin_term();
-    if (const auto* take = std::get_if<TakeTimestamps>(&question)) {
-      co_return co_await timestamps(take->count);
-    }
-    if (const auto* find = std::get_if<FindRegion>(&question)) co_return route(*find);
-    if (const auto* report = std::get_if<ReportRegion>(&question)) {
-      co_return co_await take_report(report->route);
-    }
-    co_return co_await new_group();
-  }
+  Task<Reply> answer(Question question);
+  void apply(const std::vector<raft::Entry>& entries);
+  // All that a turn has for the group: its snapshot, entries and reads. `node` is told.
+  void apply(const Committed& committed, raft::Node& node);
 
-  void apply(const std::vector<raft::Entry>& entries) {
-    for (const raft::Entry& entry : entries) {
-      if (entry.index > applied_) {
-        if (entry.kind == raft::EntryKind::command) apply(entry);
-        applied_ = entry.index;
-      }
-      door_.on_entry(entry, Fate::done);
-    }
-  }
-
-  std::string note() const {
-    std::vector<Region> regions;
-    for (const Route& each : map_.routes()) regions.push_back(each.region);
-    storage::ByteWriter writer;
-    writer.number(applied_.value());
-    writer.number(window_.end().value());
-    writer.number(next_group_.value());
-    writer.text(to_bytes(regions));
-    return std::move(writer).take();
-  }
-  [[nodiscard]] bool restore(std::string_view note) {
-    storage::ByteReader reader(note);
-    const raft::Index applied{reader.number()};
-    const Timestamp end{reader.number()};
-    const GroupId next{reader.number()};
-    const auto regions = from_bytes<std::vector<Region>>(reader.text());
-    if (!reader.is_whole() || !regions) return false;
-    applied_ = applied;
-    window_.applied(end);
-    next_group_ = next;
-    for (const Region& region : *regions) map_.report({region, raft::no_node});
-    return true;
-  }
+  std::string note() const;
+  [[nodiscard]] bool restore(std::string_view note);
 
  private:
-  static Trouble not_ready() {
-    Trouble trouble;
-    trouble.kind = Trouble::Kind::not_ready;
-    return trouble;
-  }
-
-  void begin_term() {
-    const raft::Term term = door_.glance().term;
-    if (term == term_) return;
-    term_ = term;
-    is_moving_end_ = false;
-    window_.lead();
-  }
-
-  Reply route(const FindRegion& find) const {
-    const Route* const found = find.is_before ? map_.find_before(find.key) : map_.find(find.key);
-    if (found == nullptr) return not_ready();  // a region that was born and has not reported yet
-    return *found;
-  }
-
-  Task<Reply> timestamps(std::uint64_t count) {
-    const raft::Term term = term_;
-    const bool is_leader = co_await door_.confirmed();
-    if (!is_leader || door_.glance().term != term) co_return door_.why_not();
-    const std::optional<Timestamp> first = window_.take(count, day_.milliseconds());
-    const std::optional<Timestamp> end = window_.next_end(day_.milliseconds());
-    if (first) {
-      if (end) static_cast<void>(move_end(*end));
-      co_return *first;
-    }
-    const std::optional<Place> place = move_end(end.value_or(window_.end()));
-    if (!place) co_return not_ready();
-    const Fate fate = co_await door_.applied(*place);
-    if (fate != Fate::done || door_.glance().term != term) co_return door_.why_not();
-    const std::optional<Timestamp> later = window_.take(count, day_.milliseconds());
-    if (!later) co_return not_ready();
-    co_return *later;
-  }
+  static Trouble not_ready();
+  void begin_term();
+  Reply route(const FindRegion& find) const;
+  Task<Reply> timestamps(std::uint64_t count);
 
   // One entry is under way at a time; who comes meanwhile waits for the same.
-  std::optional<Place> move_end(Timestamp end) {
-    if (is_moving_end_) return moving_;
-    const Result<Place, Trouble> place = door_.propose(entry_of(MoveEnd{end}));
-    if (!place.has_value()) return std::nullopt;
-    is_moving_end_ = true;
-    return moving_ = place.value();
-  }
+  std::optional<Place> move_end(Timestamp end);
 
-  Task<Reply> take_report(Route reported) {
-    const Route* const known = map_.find(reported.region.keys.begin);
-    const bool is_known = known != nullptr && known->region == reported.region;
-    if (is_known) {
-      map_.report(reported);
-      co_return Noted{};
-    }
-    const Result<Place, Trouble> place = door_.propose(entry_of(reported.region));
-    if (!place.has_value()) co_return place.error();
-    const Fate fate = co_await door_.applied(place.value());
-    if (fate != Fate::done) co_return door_.why_not();
-    map_.report(reported);
-    co_return Noted{};
-  }
-
-  Task<Reply> new_group() {
-    const Result<Place, Trouble> place = door_.propose(entry_of(TakeGroup{}));
-    if (!place.has_value()) co_return place.error();
-    groups_taken_.emplace(place.value().index, GroupId{});
-    const Fate fate = co_await door_.applied(place.value());
-    const auto taken = groups_taken_.extract(place.value().index);
-    if (fate != Fate::done || !taken) co_return door_.why_not();
-    co_return taken.mapped();
-  }
-
-  static raft::Bytes entry_of(MapCommand command) { return raft::Bytes(to_bytes(command)); }
-
-  void apply(const raft::Entry& entry) {
-    const std::optional<MapCommand> command = from_bytes<MapCommand>(entry.data.view());
-    PATINA_ASSERT(command, "what a leader has proposed can be read");
-    if (const auto* move = std::get_if<MoveEnd>(&*command)) {
-      window_.applied(move->end);
-      if (entry.index >= moving_.index) is_moving_end_ = false;
-    } else if (const auto* region = std::get_if<Region>(&*command)) {
-      map_.report({*region, raft::no_node});
-    } else {
-      const auto waiting = groups_taken_.find(entry.index);
-      if (waiting != groups_taken_.end()) waiting->second = next_group_;
-      ++next_group_;
-    }
-  }
+  Task<Reply> take_report(Route reported);
+  Task<Reply> new_group();
+  static raft::Bytes entry_of(MapCommand command);
+  void apply(const raft::Entry& entry);
 
   const SteadyDay& day_;
   GroupDoor door_;

@@ -7,22 +7,13 @@
 // Thread rule: a pure function.
 #pragma once
 
-#include <patina/cluster/placement.hpp>
-#include <server/node/node_config.hpp>
+#include <server/pd/planner.hpp>
 
 #include <utility>
 #include <vector>
 
 namespace patina::cluster {
 
-inline Planner replica_planner() {
-  const auto plan = [](const Picture& picture, const Limits& limits) {
-    std::vector<Directive> directives;
-    for (Instruction& given : instructions_for(picture, limits))
-      directives.push_back({std::move(given), {}});
-    return directives;
-  };
-  return {plan, members_after};
-}
+Planner replica_planner();
 
 }  // namespace patina::cluster

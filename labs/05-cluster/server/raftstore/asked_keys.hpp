@@ -24,21 +24,8 @@ namespace patina::cluster {
 
 class AskedKeys {
  public:
-  void note(std::string key) {
-    if (keys_.size() < kept)
-      keys_.push_back(std::move(key));
-    else
-      keys_[count_ % kept] = std::move(key);
-    ++count_;
-  }
-
-  void tell(RegionSeen& seen, Time now) {
-    const std::chrono::duration<double> passed = now - since_;
-    seen.requests = static_cast<std::uint64_t>(static_cast<double>(count_) / passed.count());
-    seen.asked = std::exchange(keys_, {});
-    count_ = 0;
-    since_ = now;
-  }
+  void note(std::string key);
+  void tell(RegionSeen& seen, Time now);
 
  private:
   static constexpr std::size_t kept = 100;

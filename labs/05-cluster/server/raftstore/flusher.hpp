@@ -37,42 +37,15 @@ class Flusher {
   using Notes = std::function<storage::Notes()>;
 
   Flusher(storage::LayeredEngine& rows, storage::SqliteEngine& sqlite, NodeLog& log,
-          Offload& background, Notes notes)
-      : rows_(rows),
-        sqlite_(sqlite),
-        log_(log),
-        background_(background),
-        notes_(std::move(notes)) {}
+          Offload& background, Notes notes);
   Flusher(const Flusher&) = delete;
   Flusher& operator=(const Flusher&) = delete;
 
   void on_done(std::function<void()> done) { done_ = std::move(done); }
   const std::optional<storage::EngineError>& failure() const { return failure_; }
 
-  void flush() {
-    if (failure_) return;
-    if (is_flushing_) {
-      is_wanted_ = true;
-      return;
-    }
-    is_flushing_ = true;
-    is_wanted_ = false;
-    told_.swap(waiting_);
-    const auto job = std::make_shared<Job>(Job{rows_.freeze(), notes_(), log_.begin_sync(), {}});
-    const std::weak_ptr<bool> alive = alive_;
-    background_.start([job, &sqlite = sqlite_] { job->run(sqlite); },
-                      [this, alive, job] {
-                        if (!alive.expired()) end(*job);
-                      });
-  }
-
-  Task<bool> flushed() {
-    auto [sender, receiver] = oneshot<bool>();
-    waiting_.push_back(std::move(sender));
-    flush();
-    const auto is_done = co_await receiver;
-    co_return is_done.has_value() && is_done.value();
-  }
+  void flush();
+  Task<bool> flushed();
 
  private:
   struct Job {
@@ -92,31 +65,10 @@ class Flusher {
     }
   };
 
-  void end(const Job& job) {
-    failure_ = job.failure;
-    if (!failure_) rows_.flushed();
-    for (auto& sender : std::exchange(told_, {}))
-      static_cast<void>(std::move(sender).send(!failure_.has_value()));
-    if (done_) done_();
-    if (!failure_) begin_checkpoint();
-  }
+  void end(const Job& job);
 
   // Between two flushes no View holds SQLite's log: it can begin anew, and stays short.
-  void begin_checkpoint() {
-    const auto failure = std::make_shared<std::optional<storage::EngineError>>();
-    const std::weak_ptr<bool> alive = alive_;
-    background_.start(
-        [failure, &sqlite = sqlite_] {
-          if (const auto done = sqlite.checkpoint(); !done.has_value()) *failure = done.error();
-        },
-        [this, alive, failure] {
-          if (alive.expired()) return;
-          is_flushing_ = false;
-          failure_ = *failure;
-          if (failure_ && done_) done_();
-          if (is_wanted_) flush();
-        });
-  }
+  void begin_checkpoint();
 
   storage::LayeredEngine& rows_;
   storage::SqliteEngine& sqlite_;

@@ -27,12 +27,12 @@
 #pragma once
 
 #include <patina/async/driver.hpp>
-#include <patina/cluster/leader_lease.hpp>
 #include <patina/cluster/questions.hpp>
 #include <patina/cluster/reading.hpp>
 #include <patina/oneshot.hpp>
 #include <patina/task.hpp>
 #include <server/raftstore/groups.hpp>
+#include <server/raftstore/read_rules.hpp>
 #include <server/raftstore/signal.hpp>
 
 #include <cstdint>
@@ -52,106 +52,33 @@ struct Place {
 
 class GroupDoor final : private Leadership {
  public:
-  GroupDoor(Groups& groups, GroupId group, Signal& work)
-      : groups_(groups), group_(group), work_(work) {}
+  GroupDoor(Groups& groups, GroupId group, Signal& work);
   GroupDoor(const GroupDoor&) = delete;
   GroupDoor& operator=(const GroupDoor&) = delete;
 
   GroupId group() const { return group_; }
-  raft::Glance glance() const {
-    const raft::Node* const here = node();
-    return here == nullptr ? raft::Glance{} : here->glance();
-  }
-
-  bool leads() const {
-    const raft::Glance seen = glance();
-    return seen.role == raft::Role::leader && applied_term_ == seen.term;
-  }
-  Trouble why_not() const {
-    const raft::Glance seen = glance();
-    Trouble trouble;
-    trouble.kind =
-        seen.role == raft::Role::leader ? Trouble::Kind::not_ready : Trouble::Kind::not_leader;
-    trouble.leader = seen.leader;
-    return trouble;
-  }
-
-  Result<Place, Trouble> propose(const raft::Bytes& command) {
-    if (node() == nullptr) return unexpected(why_not());
-    const raft::Proposed proposed = node()->propose({&command, 1});
-    work_.set();
-    if (proposed.is_taken()) return Place{proposed.first, proposed.term};
-    Trouble trouble = why_not();
-    if (proposed.refusal == raft::Refusal::overloaded) trouble.kind = Trouble::Kind::overloaded;
-    return unexpected(std::move(trouble));
-  }
-
-  Task<Fate> applied(Place place) {
-    auto [sender, receiver] = oneshot<Fate>();
-    waiting_.emplace(place.index, Waiting{place.term, std::move(sender)});
-    const auto fate = co_await receiver;
-    co_return fate.has_value() ? fate.value() : Fate::lost;
-  }
-
-  Task<bool> confirmed() { return clock_ == nullptr ? ask_others() : lease_.still_leads(*this); }
+  raft::Glance glance() const;
+  bool leads() const;
+  Trouble why_not() const;
+  Result<Place, Trouble> propose(const raft::Bytes& command);
+  Task<Fate> applied(Place place);
+  Task<bool> confirmed();
   // The same, whatever the clocks say.
   Task<bool> confirmed_by_others() { return ask_others(); }
 
-  void use_leases(Driver& clock, Time::duration length) {
-    clock_ = &clock;
-    lease_length_ = length;
-  }
-  void hand_over(NodeId to) {
-    if (clock_ != nullptr) lease_.give_up(term());
-    if (node() != nullptr) static_cast<void>(node()->transfer(to));
-  }
-
-  Task<void> reached(raft::Index index) {
-    if (index <= applied_) co_return;
-    auto [sender, receiver] = oneshot<bool>();
-    reaching_.emplace(index, std::move(sender));
-    static_cast<void>(co_await receiver);
-  }
-
-  void on_entry(const raft::Entry& entry, Fate fate) {
-    applied_term_ = entry.term;
-    while (!waiting_.empty() && waiting_.begin()->first <= entry.index) {
-      auto first = waiting_.extract(waiting_.begin());
-      const bool is_this = first.key() == entry.index && first.mapped().term == entry.term;
-      static_cast<void>(std::move(first.mapped().sender).send(is_this ? fate : Fate::lost));
-    }
-  }
-
-  void on_applied(raft::Index index) {
-    applied_ = index;
-    while (!reaching_.empty() && reaching_.begin()->first <= index)
-      static_cast<void>(std::move(reaching_.extract(reaching_.begin()).mapped()).send(true));
-  }
-
-  void on_reads(const std::vector<raft::ReadState>& reads) {
-    for (const raft::ReadState& read : reads) {
-      auto found = reads_.extract(read.context);
-      if (found) static_cast<void>(std::move(found.mapped()).send(!read.is_refused));
-    }
-  }
+  void use_leases(Driver& clock, Time::duration length);
+  void hand_over(NodeId to);
+  Task<void> reached(raft::Index index);
+  void on_entry(const raft::Entry& entry, Fate fate);
+  void on_applied(raft::Index index);
+  void on_reads(const std::vector<raft::ReadState>& reads);
 
   // Tasks that still work with the region must not meet the same group when it has come back.
-  void close() {
-    is_closed_ = true;
-    waiting_.clear();
-    reads_.clear();
-    reaching_.clear();
-  }
+  void close();
 
   // After each turn: whoever waits for entries of a term in which this node leads no more is told,
   // and whoever has given up is forgotten.
-  void look() {
-    std::erase_if(reaching_, [](const auto& each) { return each.second.is_closed(); });
-    if (waiting_.empty()) return;
-    const raft::Glance seen = glance();
-    if (seen.role == raft::Role::leader && seen.term == waiting_.rbegin()->second.term) return;
-    waiting_.clear();  // a sender that goes without a word is `lost`
-  }
+  void look();
 
  private:
   struct Waiting {
@@ -159,21 +86,11 @@ class GroupDoor final : private Leadership {
     OneshotSender<Fate> sender;
   };
 
-  raft::Node* node() const { return is_closed_ ? nullptr : groups_.find(group_); }
-
-  raft::Term term() const override { return glance().term; }
-  Time now() const override { return clock_->now(); }
+  raft::Node* node() const;
+  raft::Term term() const override;
+  Time now() const override;
   Time::duration lease_length() const override { return lease_length_; }
-  Task<bool> ask_others() override {
-    if (node() == nullptr) co_return false;
-    auto [sender, receiver] = oneshot<bool>();
-    const std::uint64_t context = ++last_context_;
-    reads_.emplace(context, std::move(sender));
-    node()->read_index(context);
-    work_.set();
-    const auto is_leader = co_await receiver;
-    co_return is_leader.has_value() && is_leader.value();
-  }
+  Task<bool> ask_others() override;
 
   Groups& groups_;
   GroupId group_;
@@ -186,7 +103,7 @@ class GroupDoor final : private Leadership {
   raft::Index applied_;
   Driver* clock_ = nullptr;  // null: no leases
   Time::duration lease_length_{};
-  LeaderLease lease_;
+  ReadLease lease_;
   bool is_closed_ = false;
 };
 

@@ -35,49 +35,15 @@ class MiddleSearch {
   static constexpr std::size_t rows_a_step = 512;
   static constexpr std::size_t bytes_a_step = 256 << 10;  // the step ends with the row behind them
 
-  MiddleSearch(KeyRange keys, std::size_t bytes)
-      : keys_(std::move(keys)), bytes_(bytes), next_(mvcc::encode_key(keys_.begin)) {
-    if (keys_.end) end_ = mvcc::encode_key(*keys_.end);
-  }
-
-  bool look(const storage::View& view) {
-    const std::unique_ptr<storage::Cursor> cursor = view.cursor(families[family_]);
-    const std::size_t before = all_;
-    std::size_t rows = 0;
-    for (cursor->seek(next_); cursor->is_valid(); cursor->next()) {
-      if (end_ && cursor->key() >= *end_) break;
-      if (rows == rows_a_step || all_ - before >= bytes_a_step) {
-        next_ = cursor->key();
-        return false;
-      }
-      ++rows;
-      count(cursor->key(), cursor->key().size() + cursor->value().size());
-    }
-    next_ = mvcc::encode_key(keys_.begin);
-    return ++family_ == families.size();
-  }
-
-  std::optional<std::string> middle() const {
-    if (all_ < bytes_) return std::nullopt;
-    std::size_t before = 0;
-    for (const auto& [key, size] : samples_) {
-      before += size;
-      if (before >= all_ / 2 && key != keys_.begin) return key;
-    }
-    return std::nullopt;
-  }
+  MiddleSearch(KeyRange keys, std::size_t bytes);
+  bool look(const storage::View& view);
+  std::optional<std::string> middle() const;
 
  private:
   // Locks are few, and go soon.
   static constexpr std::array families{storage::Family::data, storage::Family::write};
 
-  void count(std::string_view key, std::size_t size) {
-    all_ += size;
-    since_ += size;
-    if (since_ < bytes_ / 64) return;
-    if (const auto version = mvcc::decode_version(key))
-      samples_[version->key] += std::exchange(since_, 0);
-  }
+  void count(std::string_view key, std::size_t size);
 
   const KeyRange keys_;
   const std::size_t bytes_;

@@ -42,26 +42,9 @@ class ProposedRows {
 
   const Rows& rows(storage::Family family) const { return rows_[static_cast<std::size_t>(family)]; }
 
-  void add(const storage::Batch& batch, raft::Index index) {
-    for (const storage::Change& change : batch.changes()) {
-      Rows& rows = rows_[static_cast<std::size_t>(change.family)];
-      const auto row = rows.insert_or_assign(change.key, Row{change.value, index}).first;
-      changes_.push_back({index, change.family, row->first});
-    }
-  }
-
-  void drop(raft::Index index) {
-    for (; !changes_.empty() && changes_.front().index <= index; changes_.pop_front()) {
-      Rows& rows = rows_[static_cast<std::size_t>(changes_.front().family)];
-      const auto row = rows.find(changes_.front().key);
-      if (row != rows.end() && row->second.index <= index) rows.erase(row);
-    }
-  }
-
-  void clear() {
-    for (Rows& rows : rows_) rows.clear();
-    changes_.clear();
-  }
+  void add(const storage::Batch& batch, raft::Index index);
+  void drop(raft::Index index);
+  void clear();
 
  private:
   struct Changed {
@@ -80,78 +63,24 @@ class ProposedCursor final : public storage::Cursor {
  public:
   using Rows = ProposedRows::Rows;
 
-  ProposedCursor(std::unique_ptr<storage::Cursor> below, const Rows& rows, raft::Index& saw)
-      : below_(std::move(below)), rows_(rows), above_(rows.end()), saw_(saw) {}
-
-  void seek(std::string_view key) override {
-    below_->seek(key);
-    above_ = rows_.lower_bound(key);
-    settle_forward();
-  }
-  void seek_before(std::string_view key) override {
-    below_->seek_before(key);
-    above_ = before(rows_.lower_bound(key));
-    settle_backward();
-  }
-  void seek_last() override {
-    below_->seek_last();
-    above_ = before(rows_.end());
-    settle_backward();
-  }
-  void next() override {
-    PATINA_ASSERT(is_valid(), "a cursor moves on from a row");
-    if (!is_forward_) return seek(std::string(key()) + '\0');
-    if (is_above_)
-      ++above_;
-    else
-      below_->next();
-    settle_forward();
-  }
-  void previous() override {
-    PATINA_ASSERT(is_valid(), "a cursor moves back from a row");
-    if (is_forward_) return seek_before(std::string(key()));
-    if (is_above_)
-      above_ = before(above_);
-    else
-      below_->previous();
-    settle_backward();
-  }
-
-  bool is_valid() const override { return is_above_ || below_->is_valid(); }
-  std::string_view key() const override { return is_above_ ? above_->first : below_->key(); }
-  std::string_view value() const override {
-    return is_above_ ? std::string_view(*above_->second.value) : below_->value();
-  }
+  ProposedCursor(std::unique_ptr<storage::Cursor> below, const Rows& rows, raft::Index& saw);
+  void seek(std::string_view key) override;
+  void seek_before(std::string_view key) override;
+  void seek_last() override;
+  void next() override;
+  void previous() override;
+  bool is_valid() const override;
+  std::string_view key() const override;
+  std::string_view value() const override;
 
  private:
-  Rows::const_iterator before(Rows::const_iterator at) const {
-    return at == rows_.begin() ? rows_.end() : std::prev(at);
-  }
+  Rows::const_iterator before(Rows::const_iterator at) const;
 
   // Both stand on their first row from here on: the lower key counts, and a row above hides its
   // twin.
-  void settle_forward() {
-    is_forward_ = true;
-    for (; above_ != rows_.end(); ++above_) {
-      if (below_->is_valid() && below_->key() < above_->first) break;
-      if (below_->is_valid() && below_->key() == above_->first) below_->next();
-      if (stands_on_row()) return;
-    }
-    is_above_ = false;
-  }
-  void settle_backward() {
-    is_forward_ = false;
-    for (; above_ != rows_.end(); above_ = before(above_)) {
-      if (below_->is_valid() && below_->key() > above_->first) break;
-      if (below_->is_valid() && below_->key() == above_->first) below_->previous();
-      if (stands_on_row()) return;
-    }
-    is_above_ = false;
-  }
-  bool stands_on_row() {
-    saw_ = std::max(saw_, above_->second.index);
-    return is_above_ = above_->second.value.has_value();
-  }
+  void settle_forward();
+  void settle_backward();
+  bool stands_on_row();
 
   std::unique_ptr<storage::Cursor> below_;
   const Rows& rows_;
@@ -163,20 +92,10 @@ class ProposedCursor final : public storage::Cursor {
 
 class ProposedView final : public storage::View {
  public:
-  ProposedView(std::unique_ptr<storage::View> below, const ProposedRows& rows)
-      : below_(std::move(below)), rows_(rows) {}
-
-  std::optional<std::string> get(storage::Family family, std::string_view key) const override {
-    const ProposedRows::Rows& rows = rows_.rows(family);
-    const auto row = rows.find(key);
-    if (row == rows.end()) return below_->get(family, key);
-    saw_ = std::max(saw_, row->second.index);
-    return row->second.value;
-  }
-  std::unique_ptr<storage::Cursor> cursor(storage::Family family) const override {
-    return std::make_unique<ProposedCursor>(below_->cursor(family), rows_.rows(family), saw_);
-  }
-  std::optional<storage::EngineError> failure() const override { return below_->failure(); }
+  ProposedView(std::unique_ptr<storage::View> below, const ProposedRows& rows);
+  std::optional<std::string> get(storage::Family family, std::string_view key) const override;
+  std::unique_ptr<storage::Cursor> cursor(storage::Family family) const override;
+  std::optional<storage::EngineError> failure() const override;
 
   raft::Index saw() const { return saw_; }
 

@@ -42,47 +42,11 @@ using patina::cluster::Instruction;
 using patina::cluster::RegionSeen;
 
 // Moves for the sake of moving, but never the last majority.
-inline std::optional<Instruction> any_move(const RegionSeen& region, std::uint64_t nodes,
-                                           patina::base::Random& random) {
-  using Kind = Instruction::Kind;
-  const auto& members = region.members;
-  Instruction given{Kind::lead, region.region.group, region.region.epoch, members, {}, {}};
-  const auto one_of = [&random](const std::vector<NodeId>& from) {
-    return from[random.below(from.size())];
-  };
-  if (!region.caught_up.empty()) {
-    given.kind = Kind::promote;
-    given.node = region.caught_up.front();
-  } else if (!members.learners.empty()) {
-    given.kind = Kind::remove;
-    given.node = members.learners.front();
-    if (!random.chance(1, 5)) return std::nullopt;
-  } else if (members.voters.size() > 3) {
-    given.kind = Kind::remove;
-    given.node = one_of(members.voters);
-    if (given.node == region.leader) return std::nullopt;
-  } else {
-    given.node = NodeId{1 + random.below(nodes)};
-    if (!members.has(given.node)) given.kind = Kind::add_learner;
-  }
-  return given;
-}
+std::optional<Instruction> any_move(const RegionSeen& region, std::uint64_t nodes,
+                                    patina::base::Random& random);
 
 // Unless `is_calm`, replicas move without need. Otherwise they go where 5h wants them.
-inline patina::cluster::Planner restless(std::uint64_t seed, const bool& is_calm) {
-  patina::cluster::Planner planner = patina::cluster::replica_planner();
-  const auto random =
-      std::make_shared<patina::base::Random>(patina::base::Random::stream(seed, "moves"));
-  planner.plan = [random, &is_calm, rest = planner.plan](const auto& picture, const auto& limits) {
-    if (is_calm) return rest(picture, limits);
-    std::vector<patina::cluster::Directive> all;
-    for (const RegionSeen& region : picture.regions)
-      if (auto given = any_move(region, picture.nodes.size(), *random))
-        all.push_back({std::move(*given), {}});
-    return all;
-  };
-  return planner;
-}
+patina::cluster::Planner restless(std::uint64_t seed, const bool& is_calm);
 
 class Moves {
   sim::Run& run_;
@@ -91,15 +55,7 @@ class Moves {
  public:
   // `requests_max`: in a second; a region with more is cut.
   Moves(sim::Run& run, std::uint64_t count, Workload::Client client = transfer_client,
-        std::uint64_t requests_max = 5000)
-      : run_(run),
-        requests_max_(requests_max),
-        nodes(run.world(), members(count, [this](auto& config) { tune(config); })),
-        notes(run),
-        workload(nodes, notes, client),
-        has_bank_(client == transfer_client) {
-    for (std::uint64_t i = 0; i < count; ++i) nodes.add();
-  }
+        std::uint64_t requests_max = 5000);
 
   testkit::cluster::Nodes<Member> nodes;
   Notes notes;
@@ -107,162 +63,44 @@ class Moves {
   bool is_calm = true;    // otherwise replicas move without need
   bool is_still = false;  // nothing moves
 
-  void open() {
-    bool is_open = !has_bank_, is_split[2] = {};
-    if (has_bank_)
-      nodes.act(NodeId{1}, [&](Member& member) { member.run(open_bank(member, is_open)); });
-    run_.world().run_for(3s);
-    testkit::check(is_open, "the bank opens");
-    nodes.act(NodeId{1}, [&](Member& member) {
-      member.run(split_at(member, "c", is_split[0]));
-      member.run(split_at(member, "f", is_split[1]));
-    });
-    work_until_whole(60s);
-    testkit::check(is_split[0] && is_split[1], "there are three regions");
-  }
+  void open();
 
   // Begins to split, on any node that is up.
-  void split(const std::string& key) {
-    for (const NodeId id : nodes.ids())
-      if (find(id) != nullptr) {
-        nodes.act(id, [&](Member& up) { up.run(split_at(up, key, splits_.emplace_back(false))); });
-        return;
-      }
-  }
+  void split(const std::string& key);
 
-  void work_until_whole(sim::Duration limit) {
-    for (sim::Duration passed{}; passed < limit && !is_whole(); passed += 500ms) work_for(500ms);
-    testkit::check(is_whole(), "each region has three replicas: " + text());
-  }
+  void work_until_whole(sim::Duration limit);
 
   // Looks at all nodes meanwhile: no term of a region may have two leaders.
-  void work_for(sim::Duration time) {
-    for (sim::Duration passed{}; passed < time; passed += 100ms) {
-      workload.keep_going(100ms);
-      for (const NodeId id : nodes.ids()) {
-        auto* const node = find(id);
-        if (node == nullptr) continue;
-        for (const GroupStatus& each : node->status().groups) {
-          if (each.raft.role != patina::raft::Role::leader) continue;
-          const NodeId led = led_by_.try_emplace({each.group, each.raft.term}, id).first->second;
-          if (led != id)
-            run_.fail("raft.election-safety", "region " + to_string(each.group) +
-                                                  " has two leaders in term " +
-                                                  to_string(each.raft.term));
-        }
-      }
-    }
-  }
+  void work_for(sim::Duration time);
 
   // Each region as its leader sees it: "1: voters 2 3 4, led by 2; "
-  std::string text() const {
-    std::string all;
-    for (const auto& [group, seen] : leaders())
-      all += to_string(group) + ": " + std::string(seen->raft.configuration.encode().view()) +
-             ", led by " + to_string(seen->raft.id) + "; ";
-    return all;
-  }
+  std::string text() const;
 
-  bool is_whole() const {
-    const auto led = leaders();
-    return led.size() >= 3 && std::all_of(led.begin(), led.end(), [this](const auto& each) {
-             return is_whole(*each.second);
-           });
-  }
+  bool is_whole() const;
 
   // Of the first region.
-  NodeId leader() const { return leaders().at(patina::cluster::first_region)->raft.id; }
+  NodeId leader() const;
 
-  NodeId follower() const {
-    const auto first = leaders().at(patina::cluster::first_region);
-    const auto& voters = first->raft.configuration.voters;
-    return voters.front() == first->raft.id ? voters.back() : voters.front();
-  }
+  NodeId follower() const;
   // The last entry that a node has of the first region; 0: it has no replica.
-  patina::raft::Index last_of(NodeId id) const {
-    if (find(id) != nullptr)
-      for (const GroupStatus& each : find(id)->status().groups)
-        if (each.group == patina::cluster::first_region) return each.raft.last.index;
-    return {};
-  }
+  patina::raft::Index last_of(NodeId id) const;
 
-  std::size_t regions() const { return leaders().size(); }
+  std::size_t regions() const;
   // How many regions each node leads, and how many replicas it has.
-  std::map<NodeId, std::pair<int, int>> shares() const {
-    std::map<NodeId, std::pair<int, int>> all;
-    for (const NodeId id : nodes.ids()) all[id];
-    for (const auto& [group, seen] : leaders()) {
-      ++all[seen->raft.id].first;
-      for (const NodeId id : seen->raft.configuration.everyone()) ++all[id].second;
-    }
-    return all;
-  }
+  std::map<NodeId, std::pair<int, int>> shares() const;
 
-  std::string stray_rows() const {
-    for (const NodeId id : nodes.ids()) {
-      auto* const node = find(id);
-      if (node == nullptr) continue;
-      std::vector<patina::cluster::KeyRange> here;
-      for (const auto& group : node->status().groups)
-        if (group.group != patina::cluster::map_group) here.push_back(group.region.keys);
-      for (std::uint64_t i = 0; i < 8; ++i) {
-        std::size_t rows = 0;
-        patina::cluster::for_each_row(*node->view(), patina::cluster::only(key_of(i)),
-                                      [&rows](auto, auto, auto) { ++rows; });
-        const bool is_here = std::any_of(here.begin(), here.end(),
-                                         [&](const auto& keys) { return keys.has(key_of(i)); });
-        if (is_here != (rows > 0)) return "key " + key_of(i) + " on node " + to_string(id);
-      }
-    }
-    return "";
-  }
+  std::string stray_rows() const;
 
  private:
   using GroupStatus = patina::cluster::GroupStatus;
 
-  patina::cluster::Node* find(NodeId id) const {
-    Member* const member = nodes.find(id);
-    return member == nullptr ? nullptr : member->node();
-  }
-
-  std::map<GroupId, std::shared_ptr<const GroupStatus>> leaders() const {
-    std::map<GroupId, std::shared_ptr<const GroupStatus>> found;
-    for (const NodeId id : nodes.ids()) {
-      auto* const node = find(id);
-      if (node == nullptr) continue;
-      for (GroupStatus& group : node->status().groups) {
-        if (group.group == patina::cluster::map_group) continue;
-        if (group.raft.role != patina::raft::Role::leader) continue;
-        auto& best = found[group.group];
-        if (best == nullptr || best->raft.term < group.raft.term)
-          best = std::make_shared<const GroupStatus>(std::move(group));
-      }
-    }
-    return found;
-  }
+  patina::cluster::Node* find(NodeId id) const;
+  std::map<GroupId, std::shared_ptr<const GroupStatus>> leaders() const;
 
   // Three voters that are up, and have what was committed a moment ago.
-  bool is_whole(const GroupStatus& leader) const {
-    const auto& members = leader.raft.configuration;
-    if (members.is_joint() || !members.learners.empty() || members.voters.size() != 3) return false;
-    return std::all_of(members.voters.begin(), members.voters.end(), [&](NodeId id) {
-      if (find(id) == nullptr) return false;
-      const auto here = find(id)->status();
-      return std::any_of(here.groups.begin(), here.groups.end(), [&](const GroupStatus& each) {
-        return each.group == leader.group && each.applied + 20 > leader.raft.commit;
-      });
-    });
-  }
+  bool is_whole(const GroupStatus& leader) const;
 
-  void tune(patina::cluster::NodeConfig& config) {
-    config.planner = restless(run_.seed() + config.id.value(), is_calm);
-    config.planner.plan = [this, plan = std::move(config.planner.plan)](const auto& picture,
-                                                                        const auto& limits) {
-      return is_still ? std::vector<patina::cluster::Directive>() : plan(picture, limits);
-    };
-    config.limits.dead_after = 10s;
-    config.limits.requests_max = requests_max_;
-  }
+  void tune(patina::cluster::NodeConfig& config);
 
   const bool has_bank_;
   std::deque<bool> splits_;  // are they done? Their tasks write it

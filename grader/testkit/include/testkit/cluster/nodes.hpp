@@ -43,39 +43,46 @@ using patina::cluster::Surroundings;
 
 inline sim::ActorId actor(NodeId id) { return static_cast<sim::ActorId>(id.value()); }
 
+// What a NodeActor is whatever its Node, so that it is compiled once.
+class NodeProgram : public machine::Program {
+ public:
+  NodeProgram(sim::World& world, sim::Process& process, const sim::Duration& jumped);
+  ~NodeProgram() override;
+
+  void receive(sim::ActorId from, const sim::PayloadPtr& payload) override;
+  void run(const std::function<void()>& something);  // as act()
+
+ protected:
+  Surroundings& surroundings() { return surroundings_; }
+  void stop();  // as end_tasks()
+
+ private:
+  void flush() override;
+
+  SimTransport transport_;
+  Surroundings surroundings_;
+};
+
 template <class Node>
-class NodeActor final : public machine::Program {
+class NodeActor final : public NodeProgram {
  public:
   using Start = std::function<std::unique_ptr<Node>(Surroundings&, Executor&)>;
 
   NodeActor(sim::World& world, sim::Process& process, const sim::Duration& jumped,
             const Start& start)
-      : Program(world, process, jumped),
-        transport_(process),
-        surroundings_{NodeId{process.id()}, driver(),  clock(),     transport_,
-                      process.files(),      offload(), background()},
-        start_(start) {}
+      : NodeProgram(world, process, jumped), start_(start) {}
   ~NodeActor() override { end(); }
 
   void start() override {
-    act([&] { node_ = start_(surroundings_, executor()); });
-  }
-  void receive(sim::ActorId from, const sim::PayloadPtr& payload) override {
-    const auto* const frame = dynamic_cast<const FramePayload*>(payload.get());
-    PATINA_ASSERT(frame != nullptr, "nodes are sent frames");
-    act([&] { transport_.deliver(NodeId{from}, frame->frame); });
+    run([&] { node_ = start_(surroundings(), executor()); });
   }
   Node* node() { return node_.get(); }
   void end() {
-    end_tasks();
+    stop();
     node_.reset();
   }
 
  private:
-  void flush() override { transport_.flush(); }
-
-  SimTransport transport_;
-  Surroundings surroundings_;
   const Start& start_;
   std::unique_ptr<Node> node_;
 };
@@ -120,7 +127,7 @@ class Nodes {
   bool act(NodeId id, const std::function<void(Node&)>& something) {
     auto* const of = find_actor(id);
     if (of == nullptr || of->node() == nullptr) return false;
-    return world_.enter(actor(id), [&] { of->act([&] { something(*of->node()); }); });
+    return world_.enter(actor(id), [&] { of->run([&] { something(*of->node()); }); });
   }
 
  private:

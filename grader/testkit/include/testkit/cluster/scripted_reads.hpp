@@ -61,26 +61,16 @@ class Stage {
   patina::Executor executor{time};
 };
 
-inline void happen(std::function<void()>& meanwhile) {
-  if (const auto something = std::exchange(meanwhile, {})) something();
-}
+void happen(std::function<void()>& meanwhile);
 
 class ScriptedOffice final : public patina::cluster::Leadership {
  public:
-  explicit ScriptedOffice(Stage& stage) : stage_(stage) {}
+  explicit ScriptedOffice(Stage& stage);
 
   Term term() const override { return in_term; }
   patina::Time now() const override { return stage_.time.now(); }
   patina::Time::duration lease_length() const override { return 350ms; }
-  Task<bool> ask_others() override {
-    ++rounds;
-    const bool is_leading = is_heard;
-    const patina::Time asked = now();
-    happen(meanwhile);
-    co_await patina::sleep_for(answers_after);
-    if (is_leading) proven = std::max(proven, asked + lease_length());
-    co_return is_leading;
-  }
+  Task<bool> ask_others() override;
 
   Term in_term{3};
   std::chrono::milliseconds answers_after{20};
@@ -95,28 +85,14 @@ class ScriptedOffice final : public patina::cluster::Leadership {
 
 class ScriptedLeader final : public patina::cluster::LeadingReplica {
  public:
-  void write() { log.push_back(newest_read + 1); }
-  void commit() { committed_ = Index{log.size()}; }
-  std::string missed(Timestamp at, Index index) const {
-    for (std::size_t i = index.value(); i < log.size(); ++i)
-      if (log[i] <= at)
-        return "entry " + std::to_string(i + 1) + " commits at " + to_string(log[i]);
-    return "";
-  }
-
-  void note_reader(Timestamp at) override { newest_read = std::max(newest_read, at); }
+  void write();
+  void commit();
+  std::string missed(Timestamp at, Index index) const;
+  void note_reader(Timestamp at) override;
   Index committed() const override { return committed_; }
-  Index proposed() const override { return Index{log.size()}; }
-  Task<bool> still_leads() override {
-    ++confirmations;
-    happen(meanwhile);
-    co_return is_leading;
-  }
-  Trouble why_not() const override {
-    Trouble trouble;
-    trouble.leader = NodeId{2};
-    return trouble;
-  }
+  Index proposed() const override;
+  Task<bool> still_leads() override;
+  Trouble why_not() const override;
 
   std::vector<Timestamp> log;  // when the transaction of each entry commits
   Timestamp newest_read{10};
@@ -130,28 +106,10 @@ class ScriptedLeader final : public patina::cluster::LeadingReplica {
 
 class ScriptedFollower final : public patina::cluster::FollowingReplica {
  public:
-  std::optional<Trouble> refusal(const AskRegion& question) const override {
-    if (question.epoch == epoch) return std::nullopt;
-    Trouble trouble;
-    trouble.kind = Trouble::Kind::epoch_changed;
-    return trouble;
-  }
-  Task<Result<Index, Trouble>> ask_leader(Timestamp at) override {
-    asked.push_back(at);
-    Result<Index, Trouble> answer = leader_says;
-    co_return answer;
-  }
-  Task<bool> has_applied(Index index) override {
-    happen(meanwhile);
-    if (is_behind) co_return false;
-    applied = std::max(applied, index);
-    co_return true;
-  }
-  Reply read(const patina::mvcc::Request&) const override {
-    patina::mvcc::Get::Answer answer;
-    answer.value = "entry " + to_string(applied);
-    return patina::mvcc::Answer(std::move(answer));
-  }
+  std::optional<Trouble> refusal(const AskRegion& question) const override;
+  Task<Result<Index, Trouble>> ask_leader(Timestamp at) override;
+  Task<bool> has_applied(Index index) override;
+  Reply read(const patina::mvcc::Request&) const override;
 
   Epoch epoch{1};
   Index applied{3};
@@ -162,17 +120,6 @@ class ScriptedFollower final : public patina::cluster::FollowingReplica {
 };
 
 // What a client hears: "entry 7", or why it has to ask elsewhere.
-inline std::string text_of(const Reply& reply) {
-  if (const auto* const trouble = std::get_if<Trouble>(&reply)) {
-    const std::string leader =
-        trouble->leader == NodeId{} ? "" : ", but node " + to_string(trouble->leader);
-    return std::string(name_of(trouble->kind)) + leader;
-  }
-  if (const auto* const point = std::get_if<patina::cluster::ReadPoint>(&reply))
-    return "from entry " + to_string(point->index) + " on";
-  const auto* const answer = std::get_if<patina::mvcc::Answer>(&reply);
-  const auto* const got = answer ? std::get_if<patina::mvcc::Get::Answer>(answer) : nullptr;
-  return got != nullptr ? got->value.value_or("no value") : "another answer";
-}
+std::string text_of(const Reply& reply);
 
 }  // namespace testkit::cluster

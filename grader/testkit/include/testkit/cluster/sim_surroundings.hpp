@@ -32,26 +32,17 @@ using machine::SimTimeOfDay;
 
 class SimTransport final : public patina::cluster::Transport {
  public:
-  explicit SimTransport(sim::Process& process) : process_(process) {}
-
-  void send(NodeId to, std::string frame) override {
-    PATINA_ASSERT(frame.size() <= patina::cluster::frame_bytes_max, "a frame has a limited size");
-    waiting_.emplace_back(to, std::make_shared<FramePayload>(std::move(frame)));
-  }
-  void deliver_to(Receiver& receiver) override { receiver_ = &receiver; }
-  void reject(NodeId from, const std::string& why) override { rejected.emplace_back(from, why); }
+  explicit SimTransport(sim::Process& process);
+  void send(NodeId to, std::string frame) override;
+  void deliver_to(Receiver& receiver) override;
+  void reject(NodeId from, const std::string& why) override;
 
   // Here are no connections that could end: whom the node has rejected, and why.
   std::vector<std::pair<NodeId, std::string>> rejected;
 
-  void deliver(NodeId from, const std::string& frame) {
-    if (receiver_ != nullptr) receiver_->receive(from, frame);
-  }
+  void deliver(NodeId from, const std::string& frame);
   // Outside of all tasks: an observer that sees a rule broken throws from here.
-  void flush() {
-    for (auto& [to, payload] : std::exchange(waiting_, {}))
-      process_.send(static_cast<sim::ActorId>(to.value()), std::move(payload));
-  }
+  void flush();
 
  private:
   sim::Process& process_;

@@ -19,7 +19,10 @@
 // Thread rule: one thread.
 #pragma once
 
+#include <patina/cluster/calls.hpp>
+#include <patina/cluster/command.hpp>
 #include <server/pd/replica_planner.hpp>
+#include <server/raftstore/region_rows.hpp>
 #include <testkit/check.hpp>
 #include <testkit/cluster/members.hpp>
 

@@ -11,8 +11,10 @@
 // Thread rule: value types.
 #pragma once
 
+#include <patina/cluster/zones.hpp>
 #include <server/pd/zone_planner.hpp>
 #include <testkit/cluster/scene.hpp>
+#include <testkit/cluster/sites.hpp>
 
 #include <algorithm>
 #include <string>
@@ -21,107 +23,27 @@
 namespace testkit::cluster {
 
 using patina::cluster::Directive;
-using patina::cluster::Site;
-using patina::cluster::Sites;
 using patina::cluster::ZonePlanner;
 
-inline Sites sites_in(const std::vector<std::string>& zones) {
-  Sites sites;
-  for (const std::string& zone : zones) {
-    Site& site = sites.emplace_back();
-    site.node = NodeId{sites.size()};
-    site.zone = zone;
-  }
-  return sites;
-}
-
-inline ZonePlanner planner_for(const std::vector<std::string>& zones, std::string preferred = "") {
-  ZonePlanner planner{{}, std::move(preferred)};
-  for (const auto& site : sites_in(zones)) planner.zone_of[site.node] = site.zone;
-  return planner;
-}
+ZonePlanner planner_for(const std::vector<std::string>& zones, std::string preferred = "");
 
 class ZonedScene : public Scene {
  public:
-  explicit ZonedScene(const std::vector<std::string>& zones, std::string preferred = "")
-      : Scene(zones.size()), planner(planner_for(zones, std::move(preferred))) {}
+  explicit ZonedScene(const std::vector<std::string>& zones, std::string preferred = "");
 
   ZonePlanner planner;
 
-  std::vector<Directive> directives() const {
-    std::vector<Directive> given = planner(picture, limits);
-    std::sort(given.begin(), given.end(), [](const Directive& left, const Directive& right) {
-      return left.given.group < right.given.group;
-    });
-    return given;
-  }
-
-  std::string said() const {
-    std::string text;
-    for (const Directive& each : directives())
-      text += (text.empty() ? "" : "; ") + text_of_directive(each);
-    return text.empty() ? "nothing" : text;
-  }
-
-  std::size_t carry_out() {
-    const std::vector<Directive> given = directives();
-    std::size_t changes = given.size();
-    for (RegionSeen& region : picture.regions) {
-      if (region.caught_up != region.members.learners) ++changes;
-      region.caught_up = region.members.learners;
-      for (const Directive& each : given) {
-        if (each.given.group != region.region.group) continue;
-        const auto next = members_after(each.given, region.region.epoch, region.members);
-        if (!next) continue;
-        region.members = each.members.value_or(*next);
-        if (each.given.kind == Instruction::Kind::lead) region.leader = each.given.node;
-      }
-    }
-    return changes;
-  }
-
-  bool rest(int times_max) {
-    for (int i = 0; i < times_max; ++i)
-      if (carry_out() == 0) return true;
-    return false;
-  }
-
-  std::size_t outlive() const {
-    const Sites sites = planner.sites(picture, limits);
-    return static_cast<std::size_t>(
-        std::count_if(picture.regions.begin(), picture.regions.end(),
-                      [&](const RegionSeen& each) { return outlives(each.members, sites); }));
-  }
+  std::vector<Directive> directives() const;
+  std::string said() const;
+  std::size_t carry_out();
+  bool rest(int times_max);
+  std::size_t outlive() const;
 
  private:
-  static std::string text_of_directive(const Directive& each) {
-    if (!each.members) return text_of(each.given);
-    std::string text = "region " + to_string(each.given.group) + ": " + to_string(each.given.node);
-    for (const NodeId node : each.given.members.voters)
-      if (!each.members->has(node)) text += " for " + to_string(node);
-    return text;
-  }
+  static std::string text_of_directive(const Directive& each);
 };
 
 // Six to nine nodes in three zones, or in four.
-inline ZonedScene draw_zoned_scene(patina::base::Random& random) {
-  const char* const names[] = {"north", "south", "west", "east"};
-  const std::uint64_t nodes = random.between(6, 9), zones = random.between(3, 4);
-  std::vector<std::string> zone_of;
-  for (std::uint64_t i = 0; i < nodes; ++i) zone_of.emplace_back(names[i % zones]);
-  std::sort(zone_of.begin(), zone_of.end());
-  ZonedScene scene(zone_of, random.chance(1, 2) ? "south" : "");
-  for (std::uint64_t i = random.between(1, 12); i > 0; --i) {
-    std::vector<std::uint64_t> voters;
-    while (voters.size() < 3) {
-      const std::uint64_t node = 1 + random.below(random.chance(1, 2) ? 3 : nodes);
-      if (std::count(voters.begin(), voters.end(), node) == 0) voters.push_back(node);
-    }
-    const std::uint64_t leader = voters.front();
-    std::sort(voters.begin(), voters.end());
-    scene.region(leader, voters);
-  }
-  return scene;
-}
+ZonedScene draw_zoned_scene(patina::base::Random& random);
 
 }  // namespace testkit::cluster

@@ -20,6 +20,7 @@
 #include <server/node/node.hpp>
 #include <server/observability/measured_offload.hpp>
 #include <server/pd/replica_planner.hpp>
+#include <server/raftstore/signal.hpp>
 
 #include <asio/signal_set.hpp>
 

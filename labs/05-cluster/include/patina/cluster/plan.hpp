@@ -109,25 +109,9 @@ struct Plan {
 };
 inline auto fields(Plan& p) { return std::tie(p.where, p.columns, p.measures, p.order, p.limit); }
 
-inline std::string encode_value(const Row& cells) { return '\0' + to_bytes(cells); }
+std::string encode_value(const Row& cells);
 
 // Nothing: the value is damaged.
-inline std::optional<Row> row_of(std::string key, std::string value) {
-  Row row{std::move(key)};
-  if (value.starts_with('\0')) {
-    std::optional<Row> cells = from_bytes<Row>(std::string_view(value).substr(1));
-    if (!cells) return std::nullopt;
-    row.insert(row.end(), cells->begin(), cells->end());
-    return row;
-  }
-  std::int64_t number = 0;
-  const char* const end = value.data() + value.size();
-  const auto [stop, error] = std::from_chars(value.data(), end, number);
-  if (error == std::errc() && stop == end)
-    row.emplace_back(number);
-  else
-    row.emplace_back(std::move(value));
-  return row;
-}
+std::optional<Row> row_of(std::string key, std::string value);
 
 }  // namespace patina::cluster

@@ -242,4 +242,10 @@ inline auto fields(Noted&) { return std::tuple<>(); }
 using Reply = std::variant<Trouble, mvcc::Answer, std::vector<Region>, mvcc::Timestamp, Route,
                            Noted, GroupId, PlanPage, ReadPoint, raft::Configuration, Advice>;
 
+// Their codecs are large, so they are compiled once (given/cluster/questions.cpp).
+extern template std::string to_bytes(const Question&);
+extern template std::string to_bytes(const Reply&);
+extern template std::optional<Question> from_bytes(std::string_view);
+extern template std::optional<Reply> from_bytes(std::string_view);
+
 }  // namespace patina::cluster

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The rules of replicas that come and leave (node_members.hpp), each in the one situation that
+// The rules of replicas that come and leave (membership.hpp), each in the one situation that
 // needs it. grader/testkit/mutants/cluster has a mutant for each.
 #include <testkit/cluster/stage.hpp>
 

@@ -2,6 +2,7 @@
 // Copyright The Patina Authors
 
 // 5e: how many questions a request costs, while routes are known, old, or cut off.
+#include <patina/cluster/calls.hpp>
 #include <server/client/cluster_service.hpp>
 #include <testkit/catch.hpp>
 #include <testkit/cluster/nodes.hpp>

@@ -3,8 +3,8 @@
 
 // 5i: transactions over six nodes in three zones. Your place_for says on which nodes replicas are.
 #include <server/pd/zone_planner.hpp>
+#include <testkit/cluster/sites.hpp>
 #include <testkit/cluster/workload.hpp>
-#include <testkit/cluster/zoned_scene.hpp>
 
 #include <testkit/catch.hpp>
 

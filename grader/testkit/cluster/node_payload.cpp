@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <testkit/cluster/node_payload.hpp>
+
+namespace testkit::cluster {
+
+std::string tell_raft(std::string_view payload) {
+  using namespace patina::cluster;
+  static constexpr int told_max = 3;  // a node with many regions sends many messages in a frame
+  std::string text;
+  int told = 0;
+  for (ByteReader reader(payload); !reader.is_at_end(); ++told) {
+    const bool is_message = reader.byte() == patina::cluster::detail::raft_message;
+    const GroupId group{reader.number()};
+    const std::string name = group == map_group ? "map" : "region " + to_string(group);
+    const std::string what =
+        is_message ? ": " + patina::raft::describe(get_message(reader)) : " is not here";
+    if (!reader.is_whole()) return "";
+    if (told < told_max) text += (told > 0 ? "; " : "") + name + what;
+  }
+  return told > told_max ? text + "; and " + std::to_string(told - told_max) + " more" : text;
+}
+
+std::string tell_node_payload(std::string_view kind, std::string_view payload) {
+  using namespace patina::cluster;
+  if (kind == "message") return tell_raft(payload);
+  if (kind == "question")
+    if (const std::optional<Question> question = from_bytes<Question>(payload))
+      return std::string(kind_of(*question));
+  if (kind == "answer")
+    if (const std::optional<Reply> reply = from_bytes<Reply>(payload))
+      if (const auto* const trouble = std::get_if<Trouble>(&*reply))
+        return "trouble: " + std::string(name_of(trouble->kind));
+  return "";
+}
+
+}  // namespace testkit::cluster

@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <testkit/cluster/scripted_reads.hpp>
+
+namespace testkit::cluster {
+
+void happen(std::function<void()>& meanwhile) {
+  if (const auto something = std::exchange(meanwhile, {})) something();
+}
+
+ScriptedOffice::ScriptedOffice(Stage& stage) : stage_(stage) {}
+
+Task<bool> ScriptedOffice::ask_others() {
+  ++rounds;
+  const bool is_leading = is_heard;
+  const patina::Time asked = now();
+  happen(meanwhile);
+  co_await patina::sleep_for(answers_after);
+  if (is_leading) proven = std::max(proven, asked + lease_length());
+  co_return is_leading;
+}
+
+void ScriptedLeader::write() { log.push_back(newest_read + 1); }
+
+void ScriptedLeader::commit() { committed_ = Index{log.size()}; }
+
+std::string ScriptedLeader::missed(Timestamp at, Index index) const {
+  for (std::size_t i = index.value(); i < log.size(); ++i)
+    if (log[i] <= at) return "entry " + std::to_string(i + 1) + " commits at " + to_string(log[i]);
+  return "";
+}
+
+void ScriptedLeader::note_reader(Timestamp at) { newest_read = std::max(newest_read, at); }
+
+Index ScriptedLeader::proposed() const { return Index{log.size()}; }
+
+Task<bool> ScriptedLeader::still_leads() {
+  ++confirmations;
+  happen(meanwhile);
+  co_return is_leading;
+}
+
+Trouble ScriptedLeader::why_not() const {
+  Trouble trouble;
+  trouble.leader = NodeId{2};
+  return trouble;
+}
+
+std::optional<Trouble> ScriptedFollower::refusal(const AskRegion& question) const {
+  if (question.epoch == epoch) return std::nullopt;
+  Trouble trouble;
+  trouble.kind = Trouble::Kind::epoch_changed;
+  return trouble;
+}
+
+Task<Result<Index, Trouble>> ScriptedFollower::ask_leader(Timestamp at) {
+  asked.push_back(at);
+  Result<Index, Trouble> answer = leader_says;
+  co_return answer;
+}
+
+Task<bool> ScriptedFollower::has_applied(Index index) {
+  happen(meanwhile);
+  if (is_behind) co_return false;
+  applied = std::max(applied, index);
+  co_return true;
+}
+
+Reply ScriptedFollower::read(const patina::mvcc::Request&) const {
+  patina::mvcc::Get::Answer answer;
+  answer.value = "entry " + to_string(applied);
+  return patina::mvcc::Answer(std::move(answer));
+}
+
+std::string text_of(const Reply& reply) {
+  if (const auto* const trouble = std::get_if<Trouble>(&reply)) {
+    const std::string leader =
+        trouble->leader == NodeId{} ? "" : ", but node " + to_string(trouble->leader);
+    return std::string(name_of(trouble->kind)) + leader;
+  }
+  if (const auto* const point = std::get_if<patina::cluster::ReadPoint>(&reply))
+    return "from entry " + to_string(point->index) + " on";
+  const auto* const answer = std::get_if<patina::mvcc::Answer>(&reply);
+  const auto* const got = answer ? std::get_if<patina::mvcc::Get::Answer>(answer) : nullptr;
+  return got != nullptr ? got->value.value_or("no value") : "another answer";
+}
+
+}  // namespace testkit::cluster

@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// sites_in({"north", "north", "south"}): nodes 1 and 2 in one zone, and node 3 in another.
+//
+// Thread rule: a pure function.
+#pragma once
+
+#include <patina/cluster/sites.hpp>
+
+#include <string>
+#include <vector>
+
+namespace testkit::cluster {
+
+using patina::cluster::NodeId;
+using patina::cluster::Site;
+using patina::cluster::Sites;
+
+Sites sites_in(const std::vector<std::string>& zones);
+
+}  // namespace testkit::cluster

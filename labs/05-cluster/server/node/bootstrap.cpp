@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <server/node/bootstrap.hpp>
+
+namespace patina::cluster {
+
+namespace {
+
+using ReplicaNotes = std::map<GroupId, ReplicaNote>;
+
+// A new cluster has the first region, which holds all keys.
+std::optional<NodeError> read_region_notes(const storage::Notes& notes,
+                                           const raft::Configuration& first,
+                                           ReplicaNotes& regions) {
+  regions[first_region] = {{first_region, {}, Epoch{1}}, {}, first};
+  for (const auto& [name, note] : notes) {
+    if (!name.starts_with("region/")) continue;
+    std::optional<ReplicaNote> replica = read_note(note);
+    if (!replica) return NodeError{NodeError::Kind::damaged, "the note " + name + " is damaged"};
+    if (replica->members.voters.empty()) replica->members = first;
+    regions.insert_or_assign(replica->region.group, std::move(*replica));
+  }
+  return std::nullopt;
+}
+
+// Drops the regions that are not on this node. Returns false iff a tombstone is damaged.
+bool apply_tombstones(const StoreContext& context, const storage::Notes& notes,
+                      ReplicaNotes& regions, Recovery::Groups& recovered) {
+  // Older programs kept an empty region on nodes without replicas.
+  std::erase_if(regions, [&](const auto& each) {
+    const ReplicaNote& note = each.second;
+    const bool is_empty =
+        note.applied.index == raft::Index{} && !note.members.has(context.config.id);
+    if (is_empty) recovered.erase(each.first);
+    return is_empty;
+  });
+  for (const auto& [name, note] : notes) {
+    if (!name.starts_with("left/") || notes.count("region/" + name.substr(5)) > 0) continue;
+    ByteReader reader(note);
+    const GroupId group{reader.number()};
+    const raft::HardState vote = get_hard_state(reader);
+    raft::LastEntry last{raft::Index{reader.number()}, {}};
+    last.term = raft::Term{reader.number()};
+    if (!reader.is_whole()) return false;
+    regions.erase(group);
+    recovered.erase(group);
+    context.groups.forget(group, vote, last);
+  }
+  return true;
+}
+
+raft::Restored take_recovered(Recovery::Groups& recovered, GroupId group) {
+  const auto found = recovered.extract(group);
+  return found ? std::move(found.mapped()) : raft::Restored{};
+}
+
+}  // namespace
+
+std::string identity_of(const NodeConfig& config) {
+  return "node " + raft::to_string(config.id) + " of cluster " + config.cluster;
+}
+
+std::string nodes_of(const NodeConfig& config) {
+  std::string nodes;
+  for (const NodeId node : config.nodes)
+    nodes += (nodes.empty() ? "" : " ") + raft::to_string(node);
+  return nodes;
+}
+
+Result<ReplayedLog, NodeError> replay_log(storage::Directory& files, std::uint64_t segment_bytes) {
+  Recovery recovery;
+  LogUse use;
+  const auto visit = [&](std::uint64_t segment, const LogRecord& record) {
+    recovery.take(record);
+    use.note(record, segment);
+  };
+  auto log = NodeLog::open(files, visit, segment_bytes);
+  if (!log.has_value()) {
+    const bool is_damaged = log.error().cause == storage::Errno::none;
+    return unexpected(
+        NodeError{is_damaged ? NodeError::Kind::damaged : NodeError::Kind::io, log.error().what});
+  }
+  std::optional<Recovery::Groups> recovered = std::move(recovery).finish();
+  if (!recovered)
+    return unexpected(NodeError{NodeError::Kind::damaged, "the log lacks entries of a group"});
+  return ReplayedLog{std::move(log.value()), std::move(use), std::move(*recovered)};
+}
+
+raft::Config raft_config(const NodeConfig& config) {
+  raft::Config group;
+  group.id = config.id;
+  group.configuration.voters = config.voters.empty() ? config.nodes : config.voters;
+  group.seed = config.seed;
+  group.heartbeat_ticks = config.heartbeat_ticks;
+  group.election_ticks_min = config.election_ticks;
+  group.election_ticks_max = 2 * config.election_ticks - 1;
+  // Otherwise followers learn of a commit with the next message, which delays only their reads.
+  group.tells_commit_at_once = config.reads_from != NodeId{};
+  group.features = raft::all_features();
+  // Each node keeps the promises behind a lease (3i). But Raft counts ticks, and a pause drops
+  // some. Its own leases therefore last for no tick, and those of 5j go by the clock.
+  group.features.lease = true;
+  group.clock_drift_ticks_max = group.election_ticks_min;
+  return group;
+}
+
+std::optional<NodeError> claim_data(const NodeConfig& config, const storage::Notes& notes,
+                                    bool has_log, storage::SqliteEngine& sqlite) {
+  const std::string identity = identity_of(config);
+  const auto owner = notes.find("node");
+  if (owner != notes.end() && owner->second != identity)
+    return NodeError{NodeError::Kind::foreign,
+                     "this data is of " + owner->second + ", and not of " + identity};
+  const std::string nodes = nodes_of(config);
+  const auto all = notes.find("nodes");  // older programs kept no such note
+  if (all != notes.end() && all->second != nodes)
+    return NodeError{NodeError::Kind::foreign, "this data is of a cluster of the nodes " +
+                                                   all->second + ", and this node was told of " +
+                                                   nodes + ": name the same nodes as before"};
+  const bool has_voted = raft_config(config).configuration.is_voter(config.id);
+  if (owner != notes.end() && !has_log && has_voted)
+    return NodeError{NodeError::Kind::damaged,
+                     "the log is missing: this node would forget its votes. Bring it back, or "
+                     "remove all of the node's data"};
+  if (all != notes.end()) return std::nullopt;
+  const auto written = sqlite.write({}, {{"node", identity}, {"nodes", nodes}});
+  if (!written.has_value()) return NodeError{NodeError::Kind::io, written.error().what};
+  return std::nullopt;
+}
+
+std::optional<NodeError> restore_replicas(const StoreContext& context, const storage::Notes& notes,
+                                          Recovery::Groups& recovered, MapServer& map_server,
+                                          ReplicaSet& replicas) {
+  ReplicaNotes regions;
+  if (auto error = read_region_notes(notes, raft_config(context.config).configuration, regions))
+    return error;
+  if (!apply_tombstones(context, notes, regions, recovered))
+    return NodeError{NodeError::Kind::damaged, "the note of a region that has left is damaged"};
+  const raft::Restored pd = take_recovered(recovered, map_group);
+  if (pd.snapshot != nullptr && !map_server.restore(pd.snapshot->data.view()))
+    return NodeError{NodeError::Kind::damaged, "the map of regions in the log is damaged"};
+  context.groups.add(map_group, pd);
+  for (auto& [group, note] : regions) {
+    const raft::Restored state = take_recovered(recovered, group);
+    const bool has_log = state.snapshot != nullptr || !state.entries.empty();
+    if (has_log || note.applied.index == raft::Index{}) {
+      context.groups.add(group, state);
+      replicas.add(std::move(note));
+    } else {  // a snapshot's rows were durable, and the crash came before its log record was
+      replicas.create(std::move(note), state.hard_state);
+    }
+  }
+  return std::nullopt;
+}
+
+}  // namespace patina::cluster

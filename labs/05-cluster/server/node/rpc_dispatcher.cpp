@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <server/node/rpc_dispatcher.hpp>
+
+#include <server/raftstore/answer_plan.hpp>
+#include <server/raftstore/key_span.hpp>
+
+namespace patina::cluster {
+
+Task<std::string> RpcDispatcher::serve(NodeId from, std::string bytes) {
+  std::optional<Question> asked = from_bytes<Question>(bytes);
+  if (!asked) {
+    const Reply refusal = trouble_of(Trouble::Kind::failed, "that is no question of this protocol");
+    co_return to_bytes(refusal);
+  }
+  QuestionWatch watch(on_served_, context_.driver, from, *asked);
+  const Epoch epoch = epoch_of(*asked);
+  Reply reply = co_await dispatch(from, std::move(*asked));
+  add_split_children(reply, epoch);
+  watch.answered();
+  co_return to_bytes(reply);
+}
+
+Task<Reply> RpcDispatcher::dispatch(NodeId from, Question question) {
+  ReplicaSet& replicas = handlers_.replicas;
+  if (auto* const ask = std::get_if<AskRegion>(&question)) {
+    Replica* const asked = replicas.find(ask->group);
+    if (asked == nullptr) co_return trouble_of(Trouble::Kind::unknown_region);
+    if (context_.config.planner)
+      handlers_.heartbeats.on_request(ask->group, span_of(ask->request).begin);
+    if (ask->is_for_any && !asked->serves() && is_read(ask->request))
+      co_return co_await replicas.follower_reads(ask->group).answer(std::move(*ask));
+    co_return co_await asked->ask(std::move(*ask));
+  }
+  if (auto* const ask = std::get_if<AskReadPoint>(&question)) {
+    Replica* const asked = replicas.find(ask->group);
+    if (asked == nullptr) co_return trouble_of(Trouble::Kind::unknown_region);
+    co_return co_await asked->read_point(*ask);
+  }
+  if (auto* const plan = std::get_if<AskPlan>(&question)) {
+    Replica* const asked = replicas.find(plan->group);
+    if (asked == nullptr) co_return trouble_of(Trouble::Kind::unknown_region);
+    co_return co_await answer_plan(*asked, std::move(*plan));
+  }
+  if (auto* const split = std::get_if<SplitRegion>(&question)) {
+    co_return co_await handlers_.splitter.split(std::move(*split));
+  }
+  if (const auto* const ask = std::get_if<AskMembers>(&question)) {
+    co_return co_await handlers_.membership.members(ask->group);
+  }
+  if (auto* const heartbeat = std::get_if<DescribeRegion>(&question)) {
+    co_return co_await handlers_.scheduler.on_heartbeat(std::move(heartbeat->seen));
+  }
+  if (auto* const page = std::get_if<TakePage>(&question)) {
+    handlers_.membership.on_leader_message(page->group);
+    co_return co_await handlers_.snapshots.receive(from, std::move(*page));
+  }
+  co_return co_await handlers_.map_server.answer(std::move(question));
+}
+
+// Each split since epoch `asked` has cut off the end of the region. A client that learns of these
+// children retries at the right region, without a lookup at the placement driver.
+void RpcDispatcher::add_split_children(Reply& reply, Epoch asked) const {
+  auto* const trouble = std::get_if<Trouble>(&reply);
+  if (trouble == nullptr || trouble->kind != Trouble::Kind::epoch_changed) return;
+  std::vector<Region>& regions = trouble->regions;
+  if (regions.empty()) return;
+  const auto& replicas = handlers_.replicas.all();
+  for (Epoch epoch = regions.front().epoch; epoch > asked; epoch = Epoch{epoch.value() - 1}) {
+    const auto is_next = [&](const auto& each) {
+      return each.second->region().keys.begin == regions.back().keys.end;
+    };
+    const auto next = std::find_if(replicas.begin(), replicas.end(), is_next);
+    if (next == replicas.end()) return;
+    regions.push_back(next->second->region());
+  }
+}
+
+}  // namespace patina::cluster

@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// RpcDispatcher: decodes each RPC to this node, passes it to the part that serves it, and encodes
+// the answer.
+//
+// Interface:
+//   co_await dispatcher.serve(from, bytes)   the handler for Calls
+//   dispatcher.on_served(function)           calls it for each RPC, whether answered or cancelled
+//
+// Invariants: a malformed RPC, or one for a region that is not here, gets a region error.
+// Thread rule: the executor's thread.
+#pragma once
+
+#include <server/node/served_question.hpp>
+#include <server/pd/map_server.hpp>
+#include <server/pd/region_heartbeats.hpp>
+#include <server/pd/scheduler.hpp>
+
+#include <string>
+#include <utility>
+
+namespace patina::cluster {
+
+class RpcDispatcher {
+ public:
+  struct Handlers {
+    ReplicaSet& replicas;
+    Splitter& splitter;
+    SnapshotTransfer& snapshots;
+    Membership& membership;
+    RegionHeartbeats& heartbeats;
+    Scheduler& scheduler;
+    MapServer& map_server;
+  };
+
+  RpcDispatcher(const StoreContext& context, Handlers handlers)
+      : context_(context), handlers_(handlers) {}
+
+  Task<std::string> serve(NodeId from, std::string bytes);
+  void on_served(QuestionWatch::Hear hear) { on_served_ = std::move(hear); }
+
+ private:
+  Task<Reply> dispatch(NodeId from, Question question);
+  void add_split_children(Reply& reply, Epoch asked) const;
+
+  const StoreContext& context_;
+  const Handlers handlers_;
+  QuestionWatch::Hear on_served_;
+};
+
+}  // namespace patina::cluster

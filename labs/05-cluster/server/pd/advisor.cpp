@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <server/pd/advisor.hpp>
+
+namespace patina::cluster {
+
+void Advisor::look(Time now, raft::Term term) {
+  if (term != term_ || now - looked_at_ > pause_max) {
+    regions_.clear();
+    advice_.clear();
+    listens_since_ = now;
+    next_plan_at_ = now + first_wait;
+    term_ = term;
+  }
+  looked_at_ = now;
+}
+
+void Advisor::take(RegionSeen seen) {
+  const GroupId group = seen.region.group;
+  regions_.insert_or_assign(group, std::move(seen));
+}
+
+bool Advisor::must_plan(Time now) {
+  if (now < next_plan_at_) return false;
+  next_plan_at_ = now + std::chrono::seconds(1);
+  return true;
+}
+
+void Advisor::plan(const NodeConfig& config, const std::map<NodeId, Time>& heard, Time now) {
+  Picture picture;
+  for (const NodeId node : config.nodes) {
+    const auto last = heard.find(node);
+    const Time since =
+        last == heard.end() ? listens_since_ : std::max(last->second, listens_since_);
+    const auto silent = std::chrono::duration_cast<std::chrono::milliseconds>(now - since);
+    picture.nodes.push_back({node, node == config.id ? std::chrono::milliseconds(0) : silent});
+  }
+  for (const auto& [group, seen] : regions_) picture.regions.push_back(seen);
+  advice_.clear();
+  for (Directive& each : config.planner.plan(picture, config.limits)) {
+    const GroupId group = each.given.group;
+    advice_.insert_or_assign(group, std::move(each));
+  }
+}
+
+std::optional<Directive> Advisor::advice(GroupId group) {
+  auto found = advice_.extract(group);
+  if (!found) return std::nullopt;
+  return std::move(found.mapped());
+}
+
+}  // namespace patina::cluster

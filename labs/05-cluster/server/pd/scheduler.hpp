@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// Scheduler: the placement driver's side of region heartbeats. On PD's leader it collects them,
+// runs the planner once a second, and answers each heartbeat with that region's next instruction.
+//
+// Interface:
+//   scheduler.tick(now)                     call it once a second, on every node
+//   co_await scheduler.on_heartbeat(seen)   the answer to DescribeRegion
+//
+// Invariants: the scheduler plans only after a majority has confirmed that this node leads. None of
+// its state is durable (advisor.hpp).
+// Thread rule: the executor's thread.
+#pragma once
+
+#include <server/pd/advisor.hpp>
+#include <server/raftstore/raft_transport.hpp>
+#include <server/raftstore/store_context.hpp>
+
+namespace patina::cluster {
+
+class Scheduler {
+ public:
+  Scheduler(const StoreContext& context, GroupDoor& pd, const RaftTransport& transport)
+      : context_(context), pd_(pd), transport_(transport) {}
+
+  void tick(Time now);
+  Task<Reply> on_heartbeat(RegionSeen seen);
+
+ private:
+  const StoreContext& context_;
+  GroupDoor& pd_;
+  const RaftTransport& transport_;
+  Advisor advisor_;
+};
+
+}  // namespace patina::cluster

@@ -1,0 +1,181 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <server/raftstore/groups.hpp>
+
+#include <server/raftstore/make_raft.hpp>
+
+namespace patina::cluster {
+
+raft::Index last_index(const Committed& committed) {
+  if (!committed.entries.empty()) return committed.entries.back().index;
+  return committed.install != nullptr ? committed.install->index : raft::Index{};
+}
+
+Groups::Groups(NodeLog& log, LogUse use, raft::Config config, Offload& offload, GroupsPort& port)
+    : log_(log), use_(std::move(use)), config_(std::move(config)), offload_(offload), port_(port) {}
+
+void Groups::add(GroupId group, const raft::Restored& restored) {
+  if (restored.snapshot != nullptr) snapshots_[group] = restored.snapshot;
+  PATINA_ASSERT(may_begin(group), "a group is added once: its vote must not be forgotten");
+  left_.erase(group);
+  raft::Config config = config_;
+  config.seed += group.value();
+  nodes_.emplace(group, make_raft(config, restored));
+}
+
+void Groups::begin(GroupId group, raft::SnapshotPtr base, const raft::HardState& vote) {
+  raft::Restored restored;
+  const auto left = left_.find(group);
+  restored.hard_state = left == left_.end() ? vote : left->second.vote;
+  restored.snapshot = std::move(base);
+  write({{group, restored}});
+  add(group, restored);
+  must_sync_ = true;  // the node takes its snapshot for durable, and soon is asked to vote
+}
+
+void Groups::remove(GroupId group) {
+  auto found = nodes_.extract(group);
+  const raft::Glance last = found.mapped()->glance();
+  left_[group] = {{last.term, last.vote, {}}, last.last, false};
+  snapshots_.erase(group);
+  leaving_[group] = {last_turn_, std::move(found.mapped())};
+}
+
+void Groups::forget(GroupId group) {
+  const Left& left = left_.at(group);
+  forget(group, left.vote, left.last);
+}
+
+void Groups::forget(GroupId group, const raft::HardState& vote, const raft::LastEntry& last) {
+  left_[group] = {vote, last, true};
+  write_vote(group, vote);
+  must_sync_ = true;
+}
+
+bool Groups::may_begin(GroupId group) const {
+  const auto left = left_.find(group);
+  return nodes_.count(group) == 0 && leaving_.count(group) == 0 &&
+         (left == left_.end() || left->second.is_forgotten);
+}
+
+bool Groups::may_begin(GroupId group, const raft::LastEntry& state) const {
+  const auto left = left_.find(group);
+  const raft::LastEntry had = left == left_.end() ? raft::LastEntry{} : left->second.last;
+  return may_begin(group) && std::pair(state.term, state.index) >= std::pair(had.term, had.index);
+}
+
+raft::Node* Groups::find(GroupId group) const {
+  const auto found = nodes_.find(group);
+  return found == nodes_.end() ? nullptr : found->second.get();
+}
+
+void Groups::tick() {
+  for (const auto& [group, node] : nodes_) node->tick();
+}
+
+void Groups::step(GroupId group, const raft::Message& message) {
+  if (raft::Node* const node = find(group)) node->step(message);
+}
+
+void Groups::turn() {
+  while (!has_failed_ && take_turn()) {
+  }
+  begin_sync();
+}
+
+void Groups::compact(GroupId group, raft::Index index, const raft::Bytes& token) {
+  if (raft::Node* const node = find(group)) node->compact(index, token);
+}
+
+void Groups::cut_log() {
+  if (has_failed_ || log_.first_segment() == log_.segment()) return;
+  for (const GroupId group : use_.pinned_by(log_.first_segment())) write_anew(group);
+  pending_cut_ = use_.first_needed();
+  must_sync_ = true;
+  begin_sync();
+}
+
+bool Groups::take_turn() {
+  std::vector<GroupNode> ready;
+  for (const auto& [group, node] : nodes_)
+    if (node->has_ready()) ready.push_back({group, node.get()});
+  if (ready.empty()) return false;
+  Turn turn = turns_.take(ready);
+  if (!write(turn.write)) return false;
+  if (!turn.send.empty()) port_.send(std::move(turn.send));
+  if (turn.must_sync) must_sync_ = true;
+  last_turn_ = turn.number;
+  for (Committed& committed : turn.apply) port_.apply(std::move(committed));
+  return true;
+}
+
+bool Groups::write(const std::vector<LogRecord>& records) {
+  if (has_failed_) return false;
+  if (records.empty()) return true;
+  if (const auto written = log_.write(records); !written.has_value()) return fail(written.error());
+  for (const LogRecord& record : records) {
+    use_.note(record, log_.segment());
+    if (const auto* const kept = std::get_if<KeptSnapshot>(&record.what))
+      snapshots_[record.group] = kept->snapshot;
+  }
+  return true;
+}
+
+void Groups::begin_sync() {
+  if (has_failed_ || is_syncing_ || !must_sync_) return;
+  is_syncing_ = true;
+  must_sync_ = false;
+  const auto sync = std::make_shared<LogSync>(log_.begin_sync());
+  const std::weak_ptr<bool> alive = alive_;
+  offload_.start([sync] { sync->run(); },
+                 [this, alive, sync, turn = last_turn_, cut = std::exchange(pending_cut_, 0)] {
+                   if (!alive.expired()) end_sync(*sync, turn, cut);
+                 });
+}
+
+void Groups::end_sync(const LogSync& sync, std::uint64_t turn_number, std::uint64_t cut) {
+  is_syncing_ = false;
+  if (has_failed_) return;
+  if (const auto done = log_.end_sync(sync); !done.has_value()) return void(fail(done.error()));
+  std::vector<Outgoing> released = turns_.synced(turn_number);
+  std::erase_if(released, [this](const Outgoing& each) { return find(each.group) == nullptr; });
+  std::erase_if(leaving_, [&](const auto& each) { return each.second.turn <= turn_number; });
+  if (!released.empty()) port_.send(std::move(released));
+  if (cut != 0)
+    if (const auto done = log_.remove_before(cut); !done.has_value())
+      return void(fail(done.error()));
+  turn();
+}
+
+void Groups::write_vote(GroupId group, const raft::HardState& vote) {
+  raft::Restored only;
+  only.hard_state = vote;
+  write({{group, std::move(only)}});
+}
+
+void Groups::write_anew(GroupId group) {
+  const auto left = left_.find(group);
+  if (left != left_.end() && left->second.is_forgotten) return write_vote(group, left->second.vote);
+  const auto found = nodes_.find(group);
+  if (found == nodes_.end()) return;  // its log is needed as it is
+  const raft::Node& node = *found->second;
+  const raft::Status status = node.status();
+  const auto snapshot = snapshots_.find(group);
+  const raft::Index base = snapshot == snapshots_.end() ? raft::Index{} : snapshot->second->index;
+  if (base != status.snapshot_index || status.last.index - base > entries_anew_max) return;
+  raft::Restored whole;
+  whole.hard_state = {status.term, status.vote, status.commit};
+  if (snapshot != snapshots_.end()) whole.snapshot = snapshot->second;
+  for (raft::Index i = base + 1; i <= status.last.index; ++i)
+    whole.entries.push_back(node.entry(i));
+  write({{group, std::move(whole)}});
+}
+
+bool Groups::fail(const StorageError& error) {
+  has_failed_ = true;
+  port_.failed(error);
+  return false;
+}
+
+}  // namespace patina::cluster

@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// LogCompactor: tracks how far each region is durable in SQLite, and compacts the log behind that.
+//
+// Interface:
+//   compactor.start()                   after a restart, when all that is applied is durable
+//   compactor.begin_flush()             the notes that the flush stores with its rows
+//   compactor.end_flush(index, state)   that flush is durable. The arguments are the placement
+//                                       driver's applied index and state, which is its snapshot
+//   compactor.durable(group)            the last entry whose rows are in SQLite
+//   compactor.forget(group)             the region has left this node
+//
+// The notes:
+//   "region/7"   a region, the last entry that its rows contain, and its members
+//   "left/7"     a tombstone: this node's last vote and last entry in a region that has left. It is
+//                outdated if the region has a note too, because the region has then returned
+//
+// Invariants: the log keeps every entry after a region's durable index, and after the index of a
+// snapshot that is being sent.
+// Thread rule: the executor's thread.
+#pragma once
+
+#include <server/raftstore/snapshot_transfer.hpp>
+
+#include <map>
+#include <string>
+
+namespace patina::cluster {
+
+class LogCompactor {
+ public:
+  LogCompactor(const StoreContext& context, const ReplicaSet& replicas,
+               const SnapshotTransfer& snapshots)
+      : context_(context), replicas_(replicas), snapshots_(snapshots) {}
+
+  void start();
+  storage::Notes begin_flush();
+  void end_flush(raft::Index pd_applied, std::string pd_state);
+  raft::Index durable(GroupId group) const;
+  void forget(GroupId group);
+
+ private:
+  raft::Index compact_index(GroupId group, raft::Index flushed) const;
+
+  const StoreContext& context_;
+  const ReplicaSet& replicas_;
+  const SnapshotTransfer& snapshots_;
+  std::map<GroupId, raft::Index> flushing_;  // applied indexes of the running flush
+  std::map<GroupId, raft::Index> durable_;
+};
+
+}  // namespace patina::cluster

@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// Membership: finds the replicas that their Raft groups have removed, and destroys them.
+//
+// Interface:
+//   membership.on_leader_message(group)   a leader has sent entries or a snapshot page
+//   membership.check_leaderless()         call it once a second
+//   co_await membership.members(group)    the leader's answer to AskMembers
+//   membership.begin_query(group)         returns true iff no other query about this region's
+//   members
+//                                         is running; end_query(group) follows
+//
+// Raft does not tell a node that it was removed. A replica that hears from no leader for some
+// seconds therefore finds the leader through the placement driver, and asks it for the members. If
+// the replica is not among them, it leaves:
+//   1. it stops taking part in its group at once;
+//   2. one SQLite transaction deletes its rows and writes a tombstone, which holds its vote and its
+//      last entry;
+//   3. the log may then drop its entries, but not its vote.
+// After a crash before step 2, the replica is back as it was, and asks again.
+//
+// Invariants:
+//   - the answer comes from a node that still led after the question. If a leader has contacted the
+//     replica since, the group may have added it again, so it stays;
+//   - a node never votes twice in a term, even if the region returns in that term;
+//   - a replica that returns has lost what it had acknowledged, and an old snapshot may still be in
+//     flight. The node accepts only a state at least as new as the tombstone's last entry, so no
+//     candidate with a shorter log gets its vote.
+// Thread rule: the executor's thread.
+#pragma once
+
+#include <server/raftstore/snapshot_transfer.hpp>
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <optional>
+#include <set>
+#include <utility>
+
+namespace patina::cluster {
+
+class Membership {
+ public:
+  using OnRemoved = std::function<void(GroupId)>;  // other parts drop their state of the region
+
+  Membership(const StoreContext& context, ReplicaSet& replicas, const SnapshotTransfer& snapshots,
+             OnRemoved on_removed)
+      : context_(context),
+        replicas_(replicas),
+        snapshots_(snapshots),
+        on_removed_(std::move(on_removed)) {}
+
+  void on_leader_message(GroupId group) { ++leader_messages_[group]; }
+  void check_leaderless();
+  Task<Reply> members(GroupId group);
+
+  bool begin_query(GroupId group) { return querying_.insert(group).second; }
+  void end_query(GroupId group) { querying_.erase(group); }
+
+ private:
+  bool has_pending_change(const Replica& replica) const;
+  Task<void> leave_if_removed(GroupId group);
+  Task<std::optional<raft::Configuration>> fetch_members(GroupId group);
+  Task<void> leave(GroupId group);
+
+  const StoreContext& context_;
+  ReplicaSet& replicas_;
+  const SnapshotTransfer& snapshots_;
+  OnRemoved on_removed_;
+  std::map<GroupId, std::uint64_t> leader_messages_;
+  std::map<GroupId, int> leaderless_s_;
+  std::set<GroupId> querying_;
+};
+
+}  // namespace patina::cluster

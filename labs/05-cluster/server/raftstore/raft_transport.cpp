@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <server/raftstore/raft_transport.hpp>
+
+#include <patina/cluster/calls.hpp>
+#include <server/raftstore/membership.hpp>
+
+namespace patina::cluster {
+
+void RaftTransport::send(std::vector<Outgoing> messages) {
+  static constexpr std::size_t batch_bytes_max = 4 << 20;  // then another batch begins
+  std::map<NodeId, ByteWriter> batches;
+  for (Outgoing& each : messages) {
+    const NodeId to = each.message.to;
+    if (each.message.type == raft::MessageType::install_snapshot && each.group != map_group) {
+      snapshots_.send(each.group, to, std::move(each.message));
+      continue;
+    }
+    ByteWriter& batch = batches[to];
+    batch.byte(detail::raft_message);
+    batch.number(each.group.value());
+    put(batch, each.message);
+    if (batch.size() < batch_bytes_max) continue;
+    context_.calls.tell(to, std::move(batch).take());
+    batches.erase(to);
+  }
+  for (auto& [to, batch] : batches) context_.calls.tell(to, std::move(batch).take());
+}
+
+void RaftTransport::receive(NodeId from, const std::string& batch) {
+  last_heard_[from] = context_.driver.now();
+  ByteReader reader(batch);
+  while (!reader.is_at_end()) {
+    const std::uint8_t kind = reader.byte();
+    const GroupId group{reader.number()};
+    if (kind == detail::no_such_group) {
+      on_missing_group(from, group);
+      continue;
+    }
+    const raft::Message message = get_message(reader);
+    if (!reader.is_whole()) return;
+    const bool is_from_leader = message.type == raft::MessageType::append_entries;
+    if (is_from_leader) membership_.on_leader_message(group);
+    if (context_.groups.find(group) != nullptr) {
+      context_.groups.step(group, message);
+    } else if (is_from_leader) {
+      ByteWriter answer;
+      answer.byte(detail::no_such_group);
+      answer.number(group.value());
+      context_.calls.tell(from, std::move(answer).take());
+    }
+  }
+  context_.work.set();
+}
+
+void RaftTransport::on_missing_group(NodeId from, GroupId group) {
+  const raft::Node* const node = context_.groups.find(group);
+  if (node == nullptr || node->glance().role != raft::Role::leader) return;
+  raft::Message install;
+  install.type = raft::MessageType::install_snapshot;
+  install.from = context_.config.id;
+  install.to = from;
+  install.term = node->glance().term;
+  snapshots_.send(group, from, std::move(install));
+}
+
+void RaftTransport::ping_all() {
+  for (const NodeId node : context_.config.nodes)
+    if (node != context_.config.id) context_.calls.tell(node, {});
+}
+
+std::vector<NodeId> RaftTransport::silent() const {
+  const NodeConfig& config = context_.config;
+  const Time past = context_.driver.now() - 2 * config.tick * config.election_ticks;
+  std::vector<NodeId> nodes;
+  for (const NodeId node : config.nodes) {
+    const auto heard = last_heard_.find(node);
+    if (node != config.id && (heard == last_heard_.end() || heard->second < past))
+      nodes.push_back(node);
+  }
+  return nodes;
+}
+
+}  // namespace patina::cluster

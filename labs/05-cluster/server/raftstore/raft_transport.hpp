@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// RaftTransport: carries the Raft messages of all groups between nodes, and tracks which nodes are
+// alive.
+//
+// Interface:
+//   transport.send(messages)         batches them by receiver; a region's snapshot starts a
+//   transfer transport.receive(from, batch)   steps each message into its group
+//   transport.ping_all()             an empty batch to each node, since two followers never talk
+//   transport.last_heard()           when each other node last sent a batch
+//   transport.silent()               the nodes that have sent none for two election timeouts
+//
+// A batch is a sequence of items. An item is a byte (raft_message or no_such_group), the group, and
+// then the message if there is one. A leader answers no_such_group with a snapshot.
+// Invariants: a message never creates a group; only a snapshot or a split does.
+// Thread rule: the executor's thread.
+#pragma once
+
+#include <patina/async/driver.hpp>
+#include <patina/cluster/region.hpp>
+#include <patina/raft/types.hpp>
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <vector>
+
+namespace patina::cluster {
+
+using raft::NodeId;
+
+class Membership;
+class SnapshotTransfer;
+struct Outgoing;
+struct StoreContext;
+
+namespace detail {
+inline constexpr std::uint8_t raft_message = 0, no_such_group = 1;
+}  // namespace detail
+
+class RaftTransport {
+ public:
+  RaftTransport(const StoreContext& context, SnapshotTransfer& snapshots, Membership& membership)
+      : context_(context), snapshots_(snapshots), membership_(membership) {}
+
+  void send(std::vector<Outgoing> messages);
+  void receive(NodeId from, const std::string& batch);
+  void ping_all();
+
+  const std::map<NodeId, Time>& last_heard() const { return last_heard_; }
+  std::vector<NodeId> silent() const;
+
+ private:
+  void on_missing_group(NodeId from, GroupId group);
+
+  const StoreContext& context_;
+  SnapshotTransfer& snapshots_;
+  Membership& membership_;
+  std::map<NodeId, Time> last_heard_;
+};
+
+}  // namespace patina::cluster

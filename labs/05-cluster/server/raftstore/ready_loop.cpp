@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <server/raftstore/ready_loop.hpp>
+
+#include <patina/timer.hpp>
+
+namespace patina::cluster {
+
+Task<void> ReadyLoop::run() {
+  while (!is_stopped_) {
+    co_await context_.work.wait();
+    context_.groups.turn();
+    pd_.look();
+    for (const auto& [group, replica] : replicas_.all()) after_turn(*replica);
+    if (context_.rows.changes() >= context_.config.flush_rows) context_.flusher.flush();
+  }
+}
+
+void ReadyLoop::apply(const Committed& committed) {
+  raft::Node* const node = context_.groups.find(committed.group);
+  Replica& replica = *replicas_.find(committed.group);
+  const raft::Index last = last_index(committed);
+  PATINA_ASSERT(committed.install == nullptr || replica.applied().index >= last,
+                "a region's rows are here before Raft hears of them");
+  for (const raft::Entry& entry : committed.entries)
+    splitter_.on_written(committed.group, entry.data.size());
+  for (ReplicaNote& child : replica.apply(committed.entries))
+    if (replicas_.find(child.region.group) == nullptr)
+      splitter_.create_child(std::move(child), replica.door().leads());
+  if (last != raft::Index{}) node->applied(last);
+  replica.door().on_reads(committed.reads);
+}
+
+void ReadyLoop::after_turn(Replica& replica) {
+  replica.door().look();
+  const GroupId group = replica.region().group;
+  if (replica.serves() || !replica.door().leads() || !starting_.insert(group).second) return;
+  context_.executor.spawn(start_leading(group, replica.door().glance().term)).detach();
+}
+
+Task<void> ReadyLoop::start_leading(GroupId group, raft::Term term) {
+  Result<mvcc::Timestamp, mvcc::Unreachable> now = co_await context_.client.timestamp();
+  starting_.erase(group);
+  if (now.has_value()) {
+    context_.store.newest_read = std::max(context_.store.newest_read, now.value());
+    if (Replica* const here = replicas_.find(group)) here->refreshed(term);
+    co_await replicas_.report(group);
+  }
+  context_.work.set();
+}
+
+Task<void> ReadyLoop::hand_over() {
+  for (int tries = 0; tries < 20 && context_.config.nodes.size() > 1 && leads_any(); ++tries) {
+    for (const auto& [group, node] : context_.groups.all()) transfer_leader(group, node->status());
+    context_.work.set();
+    co_await sleep_for(context_.config.tick);
+  }
+  static_cast<void>(co_await context_.flusher.flushed());
+}
+
+bool ReadyLoop::leads_any() const {
+  for (const auto& [group, node] : context_.groups.all())
+    if (node->glance().role == raft::Role::leader) return true;
+  return false;
+}
+
+// To the voter with the longest log.
+void ReadyLoop::transfer_leader(GroupId group, const raft::Status& status) {
+  if (status.role != raft::Role::leader || status.peers.empty()) return;
+  const auto fitness = [&status](const raft::PeerStatus& peer) {
+    return std::pair(status.configuration.is_voter(peer.id), peer.match_index);
+  };
+  const auto best =
+      std::max_element(status.peers.begin(), status.peers.end(),
+                       [&](const auto& a, const auto& b) { return fitness(a) < fitness(b); });
+  Replica* const replica = replicas_.find(group);
+  (replica != nullptr ? replica->door() : pd_).hand_over(best->id);
+}
+
+}  // namespace patina::cluster

@@ -1,0 +1,189 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <server/raftstore/replica.hpp>
+
+#include <patina/cluster/regions.hpp>
+#include <patina/mvcc/execute.hpp>
+#include <patina/mvcc/safepoint.hpp>
+#include <server/raftstore/key_span.hpp>
+
+namespace patina::cluster {
+
+void NodeStore::take_safepoint(storage::Batch& batch) {
+  const std::optional<mvcc::Timestamp> brought = mvcc::safepoint_in(batch);
+  if (!brought) return;
+  safepoint = std::max(safepoint, *brought);
+  mvcc::keep_safepoint(batch, safepoint);
+}
+
+Replica::Replica(ReplicaNote note, NodeStore& store, Groups& groups, Signal& work)
+    : region_(std::move(note.region)),
+      applied_(note.applied),
+      members_(std::move(note.members)),
+      store_(store),
+      door_(groups, region_.group, work) {
+  door_.on_applied(applied_.index);
+}
+
+bool Replica::serves() const { return door_.leads() && refreshed_ == door_.glance().term; }
+
+Task<Reply> Replica::ask(AskRegion question) {
+  if (auto trouble = why_not(question.epoch, span_of(question.request)))
+    co_return std::move(*trouble);
+  store_.safepoint = std::max(store_.safepoint, mvcc::safepoint_of(question.request));
+  if (const auto why = mvcc::refusal(question.request, store_.safepoint)) co_return failed(*why);
+  const mvcc::Timestamp at = mvcc::timestamp_of(question.request);
+  store_.newest_read = std::max(store_.newest_read, at);
+  Computed computed = compute(question);
+  if (computed.trouble) co_return std::move(*computed.trouble);
+  if (computed.depends_on) {
+    const Fate fate = co_await door_.applied(*computed.depends_on);
+    if (fate == Fate::refused) co_return changed();
+    if (fate == Fate::lost) co_return trouble(Trouble::Kind::lost);
+  }
+  if (!computed.has_proposed) {
+    const bool is_leader = co_await door_.confirmed();
+    if (!is_leader) co_return door_.why_not();
+  }
+  co_return std::move(computed.answer);
+}
+
+Task<Reply> Replica::split(SplitRegion question, GroupId right) {
+  if (auto trouble = why_not(question.epoch, only(question.at))) co_return std::move(*trouble);
+  if (!divide(region_, question.at, right)) co_return std::vector<Region>{region_};
+  const Command command{region_.epoch, Divide{question.at, right}};
+  const Result<Place, Trouble> place = door_.propose(encode(command));
+  if (!place.has_value()) co_return place.error();
+  const Fate fate = co_await door_.applied(place.value());
+  if (fate != Fate::done) co_return fate == Fate::lost ? trouble(Trouble::Kind::lost) : changed();
+  co_return std::vector<Region>{region_};
+}
+
+Task<Reply> Replica::read_point(AskReadPoint question) {
+  if (auto trouble = why_not(question.epoch, region_.keys)) co_return std::move(*trouble);
+  co_return co_await serve_read_index(*this, question.at);
+}
+
+std::optional<Trouble> Replica::refusal(const AskRegion& question) const {
+  auto trouble = cluster::refusal(region_, question.epoch, span_of(question.request));
+  if (trouble) return trouble;
+  if (auto why = mvcc::refusal(question.request, store_.safepoint)) return failed(*why);
+  return std::nullopt;
+}
+
+Reply Replica::read(const mvcc::Request& request) const {
+  const std::unique_ptr<storage::View> view = store_.engine.view();
+  mvcc::Done done = mvcc::execute(*view, request, store_.newest_read);
+  PATINA_ASSERT(done.batch.is_empty(), "a read writes nothing");
+  if (const auto failure = view->failure()) return failed(failure->what);
+  return std::move(done.answer);
+}
+
+std::vector<ReplicaNote> Replica::apply(const std::vector<raft::Entry>& entries) {
+  std::vector<ReplicaNote> born;
+  for (const raft::Entry& entry : entries) {
+    Fate fate = Fate::done;
+    if (entry.index > applied_.index) {
+      fate = apply(entry, born);
+      applied_ = {entry.index, entry.term};
+    }
+    proposed_.drop(entry.index);
+    door_.on_entry(entry, fate);
+  }
+  door_.on_applied(applied_.index);
+  return born;
+}
+
+void Replica::replace(ReplicaNote note) {
+  region_ = std::move(note.region);
+  applied_ = note.applied;
+  members_ = std::move(note.members);
+  proposed_.clear();
+  door_.on_applied(applied_.index);
+}
+
+std::string Replica::note() const { return note_of({region_, applied_, members_}); }
+
+Trouble Replica::trouble(Trouble::Kind kind) {
+  Trouble trouble;
+  trouble.kind = kind;
+  return trouble;
+}
+
+Trouble Replica::failed(std::string what) {
+  Trouble failed = trouble(Trouble::Kind::failed);
+  failed.what = std::move(what);
+  return failed;
+}
+
+Trouble Replica::changed() const {
+  Trouble trouble;
+  trouble.kind = Trouble::Kind::epoch_changed;
+  trouble.regions = {region_};
+  return trouble;
+}
+
+std::optional<Trouble> Replica::why_not(Epoch epoch, const KeyRange& keys) const {
+  if (!door_.leads()) return door_.why_not();
+  if (!serves()) return trouble(Trouble::Kind::not_ready);
+  return cluster::refusal(region_, epoch, keys);
+}
+
+void Replica::note_reader(mvcc::Timestamp at) {
+  store_.newest_read = std::max(store_.newest_read, at);
+}
+
+raft::Index Replica::committed() const { return door_.glance().commit; }
+
+raft::Index Replica::proposed() const { return door_.glance().last.index; }
+
+Replica::Computed Replica::compute(const AskRegion& question) {
+  Computed computed;
+  const raft::Term term = door_.glance().term;
+  if (proposed_term_ != term) {  // what an earlier term proposed is committed by now, or gone
+    proposed_.clear();
+    proposed_term_ = term;
+  }
+  const ProposedView view(store_.engine.view(), proposed_);
+  mvcc::Done done = mvcc::execute(view, question.request, store_.newest_read);
+  if (const auto failure = view.failure()) {
+    computed.trouble = failed(failure->what);
+    return computed;
+  }
+  computed.answer = std::move(done.answer);
+  if (view.saw() != raft::Index{}) computed.depends_on = Place{view.saw(), term};
+  if (done.batch.is_empty()) return computed;
+  const Command command{region_.epoch, WriteRows{std::move(done.batch)}};
+  Result<Place, Trouble> place = door_.propose(encode(command));
+  if (!place.has_value()) {
+    computed.trouble = std::move(place.error());
+    return computed;
+  }
+  proposed_.add(std::get<WriteRows>(command.what).batch, place.value().index);
+  computed.depends_on = place.value();
+  computed.has_proposed = true;
+  return computed;
+}
+
+Fate Replica::apply(const raft::Entry& entry, std::vector<ReplicaNote>& born) {
+  if (entry.kind == raft::EntryKind::configuration)
+    members_ = raft::Configuration::decode(entry.data).value();
+  if (entry.kind != raft::EntryKind::command) return Fate::done;
+  std::optional<Command> command = decode_command(entry.data);
+  PATINA_ASSERT(command, "what a leader has proposed can be read");
+  const Epoch epoch = region_.epoch;
+  Effect effect = cluster::apply(region_, std::move(*command));
+  if (effect.is_refused) return Fate::refused;
+  if (region_.epoch != epoch) proposed_.clear();  // all of it will be refused: it is no ground
+  if (!effect.batch.is_empty()) {
+    store_.take_safepoint(effect.batch);
+    const auto written = store_.engine.write(effect.batch);
+    PATINA_ASSERT(written.has_value(), "rows enter the memory of the engine");
+  }
+  if (effect.born)
+    born.push_back({std::move(*effect.born), {raft::Index{1}, raft::Term{1}}, members_});
+  return Fate::done;
+}
+
+}  // namespace patina::cluster
