@@ -47,7 +47,7 @@ std::string FleetStory::lost_write() {
 }
 
 std::string FleetStory::complaint() {
-  if (const std::string lost = lost_write(); !lost.empty()) return lost;
+  if (std::string lost = lost_write(); !lost.empty()) return lost;
   std::map<NodeId, std::size_t> leads;
   const patina::cluster::Picture picture = fleet.picture();
   for (const auto& node : picture.nodes)
