@@ -29,6 +29,7 @@ target_link_libraries(explorer_tests PRIVATE testkit_explore)
 file(GLOB tests CONFIGURE_DEPENDS "${folder}/sim/*.cpp")
 patina_own_tests(sim_tests ${tests})
 target_link_libraries(sim_tests PRIVATE testkit_03 testkit_isolation)
+set_target_properties(sim_tests PROPERTIES PATINA_IS_SIMULATED ON)
 
 # The parts of the testkit that include judged code, compiled against the reference: a unit for each room.
 function(patina_reference_testkit room)

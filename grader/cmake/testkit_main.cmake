@@ -30,5 +30,6 @@ function(patina_own_tests target)
   target_link_libraries(${target} PRIVATE catch_main patina_mode patina_strict Threads::Threads)
   # GCC takes an included source for a header, whose types must not be in an anonymous namespace.
   target_compile_options(${target} PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
+  target_link_options(${target} PRIVATE ${PATINA_FAST_LINK})
   set_target_properties(${target} PROPERTIES PATINA_IS_SELDOM_RUN ON)
 endfunction()
