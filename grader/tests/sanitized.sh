@@ -3,7 +3,7 @@
 # Copyright The Patina Authors
 
 # A sample of the reference under a sanitizer (asan or tsan), chosen by the commit. Under AddressSanitizer: the public
-# tests that are not simulated, of one task of lab 01 and one of labs 02 to 04. Under ThreadSanitizer, which sees
+# tests that are not simulated, of one task of lab 01 and one of lab 02 or 03. Under ThreadSanitizer, which sees
 # nothing in a single thread: the tests with real threads of two tasks of lab 02. ./test --full runs all tests
 # under both.
 set -eu
@@ -14,7 +14,7 @@ sanitizer=${1:?asan or tsan}
 case $sanitizer in
   asan)
     kind='"public".*"flavour": "(explore|plain|process|threads)"'
-    tasks=$(for labs in 1 '[2-4]'; do tasks_where "\"task\": \"$labs.\".*$kind" | pick 1; done) ;;
+    tasks=$(for labs in 1 '[23]'; do tasks_where "\"task\": \"$labs.\".*$kind" | pick 1; done) ;;
   tsan)
     kind='"flavour": "threads"'
     tasks=$(tasks_where "\"task\": \"2.\".*$kind" | pick 2) ;;
