@@ -2,23 +2,33 @@
 # Copyright The Patina Authors
 
 # patina_05_<code>_demo, which `./grade demo` starts: the same program as the bench's and the package's, compiled
-# to be there soon. Only the code that a request passes is optimised, and nothing at link time.
+# to be there soon. It is two units, one for each of two cores, so that templates are instantiated twice and not
+# once a room. The hot unit holds the code that a request passes, and only this one is optimised.
+#
+# So two sources of one unit must not define the same name in the same namespace, even an anonymous one.
 set(demo patina_05_${code}_demo)
-patina_given_sources(hot 04-mvcc 05-cluster)
-list(APPEND hot ${units} ${prompt} "${page}")
+patina_given_sources(bodies 04-mvcc 05-cluster)
+set(hot ${prompt} ${bodies} ${units} "${page}")  # kv first: after <iomanip>, its `quoted` would be std's
 set(cold ${hot})
-set(is_cold "/(apps/(kv|patina/(cli|demo|status))|embedded|server/http)/[^/]+$")
-list(FILTER hot EXCLUDE REGEX "${is_cold}")
-list(FILTER cold INCLUDE REGEX "${is_cold}")
+foreach(seldom_run
+    "apps/(kv|patina/cli|patina/demo|patina/status)/[^/]*" "apps/patina/node/guards" "embedded/page"
+    "given/shell/words" "given/mvcc/(direct_store|store|hold_desk|locking|compiled_hold|compiled_collect)"
+    "server/http/[^/]*" "server/observability/(exposition|flame_graph|json|key_rows|log_line|rows_audit|text)"
+    "server/pd/(fleet|fleet_replica|replica_planner|zone_planner)" "server/node/bootstrap"
+    "server/client/(query|plan_cursor)" "server/raftstore/(answer_plan|evaluate_plan)"
+    "server/net/(authority|openssl)" "server/resp/client")
+  list(FILTER hot EXCLUDE REGEX "/${seldom_run}\\.cpp$")
+endforeach()
+list(REMOVE_ITEM cold ${hot})
 
-# Of an inline function that both parts have, a linker keeps the first copy. The cold part is an archive, so that
+# Of an inline function that both units have, a linker keeps the first copy. The cold unit is an archive, so that
 # it comes last.
 add_library(${demo}_cold STATIC EXCLUDE_FROM_ALL ${cold})
 target_link_libraries(${demo}_cold PUBLIC patina_05_${code} patina_app_needs Threads::Threads)
 add_executable(${demo} EXCLUDE_FROM_ALL ${hot})
 target_link_libraries(${demo} PRIVATE ${demo}_cold)
 target_link_options(${demo} PRIVATE ${PATINA_FAST_LINK})
+target_compile_options(${demo}_cold PUBLIC $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)  # see given.cmake
+set_target_properties(${demo} ${demo}_cold PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)
 set_target_properties(${demo}_cold PROPERTIES PATINA_OPTIMISATION "-O0;-g0")
 set_target_properties(${demo} PROPERTIES PATINA_OPTIMISATION "-O1;-g0" RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/bin")
-patina_join_rooms(${demo}_cold)
-patina_join_rooms(${demo})

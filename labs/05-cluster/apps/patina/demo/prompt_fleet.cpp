@@ -21,7 +21,7 @@ using namespace std::chrono_literals;
 using cluster::Fleet;
 using cluster::NodeId;
 
-std::string cell(std::string text, std::size_t width) {
+std::string padded(std::string text, std::size_t width) {
   return text + std::string(width - std::min(width, text.size()), ' ');
 }
 
@@ -43,7 +43,7 @@ std::string row_of(const cluster::Picture& picture, const cluster::Limits& limit
     std::string how = leads > 0 ? ", leads " + std::to_string(leads) : "";
     if (node.silent >= limits.silent_after) how = ", silent";
     if (node.silent >= limits.dead_after) how = ", dead";
-    row += cell(std::to_string(replicas) + how, 12);
+    row += padded(std::to_string(replicas) + how, 12);
   }
   return row + std::to_string(whole) + " of " + std::to_string(picture.regions.size());
 }
@@ -69,7 +69,7 @@ void Prompt::lose(const Words& words) {
     std::string last;
     const auto show = [&](int seconds) {
       const std::string row = row_of(fleet.picture(), limits);
-      if (row != last) say("  " + cell(std::to_string(seconds) + " s", 7) + row);
+      if (row != last) say("  " + padded(std::to_string(seconds) + " s", 7) + row);
       last = row;
     };
     show(0);
