@@ -60,6 +60,8 @@ function(patina_optimise_across_units target)
     set(PATINA_HAS_LTO ${is_supported} CACHE INTERNAL "can the compiler and the linker optimise at link time?")
   endif()
   set_target_properties(${target} PROPERTIES INTERPROCEDURAL_OPTIMIZATION ${PATINA_HAS_LTO})
+  # GCC numbers the temporaries of a coroutine's frame anew in each unit, and then takes the frames for two types.
+  target_link_options(${target} PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-odr>)
 endfunction()
 
 function(patina_given target code)
