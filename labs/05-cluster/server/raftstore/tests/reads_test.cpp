@@ -44,7 +44,7 @@ TEST_CASE("A follower's read waits for a write under way, and not for the next h
       testkit::check(took < 50ms, "no read waits for a heartbeat");
       run.world().run_for(300ms);
     }
-    testkit::check(hunt.number.reads == 50, "every read is answered");
+    CHECK(hunt.number.reads == 50);  // every read is answered
     testkit::check(hunt.stale().empty(), "no read is stale");
   });
 }
