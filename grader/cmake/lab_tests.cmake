@@ -48,8 +48,6 @@ function(patina_lab_tests name id)
         target_sources(${target} PRIVATE ${units})
       endif()
       target_link_libraries(${target} PRIVATE patina_${id}_${tree}_on_${tree} ${libraries} Threads::Threads)
-      # GCC collects its garbage from 128 MB on, which takes an eighth of a large unit's time.
-      target_compile_options(${target} PRIVATE $<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=655360>)
       if(flavour STREQUAL "compile")
         target_compile_definitions(${target} PRIVATE PATINA_TWIN)
       elseif(flavour STREQUAL "sim")

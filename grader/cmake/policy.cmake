@@ -20,6 +20,9 @@ if(PATINA_CCACHE)
   set(PATINA_GIVEN_LAUNCHER "${cached};CCACHE_BASEDIR=${CMAKE_SOURCE_DIR};${PATINA_CCACHE}")
 endif()
 
+# GCC collects its garbage from 128 MB on, which takes an eighth of a large unit's time.
+add_compile_options($<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=655360>)
+
 # mold links a test program in a fifth of the time. GCC knows it since 12.1.
 find_program(PATINA_MOLD mold)
 if(PATINA_MOLD AND (NOT CMAKE_CXX_COMPILER_ID STREQUAL "GNU" OR CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 12.1))

@@ -46,7 +46,7 @@ endif()
 
 #     name              runs          command
 stage(build             ${always}     "${CMAKE_COMMAND}" --build "${CMAKE_BINARY_DIR}" --target everyday grader grader_tests)
-stage(solution          default,full  "${grader}" run --tree solutions)
+stage(solution          default,full  sh "${scripts}/solution.sh")
 stage(build-tests       default,full  sh "${scripts}/own_tests.sh" --build testkit_tests explorer_tests sim_tests given_tests patina_05_solutions_on_solutions_app_patina)
 
 set(side_by_side ON)

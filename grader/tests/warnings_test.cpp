@@ -51,7 +51,10 @@ std::vector<Compiled> units_of(const Course& course) {
           return one->flavour == flavour && !one->is_hidden;
         });
         if (test == tests.end()) continue;
-        CompileCommand command = read_recipe(root, Sanitize::none, lab, Tree::labs, flavour).compile;
+        const Recipe recipe = read_recipe(root, Sanitize::none, lab, Tree::labs, flavour);
+        CompileCommand command = recipe.compile;
+        for (const std::string& header : recipe.prelude)
+          command.arguments.insert(command.arguments.end(), {"-include", header});
         for (const fs::path& unit : units_of(course, task, flavour))
           units.push_back({unit, command, {}});
       }

@@ -144,9 +144,9 @@ BuildResult build_in(const fs::path& root, std::string_view mode,
 
 Built BuildFolder::build_together(const std::vector<std::string>& targets, int jobs,
                                   const Progress& progress) const {
-  const os::Completed done =
-      os::run_process({build_arguments(path, targets, jobs), root,
-                       build_environment(root, !sandbox.empty()), NinjaProgress(progress), sandbox});
+  const std::vector<std::string> environment = build_environment(root, !sandbox.empty());
+  const os::Completed done = os::run_process(
+      {build_arguments(path, targets, jobs), root, environment, NinjaProgress(progress), sandbox});
   if (done.status == 0) return {true, {}, "", ""};
   return {false, {}, done.output, trouble_of_build(root, done.output, sandbox)};
 }

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The build folder of one mode, and what CMake builds in it: libraries, apps and benches. The grader
-// compiles test programs itself (test_programs.hpp).
+// The build folder of one mode, and what CMake builds in it: libraries, apps and benches. The
+// grader compiles test programs itself (test_programs.hpp).
 //
 // Interface:
 //   program_name(lab, test, code)     "patina_01_labs_on_labs_1a_public_plain"
