@@ -119,10 +119,10 @@ TEST_CASE("One test compiles its own file, and an edit compiles only what includ
   CHECK(course.run({"1a.01"}) == 1);
   CHECK(course.compiled == 2);  // with the given source that no edit will touch
   CHECK(course.run({"1a.01", "1a.02", "1a.03"}) == 13);
-  CHECK(course.compiled == 2);  // the other two tests joined, and the other given source
+  CHECK(course.compiled == 3);  // the other two tests; the other given source, and its includes
   course.folder.write(learners_file, value_header("2"));
   CHECK(course.run({"1a.01", "1a.02", "1a.03"}) == 16);
-  CHECK(course.compiled == 2);
+  CHECK(course.compiled == 3);
   CHECK(course.run({"1a.03"}) == 16);  // the whole task's program is there
   CHECK(course.compiled == 0);
 }
@@ -169,8 +169,10 @@ TEST_CASE("Sources that can't be joined are compiled one by one") {
 TEST_CASE("A learner's function that lacks inline is found in its own task") {
   LittleCourse course;
   course.folder.write(learners_file, "#pragma once\nint value() { return 1; }\n");
-  CHECK(course.run({"1a.01"}) == not_built);
-  CHECK(has(course.result.programs.at("1a.01").output, "multiple definition of"));
+  for (const std::string id : {"1a.01", "1a.02"}) {  // seen by the test; by given code alone
+    CHECK(course.run({id}) == not_built);
+    CHECK(has(course.result.programs.at(id).output, "multiple definition of"));
+  }
 }
 
 TEST_CASE("A variant's given code is compiled with the variant") {

@@ -138,7 +138,8 @@ bool TestPrograms::sort_out_failures(Draft& draft) {
     bool is_whole = true;
     for (const Unit& unit : draft.units) {
       const Artifact& object = objects_.at(unit.key);
-      if (object.is_ok || (unit.kind != UnitKind::tests) != is_given) continue;
+      if (object.is_ok || unit.kind == UnitKind::includes) continue;
+      if ((unit.kind != UnitKind::tests) != is_given) continue;
       is_whole = false;
       const SourceFile* const first = unit.files.front();
       drafter_.join_less(unit);
@@ -169,6 +170,7 @@ void TestPrograms::link(Draft& draft) {
   std::vector<std::string> archived;
   std::vector<const Unit*> edited;
   for (const Unit& unit : draft.units) {
+    if (!objects_.at(unit.key).is_ok) continue;  // the includes alone, which nobody needs
     (unit.kind == UnitKind::added ? archived : objects).push_back(objects_.at(unit.key).file);
     if (unit.sees_task && unit.kind == UnitKind::tests) edited.push_back(&unit);
   }
@@ -193,6 +195,7 @@ void TestPrograms::conclude(Draft& draft, std::list<Draft>& again) {
       built.is_ok = true;
       built.program = draft.program.file;
       for (const Unit& unit : draft.units) {
+        if (unit.kind == UnitKind::includes) continue;
         const bool is_judged = unit.kind != UnitKind::given || unit.sees_task;
         (is_judged ? built.judged_objects : built.other_objects)
             .push_back(objects_.at(unit.key).file);

@@ -254,6 +254,12 @@ std::vector<Unit> UnitPlanner::plan(Flavour flavour, const SourceList& tests,
     given = given_for(flavour, tests);
   for (SourceList& files : join(UnitKind::given, flavour, given, joining))
     units.push_back(unit_of(UnitKind::given, flavour, std::move(files)));
+  // Where only given code includes a learner's header, a second unit shows a missing `inline`.
+  std::erase_if(given, [&](const SourceFile* file) {
+    return !sees_task(flavour, *file) || std::count(subjects_.begin(), subjects_.end(), file) > 0;
+  });
+  if (!given.empty() && code_ != Code::solutions_on_solutions)
+    units.push_back(unit_of(UnitKind::includes, flavour, given));
   for (const SourceFile* file : added_) units.push_back(unit_of(UnitKind::added, flavour, {file}));
   return units;
 }
