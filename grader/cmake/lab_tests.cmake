@@ -46,6 +46,8 @@ function(patina_lab_tests name id)
       add_library(${target} OBJECT EXCLUDE_FROM_ALL "${PATINA_TESTKIT}/pch.cpp")
       if(tree STREQUAL "labs")
         target_sources(${target} PRIVATE ${units})
+      elseif(id STRGREATER_EQUAL "04" AND NOT flavour STREQUAL "sim")  # a whole lab links whole rooms of the testkit
+        list(PREPEND libraries testkit_isolation testkit_sim)
       endif()
       target_link_libraries(${target} PRIVATE patina_${id}_${tree}_on_${tree} ${libraries} Threads::Threads)
       if(flavour STREQUAL "compile")
