@@ -75,7 +75,7 @@ Task<void> compare(Member& member, Notes& notes, Random random) {
   }
 }
 
-Task<void> split_at(Member& member, std::string key, bool& is_done) {
+Task<void> split_on(Member& member, std::string key, bool& is_done) {
   while (!is_done) {
     const auto regions = co_await member.node()->service().split(key);
     is_done = regions.has_value();
@@ -104,7 +104,7 @@ TEST_CASE(
       const std::string key = order_key(number);
       step("split at " + key);
       bool is_split = false;
-      nodes.act(NodeId{1}, [&](Member& member) { member.run(split_at(member, key, is_split)); });
+      nodes.act(NodeId{1}, [&](Member& member) { member.run(split_on(member, key, is_split)); });
       run.world().run_for(2s);
       testkit::check(is_split, "a region splits within two seconds");
     }
