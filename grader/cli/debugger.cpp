@@ -23,7 +23,7 @@ void start_debugger(Context& context, const Request& request, const TestResult& 
   const DebugPlan plan = plan_debug(course.root, *source, result);
   const Code code = code_for(request, course.task_of(test));
   const std::string target = program_name(course.lab_of(course.task_of(test)), test, code);
-  const auto program = build_folder(course.root, request.sanitize) / "bin" / target;
+  const auto program = build_folder(course.root, request.sanitize) / "bin/debug" / target;
   const std::vector<std::string> command = debug_command(plan, program, test.id);
   fmt::print("{}\n", plan.sentence);
   if (only_prints || !context.is_interactive()) {

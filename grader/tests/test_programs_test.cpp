@@ -85,8 +85,7 @@ class LittleCourse {
     std::vector<WantedTest> wanted;
     wanted.reserve(ids.size());
     for (const std::string& id : ids)
-      wanted.push_back(
-          {course_.test(id), variant.empty() ? Code::labs_on_labs : Code::solutions_on_solutions});
+      wanted.push_back({course_.test(id), variant.empty() ? code : Code::solutions_on_solutions});
     TestBuild options;
     options.variant = variant;
     const std::size_t before = objects();
@@ -103,6 +102,7 @@ class LittleCourse {
   }
 
   TempFolder folder;
+  Code code = Code::labs_on_labs;
   BuildResult result;
   std::size_t compiled = 0;  // by the last run
 
@@ -173,6 +173,21 @@ TEST_CASE("A learner's function that lacks inline is found in its own task") {
     CHECK(course.run({id}) == not_built);
     CHECK(has(course.result.programs.at(id).output, "multiple definition of"));
   }
+  CHECK(course.run({"1a.03", "1a.01", "1a.02"}) == 10);  // it includes no such header
+}
+
+TEST_CASE("A learner's own source sees the same earlier tasks as the tests do") {
+  LittleCourse course;
+  course.code = Code::labs_on_auto;
+  course.folder.write("build/plain/overlay/01-a/1a/patina/earlier.hpp",
+                      "inline int earlier() { return 9; }\n");
+  course.folder.write("labs/01-a/src/patina/earlier.hpp", "int earlier();\n");
+  course.folder.write("labs/01-a/src/patina/earlier.cpp",  // fits the learner's header alone
+                      "#include <patina/earlier.hpp>\nint earlier() { return 5; }\n");
+  course.folder.write(learners_file, "#pragma once\nint value();\n");
+  course.folder.write("labs/01-a/src/patina/value.cpp",
+                      "#include <patina/earlier.hpp>\nint value() { return earlier(); }\n");
+  CHECK(course.run({"1a.01"}) == 9);
 }
 
 TEST_CASE("A variant's given code is compiled with the variant") {

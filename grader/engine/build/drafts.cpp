@@ -38,6 +38,7 @@ std::list<Draft> Drafter::draft(const std::vector<WantedTest>& tests) {
     const Test& test = *wanted.test;
     const SourceFile* const file = file_of_[test.id];
     if (file == nullptr) continue;
+    wanted_.insert(file);
     const Task& task = course_.task_of(test);
     const Lab& lab = course_.lab_of(task);
     const bool is_whole = wanted.code == Code::solutions_on_solutions && !is_one_task;

@@ -49,6 +49,7 @@ class Drafter {
   void plan(Draft& draft);
   void join_less(const Unit& unit);
   const SourceFile* file_of(const Test& test) { return file_of_[test.id]; }
+  bool is_wanted(const SourceFile* file) const { return wanted_.contains(file); }
 
  private:
   void find_files(const std::vector<WantedTest>& tests);
@@ -62,6 +63,7 @@ class Drafter {
   std::map<std::pair<std::string, Code>, UnitPlanner> planners_;
   std::map<std::string, const SourceFile*> file_of_;  // by the test's id
   std::set<const SourceFile*> with_tests_;
+  std::set<const SourceFile*> wanted_;  // a draft may have more, if these were built already
   Joining joining_;
 };
 

@@ -142,6 +142,7 @@ bool TestPrograms::sort_out_failures(Draft& draft) {
       if ((unit.kind != UnitKind::tests) != is_given) continue;
       is_whole = false;
       const SourceFile* const first = unit.files.front();
+      if (draft.planner->retry_without_overlay(draft.flavour, unit)) continue;
       drafter_.join_less(unit);
       if (unit.files.size() > 1) {
         if (!draft.is_learners && options_.variant.empty())  // ours should join: ./test looks here
@@ -201,9 +202,9 @@ void TestPrograms::conclude(Draft& draft, std::list<Draft>& again) {
             .push_back(objects_.at(unit.key).file);
         if (is_listed(unit.files, file)) built.command = store_.command_for(unit);
       }
-    } else if (draft.files.size() == 1 || has(draft.program.output, "multiple definition of")) {
+    } else if (draft.files.size() == 1) {
       fail(file, draft.program.output);
-    } else {  // one file may use what is declared and not defined
+    } else if (drafter_.is_wanted(file)) {  // the fault may lie in what only some files use
       again.push_back(draft);
       again.back().files = {file};
     }
@@ -238,7 +239,7 @@ void TestPrograms::run_jobs(const std::vector<BuildJob>& jobs) {
 
 // bin/ has the newest program of each name, for a debugger and for people.
 void TestPrograms::point_to(const std::string& target, const fs::path& program) const {
-  const fs::path link = path_ / "bin" / target;
+  const fs::path link = path_ / (options_.wants_variables ? "bin/debug" : "bin") / target;
   std::error_code ignored;
   if (fs::read_symlink(link, ignored) == program) return;
   fs::create_directories(link.parent_path());

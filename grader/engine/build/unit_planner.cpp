@@ -212,10 +212,18 @@ Unit UnitPlanner::unit_of(UnitKind kind, Flavour flavour, SourceList files) {
   // Given code that no edit touches is compiled once, as simulated tests want it, for all flavours.
   if (kind == UnitKind::given && !is_edited && flavour != Flavour::explore) flavour = Flavour::sim;
   const bool has_prelude = is_edited && kind != UnitKind::added && flavour != Flavour::compile;
-  Unit unit = make_unit(kind, std::move(files), toolchain(flavour, kind != UnitKind::added),
+  const bool has_overlay = !without_overlay_.contains(files.front());
+  Unit unit = make_unit(kind, std::move(files), toolchain(flavour, has_overlay),
                         base_prelude(flavour), has_prelude ? &task_prelude(flavour) : nullptr);
   unit.sees_task = is_edited;
   return unit;
+}
+
+// It may belong to a task whose files the overlay takes from the reference.
+bool UnitPlanner::retry_without_overlay(Flavour flavour, const Unit& unit) {
+  if (unit.kind != UnitKind::added || unit.toolchain != &toolchain(flavour)) return false;
+  without_overlay_.insert(unit.files.front());
+  return true;
 }
 
 std::vector<SourceList> UnitPlanner::join(UnitKind kind, Flavour flavour, const SourceList& files,

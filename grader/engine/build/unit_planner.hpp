@@ -43,6 +43,8 @@ class UnitPlanner {
   SourceList given_for(Flavour flavour, const SourceList& tests, const SourceList& also = {});
   std::vector<Unit> plan(Flavour flavour, const SourceList& tests, const Joining& joining);
   Unit unit_of(UnitKind kind, Flavour flavour, SourceList files);
+  // For a learner's own source that has failed; returns whether the next plan has another try.
+  bool retry_without_overlay(Flavour flavour, const Unit& unit);
   SourceList files_in(const std::filesystem::path& folder);  // its .cpp files
   Toolchain& toolchain(Flavour flavour, bool has_overlay = true);
 
@@ -67,6 +69,7 @@ class UnitPlanner {
   SourceList given_;
   SourceList subjects_;  // part of every program that runs
   SourceList added_;
+  std::set<const SourceFile*> without_overlay_;
   std::set<std::string> edited_;  // the task's files, and those that the learner has added
   std::map<std::pair<Flavour, bool>, Toolchain> toolchains_;
   std::map<Flavour, Prelude> base_preludes_;

@@ -119,6 +119,12 @@ void blame_build(const Course& course, Tree tree, Program& program) {
       error = *unfinished;
     }
   }
+  if (has(error.sentence, "multiple definition of")) {
+    error.sentence = error.sentence.substr(0, error.sentence.find("; /"));  // an object's path
+    error.excerpt += say("engine.defined-twice") + "\n";
+  }
+  if (has(error.sentence, "undefined reference to"))
+    error.excerpt += say("engine.not-defined") + "\n";
   for (TestResult* result : program.results) {
     result->verdict = Verdict::build;
     result->message = say("engine.build", error.sentence);
