@@ -41,6 +41,7 @@ struct Built {
   CompileCommand command = {};                    // by which the test's file was compiled
   std::vector<std::string> judged_objects = {};  // tests, and given code that sees the task's files
   std::vector<std::string> other_objects = {};
+  std::vector<std::string> testkit_libraries = {};
 };
 
 struct BuildResult {

@@ -195,6 +195,9 @@ void TestPrograms::conclude(Draft& draft, std::list<Draft>& again) {
       Built& built = outcomes_[file];
       built.is_ok = true;
       built.program = draft.program.file;
+      for (const std::string& word : draft.units.front().toolchain->recipe.link)
+        if (has(fs::path(word).filename().string(), "testkit") || has(word, "/testkit_runner.dir/"))
+          built.testkit_libraries.push_back(word);
       for (const Unit& unit : draft.units) {
         if (unit.kind == UnitKind::includes) continue;
         const bool is_judged = unit.kind != UnitKind::given || unit.sees_task;

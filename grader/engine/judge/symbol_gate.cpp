@@ -71,22 +71,6 @@ std::string rule_of(char type, std::string_view name) {
   return is_foreign ? "foreign-symbol" : "";
 }
 
-// The testkit's parts for labs 04 and 05 are compiled with the learner's code, and define names of
-// the testkit. A second definition of such a name does not link, unless the first is inline: so the
-// name passes only where no object has it as a weak symbol.
-void excuse_given_symbols(std::vector<ForeignSymbol>& found, std::string_view whole_listing) {
-  std::erase_if(found, [&](const ForeignSymbol& symbol) {
-    std::string_view name = symbol.name;
-    for (const std::string_view start : {"_Z", "N", "K"})
-      if (name.starts_with(start)) name.remove_prefix(start.size());
-    const auto is_inline = [&](const char* type) {
-      return has(whole_listing, type + symbol.name + "\n");
-    };
-    return (name.starts_with("7testkit4mvcc") || name.starts_with("7testkit7cluster")) &&
-           !is_inline(" W ") && !is_inline(" V ") && !is_inline(" u ");
-  });
-}
-
 GateFinding finding_for(const Course& course, const ForeignSymbol& symbol) {
   GateFinding finding{symbol.rule, "", symbol.line, symbol.name};
   const fs::path file = fs::path(symbol.file).lexically_relative(course.root);
@@ -127,6 +111,19 @@ std::vector<ForeignSymbol> foreign_symbols(std::string_view listing,
   return found;
 }
 
+void excuse_given_symbols(std::vector<ForeignSymbol>& found, std::string_view whole_listing) {
+  std::erase_if(found, [&](const ForeignSymbol& symbol) {
+    if (!symbol.name.starts_with("_ZN7testkit") && !symbol.name.starts_with("_ZNK7testkit"))
+      return false;
+    const std::string ending = " " + symbol.name + "\n";
+    int definitions = 0;
+    for (std::size_t at = whole_listing.find(ending, 1); at != std::string_view::npos;
+         at = whole_listing.find(ending, at + 1))
+      definitions += whole_listing[at - 1] == 'U' ? 0 : 1;
+    return definitions == 1;
+  });
+}
+
 void refuse_symbols(const Course& course, Program& program) {
   const Lab& lab = course.lab_of(course.task_of(*program.tests.front()));
   const std::vector<std::string>& objects = program.built.judged_objects;
@@ -135,10 +132,13 @@ void refuse_symbols(const Course& course, Program& program) {
     return os::run_process({words, course.root, {"LC_ALL=C"}, {}, program.sandbox});
   };
   const os::Completed listed = list({"nm", "--extern-only"}, objects);
-  const os::Completed others = program.built.other_objects.empty()
-                                   ? os::Completed{0, ""}
-                                   : list({"nm", "--extern-only"}, program.built.other_objects);
-  if (listed.status != 0 || others.status != 0 || objects.empty()) {  // so it is not run
+  const auto list_any = [&](const std::vector<std::string>& files) {
+    return files.empty() ? os::Completed{0, ""} : list({"nm", "--extern-only"}, files);
+  };
+  const os::Completed others = list_any(program.built.other_objects);
+  const os::Completed testkit = list_any(program.built.testkit_libraries);
+  if (listed.status != 0 || others.status != 0 || testkit.status != 0 || objects.empty()) {
+    // Nobody could look at it, so it is not run.
     program.built.is_ok = false;
     program.built.trouble = say("engine.not-run");
     program.built.output = listed.output;
@@ -146,7 +146,7 @@ void refuse_symbols(const Course& course, Program& program) {
   }
   const auto foreign_in = [&](const std::string& listing) {
     std::vector<ForeignSymbol> found = foreign_symbols(listing, lab.permits);
-    excuse_given_symbols(found, listed.output + others.output);
+    excuse_given_symbols(found, listed.output + others.output + testkit.output);
     return found;
   };
   // The rest of the given code calls the system and is the testkit, but may see earlier tasks.

@@ -35,6 +35,9 @@ struct ForeignSymbol {
 
 std::vector<ForeignSymbol> foreign_symbols(std::string_view listing,
                                            const std::vector<std::string>& permits = {});
+// The testkit's parts for labs 04 and 05 are compiled with the learner's code, and define names of
+// the testkit. Such a name passes if it replaces nothing: the program has no other definition.
+void excuse_given_symbols(std::vector<ForeignSymbol>& found, std::string_view whole_listing);
 void refuse_symbols(const Course& course, Program& program);
 
 }  // namespace grader
