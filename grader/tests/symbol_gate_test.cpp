@@ -6,6 +6,7 @@
 #include <catch2/catch.hpp>
 
 using grader::foreign_symbols;
+using grader::ForeignSymbol;
 
 namespace {
 
@@ -59,4 +60,20 @@ TEST_CASE("A foreign symbol is told with its place, where the compiler has kept 
   REQUIRE(found.size() == 1);
   CHECK(found[0].file == "/course/labs/01-ownership/src/box.hpp");
   CHECK(found[0].line == 12);
+}
+
+TEST_CASE("A name of the testkit passes only where it replaces no other definition") {
+  const std::string judged =
+      "0000000000000000 T _ZN7testkit7subject5beginEv\n"
+      "0000000000000010 T _ZN7testkit4stepEv\n"
+      "0000000000000020 T _ZN7testkit4mvcc5checkEv\n";
+  const std::string rest =
+      "                 U _ZN7testkit7subject5beginEv\n"
+      "0000000000000000 T _ZN7testkit4stepEv\n"
+      "0000000000000000 W _ZN7testkit4mvcc5checkEv\n";
+  std::vector<ForeignSymbol> found = foreign_symbols(judged);
+  excuse_given_symbols(found, judged + rest);
+  REQUIRE(found.size() == 2);
+  CHECK(found[0].name == "_ZN7testkit4stepEv");
+  CHECK(found[1].name == "_ZN7testkit4mvcc5checkEv");
 }
