@@ -4,6 +4,7 @@
 #include <grader/course/sha256.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/build/object_store.hpp>
+#include <grader/engine/build/strong_symbols.hpp>
 
 #include <fmt/format.h>
 #include <sys/stat.h>
@@ -264,6 +265,10 @@ Artifact ObjectStore::link(const std::string& name, const Recipe& recipe,
   if (done.status != 0) return {false, {}, done.output};
   store_entry(bench / "made", entry);
   return {true, entry, ""};
+}
+
+bool ObjectStore::defines_strong_symbol(const fs::path& object) const {
+  return lists_strong_symbol(run({"nm", "--extern-only", "--defined-only", object}).output);
 }
 
 // A proof that runs beside this grader holds no lock, but it is never in a sandbox.

@@ -46,11 +46,12 @@ class ObjectStore {
                 const std::vector<std::string>& objects,
                 const std::vector<std::string>& archived) const;
   CompileCommand command_for(const Unit& unit) const;
-  os::Completed run(const std::vector<std::string>& arguments) const;
+  bool defines_strong_symbol(const std::filesystem::path& object) const;
   void forget_unfinished() const;  // what a build left that was stopped; needs the folder's lock
   void trim() const;
 
  private:
+  os::Completed run(const std::vector<std::string>& arguments) const;
   std::filesystem::path entry_of(const Unit& unit) const;
   std::filesystem::path header_of(const Prelude& prelude) const;
 

@@ -29,18 +29,6 @@ std::size_t bytes_of_sources(const SourceList& files) {
   return bytes;
 }
 
-// In a listing of nm. What the files of a joined unit define themselves does not count.
-bool defines_strong_symbol(const std::string& listing) {
-  for (const char* type : {" T ", " D ", " B ", " R "}) {
-    for (std::size_t at = listing.find(type); at != std::string::npos;
-         at = listing.find(type, at + 1)) {
-      const std::string name = listing.substr(at, listing.find('\n', at) - at);
-      if (!has(name, "patina_unit_") && !has(name, "__odr_asan")) return true;
-    }
-  }
-  return false;
-}
-
 class TestPrograms {
  public:
   TestPrograms(const Course& course, const TestBuild& options, const Progress& progress,
@@ -176,10 +164,7 @@ void TestPrograms::link(Draft& draft) {
     if (unit.sees_task && unit.kind == UnitKind::tests) edited.push_back(&unit);
   }
   if (draft.is_learners && draft.has_several_files && edited.size() == 1 &&
-      defines_strong_symbol(
-          store_
-              .run({"nm", "--extern-only", "--defined-only", objects_.at(edited.front()->key).file})
-              .output)) {
+      store_.defines_strong_symbol(objects_.at(edited.front()->key).file)) {
     Unit second = *edited.front();
     second.kind = UnitKind::includes;
     second.key += "-includes";
