@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <server/client/open_transactions.hpp>
+
+#include <algorithm>
+#include <utility>
+
+namespace patina::cluster {
+
+void OpenTransactions::on_timestamp(mvcc::Timestamp given) { latest_ = std::max(latest_, given); }
+
+OpenTransaction* OpenTransactions::find(mvcc::Timestamp start) const {
+  for (auto [each, end] = entries_.equal_range(start); each != end; ++each)
+    if (each->second->has_begun_) return each->second;
+  return nullptr;
+}
+
+std::optional<mvcc::Timestamp> OpenTransactions::oldest() const {
+  for (const auto& [start, entry] : entries_)
+    if (!entry->is_too_old()) return start;
+  return std::nullopt;
+}
+
+// The key is odd, and a start timestamp is even, so find() does not walk over these entries.
+OpenTransaction::OpenTransaction(OpenTransactions& all)
+    : all_(all),
+      entry_(all.entries_.emplace(mvcc::computed_after(all.latest_), this)),
+      opened_(all.driver_.now()) {}
+
+OpenTransaction::~OpenTransaction() { all_.entries_.erase(entry_); }
+
+void OpenTransaction::begun(mvcc::Timestamp start) {
+  auto node = all_.entries_.extract(entry_);
+  node.key() = start;
+  entry_ = all_.entries_.insert(std::move(node));
+  has_begun_ = true;
+  scan_bytes = 0;
+  has_met_other = false;
+  error.clear();
+  is_error_final = false;
+}
+
+bool OpenTransaction::is_too_old() const {
+  return all_.driver_.now() - opened_ >= transaction_age_max;
+}
+
+}  // namespace patina::cluster

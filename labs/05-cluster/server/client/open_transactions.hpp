@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// OpenTransactions: the transactions that run on this node, by their start timestamps.
+//
+// A Transaction (4e) sends requests and knows nothing else of the cluster. Whatever else a session
+// and the ClusterService have to tell each other about it passes through its entry here.
+//
+// Interface:
+//   OpenTransaction entry(open)   construct it before Transaction::begin
+//   entry.begun(start)            after each begin, so also after a retry; resets the results
+//   entry.is_too_old()            it has been open for transaction_age_max
+//   open.find(start)              the entry of a request's transaction; null if it has none
+//   open.oldest()                 no transaction that is open here starts before it
+//
+// Invariants: garbage collection stays before the start of each entry that is not too old, as long
+// as the placement driver can reach this node.
+// Lifetime: the OpenTransactions outlives its entries. Thread rule: the executor's thread.
+#pragma once
+
+#include <patina/async/driver.hpp>
+#include <patina/mvcc/timestamp.hpp>
+
+#include <chrono>
+#include <cstddef>
+#include <map>
+#include <optional>
+#include <string>
+
+namespace patina::cluster {
+
+inline constexpr std::chrono::minutes transaction_age_max{10};
+
+class OpenTransaction;
+
+class OpenTransactions {
+ public:
+  explicit OpenTransactions(Driver& driver) : driver_(driver) {}
+
+  void on_timestamp(mvcc::Timestamp given);  // later transactions start after it
+  [[nodiscard]] OpenTransaction* find(mvcc::Timestamp start) const;
+  [[nodiscard]] std::optional<mvcc::Timestamp> oldest() const;
+
+ private:
+  friend class OpenTransaction;
+  using Entries = std::multimap<mvcc::Timestamp, OpenTransaction*>;
+
+  Driver& driver_;
+  mvcc::Timestamp latest_;
+  Entries entries_;  // one that has not begun is under a lower bound of its start
+};
+
+class OpenTransaction {
+ public:
+  explicit OpenTransaction(OpenTransactions& all);
+  OpenTransaction(const OpenTransaction&) = delete;
+  OpenTransaction& operator=(const OpenTransaction&) = delete;
+  OpenTransaction(OpenTransaction&&) = delete;
+  OpenTransaction& operator=(OpenTransaction&&) = delete;
+  ~OpenTransaction();
+
+  void begun(mvcc::Timestamp start);
+  [[nodiscard]] bool is_too_old() const;
+
+  // The session sets these.
+  bool is_explicit = false;    // a client saw it begin, so it commits in real-time order
+  bool is_keys_only = false;   // its scans return empty values
+  std::size_t scan_bytes = 0;  // returned so far; the session resets it for each command
+
+  // The ClusterService sets these. A commit can end as a conflict only because an RPC failed.
+  bool has_met_other = false;  // a prewrite met another transaction's lock or commit
+  std::string error;           // why its latest failed RPC failed
+  bool is_error_final = false;
+
+ private:
+  friend class OpenTransactions;
+
+  OpenTransactions& all_;
+  OpenTransactions::Entries::iterator entry_;
+  Time opened_;
+  bool has_begun_ = false;
+};
+
+}  // namespace patina::cluster

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// The limits in bytes on a transaction, and on the RPCs that it is cut into.
+//
+// Interface:
+//   write_cost(key, value, primary)   what one write counts toward these limits
+//   transaction_bytes_max             of all writes of a transaction; a session refuses more
+//   RpcLimits                         one RPC, one Raft entry, one page. Tests make them small
+// Thread rule: value types.
+#pragma once
+
+#include <cstddef>
+
+namespace patina::cluster {
+
+inline constexpr std::size_t transaction_bytes_max = std::size_t{24} << 20;
+
+// Each lock repeats the primary key, and each row has its own overhead.
+constexpr std::size_t write_cost(std::size_t key_bytes, std::size_t value_bytes,
+                                 std::size_t primary_bytes) {
+  return key_bytes + value_bytes + primary_bytes + 48;
+}
+
+struct RpcLimits {
+  // A batch of writes, and a page of a scan or a snapshot, ends with the row that reaches these.
+  std::size_t batch_bytes = std::size_t{1} << 20;
+  std::size_t batch_rows = 2048;
+  // No Raft entry and no RPC is larger. A batch with one value of 4 MiB fits.
+  std::size_t message_bytes = std::size_t{8} << 20;
+  // What the scans of one command may return.
+  std::size_t scan_bytes = std::size_t{24} << 20;
+};
+
+}  // namespace patina::cluster
