@@ -43,7 +43,9 @@ bool SqliteConnection::is_ok(int code, const char* what) {
   if (vfs_ != nullptr) vfs_->throw_on();
   if (code == SQLITE_ROW || code == SQLITE_DONE || code == SQLITE_OK) [[likely]]
     return true;
-  if (!failure_) fail(what, reason_of(code), (code & 255) == SQLITE_FULL);
+  if (failure_) return false;
+  fail(what, reason_of(code), (code & 255) == SQLITE_FULL);
+  failure_->is_damaged = (code & 255) == SQLITE_CORRUPT || (code & 255) == SQLITE_NOTADB;
   return false;
 }
 

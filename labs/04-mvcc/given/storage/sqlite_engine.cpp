@@ -19,12 +19,21 @@ std::unique_ptr<View> SqliteEngine::view() const {
 }
 
 Result<void, EngineError> SqliteEngine::write(const Batch& batch, const Notes& notes) {
-  const std::size_t statements = batch.changes().size() + notes.size();
+  return write(batch, notes, {});
+}
+
+Result<void, EngineError> SqliteEngine::write(const Batch& batch, const Notes& notes,
+                                              const std::vector<Ingest>& ingests) {
   // One statement is a transaction by itself.
-  if (statements > 1) writer_.finish(begin_.get(), writing);
+  const bool has_many = batch.changes().size() + notes.size() > 1 || !ingests.empty();
+  if (has_many) writer_.finish(begin_.get(), writing);
   for (const Change& change : batch.changes()) make(change);
+  for (const Ingest& ingest : ingests) {
+    erase_range(ingest);
+    if (ingest.next_page) write_pages(ingest);
+  }
   for (const auto& [name, value] : notes) keep(name, value);
-  if (statements > 1) writer_.finish(commit_.get(), writing);
+  if (has_many) writer_.finish(commit_.get(), writing);
   return outcome();
 }
 
@@ -92,6 +101,29 @@ void SqliteEngine::make(const Change& change) {
   bind_bytes(statement, 1, change.key);
   if (change.value) bind_bytes(statement, 2, *change.value);
   writer_.finish(statement, writing);
+}
+
+void SqliteEngine::erase_range(const Ingest& ingest) {
+  const std::string range = ingest.end ? " WHERE k >= ?1 AND k < ?2" : " WHERE k >= ?1";
+  for (const Family family : families) {
+    const Statement statement = writer_.prepare("DELETE FROM " + table_of(family) + range);
+    if (statement == nullptr) return;
+    bind_bytes(statement.get(), 1, ingest.begin);
+    if (ingest.end) bind_bytes(statement.get(), 2, *ingest.end);
+    writer_.finish(statement.get(), writing);
+  }
+}
+
+void SqliteEngine::write_pages(const Ingest& ingest) {
+  while (!writer_.failure()) {
+    const Result<std::optional<Batch>, EngineError> page = ingest.next_page();
+    if (!page) {
+      writer_.run("ROLLBACK", writing);
+      return writer_.fail(page.error());
+    }
+    if (!page->has_value()) return;
+    for (const Change& change : (*page)->changes()) make(change);
+  }
 }
 
 void SqliteEngine::keep(const std::string& name, const std::string& value) {

@@ -41,6 +41,9 @@ namespace patina::storage {
 struct EngineError {
   std::string what;      // a sentence: what was tried, and what came back
   bool is_full = false;  // the disk, which somebody can do something about
+  // The bytes on the disk are wrong: a checksum does not match, or the file is corrupt or cut
+  // short. Not an I/O error, and not a file that is foreign, newer or in use.
+  bool is_damaged = false;
 };
 
 class Cursor {

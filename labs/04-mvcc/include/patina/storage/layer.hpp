@@ -11,6 +11,7 @@
 //   LayerCursor(layer, family, at)         the same, in order
 //   layer.batch(), notes()                 all of it, to be written below; rows ascend by key
 //   layer.changes()                        how many were made
+//   layer.bytes()                          their keys and values, and what a row costs in memory
 //
 // Invariants: a version that a View shows is never changed and never moves, so a cursor may go on
 // while others write. A version that no View shows is replaced in place.
@@ -60,6 +61,8 @@ class Layer {
   const Rows& rows(Family family) const { return rows_[index(family)]; }
   const Notes& notes() const { return notes_; }
   std::size_t changes() const { return changes_; }
+  // Overwritten values count too: the log that made them durable holds them until the flush.
+  std::size_t bytes() const { return bytes_; }
 
  private:
   static std::size_t index(Family family) { return static_cast<std::size_t>(family); }
@@ -67,6 +70,7 @@ class Layer {
   std::array<Rows, std::size(families)> rows_;
   Notes notes_;
   std::size_t changes_ = 0;
+  std::size_t bytes_ = 0;
 };
 
 // Not a Cursor: an erased row has no value, and whoever merges must hear of it.

@@ -9,6 +9,7 @@
 //   engine.view(), write(batch)        as engine.hpp says, but nothing becomes durable here
 //   engine.write(batch, notes)         notes go below with their batch
 //   engine.changes()                   since the last freeze(): is it time for the next?
+//   engine.bytes(), frozen_bytes()     the same in bytes (layer.hpp), and of the frozen layer
 //   auto layer = engine.freeze()       what is to be written below, while new rows come
 //   below.write(layer->batch(), layer->notes())      elsewhere: on a thread, or later
 //   engine.flushed()                   it is written: the layer is not needed any more
@@ -49,6 +50,8 @@ class LayeredEngine final : public Engine {
   Result<void, EngineError> write(const Batch& batch, const Notes& notes);
 
   std::size_t changes() const { return active_->changes(); }
+  std::size_t bytes() const { return active_->bytes(); }
+  std::size_t frozen_bytes() const { return frozen_ != nullptr ? frozen_->bytes() : 0; }
   bool is_flushing() const { return frozen_ != nullptr; }
 
   std::shared_ptr<const Layer> freeze();

@@ -7,6 +7,7 @@
 //   SqliteEngine::open("shop.db")       a Result: the engine, or a sentence that says what to do
 //   engine.view(), engine.write(batch)  as engine.hpp says
 //   engine.write(batch, notes)          both in one transaction
+//   engine.write(batch, notes, ingests) the same, and whole ranges of keys are replaced
 //   engine.notes(prefix), note(name)    what was noted last
 //   engine.sync()                       all that was written is durable
 //   engine.checkpoint()                 moves what the log holds into the file
@@ -30,10 +31,13 @@
 #include <patina/storage/sqlite_view.hpp>
 
 #include <array>
+#include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 namespace patina::storage {
 
@@ -42,6 +46,14 @@ struct SqliteOptions {
   int checkpoint_pages = 1000;  // of the log, after which a write makes a checkpoint; 0: never
   int cache_kib = 16 * 1024;    // at most, of each connection
   SqliteVfs* vfs = nullptr;     // without one, the file is the machine's
+};
+
+// Replaces the rows of all families whose keys are in [begin, end), a page at a time.
+struct Ingest {
+  std::string begin;
+  std::optional<std::string> end;  // none: up to the last row
+  // Gives the new rows, and then nothing. Without it the range is only deleted.
+  std::function<Result<std::optional<Batch>, EngineError>()> next_page;
 };
 
 class SqliteEngine final : public Engine {
@@ -53,6 +65,10 @@ class SqliteEngine final : public Engine {
 
   Result<void, EngineError> write(const Batch& batch) override { return write(batch, {}); }
   Result<void, EngineError> write(const Batch& batch, const Notes& notes);
+  // One transaction: the batch, each ingest in order, the notes. It holds one page and SQLite's
+  // cache in memory. An error of next_page() rolls all back, and is the engine's failure.
+  Result<void, EngineError> write(const Batch& batch, const Notes& notes,
+                                  const std::vector<Ingest>& ingests);
 
   // Those whose names begin with `prefix`.
   Result<Notes, EngineError> notes(std::string_view prefix = "") const;
@@ -74,6 +90,8 @@ class SqliteEngine final : public Engine {
   bool prepare();
 
   void make(const Change& change);
+  void erase_range(const Ingest& ingest);
+  void write_pages(const Ingest& ingest);
   void keep(const std::string& name, const std::string& value);
 
   Result<void, EngineError> outcome();
