@@ -40,6 +40,8 @@ std::vector<Look> looks_at(const IsolationHistory& history, Level level) {
   const bool has_timestamps = std::any_of(all.begin(), all.end(), [](const TransactionRecord& one) {
     return one.start_timestamp || one.commit_timestamp;
   });
+  const bool has_calls = std::any_of(
+      all.begin(), all.end(), [](const TransactionRecord& one) { return one.began.has_value(); });
   std::vector<Look> looks(3);
   looks[1].has_reads = looks[2].has_reads = looks[2].has_misses = true;
   const auto add = [&](bool Look::*what) {
@@ -49,9 +51,10 @@ std::vector<Look> looks_at(const IsolationHistory& history, Level level) {
   if (has_timestamps) add(&Look::has_timestamps);
   if (is_strict) add(&Look::has_times);
   looks.back().is_thorough = true;
-  if (!is_serial) return looks;
-  looks.push_back(looks.back());
-  looks.back().has_snapshots = false;
+  Look serial = looks.back();
+  serial.has_snapshots = false;
+  if (is_strict && has_calls) add(&Look::has_calls);
+  if (is_serial) looks.push_back(serial);
   return looks;
 }
 
@@ -65,6 +68,8 @@ std::optional<Violation> check_isolation(const IsolationHistory& history, Level 
   Look found_by;
   for (const Look& look : looks_at(history, level)) {
     if (!smallest.empty() && (smallest.size() <= 2 || !is_of_reads(look))) break;
+    if (look.has_calls)
+      if (std::optional<Violation> overlap = overlapping_writers(versions)) return overlap;
     std::vector<Step> steps = cycle(versions, look);
     if (steps.empty() || (!smallest.empty() && steps.size() >= smallest.size())) continue;
     smallest = std::move(steps);

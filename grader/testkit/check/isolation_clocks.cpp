@@ -157,4 +157,20 @@ void link_times(Links& links) {
   link_chain(links, std::move(marks), Because::time);
 }
 
+// A chain of its own: it orders snapshots before commits, and nothing else.
+void link_calls(Links& links) {
+  std::vector<Mark> marks;
+  for (std::uint32_t i = 0; i < links.transactions.size(); ++i) {
+    if (!links.versions.has_committed(i)) continue;
+    const TransactionRecord& record = links.transactions[i];
+    const bool is_writer = std::any_of(record.operations.begin(), record.operations.end(),
+                                       [](const Operation& one) { return one.is_write(); });
+    if (record.began)
+      marks.push_back({*record.began, false, links.graph.node(i, Point::snapshot), false, true});
+    if (record.committing && is_writer)
+      marks.push_back({*record.committing, false, links.graph.node(i, Point::commit), true, false});
+  }
+  link_chain(links, std::move(marks), Because::was_open);
+}
+
 }  // namespace testkit::isolation

@@ -32,7 +32,8 @@ enum class Because {
   is_older,       // ww: its commit timestamp is, and both wrote a key
   must_be_first,  // ww: both wrote a key, and it can't be the later one
   timestamps,     // these order all snapshots and commits
-  time            // it had committed when the other began
+  time,           // it had committed when the other began
+  was_open        // its BEGIN had returned when the other's COMMIT was sent
 };
 
 struct Reason {

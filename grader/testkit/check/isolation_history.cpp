@@ -47,6 +47,18 @@ void Transaction::get(std::string key, std::optional<Value> value) {
   if (value) record_->operations.back().values.push_back(*value);
 }
 
+void Transaction::began(std::uint64_t at) {
+  PATINA_ASSERT(at >= record_->begins, "BEGIN returns after it was sent");
+  record_->began = at;
+}
+
+void Transaction::committing(std::uint64_t at) {
+  PATINA_ASSERT(record_->ends == TransactionRecord::never,
+                "a transaction does nothing after its end");
+  PATINA_ASSERT(at >= record_->began.value_or(record_->begins), "COMMIT is sent after BEGIN");
+  record_->committing = at;
+}
+
 void Transaction::end(Outcome outcome, std::uint64_t at) {
   PATINA_ASSERT(record_->ends == TransactionRecord::never, "a transaction ends once");
   PATINA_ASSERT(at >= record_->begins, "a transaction ends after it began");
@@ -82,6 +94,8 @@ std::string words_of(const Operation& operation) {
 std::string words_of(const TransactionRecord& record) {
   std::string text = "T" + std::to_string(record.number) + ": client " +
                      std::to_string(record.client) + ", begun at " + std::to_string(record.begins);
+  if (record.began) text += ", BEGIN returned at " + std::to_string(*record.began);
+  if (record.committing) text += ", COMMIT sent at " + std::to_string(*record.committing);
   if (record.outcome == Outcome::undetermined) return text + ", outcome unknown to the client";
   text += record.outcome == Outcome::committed ? ", committed at " : ", aborted at ";
   text += std::to_string(record.ends);

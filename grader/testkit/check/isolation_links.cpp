@@ -100,6 +100,7 @@ std::vector<Step> cycle(const Versions& versions, const Look& look) {
   link_versions(links);
   if (look.has_timestamps) link_timestamps(links);
   if (look.has_times) link_times(links);
+  if (look.has_calls) link_calls(links);
   std::vector<Step> steps = links.graph.cycle();
   for (int i = 0; i < rounds_max && look.is_thorough && steps.empty() && settle(links); ++i)
     steps = links.graph.cycle();

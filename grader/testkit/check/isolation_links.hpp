@@ -10,6 +10,8 @@
 //   links.missed(a, b, key)   a took its snapshot before b committed, which wrote the key
 //   link_versions(links)      what reads show                              (isolation_links.cpp)
 //   link_timestamps, _times   what clocks show                             (isolation_clocks.cpp)
+//   link_calls(links)         what BEGIN and COMMIT show                   (isolation_clocks.cpp)
+//   overlapping_writers(...)  two open at once that both commit a key      (isolation_overlap.cpp)
 //   settle(links)             what follows from the links that there are   (isolation_settle.cpp)
 //   cycle(versions, look)     all of it: the smallest cycle that was found, if there is any
 //   tell(...)                 the violation that this cycle is             (isolation_tell.cpp)
@@ -31,6 +33,7 @@ struct Look {
   bool has_misses = false;    // and who didn't
   bool has_timestamps = false;
   bool has_times = false;
+  bool has_calls = false;    // when BEGIN returned and COMMIT was sent; only with snapshots
   bool is_thorough = false;  // what follows from all these counts too
 };
 
@@ -57,6 +60,8 @@ class Links {
 void link_versions(Links& links);
 void link_timestamps(Links& links);
 void link_times(Links& links);
+void link_calls(Links& links);
+std::optional<Violation> overlapping_writers(const Versions& versions);
 bool settle(Links& links);  // returns true iff there are new links; REQUIRES: there is no cycle
 
 std::vector<Step> cycle(const Versions& versions, const Look& look);

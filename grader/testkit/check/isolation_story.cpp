@@ -33,8 +33,10 @@ constexpr Naming namings[] = {
     {"txn.commit-after-start",
      "Early commit: a transaction's commit timestamp is not above its start timestamp"},
     {"txn.no-write-skew", "Write skew (G2): transactions miss each other's writes"},
+    {"txn.real-time-order",
+     "Real-time order: a transaction's snapshot holds a commit that was sent after its BEGIN"},
 };
-static_assert(std::size(namings) == static_cast<std::size_t>(Anomaly::write_skew) + 1);
+static_assert(std::size(namings) == static_cast<std::size_t>(Anomaly::real_time_order) + 1);
 
 }  // namespace
 

@@ -55,6 +55,7 @@ class Teller {
 
 Anomaly Teller::anomaly() const {
   if (!look_.has_snapshots) return Anomaly::write_skew;
+  if (look_.has_calls) return Anomaly::real_time_order;  // without them there was no cycle
   if (cycle_.size() == 1) return Anomaly::early_commit;
   const std::size_t misses = count(Because::missed);
   const bool has_reads = count(Because::was_read) > 0;
@@ -122,6 +123,8 @@ std::string Teller::fact(const Step& step) {
              " can't be the later one";
     case Because::timestamps:
       return "By their timestamps " + from + " comes before " + to;
+    case Because::was_open:
+      return from + "'s BEGIN had returned before " + to + " sent its COMMIT";
     case Because::time:
       break;
   }

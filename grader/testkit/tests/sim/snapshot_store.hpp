@@ -43,6 +43,8 @@ struct Shape {
   bool is_serial = false;        // for one client: its transactions end before the next begin
   bool is_serializable = false;  // a commit needs that nothing has changed that it read
   Fault fault = Fault::none;
+  bool has_calls = false;  // clients tell began() and committing()
+  bool is_lazy = false;    // a transaction takes its snapshot at its first operation
 };
 
 using Values = std::vector<Value>;
@@ -87,12 +89,14 @@ class Store {
     client = {history_.begin(number + 1, ++now_), ++now_, number % 2, 0, {}, {}};
     client.operations_left = 1 + static_cast<std::uint32_t>(random_.below(shape_.operations));
     if (shape_.has_timestamps) client.transaction->start_timestamp(client.start);
+    if (shape_.has_calls) client.transaction->began(++now_);
     ++busy_;
   }
 
   void go_on(Client& client) {
     if (client.operations_left == 0) return end(client);
     --client.operations_left;
+    if (shape_.is_lazy && client.reads.empty() && client.writes.empty()) client.start = ++now_;
     const auto key = static_cast<std::uint32_t>(random_.below(shape_.keys));
     const std::string name = key < 3 ? std::string(1, "xyz"[key]) : "k" + std::to_string(key);
     Values values = read(client, key);
@@ -134,6 +138,7 @@ class Store {
 
   void end(Client& client) {
     Transaction transaction = *client.transaction;
+    if (shape_.has_calls) transaction.committing(++now_);
     const std::uint64_t fate = random_.below(20);
     if (fate == 0) {
       transaction.abort(++now_);

@@ -48,7 +48,9 @@ inline constexpr std::size_t transactions_max = 100'000;
 inline constexpr std::size_t values_max = 50'000'000;  // written, and in all answers together
 
 // In a strict level a transaction that begins after another was told to have committed comes after
-// it: it sees what that one wrote, and all that it saw.
+// it: it sees what that one wrote, and all that it saw. Where a history tells began() and
+// committing(), real-time order holds the other way too: a transaction whose BEGIN returned before
+// another one's COMMIT was sent takes its snapshot before that commit.
 enum class Level { snapshot, strict_snapshot, serializable, strict_serializable };
 
 enum class Anomaly {
@@ -65,7 +67,8 @@ enum class Anomaly {
   long_fork,          // two readers see two writers in different orders
   stale_read,         // a snapshot that is older than it may be
   early_commit,       // a commit timestamp that is not above the start timestamp
-  write_skew          // G2; only the serializable levels forbid it
+  write_skew,         // G2; only the serializable levels forbid it
+  real_time_order     // a commit that takes effect before its COMMIT was sent
 };
 std::string_view rule_of(Anomaly anomaly);   // "txn.no-read-skew"
 std::string_view title_of(Anomaly anomaly);  // "Read skew (G-single): a transaction reads from ..."

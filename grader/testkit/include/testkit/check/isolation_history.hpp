@@ -12,6 +12,8 @@
 //   t.commit(at)                     the client was told that it has committed,
 //   t.abort(at)                        or that it has not and will not,
 //   t.lose(at)                         or never learned which: it may count either way
+//   t.began(at)                      of an explicit transaction: BEGIN has returned,
+//   t.committing(at)                   and COMMIT is about to be sent
 //   t.start_timestamp(7), t.commit_timestamp(9)   if the store tells them
 //
 // Operations stand in the order in which the client made them. A read is written down when it is
@@ -56,6 +58,8 @@ struct TransactionRecord {
   std::optional<std::uint64_t> start_timestamp;
   std::optional<std::uint64_t> commit_timestamp;
   std::vector<Operation> operations;
+  std::optional<std::uint64_t> began = {};       // its snapshot is taken by then
+  std::optional<std::uint64_t> committing = {};  // it has not committed before
 };
 
 // A client's hold on its transaction: small, to be copied and kept.
@@ -69,6 +73,8 @@ class Transaction {
   void put(std::string key, Value value);
   void get(std::string key, std::optional<Value> value);
 
+  void began(std::uint64_t at);
+  void committing(std::uint64_t at);
   void commit(std::uint64_t at) { end(Outcome::committed, at); }
   void abort(std::uint64_t at) { end(Outcome::aborted, at); }
   void lose(std::uint64_t at) { end(Outcome::undetermined, at); }
