@@ -58,10 +58,10 @@ void fuzz(std::string_view bytes) {
   }
   demand(!options.data.empty() && !options.peers.empty());  // they are required
   demand(options.replicas <= 7 && options.dead_after_s >= 5);
-  static_cast<void>(read_address(options.redis));
-  static_cast<void>(read_address(options.http));
+  static_cast<void>(is_address(options.redis));
+  static_cast<void>(is_address(options.http));
   const std::optional<Peers> peers = read_peers(options.peers);
   if (!peers) return;
   demand(peers->size() == options.peers.size());
-  for (const auto& [node, address] : *peers) demand(read_address(address).has_value());
+  for (const auto& [node, address] : *peers) demand(is_address(address));
 }

@@ -7,6 +7,7 @@
 #include <asio/post.hpp>
 #include <asio/write.hpp>
 
+#include <algorithm>
 #include <cstring>
 
 #include <netinet/in.h>
@@ -73,6 +74,7 @@ void AsioLink::drop_oldest() {
 // One copy of small frames costs less than a system call for each of them.
 void AsioLink::write() {
   if (!is_open_ || is_writing_) return;
+  if (out_.capacity() > kept_bytes_max) std::string().swap(out_);
   out_.clear();
   const bool may_speak = !tls || (tls->is_up() && is_trusted());
   while (may_speak && !queue_.empty() && out_.size() < write_at_once) {
@@ -101,9 +103,9 @@ void AsioLink::write() {
 
 void AsioLink::read() {
   if (begin_ == end_) begin_ = end_ = 0;
-  if (in_.size() - end_ < room) make_room();
+  make_room(standing == Standing::welcome ? room : hello_room);
   socket.async_read_some(
-      asio::buffer(in_.data() + end_, in_.size() - end_),
+      asio::buffer(in_.data() + end_, std::min(in_.size() - end_, 4 * room)),
       [self = shared_from_this()](const asio::error_code& error, std::size_t bytes) {
         if (error == asio::error::eof) return self->close("the other side has closed");
         if (error) return self->close(error.message());
@@ -141,18 +143,34 @@ void AsioLink::distrust(std::string why) {
 }
 
 // Grows with what has arrived, and never by what a size promises.
-void AsioLink::make_room() {
-  if (begin_ > 0) std::memmove(in_.data(), in_.data() + begin_, end_ - begin_);
-  end_ -= std::exchange(begin_, 0);
-  if (in_.size() - end_ < room) in_.resize(2 * in_.size() + room);
+void AsioLink::make_room(std::size_t wanted) {
+  const std::size_t held = end_ - begin_;
+  const std::size_t needed = 4 + (held >= 4 ? next_frame_size() : 0) + wanted;
+  const bool is_oversized = in_.size() > kept_bytes_max && in_.size() > 2 * (held + needed);
+  if (in_.size() - end_ >= wanted && !is_oversized) return;
+  if (in_.size() - held >= wanted && !is_oversized) {
+    std::memmove(in_.data(), in_.data() + begin_, held);
+  } else {
+    std::vector<char> other(std::clamp(needed, held + wanted, 2 * held + wanted));
+    std::copy_n(in_.data() + begin_, held, other.data());
+    in_.swap(other);
+  }
+  begin_ = 0;
+  end_ = held;
+}
+
+// REQUIRES: its four bytes have arrived.
+std::size_t AsioLink::next_frame_size() const {
+  std::size_t size = 0;
+  for (std::size_t i = 0; i < 4; ++i)
+    size |= std::size_t{static_cast<std::uint8_t>(in_[begin_ + i])} << (8 * i);
+  return size;
 }
 
 // returns false iff the connection has ended meanwhile.
 bool AsioLink::take_frames() {
   while (is_open_ && !is_ending_ && end_ - begin_ >= 4) {
-    std::uint32_t size = 0;
-    for (std::size_t i = 0; i < 4; ++i)
-      size |= std::uint32_t{static_cast<std::uint8_t>(in_[begin_ + i])} << (8 * i);
+    const std::size_t size = next_frame_size();
     if (size > frame_limit) {
       close("a frame of " + std::to_string(size) + " bytes is too long");
       return false;

@@ -60,7 +60,7 @@ class LinkOwner {
 
 class AsioLink final : public std::enable_shared_from_this<AsioLink> {
  public:
-  static constexpr std::size_t queue_bytes_max = 2 * frame_bytes_max;
+  static constexpr std::size_t queue_bytes_max = frame_bytes_max;
   static constexpr std::chrono::milliseconds silence_max{5000};
 
   AsioLink(asio::ip::tcp::socket connection, LinkOwner& owner);
@@ -92,13 +92,16 @@ class AsioLink final : public std::enable_shared_from_this<AsioLink> {
  private:
   static constexpr std::size_t room = 64 << 10;          // read at once
   static constexpr std::size_t write_at_once = 1 << 20;  // about
+  static constexpr std::size_t hello_room = 2 << 10;     // read at once from a stranger
+  static constexpr std::size_t kept_bytes_max = 2 << 20;  // a larger buffer is freed after use
 
   void drop_oldest();
   void write();
   void read();
   void decipher(std::size_t bytes);
   void distrust(std::string why);
-  void make_room();
+  void make_room(std::size_t wanted);
+  std::size_t next_frame_size() const;
   bool take_frames();
 
   LinkOwner* owner_;  // null: nobody wants to hear of it any more

@@ -5,6 +5,7 @@
 
 #include <patina/base/assert.hpp>
 
+#include <asio/connect.hpp>
 #include <asio/post.hpp>
 
 #include <algorithm>
@@ -19,7 +20,8 @@ AsioTransport::AsioTransport(asio::io_context& io, Identity own, Log log,
       log_(std::move(log)),
       credentials_(credentials),
       acceptor_(io),
-      retry_(io) {}
+      retry_(io),
+      resolver_(io) {}
 
 AsioTransport::~AsioTransport() {
   *is_alive_ = false;
@@ -42,12 +44,14 @@ Result<AsioTransport::Endpoint, ListenError> AsioTransport::listen(const Endpoin
   return acceptor_.local_endpoint();
 }
 
-void AsioTransport::know(NodeId node, const Endpoint& at) {
+void AsioTransport::know(NodeId node, const Endpoint& at) { know(node, name_of(at)); }
+
+void AsioTransport::know(NodeId node, std::string address) {
   Peer& peer = peers_[node];
-  if (peer.at == at) return;
+  if (peer.address == address) return;
   if (peer.link) peer.link->let_go();
   peer = Peer{};
-  peer.at = at;
+  peer.address = std::move(address);
 }
 
 void AsioTransport::send(NodeId to, std::string frame) {
@@ -93,7 +97,7 @@ std::string AsioTransport::name_of(const Endpoint& at) {
 }
 
 std::string AsioTransport::name_of(NodeId id, const Peer& peer) {
-  return "node " + to_string(id) + " at " + name_of(peer.at);
+  return "node " + to_string(id) + " at " + peer.address;
 }
 
 void AsioTransport::send_to_itself(std::string frame) {
@@ -107,18 +111,65 @@ void AsioTransport::connect(NodeId to, Peer& peer) {
   if (link->tls) link->name_wanted = certified(to);
   peer.link = link;
   link->peer = to;
+  peer.is_pausing = true;
   link->timer.expires_at(peer.next_try);
   link->timer.async_wait([this, link, &peer](const asio::error_code&) {
     if (!link->has_owner()) return;
-    wait_for_hello(link, "it has not answered in time");  // a lost SYN is sent again late, too
-    link->socket.async_connect(peer.at, [this, link, &peer](const asio::error_code& error) {
-      if (!link->has_owner()) return;
-      if (error) return link->close(error.message());
-      peer.connected = Clock::now();
-      wait_for_hello(link, "it has not answered in time");
-      link->open_with(encode(Hello{protocol_version, own_, link->peer}));
-    });
+    peer.is_pausing = false;
+    resolve(link);
   });
+}
+
+// Without a deadline of ours: a lookup cannot be cancelled, so retries would only queue behind it.
+void AsioTransport::resolve(const Link& link) {
+  const auto address = access::parse_address(peers_.at(link->peer).address);
+  if (!address) return link->close("an address is HOST:PORT, as in 127.0.0.1:7001");
+  if (const auto endpoint = address->endpoint()) return dial(link, std::vector{*endpoint});
+  const auto done = [this, link](access::Resolved found) {
+    if (link->has_owner()) dial(link, std::move(found));
+  };
+  if (resolve_) return resolve_(*address, done);
+  ask_system(*address, done);
+}
+
+void AsioTransport::ask_system(const access::Address& address,
+                               std::function<void(access::Resolved)> done) {
+  resolver_.async_resolve(
+      address.host, std::to_string(address.port),
+      [address, done = std::move(done)](const asio::error_code& error, const auto& results) {
+        done(access::resolved(address, error, results));
+      });
+}
+
+void AsioTransport::dial(const Link& link, access::Resolved found) {
+  if (!found.has_value()) return link->close(found.error());
+  std::vector<Endpoint>& endpoints = found.value();
+  for (const Endpoint& at : endpoints) {
+    const std::string why =
+        access::objection(access::Port::nodes, at, {credentials_ != nullptr, false});
+    if (!why.empty()) return link->close(why);
+  }
+  // An address that never answers uses up the whole attempt, so it must not always come first.
+  Peer& peer = peers_.at(link->peer);
+  const auto first = static_cast<std::ptrdiff_t>(peer.failures % endpoints.size());
+  std::rotate(endpoints.begin(), endpoints.begin() + first, endpoints.end());
+  wait_for_hello(link, "it has not answered in time");  // a lost SYN is sent again late, too
+  asio::async_connect(link->socket, endpoints,
+                      [this, link, &peer](const asio::error_code& error, const Endpoint&) {
+                        if (!link->has_owner()) return;
+                        if (error) return link->close(error.message());
+                        peer.connected = Clock::now();
+                        wait_for_hello(link, "it has not answered in time");
+                        link->open_with(encode(Hello{protocol_version, own_, link->peer}));
+                      });
+}
+
+void AsioTransport::end_pause(NodeId id) {
+  const auto known = peers_.find(id);
+  if (known == peers_.end()) return;
+  Peer& peer = known->second;
+  peer.next_try = {};
+  if (peer.link && peer.is_pausing) peer.link->timer.cancel();
 }
 
 // The first frame that comes back: why this node is refused, or nothing.
@@ -134,6 +185,7 @@ void AsioTransport::lost(NodeId id, Peer& peer, const std::string& why) {
   const auto now = Clock::now();
   const bool has_lasted = peer.connected && now - *peer.connected > pause_max;
   peer.link = nullptr;
+  if (!peer.connected) ++peer.failures;
   peer.connected.reset();
   peer.pause = has_lasted ? pause_min : std::min<Clock::duration>(2 * peer.pause, pause_max);
   peer.next_try = now + peer.pause;
@@ -174,7 +226,7 @@ void AsioTransport::hear_hello(AsioLink& link, const std::string& frame) {
     why = "the caller says that it is node " + to_string(hello->caller.node) +
           ", and its certificate is for \"" + link.tls->peer() + "\"";
   if (!why.empty()) {
-    log_("a connection is refused: " + why);
+    log_stranger("a connection is refused: " + why);
     link.standing = AsioLink::Standing::refused;
     return link.end_with(why);
   }
@@ -186,6 +238,11 @@ void AsioTransport::hear_hello(AsioLink& link, const std::string& frame) {
   // One that calls again has lost its last connection, even if this side has not noticed yet.
   AsioLink*& guest = guests_[link.peer];
   if (AsioLink* const before = std::exchange(guest, &link)) before->close("");
+  end_pause(link.peer);
+}
+
+void AsioTransport::log_stranger(const std::string& sentence) {
+  if (strangers_.admits(Clock::now())) log_(sentence);
 }
 
 void AsioTransport::arrived(AsioLink& link, std::string frame) {
@@ -205,9 +262,9 @@ void AsioTransport::ended(AsioLink& link, const std::string& why) {
   const auto guest = guests_.find(link.peer);
   if (guest != guests_.end() && guest->second == &link) guests_.erase(guest);
   if (!link.is_trusted())
-    log_("a caller does not get in: " + why);
+    log_stranger("a caller does not get in: " + why);
   else if (link.standing == AsioLink::Standing::open)
-    log_("a connection has ended without a hello: " + why);
+    log_stranger("a connection has ended without a hello: " + why);
 }
 
 }  // namespace patina::cluster

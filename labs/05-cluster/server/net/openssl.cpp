@@ -72,7 +72,8 @@ Result<std::unique_ptr<Credentials>, std::string> read_credentials(const Credent
     return unexpected(files.authority + " holds no certificate: --authority wants one in PEM");
   if (const std::string why = detail::why_others_refuse(context.get()); !why.empty())
     return unexpected("others would refuse " + files.certificate + ", because " + why +
-                      ": make one with the authority in " + files.authority);
+                      ": make one with the authority in " + files.authority +
+                      (why.ends_with("expired") ? " (patina certify FOLDER --renew)" : ""));
   return std::unique_ptr<Credentials>(
       std::make_unique<detail::OpenSslCredentials>(std::move(context)));
 }

@@ -7,6 +7,7 @@
 
 #include <cstddef>
 
+#include <openssl/buffer.h>
 #include <openssl/err.h>
 
 namespace patina::access::detail {
@@ -33,6 +34,15 @@ std::string why_failed(const SSL* session) {
       return std::string("TLS has failed: ") + (reason != nullptr ? reason : "no reason is known");
     }
   }
+}
+
+// An empty memory BIO keeps its largest buffer, which thousands of idle clients cannot afford.
+void release_if_large(BIO* bio) {
+  BUF_MEM* buffer = nullptr;
+  if (BIO_ctrl_pending(bio) > 0) return;
+  BIO_get_mem_ptr(bio, &buffer);
+  if (buffer->max <= 4096) return;
+  if (BUF_MEM* const empty = BUF_MEM_new()) BIO_set_mem_buf(bio, empty, BIO_CLOSE);
 }
 
 }  // namespace
@@ -74,6 +84,8 @@ OpenSslSession::OpenSslSession(SSL_CTX* context, Side side)
 
 bool OpenSslSession::hear(std::string_view wire, std::string& plain) {
   if (!trouble_.empty()) return false;
+  // OpenSSL reads nothing after the peer's close_notify, so later bytes would pile up.
+  if ((SSL_get_shutdown(session_.get()) & SSL_RECEIVED_SHUTDOWN) != 0) return true;
   BIO_write(in_, wire.data(), static_cast<int>(wire.size()));
   if (!is_up_ && !greet()) return false;
   if (!is_up_) return true;
@@ -82,7 +94,11 @@ bool OpenSslSession::hear(std::string_view wire, std::string& plain) {
     ERR_clear_error();
     std::size_t size = 0;
     const int done = SSL_read_ex(session_.get(), room, sizeof room, &size);
-    if (done != 1) return is_waiting(done);
+    if (done != 1) {
+      const bool is_alive = is_waiting(done);
+      release_if_large(in_);
+      return is_alive;
+    }
     plain.append(room, size);
   }
 }
@@ -101,6 +117,7 @@ std::string OpenSslSession::take_wire() {
   const long size = BIO_get_mem_data(out_, &bytes);
   std::string wire(bytes, size > 0 ? static_cast<std::size_t>(size) : 0);
   static_cast<void>(BIO_reset(out_));
+  release_if_large(out_);
   return wire;
 }
 
@@ -129,6 +146,7 @@ Context new_context() {
   SSL_CTX_set_min_proto_version(context.get(), TLS1_2_VERSION);
   SSL_CTX_set_verify(context.get(), SSL_VERIFY_PEER | SSL_VERIFY_FAIL_IF_NO_PEER_CERT, nullptr);
   SSL_CTX_set_options(context.get(), SSL_OP_NO_TICKET | SSL_OP_NO_RENEGOTIATION);
+  SSL_CTX_set_mode(context.get(), SSL_MODE_RELEASE_BUFFERS);
   SSL_CTX_set_session_cache_mode(context.get(), SSL_SESS_CACHE_OFF);
   SSL_CTX_set_num_tickets(context.get(), 0);
   // Otherwise OpenSSL asks at the terminal, and a node waits there for ever.

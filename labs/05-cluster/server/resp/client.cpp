@@ -5,7 +5,7 @@
 
 #include <cstdlib>
 
-#include <arpa/inet.h>
+#include <netdb.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
 #include <sys/socket.h>
@@ -15,11 +15,13 @@ namespace patina::resp {
 
 bool Client::connect(const std::string& address, std::uint16_t port,
                      std::chrono::milliseconds timeout) {
-  sockaddr_in to{};
-  to.sin_family = AF_INET;
-  to.sin_port = htons(port);
-  if (::inet_pton(AF_INET, address.c_str(), &to.sin_addr) != 1) return false;
-  socket_ = storage::detail::Descriptor(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0));
+  addrinfo hints{}, *found = nullptr;
+  hints.ai_flags = AI_NUMERICHOST | AI_NUMERICSERV;
+  hints.ai_socktype = SOCK_STREAM;
+  if (::getaddrinfo(address.c_str(), std::to_string(port).c_str(), &hints, &found) != 0)
+    return false;
+  const std::unique_ptr<addrinfo, void (*)(addrinfo*)> to(found, ::freeaddrinfo);
+  socket_ = storage::detail::Descriptor(::socket(to->ai_family, SOCK_STREAM | SOCK_CLOEXEC, 0));
   const timeval limit{static_cast<time_t>(timeout.count() / 1000),
                       static_cast<suseconds_t>(timeout.count() % 1000 * 1000)};
   const int yes = 1;
@@ -27,7 +29,7 @@ bool Client::connect(const std::string& address, std::uint16_t port,
   ::setsockopt(socket_.get(), SOL_SOCKET, SO_SNDTIMEO, &limit, sizeof limit);
   ::setsockopt(socket_.get(), IPPROTO_TCP, TCP_NODELAY, &yes, sizeof yes);
   bytes_.clear();
-  is_open_ = ::connect(socket_.get(), reinterpret_cast<const sockaddr*>(&to), sizeof to) == 0;
+  is_open_ = ::connect(socket_.get(), to->ai_addr, to->ai_addrlen) == 0;
   if (is_open_ && credentials_ != nullptr) is_open_ = greet();
   return is_open_;
 }

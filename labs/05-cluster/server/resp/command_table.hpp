@@ -50,7 +50,7 @@ inline constexpr CommandRow command_table[] = {
     {"CLIENT", CommandKind::session, 2, 0},  {"COMMAND", CommandKind::session, 1, 0},
     {"CONFIG", CommandKind::session, 2, 0},  {"INFO", CommandKind::cluster, 1, 0},
     {"STATUS", CommandKind::cluster, 1, 1},  {"SPLIT", CommandKind::cluster, 2, 2},
-    {"LEADER", CommandKind::cluster, 2, 2},
+    {"LEADER", CommandKind::cluster, 2, 2},  {"REMOVE", CommandKind::cluster, 2, 2},
 };
 
 std::string upper(std::string_view word);

@@ -55,6 +55,7 @@ class Server {
   void close();
   void guard(const access::Guards& guards, std::function<void(const std::string&)> log);
   void admit(std::size_t count) { clients_max_ = count; }
+  void limit_memory(std::size_t bytes) { memory_bytes_max_ = bytes; }
   std::size_t clients() const { return clients_; }
   void on_served(std::function<void(const Served&)> hear) { hear_served_ = std::move(hear); }
 
@@ -75,6 +76,7 @@ class Server {
   ScanCursors cursors_;
   std::function<void(const Served&)> hear_served_;
   std::size_t clients_max_ = 10'000;
+  std::size_t memory_bytes_max_ = 32 << 20;
   std::size_t clients_ = 0;
   bool is_closing_ = false;
 };

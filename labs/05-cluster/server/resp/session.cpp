@@ -5,7 +5,13 @@
 
 #include <patina/mvcc/transact.hpp>
 
+#include <charconv>
+
 namespace patina::resp {
+
+Task<std::string> ClusterCommands::remove_node(std::uint64_t) {
+  co_return error("ERR this cluster cannot remove nodes");
+}
 
 Session::Session(mvcc::Service& service, Executor& executor, ScanCursors& cursors,
                  ClusterCommands& cluster, const access::Password* password)
@@ -194,6 +200,13 @@ std::string Session::config(const Words& words) {
 Task<std::string> Session::run_cluster(std::string_view name, Words words) {
   if (name == "STATUS") co_return bulk(co_await cluster_.status());
   if (name == "INFO") co_return bulk(cluster_.info());
+  if (name == "REMOVE") {
+    std::uint64_t id = 0;
+    const char* const end = words[1].data() + words[1].size();
+    if (std::from_chars(words[1].data(), end, id).ptr != end || id == 0)
+      co_return error("ERR REMOVE takes the id of a node, a number from 1");
+    co_return co_await cluster_.remove_node(id);
+  }
   if (name == "LEADER") co_return number(cluster_.leader(words[1]));
   co_return co_await cluster_.split(words[1]);
 }

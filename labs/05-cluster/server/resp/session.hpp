@@ -9,7 +9,7 @@
 //   co_await session.run(words)      the reply to one command
 //   session.is_over()                the client has sent QUIT
 //   session.transaction()            the start timestamp of the last command's; 0: it had none
-//   ClusterCommands                  answers STATUS, INFO, SPLIT and LEADER
+//   ClusterCommands                  answers STATUS, INFO, SPLIT, LEADER and REMOVE
 //
 // Each single command is a transaction, and so are all commands between MULTI and EXEC. After a
 // conflict these run again, because the client has not seen any result yet. Between BEGIN and
@@ -22,6 +22,7 @@
 #pragma once
 
 #include <patina/mvcc/transaction.hpp>
+#include <server/client/open_transactions.hpp>
 #include <server/resp/admission.hpp>
 #include <server/resp/data_commands.hpp>
 
@@ -43,6 +44,11 @@ class ClusterCommands {
   virtual std::int64_t leader(const std::string& key) const = 0;
   // Why requests get no answer, as far as this node knows: who is missing. Empty: it doesn't.
   virtual std::string missing() const = 0;
+  // Where sessions register their transactions; null: the cluster does not track them.
+  virtual cluster::OpenTransactions* open_transactions() { return nullptr; }
+  // A reply: OK once the node is out of all Raft groups, and an error that begins with PENDING
+  // while it is being moved out. Any other error is final.
+  virtual Task<std::string> remove_node(std::uint64_t id);
 };
 
 class Session {

@@ -1,12 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Addresses in text form: HOST:PORT, and 1=HOST:PORT for a peer. HOST is an IP address, of version
-// 6 in brackets, or "localhost".
-// Thread rule: pure functions.
+// Addresses in text form: HOST:PORT, and 1=HOST:PORT for a peer. HOST is a host name or an IP
+// address, of version 6 in brackets.
+//
+// Interface:
+//   is_address(text), read_peers(words)   check the syntax only
+//   read_address(text)                    resolves a host name, which blocks; its first endpoint
+//   address_error(text)                   why read_address() has given none
+// Thread rule: any thread.
 #pragma once
 
 #include <patina/cluster/transport.hpp>
+#include <server/net/asio_address.hpp>
 
 #include <asio/ip/tcp.hpp>
 
@@ -30,17 +36,22 @@ std::optional<Number> read_number(std::string_view text) {
   return number;
 }
 
+inline bool is_address(const std::string& text) { return access::parse_address(text).has_value(); }
+
+inline access::Resolved read_addresses(std::string_view text) {
+  if (const auto address = access::parse_address(text)) return access::resolve(*address);
+  return unexpected("an address is HOST:PORT, as in 127.0.0.1:7001, and \"" + std::string(text) +
+                    "\" is none");
+}
+
 inline std::optional<asio::ip::tcp::endpoint> read_address(std::string_view text) {
-  const std::size_t colon = text.rfind(':');
-  if (colon == std::string_view::npos) return std::nullopt;
-  std::string host(text.substr(0, colon));
-  if (host == "localhost") host = "127.0.0.1";
-  if (host.starts_with('[') && host.ends_with(']')) host = host.substr(1, host.size() - 2);
-  asio::error_code error;
-  const asio::ip::address address = asio::ip::make_address(host, error);
-  const auto port = read_number<std::uint16_t>(text.substr(colon + 1));
-  if (error || !port) return std::nullopt;
-  return asio::ip::tcp::endpoint(address, *port);
+  const access::Resolved found = read_addresses(text);
+  return found.has_value() ? std::optional(found.value().front()) : std::nullopt;
+}
+
+inline std::string address_error(const std::string& text) {
+  const access::Resolved found = read_addresses(text);
+  return found.has_value() ? text + " did not resolve a moment ago: try again" : found.error();
 }
 
 inline std::optional<Peers> read_peers(const std::vector<std::string>& words) {
@@ -49,7 +60,7 @@ inline std::optional<Peers> read_peers(const std::vector<std::string>& words) {
     const std::size_t equals = word.find('=');
     const auto id = read_number<std::uint64_t>(std::string_view(word).substr(0, equals));
     if (equals == std::string::npos || !id || *id == 0) return std::nullopt;
-    if (!read_address(word.substr(equals + 1))) return std::nullopt;
+    if (!is_address(word.substr(equals + 1))) return std::nullopt;
     if (!peers.emplace(cluster::NodeId{*id}, word.substr(equals + 1)).second) return std::nullopt;
   }
   return peers;

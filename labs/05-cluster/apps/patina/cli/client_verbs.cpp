@@ -13,6 +13,7 @@
 #include <iostream>
 #include <optional>
 #include <string>
+#include <thread>
 #include <vector>
 
 namespace patina::app {
@@ -27,21 +28,42 @@ void print(const Reply& reply) {
   for (const Reply& each : reply.list) print(each);
 }
 
+// Tries each address of the host, until one of them answers.
+bool connect_to_any(resp::Client& client, const std::vector<asio::ip::tcp::endpoint>& endpoints) {
+  for (const auto& at : endpoints) {
+    if (client.connect(at.address().to_string(), at.port(), std::chrono::seconds(30))) return true;
+    if (!client.trouble().empty()) break;
+  }
+  return false;
+}
+
+std::optional<Reply> run_until_final(resp::Client& client, const std::vector<std::string>& words) {
+  for (std::string shown;; std::this_thread::sleep_for(std::chrono::seconds(1))) {
+    std::optional<Reply> reply = client.run(words);
+    if (!reply || !reply->is_error() || !reply->text.starts_with("PENDING")) return reply;
+    if (reply->text != shown) std::cerr << "waiting: " << reply->text << "\n";
+    shown = reply->text;
+  }
+}
+
 }  // namespace
 
 int run_client(const ClientOptions& options, const std::vector<std::string>& words) {
-  const auto server = read_address(options.server);
-  if (!server || !server->address().is_v4()) {
+  if (!is_address(options.server)) {
     std::cerr << "--server is HOST:PORT, as in 127.0.0.1:6381\n";
     return exit_usage;
   }
   const auto guards = read_guards(options.guards);
   if (!guards.has_value()) return complain(exit_usage, guards.error());
-  const std::string objection = access::objection(access::Port::clients, *server, guards->kinds());
-  if (!objection.empty()) return complain(exit_usage, objection);
+  const access::Resolved server = read_addresses(options.server);
+  if (!server.has_value()) return complain(exit_unreachable, server.error());
+  for (const auto& at : server.value()) {
+    const std::string objection = access::objection(access::Port::clients, at, guards->kinds());
+    if (!objection.empty()) return complain(exit_usage, objection);
+  }
   resp::Client client;
   if (guards->credentials() != nullptr) client.secure(*guards->credentials());
-  if (!client.connect(server->address().to_string(), server->port(), std::chrono::seconds(30))) {
+  if (!connect_to_any(client, server.value())) {
     if (!client.trouble().empty())
       return complain(exit_failed, options.server + ": " + client.trouble());
     std::cerr << "no node answers at " << options.server
@@ -50,7 +72,7 @@ int run_client(const ClientOptions& options, const std::vector<std::string>& wor
   }
   std::optional<Reply> reply;
   if (guards->password() != nullptr) reply = client.run({"AUTH", guards->password()->text()});
-  if (!reply || !reply->is_error()) reply = client.run(words);
+  if (!reply || !reply->is_error()) reply = run_until_final(client, words);
   if (!reply && !client.trouble().empty())
     return complain(exit_failed, options.server + ": " + client.trouble());
   if (!reply) {

@@ -48,6 +48,7 @@ const std::vector<OneShot> one_shots = {
      0,
      3},
     {"split", "begins a new region at KEY", {"SPLIT"}, "KEY", 1, 1},
+    {"remove", "takes node ID out of the cluster for good, and waits", {"REMOVE"}, "ID", 1, 1},
     {"status", "regions, their leaders, and how far this node is", {"STATUS"}, "", 0, 0},
 };
 
@@ -63,7 +64,15 @@ void add_certify(CLI::App& app, CertifyOptions& options) {
   certify->add_option("--clients", options.clients, "names of clients")
       ->delimiter(',')
       ->capture_default_str();
-  certify->footer("Example: patina certify certs --cluster shop --nodes 1,2,3");
+  certify
+      ->add_option("--hosts", options.hosts,
+                   "host names and IP addresses of the nodes, besides localhost, 127.0.0.1 and ::1")
+      ->delimiter(',');
+  certify->add_flag("--renew", options.renews,
+                    "sign the folder's certificates again, with the same keys, names and hosts");
+  certify->footer(
+      "Example: patina certify certs --cluster shop --nodes 1,2,3\n"
+      "For a node that joins later: patina certify certs --cluster shop --nodes 4");
 }
 
 void add_top(CLI::App& app, TopOptions& options) {
@@ -95,6 +104,7 @@ void add_one_shot(CLI::App& app, const OneShot& shot, ClientOptions& options,
   if (shot.words_max > 0) verb->add_option("words", words, shot.words)->expected(0, -1);
   verb->footer("Example: patina " + shot.verb + " " +
                (shot.verb == "put"    ? "city Oslo"
+                : shot.verb == "remove" ? "3"
                 : shot.words_max == 0 ? ""
                                       : "city"));
 }

@@ -35,6 +35,8 @@ struct CertifyOptions {
   std::vector<std::uint64_t> nodes = {1, 2, 3};
   std::vector<std::string> clients = {"client"};
   std::string folder;
+  std::vector<std::string> hosts;  // by which clients reach the nodes, besides loopback
+  bool renews = false;             // signs the folder's certificates again, and makes no new one
 };
 
 struct NodeOptions {
@@ -53,6 +55,9 @@ struct NodeOptions {
   std::size_t replicas = 0;      // of each region, moved where they are needed; 0: none moves (5h)
   std::uint64_t dead_after_s = 300;  // a node that says nothing for so long is replaced
   std::size_t drill = 0;  // what makes it slow on purpose (drill.hpp); 0: nothing
+  bool joins = false;     // enters a running cluster under a new id
+  std::uint64_t keep_versions_s = 600;  // garbage collection keeps old versions for so long
+  std::uint64_t memory_mib = 256;       // the node's memory budget
 };
 
 struct TopOptions {

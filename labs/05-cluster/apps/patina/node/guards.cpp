@@ -5,6 +5,9 @@
 
 #include "cli/stubs.hpp"
 
+#include <patina/timer.hpp>
+
+#include <filesystem>
 #include <iostream>
 #include <memory>
 #include <optional>
@@ -35,6 +38,17 @@ Result<std::unique_ptr<access::Credentials>, std::string> read_tls(
 #endif
 }
 
+#ifdef PATINA_HAS_OPENSSL
+int renew_certificates(const CertifyOptions& options) {
+  const auto renewed = access::renew(options.folder, options.hosts);
+  if (!renewed.has_value()) return complain(exit_failed, renewed.error());
+  for (const std::string& file : renewed.value()) std::cout << file << ": renewed\n";
+  std::cout << "The keys are unchanged. Copy these files to their nodes and clients, and restart "
+            << "the nodes one at a time.\n";
+  return exit_done;
+}
+#endif
+
 }  // namespace
 
 Result<access::Guards, std::string> read_guards(const GuardOptions& options) {
@@ -61,10 +75,14 @@ Result<access::Guards, std::string> guards_of(const NodeOptions& options,
   std::vector<std::pair<access::Port, std::string>> ports = {{access::Port::clients, options.redis},
                                                              {access::Port::pages, options.http}};
   if (!options.listen.empty()) ports.emplace_back(access::Port::nodes, options.listen);
-  for (const auto& [node, address] : peers) ports.emplace_back(access::Port::nodes, address);
+  if (!guards->kinds().has_tls)
+    for (const auto& [node, address] : peers) ports.emplace_back(access::Port::nodes, address);
   for (const auto& [port, address] : ports) {
-    std::string why = access::objection(port, *read_address(address), guards->kinds());
-    if (!why.empty()) return unexpected(std::move(why));
+    const access::Resolved found = read_addresses(address);
+    if (!found.has_value()) continue;
+    for (const auto& at : found.value())
+      if (std::string why = access::objection(port, at, guards->kinds()); !why.empty())
+        return unexpected(std::move(why));
   }
   const access::Credentials* const own = guards->credentials();
   const std::string wanted = access::name_of_node(to_string(config.id), config.cluster);
@@ -75,15 +93,57 @@ Result<access::Guards, std::string> guards_of(const NodeOptions& options,
   return guards;
 }
 
+std::string expiry_warning(const std::string& file, std::chrono::seconds left) {
+  if (left > expiry_notice) return "";
+  const auto days = std::chrono::floor<std::chrono::days>(left).count();
+  const std::string when = days < 0   ? "has expired"
+                           : days < 2 ? "expires within two days"
+                                      : "expires in " + std::to_string(days) + " days";
+  return "the certificate " + file + " " + when +
+         ", and new connections fail without it: run `patina certify FOLDER --renew` in the "
+         "authority's folder, copy the renewed files here, and restart this node";
+}
+
+// The files are read once: a renewed one takes effect only when the node restarts.
+Task<void> watch_certificates(const NodeOptions& options, const Log& log) {
+  std::vector<std::pair<std::string, std::chrono::sys_seconds>> expiries;
+#ifdef PATINA_HAS_OPENSSL
+  for (const std::string& file : {options.guards.tls.certificate, options.guards.tls.authority})
+    if (const auto expiry = access::expiry_of(file)) expiries.emplace_back(file, *expiry);
+#else
+  static_cast<void>(options);
+#endif
+  while (!expiries.empty()) {
+    const auto now = std::chrono::floor<std::chrono::seconds>(std::chrono::system_clock::now());
+    for (const auto& [file, expiry] : expiries)
+      if (const std::string why = expiry_warning(file, expiry - now); !why.empty()) log(why);
+    co_await sleep_for(std::chrono::hours(24));
+  }
+}
+
 int run_certify(const CertifyOptions& options) {
 #ifdef PATINA_HAS_OPENSSL
+  for (const std::string& host : options.hosts)
+    if (!access::is_host(host))
+      return complain(exit_usage, "--hosts takes host names and IP addresses, without ports or " +
+                                      ("brackets, and \"" + host + "\" is neither"));
+  if (options.renews) return renew_certificates(options);
   std::vector<std::pair<std::string, std::string>> names;  // file, and whom it is for
   for (const std::uint64_t node : options.nodes)
     names.emplace_back("node" + std::to_string(node),
                        access::name_of_node(std::to_string(node), options.cluster));
   for (const std::string& client : options.clients) names.emplace_back(client, client);
+  std::erase_if(names, [&](const auto& each) {
+    const std::string path = options.folder + "/" + each.first + ".pem";
+    std::error_code ignored;
+    const bool exists = std::filesystem::exists(path, ignored);
+    if (exists) std::cout << path << " exists already, and is kept\n";
+    return exists;
+  });
+  if (names.empty())
+    return complain(exit_failed, "all of these certificates exist already: --renew renews them");
   for (const auto& [file, name] : names) {
-    const std::string why = access::certify(options.folder, file, name);
+    const std::string why = access::certify(options.folder, file, name, options.hosts);
     if (!why.empty()) return complain(exit_failed, why);
     std::cout << options.folder << "/" << file << ".pem and .key: for " << name << "\n";
   }
