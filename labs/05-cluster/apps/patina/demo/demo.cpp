@@ -105,7 +105,7 @@ int run_demo(const DemoOptions& options) {
   for (int node = 1; node <= nodes.count(); ++node) nodes.start(node);
   Prompt prompt(nodes);
   if (!prompt.wait_until_ready()) {
-    std::cerr << "the cluster does not answer. What its nodes said last:\n";
+    std::cerr << "the cluster does not answer. The last log line of each node:\n";
     for (int node = 1; node <= nodes.count(); ++node)
       std::cerr << "  node " << node << ": " << last_line_of(nodes.log_of(node)) << "\n";
     return exit_unreachable;
@@ -116,7 +116,7 @@ int run_demo(const DemoOptions& options) {
   for (int node = 1; node <= nodes.count(); ++node)
     std::cout << "  node " << node << ": redis-cli -p " << nodes.redis_port(node)
               << "   http://127.0.0.1:" << nodes.http_port(node) << "\n";
-  std::cout << "Type help for what there is, or quit.\n" << std::flush;
+  std::cout << "Type help to list the commands, or quit.\n" << std::flush;
   shell::LineReader lines(is_script ? static_cast<std::istream&>(script) : std::cin);
   while (const std::optional<std::string> line = lines.read("patina> ")) {
     if (is_script) std::cout << "patina> " << *line << "\n";

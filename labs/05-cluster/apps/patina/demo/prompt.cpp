@@ -20,23 +20,23 @@ namespace {
 using resp::Reply;
 
 constexpr const char* help_text =
-    "  get KEY              the value\n"
-    "  put KEY VALUE        quotes hold blanks: put k \"two words\"\n"
+    "  get KEY              reads a key\n"
+    "  put KEY VALUE        writes a key; quote spaces: put k \"two words\"\n"
     "  del KEY\n"
     "  scan [FROM [TO]]     keys in order, up to 100\n"
-    "  begin                a transaction over the commands that follow, up to\n"
-    "  commit               or\n"
-    "  rollback\n"
-    "  split KEY            a new region begins at KEY\n"
-    "  status               regions, their leaders, and how far each node is\n"
-    "  kill N, start N      end a node's process at once; start it again\n"
+    "  begin                starts a transaction\n"
+    "  commit               commits it\n"
+    "  rollback             aborts it\n"
+    "  split KEY            splits a region at KEY\n"
+    "  status               regions with their ranges, leaders and log indexes\n"
+    "  kill N, start N      crashes a node (SIGKILL); restarts it\n"
     "  bank [SECONDS [KILLS]]      transfers between accounts, whose sum never changes, while the\n"
-    "                       node that leads them is killed that often\n"
-    "  top                  the work of all nodes, side by side\n"
+    "                       leader is killed KILLS times\n"
+    "  top                  CPU, ops/s and p99 latency of each node\n"
     "  slow [SEED]          makes a node slow: find out which one, and why, and\n"
     "  accuse NODE CAUSE    says whether you are right\n"
-    "  lose NODE            loses a node for good, in a model of five: its replicas return\n"
-    "                       lose north: a zone for a while, in a model of three\n"
+    "  lose NODE            simulates the loss of one of five nodes, and the repair\n"
+    "                       lose north: simulates an outage of one of three zones\n"
     "  help, quit\n";
 
 // "put KEY VALUE", as the help has it; empty: there is no such command.
@@ -98,7 +98,7 @@ bool Prompt::has_lost_transaction(const std::string& verb) {
   for (const char* const part : {"get", "put", "del", "scan", "commit"}) {
     if (verb != part) continue;
     complain("node " + std::to_string(connected_to_) +
-             " has gone, and your transaction with it: nothing of it has happened. Type begin to "
+             " is down, so your transaction was aborted and wrote nothing. Type begin to "
              "try again, or rollback to go on without it");
     return true;
   }
@@ -110,7 +110,7 @@ void Prompt::end_transaction(const std::string& verb) {
   is_open_ = verb == "begin" && reply && !reply->is_error();
   if (!reply && verb == "commit")
     return complain(
-        "no answer came: the transaction has happened, or it has not. Look at its keys");
+        "the outcome is undetermined: the commit got no reply. Read its keys to find out");
   tell(reply);
 }
 
@@ -168,8 +168,8 @@ bool Prompt::run(const std::string& line) {
   if (is("accuse", 3)) return accuse(words), true;
   if (is("lose", 2)) return lose(words), true;
   const std::string usage = usage_of(verb);
-  complain(usage.empty() ? "there is no command " + verb + ": type help for what there is"
-                         : "it is written: " + usage);
+  complain(usage.empty() ? "there is no command " + verb + ": type help to list them"
+                         : "usage: " + usage);
   return true;
 }
 
@@ -212,7 +212,7 @@ void Prompt::kill(const Words& words) {
   const std::string back = "start " + std::to_string(*node) + " brings it back";
   if (2 * up > nodes_.count()) return say(name + " is down. The others go on; " + back);
   say(name + " is down, and only " + std::to_string(up) + " of " + std::to_string(nodes_.count()) +
-      " nodes is up. This is no majority: until another one is back, commands wait for some " +
+      " nodes is up. There is no quorum: until another one is back, commands wait for some " +
       "seconds and then fail. " + back);
 }
 
@@ -228,11 +228,11 @@ void Prompt::bank(const Words& words) {
   const int seconds = words.size() > 1 ? read_number<int>(words[1]).value_or(0) : 5;
   const int kills = words.size() > 2 ? read_number<int>(words[2]).value_or(-1) : 0;
   if (seconds < 1 || seconds > 3600 || kills < 0)
-    return complain("as in: bank 10 3, for 10 seconds and 3 kills");
+    return complain("example: bank 10 3, for 10 seconds and 3 kills");
   std::vector<std::uint16_t> ports;
   for (int node = 1; node <= nodes_.count(); ++node) ports.push_back(nodes_.redis_port(node));
   const Bank bank(ports);
-  if (!bank.open()) return complain("the bank could not open: no majority of nodes answers");
+  if (!bank.open()) return complain("the bank could not open: there is no quorum");
   int killed = 0;
   const auto pause = std::chrono::milliseconds(1000 * seconds / (kills + 1));
   const BankResult result = bank.run(std::chrono::seconds(seconds), 4, [&](const auto&) {
@@ -246,8 +246,8 @@ void Prompt::bank(const Words& words) {
   });
   const std::optional<std::int64_t> total = bank.total();
   say(std::to_string(result.transfers) + " transfers, " + std::to_string(result.conflicts) +
-      " tried again, " + std::to_string(result.undetermined) +
-      " without an answer; the leader was killed " + std::to_string(killed) +
+      " conflicts, " + std::to_string(result.undetermined) +
+      " undetermined; the leader was killed " + std::to_string(killed) +
       " times, and the longest pause was " + std::to_string(result.longest_pause.count()) + " ms");
   if (result.lost > 0)
     return complain("LOST: " + std::to_string(result.lost) +

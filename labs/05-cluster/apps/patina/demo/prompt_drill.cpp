@@ -35,7 +35,7 @@ std::vector<cluster::WatchedNode> Prompt::look() {
 }
 
 void Prompt::top() {
-  const std::string since = seen_.empty() ? "Since the start:\n" : "Since the last look:\n";
+  const std::string since = seen_.empty() ? "Since the start:\n" : "Since the last top:\n";
   const std::vector<cluster::WatchedNode> nodes = look();
   if (nodes.empty()) return complain("no node answers: start one with start N");
   try {
@@ -60,7 +60,7 @@ void Prompt::slow(const Words& words) {
   nodes_.kill(slow_node_);
   nodes_.start(slow_node_);
   say("A node is slow now (seed " + std::to_string(*seed) +
-      "). Which one, and what makes it slow? Give the nodes work with\n"
+      "). Which one, and what makes it slow? Put load on the nodes with\n"
       "bank 10, and look at top and at their pages. Then type accuse NODE FUNCTION, or accuse NODE "
       "disk");
 }

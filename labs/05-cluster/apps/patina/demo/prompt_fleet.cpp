@@ -63,9 +63,9 @@ void Prompt::lose(const Words& words) {
       fleet.pass(3s);
     }
     fleet.pass(60s);
-    say("A model in memory: five nodes and six regions. Node " + words[1] +
+    say("An in-memory model: five nodes and six regions. Node " + words[1] +
         " dies for good, and counts as dead after 30 s.\nReplicas on each node:\n  after  node 1"
-        "      node 2      node 3      node 4      node 5      whole regions");
+        "      node 2      node 3      node 4      node 5      fully replicated");
     std::string last;
     const auto show = [&](int seconds) {
       const std::string row = row_of(fleet.picture(), limits);

@@ -70,11 +70,11 @@ void Prompt::lose_zone(const std::string& lost) {
       fleet.pass(3s);
     }
     fleet.pass(120s);
-    say("A model in memory: two nodes in each of three zones, and " +
+    say("An in-memory model: two nodes in each of three zones, and " +
         std::to_string(fleet.picture().regions.size()) +
         " regions. Clients are in the north.\nThe " + lost +
         " is lost after 1 s, and back after 20 s. Replicas in each zone:\n  after  " +
-        cell("north") + cell("south") + cell("west") + "regions that go on");
+        cell("north") + cell("south") + cell("west") + "available regions");
     std::string last;
     for (int seconds = 0; seconds <= 60; ++seconds) {
       const std::string row = row_of(fleet.picture(), planner, limits);

@@ -24,7 +24,7 @@ void add_book(Exposition& metrics, const seeing::RequestBook& book, std::string_
               std::string_view failures, std::string_view help) {
   metrics.begin(name, Exposition::histogram, help);
   for (const auto& [kind, told] : book.kinds()) metrics.add({{"kind", kind}}, told.times);
-  metrics.begin(failures, Exposition::counter, "Those of them that failed or were given up");
+  metrics.begin(failures, Exposition::counter, "Requests that failed or were cancelled");
   for (const auto& [kind, told] : book.kinds()) metrics.add({{"kind", kind}}, told.failed);
 }
 
@@ -51,18 +51,18 @@ void add_regions(Exposition& metrics, const cluster::NodeStatus& status, std::st
 void add_groups(Exposition& metrics, const cluster::NodeStatus& status) {
   using Group = cluster::GroupStatus;
   add_regions(metrics, status, "patina_region_leader",
-              "The node that leads the region, or 0 if this node knows none. Region 0 is the map",
+              "The region's leader, or 0 if unknown. Region 0 is the placement driver",
               [](const Group& group) { return group.raft.leader.value(); });
-  add_regions(metrics, status, "patina_region_term", "Elections so far",
+  add_regions(metrics, status, "patina_region_term", "The Raft term",
               [](const Group& group) { return group.raft.term.value(); });
-  add_regions(metrics, status, "patina_region_committed", "The last entry that is committed",
+  add_regions(metrics, status, "patina_region_committed", "The Raft commit index",
               [](const Group& group) { return group.raft.commit.value(); });
-  add_regions(metrics, status, "patina_region_applied", "The last entry that this node has applied",
+  add_regions(metrics, status, "patina_region_applied", "The applied index on this node",
               [](const Group& group) { return group.applied.value(); });
-  add_regions(metrics, status, "patina_region_durable", "The last entry whose rows are in SQLite",
+  add_regions(metrics, status, "patina_region_durable", "The last index flushed to SQLite",
               [](const Group& group) { return group.durable.value(); });
   metrics.begin("patina_peer_lag", Exposition::gauge,
-                "Entries that a node lacks, as the leader of the region knows it");
+                "Replication lag in log entries, as the region's leader sees it");
   for (const Group& group : status.groups)
     for (const raft::PeerStatus& peer : group.raft.peers)
       metrics.add({{"region", to_string(group.group)}, {"node", raft::to_string(peer.id)}},
@@ -76,12 +76,12 @@ void add_process(Exposition& metrics) {
   const auto passed = [](const timeval& time) {
     return std::chrono::seconds(time.tv_sec) + std::chrono::microseconds(time.tv_usec);
   };
-  metrics.begin("process_cpu_seconds_total", Exposition::counter, "Processor time of all threads");
+  metrics.begin("process_cpu_seconds_total", Exposition::counter, "CPU time of all threads");
   metrics.add({}, seeing::seconds_text(passed(used.ru_utime) + passed(used.ru_stime)));
   std::uint64_t all = 0, resident = 0;
   std::ifstream("/proc/self/statm") >> all >> resident;
   add_number(metrics, resident * static_cast<std::uint64_t>(::sysconf(_SC_PAGESIZE)),
-             "process_resident_memory_bytes", "Memory in use");
+             "process_resident_memory_bytes", "Resident memory");
 }
 
 }  // namespace
@@ -90,23 +90,23 @@ std::string metrics_text(const cluster::NodeStatus& status, std::size_t silent, 
                          const Measures& measures) {
   Exposition metrics;
   add_book(metrics, measures.commands(), "patina_command_seconds", "patina_command_failures_total",
-           "How long commands of clients take");
+           "Latency of client commands");
   add_book(metrics, measures.questions(), "patina_question_seconds",
-           "patina_question_failures_total", "How long this node takes to answer nodes");
+           "patina_question_failures_total", "Latency of the RPCs that this node serves");
   add_times(metrics, measures.syncs(), "patina_log_sync_seconds",
-            "How long the disk takes to sync the log");
+            "Latency of WAL syncs");
   add_times(metrics, measures.flushes(), "patina_flush_seconds",
-            "How long SQLite takes for rows that wait in memory");
+            "Latency of flushes from memory to SQLite");
   add_times(metrics, measures.loop_late(), "patina_loop_late_seconds",
-            "How much later than asked the loop wakes a task: what runs keeps it waiting");
-  add_number(metrics, status.id.value(), "patina_node", "The number of this node");
-  metrics.begin("patina_up_seconds_total", Exposition::counter, "Time since this node has started");
+            "Event loop lag: how long a task that is due waits for the running ones");
+  add_number(metrics, status.id.value(), "patina_node", "The id of this node");
+  metrics.begin("patina_up_seconds_total", Exposition::counter, "Time since this node started");
   metrics.add({}, seeing::seconds_text(measures.uptime()));
   add_groups(metrics, status);
   add_number(metrics, clients, "patina_clients", "Connected clients");
-  add_number(metrics, silent, "patina_silent_nodes", "Other nodes that say nothing");
-  add_number(metrics, status.log_segments, "patina_log_segments", "Files of the log");
-  add_number(metrics, status.rows_in_memory, "patina_rows_in_memory", "Rows that wait for SQLite");
+  add_number(metrics, silent, "patina_silent_nodes", "Peers that are unreachable");
+  add_number(metrics, status.log_segments, "patina_log_segments", "Segment files of the WAL");
+  add_number(metrics, status.rows_in_memory, "patina_rows_in_memory", "Rows not yet flushed");
   add_process(metrics);
   return std::move(metrics).take();
 }

@@ -29,9 +29,9 @@ function fill(id, rows) {
   }));
 }
 
-const leaderOf = (region) => region.leader ? `node ${region.leader}` : 'nobody';
+const leaderOf = (region) => region.leader ? `node ${region.leader}` : 'no leader';
 function keysOf(region) {
-  if (region.is_map) return 'timestamps and the map';
+  if (region.is_map) return 'placement driver';
   const ends = [];
   if (region.begin !== null) ends.push(`from ${region.begin}`);
   if (region.end !== null) ends.push(`before ${region.end}`);
@@ -42,7 +42,7 @@ function keysOf(region) {
 function behind(region, node) {
   if (region.leader !== node) return region.leader ? `ask node ${region.leader}` : 'unknown';
   const late = region.peers.filter((peer) => peer.node !== node && peer.lag > 0);
-  return late.map((peer) => `node ${peer.node}: ${peer.lag}`).join(', ') || 'nobody';
+  return late.map((peer) => `node ${peer.node}: ${peer.lag}`).join(', ') || 'none';
 }
 
 function showRegions(node, regions) {
@@ -54,7 +54,7 @@ function showRegions(node, regions) {
     return box;
   }));
   fill('regions', regions.map((region) => [
-    region.is_map ? 'map' : String(region.region), keysOf(region), leaderOf(region),
+    region.is_map ? 'PD' : String(region.region), keysOf(region), leaderOf(region),
     String(region.committed), String(region.applied), String(region.durable), behind(region, node),
   ]));
 }
@@ -78,15 +78,15 @@ function showRates(now, old, seconds) {
     const most = slowest(times, was, now.bounds_us);
     if (count > 0) rows.push([name, (count / seconds).toFixed(1), most, failed]);
   };
-  for (const [list, who] of [['commands', ''], ['questions', ' (for nodes)']])
+  for (const [list, who] of [['commands', ''], ['questions', ' (RPC)']])
     for (const kind of now[list]) {
       const was = old[list].find((each) => each.kind === kind.kind);
       const failed = kind.failed - (was ? was.failed : 0);
       add(kind.kind + who, kind.times, was && was.times, String(failed));
     }
-  add('sync of the log', now.syncs, old.syncs, '');
+  add('WAL sync', now.syncs, old.syncs, '');
   add('flush to SQLite', now.flushes, old.flushes, '');
-  add('wait for a turn of the loop', now.loop_late, old.loop_late, '');
+  add('event loop lag', now.loop_late, old.loop_late, '');
   fill('rates', rows);
 }
 
@@ -116,14 +116,14 @@ async function look() {
     }));
     const at = performance.now();
     document.title = find('name').textContent = `Patina node ${status.node}`;
-    const silent = status.silent.map((node) => `node ${node} is silent`).join(', ');
-    showState(silent || 'All nodes answer.', silent !== '');
+    const silent = status.silent.map((node) => `node ${node} is unreachable`).join(', ');
+    showState(silent || 'All nodes are reachable.', silent !== '');
     showRegions(status.node, regions.regions);
     showSlow(status);
     if (before) showRates(status, before.status, (at - before.at) / 1000);
     before = {status, at};
   } catch (error) {
-    showState('This node does not answer. What you see is old.', true);
+    showState('This node is unreachable. The data below is stale.', true);
   }
   setTimeout(look, pause);
 }

@@ -71,7 +71,7 @@ Task<http::Reply> Site::answer(http::Request request) {
   if (path == "/debug/audit") co_return co_await audit();
   if (path == "/debug/profile") co_return co_await profile(request.query);
   co_return http::trouble(404,
-                          "There is: / /metrics /status /regions /slow /debug/txn/START_TS "
+                          "Paths: / /metrics /status /regions /slow /debug/txn/START_TS "
                           "/debug/audit /debug/profile?seconds=5");
 }
 
@@ -125,14 +125,14 @@ Task<http::Reply> Site::profile(http::Query query) {
   if (!seconds || *seconds < 1 || *seconds > seconds_max)
     co_return http::trouble(400, "seconds is a number from 1 to " + std::to_string(seconds_max));
   const auto taken = co_await profiler_.take(std::chrono::seconds(*seconds));
-  if (!taken) co_return http::trouble(503, "somebody else is taking a profile: try again later");
+  if (!taken) co_return http::trouble(503, "another profile is running: try again later");
   const auto form = query.find("as");
   if (form != query.end() && form->second == "lines")
     co_return reply(http::Reply().type, seeing::as_lines(*taken));
   const std::uint64_t tenths = (seeing::samples_in(*taken) + 5) / 10;  // of a second: 10 samples
   const std::string title = "node " + raft::to_string(node_.config().id) + ": " +
                             std::to_string(tenths / 10) + "." + std::to_string(tenths % 10) +
-                            " s of processor time in " + std::to_string(*seconds) + " s";
+                            " s of CPU time in " + std::to_string(*seconds) + " s";
   co_return reply("image/svg+xml", seeing::flame_graph(*taken, title));
 }
 

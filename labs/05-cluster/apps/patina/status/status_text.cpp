@@ -17,8 +17,8 @@ std::string cell(std::string text, std::size_t width) {
 }
 
 std::string keys_text(const cluster::KeyRange& keys) {
-  const std::string begin = keys.begin.empty() ? "the first" : shell::quoted(keys.begin);
-  return begin + " .. " + (keys.end ? "before " + shell::quoted(*keys.end) : "the last");
+  const std::string begin = keys.begin.empty() ? "start" : shell::quoted(keys.begin);
+  return begin + " .. " + (keys.end ? "before " + shell::quoted(*keys.end) : "end");
 }
 
 // "1 2 3", and "1 2 3 +4" while node 4 copies the region.
@@ -31,7 +31,7 @@ std::string replicas_text(const raft::Configuration& members) {
 }
 
 std::string node_text(cluster::NodeId node) {
-  return node == raft::no_node ? "nobody" : "node " + raft::to_string(node);
+  return node == raft::no_node ? "none" : "node " + raft::to_string(node);
 }
 
 }  // namespace
@@ -47,7 +47,7 @@ std::string nodes_text(const std::vector<cluster::NodeId>& nodes) {
 
 std::string silent_text(const std::vector<cluster::NodeId>& silent) {
   if (silent.empty()) return {};
-  return nodes_text(silent) + (silent.size() == 1 ? " is silent" : " are silent");
+  return nodes_text(silent) + (silent.size() == 1 ? " is unreachable" : " are unreachable");
 }
 
 std::string status_text(const cluster::NodeStatus& status,
@@ -55,11 +55,11 @@ std::string status_text(const cluster::NodeStatus& status,
   std::string text = "seen by node " + raft::to_string(status.id);
   if (!silent.empty()) text += "; " + silent_text(silent);
   text += "\n" + cell("region", 6) + cell("keys", 28) + cell("leader", 8) + cell("committed", 9) +
-          cell("applied", 9) + cell("in SQLite", 9) + "replicas on\n";
+          cell("applied", 9) + cell("flushed", 9) + "replicas\n";
   for (const cluster::GroupStatus& group : status.groups) {
     const bool is_map = group.group == cluster::map_group;
-    text += cell(is_map ? "map" : to_string(group.group), 6);
-    text += cell(is_map ? "(timestamps, regions)" : keys_text(group.region.keys), 28);
+    text += cell(is_map ? "PD" : to_string(group.group), 6);
+    text += cell(is_map ? "(placement driver, TSO)" : keys_text(group.region.keys), 28);
     text += cell(node_text(group.raft.leader), 8) + cell(raft::to_string(group.raft.commit), 9);
     text += cell(raft::to_string(group.applied), 9) + cell(raft::to_string(group.durable), 9);
     text += replicas_text(group.raft.configuration) + "\n";
@@ -68,12 +68,12 @@ std::string status_text(const cluster::NodeStatus& status,
     const auto is_it = [&route](const auto& group) { return group.group == route.region.group; };
     if (std::any_of(status.groups.begin(), status.groups.end(), is_it)) continue;
     text += cell(to_string(route.region.group), 6) + cell(keys_text(route.region.keys), 28) +
-            "is on other nodes: ask them\n";
+            "no replica here: ask another node\n";
   }
   if (std::abs(status.clock_ahead_ms) > 1000)
     text += "this node's clock is " + std::to_string(std::abs(status.clock_ahead_ms) / 1000) +
             " s " + (status.clock_ahead_ms > 0 ? "ahead of" : "behind") +
-            " the time that has passed: somebody has set it. Timestamps do not follow it\n";
+            " its monotonic clock: it has jumped. Timestamps do not follow the jump\n";
   return text;
 }
 

@@ -122,7 +122,7 @@ std::vector<WatchedNode> watch(const std::vector<std::uint16_t>& pages, std::chr
 
 std::string top_text(const std::vector<WatchedNode>& nodes) {
   std::string text =
-      "node   cpu  leads  behind  commands/s  99% within  sync within  turn within\n";
+      "node   cpu  leads     lag       ops/s         p99     sync p99     loop p99\n";
   for (const WatchedNode& node : nodes) {
     const double seconds = std::max(grown(node, "patina_up_seconds_total"), 0.001);
     char line[160];
@@ -158,8 +158,8 @@ std::string verdict(const std::vector<WatchedNode>& nodes, const std::string& ad
   if (!slow) return "No node is much slower than the others.";
   const std::string name = "Node " + raft::to_string(slow->node) + " is slow";
   if (!advice.empty()) return name + ". " + advice;
-  if (slow->function.empty()) return name + ": its disk takes long.";
-  return name + ": it spends its time in " + slow->function + ".";
+  if (slow->function.empty()) return name + ": its WAL syncs have high latency.";
+  return name + ": it spends its CPU time in " + slow->function + ".";
 }
 
 int run_top(const TopOptions& options) {
