@@ -11,6 +11,7 @@ std::string_view phrase_of(int status) {
   static constexpr std::pair<int, std::string_view> phrases[] = {
       {200, "OK"},
       {400, "Bad Request"},
+      {403, "Forbidden"},
       {404, "Not Found"},
       {405, "Method Not Allowed"},
       {408, "Request Timeout"},

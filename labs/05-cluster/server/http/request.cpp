@@ -71,6 +71,8 @@ void RequestReader::take_field(std::string_view line) {
   const std::string_view value = trimmed(line.substr(colon + 1));
   if (name == "transfer-encoding" || (name == "content-length" && value != "0"))
     return refuse(413, "this server takes no bodies");
+  if (name == "sec-fetch-site" && value == "cross-site" && asked_.path.starts_with("/debug/"))
+    return refuse(403, "another site may not start this work: type the address yourself");
   if (name != "host") return;
   if (has_host_) return refuse(400, "a request has one Host");
   has_host_ = true;

@@ -15,7 +15,8 @@
 //
 // The field Host must name this machine: an IP address, or "localhost". A browser sends the name of
 // the page's server there. So a page from elsewhere, whose name was made to lead to 127.0.0.1,
-// can't read this node's keys.
+// can't read this node's keys. Nor can it start a profile or an audit: a request for /debug/ that
+// the browser marks as cross-site (W3C Fetch Metadata, Sec-Fetch-Site) is refused.
 // Source: RFC 9112, HTTP/1.1, sections 2.2, 3 and 5. Thread rule: one thread.
 #pragma once
 

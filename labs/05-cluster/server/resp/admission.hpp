@@ -31,6 +31,8 @@ class Admission {
 
   std::optional<std::string> refusal(const Words& words) const;
 
+  bool is_admitted() const { return is_admitted_; }
+
   std::string auth(const Words& words);
 
   std::optional<std::string> hello(const Words& words);

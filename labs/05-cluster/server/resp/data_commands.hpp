@@ -5,18 +5,21 @@
 //
 // Interface:
 //   co_await run_data(transaction, words, cursors)   the reply; Unreachable: no answer came
-//   ScanCursors      the position of each SCAN. Redis' cursors are numbers, and libraries need
-//                    numbers
+//   co_await run_data(scope, words)                  the same for a command of a session, whose
+//                                                    limits span all commands of the transaction
 // REQUIRES: complaint(words) has none, and the command is of kind data.
-// Limits: key_bytes_max, value_bytes_max.
+// Limits: key_bytes_max (also of patterns and range bounds), value_bytes_max, and those of
+// footprint.hpp. A command that passes a limit changes nothing.
 // Thread rule: the executor's thread.
 #pragma once
 
 #include <patina/mvcc/service.hpp>
 #include <patina/task.hpp>
 #include <server/resp/command_table.hpp>
+#include <server/resp/footprint.hpp>
 #include <server/resp/glob.hpp>
 #include <server/resp/reply.hpp>
+#include <server/resp/scan_cursors.hpp>
 
 #include <cstdint>
 #include <map>
@@ -29,23 +32,26 @@
 namespace patina::mvcc {
 class Transaction;
 }
+namespace patina::cluster {
+class OpenTransaction;
+}
 
 namespace patina::resp {
 
 inline constexpr std::size_t key_bytes_max = 4 << 10;
 inline constexpr std::size_t value_bytes_max = 4 << 20;
 
-class ScanCursors {
- public:
-  static constexpr std::size_t kept_max = 10'000;
+// What a command runs in.
+struct DataScope {
+  mvcc::Transaction& transaction;
+  ScanCursors& cursors;
+  Footprint& footprint;
+  cluster::OpenTransaction* entry = nullptr;
+  Footprint::Refusal refusal = std::nullopt;  // of the command that has passed a limit
 
-  // Where to go on; nothing: there is no such cursor, or it is too old.
-  std::optional<std::string> find(std::uint64_t number) const;
-  std::uint64_t keep(std::string place);
-
- private:
-  std::map<std::uint64_t, std::string> places_;
-  std::uint64_t last_ = 0;
+  bool may_write(const Footprint::Writes& writes);
+  bool may_reply(std::size_t bytes);
+  std::string refused() const { return error(*refusal); }
 };
 
 using DataReply = Result<std::string, mvcc::Unreachable>;
@@ -60,8 +66,13 @@ struct ScanWords {
 
 ScanWords scan_words(const Words& words);
 
+std::optional<std::int64_t> integer(std::string_view text);
+
 }  // namespace detail
 
 Task<DataReply> run_data(mvcc::Transaction& transaction, Words words, ScanCursors& cursors);
+
+// REQUIRES: both arguments outlive the task.
+Task<DataReply> run_data(DataScope& scope, const Words& words);
 
 }  // namespace patina::resp

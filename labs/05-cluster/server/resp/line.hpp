@@ -7,13 +7,17 @@
 //   Line line(socket, tls)           tls may be null
 //   co_await line.hear(part)         what the client says next; nothing: the connection is over.
 //                                    `part` numbers the command that is here in part; 0: none is
+//   line.backlog()                   how much has arrived, if the last hear() may have left some
+//   co_await line.hear(part, bytes)  reads up to so many bytes of it, and not only room_bytes
+//   line.forget()                    frees what hear() has returned
 //   co_await line.say(replies)       false: the client has gone
 //   co_await line.end()              all is said: waits for the client to close
 //   line.trouble()                   why the client did not get in; empty: it did
 //
 // Between two commands a client may be silent for as long as it likes. What it has begun it has to
 // end within `patience`: its TLS handshake, each command, and its goodbye. Otherwise anybody could
-// fill a node's memory with halves of commands.
+// fill a node's memory with halves of commands. For the same reason a client loses its connection
+// if it takes nothing of a large reply for `patience`.
 // Thread rule: the executor's thread.
 #pragma once
 
@@ -41,10 +45,14 @@ class Line {
   using Socket = asio::ip::tcp::socket;
 
   static constexpr auto patience = std::chrono::seconds(30);
+  static constexpr std::size_t room_bytes = 2 << 10;
+  static constexpr std::size_t piece_bytes = 64 << 10;  // the most that is read or sealed at once
 
   Line(Socket socket, std::unique_ptr<access::TlsSession> tls);
 
-  Task<std::optional<std::string_view>> hear(std::uint64_t part);
+  Task<std::optional<std::string_view>> hear(std::uint64_t part, std::size_t bytes = 0);
+  std::size_t backlog();
+  void forget();
 
   Task<bool> say(std::string replies);
 
@@ -60,15 +68,16 @@ class Line {
 
   bool has_come_in() const { return !tls_ || tls_->is_up(); }
 
-  Task<std::optional<std::size_t>> read(std::uint64_t part);
+  Task<std::optional<std::size_t>> read(std::uint64_t part, asio::mutable_buffer room);
+  Task<bool> write_in_time(std::string_view bytes);
   Task<bool> decipher(std::string_view heard);
   Task<void> hear_out();
 
   Socket socket_;
   std::unique_ptr<access::TlsSession> tls_;  // null: the connection is not secret
-  // Without a value at first: a client that says little costs a page of memory, and not 64 KB.
-  const std::unique_ptr<std::array<char, 64 << 10>> room_ =
-      std::make_unique_for_overwrite<std::array<char, 64 << 10>>();
+  std::array<char, room_bytes> room_{};  // all that an idle client needs
+  std::string large_room_;
+  bool has_filled_room_ = false;
   std::string plain_;        // was deciphered last
   std::uint64_t begun_ = 0;  // the part for which `end_` counts
   Time end_{};

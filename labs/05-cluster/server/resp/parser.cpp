@@ -4,12 +4,30 @@
 #include <server/resp/parser.hpp>
 
 #include <algorithm>
+#include <cctype>
 #include <charconv>
 
 namespace patina::resp {
+namespace {
+
+bool is_line_of_http(std::string_view line) {
+  std::string start(line.substr(0, 5));
+  for (char& c : start) c = static_cast<char>(std::toupper(static_cast<unsigned char>(c)));
+  if (start == "HOST:" || start == "POST ") return true;
+  const std::string_view version = line.substr(line.rfind(' ') + 1);
+  return std::count(line.begin(), line.end(), ' ') == 2 && version.size() == 8 &&
+         version.starts_with("HTTP/") && version[6] == '.';
+}
+
+}  // namespace
+
+std::size_t bytes_of(const Words& words) {
+  std::size_t bytes = 0;
+  for (const std::string& word : words) bytes += sizeof word + word.size();
+  return bytes;
+}
 
 void Parser::feed(std::string_view bytes) {
-  if (at_ > 0 && at_ == bytes_.size()) bytes_.clear(), at_ = 0;
   bytes_ += bytes;
 }
 
@@ -26,41 +44,71 @@ std::optional<Words> Parser::next() {
     shrink();
     size_ = 0;
     ++commands_;
-    if (!words_.empty()) return std::exchange(words_, {});
+    if (std::exchange(is_skipping_, false) || !words_.empty()) return std::exchange(words_, {});
   }
+  bytes_.erase(0, std::exchange(at_, 0));
+  if (bytes_.capacity() > 2 * bytes_.size() + 256) bytes_.shrink_to_fit();
   return std::nullopt;
+}
+
+std::size_t Parser::bytes_held() const {
+  return bytes_.size() + (is_skipping_ ? 0 : size_ + words_.size() * sizeof(std::string));
+}
+
+void Parser::skip_command() {
+  if (missing_ == 0) return;  // a line of words has no announced end
+  is_skipping_ = true;
+  words_ = Words();
 }
 
 // The head of an array, or a whole line of words.
 bool Parser::begin_command() {
   const std::optional<std::string_view> line = take_line();
   if (!line) return false;
+  has_seen_http_ = is_line_of_http(*line);
+  if (has_seen_http_) return fail("this port speaks the Redis protocol, and not HTTP");
+  // A page can also choose bytes of the handshake that a browser sends for an https:// address.
+  if (line->starts_with("\x16\x03")) return fail("this port does not speak TLS");
   if (!line->starts_with('*')) {
     split_line(*line);
     return true;
   }
   const std::optional<std::int64_t> count = number(line->substr(1));
   if (!count || *count > words_max) return fail("invalid multibulk length");
+  if (is_stranger_ && *count > stranger_words_max) return fail("unauthenticated multibulk length");
   missing_ = *count > 0 ? *count : 0;
   return true;
 }
 
+bool Parser::begin_word() {
+  const std::optional<std::string_view> line = take_line();
+  if (!line) return false;
+  if (!line->starts_with('$'))
+    return fail("expected '$', got '" + std::string(line->substr(0, 1)) + "'");
+  const std::optional<std::int64_t> size = number(line->substr(1));
+  if (!size || *size < 0) return fail("invalid bulk length");
+  if (is_stranger_ && size_ + static_cast<std::uint64_t>(*size) > stranger_bytes_max)
+    return fail("unauthenticated bulk length");
+  if (static_cast<std::uint64_t>(*size) > bytes_max - size_)
+    return fail("a command has at most " + std::to_string(bytes_max) + " bytes");
+  bulk_ = static_cast<std::size_t>(*size);
+  size_ += *bulk_;
+  if (!is_skipping_) words_.emplace_back();
+  return true;
+}
+
+// A word leaves the buffer as it arrives, so that a large one is in memory only once.
 bool Parser::take_word() {
-  if (!bulk_) {
-    const std::optional<std::string_view> line = take_line();
-    if (!line) return false;
-    if (!line->starts_with('$'))
-      return fail("expected '$', got '" + std::string(line->substr(0, 1)) + "'");
-    const std::optional<std::int64_t> size = number(line->substr(1));
-    if (!size || *size < 0) return fail("invalid bulk length");
-    if (static_cast<std::uint64_t>(*size) > bytes_max - size_)
-      return fail("a command has at most " + std::to_string(bytes_max) + " bytes");
-    bulk_ = static_cast<std::size_t>(*size);
-    size_ += *bulk_;
+  if (!bulk_ && !begin_word()) return false;
+  const std::size_t size = std::min(*bulk_, bytes_.size() - at_);
+  if (!is_skipping_ && size > 0) {
+    words_.back().reserve(words_.back().size() + *bulk_);
+    words_.back().append(bytes_, at_, size);
   }
-  if (bytes_.size() - at_ < *bulk_ + 2) return false;
-  words_.emplace_back(bytes_, at_, *bulk_);
-  at_ += *bulk_ + 2;
+  at_ += size;
+  *bulk_ -= size;
+  if (*bulk_ > 0 || bytes_.size() - at_ < 2) return false;
+  at_ += 2;
   bulk_.reset();
   return true;
 }
@@ -68,10 +116,9 @@ bool Parser::take_word() {
 // Up to the end of the line, which is left out.
 std::optional<std::string_view> Parser::take_line() {
   const std::size_t end = bytes_.find('\n', at_);
-  if (end == std::string::npos) {
-    if (bytes_.size() - at_ > line_max) fail("too big inline request");
-    return std::nullopt;
-  }
+  if (std::min(end, bytes_.size()) - at_ > (is_stranger_ ? stranger_bytes_max : line_max))
+    fail("too big inline request");
+  if (end == std::string::npos || error_) return std::nullopt;
   std::string_view line = std::string_view(bytes_).substr(at_, end - at_);
   at_ = end + 1;
   if (line.ends_with('\r')) line.remove_suffix(1);

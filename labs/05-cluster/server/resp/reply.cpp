@@ -17,8 +17,10 @@ std::string number(std::int64_t number) { return ":" + std::to_string(number) + 
 
 std::string bulk(std::string_view bytes) {
   std::string text = "$" + std::to_string(bytes.size()) + "\r\n";
+  text.reserve(text.size() + bytes.size() + 2);
   text += bytes;
-  return text += "\r\n";
+  text += "\r\n";
+  return text;
 }
 
 std::string nothing() { return "$-1\r\n"; }
@@ -31,6 +33,11 @@ std::string list(const std::vector<std::string>& replies) {
   std::string text = "*" + std::to_string(replies.size()) + "\r\n";
   for (const std::string& reply : replies) text += reply;
   return text;
+}
+
+std::string list_of(std::size_t count, std::string joined) {
+  joined.insert(0, "*" + std::to_string(count) + "\r\n");
+  return joined;
 }
 
 }  // namespace patina::resp

@@ -10,6 +10,7 @@
 //   nothing()             $-1            there is no such key
 //   maybe(value)          a bulk or nothing
 //   list({...})           *2 ...         of replies
+//   list_of(2, joined)    the same, of replies that are in one string already
 #pragma once
 
 #include <cstdint>
@@ -33,5 +34,7 @@ std::string nothing();
 std::string maybe(const std::optional<std::string>& value);
 
 std::string list(const std::vector<std::string>& replies);
+
+std::string list_of(std::size_t count, std::string joined);
 
 }  // namespace patina::resp

@@ -3,10 +3,27 @@
 
 #include <server/resp/server.hpp>
 
+#include <patina/async/beside.hpp>
 #include <patina/async/patience.hpp>
 #include <server/resp/line.hpp>
 
 namespace patina::resp {
+
+struct Server::Connection {
+  Connection(Server& server, Line& own)
+      : line(own),
+        session(server.service_, server.executor_, server.cursors_, server.cluster_,
+                server.guards_->password(), server.budget_),
+        input(server.budget_),
+        output(server.budget_) {}
+
+  Line& line;
+  Session session;
+  Parser parser;
+  Reservation input, output;  // of the parser, and of `replies`
+  std::string replies;        // not written yet
+  std::string refusal;        // of the command that the parser skips
+};
 
 Server::Server(asio::io_context& io, Executor& executor, mvcc::Service& service,
                ClusterCommands& cluster)
@@ -39,33 +56,112 @@ Task<void> Server::serve(Socket socket) {
     co_return;
   }
   ++clients_;
-  Session session(service_, executor_, cursors_, cluster_, guards_->password());
-  Parser parser;
   Line line(std::move(socket), guards_->begin(access::Side::called));
-  while (!session.is_over() && !is_closing_) {
-    const auto heard = co_await line.hear(parser.part());
-    if (!heard) {
-      if (!line.trouble().empty()) log_("a client does not get in: " + line.trouble());
-      co_await line.end();
-      break;
-    }
-    parser.feed(*heard);
-    std::string replies;
-    while (auto words = parser.next()) {
-      replies += co_await run(session, std::move(*words));
-      if (session.is_over()) break;
-      if (replies.size() < reply_bytes) continue;
-      const bool is_there = co_await line.say(std::exchange(replies, {}));
-      if (!is_there) break;
-    }
-    if (parser.error()) replies += error("ERR " + *parser.error());
-    const bool is_there = replies.empty() || co_await line.say(std::move(replies));
-    if (!is_there) break;
-    if (!parser.error()) continue;
-    co_await line.end();
-    break;
-  }
+  const bool may_be_sending = co_await converse(line);
+  if (!line.trouble().empty())
+    co_await log_limited(strangers_, "a client does not get in: " + line.trouble());
+  if (may_be_sending) co_await line.end();
   --clients_;
+}
+
+// No command is ever cancelled: a commit runs to its end even if its client has gone. All that the
+// client holds is freed on return. Returns true iff the client may still be sending.
+Task<bool> Server::converse(Line& line) {
+  Connection client(*this, line);
+  client.parser.distrust(!client.session.is_admitted());
+  while (!client.session.is_over() && !is_closing_) {
+    const bool has_room = co_await reserve_input(client);
+    if (!has_room) {
+      client.replies = error(client.refusal);
+      co_return co_await flush(client);
+    }
+    const bool has_read = co_await read_more(client);
+    if (!has_read) co_return true;
+    const bool is_there = co_await run_commands(client);
+    if (client.parser.has_seen_http())
+      co_await log_limited(http_requests_,
+                           "an HTTP request came to the Redis port, and its connection was closed: "
+                           "a wrong URL, or a web page that tries to send commands");
+    if (!is_there || client.parser.error()) co_return is_there;
+  }
+  co_return false;
+}
+
+// For the command that is here in part. Only a client that holds little of it waits, so half-read
+// commands never wait for each other. Returns false iff the connection cannot go on.
+Task<bool> Server::reserve_input(Connection& client) {
+  const std::size_t wanted = client.parser.bytes_held();
+  if (client.input.try_resize(wanted)) co_return true;
+  const std::size_t in_all = wanted + client.session.bytes_held();
+  const std::size_t arrived = wanted - std::min(wanted, client.parser.bytes_awaited());
+  if (arrived <= 2 * Line::piece_bytes && client.input.fits_alone(in_all)) {
+    client.input.resize(arrived);
+    const bool is_granted = co_await client.input.wait_for(wanted);
+    if (is_granted) co_return true;
+  }
+  client.refusal = client.input.refusal(in_all);
+  client.parser.skip_command();
+  co_return client.input.try_resize(client.parser.bytes_held());
+}
+
+Task<bool> Server::read_more(Connection& client) {
+  std::size_t bytes = client.session.is_admitted() ? client.line.backlog() : 0;
+  const std::size_t awaited = client.parser.bytes_awaited();  // reserved, or to be discarded
+  if (bytes > awaited && !client.input.try_resize(client.input.bytes() + bytes - awaited))
+    bytes = awaited;
+  auto hearing = client.line.hear(client.parser.part(), bytes);
+  std::optional<std::string_view> heard;
+  if (client.session.can_expire())
+    heard = co_await beside(std::move(hearing), client.session.expire_in_time());
+  else
+    heard = co_await std::move(hearing);
+  if (heard) client.parser.feed(*heard);
+  client.line.forget();
+  co_return heard.has_value();
+}
+
+// Returns false iff the client has gone. The rest of its pipeline is not run then.
+Task<bool> Server::run_commands(Connection& client) {
+  while (auto words = client.parser.next()) {
+    // The session takes over the command's bytes before any waiting client can.
+    client.session.take_over(*words);
+    client.input.resize(client.parser.bytes_held());
+    std::string reply;
+    if (words->empty())
+      reply = client.session.refuse(client.refusal);
+    else
+      reply = co_await run(client.session, std::move(*words));
+    client.replies = client.replies.empty() ? std::move(reply) : std::move(client.replies) + reply;
+    const bool may_gather = client.replies.size() < reply_bytes && client.session.is_admitted() &&
+                            client.output.fits(client.replies.size());
+    client.output.resize(client.replies.size());
+    client.session.release();
+    client.parser.distrust(!client.session.is_admitted());
+    if (client.session.is_over()) break;
+    if (may_gather) continue;
+    std::string().swap(reply);
+    const bool is_there = co_await flush(client);
+    if (!is_there) co_return false;
+  }
+  if (client.parser.error()) client.replies += error("ERR " + *client.parser.error());
+  if (client.replies.empty()) co_return true;
+  co_return co_await flush(client);
+}
+
+Task<bool> Server::flush(Connection& client) {
+  auto saying = client.line.say(std::exchange(client.replies, {}));
+  bool is_there = false;
+  if (client.session.can_expire())
+    is_there = co_await beside(std::move(saying), client.session.expire_in_time());
+  else
+    is_there = co_await std::move(saying);
+  client.output.resize(0);
+  co_return is_there;
+}
+
+Task<void> Server::log_limited(access::RateLimit& limit, std::string sentence) {
+  const Time now = co_await time_now();
+  if (log_ && limit.admits(now)) log_(sentence);
 }
 
 // An error fits into a new socket, so this does not wait.

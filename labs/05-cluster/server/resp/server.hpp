@@ -11,6 +11,8 @@
 //   server.on_served(function)   calls it after each command, with what served.hpp says
 //   server.guard(guards, log)    before listen: who is served. The log hears why others are not
 //   server.admit(count)          before listen: so many clients at once, and no more (10,000)
+//   server.limit_memory(bytes)   for all clients' commands, transactions and replies (32 MiB)
+//   server.memory_used()         how much of it they hold
 //
 // Commands of one client run one after the other; commands of different clients run in parallel. If
 // a client sends several commands at once (a pipeline), their answers are sent in one write. Where
@@ -18,6 +20,9 @@
 // Beyond the limit, a new client gets Redis' own error, and its connection ends
 // (redis.io/docs/latest/develop/reference/errors/common/err-max-clients). With TLS it gets no
 // error, because that would take a handshake.
+//
+// A command that does not fit into the memory (memory_budget.hpp) waits unread. If it has waited in
+// vain, or holds much memory already, it is read, discarded and answered with an error.
 // Needs asio without boost (Debian: libasio-dev). Lifetime: executor, service and cluster outlive
 // it.
 // Thread rule: the executor's thread.
@@ -27,6 +32,8 @@
 #include <patina/executor.hpp>
 #include <server/net/guards.hpp>
 #include <server/net/port.hpp>
+#include <server/net/rate_limit.hpp>
+#include <server/resp/memory_budget.hpp>
 #include <server/resp/parser.hpp>
 #include <server/resp/served.hpp>
 #include <server/resp/session.hpp>
@@ -39,6 +46,8 @@
 #include <utility>
 
 namespace patina::resp {
+
+class Line;
 
 class Server {
  public:
@@ -55,12 +64,21 @@ class Server {
   void close();
   void guard(const access::Guards& guards, std::function<void(const std::string&)> log);
   void admit(std::size_t count) { clients_max_ = count; }
-  void limit_memory(std::size_t bytes) { memory_bytes_max_ = bytes; }
+  void limit_memory(std::size_t bytes) { budget_->limit(bytes); }
+  std::size_t memory_used() const { return budget_->used(); }
   std::size_t clients() const { return clients_; }
   void on_served(std::function<void(const Served&)> hear) { hear_served_ = std::move(hear); }
 
  private:
+  struct Connection;
+
   Task<void> serve(Socket socket);
+  Task<bool> converse(Line& line);
+  static Task<bool> reserve_input(Connection& client);
+  static Task<bool> read_more(Connection& client);
+  Task<bool> run_commands(Connection& client);
+  static Task<bool> flush(Connection& client);
+  Task<void> log_limited(access::RateLimit& limit, std::string sentence);
   void send_away(Socket& socket) const;
   Task<std::string> run(Session& session, Words words);
 
@@ -76,7 +94,8 @@ class Server {
   ScanCursors cursors_;
   std::function<void(const Served&)> hear_served_;
   std::size_t clients_max_ = 10'000;
-  std::size_t memory_bytes_max_ = 32 << 20;
+  const std::shared_ptr<MemoryBudget> budget_ = std::make_shared<MemoryBudget>();
+  access::RateLimit strangers_{10}, http_requests_{1};
   std::size_t clients_ = 0;
   bool is_closing_ = false;
 };

@@ -3,8 +3,6 @@
 
 #include <server/resp/session.hpp>
 
-#include <patina/mvcc/transact.hpp>
-
 #include <charconv>
 
 namespace patina::resp {
@@ -14,145 +12,61 @@ Task<std::string> ClusterCommands::remove_node(std::uint64_t) {
 }
 
 Session::Session(mvcc::Service& service, Executor& executor, ScanCursors& cursors,
-                 ClusterCommands& cluster, const access::Password* password)
-    : service_(service), cursors_(cursors), cluster_(cluster), admission_(password) {
+                 ClusterCommands& cluster, const access::Password* password,
+                 std::shared_ptr<MemoryBudget> budget)
+    : service_(service),
+      cursors_(cursors),
+      cluster_(cluster),
+      admission_(password),
+      footprint_(std::move(budget)) {
   options_.background = &executor;
 }
 
 Task<std::string> Session::run(Words words) {
+  if (can_expire()) expire_if_due(co_await time_now());
+  take_over(words);
   transaction_ = open_ ? open_->start() : mvcc::Timestamp{};
   if (auto refusal = admission_.refusal(words)) co_return *refusal;
-  if (auto trouble = complaint(words)) {
-    if (queue_) is_queue_bad_ = true;
-    co_return error(*trouble);
-  }
+  if (auto trouble = complaint(words)) co_return refuse(*trouble);
   const CommandRow& row = *find_command(words.front());
   if (row.kind == CommandKind::session) co_return co_await run_session(row.name, std::move(words));
   if (row.kind == CommandKind::cluster) co_return co_await run_cluster(row.name, std::move(words));
+  if (has_expired_) co_return expired();
   if (queue_) co_return queue(std::move(words));
-  if (open_) {
-    const auto reply = co_await run_data(*open_, std::move(words), cursors_);
-    co_return reply.has_value() ? reply.value() : unreachable(reply.error());
-  }
+  if (open_) co_return co_await run_in_open(words);
   if (row.name == "GET") co_return co_await get(words[1]);
   std::vector<Words> one;
   one.push_back(std::move(words));
   Replies replies = co_await run_together(std::move(one));
-  co_return replies.trouble ? *replies.trouble : replies.each.front();
+  co_return std::move(replies.trouble ? *replies.trouble : replies.joined);
 }
 
-std::string Session::unreachable(const mvcc::Unreachable& why) const {
-  const std::string missing = cluster_.missing();
-  return error("UNREACHABLE " + (missing.empty() ? why.why : missing));
-}
-
-// The newest value needs no timestamp. Only where a lock is in the way a transaction must look.
-Task<std::string> Session::get(std::string key) {
-  if (key.size() > key_bytes_max) co_return nothing();
-  mvcc::Get question{key, mvcc::newest, {}};
-  auto answer = co_await mvcc::ask(service_, std::move(question));
-  if (!answer.has_value()) co_return unreachable(answer.error());
-  if (!answer->blocker) co_return maybe(answer->value);
-  auto transaction = co_await mvcc::Transaction::begin(service_, options_);
-  if (!transaction.has_value()) co_return unreachable(transaction.error());
-  transaction_ = transaction->start();
-  auto value = co_await transaction->get(std::move(key));
-  co_return value.has_value() ? maybe(value.value()) : unreachable(value.error());
-}
-
-Task<Session::Replies> Session::run_together(std::vector<Words> commands) {
-  Replies replies;
-  const auto body = [&](mvcc::Transaction& transaction) {
-    return run_all(transaction, commands, replies.each);
-  };
-  const auto outcome = co_await mvcc::transact(service_, body, options_);
-  if (!outcome.has_value())
-    replies.trouble = unreachable(outcome.error());
-  else if (outcome->kind == mvcc::TransactionOutcome::conflict)
-    replies.trouble = error("CONFLICT others were faster, each time: " + outcome->key);
-  else if (outcome->kind == mvcc::TransactionOutcome::undetermined)
-    replies.trouble = error("UNDETERMINED " + outcome->why);
-  co_return replies;
-}
-
-Task<Result<void, mvcc::Unreachable>> Session::run_all(mvcc::Transaction& transaction,
-                                                       const std::vector<Words>& commands,
-                                                       std::vector<std::string>& replies) {
-  replies.clear();
-  transaction_ = transaction.start();
-  for (const Words& words : commands) {
-    auto reply = co_await run_data(transaction, words, cursors_);
-    if (!reply.has_value()) co_return unexpected(reply.error());
-    replies.push_back(std::move(reply.value()));
-  }
-  co_return {};
-}
-
-std::string Session::queue(Words words) {
-  for (const std::string& word : words) queued_bytes_ += word.size();
-  if (queued_bytes_ > Parser::bytes_max) {
+// EXEC will fail, so the queue's memory can go now.
+std::string Session::refuse(const std::string& sentence) {
+  if (queue_) {
     is_queue_bad_ = true;
-    return error("ERR a transaction has at most " + std::to_string(Parser::bytes_max) + " bytes");
+    queue_.emplace();
+    queued_bytes_ = 0;
   }
-  queue_->push_back(std::move(words));
-  return simple("QUEUED");
+  return error(sentence);
 }
 
 Task<std::string> Session::run_session(std::string_view name, Words words) {
-  if (name == "MULTI") co_return multi();
+  if (name == "MULTI") co_return multi(co_await time_now());
   if (name == "EXEC") co_return co_await exec();
   if (name == "DISCARD") {
     if (!queue_) co_return error("ERR DISCARD without MULTI");
-    queue_.reset();
+    end_transaction();
     co_return simple("OK");
   }
   if (name == "BEGIN") co_return co_await begin();
   if (name == "COMMIT") co_return co_await commit();
   if (name == "ROLLBACK") {
-    if (!open_) co_return error("ERR ROLLBACK without BEGIN");
-    open_.reset();
+    if (!is_in_begin()) co_return error("ERR ROLLBACK without BEGIN");
+    end_transaction();
     co_return simple("OK");
   }
   co_return small_talk(name, words);
-}
-
-std::string Session::multi() {
-  if (queue_) return error("ERR MULTI calls can not be nested");
-  if (open_) return error("ERR a transaction is open: COMMIT or ROLLBACK it first");
-  queue_.emplace();
-  queued_bytes_ = 0;
-  is_queue_bad_ = false;
-  return simple("OK");
-}
-
-Task<std::string> Session::exec() {
-  if (!queue_) co_return error("ERR EXEC without MULTI");
-  std::vector<Words> commands = *std::exchange(queue_, std::nullopt);
-  if (is_queue_bad_) co_return error("EXECABORT Transaction discarded because of previous errors.");
-  if (commands.empty()) co_return list({});
-  Replies replies = co_await run_together(std::move(commands));
-  co_return replies.trouble ? *replies.trouble : list(replies.each);
-}
-
-Task<std::string> Session::begin() {
-  if (open_ || queue_) co_return error("ERR a transaction is open already");
-  auto transaction = co_await mvcc::Transaction::begin(service_, options_);
-  if (!transaction.has_value()) co_return unreachable(transaction.error());
-  transaction_ = transaction->start();
-  open_.emplace(std::move(transaction.value()));
-  co_return simple("OK");
-}
-
-Task<std::string> Session::commit() {
-  if (!open_) co_return error("ERR COMMIT without BEGIN");
-  mvcc::Transaction transaction = std::move(*open_);
-  open_.reset();
-  const mvcc::TransactionOutcome outcome = co_await transaction.commit();
-  if (outcome.kind == mvcc::TransactionOutcome::conflict)
-    co_return error("CONFLICT " + outcome.key + " was changed by another transaction: begin again");
-  if (outcome.kind == mvcc::TransactionOutcome::undetermined)
-    co_return error("UNDETERMINED " + outcome.why);
-  co_return simple("OK");
 }
 
 std::string Session::small_talk(std::string_view name, const Words& words) {
@@ -207,6 +121,8 @@ Task<std::string> Session::run_cluster(std::string_view name, Words words) {
       co_return error("ERR REMOVE takes the id of a node, a number from 1");
     co_return co_await cluster_.remove_node(id);
   }
+  if (words[1].size() > key_bytes_max)
+    co_return error("ERR a key has at most " + std::to_string(key_bytes_max) + " bytes");
   if (name == "LEADER") co_return number(cluster_.leader(words[1]));
   co_return co_await cluster_.split(words[1]);
 }

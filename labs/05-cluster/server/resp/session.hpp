@@ -9,6 +9,10 @@
 //   co_await session.run(words)      the reply to one command
 //   session.is_over()                the client has sent QUIT
 //   session.transaction()            the start timestamp of the last command's; 0: it had none
+//   session.refuse(sentence)         the reply to a command that the server could not read in
+//   co_await session.expire_in_time()   between commands: frees a transaction once it is too old
+//   session.take_over(words), release()   around run(): the budget counts the command, and then
+//                                    its reply until the caller has counted that
 //   ClusterCommands                  answers STATUS, INFO, SPLIT, LEADER and REMOVE
 //
 // Each single command is a transaction, and so are all commands between MULTI and EXEC. After a
@@ -18,6 +22,9 @@
 //   CONFLICT       nothing has happened: begin again
 //   UNDETERMINED   no answer came: it may have happened, or may still happen
 //   UNREACHABLE    nothing has happened: too few nodes answer
+//   TRYAGAIN       nothing has happened: the node is short of memory (memory_budget.hpp)
+// A transaction of BEGIN or MULTI expires after transaction_age_max. Its commands then fail until
+// the client ends it, so that none of them commits by itself.
 // Thread rule: the executor's thread.
 #pragma once
 
@@ -27,6 +34,7 @@
 #include <server/resp/data_commands.hpp>
 
 #include <functional>
+#include <memory>
 #include <optional>
 #include <string>
 #include <utility>
@@ -54,28 +62,47 @@ class ClusterCommands {
 class Session {
  public:
   Session(mvcc::Service& service, Executor& executor, ScanCursors& cursors,
-          ClusterCommands& cluster, const access::Password* password = nullptr);
+          ClusterCommands& cluster, const access::Password* password = nullptr,
+          std::shared_ptr<MemoryBudget> budget = nullptr);
 
   bool is_over() const { return is_over_; }
   mvcc::Timestamp transaction() const { return transaction_; }
 
+  bool is_admitted() const { return admission_.is_admitted(); }
+  bool can_expire() const { return open_ || (queue_ && !has_expired_); }
+  std::size_t bytes_held() const { return footprint_.bytes(); }
+
+  void take_over(const Words& words) { footprint_.begin_command(queued_bytes_ + bytes_of(words)); }
   Task<std::string> run(Words words);
+  std::string refuse(const std::string& sentence);
+  void release() { footprint_.end_command(queued_bytes_); }
+
+  Task<void> expire_in_time();
 
  private:
   struct Replies {
-    std::vector<std::string> each;
+    std::string joined;
     std::optional<std::string> trouble;  // instead of all of them
+    bool is_retry = false;
   };
 
   std::string unreachable(const mvcc::Unreachable& why) const;
-  Task<std::string> get(std::string key);
+  std::string failure(const mvcc::TransactionOutcome& outcome, const std::string& conflict) const;
+  static std::string expired();
+  bool is_in_begin() const { return open_ || (has_expired_ && !queue_); }
+  void register_transaction();
+  void end_transaction();
+  void expire_if_due(Time now);
+  Task<std::string> run_in_open(const Words& words);
+  Task<std::string> get(const std::string& key);
+  Task<DataReply> get_once(const std::string& key);
   Task<Replies> run_together(std::vector<Words> commands);
   Task<Result<void, mvcc::Unreachable>> run_all(mvcc::Transaction& transaction,
                                                 const std::vector<Words>& commands,
-                                                std::vector<std::string>& replies);
+                                                Replies& replies);
   std::string queue(Words words);
   Task<std::string> run_session(std::string_view name, Words words);
-  std::string multi();
+  std::string multi(Time now);
   Task<std::string> exec();
   Task<std::string> begin();
   Task<std::string> commit();
@@ -93,7 +120,13 @@ class Session {
   mvcc::Timestamp transaction_;              // of the last command
   std::optional<mvcc::Transaction> open_;    // between BEGIN and COMMIT
   std::optional<std::vector<Words>> queue_;  // between MULTI and EXEC
-  std::size_t queued_bytes_ = 0;
+  std::optional<cluster::OpenTransaction> entry_;  // of the transaction that runs, or is open
+  Footprint footprint_;
+  Time deadline_{};               // of open_ or queue_
+  std::size_t queued_bytes_ = 0;  // in memory
+  std::size_t queued_payload_bytes_ = 0;
+  std::size_t last_get_bytes_ = 0;
+  bool has_expired_ = false;
   bool is_queue_bad_ = false;
   bool is_over_ = false;
 };

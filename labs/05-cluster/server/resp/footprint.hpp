@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// Footprint: the bytes of one session's commands, buffered writes and reply, and the limits on
+// them.
+//
+// Interface:
+//   footprint.begin_command(bytes)   its words, and those that MULTI has queued
+//   footprint.add_writes(writes)     before they are buffered; all of them or none
+//   footprint.add_reply(bytes)       before the reply grows
+//   footprint.end_command(bytes)     the reply has left; so many bytes stay queued
+//   footprint.clear_writes()         the transaction has ended
+// A Refusal is the error for the client. After one, the footprint is what it was before the call.
+//
+// Invariants: the writes cost at most transaction_bytes_max, with their smallest key as the
+// primary, and each key counted once. The budget counts a value once, though both the command and
+// the transaction have a copy of it for a while.
+// Thread rule: the executor's thread.
+#pragma once
+
+#include <patina/task.hpp>
+#include <server/resp/memory_budget.hpp>
+
+#include <cstddef>
+#include <functional>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+
+namespace patina::resp {
+
+inline constexpr std::size_t reply_bytes_max = 16 << 20;
+
+class Footprint {
+ public:
+  using Refusal = std::optional<std::string>;
+  using Writes = std::map<std::string_view, std::size_t>;  // each key, and the size of its value
+
+  explicit Footprint(std::shared_ptr<MemoryBudget> budget = nullptr) : share_(std::move(budget)) {}
+
+  [[nodiscard]] std::size_t bytes() const { return share_.bytes(); }
+
+  void begin_command(std::size_t bytes);
+  [[nodiscard]] Refusal keep_commands() const;  // may they stay, in the queue of MULTI?
+  [[nodiscard]] Refusal add_writes(const Writes& writes);
+  [[nodiscard]] Refusal add_reply(std::size_t bytes);
+  Task<bool> wait_for_reply(std::size_t bytes);  // makes room for a later add_reply
+  void end_command(std::size_t queued_bytes);
+  void clear_writes();
+  void clear_reply();
+
+ private:
+  static constexpr std::size_t write_overhead_bytes = 160;  // of the maps that hold a write
+
+  [[nodiscard]] std::size_t total(std::size_t write_bytes, std::size_t reply_bytes) const;
+  [[nodiscard]] std::size_t write_bytes() const;
+
+  Reservation share_;
+  std::map<std::string, std::size_t, std::less<>> value_bytes_;  // of each key that is written
+  std::size_t payload_bytes_ = 0;                                // of these keys and values
+  std::size_t earlier_write_bytes_ = 0;                          // before the running command
+  std::size_t command_bytes_ = 0;
+  std::size_t reply_bytes_ = 0;
+};
+
+}  // namespace patina::resp

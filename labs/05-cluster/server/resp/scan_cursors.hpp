@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// ScanCursors: where each SCAN goes on. Libraries need a cursor to be a number, and a key does not
+// fit into one, so a cursor is a hash of its position.
+//
+// Interface:
+//   ScanCursors::number_of(place)   the cursor of a position: the same on every node, at any time
+//   cursors.keep(place)             the same, and this node remembers the position
+//   cursors.find(number)            the position, if this node remembers it; 0 is the first one
+//
+// Invariants: a cursor lies in [2^52, 2^53), so JavaScript holds it exactly. At most kept_max
+// positions are remembered, of bytes_max together; the one that was kept longest ago goes first.
+// Thread rule: the executor's thread.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace patina::resp {
+
+class ScanCursors {
+ public:
+  static constexpr std::size_t kept_max = 10'000;
+  static constexpr std::size_t bytes_max = 1 << 20;
+
+  static std::uint64_t number_of(std::string_view place);
+  static bool is_cursor(std::uint64_t number) { return number >> 52 == 1; }
+
+  std::optional<std::string> find(std::uint64_t number) const;
+  std::uint64_t keep(std::string place);
+
+ private:
+  struct Kept {
+    std::string place;
+    std::uint64_t turn = 0;
+  };
+
+  void forget(std::uint64_t number);
+
+  std::map<std::uint64_t, Kept> places_;
+  std::map<std::uint64_t, std::uint64_t> numbers_;  // by turn
+  std::uint64_t turns_ = 0;
+  std::size_t bytes_ = 0;
+};
+
+}  // namespace patina::resp
