@@ -27,9 +27,7 @@ std::size_t bytes_of(const Words& words) {
   return bytes;
 }
 
-void Parser::feed(std::string_view bytes) {
-  bytes_ += bytes;
-}
+void Parser::feed(std::string_view bytes) { bytes_ += bytes; }
 
 std::uint64_t Parser::part() const {
   const bool is_between = missing_ == 0 && at_ == bytes_.size();
