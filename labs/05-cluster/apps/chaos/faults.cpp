@@ -3,15 +3,12 @@
 
 #include "faults.hpp"
 
-#include "demo/ending.hpp"
 #include "load.hpp"
-
-#include <server/resp/client.hpp>
 
 #include <algorithm>
 #include <csignal>
 #include <iterator>
-#include <thread>
+#include <utility>
 
 #include <sys/resource.h>
 
@@ -19,104 +16,172 @@ namespace patina::chaos {
 
 using namespace std::chrono_literals;
 
-void rest(std::chrono::milliseconds time) {
-  const auto end = std::chrono::steady_clock::now() + time;
-  while (!app::is_ending() && std::chrono::steady_clock::now() < end)
-    std::this_thread::sleep_for(10ms);
+Faults::Faults(WatchedCluster& cluster, const Kinds& kinds, std::uint64_t seed)
+    : cluster_(cluster), random_(seed) {
+  static constexpr Fault faults[] = {
+      {"crashes", "a node killed", &Faults::kill_one},
+      {"crashes", "all nodes killed", &Faults::kill_all},
+      {"crashes", "all restarted in turn", &Faults::stop_in_turn},
+      {"freezes", "a node frozen", &Faults::freeze},
+      {"links", "a node cut off", &Faults::cut_off},
+      {"links", "a link cut one way", &Faults::cut_one_way},
+      {"links", "all links slow", &Faults::slow_down},
+      {"full-disk", "a disk full", &Faults::fill_disk},
+      {"splits", "a region split", &Faults::split},
+      {"wipe", "a disk wiped", &Faults::wipe},
+      {"rollback", "a disk rolled back", &Faults::roll_back_boot},
+      {"rollback-live", "a disk rolled back within one run", &Faults::roll_back_live},
+      {"flip-rows", "a bit flipped in rows.db", &Faults::flip_in_rows},
+      {"flip-rows", "a bit flipped in rows.db-wal", &Faults::flip_in_rows_wal},
+      {"flip-log", "a bit flipped in the log", &Faults::flip_in_log},
+      {"stall", "a sync stalled", &Faults::stall_sync},
+      {"read-errors", "reads failed", &Faults::fail_reads},
+      {"clocks", "clocks a day ahead", &Faults::set_clocks_ahead},
+      {"clocks", "clocks a day behind", &Faults::set_clocks_back},
+      {"membership", "a node joined and one left", &Faults::join_and_leave},
+  };
+  std::copy_if(std::begin(faults), std::end(faults), std::back_inserter(all_),
+               [&](const Fault& fault) { return kinds.contains(fault.kind); });
 }
 
 void Faults::next() {
-  struct Fault {
-    const char* name;
-    void (Faults::*happen)();
-  };
-  static constexpr Fault faults[] = {
-      {"a node killed", &Faults::kill_one},
-      {"all nodes killed", &Faults::kill_all},
-      {"all restarted in turn", &Faults::stop_in_turn},
-      {"a node frozen", &Faults::freeze},
-      {"a node cut off", &Faults::cut_off},
-      {"a link cut one way", &Faults::cut_one_way},
-      {"all links slow", &Faults::slow_down},
-      {"a disk full", &Faults::fill_disk},
-      {"a region split", &Faults::split},
-  };
-  const Fault& fault = faults[random_.below(std::size(faults))];
-  (this->*fault.happen)();
-  ++counts_[fault.name];
+  if (all_.empty()) return;
+  const std::size_t place = dealt_++ % all_.size();
+  std::swap(all_[place], all_[place + random_.below(all_.size() - place)]);
+  const Fault fault = all_[place];
+  cluster_.note(fault.name);
+  counts_[fault.name] += (this->*fault.happen)() ? 1 : 0;
 }
 
-void Faults::last_a_while() { rest(std::chrono::milliseconds(random_.between(200, 5000))); }
+void Faults::last_a_while() {
+  cluster_.rest(std::chrono::milliseconds(random_.between(200, 5000)));
+}
 
-void Faults::kill_one() {
+void Faults::restart(const std::vector<int>& nodes) {
+  for (const int node : nodes) cluster_.kill(node);
+  for (const int node : nodes) cluster_.start(node);
+}
+
+bool Faults::kill_one() {
   const int node = any_node();
-  nodes_.kill(node);
+  cluster_.kill(node);
   last_a_while();
-  nodes_.start(node);
+  cluster_.start(node);
+  return true;
 }
 
-void Faults::kill_all() {
-  for (int node = 1; node <= nodes_.count(); ++node) nodes_.kill(node);
-  for (int node = 1; node <= nodes_.count(); ++node) nodes_.start(node);
+bool Faults::kill_all() {
+  restart(cluster_.members());
+  return true;
 }
 
-void Faults::stop_in_turn() {
-  for (int node = 1; node <= nodes_.count(); ++node) {
-    nodes_.stop(node);
-    nodes_.start(node);
-    rest(2s);  // until it has caught up: otherwise two may be missing
+bool Faults::stop_in_turn() {
+  for (const int node : cluster_.members()) {
+    cluster_.stop(node);
+    cluster_.start(node);
+    cluster_.rest(2s);  // until it has caught up: otherwise two may be missing
   }
+  return true;
 }
 
-void Faults::freeze() {
-  const pid_t node = nodes_.pid_of(any_node());
-  if (node == 0) return;
-  ::kill(node, SIGSTOP);
-  last_a_while();
-  ::kill(node, SIGCONT);
-}
-
-void Faults::cut_off() {
+bool Faults::freeze() {
   const int node = any_node();
-  for (int other = 1; other <= nodes_.count(); ++other) {
+  const pid_t pid = cluster_.nodes().pid_of(node);
+  if (pid == 0) return false;
+  ::kill(pid, SIGSTOP);
+  last_a_while();
+  if (cluster_.nodes().pid_of(node) == pid) ::kill(pid, SIGCONT);
+  return true;
+}
+
+bool Faults::cut_off() {
+  const int node = any_node();
+  for (const int other : cluster_.members()) {
     if (other == node) continue;
-    links_.cut(node, other);
-    links_.cut(other, node);
+    cluster_.links().cut(node, other);
+    cluster_.links().cut(other, node);
   }
   last_a_while();
-  links_.repair();
+  cluster_.links().repair();
+  return true;
 }
 
-void Faults::cut_one_way() {
-  const int from = any_node();
-  links_.cut(from, from % nodes_.count() + 1);
+bool Faults::cut_one_way() {
+  const std::vector<int>& members = cluster_.members();
+  const std::size_t from = random_.below(members.size());
+  cluster_.links().cut(members[from], members[(from + 1) % members.size()]);
   last_a_while();
-  links_.repair();
+  cluster_.links().repair();
+  return true;
 }
 
-void Faults::slow_down() {
-  links_.delay(std::chrono::milliseconds(random_.between(10, 150)));
+bool Faults::slow_down() {
+  cluster_.links().delay(std::chrono::milliseconds(random_.between(10, 150)));
   last_a_while();
-  links_.repair();
+  cluster_.links().repair();
+  return true;
 }
 
 // Its files may not grow any more. The node then ends by itself, as a full disk would make it.
-void Faults::fill_disk() {
+bool Faults::fill_disk() {
   const int node = any_node();
-  const pid_t pid = nodes_.pid_of(node);
+  const pid_t pid = cluster_.nodes().pid_of(node);
   const rlimit none{1, 1};
-  if (pid == 0 || ::prlimit(pid, RLIMIT_FSIZE, &none, nullptr) != 0) return;
+  if (pid == 0 || ::prlimit(pid, RLIMIT_FSIZE, &none, nullptr) != 0) return false;
+  cluster_.expect_exit(node);
   last_a_while();
-  nodes_.kill(node);
-  nodes_.start(node);
+  restart({node});
+  return true;
 }
 
-void Faults::split() {
-  resp::Client client;
-  const int node = any_node();
-  if (!client.connect("127.0.0.1", nodes_.redis_port(node), 5s)) return;
+bool Faults::split() {
   const int page = static_cast<int>(random_.below(1000));
-  static_cast<void>(client.run({"SPLIT", list_name(page, random_.below(lists))}));
+  const std::string key = list_name(page, random_.below(lists));
+  const std::optional<resp::Reply> reply = cluster_.ask(any_node(), {"SPLIT", key});
+  return reply && !reply->is_error();
+}
+
+// A node reads the time of day when it starts, so the clocks are wrong across a restart. The second
+// restart leaves locks behind that were taken by the wrong time.
+bool Faults::set_clocks(std::chrono::seconds offset) {
+  const std::vector<int> nodes =
+      random_.chance(1, 3) ? std::vector<int>{any_node()} : cluster_.members();
+  for (const int node : nodes) cluster_.switches(node).clock_offset_s = offset.count();
+  cluster_.rest(500ms);
+  restart(nodes);
+  cluster_.rest(3s);  // for an election
+  last_a_while();
+  for (const int node : nodes) cluster_.switches(node).clock_offset_s = 0;
+  cluster_.links().delay(30ms);  // so that transactions spend their time between the two phases
+  cluster_.rest(1s);
+  restart(nodes);
+  cluster_.links().repair();
+  return true;
+}
+
+bool Faults::join_and_leave() {
+  if (!cluster_.await_health()) return false;
+  replace(any_disk());
+  return true;
+}
+
+// In either order, and now and then with a crash of the new node while it copies the regions.
+void Faults::replace(int node) {
+  if (cluster_.is_over()) return;
+  const bool joins_first = random_.chance(1, 2);
+  if (!joins_first) cluster_.remove(node);
+  if (cluster_.is_over()) return;
+  const int joined = cluster_.join();
+  if (random_.chance(1, 3)) {
+    cluster_.rest(std::chrono::milliseconds(random_.between(0, 2000)));
+    restart({joined});
+  }
+  if (joins_first) {
+    last_a_while();
+    cluster_.remove(node);
+  }
+  suspect_ = 0;
+  cluster_.await_health();
 }
 
 }  // namespace patina::chaos

@@ -4,6 +4,7 @@
 #include "links.hpp"
 
 #include <asio/buffer.hpp>
+#include <asio/executor_work_guard.hpp>
 #include <asio/post.hpp>
 #include <asio/steady_timer.hpp>
 #include <asio/write.hpp>
@@ -86,18 +87,20 @@ class Pipe : public std::enable_shared_from_this<Pipe> {
 
 Door::Door(asio::io_context& io, std::uint16_t leads_to) : acceptor(io, at(0)), to(leads_to) {}
 
-Links::Links(const std::vector<std::uint16_t>& ports) {
-  const int count = static_cast<int>(ports.size());
-  for (int from = 1; from <= count; ++from) {
-    for (int to = 1; to <= count; ++to) {
-      if (from == to) continue;
-      auto& door = doors_[{from, to}];
-      door = std::make_unique<Door>(io_, ports[static_cast<std::size_t>(to - 1)]);
-      ports_[{from, to}] = door->acceptor.local_endpoint().port();
-      accept(*door);
-    }
-  }
-  thread_ = std::thread([this] { io_.run(); });
+Links::Links()
+    : thread_([this] {
+        const auto work = asio::make_work_guard(io_);
+        io_.run();
+      }) {}
+
+std::uint16_t Links::open(int from, int to, std::uint16_t port) {
+  auto opened = std::make_unique<Door>(io_, port);
+  const std::uint16_t entrance = opened->acceptor.local_endpoint().port();
+  asio::post(io_, [this, from, to, door = std::move(opened)]() mutable {
+    accept(*door);
+    doors_[{from, to}] = std::move(door);
+  });
+  return entrance;
 }
 
 Links::~Links() {
@@ -119,7 +122,9 @@ void Links::accept(Door& door) {
 }
 
 void Links::cut(int from, int to) {
-  asio::post(io_, [door = doors_.at({from, to}).get()] { door->is_cut = true; });
+  asio::post(io_, [this, from, to] {
+    doors_.at({doors_.contains({from, to}) ? from : anyone, to})->is_cut = true;
+  });
 }
 
 void Links::repair() {

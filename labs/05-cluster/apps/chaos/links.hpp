@@ -4,8 +4,8 @@
 // Links: all that the nodes say to each other passes here, and can be cut or delayed.
 //
 // Interface:
-//   Links links(ports)          of the nodes 1, 2, ..., where they listen for each other
-//   links.port(from, to)        where `from` is to look for `to`
+//   links.open(from, to, port)  `to` listens at this port; returns where `from` is to look for it.
+//                               With `anyone` as `from`: for all that have no link of their own
 //   links.cut(from, to)         what `from` sends to `to` is lost, and neither of them is told
 //   links.delay(time)           each piece takes so long, everywhere
 //   links.repair()              all is as before; connections that were cut end now
@@ -23,7 +23,6 @@
 #include <set>
 #include <thread>
 #include <utility>
-#include <vector>
 
 namespace patina::chaos {
 
@@ -41,12 +40,14 @@ struct Door {
 
 class Links {
  public:
-  explicit Links(const std::vector<std::uint16_t>& ports);
+  static constexpr int anyone = 0;
+
+  Links();
   Links(const Links&) = delete;
   Links& operator=(const Links&) = delete;
   ~Links();
 
-  std::uint16_t port(int from, int to) const { return ports_.at({from, to}); }
+  std::uint16_t open(int from, int to, std::uint16_t port);
   void cut(int from, int to);
   void delay(std::chrono::milliseconds time) { delay_ms_ = static_cast<int>(time.count()); }
   void repair();
@@ -57,7 +58,6 @@ class Links {
   asio::io_context io_{1};
   std::atomic<int> delay_ms_{0};
   std::map<std::pair<int, int>, std::unique_ptr<Door>> doors_;  // belong to the thread, as do pipes
-  std::map<std::pair<int, int>, std::uint16_t> ports_;
   std::thread thread_;
 };
 

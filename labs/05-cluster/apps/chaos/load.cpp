@@ -3,12 +3,9 @@
 
 #include "load.hpp"
 
-#include "demo/any_node.hpp"
-
-#include <patina/base/random.hpp>
+#include "records.hpp"
 
 #include <algorithm>
-#include <sstream>
 #include <string>
 #include <utility>
 
@@ -16,7 +13,6 @@ namespace patina::chaos {
 namespace {
 
 using namespace std::chrono_literals;
-using app::AnyNode;
 using resp::Client;
 using resp::Reply;
 using testkit::isolation::IsolationHistory;
@@ -26,59 +22,37 @@ using testkit::isolation::TransactionRecord;
 using testkit::isolation::Value;
 
 constexpr std::chrono::seconds patience(5);
+constexpr std::uint64_t registers = 2;
+// Each read holds a whole list, so a history grows with the square of this.
+constexpr std::size_t page_transactions_max = 3000;
 
-std::vector<Value> numbers_in(const std::string& text) {
-  std::istringstream words(text);
-  std::vector<Value> numbers;
-  for (Value number = 0; words >> number;) numbers.push_back(number);
-  return numbers;
+std::string register_name(int page, std::uint64_t number) {
+  return list_name(page, number * (lists / registers)) + "/register";
 }
 
-// Reads a list, and writes down what it held. Nothing: no answer, or none that helps.
-std::optional<std::string> read_list(Client& client, const std::string& key,
-                                     TransactionRecord& record) {
-  const std::optional<Reply> reply = client.run({"GET", key});
-  if (!reply || (reply->kind != Reply::Kind::text && reply->kind != Reply::Kind::nothing))
-    return std::nullopt;
-  record.operations.push_back({Operation::Kind::read, key, numbers_in(reply->text)});
-  return reply->text;
+bool read_page(Client& client, int page, TransactionRecord& record) {
+  for (std::uint64_t number = 0; number < lists; ++number)
+    if (!read_key(client, list_name(page, number), Operation::Kind::read, record)) return false;
+  for (std::uint64_t number = 0; number < registers; ++number)
+    if (!read_key(client, register_name(page, number), Operation::Kind::get, record)) return false;
+  return true;
 }
 
-// True if all went well up to COMMIT.
-template <class Body>
-bool begin_and(Client& client, Body body) {
-  const std::optional<Reply> begun = client.run({"BEGIN"});
-  if (!begun || begun->is_error()) return false;
-  if (body()) return true;
-  if (client.is_open()) static_cast<void>(client.run({"ROLLBACK"}));
-  return false;
+bool is_set(Client& client, const std::string& key, const std::string& text) {
+  const std::optional<Reply> reply = client.run({"SET", key, text});
+  return reply && !reply->is_error();
 }
 
-Outcome outcome_of(const std::optional<Reply>& reply) {
-  if (!reply) return Outcome::undetermined;
-  if (!reply->is_error()) return Outcome::committed;
-  const bool is_certain =
-      reply->text.starts_with("CONFLICT") || reply->text.starts_with("UNREACHABLE");
-  return is_certain ? Outcome::aborted : Outcome::undetermined;
-}
-
-IsolationHistory history_of(std::vector<TransactionRecord> records) {
-  std::sort(records.begin(), records.end(),
-            [](const auto& left, const auto& right) { return left.begins < right.begins; });
-  IsolationHistory history;
-  for (const TransactionRecord& record : records) {
-    auto transaction = history.begin(record.client, record.begins);
-    for (const Operation& operation : record.operations) {
-      if (operation.kind == Operation::Kind::append)
-        transaction.append(operation.key, operation.values.front());
-      else
-        transaction.read(operation.key, operation.values);
-    }
-    if (record.outcome == Outcome::committed) transaction.commit(record.ends);
-    if (record.outcome == Outcome::aborted) transaction.abort(record.ends);
-    if (record.outcome == Outcome::undetermined) transaction.lose(record.ends);
+// Returns true iff `attempt` succeeded within a minute.
+template <class Attempt>
+bool insist(Connection& node, Attempt attempt) {
+  const auto end = std::chrono::steady_clock::now() + 60s;
+  while (std::chrono::steady_clock::now() < end) {
+    Client& client = node.client();
+    if (client.is_open() && attempt(client)) return true;
+    std::this_thread::sleep_for(10ms);
   }
-  return history;
+  return false;
 }
 
 }  // namespace
@@ -87,23 +61,20 @@ std::string list_name(int page, std::uint64_t number) {
   return std::string("list/") + static_cast<char>('a' + number) + "/" + std::to_string(page);
 }
 
-bool divide_lists(const std::vector<std::uint16_t>& ports) {
-  AnyNode node(ports, 0, patience);
-  const auto end = std::chrono::steady_clock::now() + 60s;
+bool divide_lists(const ClientPorts& ports) {
+  Connection node(ports, 0, patience);
   for (std::uint64_t number = 3; number < lists; number += 3) {
-    for (bool is_cut = false; !is_cut;) {
-      if (std::chrono::steady_clock::now() > end) return false;
-      Client& client = node.client();
-      if (!client.is_open()) continue;
+    const auto split = [&](Client& client) {
       const std::optional<Reply> reply = client.run({"SPLIT", list_name(0, number)});
-      is_cut = reply && !reply->is_error();
-    }
+      return reply && !reply->is_error();
+    };
+    if (!insist(node, split)) return false;
   }
   return true;
 }
 
-Load::Load(std::vector<std::uint16_t> ports, int clients) : ports_(std::move(ports)) {
-  for (int client = 1; client <= clients; ++client)
+Load::Load(const ClientPorts& ports, const LoadShape& shape) : ports_(ports), shape_(shape) {
+  for (int client = 1; client <= shape.clients; ++client)
     threads_.emplace_back([this, client] { work(static_cast<std::uint32_t>(client)); });
 }
 
@@ -114,7 +85,7 @@ Load::~Load() {
 
 void Load::work(std::uint32_t client) {
   base::Random random = base::Random::stream(client, "chaos");
-  AnyNode node(ports_, client, patience);
+  Connection node(ports_, client, patience);
   while (!is_over_) {
     Client& connection = node.client();
     if (!connection.is_open()) continue;
@@ -126,34 +97,62 @@ void Load::work(std::uint32_t client) {
     TransactionRecord record;
     record.client = client;
     record.begins = tick();
-    const auto add_and_read = [&] {
-      for (std::uint64_t left = 1 + random.below(4); left > 0; --left) {
-        const std::string key = list_name(page, random.below(lists));
-        const std::optional<std::string> list = read_list(connection, key, record);
-        if (!list) return false;
-        if (random.below(2) == 0) continue;
-        const Value value = ++values_;
-        const auto set = connection.run({"SET", key, *list + " " + std::to_string(value)});
-        if (!set || set->is_error()) return false;
-        record.operations.push_back({Operation::Kind::append, key, {value}});
-      }
-      return true;
-    };
-    record.outcome = Outcome::aborted;
-    const bool is_asked = begin_and(connection, add_and_read);
-    if (is_asked) record.outcome = outcome_of(connection.run({"COMMIT"}));
-    record.ends = tick();
+    const bool is_asked = begin_and(connection, [&] {
+      if (shape_.checks_real_time) record.began = tick();
+      if (shape_.has_long_readers && client == 1 && random.chance(1, 100))
+        return read_slowly(connection, page, record);
+      if (shape_.checks_real_time && random.chance(1, 4))
+        return write_blindly(connection, page, random, record);
+      return add_and_read(connection, page, random, record);
+    });
+    if (is_asked) {
+      if (shape_.checks_real_time) record.committing = tick();
+      record.outcome = outcome_of(connection.run({"COMMIT"}));
+      record.ends = tick();
+      keep(page, std::move(record));
+    }
     {
       const std::lock_guard lock(mutex_);
       if (!is_asked) ++counts_.given_up;
-    }
-    if (is_asked) keep(page, std::move(record));
-    {
-      const std::lock_guard lock(mutex_);
       busy_.erase(client);
     }
-    std::this_thread::sleep_for(5ms);
+    std::this_thread::sleep_for(std::chrono::milliseconds(random.between(0, 50)));
   }
+}
+
+bool Load::add_and_read(Client& connection, int page, base::Random& random, Record& record) {
+  for (std::uint64_t left = 1 + random.below(4); left > 0; --left) {
+    const std::string key = list_name(page, random.below(lists));
+    const auto list = read_key(connection, key, Operation::Kind::read, record);
+    if (!list) return false;
+    if (random.below(2) == 0) continue;
+    const Value value = ++values_;
+    if (!is_set(connection, key, *list + " " + std::to_string(value))) return false;
+    record.operations.push_back({Operation::Kind::append, key, {value}});
+  }
+  return true;
+}
+
+// One key and no read before the pause, which lets others commit: such a transaction commits in one
+// phase, and the region has not seen its start timestamp.
+bool Load::write_blindly(Client& connection, int page, base::Random& random, Record& record) {
+  const std::string key = register_name(page, random.below(registers));
+  std::this_thread::sleep_for(std::chrono::milliseconds(random.between(0, 40)));
+  if (random.chance(1, 3))
+    return read_key(connection, key, Operation::Kind::get, record).has_value();
+  const Value value = ++values_;
+  record.operations.push_back({Operation::Kind::put, key, {value}});
+  return is_set(connection, key, std::to_string(value));
+}
+
+// The second reads need versions that only this transaction keeps from the garbage collector.
+bool Load::read_slowly(Client& connection, int page, Record& record) {
+  if (!read_page(connection, page, record)) return false;
+  std::this_thread::sleep_for(4s);
+  if (!read_page(connection, page, record)) return false;
+  const std::lock_guard lock(mutex_);
+  ++counts_.long_readers;
+  return true;
 }
 
 void Load::keep(int page, Record record) {
@@ -162,48 +161,84 @@ void Load::keep(int page, Record record) {
   if (record.outcome == Outcome::undetermined) ++counts_.undetermined;
   if (record.outcome == Outcome::committed) {
     ++counts_.committed;
+    if (record.operations.front().kind == Operation::Kind::put) ++counts_.blind_writes;
     const auto now = std::chrono::steady_clock::now();
     const auto pause = std::chrono::duration_cast<std::chrono::milliseconds>(now - last_commit_);
     counts_.longest_pause = std::max(counts_.longest_pause, pause);
     last_commit_ = now;
   }
   records_[page].push_back(std::move(record));
+  if (page == page_ && records_[page].size() >= page_transactions_max) ++page_;
 }
 
-std::optional<IsolationHistory> Load::turn_page() {
-  int page = 0;
+std::optional<std::vector<IsolationHistory>> Load::turn_page() {
+  int last = 0;
   {
     const std::lock_guard lock(mutex_);
-    page = page_++;
+    last = page_++;
   }
+  std::vector<IsolationHistory> histories;
+  for (; first_open_page_ <= last; ++first_open_page_) {
+    std::optional<IsolationHistory> history = close_page(first_open_page_);
+    if (!history) return std::nullopt;
+    histories.push_back(std::move(*history));
+  }
+  return histories;
+}
+
+std::optional<IsolationHistory> Load::close_page(int page) {
   const auto is_used = [&] {
     const std::lock_guard lock(mutex_);
     return std::any_of(busy_.begin(), busy_.end(),
                        [&](const auto& client) { return client.second == page; });
   };
   while (is_used()) std::this_thread::sleep_for(10ms);
-  AnyNode node(ports_, 0, patience);
-  const auto end = std::chrono::steady_clock::now() + 60s;
-  while (std::chrono::steady_clock::now() < end) {
-    Client& client = node.client();
-    if (!client.is_open()) continue;
-    TransactionRecord record;
-    record.begins = tick();
-    const bool is_asked = begin_and(client, [&] {
-      for (std::uint64_t number = 0; number < lists; ++number)
-        if (!read_list(client, list_name(page, number), record)) return false;
-      return true;
-    });
-    if (!is_asked || outcome_of(client.run({"COMMIT"})) != Outcome::committed) continue;
-    record.outcome = Outcome::committed;
-    record.ends = tick();
+  Connection node(ports_, static_cast<std::size_t>(page), patience);
+  Record last;
+  const auto read_all = [&](Client& client) {
+    last = {};
+    last.begins = tick();
+    return begin_and(client, [&] { return read_page(client, page, last); }) &&
+           outcome_of(client.run({"COMMIT"})) == Outcome::committed;
+  };
+  if (!insist(node, read_all)) return std::nullopt;
+  last.outcome = Outcome::committed;
+  last.ends = tick();
+  for (const Operation& read : last.operations) closed_.emplace(read.key, Closed{read, {}});
+  std::vector<Record> records;
+  {
     const std::lock_guard lock(mutex_);
-    std::vector<Record> records = std::move(records_[page]);
+    records = std::move(records_[page]);
     records_.erase(page);
-    records.push_back(std::move(record));
-    return history_of(std::move(records));
   }
-  return std::nullopt;
+  for (const Record& record : records) {
+    const Operation& first = record.operations.front();
+    if (record.outcome == Outcome::undetermined && first.kind == Operation::Kind::put)
+      closed_.at(first.key).late.push_back(first.values.front());
+  }
+  records.push_back(std::move(last));
+  return history_of(std::move(records));
+}
+
+std::string Load::find_loss() const {
+  Connection node(ports_, 0, patience);
+  for (const auto& each : closed_) {
+    const Operation& then = each.second.read;
+    const std::vector<Value>& late = each.second.late;
+    Record record;
+    const auto read = [&](Client& client) {
+      return read_key(client, then.key, then.kind, record).has_value();
+    };
+    if (!insist(node, read)) return "For a minute nobody could read " + then.key + ".";
+    const std::vector<Value>& now = record.operations.back().values;
+    const bool is_kept = now.size() >= then.values.size() &&
+                         (std::equal(then.values.begin(), then.values.end(), now.begin()) ||
+                          std::find(late.begin(), late.end(), now.front()) != late.end());
+    if (!is_kept)
+      return "An acknowledged write is gone. The last transaction of its page " + words_of(then) +
+             ", and at the end a client " + words_of(record.operations.back()) + ".";
+  }
+  return "";
 }
 
 Counts Load::counts() const {

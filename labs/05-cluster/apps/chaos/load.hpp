@@ -5,18 +5,23 @@
 // they did and were told.
 //
 // Interface:
-//   list_name(page, number)        each page has `lists` lists
+//   list_name(page, number)        each page has `lists` lists, and some registers
 //   divide_lists(ports)            cuts them into four regions, so that most transactions need more
 //                                  than one; false: for a minute no node did so
-//   Load load(ports, clients)      begins at once; nodes by their ports for Redis' clients
-//   load.turn_page()               from now on the clients use new lists. Gives the history of the
-//                                  old ones, with a last transaction that reads them all;
+//   Load load(ports, shape)        begins at once
+//   load.turn_page()               from now on the clients use new lists. Gives the histories of
+//   the
+//                                  old ones, each with a last transaction that reads them all;
 //                                  nothing: the cluster did not let anybody read them
+//   load.find_loss()               reads the old pages again: what is gone since; empty: nothing
 //   load.counts()                  how many transactions ended how
-// Each history is short, so that it can be judged while the next one grows.
-// Thread rule: one thread. Each client has a thread of its own.
+// Each history is short, so that it can be judged while the next one grows: the clients leave a
+// full page by themselves. Thread rule: one thread. Each client has a thread of its own.
 #pragma once
 
+#include "connection.hpp"
+
+#include <patina/base/random.hpp>
 #include <testkit/check/isolation_history.hpp>
 
 #include <atomic>
@@ -33,34 +38,57 @@ namespace patina::chaos {
 
 inline constexpr std::uint64_t lists = 12;
 std::string list_name(int page, std::uint64_t number);
-bool divide_lists(const std::vector<std::uint16_t>& ports);
+bool divide_lists(const ClientPorts& ports);
+
+struct LoadShape {
+  int clients = 8;
+  // Blind writes that overlap, and a history that tells when BEGIN returned and COMMIT was sent.
+  bool checks_real_time = true;
+  // Some transactions stay open for longer than the nodes keep old versions.
+  bool has_long_readers = true;
+};
 
 struct Counts {
   std::uint64_t committed = 0;
   std::uint64_t conflicts = 0;
   std::uint64_t undetermined = 0;              // no answer came to COMMIT
   std::uint64_t given_up = 0;                  // no node answered before COMMIT
+  std::uint64_t blind_writes = 0;              // that have committed
+  std::uint64_t long_readers = 0;              // that have read to their end
   std::chrono::milliseconds longest_pause{0};  // between two commits, of all clients
 };
 
 class Load {
  public:
-  Load(std::vector<std::uint16_t> ports, int clients);
+  Load(const ClientPorts& ports, const LoadShape& shape);
   Load(const Load&) = delete;
   Load& operator=(const Load&) = delete;
   ~Load();
 
-  std::optional<testkit::isolation::IsolationHistory> turn_page();
+  std::optional<std::vector<testkit::isolation::IsolationHistory>> turn_page();
+  std::string find_loss() const;
   Counts counts() const;
 
  private:
   using Record = testkit::isolation::TransactionRecord;
+  // What a key held when its page was closed. A transaction without an answer may commit later.
+  struct Closed {
+    testkit::isolation::Operation read;
+    std::vector<testkit::isolation::Value> late;  // of a register
+  };
 
   void work(std::uint32_t client);
+  bool add_and_read(resp::Client& connection, int page, base::Random& random, Record& record);
+  bool write_blindly(resp::Client& connection, int page, base::Random& random, Record& record);
+  bool read_slowly(resp::Client& connection, int page, Record& record);
   void keep(int page, Record record);
+  std::optional<testkit::isolation::IsolationHistory> close_page(int page);
   std::uint64_t tick() { return ++ticks_; }
 
-  const std::vector<std::uint16_t> ports_;
+  const ClientPorts& ports_;
+  const LoadShape shape_;
+  int first_open_page_ = 1;
+  std::map<std::string, Closed> closed_;  // by key
   std::atomic<bool> is_over_{false};
   std::atomic<std::uint64_t> ticks_{0};
   std::atomic<std::int64_t> values_{0};

@@ -7,6 +7,8 @@
 
 #include <chrono>
 #include <csignal>
+#include <numeric>
+#include <string_view>
 #include <thread>
 #include <utility>
 
@@ -48,8 +50,31 @@ sigset_t ending_signals() {
   return signals;
 }
 
+// This program's environment, with `variables` in place of those of the same name.
+std::vector<std::string> environment_with(const std::map<std::string, std::string>& variables) {
+  std::vector<std::string> lines;
+  for (char** each = ::environ; *each != nullptr; ++each) {
+    const std::string_view line = *each;
+    if (!variables.contains(std::string(line.substr(0, line.find('='))))) lines.emplace_back(line);
+  }
+  for (const auto& [name, value] : variables) lines.push_back(name + "=" + value);
+  return lines;
+}
+
+std::vector<char*> as_exec_list(const std::vector<std::string>& texts) {
+  std::vector<char*> list;
+  for (const std::string& text : texts) list.push_back(const_cast<char*>(text.c_str()));
+  list.push_back(nullptr);
+  return list;
+}
+
+bool is_death_by(int signal, int status) {
+  return WIFSIGNALED(status) && WTERMSIG(status) == signal;
+}
+
 [[noreturn]] void become(const std::string& program, const std::vector<std::string>& command,
-                         const std::string& log, pid_t parent) {
+                         const std::vector<std::string>& environment, const std::string& log,
+                         pid_t parent) {
   ::prctl(PR_SET_PDEATHSIG, SIGKILL);
   if (::getppid() != parent) ::_exit(1);  // it ended before that call
   for (const int signal : {SIGINT, SIGTERM, SIGHUP}) ::signal(signal, SIG_DFL);
@@ -66,24 +91,35 @@ sigset_t ending_signals() {
   ::dup2(nowhere, STDIN_FILENO);
   ::dup2(to, STDOUT_FILENO);
   ::dup2(to, STDERR_FILENO);
-  std::vector<char*> words;
-  for (const std::string& word : command) words.push_back(const_cast<char*>(word.c_str()));
-  words.push_back(nullptr);
-  ::execv(program.c_str(), words.data());
+  ::execve(program.c_str(), as_exec_list(command).data(), as_exec_list(environment).data());
   ::_exit(127);
 }
 
 }  // namespace
 
-Processes::Processes(std::string folder, int count, std::string program)
-    : folder_(std::move(folder)), program_(std::move(program)) {
+Processes::Processes(std::string folder, int count, std::string program, int port_offset)
+    : folder_(std::move(folder)), program_(std::move(program)), port_offset_(port_offset) {
+  std::vector<int> all(static_cast<std::size_t>(count));
+  std::iota(all.begin(), all.end(), 1);
+  add_nodes(count, all);
+}
+
+int Processes::add_node(std::vector<int> peers) {
+  peers.push_back(count() + 1);
+  add_nodes(1, peers);
+  return count();
+}
+
+void Processes::add_nodes(int count, const std::vector<int>& peers) {
   std::vector<storage::detail::Descriptor> held;
-  for (int node = 1; node <= count; ++node) {
+  for (int left = count; left > 0; --left) {
+    const int node = this->count() + 1;
     Process process;
+    process.peers = peers;
     for (const auto& [port, wanted] :
          {std::pair(&process.port, 7100 + node), std::pair(&process.redis_port, 6380 + node),
           std::pair(&process.http_port, 8180 + node)}) {
-      auto [socket, number] = free_port(static_cast<std::uint16_t>(wanted));
+      auto [socket, number] = free_port(static_cast<std::uint16_t>(wanted + port_offset_));
       held.push_back(std::move(socket));
       *port = number;
     }
@@ -95,11 +131,11 @@ std::vector<std::string> Processes::command(int node) const {
   const std::string number = std::to_string(node);
   std::vector<std::string> words = {"patina",  "node",
                                     "--id",    number,
-                                    "--data",  folder_ + "/node" + number,
+                                    "--data",  data_of(node),
                                     "--redis", "127.0.0.1:" + std::to_string(at(node).redis_port),
                                     "--http",  "127.0.0.1:" + std::to_string(at(node).http_port),
                                     "--peers"};
-  for (int peer = 1; peer <= count(); ++peer) {
+  for (const int peer : at(node).peers) {
     const auto way = at(node).ways.find(peer);
     const std::uint16_t port = way == at(node).ways.end() ? at(peer).port : way->second;
     words.push_back(std::to_string(peer) + "=127.0.0.1:" + std::to_string(port));
@@ -111,12 +147,13 @@ std::vector<std::string> Processes::command(int node) const {
 bool Processes::start(int node) {
   if (is_up(node)) return false;
   const std::vector<std::string> words = command(node);
+  const std::vector<std::string> environment = environment_with(at(node).variables);
   const std::string log = log_of(node);
   const pid_t parent = ::getpid();
   const sigset_t waiting = ending_signals();
   ::sigprocmask(SIG_BLOCK, &waiting, nullptr);
   const pid_t pid = ::fork();
-  if (pid == 0) become(program_, words, log, parent);
+  if (pid == 0) become(program_, words, environment, log, parent);
   ::sigprocmask(SIG_UNBLOCK, &waiting, nullptr);
   at(node).pid = pid > 0 ? pid : 0;
   return pid > 0;
@@ -126,7 +163,9 @@ bool Processes::kill(int node) {
   if (!is_up(node)) return false;
   const pid_t pid = std::exchange(at(node).pid, 0);
   ::kill(pid, SIGKILL);
-  static_cast<void>(storage::detail::unbroken([pid] { return ::waitpid(pid, nullptr, 0); }));
+  int status = 0;
+  const pid_t ended = storage::detail::unbroken([&] { return ::waitpid(pid, &status, 0); });
+  if (ended == pid && !is_death_by(SIGKILL, status)) at(node).status = status;
   return true;
 }
 
@@ -144,13 +183,24 @@ void Processes::stop(const std::vector<int>& nodes) {
     while (is_up(node) && std::chrono::steady_clock::now() < end)
       std::this_thread::sleep_for(std::chrono::milliseconds(5));
     kill(node);
+    // A node that has only just started has no handler yet.
+    if (at(node).status && is_death_by(SIGTERM, *at(node).status)) at(node).status.reset();
   }
 }
 
 bool Processes::is_up(int node) {
   Process& process = at(node);
-  if (process.pid != 0 && ::waitpid(process.pid, nullptr, WNOHANG) == process.pid) process.pid = 0;
+  int status = 0;
+  if (process.pid != 0 && ::waitpid(process.pid, &status, WNOHANG) == process.pid) {
+    process.pid = 0;
+    process.status = status;
+  }
   return process.pid != 0;
+}
+
+std::optional<int> Processes::take_status(int node) {
+  static_cast<void>(is_up(node));
+  return std::exchange(at(node).status, std::nullopt);
 }
 
 }  // namespace patina::app

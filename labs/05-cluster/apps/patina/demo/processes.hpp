@@ -13,15 +13,20 @@
 //   processes.stop(node)                   in good order (SIGTERM); after 10 s it is killed
 //   processes.stop_all()                   the same for all, at the same time
 //   processes.lead(from, to, port)         from its next start, `from` finds `to` at this port
+//   processes.add_node(peers)              the next id; its --peers names these nodes and itself
+//   processes.set_variable(node, name, value)   in the environment of its later starts
+//   processes.take_status(node)            once: waitpid's status, if it exited, or died of a signal
+//                                          that kill() and stop() did not send
 //   processes.is_up(node), port(node), redis_port(node), http_port(node), log_of(node),
-//   pid_of(node)
+//   pid_of(node), data_of(node)
 //
 // Invariants: when this process ends, in whatever way, its nodes end too (PR_SET_PDEATHSIG).
-// Thread rule: one thread starts and ends nodes; others may ask.
+// Thread rule: one thread starts and ends nodes; others may ask, but not during add_node().
 #pragma once
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -32,7 +37,9 @@ namespace patina::app {
 
 class Processes {
  public:
-  Processes(std::string folder, int count, std::string program = "/proc/self/exe");
+  // `port_offset` is added to the usual ports. Where a port is taken, the node gets any free one.
+  Processes(std::string folder, int count, std::string program = "/proc/self/exe",
+            int port_offset = 0);
   Processes(const Processes&) = delete;
   Processes& operator=(const Processes&) = delete;
   ~Processes() { stop_all(); }
@@ -44,11 +51,17 @@ class Processes {
   void stop(int node) { stop(std::vector<int>{node}); }
   void stop_all();
   void lead(int from, int to, std::uint16_t port) { at(from).ways[to] = port; }
+  int add_node(std::vector<int> peers);
+  void set_variable(int node, const std::string& name, std::string value) {
+    at(node).variables[name] = std::move(value);
+  }
+  std::optional<int> take_status(int node);
   bool is_up(int node);
   std::uint16_t port(int node) const { return at(node).port; }  // for other nodes
   std::uint16_t redis_port(int node) const { return at(node).redis_port; }
   std::uint16_t http_port(int node) const { return at(node).http_port; }
   pid_t pid_of(int node) const { return at(node).pid; }  // 0: it is down
+  std::string data_of(int node) const { return folder_ + "/node" + std::to_string(node); }
   std::string log_of(int node) const { return folder_ + "/node" + std::to_string(node) + ".log"; }
 
  private:
@@ -59,7 +72,11 @@ class Processes {
     pid_t pid = 0;  // 0: it is down
     std::vector<std::string> added = {};
     std::map<int, std::uint16_t> ways = {};  // to other nodes, if not to their own ports
+    std::vector<int> peers = {};             // that its --peers names, itself too
+    std::map<std::string, std::string> variables = {};
+    std::optional<int> status = {};
   };
+  void add_nodes(int count, const std::vector<int>& peers);
   Process& at(int node) { return nodes_[static_cast<std::size_t>(node - 1)]; }
   const Process& at(int node) const { return nodes_[static_cast<std::size_t>(node - 1)]; }
   std::vector<std::string> command(int node) const;
@@ -67,6 +84,7 @@ class Processes {
 
   std::string folder_;
   std::string program_;
+  int port_offset_;
   std::vector<Process> nodes_;
 };
 

@@ -7,6 +7,7 @@
 #include <testkit/catch.hpp>
 
 #include <array>
+#include <csignal>
 #include <filesystem>
 #include <fstream>
 #include <iterator>
@@ -14,6 +15,7 @@
 #include <thread>
 
 #include <sys/stat.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 namespace fs = std::filesystem;
@@ -41,4 +43,61 @@ TEST_CASE("A node that is started holds no file of the program that starts it") 
   INFO(files);
   CHECK(files.find("/dev/null") != std::string::npos);
   CHECK(files.find("pipe:") == std::string::npos);
+}
+
+namespace {
+
+// A folder with a shell script that stands in for `patina`.
+struct ScriptedNode {
+  explicit ScriptedNode(const std::string& script) {
+    REQUIRE(::mkdtemp(folder.data()) != nullptr);
+    program = folder + "/node.sh";
+    std::ofstream(program) << "#!/bin/sh\n" << script << "\n";
+    REQUIRE(::chmod(program.c_str(), 0700) == 0);
+  }
+  ~ScriptedNode() { fs::remove_all(folder); }
+
+  std::string folder = (fs::temp_directory_path() / "patina-processes-XXXXXX").string();
+  std::string program;
+};
+
+std::string output_of_run(patina::app::Processes& nodes, int node) {
+  REQUIRE(nodes.start(node));
+  while (nodes.is_up(node)) std::this_thread::yield();
+  std::ifstream log(nodes.log_of(node));
+  return {std::istreambuf_iterator<char>(log), {}};
+}
+
+}  // namespace
+
+TEST_CASE("A node that is added names its peers and itself, and the others' flags stay") {
+  const ScriptedNode script("echo \"$*\" \"[$PATINA_TEST_VARIABLE]\"");
+  patina::app::Processes nodes(script.folder, 2, script.program);
+  REQUIRE(nodes.add_node({2}) == 3);
+  nodes.set_variable(3, "PATINA_TEST_VARIABLE", "set");
+  const auto peer = [&](int node) {
+    return " " + std::to_string(node) + "=127.0.0.1:" + std::to_string(nodes.port(node));
+  };
+  CHECK(output_of_run(nodes, 3).ends_with("--peers" + peer(2) + peer(3) + " [set]\n"));
+  CHECK(output_of_run(nodes, 1).ends_with("--peers" + peer(1) + peer(2) + " []\n"));
+}
+
+TEST_CASE("A node's death by a signal is told once") {
+  const ScriptedNode script("kill -USR1 $$");
+  patina::app::Processes nodes(script.folder, 1, script.program);
+  output_of_run(nodes, 1);
+  const int status = nodes.take_status(1).value_or(0);
+  CHECK(WIFSIGNALED(status));
+  CHECK(WTERMSIG(status) == SIGUSR1);
+  CHECK_FALSE(nodes.take_status(1));
+}
+
+TEST_CASE("A node that is killed or stopped on purpose leaves no status") {
+  const ScriptedNode script("exec sleep 60");
+  patina::app::Processes nodes(script.folder, 2, script.program);
+  for (const int node : {1, 2}) REQUIRE(nodes.start(node));
+  nodes.kill(1);
+  nodes.stop(2);
+  CHECK_FALSE(nodes.take_status(1));
+  CHECK_FALSE(nodes.take_status(2));
 }

@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// LargeLoad: one client whose keys, values, transactions and scans are at the limits, and past
+// them.
+//
+// Interface:
+//   large.check_all()     while there is no fault: each step once. All must succeed, or be refused
+//                         with a final error if past a limit, and none may hear CONFLICT
+//   large.interrupt()     from any thread: check_all() takes no further step
+//   large.begin(), end()  between them a thread takes a step every few seconds; faults may fail it
+//   large.finding()       what was found wrong; empty: nothing
+//   large.counts()        how often each step went to its end
+// Invariants: nobody else writes these keys. Every value that is read is compared with the ledger.
+// Thread rule: one thread; check_all() and counts() not between begin() and end().
+#pragma once
+
+#include "connection.hpp"
+#include "ledger.hpp"
+
+#include <atomic>
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <mutex>
+#include <string>
+#include <thread>
+#include <utility>
+#include <vector>
+
+namespace patina::chaos {
+
+class LargeLoad {
+ public:
+  LargeLoad(const ClientPorts& ports, std::uint64_t seed);
+  LargeLoad(const LargeLoad&) = delete;
+  LargeLoad& operator=(const LargeLoad&) = delete;
+  ~LargeLoad() { end(); }
+
+  void check_all();
+  void interrupt() { is_interrupted_ = true; }
+  void begin();
+  void end();
+  std::string finding() const;
+  const std::map<std::string, int>& counts() const { return counts_; }
+
+ private:
+  struct Step {
+    const char* name;
+    bool (LargeLoad::*take)();  // returns true iff it went to its end
+  };
+  using Writes = std::vector<std::pair<std::string, std::size_t>>;  // keys, and their values' bytes
+  enum class Answer { done, refused, interrupted };
+  static const std::vector<Step> steps;
+
+  bool take(const Step& step);
+  bool fail(const std::string& text);
+  Answer run(const resp::Words& words);
+  bool is_done(Answer answer);
+  bool is_refused(Answer answer);
+  Answer transact(const Writes& writes);
+  bool check_range(const std::string& begin, const std::string& end, std::size_t limit);
+
+  bool read_values();
+  bool write_value();
+  bool write_to_limit();
+  bool write_past_limit();
+  bool write_many_keys();
+  bool write_oversized();
+  bool range();
+  bool scan();
+
+  const ClientPorts& ports_;
+  const std::uint64_t seed_;
+  std::uint64_t version_ = 0;
+  std::size_t taken_ = 0;
+  resp::Client* client_ = nullptr;  // during a step
+  const char* step_ = "";
+  resp::Reply reply_;  // the latest
+  bool has_faults_ = false;
+  bool is_calm_ = false;  // no faults, and no step was interrupted
+  Ledger ledger_;
+  std::map<std::string, int> counts_;
+  mutable std::mutex mutex_;  // of finding_
+  std::string finding_;
+  std::atomic<bool> is_interrupted_{false};
+  std::atomic<bool> is_over_{false};
+  std::thread thread_;
+};
+
+}  // namespace patina::chaos
