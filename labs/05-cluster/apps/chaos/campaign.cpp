@@ -97,7 +97,8 @@ class Campaign {
 
   void judge_pages() {
     const auto histories = load_.turn_page();
-    if (!histories) return report("For a minute nobody could read what was written.");
+    if (!histories)
+      return report("For a minute nobody could read and rewrite the lists, though all nodes run.");
     for (const auto& history : *histories) {
       ++histories_;
       const auto violation = check_isolation(history, testkit::isolation::Level::strict_snapshot);

@@ -66,6 +66,18 @@ std::vector<std::pair<fs::path, std::uint64_t>> synced_segments(const fs::path& 
   return segments;
 }
 
+// Writes more entries than a group keeps, and more rows than wait for a flush: a node that is down
+// meanwhile needs a snapshot afterwards.
+void outrun_log(const ClientPorts& ports) {
+  Connection node(ports, 0, 5s);
+  resp::Words command = {"MSET"};
+  for (char key = 'a'; key <= 'p'; ++key)
+    command.insert(command.end(), {std::string("filler/") + key, "x"});
+  const auto end = std::chrono::steady_clock::now() + 15s;
+  for (int left = 2200; left > 0 && std::chrono::steady_clock::now() < end; --left)
+    static_cast<void>(node.client().run(command));
+}
+
 }  // namespace
 
 // The node must not serve under its old id. It exits, and its message says how to replace it.
@@ -176,11 +188,10 @@ bool Faults::stall_sync() {
   disk.stalls_only_rows = random_.chance(1, 2);
   if (disk.stalls_only_rows) {
     cluster_.kill(node);
-    cluster_.rest(6s);
-    cluster_.start(node);
-    cluster_.wait_for(30s, [&] { return cluster_.ask(node, {"PING"}).has_value(); });
+    outrun_log(cluster_.ports());
   }
   disk.stall_s = stall.count();
+  cluster_.start(node);
   if (!cluster_.wait_for(4s, has_begun)) disk.stalls_only_rows = false;
   cluster_.wait_for(4s, has_begun);
   if (disk.stall_s.exchange(0) != 0) return false;

@@ -43,6 +43,18 @@ bool is_set(Client& client, const std::string& key, const std::string& text) {
   return reply && !reply->is_error();
 }
 
+// Writes each key's value again. Readers pass a lock that never expires, but writers do not.
+bool rewrite_page(Client& client, const TransactionRecord& reader) {
+  const auto rewrite = [&](const Operation& read) {
+    TransactionRecord unused;
+    const auto text = read_key(client, read.key, read.kind, unused);
+    return text && is_set(client, read.key, *text);
+  };
+  const std::vector<Operation>& reads = reader.operations;
+  return begin_and(client, [&] { return std::all_of(reads.begin(), reads.end(), rewrite); }) &&
+         outcome_of(client.run({"COMMIT"})) == Outcome::committed;
+}
+
 // Returns true iff `attempt` succeeded within a minute.
 template <class Attempt>
 bool insist(Connection& node, Attempt attempt) {
@@ -50,7 +62,7 @@ bool insist(Connection& node, Attempt attempt) {
   while (std::chrono::steady_clock::now() < end) {
     Client& client = node.client();
     if (client.is_open() && attempt(client)) return true;
-    std::this_thread::sleep_for(10ms);
+    std::this_thread::sleep_for(100ms);
   }
   return false;
 }
@@ -204,6 +216,8 @@ std::optional<IsolationHistory> Load::close_page(int page) {
   if (!insist(node, read_all)) return std::nullopt;
   last.outcome = Outcome::committed;
   last.ends = tick();
+  if (!insist(node, [&](Client& client) { return rewrite_page(client, last); }))
+    return std::nullopt;
   for (const Operation& read : last.operations) closed_.emplace(read.key, Closed{read, {}});
   std::vector<Record> records;
   {

@@ -9,10 +9,9 @@
 //   divide_lists(ports)            cuts them into four regions, so that most transactions need more
 //                                  than one; false: for a minute no node did so
 //   Load load(ports, shape)        begins at once
-//   load.turn_page()               from now on the clients use new lists. Gives the histories of
-//   the
-//                                  old ones, each with a last transaction that reads them all;
-//                                  nothing: the cluster did not let anybody read them
+//   load.turn_page()               from now on the clients use new lists. Gives the old ones'
+//                                  histories, each with a last transaction that reads them all;
+//                                  nothing: for a minute nobody could read them, or write them
 //   load.find_loss()               reads the old pages again: what is gone since; empty: nothing
 //   load.counts()                  how many transactions ended how
 // Each history is short, so that it can be judged while the next one grows: the clients leave a

@@ -15,8 +15,8 @@
 //   processes.lead(from, to, port)         from its next start, `from` finds `to` at this port
 //   processes.add_node(peers)              the next id; its --peers names these nodes and itself
 //   processes.set_variable(node, name, value)   in the environment of its later starts
-//   processes.take_status(node)            once: waitpid's status, if it exited, or died of a signal
-//                                          that kill() and stop() did not send
+//   processes.take_status(node)            once: waitpid's status, if it exited, or died of a
+//                                          signal that kill() and stop() did not send
 //   processes.is_up(node), port(node), redis_port(node), http_port(node), log_of(node),
 //   pid_of(node), data_of(node)
 //
