@@ -177,16 +177,15 @@ bool Faults::flip_in_log() {
   return true;
 }
 
-// Half of the time the node has fallen behind, and the stall is meant for the install of a
-// snapshot.
-bool Faults::stall_sync() {
+// On a node that has fallen behind, the stall is meant for the install of a snapshot.
+bool Faults::stall_sync(bool is_behind) {
   if (!cluster_.await_health()) return false;
   const int node = any_node();
   Switches& disk = cluster_.switches(node);
   const std::chrono::seconds stall(random_.between(11, 14));
   const auto has_begun = [&] { return disk.stall_s == 0; };
-  disk.stalls_only_rows = random_.chance(1, 2);
-  if (disk.stalls_only_rows) {
+  disk.stalls_only_rows = is_behind;
+  if (is_behind) {
     cluster_.kill(node);
     outrun_log(cluster_.ports());
   }

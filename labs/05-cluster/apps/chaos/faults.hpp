@@ -75,7 +75,9 @@ class Faults {
   bool flip_in_rows_wal() { return flip_in_sqlite("rows.db-wal"); }
   bool flip_in_sqlite(const std::string& name);
   bool flip_in_log();
-  bool stall_sync();
+  bool stall_any_sync() { return stall_sync(false); }
+  bool stall_snapshot() { return stall_sync(true); }
+  bool stall_sync(bool is_behind);
   bool fail_reads();
 
   WatchedCluster& cluster_;
