@@ -20,6 +20,7 @@
 #                                by which a page takes in a newer course
 #   transcripts.sh --quick       the same without `./grade demo`, which needs an optimised build of the cluster,
 #                                and without runs of whole labs. ./test has the stages apps and solution for them
+#   transcripts.sh --draw        writes docs/pictures/failing-run.svg again. A run of all pages compares it
 set -eu
 cd "$PATINA_ROOT"
 grader=$PATINA_ROOT/build/grader/grader
@@ -156,6 +157,22 @@ check_block() {
   done
 }
 
+# The README's picture: what `./grade show` tells of a Raft that votes twice in a term.
+picture=docs/pictures/failing-run.svg
+draw() {
+  set_up "mutant 3a-votes-whenever-asked"
+  (cd "$copy" && "$grader" show 3a.50 --text) >"$work/run.txt" </dev/null || :
+  awk -f docs/pictures/lanes.awk "$work/run.txt" >"$work/run.svg"
+}
+
+if [ "${1-}" = --draw ]; then
+  make_copy
+  draw
+  cp "$work/run.svg" "$picture"
+  echo "ok    $picture"
+  exit
+fi
+
 rm -rf "$work/blocks"
 mkdir -p "$work/blocks"
 is_quick=no
@@ -168,6 +185,11 @@ for block in "$work"/blocks/*; do
   [ -f "$block" ] || { echo "These pages have no transcript."; exit 77; }
   check_block "$block"
 done
+if [ "$is_all$is_quick" = 1no ]; then
+  draw
+  cmp -s "$work/run.svg" "$picture" ||
+    { echo "FAIL  $picture is out of date: run transcripts.sh --draw"; failures=$((failures + 1)); }
+fi
 status=0
 [ "$is_all" = 0 ] || sh grader/tests/newer_course.sh || status=$?
 case $status in
