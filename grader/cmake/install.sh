@@ -6,6 +6,7 @@
 # Interface:
 #   patina_install     by apt-get, which a user who is not root is asked about first; elsewhere it names
 #                      the packages. Chooses the compiler too: CXX is exported where it is not g++.
+#   patina_require_asio   ends (exit 75) if the system's release has no asio that the demo can use
 
 patina_packages=$PATINA_ROOT/grader/cmake/packages.txt
 
@@ -75,6 +76,15 @@ patina_missing() {  # column, kinds
     esac
     printf '%s ' "$package"
   done
+}
+
+# An asio that was installed by hand will do. It has this header since 1.22 (given.cmake).
+patina_require_asio() {
+  patina_needs debian | grep -qx 'wanted header:asio.hpp -' || return 0
+  ! echo '#include <asio/cancellation_signal.hpp>' | "${CXX:-g++}" -E -x c++ - >/dev/null 2>&1 || return 0
+  patina_fail 75 "The demo needs asio 1.22, and this release of your system has only an older one." \
+                 "Use Debian 12, Ubuntu 24.04 or the container (docs/workshop.md), or put asio's headers" \
+                 "into /usr/local/include. The labs and their tests work without asio."
 }
 
 patina_install() {

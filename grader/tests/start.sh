@@ -83,6 +83,16 @@ expect "  solution   Show one" "a sentence on two lines is found too" "$course/g
 # shellcheck disable=SC2016  # for the shell inside
 expect "no build" "and builds nothing" sh -c '[ -e "$1/build" ] || echo no build' sh "$course"
 
+new_course asio
+echo "$(PATINA_ROOT=$course sh -c '. "$PATINA_ROOT/grader/cmake/install.sh"; patina_release') libasio-dev -" |
+  cat - "$PATINA_ROOT/grader/cmake/packages.txt" >"$course/grader/cmake/packages.txt"
+if can "a release without asio: this system names no release" grep -q _CODENAME=. /etc/os-release; then
+  expect "needs asio 1.22" "a release whose asio is too old has no demo" env CXX=false "$course/grade" demo
+  # shellcheck disable=SC2016  # for the shell inside
+  expect "no build" "and says so before it builds" sh -c '[ -e "$1/build" ] || echo no build' sh "$course"
+  expect "as it was" "its other verbs work" "$course/grade" run 1a
+fi
+
 new_course content
 expect "as it was" "the first start builds the grader" "$course/grade"
 replace_by_older "from a newer course"
