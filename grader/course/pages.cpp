@@ -92,6 +92,8 @@ class PageReader {
     each_match(code, [this](std::string text, int line) {
       std::replace(text.begin(), text.end(), '\n', ' ');
       if (text == "./grade" || text.starts_with("./grade ")) page_.commands.push_back({text, line});
+      const std::string word = text.substr(0, text.find(' '));
+      if (word.find('/') != std::string::npos) page_.paths.push_back({word, line});
     });
   }
 

@@ -39,6 +39,7 @@ struct Page {
   std::vector<Block> blocks;
   std::vector<Quoted> links;     // targets, as written
   std::vector<Quoted> commands;  // "./grade run 1a", from code of any kind
+  std::vector<Quoted> paths;     // code spans that begin with a word that has a slash: that word
   std::set<std::string> anchors;
 };
 

@@ -2,8 +2,11 @@
 // Copyright The Patina Authors
 
 #include <grader/course/catalogue.hpp>
+#include <grader/course/pattern.hpp>
 #include <grader/course/snippets.hpp>
 #include <grader/course/text.hpp>
+
+#include <glob.h>
 
 #include <algorithm>
 #include <optional>
@@ -102,7 +105,30 @@ std::string fault_of(const fs::path& root, const std::string& origin, const Line
   return dedented(*lines) == dedented(block) ? "" : say("pages.not-in-source", origin);
 }
 
+// The root's own name may have characters that glob() would expand.
+bool matches_a_file(const fs::path& root, const std::string& wildcard) {
+  std::string pattern;
+  for (const char c : root.string()) pattern += c == '/' ? "/" : std::string{'\\', c};
+  glob_t found{};
+  const int status = ::glob((pattern + "/" + wildcard).c_str(), GLOB_BRACE, nullptr, &found);
+  ::globfree(&found);
+  return status == 0;
+}
+
 }  // namespace
+
+PageFindings check_page_paths(const fs::path& root, const Page& page) {
+  static const Pattern rooted("^(docs|grader|labs|solutions)/");
+  static const Pattern placeholder(R"(<|\.\.\.|\b(NN|LAB|ID|NAME|ROOM)\b)");
+  PageFindings findings;
+  if (!fs::exists(root / "solutions")) return findings;  // a handout lacks much that pages name
+  for (const Quoted& path : page.paths) {
+    if (!rooted.occurs_in(path.text) || placeholder.occurs_in(path.text)) continue;
+    if (!matches_a_file(root, path.text.substr(0, path.text.find_first_of(":#"))))
+      findings.push_back({place(page, path.line), say("pages.no-file", path.text)});
+  }
+  return findings;
+}
 
 PageFindings check_page_snippets(const fs::path& root, const Page& page) {
   static const std::string snippet = "snippet: ";
@@ -143,7 +169,7 @@ PageFindings check_snippets(const Course& course) {
   PageFindings findings;
   for (const std::string& file : page_files(course.root)) {
     const Page page = load_page(course.root, file);
-    for (const auto check : {check_page_snippets, check_page_links})
+    for (const auto check : {check_page_snippets, check_page_links, check_page_paths})
       for (Finding& finding : check(course.root, page)) findings.push_back(std::move(finding));
   }
   return findings;

@@ -5,10 +5,13 @@
 // commands against the help of the grader.
 //
 // Interface:
-//   check_snippets(course)            code and links of every page
+//   check_snippets(course)            code, links and paths of every page
 //   check_commands(course, help)      every `./grade ...`; help("run") is what that verb's --help
 //                                     prints, and help("") is what ./grade --help does
 //   check_page_snippets, ..._commands  the same of one page
+//
+// A path in backticks is followed if it begins in docs/, grader/, labs/ or solutions/. It may have
+// `*` and `{a,b}`. One with a placeholder (NN, LAB, NAME, <verb>) is not followed.
 //
 // The place of a finding is "file:line". A block of cpp says where it comes from:
 //   <!-- snippet: path -->            its lines stand in that file, in this order; a line that is
@@ -36,6 +39,7 @@ PageFindings check_commands(const Course& course, const Help& help);
 
 PageFindings check_page_snippets(const std::filesystem::path& root, const Page& page);
 PageFindings check_page_links(const std::filesystem::path& root, const Page& page);
+PageFindings check_page_paths(const std::filesystem::path& root, const Page& page);
 PageFindings check_page_commands(const Course& course, const Help& help, const Page& page);
 
 }  // namespace grader

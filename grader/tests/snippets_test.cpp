@@ -107,6 +107,18 @@ TEST_CASE("a link leads to a file and to a heading in it", "[pages]") {
   CHECK(link_faults(course, "[a](other.md#1b-gone)") == 1);
 }
 
+TEST_CASE("a path in backticks leads to a file, unless it has a placeholder", "[pages]") {
+  SmallCourse course;
+  const auto faults = [&](const std::string& text) {
+    return check_page_paths(course.root(), read_page("docs/page.md", text)).size();
+  };
+  CHECK(faults("`solutions/gone.hpp`") == 0);  // in a handout
+  course.write("solutions/source.hpp", "");
+  CHECK(faults("`labs/source.hpp:3` `labs/source.*` `docs/{other,x}.md --flag` `labs/`") == 0);
+  CHECK(faults("`labs/NN/src` `grader/cli/<verb>.cpp` `nlohmann/json.hpp` labs/prose") == 0);
+  CHECK(faults("`labs/gone.hpp` `grader/course/patch.*` `docs/gone.sh --flag`") == 3);
+}
+
 TEST_CASE("a command has a verb, options and ids that exist", "[pages]") {
   CHECK(command_faults("`./grade`, `./grade list`, `./grade run 1a.01 --seed 77 -v`") == 0);
   CHECK(command_faults("`./grade VERB --help` and `./grade ...`") == 0);
