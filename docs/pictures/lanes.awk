@@ -29,7 +29,7 @@ NR == 1 { title = $1 " " $2 }
   if ($5 == "gets")
     body = body sprintf("<path class=\"arrow %s\" d=\"M%d %dL%d %d\"/>\n", class, x_of(peer), sent[peer, node], x_of(node), y)
   body = body sprintf("<circle class=\"%s\" cx=\"%d\" cy=\"%d\" r=\"3\"/>\n", class, x_of(node), y)
-  if (match($0, /vote [0-9]/)) label("state", x_of(node) + 8, y + 17, substr($0, RSTART, RLENGTH))
+  if (match($0, /vote [0-9]/)) label("state", x_of(node) - 44, y - 4, substr($0, RSTART, RLENGTH))
 }
 
 END {
