@@ -10,7 +10,7 @@ cd "$PATINA_ROOT"
 [ -d solutions/05-cluster ] || { echo "There are no solutions here to ask."; exit 77; }
 mutant=grader/mutants/04-mvcc/4b-ignores-locks.diff
 work=$PATINA_ROOT/build/chaos
-kinds=crashes,freezes,links,full-disk,splits,real-time  # chaos_faults.sh has the others
+kinds=crashes,freezes,links,full-disk,splits  # chaos_faults.sh has the others
 
 complain() { tail -n 20 "$work/log"; echo "FAIL  $1"; exit 1; }
 

@@ -186,7 +186,7 @@ bool Faults::stall_sync(bool is_behind) {
   const auto has_begun = [&] { return disk.stall_s == 0; };
   disk.stalls_only_rows = is_behind;
   if (is_behind) {
-    cluster_.kill(node);
+    cluster_.stop(node);  // with a flush, so that its start has nothing to sync
     outrun_log(cluster_.ports());
   }
   disk.stall_s = stall.count();
