@@ -68,7 +68,7 @@ else()
   # The names of functions stay: a node's flame graph shows them.
   patina_package(patina_05_solutions_on_solutions_app_patina patina bin --strip-debug)
   install(FILES "${CMAKE_SOURCE_DIR}/labs/05-cluster/apps/patina/patina.1" DESTINATION share/man/man1)
-  install(FILES "${CMAKE_SOURCE_DIR}/docs/05-cluster.md" DESTINATION share/doc/patina-cluster)
+  install(FILES "${CMAKE_SOURCE_DIR}/docs/operations.md" DESTINATION share/doc/patina-cluster)
   install(FILES "${CMAKE_SOURCE_DIR}/LICENSE" DESTINATION share/doc/patina-cluster RENAME copyright)
 endif()
 include(CPack)

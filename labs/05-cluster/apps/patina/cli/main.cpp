@@ -47,18 +47,18 @@ const std::vector<OneShot> one_shots = {
      "[FROM [TO [LIMIT]]]",
      0,
      3},
-    {"split", "begins a new region at KEY", {"SPLIT"}, "KEY", 1, 1},
+    {"split", "splits a region at KEY", {"SPLIT"}, "KEY", 1, 1},
     {"remove", "takes node ID out of the cluster for good, and waits", {"REMOVE"}, "ID", 1, 1},
-    {"status", "regions, their leaders, and how far this node is", {"STATUS"}, "", 0, 0},
+    {"status", "regions, leaders and log indexes", {"STATUS"}, "", 0, 0},
 };
 
 void add_certify(CLI::App& app, CertifyOptions& options) {
   CLI::App* const certify =
       app.add_subcommand("certify", "Make certificates for the nodes and clients of a cluster");
-  certify->add_option("folder", options.folder, "where they go, and the authority that signs them")
+  certify->add_option("folder", options.folder, "holds the certificates and the CA that signs them")
       ->required();
   certify->add_option("--cluster", options.cluster, "the cluster's name")->capture_default_str();
-  certify->add_option("--nodes", options.nodes, "the numbers of the nodes")
+  certify->add_option("--nodes", options.nodes, "the ids of the nodes")
       ->delimiter(',')
       ->capture_default_str();
   certify->add_option("--clients", options.clients, "names of clients")
@@ -76,19 +76,19 @@ void add_certify(CLI::App& app, CertifyOptions& options) {
 }
 
 void add_top(CLI::App& app, TopOptions& options) {
-  CLI::App* const top = app.add_subcommand("top", "The work of all nodes on this machine");
+  CLI::App* const top = app.add_subcommand("top", "CPU, ops/s and p99 latency of each node");
   top->add_option("--pages", options.pages, "the HTTP ports of the nodes")
       ->delimiter(',')
       ->capture_default_str()
       ->envname("PATINA_PAGES");
-  top->add_flag("--why", options.why, "watch for 5 seconds, and name what makes a node slow");
+  top->add_flag("--why", options.why, "profile for 5 seconds, and name what slows a node down");
   top->footer("Example: patina top --pages 8181,8182,8183");
 }
 
 void add_kv(CLI::App& app, kv::PromptOptions& options) {
   options.is_read_only = true;  // other nodes hold the same rows
   CLI::App* const verb =
-      app.add_subcommand("kv", "Look into the locks and versions of a node that is down");
+      app.add_subcommand("kv", "Inspect the locks and versions of a stopped node");
   verb->add_option("--db", options.file, "the file rows.db in the node's data folder")->required();
   verb->add_option("script", options.script, "a file of commands; without one, there is a prompt");
   verb->footer("Example: patina kv --db data1/rows.db, and there: lanes");
@@ -100,7 +100,7 @@ void add_one_shot(CLI::App& app, const OneShot& shot, ClientOptions& options,
   verb->add_option("--server", options.server, "a node's address for clients")
       ->capture_default_str()
       ->envname("PATINA_SERVER");
-  add_guards(*verb, options.guards, "say the password in this file's first line");
+  add_guards(*verb, options.guards, "a file with the password on its first line");
   if (shot.words_max > 0) verb->add_option("words", words, shot.words)->expected(0, -1);
   verb->footer("Example: patina " + shot.verb + " " +
                (shot.verb == "put"    ? "city Oslo"
