@@ -200,6 +200,14 @@ inline std::optional<Instruction> fix(const RegionSeen& region, Loads& loads,
   return remove;
 }
 
+// The next region sees that a removed replica is gone.
+inline Instruction counted(Instruction given, Loads& loads) {
+  if (given.kind != Instruction::Kind::remove) return given;
+  --loads[given.node].replicas;
+  if (given.members.is_learner(given.node)) --loads[given.node].learners;
+  return given;
+}
+
 // Rules 4 to 6.
 inline std::optional<Instruction> balance(const RegionSeen& region, Loads& loads,
                                           const Limits& limits, bool may_move) {
@@ -236,7 +244,7 @@ inline std::vector<Instruction> instructions_for(const Picture& picture, const L
     may_move = may_move && !is_moving(region, limits);
     if (region.members.is_joint() || loads[region.leader].health != Health::well) continue;
     if (auto fixed = fix(region, loads, limits))
-      given.push_back(std::move(*fixed));
+      given.push_back(counted(std::move(*fixed), loads));
     else if (!is_moving(region, limits))
       whole.push_back(&region);
   }
