@@ -73,8 +73,10 @@ void Console::bytes(const Words& words) { print(sorted_bytes(words)); }
 
 // Rows as transactions would have left them, for a lab that has none yet.
 void Console::example(const Words&) {
-  const auto rows = engine_.view()->cursor(Family::write);
+  const auto before = engine_.view();
+  const auto rows = before->cursor(Family::write);
   rows->seek("");
+  if (const auto failure = before->failure()) return fail(failure->what);
   if (rows->is_valid()) return fail("There are rows already.");
   const std::pair<const char*, const char*> puts[] = {
       {"apple", "green"}, {"pear", "yellow"}, {"apple", "red"}};
@@ -87,7 +89,7 @@ void Console::example(const Words&) {
   }
   const auto written = engine_.write(batch);
   if (!written.has_value()) return fail(written.error().what);
-  print(lanes_of(*engine_.view(), {}));
+  lanes({});
 }
 
 void Console::history(const Words& words) {
@@ -125,11 +127,13 @@ void Console::lock(const Words& words) {
 }
 
 void Console::commit_locked(Timestamp start) {
-  const auto locks = engine_.view()->cursor(Family::lock);
+  const auto view = engine_.view();
+  const auto locks = view->cursor(Family::lock);
   Commit request{start, {}, {}};
   for (locks->seek(""); locks->is_valid(); locks->next())
     if (const auto lock = decode_lock(locks->value()); lock && lock->start == start)
       request.keys.push_back(decode_key(locks->key()).value_or(""));
+  if (const auto failure = view->failure()) return fail(failure->what);
   if (request.keys.empty()) return fail("No transaction that began then has locks.");
   const std::optional<Timestamp> at = now();
   if (!at) return;
@@ -143,7 +147,9 @@ void Console::commit_locked(Timestamp start) {
 
 // What everybody does who meets a lock: settle.hpp does it for many at once.
 void Console::check(const Words& words) {
-  const std::optional<Lock> lock = history_of(*engine_.view(), words[0]).lock;
+  const auto view = engine_.view();
+  const std::optional<Lock> lock = history_of(*view, words[0]).lock;
+  if (const auto failure = view->failure()) return fail(failure->what);
   if (!lock) return print_("No lock is there.");
   const std::optional<Timestamp> today = now();
   if (!today) return;

@@ -7,17 +7,22 @@ namespace patina::mvcc {
 
 DirectStore::DirectStore(storage::Engine& engine, TimeOfDay& time)
     : engine_(engine),
-      timestamps_(time, newest_in(*engine.view())),
+      recovered_(recover(engine)),
+      timestamps_(time, recovered_.newest),
       newest_read_(timestamps_.highest()),  // clients may have outlived an earlier run
-      safepoint_(safepoint_in(*engine.view())) {}
+      safepoint_(recovered_.safepoint) {}
 
-Task<Result<Timestamp, Unreachable>> DirectStore::timestamp() { co_return timestamp_now(); }
+Task<Result<Timestamp, Unreachable>> DirectStore::timestamp() {
+  if (recovered_.failure) co_return unexpected(Unreachable{recovered_.failure->what});
+  co_return timestamp_now();
+}
 
 Task<Result<Answer, Unreachable>> DirectStore::call(Request request) {
   co_return execute_now(request);
 }
 
 Result<Answer, Unreachable> DirectStore::execute_now(const Request& request) {
+  if (recovered_.failure) return unexpected(Unreachable{recovered_.failure->what});
   safepoint_ = std::max(safepoint_, safepoint_of(request));
   if (auto why = refusal(request, safepoint_)) return unexpected(Unreachable{*why, true});
   // Before the view: whoever is committed in one phase from now on comes behind this read.

@@ -8,6 +8,7 @@
 #include <patina/mvcc/compiled_rules.hpp>
 #include <patina/mvcc/prewrite.hpp>
 #include <patina/mvcc/scan.hpp>
+#include <patina/storage/strict_view.hpp>
 
 namespace patina::mvcc {
 
@@ -61,7 +62,13 @@ Done execute(const storage::View& view, const Request& request, Timestamp newest
     Done operator()(const Release& asked) const { return done(compiled::release(view, asked)); }
     Done operator()(const Collect& asked) const { return done(compiled::collect(view, asked)); }
   };
-  return std::visit(Rules{view, newest_read}, request);
+  try {
+    const storage::StrictView strict(view);
+    return std::visit(Rules{strict, newest_read}, request);
+  } catch (const storage::StrictView::Failed&) {
+    const auto blank = []<class Asked>(const Asked&) { return Answer(typename Asked::Answer{}); };
+    return {{}, std::visit(blank, request)};
+  }
 }
 
 std::vector<std::string> keys_of(const Request& request) {

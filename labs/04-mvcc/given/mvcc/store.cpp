@@ -15,9 +15,10 @@ struct Store::State final : HoldRoom {
       : engine(engine_),
         offload(offload_),
         writes(engine_, offload_),
-        timestamps(time, newest_in(*engine_.view())),
+        recovered(recover(engine_)),
+        timestamps(time, recovered.newest),
         newest_read(timestamps.highest()),  // clients may have outlived an earlier run
-        safepoint(safepoint_in(*engine_.view())) {}
+        safepoint(recovered.safepoint) {}
 
   Timestamp now() override { return timestamps.next(); }
   std::optional<Lock> lock_now(const std::string& key) const override {
@@ -63,6 +64,7 @@ struct Store::State final : HoldRoom {
   Latches latches;
   GroupCommit writes;
   HoldDesk holds;
+  const Recovered recovered;
   LocalTimestamps timestamps;
   Timestamp newest_read;
   Timestamp safepoint;
@@ -73,11 +75,20 @@ struct Store::State final : HoldRoom {
 Store::Store(Executor& executor, storage::Engine& engine, Offload& offload, TimeOfDay& time)
     : executor_(executor), state_(std::make_shared<State>(engine, offload, time)) {}
 
-Task<Result<Timestamp, Unreachable>> Store::timestamp() { co_return state_->now(); }
+Task<Result<Timestamp, Unreachable>> Store::timestamp() {
+  if (const auto& failure = state_->recovered.failure)
+    co_return unexpected(Unreachable{failure->what});
+  co_return state_->now();
+}
 
 Task<Result<Answer, Unreachable>> Store::call(Request request) {
+  if (const auto& failure = state_->recovered.failure)
+    co_return unexpected(Unreachable{failure->what});
   std::vector<std::string> keys = keys_of(request);
-  if (keys.empty() && !std::holds_alternative<Collect>(request)) {
+  const Collect* const collect = std::get_if<Collect>(&request);
+  // It reads the stored safepoint and writes it: two at once could move it back.
+  if (collect != nullptr && collect->step == Collect::Step::close) keys.emplace_back(safepoint_row);
+  if (keys.empty() && collect == nullptr) {
     state_->newest_read = std::max(state_->newest_read, timestamp_of(request));
     keys = state_->keys_committed_before(request);
     if (keys.empty()) co_return answer_of(state_->execute_now(request));

@@ -24,4 +24,9 @@ Timestamp newest_in(const storage::View& view) {
   return newest_seen;
 }
 
+Recovered recover(const storage::Engine& engine) {
+  const std::unique_ptr<storage::View> view = engine.view();
+  return {newest_in(*view), safepoint_in(*view), view->failure()};
+}
+
 }  // namespace patina::mvcc

@@ -22,6 +22,7 @@ class LayeredEngine::LayeredView final : public View {
   LayeredView& operator=(const LayeredView&) = delete;
 
   std::optional<std::string> get(Family family, std::string_view key) const override {
+    if (below_->failure()) return std::nullopt;
     for (const auto& layer : layers_) {
       const Layer::Value* const found = layer ? layer->find(family, key, at_) : nullptr;
       if (found != nullptr) return *found;
@@ -33,7 +34,7 @@ class LayeredEngine::LayeredView final : public View {
     for (const auto& layer : layers_)
       if (layer && !layer->rows(family).empty()) layers.emplace_back(*layer, family, at_);
     if (layers.empty()) return below_->cursor(family);
-    return std::make_unique<MergedCursor>(std::move(layers), below_->cursor(family));
+    return std::make_unique<MergedCursor>(std::move(layers), below_->cursor(family), *below_);
   }
   std::optional<EngineError> failure() const override { return below_->failure(); }
 

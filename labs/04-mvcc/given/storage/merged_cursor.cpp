@@ -50,6 +50,7 @@ std::string_view MergedCursor::value() const {
 void MergedCursor::settle() {
   while (true) {
     nearest_ = none;
+    if (view_ != nullptr && view_->failure()) return;
     std::string_view nearest;
     std::size_t number = 0;
     for_each([&](const auto& source) {

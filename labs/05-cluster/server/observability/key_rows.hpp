@@ -7,6 +7,7 @@
 //   KeyWalk walk(view, from)     begins at the first key from `from` on
 //   walk.key()                   the key that comes next; nothing: there is none
 //   walk.take(key)               its rows; the walk goes on to the next key
+// A view that fails ends the walk early and may cut a key's rows short: ask its failure() last.
 // REQUIRES: the view outlives the walk, and take() gets what key() has given.
 // Thread rule: one thread.
 #pragma once

@@ -27,6 +27,7 @@ RowsPage walk(const storage::View& view, std::string_view from, std::uint64_t ro
     page.rows += rows.count;
     look(rows, page.findings);
   }
+  if (const auto failure = view.failure()) return {{failure->what}, page.rows, std::nullopt};
   return page;
 }
 

@@ -16,6 +16,7 @@
 //   - a key has one record of a transaction at most;
 //   - a put or an erase was committed after it began, and a rollback stands where it began;
 //   - a long value has its record or its lock, and each of these that needs a long value has it.
+// If the view fails, its error is the page's only sentence, and the page is the last one.
 // Thread rule: pure functions.
 #pragma once
 

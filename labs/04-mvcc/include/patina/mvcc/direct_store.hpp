@@ -38,6 +38,7 @@ class DirectStore final : public Service {
 
  private:
   storage::Engine& engine_;
+  Recovered recovered_;
   LocalTimestamps timestamps_;
   Timestamp newest_read_;
   Timestamp safepoint_;

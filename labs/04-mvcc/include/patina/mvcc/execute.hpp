@@ -22,6 +22,9 @@
 // take its view before the batch can be seen in views: it would read the past without this commit,
 // and then with it.
 //
+// A read that fails ends the rule at once (strict_view.hpp), so no rule meets half of its rows.
+// execute() then returns an empty batch and a blank answer, and the view's failure() says why.
+//
 // It includes no header of a task of this lab; commands.hpp includes those of all rules.
 // Thread rule: pure functions.
 #pragma once

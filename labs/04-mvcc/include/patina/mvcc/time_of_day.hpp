@@ -11,6 +11,7 @@
 //                           at or above all that an earlier run of the program has given, if the
 //                           time of day has gone on since
 //   newest_in(view)         the highest timestamp in an engine's rows
+//   recover(engine)         what a store must know of an engine's rows before it serves
 //
 // Lab 05 has another source of timestamps, for many nodes.
 // Thread rule: one thread.
@@ -27,6 +28,7 @@
 #include <chrono>
 #include <cstdint>
 #include <memory>
+#include <optional>
 
 namespace patina::mvcc {
 
@@ -72,5 +74,12 @@ class LocalTimestamps {
 // For a program that opens a file: while it was closed the time of day may have jumped back. Reads
 // every record's key once.
 Timestamp newest_in(const storage::View& view);
+
+struct Recovered {
+  Timestamp newest;
+  Timestamp safepoint;
+  std::optional<storage::EngineError> failure;  // then both may be too low, and no store may serve
+};
+Recovered recover(const storage::Engine& engine);
 
 }  // namespace patina::mvcc

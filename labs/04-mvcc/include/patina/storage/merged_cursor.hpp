@@ -5,6 +5,7 @@
 //
 // Interface:
 //   MergedCursor(layers, below)   the newest layer first
+//   MergedCursor(layers, below, view)   no more rows once `view`, which made `below`, has failed
 //
 // Of rows with one key the newest counts, and an erased one hides those under it. All sources go
 // the same way: each stands on its next row in that direction, and the nearest of them is ours.
@@ -26,6 +27,8 @@ class MergedCursor final : public Cursor {
  public:
   MergedCursor(std::vector<LayerCursor> layers, std::unique_ptr<Cursor> below)
       : layers_(std::move(layers)), below_(std::move(below)) {}
+  MergedCursor(std::vector<LayerCursor> layers, std::unique_ptr<Cursor> below, const View& view)
+      : layers_(std::move(layers)), below_(std::move(below)), view_(&view) {}
 
   void seek(std::string_view key) override;
   void seek_before(std::string_view key) override;
@@ -54,6 +57,7 @@ class MergedCursor final : public Cursor {
 
   std::vector<LayerCursor> layers_;
   const std::unique_ptr<Cursor> below_;
+  const View* const view_ = nullptr;
   std::size_t nearest_ = none;
   bool is_forward_ = true;
 };
