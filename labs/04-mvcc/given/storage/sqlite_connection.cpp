@@ -8,11 +8,18 @@ namespace patina::storage {
 bool SqliteConnection::open(int cache_kib) {
   // NOMUTEX: the thread rule is kept by whoever holds the connection.
   constexpr int flags = SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE | SQLITE_OPEN_NOMUTEX;
-  const char* const files = vfs_ != nullptr ? vfs_->name() : "unix";
-  if (!is_ok(sqlite3_open_v2(path_.c_str(), &database_, flags, files), "open")) return false;
+  if (!is_ok(checksums_.open(path_, flags, vfs_name(), &database_), "open")) return false;
   // Another program may look into the file and lock it for a moment. Simulated time stands still.
   if (vfs_ == nullptr) sqlite3_busy_timeout(database_, 5000);
   return run("PRAGMA cache_size=-" + std::to_string(cache_kib), "open");
+}
+
+void SqliteConnection::close() {
+  // The last connection would checkpoint and remove the WAL, and the evidence of damage with it.
+  if (database_ != nullptr && failure_ && failure_->is_damaged)
+    sqlite3_db_config(database_, SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 1, nullptr);
+  sqlite3_close(std::exchange(database_, nullptr));
+  checksums_ = ChecksumVfs();
 }
 
 bool SqliteConnection::run(const std::string& sql, const char* what) {
@@ -41,6 +48,10 @@ bool SqliteConnection::finish(sqlite3_stmt* statement, const char* what) {
 
 bool SqliteConnection::is_ok(int code, const char* what) {
   if (vfs_ != nullptr) vfs_->throw_on();
+  if (checksums_.has_mismatch() && !checksums_.is_tolerant()) [[unlikely]] {
+    if (!failure_) fail_as_damaged(what, "a page's checksum does not match");
+    return false;
+  }
   if (code == SQLITE_ROW || code == SQLITE_DONE || code == SQLITE_OK) [[likely]]
     return true;
   if (failure_) return false;
@@ -51,6 +62,11 @@ bool SqliteConnection::is_ok(int code, const char* what) {
 
 void SqliteConnection::fail(const std::string& what, const std::string& reason, bool is_full) {
   fail({"Cannot " + what + " " + path_ + ": " + reason, is_full});
+}
+
+void SqliteConnection::fail_as_damaged(const std::string& what, const std::string& evidence) {
+  fail(what, "the file is damaged (" + evidence + "); restore it from a copy");
+  failure_->is_damaged = true;
 }
 
 std::string SqliteConnection::reason_of(int code) const {
@@ -66,7 +82,10 @@ std::string SqliteConnection::reason_of(int code) const {
     case SQLITE_READONLY:
       return "the file may only be read; check its permissions";
     default:
-      return std::string(sqlite3_errmsg(database_)) + " (code " + std::to_string(code) + ")";
+      // A call of the VFS leaves no message with the connection.
+      const bool is_own = (sqlite3_errcode(database_) & 255) == (code & 255);
+      return std::string(is_own ? sqlite3_errmsg(database_) : sqlite3_errstr(code)) + " (code " +
+             std::to_string(code) + ")";
   }
 }
 

@@ -3,6 +3,8 @@
 
 #include <patina/storage/sqlite_engine.hpp>
 
+#include <patina/storage/sqlite_upgrade.hpp>
+
 namespace patina::storage {
 
 Result<std::unique_ptr<SqliteEngine>, EngineError> SqliteEngine::open(
@@ -77,7 +79,11 @@ SqliteEngine::SqliteEngine(const std::string& path, const SqliteOptions& options
 bool SqliteEngine::start() {
   const std::string refusal = options_.vfs == nullptr ? claim_.take(path_) : "";
   if (!refusal.empty()) return writer_.fail("open", refusal), false;
-  return writer_.open(options_.cache_kib) && prepare_file(writer_, options_.is_synced) &&
+  // The WAL shrinks to 16 MiB after a large transaction. Some builds of SQLite would overwrite
+  // every freed page with zeros.
+  return open_and_upgrade(writer_, options_.cache_kib) &&
+         prepare_file(writer_, options_.is_synced) &&
+         writer_.run("PRAGMA journal_size_limit=16777216; PRAGMA secure_delete=OFF", "open") &&
          writer_.run("PRAGMA wal_autocheckpoint=" + std::to_string(options_.checkpoint_pages),
                      "open") &&
          prepare();

@@ -11,14 +11,28 @@ std::string read_value(SqliteConnection& connection, const std::string& sql) {
   return std::string(column_bytes(statement.get(), 0));
 }
 
+std::string format_of(SqliteConnection& connection) {
+  return read_value(connection, "SELECT value FROM meta WHERE name = 'format'");
+}
+
+bool reserve_stamps(SqliteConnection& connection) {
+  int bytes = sizeof(PageStamp);
+  return connection.run("PRAGMA page_size=" + std::to_string(page_bytes), "make") &&
+         connection.is_ok(
+             sqlite3_file_control(connection.get(), "main", SQLITE_FCNTL_RESERVE_BYTES, &bytes),
+             "make");
+}
+
 bool make_tables(SqliteConnection& connection) {
   std::string sql = "BEGIN IMMEDIATE;";
-  for (const Family family : families)
+  sql += "CREATE TABLE meta(name TEXT PRIMARY KEY, value NOT NULL) WITHOUT ROWID;";
+  sql += "INSERT INTO meta VALUES('format', '" + std::string(sqlite_format_name) + "');";
+  for (const auto& [name, view] : sql_of_views()) sql += view + ";";
+  // NOT NULL would cost each REPLACE in an ordinary table a statement journal.
+  sql += "CREATE TABLE " + table_of(Family::data) + "(k BLOB PRIMARY KEY, v BLOB);";
+  for (const Family family : {Family::lock, Family::write})
     sql +=
         "CREATE TABLE " + table_of(family) + "(k BLOB PRIMARY KEY, v BLOB NOT NULL) WITHOUT ROWID;";
-  sql += "CREATE TABLE meta(name TEXT PRIMARY KEY, value NOT NULL) WITHOUT ROWID;";
-  sql += "INSERT INTO meta VALUES('format', " + std::to_string(sqlite_format) + ");";
-  for (const auto& [name, view] : sql_of_views()) sql += view + ";";
   return connection.run(sql + "COMMIT", "make");
 }
 
@@ -36,10 +50,11 @@ std::string refusal_of(SqliteConnection& connection) {
                                       "('meta', 'cf_default', 'cf_lock', 'cf_write')");
   if (connection.failure()) return "";
   if (ours != "4") return "it is a database of another program";
-  const std::string format = read_value(connection, "SELECT value FROM meta WHERE name = 'format'");
+  const std::string format = format_of(connection);
   if (connection.failure() || format == std::to_string(sqlite_format)) return "";
+  if (format == sqlite_format_name) return "";
   return "a newer version of Patina made it (format " + format + ", and this version knows " +
-         std::to_string(sqlite_format) + "); use that version";
+         sqlite_format_name + "); use that version";
 }
 
 bool prepare_file(SqliteConnection& connection, bool is_synced) {

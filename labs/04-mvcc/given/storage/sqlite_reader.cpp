@@ -6,6 +6,7 @@
 namespace patina::storage {
 
 bool SqliteReader::open(int cache_kib) {
+  connection_.checksums().enforce();
   if (!connection_.open(cache_kib)) return false;
   pin_ = connection_.prepare("SELECT 1 FROM sqlite_master");  // on the first page
   for (const Family family : families)
@@ -53,7 +54,9 @@ void SqliteReader::give_back(Statement statement, Family family, Way way) {
 SqliteReader::Statement SqliteReader::prepare(Family family, Way way) {
   static constexpr const char* ends[] = {" WHERE k >= ?1 ORDER BY k",
                                          " WHERE k < ?1 ORDER BY k DESC", " ORDER BY k DESC"};
-  return connection_.prepare("SELECT k, v FROM " + table_of(family) + ends[way]);
+  // Long values stay on the disk until somebody asks for one: the index has the keys.
+  const char* const select = family == Family::data ? "SELECT k FROM " : "SELECT k, v FROM ";
+  return connection_.prepare(select + table_of(family) + ends[way]);
 }
 
 void SqliteReaders::GiveBack::operator()(SqliteReader* reader) const {

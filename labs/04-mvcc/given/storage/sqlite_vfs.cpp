@@ -28,6 +28,15 @@ SqliteVfs::~SqliteVfs() {
   sqlite3_randomness(0, nullptr);  // whoever is the default now is asked next
 }
 
+int SqliteVfs::replace(const std::string& from, const std::string& to) {
+  return disk_.attempt(SQLITE_IOERR, [&] {
+    Errno error = disk_.directory.sync();
+    if (error == Errno::none) error = disk_.directory.rename(from, to);
+    if (error == Errno::none) error = disk_.directory.sync();
+    return sqlite_code(error, SQLITE_IOERR);
+  });
+}
+
 void SqliteVfs::seed_sqlite() {
   char drawn = 0;
   sqlite3_randomness(0, nullptr);

@@ -24,7 +24,9 @@ std::string_view SqliteCursor::key() const {
 
 std::string_view SqliteCursor::value() const {
   PATINA_ASSERT(is_valid_, "value() needs a cursor that stands on a row");
-  return column_bytes(statement_.get(), 1);
+  if (family_ != Family::data) return column_bytes(statement_.get(), 1);
+  if (!long_value_) long_value_ = reader_.get(family_, key_).value_or("");  // or the View fails
+  return *long_value_;
 }
 
 void SqliteCursor::start(SqliteReader::Way way, std::string from) {
@@ -42,6 +44,7 @@ void SqliteCursor::start(SqliteReader::Way way, std::string from) {
 }
 
 void SqliteCursor::step() {
+  long_value_.reset();
   is_valid_ = reader_.connection().step(statement_.get(), "read");
   if (is_valid_) key_ = column_bytes(statement_.get(), 0);
 }

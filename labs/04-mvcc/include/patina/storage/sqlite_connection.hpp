@@ -11,6 +11,8 @@
 //   connection.step(statement, what)     is there a row? Otherwise it is done, or failed
 //   connection.finish(statement, what)   runs one without rows to its end, and resets it
 //   connection.failure()                 why no more can be done, as a sentence
+//   connection.checksums()               its pages pass through this shim (checksum_vfs.hpp)
+//   connection.close()                   it may then be opened again
 // `what` is what the caller was about, for that sentence: "read", "write to".
 //
 // Invariants: after a failure nothing more is asked of SQLite. What a simulated disk threw within a
@@ -18,6 +20,7 @@
 // Thread rule: one thread at a time.
 #pragma once
 
+#include <patina/storage/checksum_vfs.hpp>
 #include <patina/storage/engine.hpp>
 #include <patina/storage/sqlite_vfs.hpp>
 
@@ -40,11 +43,12 @@ class SqliteConnection {
   using Statement = std::unique_ptr<sqlite3_stmt, Finalize>;
 
   SqliteConnection(std::string path, SqliteVfs* vfs) : path_(std::move(path)), vfs_(vfs) {}
-  ~SqliteConnection() { sqlite3_close(database_); }  // REQUIRES: its statements are gone
+  ~SqliteConnection() { close(); }  // REQUIRES: its statements are gone
   SqliteConnection(const SqliteConnection&) = delete;
   SqliteConnection& operator=(const SqliteConnection&) = delete;
 
   bool open(int cache_kib);
+  void close();  // REQUIRES: its statements are gone
 
   bool run(const std::string& sql, const char* what);
 
@@ -57,15 +61,20 @@ class SqliteConnection {
   bool is_ok(int code, const char* what);
   void fail(const std::string& what, const std::string& reason, bool is_full = false);
   void fail(EngineError error) { failure_ = std::move(error); }
+  void fail_as_damaged(const std::string& what, const std::string& evidence);
 
   sqlite3* get() const { return database_; }
   const std::optional<EngineError>& failure() const { return failure_; }
+  ChecksumVfs& checksums() { return checksums_; }
+  SqliteVfs* vfs() const { return vfs_; }
+  const char* vfs_name() const { return vfs_ != nullptr ? vfs_->name() : "unix"; }
 
  private:
   std::string reason_of(int code) const;
 
   const std::string path_;
   SqliteVfs* const vfs_;
+  ChecksumVfs checksums_;
   sqlite3* database_ = nullptr;
   std::optional<EngineError> failure_;
 };

@@ -18,6 +18,9 @@
 //   - A write is a transaction in SQLite's write-ahead log, and a sync. With is_synced off it is
 //     durable only after sync() or checkpoint(); until then a power cut may take the last writes,
 //     the newest first, but never a part of one (sqlite.org/pragma.html#pragma_synchronous).
+//   - Each page has a checksum (checksum_vfs.hpp), so a shell must not change rows. A bad page is a
+//     failure with is_damaged, and so is a damaged log (wal_audit.hpp).
+//   - open() upgrades a file of an earlier format (sqlite_upgrade.hpp).
 //   - One process has the file (file_claim.hpp).
 //   - The log cannot begin anew while a View that is older than the last checkpoint is alive: it
 //     grows meanwhile (sqlite.org/wal.html, "Avoiding Excessively Large WAL Files").

@@ -12,6 +12,10 @@
 //                                         A file of an earlier version gets them when it is opened
 // WITHOUT ROWID: the rows are the index, so that a row is found and written once
 // (sqlite.org/withoutrowid.html). Blobs are compared by memcmp (sqlite.org/datatype3.html).
+// cf_default is an ordinary table with an index: in an index, a row of more than about 1,000 bytes
+// takes an overflow page of its own, and each comparison with it reads the whole value.
+//
+// Format 1 had cf_default WITHOUT ROWID too, and no checksums (sqlite_upgrade.hpp).
 // Thread rule: one thread.
 #pragma once
 
@@ -22,13 +26,20 @@
 
 namespace patina::storage {
 
-inline constexpr int sqlite_format = 1;  // what this version writes, and the newest it reads
+inline constexpr int sqlite_format = 1;  // the oldest that this version reads
+inline constexpr const char* sqlite_format_name = "1.1";  // what it writes, and the newest it reads
 
 inline std::size_t index(Family family) { return static_cast<std::size_t>(family); }
 inline std::string table_of(Family family) { return "cf_" + std::string(name_of(family)); }
 
 // The one value that `sql` asks for, as a text; empty if there is none.
 std::string read_value(SqliteConnection& connection, const std::string& sql);
+
+// What meta says; empty if it says nothing.
+std::string format_of(SqliteConnection& connection);
+
+// Leaves room for a checksum in each page. REQUIRES: the file has no page yet.
+bool reserve_stamps(SqliteConnection& connection);
 
 bool make_tables(SqliteConnection& connection);
 

@@ -8,6 +8,7 @@
 //   SqliteVfs vfs(directory, {.seed = 7})   SQLite's default file system while it lives
 //   sqlite3_open_v2("db", ..., vfs.name())  by name, where there are several
 //   vfs.throw_on()                          after each call of SQLite's: see below
+//   vfs.replace(from, to)                   a durable rename, which SQLite's own interface lacks
 //
 // Contract:
 //   - Equal seeds, clocks and calls write equal bytes. SQLite keeps one generator of random numbers
@@ -50,6 +51,8 @@ class SqliteVfs {
 
   const char* name() const { return name_.c_str(); }
   void throw_on() { disk_.throw_on(); }
+  // Earlier changes of names are durable before it. Returns a code of SQLite's.
+  int replace(const std::string& from, const std::string& to);
 
  private:
   static SqliteVfs& of(sqlite3_vfs* vfs) { return *static_cast<SqliteVfs*>(vfs->pAppData); }

@@ -12,6 +12,7 @@
 #include <patina/storage/sqlite_reader.hpp>
 
 #include <memory>
+#include <optional>
 #include <string>
 #include <utility>
 
@@ -45,6 +46,7 @@ class SqliteCursor final : public Cursor {
   SqliteReader::Statement statement_;
   std::string from_;  // bound to the statement
   std::string_view key_;
+  mutable std::optional<std::string> long_value_;  // of the family `data`, once it is read
   bool is_valid_ = false;
 };
 

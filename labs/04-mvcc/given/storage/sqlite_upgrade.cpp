@@ -1,0 +1,149 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <patina/storage/sqlite_upgrade.hpp>
+
+#include <patina/storage/posix.hpp>
+#include <patina/storage/sqlite_format.hpp>
+#include <patina/storage/wal_audit.hpp>
+
+#include <cstdio>
+
+#include <fcntl.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+namespace patina::storage {
+
+namespace {
+
+constexpr const char* upgrading = "upgrade";
+
+int sync_folder_of(const std::string& full_path) {
+  const std::string folder = full_path.substr(0, full_path.rfind('/') + 1);
+  const detail::Descriptor opened(::open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
+  return opened.get() >= 0 && ::fsync(opened.get()) == 0 ? SQLITE_OK : SQLITE_IOERR_DIR_FSYNC;
+}
+
+// The first sync makes sure that no crash brings the old file's WAL or journal back beside the new.
+int replace_file(SqliteVfs* vfs, const std::string& from, const std::string& to) {
+  if (vfs != nullptr) return vfs->replace(from, to);
+  if (const int code = sync_folder_of(to); code != SQLITE_OK) return code;
+  if (std::rename(from.c_str(), to.c_str()) != 0)
+    return errno == ENOSPC ? SQLITE_FULL : SQLITE_IOERR;
+  return sync_folder_of(to);
+}
+
+bool remove_copy(SqliteConnection& source, const std::string& path) {
+  sqlite3_vfs* const files = sqlite3_vfs_find(source.vfs_name());
+  for (const char* const suffix : {"-journal", "-wal", "-shm", ""}) {
+    const int code = files->xDelete(files, (path + suffix).c_str(), 0);
+    if (!source.is_ok(code == SQLITE_IOERR_DELETE_NOENT ? SQLITE_OK : code, upgrading))
+      return false;
+  }
+  return true;
+}
+
+void copy_rows(SqliteConnection& source, SqliteConnection& target, const std::string& table,
+               const std::string& filter = "") {
+  const auto select = source.prepare("SELECT * FROM " + table + filter);
+  if (select == nullptr) return;
+  const int columns = sqlite3_column_count(select.get());
+  std::string places = "?";
+  for (int column = 1; column < columns; ++column) places += ",?";
+  const auto insert = target.prepare("INSERT INTO " + table + " VALUES(" + places + ")");
+  while (!target.failure() && source.step(select.get(), "read")) {
+    for (int column = 0; column < columns; ++column)
+      sqlite3_bind_value(insert.get(), column + 1, sqlite3_column_value(select.get(), column));
+    target.finish(insert.get(), upgrading);
+  }
+}
+
+void copy_additions(SqliteConnection& source, SqliteConnection& target) {
+  const auto added = source.prepare(
+      "SELECT sql, type, printf('\"%w\"', name) FROM sqlite_master WHERE name NOT GLOB 'sqlite_*' "
+      "AND name NOT IN ('meta', 'cf_default', 'cf_lock', 'cf_write', 'versions', 'locks') "
+      "ORDER BY type != 'table'");
+  while (source.step(added.get(), "read")) {
+    target.run(std::string(column_bytes(added.get(), 0)), upgrading);
+    if (column_bytes(added.get(), 1) == "table")
+      copy_rows(source, target, std::string(column_bytes(added.get(), 2)));
+  }
+}
+
+// The copy needs no journal, since nobody reads it before it is whole and synced.
+void write_copy(SqliteConnection& source, const std::string& path, const std::string& copy,
+                int cache_kib) {
+  SqliteConnection target(copy, source.vfs());
+  if (target.open(cache_kib) && reserve_stamps(target)) {
+    struct stat old {};
+    if (source.vfs() == nullptr && ::stat(path.c_str(), &old) == 0)
+      ::chmod(copy.c_str(), old.st_mode & 0777);
+    target.run("PRAGMA journal_mode=OFF; PRAGMA synchronous=FULL", upgrading);
+    make_tables(target);
+    target.run("BEGIN", upgrading);
+    copy_rows(source, target, "meta", " WHERE name != 'format'");
+    for (const Family family : families) copy_rows(source, target, table_of(family));
+    copy_additions(source, target);
+    if (!source.failure()) target.run("COMMIT", upgrading);
+  }
+  if (target.failure() && !source.failure()) source.fail(*target.failure());
+}
+
+bool rebuild(SqliteConnection& source, int cache_kib) {
+  const std::string path = sqlite3_db_filename(source.get(), "main");  // behind symbolic links
+  const std::string copy = path + "-upgrade";
+  // Leaving WAL mode moves the WAL into the file, and fails while another program has it open.
+  source.run("PRAGMA synchronous=FULL; PRAGMA journal_mode=DELETE; BEGIN EXCLUSIVE", upgrading);
+  if (source.failure() || !remove_copy(source, copy)) return false;
+  write_copy(source, path, copy, cache_kib);
+  if (source.failure()) return remove_copy(source, copy), false;
+  return source.is_ok(replace_file(source.vfs(), copy, path), upgrading);
+}
+
+// A later format may checksum its pages in another way. Its number is a small integer.
+bool is_later_format(const std::string& format) {
+  return format.size() == 1 && format[0] >= '2' && format[0] <= '9';
+}
+
+// Returns the file's format, which is empty for an empty file. It fails for a file that is foreign,
+// newer or damaged.
+std::string inspect(SqliteConnection& connection, int cache_kib) {
+  const ChecksumVfs& checksums = connection.checksums();
+  connection.checksums().tolerate();
+  connection.open(cache_kib);
+  const bool is_empty = read_value(connection, "SELECT count(*) FROM sqlite_master") == "0";
+  const std::string refusal = is_empty ? "" : refusal_of(connection);
+  const bool has_format = !is_empty && !refusal.starts_with("it is a database");
+  const std::string format = has_format ? format_of(connection) : "";
+  const bool is_edited = checksums.is_edited() && format == sqlite_format_name;
+  if (is_later_format(format) || (!refusal.empty() && !checksums.has_mismatch()))
+    connection.fail("open", refusal);
+  else if (checksums.has_mismatch() && !is_edited)
+    connection.fail_as_damaged("open", "a page's checksum does not match");
+  // Without checksums, today's format is a shell's work, or its header is damaged.
+  if (format == sqlite_format_name && !checksums.is_on() &&
+      read_value(connection, "PRAGMA quick_check(1)") != "ok" && !connection.failure())
+    connection.fail_as_damaged("open", "it has no valid checksums and fails SQLite's own check");
+  return format;
+}
+
+}  // namespace
+
+bool open_and_upgrade(SqliteConnection& connection, int cache_kib) {
+  const std::string format = inspect(connection, cache_kib);
+  const bool is_new = read_value(connection, "PRAGMA page_count") == "0";
+  if (connection.failure()) return false;
+  if (!is_new && connection.checksums().is_on()) {
+    connection.checksums().enforce();
+    return audit_wal(connection);
+  }
+  // A crash can leave a first page without tables, and SQLite reserves bytes only in a new file.
+  if (!is_new && format.empty() && !make_tables(connection)) return false;
+  if (!is_new && !rebuild(connection, cache_kib)) return false;
+  connection.close();  // it remembers the header that it has read, even a torn one
+  connection.checksums().enforce();
+  return connection.open(cache_kib) && (!is_new || reserve_stamps(connection));
+}
+
+}  // namespace patina::storage

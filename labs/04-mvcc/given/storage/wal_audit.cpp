@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <patina/storage/wal_audit.hpp>
+
+#include <algorithm>
+#include <vector>
+
+namespace patina::storage {
+
+namespace {
+
+class WalAudit {
+ public:
+  WalAudit(SqliteConnection& connection, sqlite3_file* wal) : connection_(connection), wal_(wal) {
+    sqlite3_file_control(connection.get(), "main", SQLITE_FCNTL_FILE_POINTER, &database_);
+  }
+
+  bool is_damaged() {
+    const std::uint32_t kept = kept_frames();
+    const std::optional<std::uint32_t> salt = salt_in_header();
+    const std::vector<Frame> dropped = intact_frames_after(kept, salt);
+    // Two, because the damage may have hit the last one.
+    const auto last = dropped.end() - std::min<std::ptrdiff_t>(2, std::ssize(dropped));
+    if (std::any_of(last, dropped.end(), [&](const Frame& frame) { return is_in_file(frame); }))
+      return kept > 0;
+    // SQLite syncs a header before it writes a frame, so no crash leaves new frames without one.
+    return std::any_of(dropped.begin(), dropped.end(), [&](const Frame& frame) {
+      return !salt || frame.stamp.origin.synced_frames > kept;
+    });
+  }
+
+ private:
+  struct Frame {
+    std::uint32_t page = 0;
+    PageStamp stamp;
+  };
+
+  // returns false at the end of the file, and after an error.
+  bool read(sqlite3_file* file, void* to, std::size_t size, std::uint64_t offset) {
+    const int code =
+        file->pMethods->xRead(file, to, static_cast<int>(size), static_cast<sqlite3_int64>(offset));
+    return connection_.is_ok(code == SQLITE_IOERR_SHORT_READ ? SQLITE_OK : code, "open") &&
+           code == SQLITE_OK;
+  }
+
+  // The field mxFrame of the WAL's index (sqlite.org/walformat.html, 2.1).
+  std::uint32_t kept_frames() {
+    constexpr int block_bytes = 32768;
+    volatile void* index = nullptr;
+    connection_.is_ok(database_->pMethods->xShmMap(database_, 0, block_bytes, 0, &index), "open");
+    return index != nullptr ? static_cast<volatile std::uint32_t*>(index)[4] : 0;
+  }
+
+  // Nothing, if the header is not valid.
+  std::optional<std::uint32_t> salt_in_header() {
+    std::array<char, wal_header_bytes> header{};
+    if (!read(wal_, header.data(), header.size(), 0) || big_endian_at(header.data()) == 0)
+      return std::nullopt;
+    const WalSum stored{big_endian_at(&header[24]), big_endian_at(&header[28])};
+    if (add_to_wal_sum({}, {header.data(), 24}) != stored) return std::nullopt;
+    return big_endian_at(&header[20]);
+  }
+
+  // Frames with another salt are left from before the WAL was restarted.
+  std::vector<Frame> intact_frames_after(std::uint32_t kept, std::optional<std::uint32_t> salt) {
+    std::vector<Frame> frames;
+    std::array<char, frame_bytes> bytes{};
+    const PageBytes page = std::span(bytes).last<page_bytes>();
+    for (std::uint32_t before = kept;
+         read(wal_, bytes.data(), frame_bytes, wal_header_bytes + before * frame_bytes); ++before) {
+      const Frame frame{big_endian_at(bytes.data()), stamp_of(page)};
+      const std::uint32_t own_salt = frame.stamp.origin.position - (before + 1);
+      if (own_salt != salt.value_or(own_salt) || !is_intact(page, frame.page)) continue;
+      salt = own_salt;
+      frames.push_back(frame);
+    }
+    return frames;
+  }
+
+  bool is_in_file(const Frame& frame) {
+    PageStamp stamp;
+    return read(database_, &stamp, sizeof stamp, frame.page * page_bytes - sizeof stamp) &&
+           stamp == frame.stamp;
+  }
+
+  SqliteConnection& connection_;
+  sqlite3_file* const wal_;
+  sqlite3_file* database_ = nullptr;
+};
+
+}  // namespace
+
+bool audit_wal(SqliteConnection& connection) {
+  sqlite3_file* wal = nullptr;
+  sqlite3_int64 size = 0;
+  sqlite3_file_control(connection.get(), "main", SQLITE_FCNTL_JOURNAL_POINTER, &wal);
+  if (wal == nullptr || wal->pMethods == nullptr) return true;
+  if (!connection.is_ok(wal->pMethods->xFileSize(wal, &size), "open")) return false;
+  if (size > 0 && WalAudit(connection, wal).is_damaged() && !connection.failure())
+    connection.fail_as_damaged("open", "its write-ahead log has lost committed transactions");
+  return (size == 0 || connection.run("PRAGMA wal_checkpoint(TRUNCATE)", "open")) &&
+         connection.is_ok(wal->pMethods->xSync(wal, SQLITE_SYNC_NORMAL), "open");
+}
+
+}  // namespace patina::storage

@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// PageStamp: the checksum in the last 24 bytes of each page of a SqliteEngine's file, which SQLite
+// reserves for extensions (sqlite.org/fileformat2.html, 1.3.4).
+//
+// Interface:
+//   stamp_page(page, number, origin)   writes the stamp
+//   is_intact(page, number)            is this what was stamped as page `number`?
+//   stamp_of(page)                     the stamp's words, unchecked
+//   is_edited_by_other(first_page)     has SQLite written this page without stamping it?
+//   add_to_wal_sum(sum, bytes)         SQLite's checksum of WAL frames (fileformat2.html, 4.2)
+//
+// Invariant: stamping does not change a page's WAL checksum. SQLite computes that checksum before
+// a VFS sees the page, and recovery would drop a frame that no longer matched it. The checksum is
+// linear, so the stamp's last two words can cancel out the other four.
+// Words are in the machine's byte order, as those of the WAL checksum are.
+// Thread rule: pure functions.
+#pragma once
+
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <span>
+#include <string_view>
+
+namespace patina::storage {
+
+inline constexpr std::size_t page_bytes = 4096;
+inline constexpr std::size_t wal_header_bytes = 32;
+inline constexpr std::size_t frame_header_bytes = 24;
+inline constexpr std::size_t frame_bytes = frame_header_bytes + page_bytes;
+
+using WalSum = std::array<std::uint32_t, 2>;
+using PageBytes = std::span<const char, page_bytes>;
+
+// The WAL frame in which a page was written. A checkpoint copies it into the database file.
+struct PageOrigin {
+  std::uint32_t position = 0;       // the frame's number, from 1, plus the WAL's second salt
+  std::uint32_t synced_frames = 0;  // how many frames were committed and durable by then
+  friend bool operator==(const PageOrigin&, const PageOrigin&) = default;
+};
+
+struct PageStamp {
+  PageOrigin origin;
+  std::uint32_t change_counter = 0;  // page 1 only: a copy of the one in the file's header
+  std::uint32_t checksum = 0;        // CRC-32C of all bytes before it, plus the page's number
+  WalSum balance{};
+  friend bool operator==(const PageStamp&, const PageStamp&) = default;
+};
+
+void stamp_page(std::span<char, page_bytes> page, std::uint32_t number, PageOrigin origin);
+bool is_intact(PageBytes page, std::uint32_t number);
+PageStamp stamp_of(PageBytes page);
+
+// REQUIRES: the page is not intact.
+bool is_edited_by_other(PageBytes first_page);
+
+// REQUIRES: the size of `bytes` is a multiple of 8.
+WalSum add_to_wal_sum(WalSum sum, std::string_view bytes);
+
+// Four bytes as SQLite's headers hold them.
+std::uint32_t big_endian_at(const char* bytes);
+
+}  // namespace patina::storage
