@@ -7,6 +7,24 @@
 
 namespace patina::cluster {
 
+namespace {
+
+// The next region sees what comes to a node, and what leaves it. Nothing more comes to a node in
+// the same second.
+void count_at_once(const Directive& directive, Sites& sites) {
+  const Instruction& given = directive.given;
+  for (Site& site : sites) {
+    const bool is_named = site.node == given.node;
+    if (is_named && given.kind == Instruction::Kind::add_learner)
+      ++site.replicas, site.has_room = false;
+    const bool is_exchanged =
+        directive.members && given.members.has(site.node) && !directive.members->has(site.node);
+    if (is_exchanged || (is_named && given.kind == Instruction::Kind::remove)) --site.replicas;
+  }
+}
+
+}  // namespace
+
 std::vector<NodeId> first_places(std::size_t replicas, const Sites& sites) {
   std::vector<NodeId> voters;
   while (voters.size() < replicas) {
@@ -45,10 +63,7 @@ std::vector<Directive> ZonePlanner::operator()(const Picture& picture, const Lim
     if (!directive) continue;
     told.insert(given.group);
     directives.push_back(std::move(*directive));
-    // The next region sees what comes to this node. Nothing more comes to it in this second.
-    if (directives.back().given.kind != Instruction::Kind::add_learner) continue;
-    for (Site& site : sites)
-      if (site.node == directives.back().given.node) ++site.replicas, site.has_room = false;
+    count_at_once(directives.back(), sites);
   }
   bool may_move = is_calm(picture, sites, limits) && directives.empty();
   for (const RegionSeen& region : picture.regions) {
