@@ -82,8 +82,22 @@ class ChecksumVfs::ShimFile final : public sqlite3_file {
     return code == SQLITE_IOERR_SHORT_READ ? SQLITE_OK : code;
   }
 
-  // Recovery reads whole frames, and verifies them by SQLite's own checksum.
+  // SQLite's own checksum cannot see a stamp, so recovery would keep a frame of which a crash has
+  // torn off only that. Such a frame is handed over with a wrong checksum, and ends the WAL.
+  int read_for_recovery(char* to, Offset offset) {
+    constexpr int salt_offset = 12;
+    constexpr int checksum_offset = 16;
+    const int code = read_below(to, frame_bytes, offset);
+    const PageBytes read(to + header_size, page_bytes);
+    const std::uint32_t position = big_endian_at(to + salt_offset) + frame_at(offset);
+    if (stamp_of(read).origin.position != position || !is_intact(read, big_endian_at(to)))
+      to[checksum_offset] = static_cast<char>(~to[checksum_offset]);
+    return code;
+  }
+
   int read_wal(void* to, int size, Offset offset) {
+    if (vfs_.is_on() && size == frame_bytes && frame_at(offset) != 0)
+      return read_for_recovery(static_cast<char*>(to), offset);
     const std::uint32_t frame = frame_at(offset - header_size);
     if (!vfs_.is_on() || size != page_size || frame == 0) return read_below(to, size, offset);
     int code = read_below(frame_.data(), frame_bytes, offset - header_size);

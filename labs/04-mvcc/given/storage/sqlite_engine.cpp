@@ -4,11 +4,15 @@
 #include <patina/storage/sqlite_engine.hpp>
 
 #include <patina/storage/sqlite_upgrade.hpp>
+#include <patina/storage/wal_audit.hpp>
 
 namespace patina::storage {
 
-Result<std::unique_ptr<SqliteEngine>, EngineError> SqliteEngine::open(
-    const std::string& path, const SqliteOptions& options) {
+namespace {
+using OpenedEngine = Result<std::unique_ptr<SqliteEngine>, EngineError>;
+}  // namespace
+
+OpenedEngine SqliteEngine::open(const std::string& path, const SqliteOptions& options) {
   std::unique_ptr<SqliteEngine> engine(new SqliteEngine(path, options));
   if (!engine->start()) return unexpected(*engine->writer_.failure());
   const auto reader = engine->readers_.take();  // so that what is wrong with it is said now
@@ -26,6 +30,7 @@ Result<void, EngineError> SqliteEngine::write(const Batch& batch, const Notes& n
 
 Result<void, EngineError> SqliteEngine::write(const Batch& batch, const Notes& notes,
                                               const std::vector<Ingest>& ingests) {
+  if (!std::exchange(is_wal_trimmed_, true)) trim_wal(writer_);
   // One statement is a transaction by itself.
   const bool has_many = batch.changes().size() + notes.size() > 1 || !ingests.empty();
   if (has_many) writer_.finish(begin_.get(), writing);

@@ -61,7 +61,9 @@ SqliteReader::Statement SqliteReader::prepare(Family family, Way way) {
 
 void SqliteReaders::GiveBack::operator()(SqliteReader* reader) const {
   std::unique_ptr<SqliteReader> back(reader);
-  if (!back->connection().failure()) readers->idle_.push_back(std::move(back));
+  constexpr std::size_t idle_max = 4;  // each one keeps its page cache
+  if (!back->connection().failure() && readers->idle_.size() < idle_max)
+    readers->idle_.push_back(std::move(back));
 }
 
 SqliteReaders::Taken SqliteReaders::take() {

@@ -10,6 +10,29 @@ namespace patina::storage {
 
 namespace {
 
+// The field mxFrame of the WAL's index (sqlite.org/walformat.html, 2.1).
+std::uint32_t kept_frames(SqliteConnection& connection) {
+  constexpr int block_bytes = 32768;
+  sqlite3_file* database = nullptr;
+  sqlite3_file_control(connection.get(), "main", SQLITE_FCNTL_FILE_POINTER, &database);
+  volatile void* index = nullptr;
+  connection.is_ok(database->pMethods->xShmMap(database, 0, block_bytes, 0, &index), "open");
+  return index != nullptr ? static_cast<volatile std::uint32_t*>(index)[4] : 0;
+}
+
+struct WalFile {
+  sqlite3_file* file = nullptr;
+  sqlite3_int64 size = 0;  // 0 also if there is no WAL, and after an error
+};
+
+WalFile wal_of(SqliteConnection& connection) {
+  WalFile wal;
+  sqlite3_file_control(connection.get(), "main", SQLITE_FCNTL_JOURNAL_POINTER, &wal.file);
+  if (wal.file == nullptr || wal.file->pMethods == nullptr) return {};
+  const int code = wal.file->pMethods->xFileSize(wal.file, &wal.size);
+  return connection.is_ok(code, "open") ? wal : WalFile{};
+}
+
 class WalAudit {
  public:
   WalAudit(SqliteConnection& connection, sqlite3_file* wal) : connection_(connection), wal_(wal) {
@@ -17,7 +40,7 @@ class WalAudit {
   }
 
   bool is_damaged() {
-    const std::uint32_t kept = kept_frames();
+    const std::uint32_t kept = kept_frames(connection_);
     const std::optional<std::uint32_t> salt = salt_in_header();
     const std::vector<Frame> dropped = intact_frames_after(kept, salt);
     // Two, because the damage may have hit the last one.
@@ -36,20 +59,12 @@ class WalAudit {
     PageStamp stamp;
   };
 
-  // returns false at the end of the file, and after an error.
+  // Returns false at the end of the file, and after an error.
   bool read(sqlite3_file* file, void* to, std::size_t size, std::uint64_t offset) {
     const int code =
         file->pMethods->xRead(file, to, static_cast<int>(size), static_cast<sqlite3_int64>(offset));
     return connection_.is_ok(code == SQLITE_IOERR_SHORT_READ ? SQLITE_OK : code, "open") &&
            code == SQLITE_OK;
-  }
-
-  // The field mxFrame of the WAL's index (sqlite.org/walformat.html, 2.1).
-  std::uint32_t kept_frames() {
-    constexpr int block_bytes = 32768;
-    volatile void* index = nullptr;
-    connection_.is_ok(database_->pMethods->xShmMap(database_, 0, block_bytes, 0, &index), "open");
-    return index != nullptr ? static_cast<volatile std::uint32_t*>(index)[4] : 0;
   }
 
   // Nothing, if the header is not valid.
@@ -92,15 +107,22 @@ class WalAudit {
 }  // namespace
 
 bool audit_wal(SqliteConnection& connection) {
-  sqlite3_file* wal = nullptr;
-  sqlite3_int64 size = 0;
-  sqlite3_file_control(connection.get(), "main", SQLITE_FCNTL_JOURNAL_POINTER, &wal);
-  if (wal == nullptr || wal->pMethods == nullptr) return true;
-  if (!connection.is_ok(wal->pMethods->xFileSize(wal, &size), "open")) return false;
-  if (size > 0 && WalAudit(connection, wal).is_damaged() && !connection.failure())
+  const WalFile wal = wal_of(connection);
+  if (wal.size > 0 && WalAudit(connection, wal.file).is_damaged() && !connection.failure())
     connection.fail_as_damaged("open", "its write-ahead log has lost committed transactions");
-  return (size == 0 || connection.run("PRAGMA wal_checkpoint(TRUNCATE)", "open")) &&
-         connection.is_ok(wal->pMethods->xSync(wal, SQLITE_SYNC_NORMAL), "open");
+  return !connection.failure();
+}
+
+void trim_wal(SqliteConnection& connection) {
+  constexpr const char* what = "write to";
+  if (!connection.run("BEGIN IMMEDIATE", what)) return;  // nobody appends meanwhile
+  const WalFile wal = wal_of(connection);
+  const std::uint32_t kept = wal.size > 0 ? kept_frames(connection) : 0;
+  const auto end = static_cast<sqlite3_int64>(kept > 0 ? wal_header_bytes + kept * frame_bytes : 0);
+  if (wal.size > end && !connection.failure() &&
+      connection.is_ok(wal.file->pMethods->xTruncate(wal.file, end), what))
+    connection.is_ok(wal.file->pMethods->xSync(wal.file, SQLITE_SYNC_NORMAL), what);
+  connection.run("COMMIT", what);
 }
 
 }  // namespace patina::storage

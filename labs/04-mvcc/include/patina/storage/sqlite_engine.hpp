@@ -103,6 +103,7 @@ class SqliteEngine final : public Engine {
   const SqliteOptions options_;
   FileClaim claim_;
   SqliteConnection writer_;
+  bool is_wal_trimmed_ = false;
   Statement begin_, commit_, put_note_, erase_note_;
   std::array<Statement, std::size(families)> puts_, erases_;
   mutable SqliteReaders readers_;  // closed first

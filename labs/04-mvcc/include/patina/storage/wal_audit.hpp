@@ -5,8 +5,10 @@
 // the transactions before the first bad frame and silently drops the rest.
 //
 // Interface:
-//   audit_wal(connection)   fails the connection as damaged if recovery has dropped too much.
-//                           Otherwise it empties the WAL, so that no later audit meets old frames
+//   audit_wal(connection)   fails the connection as damaged if recovery has dropped too much. It
+//                           writes nothing
+//   trim_wal(connection)    cuts off the dropped frames, so that no later audit meets them. Call it
+//                           before the first write
 //
 // The dropped frames are the evidence (page_stamp.hpp). The WAL is damaged if one of them was
 // written after a sync of more frames than recovery kept, or if the database file holds the last of
@@ -21,5 +23,6 @@
 namespace patina::storage {
 
 bool audit_wal(SqliteConnection& connection);
+void trim_wal(SqliteConnection& connection);
 
 }  // namespace patina::storage
