@@ -7,7 +7,13 @@
 
 namespace patina::cluster {
 
-void LogSync::run() { result_ = file_->sync(); }
+storage::Errno SyncTurns::sync(storage::File& file) {
+  const std::lock_guard lock(mutex_);
+  if (error_ == storage::Errno::none) error_ = file.sync();
+  return error_;
+}
+
+void LogSync::run() { result_ = turns_->sync(*file_); }
 
 NodeLog::Opened NodeLog::open(storage::Directory& files, const Visit& visit,
                               std::uint64_t segment_bytes_max) {
@@ -35,6 +41,7 @@ NodeLog::Done NodeLog::write(const std::vector<LogRecord>& records) {
 LogSync NodeLog::begin_sync() const {
   LogSync sync;
   sync.file_ = file_;
+  sync.turns_ = turns_;
   sync.segment_ = segment_;
   sync.end_ = end_;
   return sync;
@@ -61,7 +68,7 @@ std::string NodeLog::name() const { return raft::segment_name(segment_); }
 NodeLog::Done NodeLog::begin_segment(std::uint64_t number) {
   if (file_ != nullptr) {
     PATINA_TRY(attempt("cut " + name(), [&] { return file_->truncate(end_); }));
-    PATINA_TRY(attempt("sync " + name(), [&] { return file_->sync(); }));
+    PATINA_TRY(attempt("sync " + name(), [&] { return turns_->sync(*file_); }));
   }
   std::unique_ptr<storage::File> file;
   const std::string made = raft::segment_name(number);

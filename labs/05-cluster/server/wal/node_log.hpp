@@ -36,6 +36,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <mutex>
 #include <string>
 #include <utility>
 #include <vector>
@@ -43,6 +44,18 @@
 namespace patina::cluster {
 
 using raft::StorageError;
+
+// The syncs of one log, from whichever thread. Linux reports a failed write-back once for each open
+// file (fsync(2), EIO), so of two concurrent syncs one may succeed although its data is lost. They
+// therefore take turns, and after the first error all of them fail.
+class SyncTurns {
+ public:
+  storage::Errno sync(storage::File& file);
+
+ private:
+  std::mutex mutex_;
+  storage::Errno error_ = storage::Errno::none;
+};
 
 // One sync, from its beginning to its end.
 class LogSync {
@@ -53,6 +66,7 @@ class LogSync {
  private:
   friend class NodeLog;
   std::shared_ptr<storage::File> file_;
+  std::shared_ptr<SyncTurns> turns_;
   std::uint64_t segment_ = 0;
   std::uint64_t end_ = 0;
   storage::Errno result_ = storage::Errno::none;
@@ -74,6 +88,8 @@ class NodeLog {
 
   std::uint64_t segment() const { return segment_; }
   std::uint64_t first_segment() const { return first_; }
+  // How far the log is durable, as one number that only grows, across restarts too.
+  std::uint64_t position() const { return (segment_ << 40) + synced_; }
 
   // A file that is left over after a crash goes the next time.
   Done remove_before(std::uint64_t segment);
@@ -102,6 +118,7 @@ class NodeLog {
   storage::Directory& files_;
   std::uint64_t segment_bytes_max_;
   std::shared_ptr<storage::File> file_;  // the last segment
+  std::shared_ptr<SyncTurns> turns_ = std::make_shared<SyncTurns>();
   std::uint64_t first_ = 0;
   std::uint64_t segment_ = 0;
   std::uint64_t end_ = 0;       // of what is written in it
