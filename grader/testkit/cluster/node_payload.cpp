@@ -11,7 +11,13 @@ std::string tell_raft(std::string_view payload) {
   std::string text;
   int told = 0;
   for (ByteReader reader(payload); !reader.is_at_end(); ++told) {
-    const bool is_message = reader.byte() == patina::cluster::detail::raft_message;
+    std::uint8_t kind = reader.byte();
+    if (kind == patina::cluster::detail::boot_stamp) {
+      reader.number();
+      reader.number();
+      kind = reader.byte();
+    }
+    const bool is_message = kind == patina::cluster::detail::raft_message;
     const GroupId group{reader.number()};
     const std::string name = group == map_group ? "map" : "region " + to_string(group);
     const std::string what =

@@ -19,6 +19,10 @@ Asker::Asker(Calls& calls, Driver& driver, std::vector<NodeId> nodes, Patience p
 
 Asker::~Asker() = default;
 
+void Asker::set_nodes(std::vector<NodeId> nodes) {
+  if (!nodes.empty()) nodes_ = std::move(nodes);
+}
+
 bool Asker::is_before(Time deadline) const { return driver_.now() < deadline; }
 
 Time Asker::deadline() const { return driver_.now() + patience_.request; }
@@ -67,7 +71,8 @@ Task<std::optional<Reply>> Asker::ask_region(const Route& route, Question questi
     co_return reply;
   }
   const Retry retry = on_region_error(*trouble, route, *map_);
-  if (retry == Retry::never) co_return reply;
+  attempt.is_final = retry == Retry::never;
+  if (attempt.is_final) co_return reply;
   if (retry == Retry::after_backoff) co_await pause(attempt);
   co_return std::nullopt;
 }
@@ -96,6 +101,10 @@ Task<std::optional<Reply>> Asker::ask_node(NodeId node, const Question& question
                                            Attempt& attempt) {
   const Time end = end_of_attempt(deadline);
   std::string bytes = to_bytes(question);
+  if (bytes.size() > payload_bytes_max) {
+    attempt.what = "a request has at most " + std::to_string(payload_bytes_max) + " bytes";
+    co_return Trouble{Trouble::Kind::failed, {}, {}, attempt.what};
+  }
   Result<std::string, CallError> answer = co_await calls_.call(node, std::move(bytes), end);
   if (!answer.has_value()) {
     attempt.what = "node " + raft::to_string(node) + " does not answer";

@@ -46,6 +46,7 @@ struct Attempt {
   int nodes_asked = 0;
   bool needs_leader = false;                  // another replica could not answer
   std::string what = "no node has answered";  // the last thing that went wrong
+  bool is_final = false;                      // and asking again would not help
 };
 
 class Asker {
@@ -57,6 +58,7 @@ class Asker {
 
   RegionMap& map() { return *map_; }
   const RegionMap& map() const { return *map_; }
+  void set_nodes(std::vector<NodeId> nodes);  // when one has joined or left
   bool is_before(Time deadline) const;
   Time deadline() const;  // of a request that begins
 

@@ -5,12 +5,13 @@
 
 #include <patina/cluster/reading.hpp>
 #include <patina/cluster/region_map.hpp>
+#include <server/client/batches.hpp>
 
 namespace patina::cluster {
 
 ClusterService::ClusterService(Calls& calls, Executor& executor, Driver& driver,
                                std::vector<NodeId> nodes, Patience patience)
-    : executor_(executor), asker_(calls, driver, std::move(nodes), patience) {}
+    : executor_(executor), asker_(calls, driver, std::move(nodes), patience), open_(driver) {}
 
 ClusterService::~ClusterService() = default;
 
@@ -36,8 +37,44 @@ Task<Result<mvcc::Answer, ClusterService::Lost>> ClusterService::call(mvcc::Requ
   if (auto* const release = std::get_if<mvcc::Release>(&request)) {
     co_return co_await release_each(std::move(*release));
   }
-  const Time deadline = asker_.deadline();
-  co_return co_await ask_pieces(std::move(request), deadline);
+  const auto* const prewrite = std::get_if<mvcc::Prewrite>(&request);
+  const auto* const commit = std::get_if<mvcc::Commit>(&request);
+  const mvcc::Timestamp start = prewrite ? prewrite->start
+                                : commit ? commit->start
+                                         : mvcc::Timestamp{};
+  std::vector<mvcc::Request> batches = cut_into_batches(request, limits_);
+  Result<mvcc::Timestamp, Lost> fresh = mvcc::Timestamp{};
+  if (prewrite != nullptr && (prewrite->is_whole || prewrite->secondaries)) {
+    // Without it the leader could commit before the start of a transaction that is already open.
+    const OpenTransaction* const entry = open_.find(start);
+    if (entry != nullptr && entry->is_explicit) fresh = co_await timestamp();
+  }
+  if (!fresh.has_value()) co_return unexpected(std::move(fresh.error()));
+  auto work = batches.empty() ? ask_pieces(std::move(request), asker_.deadline(), fresh.value())
+                              : ask_batches(std::move(batches));
+  Result<mvcc::Answer, Lost> answer = co_await std::move(work);
+  note_outcome(start, answer);
+  co_return answer;
+}
+
+void ClusterService::note_outcome(mvcc::Timestamp start, const Result<mvcc::Answer, Lost>& answer) {
+  OpenTransaction* const entry = open_.find(start);
+  if (entry == nullptr) return;
+  entry->has_met_other = answer.has_value() && !lets_continue(answer.value());
+  if (answer.has_value()) return;
+  entry->error = answer.error().why;
+  entry->is_error_final = answer.error().is_final;
+}
+
+// One after the other, each with a deadline of its own, so that few bytes are in flight.
+Task<Result<mvcc::Answer, ClusterService::Lost>> ClusterService::ask_batches(
+    std::vector<mvcc::Request> batches) {
+  for (std::size_t i = 0;; ++i) {
+    auto work = ask_pieces(std::move(batches[i]), asker_.deadline(), mvcc::Timestamp{});
+    Result<mvcc::Answer, Lost> answer = co_await std::move(work);
+    if (!answer.has_value() || !lets_continue(answer.value()) || i + 1 == batches.size())
+      co_return answer;
+  }
 }
 
 Task<Result<std::vector<Region>, ClusterService::Lost>> ClusterService::split(std::string key) {
@@ -77,6 +114,7 @@ Task<void> ClusterService::fetch_timestamps() {
     Result<Reply, Lost> reply = co_await ask_map(std::move(question));
     const auto* const first =
         reply.has_value() ? std::get_if<mvcc::Timestamp>(&reply.value()) : nullptr;
+    if (first != nullptr) open_.on_timestamp(*first);
     std::uint64_t ahead = 0;
     for (auto& sender : asking) {
       Result<mvcc::Timestamp, Lost> answer =
@@ -89,7 +127,8 @@ Task<void> ClusterService::fetch_timestamps() {
 }
 
 Task<Result<mvcc::Answer, ClusterService::Lost>> ClusterService::ask_pieces(mvcc::Request request,
-                                                                            Time deadline) {
+                                                                            Time deadline,
+                                                                            mvcc::Timestamp fresh) {
   Attempt attempt;
   while (asker_.is_before(deadline)) {
     Routing routing = route_request(request, asker_.map());
@@ -99,12 +138,13 @@ Task<Result<mvcc::Answer, ClusterService::Lost>> ClusterService::ask_pieces(mvcc
       continue;
     }
     if (routing.single) {
+      routing.single->fresh = fresh;
       std::optional<Result<mvcc::Answer, Lost>> answer =
           co_await ask_piece(std::move(*routing.single), deadline, attempt);
       if (answer) co_return std::move(*answer);
       continue;
     }
-    co_return co_await ask_side_by_side(std::move(routing.several), deadline);
+    co_return co_await ask_side_by_side(std::move(routing.several), deadline, fresh);
   }
   co_return unexpected(Lost{attempt.what});
 }
@@ -112,8 +152,11 @@ Task<Result<mvcc::Answer, ClusterService::Lost>> ClusterService::ask_pieces(mvcc
 Task<std::optional<Result<mvcc::Answer, ClusterService::Lost>>> ClusterService::ask_piece(
     RegionRequest piece, Time deadline, Attempt& attempt) {
   AskRegion asked{piece.route.region.group, piece.route.region.epoch, std::move(piece.request)};
+  asked.is_keys_only = piece.is_keys_only;
+  asked.fresh = piece.fresh;
   std::optional<Reply> reply;
-  if (reads_from_ != raft::no_node && !attempt.needs_leader && is_read(asked.request)) {
+  if (reads_from_ != raft::no_node && !attempt.needs_leader && is_read(asked.request) &&
+      !asked.is_keys_only) {
     asked.is_for_any = true;
     Question question = asked;
     reply = co_await asker_.ask_replica(reads_from_, std::move(question), deadline, attempt);
@@ -129,16 +172,16 @@ Task<std::optional<Result<mvcc::Answer, ClusterService::Lost>>> ClusterService::
     Result<mvcc::Answer, Lost> found = std::move(*answer);
     co_return found;
   }
-  Result<mvcc::Answer, Lost> lost = unexpected(Lost{attempt.what});
+  Result<mvcc::Answer, Lost> lost = unexpected(Lost{attempt.what, attempt.is_final});
   co_return lost;
 }
 
 Task<Result<mvcc::Answer, ClusterService::Lost>> ClusterService::ask_side_by_side(
-    std::vector<mvcc::Request> pieces, Time deadline) {
+    std::vector<mvcc::Request> pieces, Time deadline, mvcc::Timestamp fresh) {
   std::vector<JoinHandle<Result<mvcc::Answer, Lost>>> asked;
   asked.reserve(pieces.size());
   for (mvcc::Request& piece : pieces)
-    asked.push_back(executor_.spawn(ask_pieces(std::move(piece), deadline)));
+    asked.push_back(executor_.spawn(ask_pieces(std::move(piece), deadline, fresh)));
   std::vector<mvcc::Answer> answers;
   std::optional<Lost> lost;
   for (auto& handle : asked) {
@@ -201,49 +244,6 @@ Task<Result<mvcc::Answer, ClusterService::Lost>> ClusterService::release_each(
     release.keys.pop_back();
   }
   co_return mvcc::Answer(mvcc::Release::Answer{});
-}
-
-Task<Result<mvcc::Answer, ClusterService::Lost>> ClusterService::scan_regions(mvcc::Scan scan) {
-  const Time deadline = asker_.deadline();
-  Attempt attempt;
-  mvcc::Scan::Answer all;
-  while (asker_.is_before(deadline)) {
-    const Route* const found = find_for(scan);
-    if (found == nullptr) {
-      FindRegion first{scan.is_backward ? scan.end.value_or("") : scan.begin, scan.is_backward};
-      co_await asker_.look_up(std::move(first), deadline, attempt);
-      continue;
-    }
-    const KeyRange keys = found->region.keys;
-    RegionRequest piece{*found, clipped(scan, keys)};
-    std::optional<Result<mvcc::Answer, Lost>> answer =
-        co_await ask_piece(std::move(piece), deadline, attempt);
-    if (!answer) continue;
-    if (!answer->has_value()) co_return std::move(*answer);
-    auto& part = std::get<mvcc::Scan::Answer>(answer->value());
-    scan.limit -= std::min<std::uint64_t>(scan.limit, part.rows.size());
-    std::move(part.rows.begin(), part.rows.end(), std::back_inserter(all.rows));
-    const bool is_last = scan.is_backward ? keys.begin <= scan.begin
-                                          : !keys.end || (scan.end && *keys.end >= *scan.end);
-    all.has_more = part.has_more || !is_last;
-    if (part.has_more || is_last || scan.limit == 0) co_return mvcc::Answer(std::move(all));
-    if (scan.is_backward)
-      scan.end = keys.begin;
-    else
-      scan.begin = *keys.end;
-  }
-  co_return unexpected(Lost{attempt.what});
-}
-
-const Route* ClusterService::find_for(const mvcc::Scan& scan) const {
-  return scan.is_backward ? asker_.map().find_before(scan.end.value_or(""))
-                          : asker_.map().find(scan.begin);
-}
-
-mvcc::Scan ClusterService::clipped(mvcc::Scan scan, const KeyRange& keys) {
-  scan.begin = std::max(scan.begin, keys.begin);
-  if (keys.end && (!scan.end || *keys.end < *scan.end)) scan.end = keys.end;
-  return scan;
 }
 
 }  // namespace patina::cluster

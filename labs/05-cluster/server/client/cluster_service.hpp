@@ -11,6 +11,10 @@
 //   co_await service.ask_map(question)              a question for the map group's leader
 //   service.read_from(node)                         from now on this node's replicas answer reads
 //                                                   if they can (5j); no_node: leaders do
+//   service.open_transactions()                     where sessions register their transactions
+//
+// A large request travels in batches (batches.hpp). A region returns a scan in pages of limited
+// bytes, and the service refills the page, since a client may take a short one for the last.
 //
 // One question asks for the timestamps of all waiting clients. The pieces of a request go to their
 // regions in parallel. Asking again is safe, because each request of a transaction may arrive twice
@@ -21,7 +25,9 @@
 #include <patina/executor.hpp>
 #include <patina/oneshot.hpp>
 #include <server/client/asker.hpp>
+#include <server/client/open_transactions.hpp>
 #include <server/client/routing.hpp>
+#include <server/client/size_limits.hpp>
 
 #include <algorithm>
 #include <cstdint>
@@ -44,6 +50,8 @@ class ClusterService final : public mvcc::Service {
   const RegionMap& map() const { return asker_.map(); }
   Asker& asker() { return asker_; }  // for requests beyond those of transactions
   void read_from(NodeId node) { reads_from_ = node; }
+  void set_limits(const RpcLimits& limits) { limits_ = limits; }
+  OpenTransactions& open_transactions() { return open_; }
 
   Task<Result<mvcc::Timestamp, Lost>> timestamp() override;
   Task<Result<mvcc::Answer, Lost>> call(mvcc::Request request) override;
@@ -56,13 +64,18 @@ class ClusterService final : public mvcc::Service {
 
  private:
   Task<void> fetch_timestamps();
-  Task<Result<mvcc::Answer, Lost>> ask_pieces(mvcc::Request request, Time deadline);
+  Task<Result<mvcc::Answer, Lost>> ask_batches(std::vector<mvcc::Request> batches);
+  // `fresh` is for AskRegion::fresh.
+  Task<Result<mvcc::Answer, Lost>> ask_pieces(mvcc::Request request, Time deadline,
+                                              mvcc::Timestamp fresh);
   Task<std::optional<Result<mvcc::Answer, Lost>>> ask_piece(RegionRequest piece, Time deadline,
                                                             Attempt& attempt);
+  // Tells the transaction's session why its commit may fail.
+  void note_outcome(mvcc::Timestamp start, const Result<mvcc::Answer, Lost>& answer);
 
   // Each piece goes its own way from here: its region may split, and it may be divided again.
   Task<Result<mvcc::Answer, Lost>> ask_side_by_side(std::vector<mvcc::Request> pieces,
-                                                    Time deadline);
+                                                    Time deadline, mvcc::Timestamp fresh);
 
   // One region's part; `next` leads on to the region behind it.
   Task<Result<mvcc::Answer, Lost>> collect_region(mvcc::Collect collect);
@@ -73,13 +86,10 @@ class ClusterService final : public mvcc::Service {
   // From region to region, in the direction of the scan, until there are rows enough.
   Task<Result<mvcc::Answer, Lost>> scan_regions(mvcc::Scan scan);
 
-  // The region in which a scan begins. Backward that is the one that holds the keys before `end`.
-  const Route* find_for(const mvcc::Scan& scan) const;
-
-  static mvcc::Scan clipped(mvcc::Scan scan, const KeyRange& keys);
-
   Executor& executor_;
   Asker asker_;
+  OpenTransactions open_;
+  RpcLimits limits_;
   std::vector<OneshotSender<Result<mvcc::Timestamp, Lost>>> waiting_;
   bool is_fetching_ = false;
   NodeId reads_from_;  // no_node: leaders answer reads

@@ -27,6 +27,8 @@ class RegionMap;
 struct RegionRequest {
   Route route;
   mvcc::Request request;
+  bool is_keys_only = false;  // as in AskRegion
+  mvcc::Timestamp fresh{};
 };
 
 // At most one of the three has a value.

@@ -24,6 +24,11 @@ std::optional<NodeError> read_region_notes(const storage::Notes& notes,
   return std::nullopt;
 }
 
+bool has_snapshot(const Recovery::Groups& recovered, GroupId group) {
+  const auto found = recovered.find(group);
+  return found != recovered.end() && found->second.snapshot != nullptr;
+}
+
 // Drops the regions that are not on this node. Returns false iff a tombstone is damaged.
 bool apply_tombstones(const StoreContext& context, const storage::Notes& notes,
                       ReplicaNotes& regions, Recovery::Groups& recovered) {
@@ -32,7 +37,7 @@ bool apply_tombstones(const StoreContext& context, const storage::Notes& notes,
     const ReplicaNote& note = each.second;
     const bool is_empty =
         note.applied.index == raft::Index{} && !note.members.has(context.config.id);
-    if (is_empty) recovered.erase(each.first);
+    if (is_empty && !has_snapshot(recovered, each.first)) recovered.erase(each.first);
     return is_empty;
   });
   for (const auto& [name, note] : notes) {
@@ -97,6 +102,9 @@ raft::Config raft_config(const NodeConfig& config) {
   group.election_ticks_max = 2 * config.election_ticks - 1;
   // Otherwise followers learn of a commit with the next message, which delays only their reads.
   group.tells_commit_at_once = config.reads_from != NodeId{};
+  group.uncommitted_bytes_max = config.memory.backlog_bytes;
+  group.inflight_bytes_max = config.memory.flush_bytes;
+  group.message_bytes_max = config.rpc.batch_bytes;
   group.features = raft::all_features();
   // Each node keeps the promises behind a lease (3i). But Raft counts ticks, and a pause drops
   // some. Its own leases therefore last for no tick, and those of 5j go by the clock.
@@ -105,38 +113,20 @@ raft::Config raft_config(const NodeConfig& config) {
   return group;
 }
 
-std::optional<NodeError> claim_data(const NodeConfig& config, const storage::Notes& notes,
-                                    bool has_log, storage::SqliteEngine& sqlite) {
-  const std::string identity = identity_of(config);
-  const auto owner = notes.find("node");
-  if (owner != notes.end() && owner->second != identity)
-    return NodeError{NodeError::Kind::foreign,
-                     "this data is of " + owner->second + ", and not of " + identity};
-  const std::string nodes = nodes_of(config);
-  const auto all = notes.find("nodes");  // older programs kept no such note
-  if (all != notes.end() && all->second != nodes)
-    return NodeError{NodeError::Kind::foreign, "this data is of a cluster of the nodes " +
-                                                   all->second + ", and this node was told of " +
-                                                   nodes + ": name the same nodes as before"};
-  const bool has_voted = raft_config(config).configuration.is_voter(config.id);
-  if (owner != notes.end() && !has_log && has_voted)
-    return NodeError{NodeError::Kind::damaged,
-                     "the log is missing: this node would forget its votes. Bring it back, or "
-                     "remove all of the node's data"};
-  if (all != notes.end()) return std::nullopt;
-  const auto written = sqlite.write({}, {{"node", identity}, {"nodes", nodes}});
-  if (!written.has_value()) return NodeError{NodeError::Kind::io, written.error().what};
-  return std::nullopt;
-}
-
 std::optional<NodeError> restore_replicas(const StoreContext& context, const storage::Notes& notes,
                                           Recovery::Groups& recovered, MapServer& map_server,
                                           ReplicaSet& replicas) {
   ReplicaNotes regions;
-  if (auto error = read_region_notes(notes, raft_config(context.config).configuration, regions))
-    return error;
+  if (auto error = read_region_notes(notes, context.groups.first_members(), regions)) return error;
   if (!apply_tombstones(context, notes, regions, recovered))
     return NodeError{NodeError::Kind::damaged, "the note of a region that has left is damaged"};
+  for (const auto& [group, log] : recovered) {
+    const auto note = regions.find(group);
+    const raft::Index applied = note != regions.end() ? note->second.applied.index : raft::Index{1};
+    if (group != map_group && log.snapshot != nullptr && log.snapshot->index > applied)
+      return NodeError{NodeError::Kind::damaged_rows,
+                       "rows.db is older than the log of region " + to_string(group)};
+  }
   const raft::Restored pd = take_recovered(recovered, map_group);
   if (pd.snapshot != nullptr && !map_server.restore(pd.snapshot->data.view()))
     return NodeError{NodeError::Kind::damaged, "the map of regions in the log is damaged"};

@@ -1,23 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Bootstrap: the steps that take a node from its data folder to running Raft groups.
+// Bootstrap: the steps that take a node from its data folder (data_folder.hpp) to running groups.
 //
 // Interface, in the order of a start:
-//   replay_log(files, segment_bytes)          opens the WAL, and recovers each group's Raft state
-//   (5c) raft_config(config)                       what all groups of the node are configured with
-//   claim_data(config, notes, ...)            checks that the data is this node's, or marks it so
-//   restore_replicas(context, notes, ...)     starts the placement driver's group and the regions.
-//                                             Leaves in `recovered` the groups without a note,
-//                                             which are children of splits since the last flush
+//   replay_log(files, segment_bytes)        opens the WAL, and recovers each group's state (5c)
+//   raft_config(config)                     what all groups of the node are configured with
+//   restore_replicas(context, notes, ...)   starts the placement driver's group and the regions.
+//                                           Leaves in `recovered` the groups without a note, which
+//                                           are children of splits since the last flush
 //
-// Besides the notes of regions (log_compactor.hpp), SQLite holds two more:
-//   "node"    the owner of the data: the cluster's name and the node's number
-//   "nodes"   the numbers of all nodes. Restarted with fewer, a node could find a majority without
-//             the others, and commit what they never hear of
 // The placement driver needs no note, because its snapshot in the log holds its whole state.
-//
-// Invariants: a node that may have voted does not start without its log.
+// Invariants: no region starts with rows that are older than its log's first entry.
 // Thread rule: the executor's thread.
 #pragma once
 
@@ -44,9 +38,6 @@ std::string nodes_of(const NodeConfig& config);     // the note "nodes"
 
 Result<ReplayedLog, NodeError> replay_log(storage::Directory& files, std::uint64_t segment_bytes);
 raft::Config raft_config(const NodeConfig& config);
-[[nodiscard]] std::optional<NodeError> claim_data(const NodeConfig& config,
-                                                  const storage::Notes& notes, bool has_log,
-                                                  storage::SqliteEngine& sqlite);
 [[nodiscard]] std::optional<NodeError> restore_replicas(const StoreContext& context,
                                                         const storage::Notes& notes,
                                                         Recovery::Groups& recovered,

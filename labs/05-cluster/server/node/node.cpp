@@ -4,33 +4,57 @@
 #include <server/node/node.hpp>
 
 #include <patina/cluster/calls.hpp>
-#include <patina/mvcc/safepoint.hpp>
 #include <patina/timer.hpp>
 #include <server/node/bootstrap.hpp>
+#include <server/node/data_folder.hpp>
 #include <server/node/rpc_dispatcher.hpp>
+#include <server/pd/gc_worker.hpp>
+#include <server/pd/node_changes.hpp>
 #include <server/raftstore/log_compactor.hpp>
 #include <server/raftstore/ready_loop.hpp>
+#include <server/raftstore/scrubber.hpp>
 
 namespace patina::cluster {
+
+namespace {
+
+raft::Config first_raft_config(NodeConfig config, const FolderState& folder) {
+  config.nodes = folder.founders;
+  return raft_config(config);
+}
+
+}  // namespace
 
 // A part holds references only to parts above it. Calls in the other direction go through this
 // struct: its GroupsPort, and the callbacks that it hands out.
 struct Node::Parts final : GroupsPort {
   Parts(NodeConfig node_config, const Surroundings& env, Executor& executor,
-        storage::SqliteEngine& sqlite, std::unique_ptr<NodeLog> node_log, LogUse use)
+        storage::SqliteEngine& sqlite, DataFolder& folder)
       : config(std::move(node_config)),
         day(env.clock, env.driver),
-        log(std::move(node_log)),
+        files(env.files),
+        background(env.background),
+        identity(std::move(folder.identity)),
+        log(std::move(folder.log)),
         rows(sqlite),
-        store{rows, {}, mvcc::safepoint_in(*rows.view())},
-        groups(*log, std::move(use), raft_config(config), env.offload, *this),
+        store{rows, {}, folder.safepoint, config.rpc},
+        groups(*log, std::move(folder.use), first_raft_config(config, identity->state()),
+               env.offload, *this),
         map_server(groups, work, day),
         flusher(rows, sqlite, *log, env.background, [this] { return compactor.begin_flush(); }),
         calls(env.transport, executor, env.driver),
         client(calls, executor, env.driver, config.nodes, config.patience),
         context{config, executor, env.driver, work, rows, store, groups, flusher, calls, client} {
     flusher.on_done([this] { on_flushed(); });
+    identity->on_error([this](const NodeError& error) { fail(error); });
+    store.answer_bytes_max = config.memory.answer_bytes;
+    store.is_backlogged = [this] { return backlog_bytes() >= config.memory.backlog_bytes; };
+    // The error is met inside an RPC, which must end before the node closes its Calls.
+    store.on_error = [this](const storage::EngineError& error) {
+      context.executor.spawn(fail_soon(error)).detach();
+    };
     client.read_from(config.reads_from);
+    client.set_limits(config.rpc);
     if (config.has_leases) map_server.door().use_leases(env.driver, lease_length(config));
   }
 
@@ -41,7 +65,19 @@ struct Node::Parts final : GroupsPort {
     calls.on_message([this](NodeId from, std::string batch) { transport.receive(from, batch); });
     context.executor.spawn(ready_loop.run()).detach();
     context.executor.spawn(run_ticker()).detach();
+    if (!roster.has_joined()) context.executor.spawn(join()).detach();
+    if (config.keep_versions.count() > 0) context.executor.spawn(gc_worker.run()).detach();
+    gate.tick();
     work.set();
+  }
+
+  Task<void> join() {
+    const std::string refusal = co_await roster.join();
+    if (!refusal.empty()) fail({NodeError::Kind::foreign, "cannot join: " + refusal});
+  }
+
+  std::uint64_t backlog_bytes() const {
+    return rows.bytes() + rows.frozen_bytes() + store.proposed_bytes;
   }
 
   // Ticks that a long pause has skipped are not made up for. The node has heard nothing meanwhile,
@@ -53,11 +89,23 @@ struct Node::Parts final : GroupsPort {
       co_await sleep_until(next);
       groups.tick();
       work.set();
+      roster.update();
+      gate.tick();
+      if (config.scrub_bytes > 0) scrubber.step(config.scrub_bytes);
+      backlogged_ticks = store.is_backlogged() ? backlogged_ticks + 1 : 0;
+      if (backlogged_ticks % 60 == 59) ready_loop.transfer_leaders();  // the disk has stalled
       if (ticks % config.election_ticks == 0) transport.ping_all();
+      if (ticks % 20 == 0) tick_members();
       if (config.planner && ticks % 20 == 0) tick_placement();
       if (ticks % 40 == 0) tick_leaders();
       if (ticks % 200 == 0 && rows.changes() > 0) flusher.flush();
+      if (ticks % 200 == 0) gate.save();
     }
+  }
+
+  void tick_members() {
+    receiver.drop_abandoned();
+    node_changes.tick();
   }
 
   void tick_placement() {
@@ -83,16 +131,20 @@ struct Node::Parts final : GroupsPort {
       map_server.apply(committed, *groups.find(map_group));
     else
       ready_loop.apply(committed);
+    if (map_server.is_stuck())
+      store.on_error({"the placement driver's log has an entry of another program's version"});
     work.set();
   }
 
   void failed(const StorageError& error) override {
-    fail(error.cause == storage::Errno::no_space, error.what);
+    const bool is_full = error.cause == storage::Errno::no_space;
+    fail({is_full ? NodeError::Kind::full : NodeError::Kind::io, error.what});
   }
 
   void on_flushed() {
-    if (const auto& error = flusher.failure()) return fail(error->is_full, error->what);
-    compactor.end_flush(map_server.applied(), map_server.note());
+    if (const auto& error = flusher.failure()) return fail(*error);
+    compactor.end_flush(map_server.applied(), map_server.note(),
+                        log->segment() - log->first_segment() + 1);
   }
 
   void on_replica_removed(GroupId group) {
@@ -101,18 +153,35 @@ struct Node::Parts final : GroupsPort {
     heartbeats.forget(group);
   }
 
-  // A disk error stops the node for good.
-  void fail(bool is_full, const std::string& what) {
+  Task<void> fail_soon(storage::EngineError error) {
+    fail(error);
+    co_return;
+  }
+
+  void fail(const storage::EngineError& error) {
     if (failure) return;
-    failure = NodeError{is_full ? NodeError::Kind::full : NodeError::Kind::io, what};
+    bool is_possible = can_repair(config);
+    for (const auto& [group, replica] : replicas.all())
+      if (replica->members().is_voter(config.id) && replica->members().voters.size() < 3)
+        is_possible = false;
+    fail(plan_repair(error_of(error), is_possible, files));
+  }
+
+  // An error stops the node for good.
+  void fail(const NodeError& error) {
+    if (failure) return;
+    failure = error;
     ready_loop.stop();
     calls.close();
     if (on_failure) on_failure(*failure);
   }
 
-  const NodeConfig config;
+  NodeConfig config;  // the roster changes its nodes
   SteadyDay day;
   Signal work;
+  storage::Directory& files;
+  Offload& background;
+  std::unique_ptr<IdentityFile> identity;
   std::unique_ptr<NodeLog> log;
   storage::LayeredEngine rows;
   NodeStore store;
@@ -124,18 +193,26 @@ struct Node::Parts final : GroupsPort {
   const StoreContext context;
 
   ReplicaSet replicas{context};
-  SnapshotTransfer snapshots{context, replicas};
-  Membership membership{context, replicas, snapshots,
+  SnapshotSender sender{context, replicas};
+  SnapshotReceiver receiver{context, replicas, files, background};
+  Membership membership{context, replicas, receiver,
                         [this](GroupId group) { on_replica_removed(group); }};
   Splitter splitter{context, replicas};
-  RaftTransport transport{context, snapshots, membership};
-  LogCompactor compactor{context, replicas, snapshots};
+  Scrubber scrubber{store};
+  PeerGate gate{context, *identity, *log, [this](const NodeError& error) { fail(error); }};
+  RaftTransport transport{context, sender, membership, gate};
+  LogCompactor compactor{context, replicas, sender};
   ReadyLoop ready_loop{context, replicas, splitter, map_server.door()};
-  Scheduler scheduler{context, map_server.door(), transport};
+  Roster roster{context, config.nodes, *identity, map_server, transport};
+  NodeChanges node_changes{context, roster, map_server, transport};
+  GcWorker gc_worker{context, map_server.door()};
+  Scheduler scheduler{context, map_server.door(), transport, roster};
   RegionHeartbeats heartbeats{context, replicas, membership, splitter};
   RpcDispatcher dispatcher{
-      context, {replicas, splitter, snapshots, membership, heartbeats, scheduler, map_server}};
+      context,
+      {replicas, splitter, receiver, membership, heartbeats, scheduler, map_server, gate, roster}};
 
+  std::uint64_t backlogged_ticks = 0;
   std::optional<NodeError> failure;
   std::function<void(const NodeError&)> on_failure;
 };
@@ -143,19 +220,18 @@ struct Node::Parts final : GroupsPort {
 Node::Started Node::start(NodeConfig config, Surroundings surroundings, Executor& executor,
                           storage::SqliteEngine& sqlite) {
   PATINA_ASSERT(config.id != raft::no_node, "a node has a number above zero");
-  const auto notes = sqlite.notes();
-  if (!notes.has_value()) return unexpected(NodeError{NodeError::Kind::io, notes.error().what});
-  auto replayed = replay_log(surroundings.files, config.segment_bytes);
-  if (!replayed.has_value()) return unexpected(std::move(replayed.error()));
-  auto& [log, use, recovered] = replayed.value();
-  auto parts = std::make_unique<Parts>(std::move(config), surroundings, executor, sqlite,
-                                       std::move(log), std::move(use));
-  if (auto error = claim_data(parts->config, notes.value(), !recovered.empty(), sqlite))
-    return unexpected(std::move(*error));
-  if (auto error = restore_replicas(parts->context, notes.value(), recovered, parts->map_server,
-                                    parts->replicas))
-    return unexpected(std::move(*error));
-  parts->splitter.keep_recovered(std::move(recovered));
+  PATINA_ASSERT(!config.joins || config.boot_id != 0, "a node that joins has an identity");
+  Result<DataFolder, NodeError> folder = open_data_folder(config, surroundings, sqlite);
+  const bool is_repairable = can_repair(config);
+  if (!folder.has_value())
+    return unexpected(plan_repair(std::move(folder.error()), is_repairable, surroundings.files));
+  auto parts = std::make_unique<Parts>(std::move(config), surroundings, executor, sqlite, *folder);
+  std::optional<NodeError> error;
+  if (parts->roster.has_joined())
+    error = restore_replicas(parts->context, folder->notes, folder->recovered, parts->map_server,
+                             parts->replicas);
+  if (error) return unexpected(plan_repair(std::move(*error), is_repairable, surroundings.files));
+  parts->splitter.keep_recovered(std::move(folder->recovered));
   parts->compactor.start();
   parts->run();
   return std::unique_ptr<Node>(new Node(std::move(parts)));
@@ -168,9 +244,20 @@ const NodeConfig& Node::config() const { return parts_->config; }
 ClusterService& Node::service() { return parts_->client; }
 std::unique_ptr<storage::View> Node::view() const { return parts_->rows.view(); }
 std::vector<NodeId> Node::silent() const { return parts_->transport.silent(); }
-Task<void> Node::hand_over() { return parts_->ready_loop.hand_over(); }
 const std::optional<NodeError>& Node::failure() const { return parts_->failure; }
 void Node::on_served(QuestionWatch::Hear hear) { parts_->dispatcher.on_served(std::move(hear)); }
+
+Task<void> Node::hand_over() {
+  co_await parts_->ready_loop.hand_over();
+  parts_->gate.save();
+  static_cast<void>(co_await parts_->identity->saved());
+}
+
+Task<Result<bool, mvcc::Unreachable>> Node::remove(NodeId id) { return parts_->roster.remove(id); }
+
+void Node::on_address(std::function<void(NodeId, const std::string&)> hear) {
+  parts_->roster.on_address(std::move(hear));
+}
 
 void Node::on_failure(std::function<void(const NodeError&)> hear) {
   parts_->on_failure = std::move(hear);
@@ -184,6 +271,8 @@ NodeStatus Node::status() const {
   status.log_segments = parts.log->segment() - parts.log->first_segment() + 1;
   status.rows_in_memory = parts.rows.changes();
   status.clock_ahead_ms = parts.day.drift_ms();
+  status.safepoint = parts.store.safepoint;
+  status.backlog_bytes = parts.backlog_bytes();
   for (const auto& [group, node] : parts.groups.all()) {
     GroupStatus& each = status.groups.emplace_back();
     each.group = group;
@@ -195,6 +284,7 @@ NodeStatus Node::status() const {
       each.durable = parts.compactor.durable(group);
     }
   }
+  status.repairing = count_repairs(status, parts.config);
   return status;
 }
 

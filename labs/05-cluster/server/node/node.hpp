@@ -12,7 +12,10 @@
 //   node.silent()                  other nodes that have said nothing for an election's time
 //   co_await node.hand_over()      for an orderly end: other nodes take over what it leads, and its
 //                                  rows go to SQLite
-//   node.failure()                 why it has stopped by itself: an error of the disk
+//   co_await node.remove(id)       retires a node; true once it is removed, so ask again until then
+//   node.on_address(function)      calls it for each node that has joined, now and later
+//   node.failure()                 why it has stopped by itself. After damaged_rows, here or from
+//                                  start(), open the rows anew (data_folder.hpp) and start again
 //   node.on_failure(function)      calls the function when this happens
 //   node.on_served(function)       calls it for each question that this node has served. Set it
 //                                  before the executor runs; it must outlive the executor's tasks
@@ -53,6 +56,8 @@ class Node final {
   std::unique_ptr<storage::View> view() const;
   std::vector<NodeId> silent() const;
   Task<void> hand_over();
+  Task<Result<bool, mvcc::Unreachable>> remove(NodeId id);
+  void on_address(std::function<void(NodeId, const std::string&)> hear);
 
   const std::optional<NodeError>& failure() const;
   void on_failure(std::function<void(const NodeError&)> hear);

@@ -21,6 +21,15 @@
 
 namespace patina::cluster {
 
+// The node's shares of a memory budget of 256 MiB. The rest is for clients, connections, SQLite's
+// caches, and the copies that a value passes through.
+struct MemoryLimits {
+  std::uint64_t flush_bytes = 6 << 20;     // of rows in memory, which start a flush
+  std::uint64_t backlog_bytes = 20 << 20;  // of proposed and unflushed rows, past which writes wait
+  std::uint64_t log_bytes = 16 << 20;      // of flushed entries, kept for followers that lag
+  std::uint64_t answer_bytes = 8 << 20;    // of reads in flight, past which reads wait
+};
+
 struct NodeConfig {
   std::string cluster = "patina";  // a name: nodes and data folders of another one are refused
   NodeId id;
@@ -38,6 +47,15 @@ struct NodeConfig {
   Planner planner;
   Limits limits;      // for the planner
   NodeId reads_from;  // this node's replicas answer the reads of clients here; no_node: leaders do
+  RpcLimits rpc{};
+  MemoryLimits memory{};
+  std::chrono::milliseconds keep_versions{0};  // garbage collection (4j) keeps these; 0: it is off
+  std::size_t scrub_bytes = 0;                 // of rows that each tick checks for damage
+  // Random, and new at each start. With it the data folder has an identity, which the other nodes
+  // check (peer_gate.hpp). 0: the caller vouches that the folder is never lost or replaced.
+  std::uint64_t boot_id = 0;
+  bool joins = false;     // a new node of a running cluster. REQUIRES: boot_id
+  std::string address{};  // where the others reach a node that joins
 };
 
 // For so long after it has heard a leader, a node votes for no other one: election_ticks, and two
@@ -61,6 +79,11 @@ struct NodeStatus {
   std::uint64_t log_segments = 0;
   std::uint64_t rows_in_memory = 0;
   std::int64_t clock_ahead_ms = 0;  // the clock on the wall, against the time of timestamps
+  mvcc::Timestamp safepoint{};      // versions before it may be gone
+  std::uint64_t backlog_bytes = 0;
+  std::uint64_t repairing = 0;    // groups that it still has to copy, or has not yet got a vote in
 };
+
+std::uint64_t count_repairs(const NodeStatus& status, const NodeConfig& config);
 
 }  // namespace patina::cluster

@@ -16,6 +16,8 @@ struct NodeError {
     damaged,  // what was written does not read back
     full,     // the disk
     io,       // another error of the disk
+    damaged_rows,  // but the log is intact: start again, and the other nodes repair them
+    removed,       // the node was retired
   };
   Kind kind{};
   std::string what;

@@ -14,11 +14,17 @@ Task<std::string> RpcDispatcher::serve(NodeId from, std::string bytes) {
     const Reply refusal = trouble_of(Trouble::Kind::failed, "that is no question of this protocol");
     co_return to_bytes(refusal);
   }
+  std::string().swap(bytes);  // it may be megabytes, and this task may wait for long
   QuestionWatch watch(on_served_, context_.driver, from, *asked);
   const Epoch epoch = epoch_of(*asked);
   Reply reply = co_await dispatch(from, std::move(*asked));
   add_split_children(reply, epoch);
   watch.answered();
+  std::string answer = to_bytes(reply);
+  const std::size_t bytes_max = context_.config.rpc.message_bytes;
+  if (answer.size() <= bytes_max) co_return answer;
+  reply = trouble_of(Trouble::Kind::failed,
+                     "an answer has at most " + std::to_string(bytes_max) + " bytes");
   co_return to_bytes(reply);
 }
 
@@ -53,10 +59,28 @@ Task<Reply> RpcDispatcher::dispatch(NodeId from, Question question) {
     co_return co_await handlers_.scheduler.on_heartbeat(std::move(heartbeat->seen));
   }
   if (auto* const page = std::get_if<TakePage>(&question)) {
+    if (!handlers_.gate.is_open(from)) co_return trouble_of(Trouble::Kind::not_ready);
     handlers_.membership.on_leader_message(page->group);
     co_return co_await handlers_.snapshots.receive(from, std::move(*page));
   }
+  if (std::holds_alternative<Greet>(question) || std::holds_alternative<JoinNode>(question) ||
+      std::holds_alternative<RemoveNode>(question) || std::holds_alternative<AskOldest>(question)) {
+    co_return co_await dispatch_about_nodes(from, std::move(question));
+  }
   co_return co_await handlers_.map_server.answer(std::move(question));
+}
+
+Task<Reply> RpcDispatcher::dispatch_about_nodes(NodeId from, Question question) {
+  if (auto* const greet = std::get_if<Greet>(&question)) {
+    co_return co_await handlers_.gate.answer(from, std::move(*greet));
+  }
+  if (auto* const join = std::get_if<JoinNode>(&question)) {
+    co_return co_await handlers_.roster.answer(std::move(*join));
+  }
+  if (const auto* const remove = std::get_if<RemoveNode>(&question)) {
+    co_return co_await handlers_.roster.answer(*remove);
+  }
+  co_return context_.client.open_transactions().oldest().value_or(mvcc::newest);
 }
 
 // Each split since epoch `asked` has cut off the end of the region. A client that learns of these

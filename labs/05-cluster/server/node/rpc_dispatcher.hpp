@@ -12,6 +12,7 @@
 // Thread rule: the executor's thread.
 #pragma once
 
+#include <server/node/peer_gate.hpp>
 #include <server/node/served_question.hpp>
 #include <server/pd/map_server.hpp>
 #include <server/pd/region_heartbeats.hpp>
@@ -27,11 +28,13 @@ class RpcDispatcher {
   struct Handlers {
     ReplicaSet& replicas;
     Splitter& splitter;
-    SnapshotTransfer& snapshots;
+    SnapshotReceiver& snapshots;
     Membership& membership;
     RegionHeartbeats& heartbeats;
     Scheduler& scheduler;
     MapServer& map_server;
+    PeerGate& gate;
+    Roster& roster;
   };
 
   RpcDispatcher(const StoreContext& context, Handlers handlers)
@@ -42,6 +45,7 @@ class RpcDispatcher {
 
  private:
   Task<Reply> dispatch(NodeId from, Question question);
+  Task<Reply> dispatch_about_nodes(NodeId from, Question question);
   void add_split_children(Reply& reply, Epoch asked) const;
 
   const StoreContext& context_;

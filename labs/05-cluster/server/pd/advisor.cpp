@@ -27,7 +27,8 @@ bool Advisor::must_plan(Time now) {
   return true;
 }
 
-void Advisor::plan(const NodeConfig& config, const std::map<NodeId, Time>& heard, Time now) {
+void Advisor::plan(const NodeConfig& config, const std::map<NodeId, Time>& heard, Time now,
+                   const std::vector<NodeId>& leaving) {
   Picture picture;
   for (const NodeId node : config.nodes) {
     const auto last = heard.find(node);
@@ -37,6 +38,14 @@ void Advisor::plan(const NodeConfig& config, const std::map<NodeId, Time>& heard
     picture.nodes.push_back({node, node == config.id ? std::chrono::milliseconds(0) : silent});
   }
   for (const auto& [group, seen] : regions_) picture.regions.push_back(seen);
+  // A node that leaves counts as dead, so that it gets no replica and its own are replaced.
+  for (const NodeId node : leaving) {
+    const auto is_before = [](const NodeSeen& seen, NodeId id) { return seen.id < id; };
+    auto place = std::lower_bound(picture.nodes.begin(), picture.nodes.end(), node, is_before);
+    if (place == picture.nodes.end() || place->id != node)
+      place = picture.nodes.insert(place, {node});
+    place->silent = 2 * config.limits.dead_after;
+  }
   advice_.clear();
   for (Directive& each : config.planner.plan(picture, config.limits)) {
     const GroupId group = each.given.group;

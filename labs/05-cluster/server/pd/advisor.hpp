@@ -34,7 +34,8 @@ class Advisor {
   void look(Time now, raft::Term term);
   void take(RegionSeen seen);
   bool must_plan(Time now);
-  void plan(const NodeConfig& config, const std::map<NodeId, Time>& heard, Time now);
+  void plan(const NodeConfig& config, const std::map<NodeId, Time>& heard, Time now,
+            const std::vector<NodeId>& leaving = {});
   std::optional<Directive> advice(GroupId group);
 
  private:

@@ -5,6 +5,17 @@
 
 namespace patina::cluster {
 
+bool merge_record(std::vector<NodeRecord>& records, const NodeRecord& record) {
+  for (NodeRecord& known : records)
+    if (known.id == record.id) {
+      const bool advances = known.state < record.state;
+      if (advances) known.state = record.state;
+      return advances;
+    }
+  records.push_back(record);
+  return true;
+}
+
 MapServer::MapServer(Groups& groups, Signal& work, const SteadyDay& day)
     : day_(day), door_(groups, map_group, work) {
   map_.report({{first_region, {}, Epoch{1}}, raft::no_node});
@@ -27,6 +38,7 @@ void MapServer::apply(const std::vector<raft::Entry>& entries) {
   for (const raft::Entry& entry : entries) {
     if (entry.index > applied_) {
       if (entry.kind == raft::EntryKind::command) apply(entry);
+      if (is_stuck_) return;
       applied_ = entry.index;
     }
     door_.on_entry(entry, Fate::done);
@@ -34,11 +46,9 @@ void MapServer::apply(const std::vector<raft::Entry>& entries) {
 }
 
 void MapServer::apply(const Committed& committed, raft::Node& node) {
-  if (committed.install != nullptr) {
-    const bool is_whole = restore(committed.install->data.view());
-    PATINA_ASSERT(is_whole, "the map that a leader sent can be read");
-  }
+  if (committed.install != nullptr && !restore(committed.install->data.view())) is_stuck_ = true;
   apply(committed.entries);
+  if (is_stuck_) return;
   if (const raft::Index last = last_index(committed); last != raft::Index{}) node.applied(last);
   door_.on_reads(committed.reads);
 }
@@ -51,6 +61,7 @@ std::string MapServer::note() const {
   writer.number(window_.end().value());
   writer.number(next_group_.value());
   writer.text(to_bytes(regions));
+  if (!nodes_.empty()) writer.text(to_bytes(nodes_));
   return std::move(writer).take();
 }
 
@@ -60,7 +71,10 @@ bool MapServer::restore(std::string_view note) {
   const Timestamp end{reader.number()};
   const GroupId next{reader.number()};
   const auto regions = from_bytes<std::vector<Region>>(reader.text());
-  if (!reader.is_whole() || !regions) return false;
+  const auto nodes = reader.is_at_end() ? std::optional(std::vector<NodeRecord>())
+                                        : from_bytes<std::vector<NodeRecord>>(reader.text());
+  if (!reader.is_whole() || !regions || !nodes) return false;
+  nodes_ = *nodes;
   applied_ = applied;
   window_.applied(end);
   next_group_ = next;
@@ -80,6 +94,24 @@ void MapServer::begin_term() {
   term_ = term;
   is_moving_end_ = false;
   window_.lead();
+  first_ms_ = mvcc::milliseconds_of(window_.end());
+  began_ms_ = day_.milliseconds();
+}
+
+// Locks expire and the safepoint advances by the time in timestamps. If a clock was once ahead,
+// that time must not stand still until the day has caught up. It runs on, a little slower than the
+// day.
+std::uint64_t MapServer::now_ms() const {
+  static constexpr std::uint64_t plausible_ms_max = std::uint64_t{1} << 44;  // the year 2527
+  const std::uint64_t day = day_.milliseconds(), passed = day - began_ms_;
+  return std::max(day < plausible_ms_max ? day : 0, first_ms_ + passed - passed / 16);
+}
+
+Task<bool> MapServer::commit(NodeRecord record) {
+  const Result<Place, Trouble> place = door_.propose(entry_of(std::move(record)));
+  if (!place.has_value()) co_return false;
+  const Fate fate = co_await door_.applied(place.value());
+  co_return fate == Fate::done;
 }
 
 Reply MapServer::route(const FindRegion& find) const {
@@ -92,8 +124,8 @@ Task<Reply> MapServer::timestamps(std::uint64_t count) {
   const raft::Term term = term_;
   const bool is_leader = co_await door_.confirmed();
   if (!is_leader || door_.glance().term != term) co_return door_.why_not();
-  const std::optional<Timestamp> first = window_.take(count, day_.milliseconds());
-  const std::optional<Timestamp> end = window_.next_end(day_.milliseconds());
+  const std::optional<Timestamp> first = window_.take(count, now_ms());
+  const std::optional<Timestamp> end = window_.next_end(now_ms());
   if (first) {
     if (end) static_cast<void>(move_end(*end));
     co_return *first;
@@ -102,7 +134,7 @@ Task<Reply> MapServer::timestamps(std::uint64_t count) {
   if (!place) co_return not_ready();
   const Fate fate = co_await door_.applied(*place);
   if (fate != Fate::done || door_.glance().term != term) co_return door_.why_not();
-  const std::optional<Timestamp> later = window_.take(count, day_.milliseconds());
+  const std::optional<Timestamp> later = window_.take(count, now_ms());
   if (!later) co_return not_ready();
   co_return *later;
 }
@@ -133,7 +165,9 @@ Task<Reply> MapServer::take_report(Route reported) {
 Task<Reply> MapServer::new_group() {
   const Result<Place, Trouble> place = door_.propose(entry_of(TakeGroup{}));
   if (!place.has_value()) co_return place.error();
-  groups_taken_.emplace(place.value().index, GroupId{});
+  // A request that its deadline has cancelled leaves its entry here.
+  std::erase_if(groups_taken_, [this](const auto& each) { return each.first + 1024 < applied_; });
+  groups_taken_.insert_or_assign(place.value().index, GroupId{});
   const Fate fate = co_await door_.applied(place.value());
   const auto taken = groups_taken_.extract(place.value().index);
   if (fate != Fate::done || !taken) co_return door_.why_not();
@@ -144,8 +178,11 @@ raft::Bytes MapServer::entry_of(MapCommand command) { return raft::Bytes(to_byte
 
 void MapServer::apply(const raft::Entry& entry) {
   const std::optional<MapCommand> command = from_bytes<MapCommand>(entry.data.view());
-  PATINA_ASSERT(command, "what a leader has proposed can be read");
-  if (const auto* move = std::get_if<MoveEnd>(&*command)) {
+  if (!command) {
+    is_stuck_ = true;
+  } else if (const auto* record = std::get_if<NodeRecord>(&*command)) {
+    merge_record(nodes_, *record);
+  } else if (const auto* move = std::get_if<MoveEnd>(&*command)) {
     window_.applied(move->end);
     if (entry.index >= moving_.index) is_moving_end_ = false;
   } else if (const auto* region = std::get_if<Region>(&*command)) {

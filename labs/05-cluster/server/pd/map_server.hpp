@@ -9,6 +9,7 @@
 //   server.apply(committed)            applies what the group has committed
 //   server.note(), restore(note)       the whole state as a few bytes
 //   server.routes()                    the map as this node knows it
+//   server.nodes(), commit(record)     the nodes that have joined or left (roster.hpp)
 //
 // Only the leader answers. A timestamp needs no log entry, but the other nodes must confirm that
 // this node still leads; otherwise a leader that was cut off would give old timestamps. Only the
@@ -37,7 +38,10 @@ struct MoveEnd {
 inline auto fields(MoveEnd& m) { return std::tie(m.end); }
 struct TakeGroup {};
 inline auto fields(TakeGroup&) { return std::tuple<>(); }
-using MapCommand = std::variant<MoveEnd, TakeGroup, Region>;
+using MapCommand = std::variant<MoveEnd, TakeGroup, Region, NodeRecord>;
+
+// Adds the record, or advances the state of a known node. Returns true iff that changes anything.
+bool merge_record(std::vector<NodeRecord>& records, const NodeRecord& record);
 
 class MapServer {
  public:
@@ -47,7 +51,11 @@ class MapServer {
   std::vector<Route> routes() const { return map_.routes(); }
   raft::Index applied() const { return applied_; }
 
+  const std::vector<NodeRecord>& nodes() const { return nodes_; }
+  bool is_stuck() const { return is_stuck_; }  // at an entry or snapshot that it cannot read
+
   Task<Reply> answer(Question question);
+  Task<bool> commit(NodeRecord record);  // returns true iff it is applied
   void apply(const std::vector<raft::Entry>& entries);
   // All that a turn has for the group: its snapshot, entries and reads. `node` is told.
   void apply(const Committed& committed, raft::Node& node);
@@ -58,6 +66,7 @@ class MapServer {
  private:
   static Trouble not_ready();
   void begin_term();
+  std::uint64_t now_ms() const;
   Reply route(const FindRegion& find) const;
   Task<Reply> timestamps(std::uint64_t count);
 
@@ -77,6 +86,10 @@ class MapServer {
   GroupId next_group_{first_region.value() + 1};
   std::map<raft::Index, GroupId> groups_taken_;  // by whom a number is waited for
   raft::Term term_;                              // in which this node began to lead
+  std::uint64_t first_ms_ = 0;                   // the high-water mark then
+  std::uint64_t began_ms_ = 0;                   // and day_ then
+  std::vector<NodeRecord> nodes_;
+  bool is_stuck_ = false;
   bool is_moving_end_ = false;
   Place moving_;  // the entry that moves the end
 };

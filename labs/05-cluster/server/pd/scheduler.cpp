@@ -16,7 +16,9 @@ Task<Reply> Scheduler::on_heartbeat(RegionSeen seen) {
   if (advisor_.must_plan(context_.driver.now())) {
     const bool is_leader = co_await pd_.confirmed();
     if (!is_leader) co_return pd_.why_not();
-    advisor_.plan(context_.config, transport_.last_heard(), context_.driver.now());
+    roster_.update();
+    advisor_.plan(context_.config, transport_.last_heard(), context_.driver.now(),
+                  roster_.leaving());
   }
   co_return Advice{advisor_.advice(group)};
 }

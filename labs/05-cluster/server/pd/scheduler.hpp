@@ -14,6 +14,7 @@
 #pragma once
 
 #include <server/pd/advisor.hpp>
+#include <server/pd/roster.hpp>
 #include <server/raftstore/raft_transport.hpp>
 #include <server/raftstore/store_context.hpp>
 
@@ -21,8 +22,9 @@ namespace patina::cluster {
 
 class Scheduler {
  public:
-  Scheduler(const StoreContext& context, GroupDoor& pd, const RaftTransport& transport)
-      : context_(context), pd_(pd), transport_(transport) {}
+  Scheduler(const StoreContext& context, GroupDoor& pd, const RaftTransport& transport,
+            Roster& roster)
+      : context_(context), pd_(pd), transport_(transport), roster_(roster) {}
 
   void tick(Time now);
   Task<Reply> on_heartbeat(RegionSeen seen);
@@ -31,6 +33,7 @@ class Scheduler {
   const StoreContext& context_;
   GroupDoor& pd_;
   const RaftTransport& transport_;
+  Roster& roster_;
   Advisor advisor_;
 };
 

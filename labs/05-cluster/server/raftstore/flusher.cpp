@@ -18,7 +18,9 @@ void Flusher::flush() {
   is_flushing_ = true;
   is_wanted_ = false;
   told_.swap(waiting_);
-  const auto job = std::make_shared<Job>(Job{rows_.freeze(), notes_(), log_.begin_sync(), {}});
+  const auto job = std::make_shared<Job>(
+      Job{rows_.freeze(), notes_(), log_.begin_sync(), {}, std::exchange(ingests_, {})});
+  for (const auto& [name, note] : job->ingests.notes) job->notes[name] = note;
   const std::weak_ptr<bool> alive = alive_;
   background_.start([job, &sqlite = sqlite_] { job->run(sqlite); },
                     [this, alive, job] {
@@ -34,9 +36,20 @@ Task<bool> Flusher::flushed() {
   co_return is_done.has_value() && is_done.value();
 }
 
+void Flusher::ingest(storage::Ingest rows, const storage::Notes& notes,
+                     std::function<void()> done) {
+  ingests_.rows.push_back(std::move(rows));
+  for (const auto& [name, note] : notes) ingests_.notes[name] = note;
+  if (done) ingests_.done.push_back(std::move(done));
+  flush();
+}
+
 void Flusher::end(const Job& job) {
   failure_ = job.failure;
-  if (!failure_) rows_.flushed();
+  if (!failure_) {
+    rows_.flushed();
+    for (const auto& done : job.ingests.done) done();
+  }
   for (auto& sender : std::exchange(told_, {}))
     static_cast<void>(std::move(sender).send(!failure_.has_value()));
   if (done_) done_();

@@ -8,6 +8,8 @@
 //   flusher.flush()               begins a flush; if one is running, another one follows it
 //   co_await flusher.flushed()    waits until all current rows are durable in SQLite; false: an
 //                                 error
+//   flusher.ingest(rows, notes, done)   the next flush also replaces a range of rows, and then
+//                                 calls `done`, before anything else can see the result
 //   flusher.on_done(function)     calls it after each flush: the log may be cut then
 //
 // `notes` says how far each group is applied. It is stored in the same transaction as the rows, so
@@ -46,13 +48,22 @@ class Flusher {
 
   void flush();
   Task<bool> flushed();
+  // REQUIRES: until `done`, nobody reads or writes a row of the range.
+  void ingest(storage::Ingest rows, const storage::Notes& notes, std::function<void()> done);
 
  private:
+  struct Ingests {
+    std::vector<storage::Ingest> rows;
+    storage::Notes notes;
+    std::vector<std::function<void()>> done;
+  };
+
   struct Job {
     std::shared_ptr<const storage::Layer> rows;
     storage::Notes notes;
     LogSync log;
     std::optional<storage::EngineError> failure;
+    Ingests ingests;
 
     void run(storage::SqliteEngine& sqlite) {
       log.run();
@@ -60,7 +71,7 @@ class Flusher {
         failure = storage::EngineError{"the log could not be synced", false};
         return;
       }
-      const auto written = sqlite.write(rows->batch(), notes);
+      const auto written = sqlite.write(rows->batch(), notes, ingests.rows);
       if (!written.has_value()) failure = written.error();
     }
   };
@@ -76,6 +87,7 @@ class Flusher {
   Offload& background_;
   Notes notes_;
   std::function<void()> done_;
+  Ingests ingests_;                           // for the next flush
   std::vector<OneshotSender<bool>> waiting_;  // for a flush that has not begun
   std::vector<OneshotSender<bool>> told_;     // for the one under way
   std::optional<storage::EngineError> failure_;

@@ -71,10 +71,12 @@ raft::Node* Groups::find(GroupId group) const {
 }
 
 void Groups::tick() {
-  for (const auto& [group, node] : nodes_) node->tick();
+  for (const auto& [group, node] : nodes_)
+    if (!paused_.contains(group)) node->tick();
 }
 
 void Groups::step(GroupId group, const raft::Message& message) {
+  if (paused_.contains(group)) return;
   if (raft::Node* const node = find(group)) node->step(message);
 }
 
@@ -99,7 +101,7 @@ void Groups::cut_log() {
 bool Groups::take_turn() {
   std::vector<GroupNode> ready;
   for (const auto& [group, node] : nodes_)
-    if (node->has_ready()) ready.push_back({group, node.get()});
+    if (node->has_ready() && !paused_.contains(group)) ready.push_back({group, node.get()});
   if (ready.empty()) return false;
   Turn turn = turns_.take(ready);
   if (!write(turn.write)) return false;
@@ -167,8 +169,11 @@ void Groups::write_anew(GroupId group) {
   raft::Restored whole;
   whole.hard_state = {status.term, status.vote, status.commit};
   if (snapshot != snapshots_.end()) whole.snapshot = snapshot->second;
-  for (raft::Index i = base + 1; i <= status.last.index; ++i)
-    whole.entries.push_back(node.entry(i));
+  std::uint64_t bytes = 0;
+  for (raft::Index i = base + 1; i <= status.last.index; ++i) {
+    bytes += whole.entries.emplace_back(node.entry(i)).data.size();
+    if (bytes > bytes_anew_max) return;
+  }
   write({{group, std::move(whole)}});
 }
 

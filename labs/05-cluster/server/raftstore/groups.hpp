@@ -15,6 +15,7 @@
 //   groups.remove(group)           the region has left this node. forget(group): its rows are gone
 //                                  durably, so its log may go. begin() brings it back, if
 //                                  may_begin()
+//   groups.pause(group), resume    meanwhile it gets no input, and its work waits
 //   GroupsPort                     sends, applies, and learns of a disk that failed
 //
 // If only an idle group's few records keep an old segment, they are written again to the new one.
@@ -33,6 +34,7 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <set>
 #include <utility>
 #include <vector>
 
@@ -87,6 +89,14 @@ class Groups {
   raft::Node* find(GroupId group) const;
   const std::map<GroupId, std::unique_ptr<raft::Node>>& all() const { return nodes_; }
 
+  // For a node that joins, once it knows them: the voters with which the cluster began.
+  void set_first_voters(std::vector<raft::NodeId> voters) {
+    config_.configuration.voters = std::move(voters);
+  }
+  const raft::Configuration& first_members() const { return config_.configuration; }
+  void pause(GroupId group) { paused_.insert(group); }
+  void resume(GroupId group) { paused_.erase(group); }
+
   void tick();
   void step(GroupId group, const raft::Message& message);
   void turn();
@@ -113,6 +123,7 @@ class Groups {
   bool fail(const StorageError& error);
 
   static constexpr std::uint64_t entries_anew_max = 1024;
+  static constexpr std::uint64_t bytes_anew_max = 512 << 10;
 
   NodeLog& log_;
   LogUse use_;
@@ -127,6 +138,7 @@ class Groups {
     std::unique_ptr<raft::Node> node;
   };
   std::map<GroupId, Leaving> leaving_;
+  std::set<GroupId> paused_;
   Turns turns_;
   std::uint64_t last_turn_ = 0;
   std::uint64_t pending_cut_ = 0;  // segments before it may go once the next sync is done; 0: none

@@ -6,8 +6,8 @@
 // Interface:
 //   compactor.start()                   after a restart, when all that is applied is durable
 //   compactor.begin_flush()             the notes that the flush stores with its rows
-//   compactor.end_flush(index, state)   that flush is durable. The arguments are the placement
-//                                       driver's applied index and state, which is its snapshot
+//   compactor.end_flush(index, state, segments)   that flush is durable. The placement driver's
+//                                       state is its snapshot; `segments` is the WAL's length
 //   compactor.durable(group)            the last entry whose rows are in SQLite
 //   compactor.forget(group)             the region has left this node
 //
@@ -16,12 +16,12 @@
 //   "left/7"     a tombstone: this node's last vote and last entry in a region that has left. It is
 //                outdated if the region has a note too, because the region has then returned
 //
-// Invariants: the log keeps every entry after a region's durable index, and after the index of a
-// snapshot that is being sent.
+// Invariants: the log keeps every entry after a region's durable index. What it keeps before that,
+// for followers that lag, is at most MemoryLimits::log_bytes, unless a snapshot holds the log.
 // Thread rule: the executor's thread.
 #pragma once
 
-#include <server/raftstore/snapshot_transfer.hpp>
+#include <server/raftstore/snapshot_sender.hpp>
 
 #include <map>
 #include <string>
@@ -31,21 +31,22 @@ namespace patina::cluster {
 class LogCompactor {
  public:
   LogCompactor(const StoreContext& context, const ReplicaSet& replicas,
-               const SnapshotTransfer& snapshots)
+               const SnapshotSender& snapshots)
       : context_(context), replicas_(replicas), snapshots_(snapshots) {}
 
   void start();
   storage::Notes begin_flush();
-  void end_flush(raft::Index pd_applied, std::string pd_state);
+  void end_flush(raft::Index pd_applied, std::string pd_state, std::uint64_t segments);
   raft::Index durable(GroupId group) const;
   void forget(GroupId group);
 
  private:
-  raft::Index compact_index(GroupId group, raft::Index flushed) const;
+  // Takes what it keeps for followers from `spare_bytes`.
+  raft::Index compact_index(GroupId group, raft::Index flushed, std::uint64_t& spare_bytes) const;
 
   const StoreContext& context_;
   const ReplicaSet& replicas_;
-  const SnapshotTransfer& snapshots_;
+  const SnapshotSender& snapshots_;
   std::map<GroupId, raft::Index> flushing_;  // applied indexes of the running flush
   std::map<GroupId, raft::Index> durable_;
 };

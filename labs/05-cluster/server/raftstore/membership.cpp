@@ -4,7 +4,6 @@
 #include <server/raftstore/membership.hpp>
 
 #include <patina/cluster/calls.hpp>
-#include <server/raftstore/region_rows.hpp>
 
 namespace patina::cluster {
 
@@ -44,7 +43,7 @@ Task<void> Membership::leave_if_removed(GroupId group) {
   end_query(group);
   if (!current || current->has(context_.config.id) || replicas_.find(group) == nullptr) co_return;
   const bool has_heard = leader_messages_[group] != messages_before;
-  if (!has_heard && snapshots_.installing().count(group) == 0) co_await leave(group);
+  if (!has_heard && !snapshots_.is_installing(group)) leave(group);
 }
 
 Task<std::optional<raft::Configuration>> Membership::fetch_members(GroupId group) {
@@ -62,16 +61,15 @@ Task<std::optional<raft::Configuration>> Membership::fetch_members(GroupId group
   co_return *current;
 }
 
-Task<void> Membership::leave(GroupId group) {
-  const KeyRange& keys = replicas_.find(group)->region().keys;
-  const auto cleared = context_.rows.write(clearing(*context_.rows.view(), keys));
-  PATINA_ASSERT(cleared.has_value(), "rows leave the memory of the engine");
+void Membership::leave(GroupId group) {
+  storage::Ingest deletion = deletion_of(replicas_.find(group)->region().keys);
   replicas_.remove(group);
   leaderless_s_.erase(group);
   on_removed_(group);
-  const bool is_durable = co_await context_.flusher.flushed();
-  if (is_durable) context_.groups.forget(group);
-  context_.work.set();
+  context_.flusher.ingest(std::move(deletion), {}, [this, group] {
+    context_.groups.forget(group);
+    context_.work.set();
+  });
 }
 
 }  // namespace patina::cluster

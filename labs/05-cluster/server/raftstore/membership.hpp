@@ -30,7 +30,7 @@
 // Thread rule: the executor's thread.
 #pragma once
 
-#include <server/raftstore/snapshot_transfer.hpp>
+#include <server/raftstore/snapshot_receiver.hpp>
 
 #include <cstdint>
 #include <functional>
@@ -45,7 +45,7 @@ class Membership {
  public:
   using OnRemoved = std::function<void(GroupId)>;  // other parts drop their state of the region
 
-  Membership(const StoreContext& context, ReplicaSet& replicas, const SnapshotTransfer& snapshots,
+  Membership(const StoreContext& context, ReplicaSet& replicas, const SnapshotReceiver& snapshots,
              OnRemoved on_removed)
       : context_(context),
         replicas_(replicas),
@@ -63,11 +63,11 @@ class Membership {
   bool has_pending_change(const Replica& replica) const;
   Task<void> leave_if_removed(GroupId group);
   Task<std::optional<raft::Configuration>> fetch_members(GroupId group);
-  Task<void> leave(GroupId group);
+  void leave(GroupId group);
 
   const StoreContext& context_;
   ReplicaSet& replicas_;
-  const SnapshotTransfer& snapshots_;
+  const SnapshotReceiver& snapshots_;
   OnRemoved on_removed_;
   std::map<GroupId, std::uint64_t> leader_messages_;
   std::map<GroupId, int> leaderless_s_;

@@ -21,7 +21,9 @@ bool MiddleSearch::look(const storage::View& view) {
       return false;
     }
     ++rows;
-    count(cursor->key(), cursor->key().size() + cursor->value().size());
+    const std::string key(cursor->key());
+    count(key, key.size() + cursor->value().size());
+    if (!cursor->is_valid()) break;  // the value could not be read
   }
   next_ = mvcc::encode_key(keys_.begin);
   return ++family_ == families.size();

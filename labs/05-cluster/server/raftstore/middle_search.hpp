@@ -38,6 +38,7 @@ class MiddleSearch {
   MiddleSearch(KeyRange keys, std::size_t bytes);
   bool look(const storage::View& view);
   std::optional<std::string> middle() const;
+  std::size_t bytes() const { return all_; }  // that it has seen
 
  private:
   // Locks are few, and go soon.

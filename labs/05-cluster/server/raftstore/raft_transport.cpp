@@ -4,20 +4,45 @@
 #include <server/raftstore/raft_transport.hpp>
 
 #include <patina/cluster/calls.hpp>
+#include <server/node/peer_gate.hpp>
 #include <server/raftstore/membership.hpp>
+#include <server/raftstore/snapshot_sender.hpp>
 
 namespace patina::cluster {
 
+namespace {
+
+// Raft asserts what this checks.
+bool is_well_formed(GroupId group, const raft::Message& message) {
+  if (message.type == raft::MessageType::install_snapshot)
+    return group == map_group && message.snapshot != nullptr;
+  raft::Index index = message.log_index;
+  for (const raft::Entry& entry : message.entries) {
+    if (entry.index != ++index) return false;
+    const bool is_configuration = entry.kind == raft::EntryKind::configuration;
+    if (is_configuration && !raft::Configuration::decode(entry.data)) return false;
+  }
+  return true;
+}
+
+}  // namespace
+
 void RaftTransport::send(std::vector<Outgoing> messages) {
-  static constexpr std::size_t batch_bytes_max = 4 << 20;  // then another batch begins
+  static constexpr std::size_t batch_bytes_max = 2 << 20;  // then another batch begins
   std::map<NodeId, ByteWriter> batches;
   for (Outgoing& each : messages) {
     const NodeId to = each.message.to;
+    if (!gate_.is_open(to)) continue;
     if (each.message.type == raft::MessageType::install_snapshot && each.group != map_group) {
-      snapshots_.send(each.group, to, std::move(each.message));
+      if (is_alive(to)) snapshots_.send(each.group, to, std::move(each.message));
       continue;
     }
     ByteWriter& batch = batches[to];
+    if (const std::optional<Boot> boot = batch.size() == 0 ? gate_.boot() : std::nullopt) {
+      batch.byte(detail::boot_stamp);
+      batch.number(boot->id);
+      batch.number(boot->log_position);
+    }
     batch.byte(detail::raft_message);
     batch.number(each.group.value());
     put(batch, each.message);
@@ -30,18 +55,26 @@ void RaftTransport::send(std::vector<Outgoing> messages) {
 
 void RaftTransport::receive(NodeId from, const std::string& batch) {
   last_heard_[from] = context_.driver.now();
+  gate_.on_heard(from);
+  if (!gate_.is_open(from)) return;
   ByteReader reader(batch);
   while (!reader.is_at_end()) {
     const std::uint8_t kind = reader.byte();
+    if (kind == detail::boot_stamp) {
+      const std::uint64_t boot_id = reader.number();
+      if (!gate_.witness(from, boot_id, reader.number())) return;
+      continue;
+    }
     const GroupId group{reader.number()};
     if (kind == detail::no_such_group) {
       on_missing_group(from, group);
       continue;
     }
     const raft::Message message = get_message(reader);
-    if (!reader.is_whole()) return;
+    if (!reader.is_whole() || !is_well_formed(group, message)) break;
     const bool is_from_leader = message.type == raft::MessageType::append_entries;
     if (is_from_leader) membership_.on_leader_message(group);
+    if (!message.entries.empty() && group != map_group && context_.store.is_backlogged()) continue;
     if (context_.groups.find(group) != nullptr) {
       context_.groups.step(group, message);
     } else if (is_from_leader) {
@@ -70,15 +103,17 @@ void RaftTransport::ping_all() {
     if (node != context_.config.id) context_.calls.tell(node, {});
 }
 
-std::vector<NodeId> RaftTransport::silent() const {
+bool RaftTransport::is_alive(NodeId node) const {
   const NodeConfig& config = context_.config;
   const Time past = context_.driver.now() - 2 * config.tick * config.election_ticks;
+  const auto heard = last_heard_.find(node);
+  return node == config.id || (heard != last_heard_.end() && heard->second >= past);
+}
+
+std::vector<NodeId> RaftTransport::silent() const {
   std::vector<NodeId> nodes;
-  for (const NodeId node : config.nodes) {
-    const auto heard = last_heard_.find(node);
-    if (node != config.id && (heard == last_heard_.end() || heard->second < past))
-      nodes.push_back(node);
-  }
+  for (const NodeId node : context_.config.nodes)
+    if (!is_alive(node)) nodes.push_back(node);
   return nodes;
 }
 

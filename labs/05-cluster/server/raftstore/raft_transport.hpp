@@ -12,8 +12,10 @@
 //   transport.silent()               the nodes that have sent none for two election timeouts
 //
 // A batch is a sequence of items. An item is a byte (raft_message or no_such_group), the group, and
-// then the message if there is one. A leader answers no_such_group with a snapshot.
-// Invariants: a message never creates a group; only a snapshot or a split does.
+// then the message if there is one. A leader answers no_such_group with a snapshot. A boot_stamp,
+// the sender's boot id and log position, may come first (peer_gate.hpp).
+// Invariants: a message never creates a group; only a snapshot or a split does. A node whose
+// flushes lag drops new entries, which slows down their leaders.
 // Thread rule: the executor's thread.
 #pragma once
 
@@ -31,18 +33,20 @@ namespace patina::cluster {
 using raft::NodeId;
 
 class Membership;
-class SnapshotTransfer;
+class PeerGate;
+class SnapshotSender;
 struct Outgoing;
 struct StoreContext;
 
 namespace detail {
-inline constexpr std::uint8_t raft_message = 0, no_such_group = 1;
+inline constexpr std::uint8_t raft_message = 0, no_such_group = 1, boot_stamp = 2;
 }  // namespace detail
 
 class RaftTransport {
  public:
-  RaftTransport(const StoreContext& context, SnapshotTransfer& snapshots, Membership& membership)
-      : context_(context), snapshots_(snapshots), membership_(membership) {}
+  RaftTransport(const StoreContext& context, SnapshotSender& snapshots, Membership& membership,
+                PeerGate& gate)
+      : context_(context), snapshots_(snapshots), membership_(membership), gate_(gate) {}
 
   void send(std::vector<Outgoing> messages);
   void receive(NodeId from, const std::string& batch);
@@ -50,13 +54,15 @@ class RaftTransport {
 
   const std::map<NodeId, Time>& last_heard() const { return last_heard_; }
   std::vector<NodeId> silent() const;
+  bool is_alive(NodeId node) const;  // this one, or not silent
 
  private:
   void on_missing_group(NodeId from, GroupId group);
 
   const StoreContext& context_;
-  SnapshotTransfer& snapshots_;
+  SnapshotSender& snapshots_;
   Membership& membership_;
+  PeerGate& gate_;
   std::map<NodeId, Time> last_heard_;
 };
 

@@ -13,7 +13,9 @@ Task<void> ReadyLoop::run() {
     context_.groups.turn();
     pd_.look();
     for (const auto& [group, replica] : replicas_.all()) after_turn(*replica);
-    if (context_.rows.changes() >= context_.config.flush_rows) context_.flusher.flush();
+    if (context_.rows.changes() >= context_.config.flush_rows ||
+        context_.rows.bytes() >= context_.config.memory.flush_bytes)
+      context_.flusher.flush();
   }
 }
 
@@ -52,11 +54,15 @@ Task<void> ReadyLoop::start_leading(GroupId group, raft::Term term) {
 
 Task<void> ReadyLoop::hand_over() {
   for (int tries = 0; tries < 20 && context_.config.nodes.size() > 1 && leads_any(); ++tries) {
-    for (const auto& [group, node] : context_.groups.all()) transfer_leader(group, node->status());
-    context_.work.set();
+    transfer_leaders();
     co_await sleep_for(context_.config.tick);
   }
   static_cast<void>(co_await context_.flusher.flushed());
+}
+
+void ReadyLoop::transfer_leaders() {
+  for (const auto& [group, node] : context_.groups.all()) transfer_leader(group, node->status());
+  context_.work.set();
 }
 
 bool ReadyLoop::leads_any() const {

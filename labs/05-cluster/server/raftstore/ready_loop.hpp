@@ -34,6 +34,7 @@ class ReadyLoop {
   void stop() { is_stopped_ = true; }
   void apply(const Committed& committed);
   Task<void> hand_over();
+  void transfer_leaders();  // one attempt, without waiting
 
  private:
   void after_turn(Replica& replica);

@@ -6,9 +6,33 @@
 #include <patina/cluster/regions.hpp>
 #include <patina/mvcc/execute.hpp>
 #include <patina/mvcc/safepoint.hpp>
+#include <server/raftstore/bounded_execute.hpp>
 #include <server/raftstore/key_span.hpp>
 
 namespace patina::cluster {
+
+namespace {
+
+// Counts bytes for as long as a request lives, which a deadline may end at any wait.
+class CountedBytes {
+ public:
+  CountedBytes(std::size_t& sum, std::size_t bytes) : sum_(sum), bytes_(bytes) { sum_ += bytes_; }
+  CountedBytes(const CountedBytes&) = delete;
+  CountedBytes& operator=(const CountedBytes&) = delete;
+  ~CountedBytes() { sum_ -= bytes_; }
+
+ private:
+  std::size_t& sum_;
+  std::size_t bytes_;
+};
+
+}  // namespace
+
+bool NodeStore::has_failed(const storage::View& view) const {
+  const std::optional<storage::EngineError> failure = view.failure();
+  if (failure && on_error) on_error(*failure);
+  return failure.has_value();
+}
 
 void NodeStore::take_safepoint(storage::Batch& batch) {
   const std::optional<mvcc::Timestamp> brought = mvcc::safepoint_in(batch);
@@ -26,23 +50,29 @@ Replica::Replica(ReplicaNote note, NodeStore& store, Groups& groups, Signal& wor
   door_.on_applied(applied_.index);
 }
 
-bool Replica::serves() const { return door_.leads() && refreshed_ == door_.glance().term; }
+bool Replica::serves() const {
+  return door_.leads() && refreshed_ == door_.glance().term && !is_installing_;
+}
 
 Task<Reply> Replica::ask(AskRegion question) {
   if (auto trouble = why_not(question.epoch, span_of(question.request)))
     co_return std::move(*trouble);
   store_.safepoint = std::max(store_.safepoint, mvcc::safepoint_of(question.request));
   if (const auto why = mvcc::refusal(question.request, store_.safepoint)) co_return failed(*why);
+  if (is_overloaded(question.request)) co_return trouble(Trouble::Kind::overloaded);
   const mvcc::Timestamp at = mvcc::timestamp_of(question.request);
-  store_.newest_read = std::max(store_.newest_read, at);
+  store_.newest_read = std::max({store_.newest_read, at, question.fresh});
   Computed computed = compute(question);
   if (computed.trouble) co_return std::move(*computed.trouble);
+  question.request = {};  // the entry has its own copy of the values
+  const CountedBytes proposal(store_.proposed_bytes, computed.proposed_bytes);
+  const CountedBytes answer(store_.answer_bytes, answer_bytes(computed.answer));
   if (computed.depends_on) {
     const Fate fate = co_await door_.applied(*computed.depends_on);
     if (fate == Fate::refused) co_return changed();
     if (fate == Fate::lost) co_return trouble(Trouble::Kind::lost);
   }
-  if (!computed.has_proposed) {
+  if (computed.proposed_bytes == 0) {
     const bool is_leader = co_await door_.confirmed();
     if (!is_leader) co_return door_.why_not();
   }
@@ -73,19 +103,22 @@ std::optional<Trouble> Replica::refusal(const AskRegion& question) const {
 }
 
 Reply Replica::read(const mvcc::Request& request) const {
+  if (is_installing_) return trouble(Trouble::Kind::not_ready);
   const std::unique_ptr<storage::View> view = store_.engine.view();
-  mvcc::Done done = mvcc::execute(*view, request, store_.newest_read);
+  mvcc::Done done = execute_bounded(*view, request, store_.newest_read, store_.limits, false);
+  if (store_.has_failed(*view)) return trouble(Trouble::Kind::not_leader);
   PATINA_ASSERT(done.batch.is_empty(), "a read writes nothing");
-  if (const auto failure = view->failure()) return failed(failure->what);
   return std::move(done.answer);
 }
 
 std::vector<ReplicaNote> Replica::apply(const std::vector<raft::Entry>& entries) {
   std::vector<ReplicaNote> born;
+  if (is_stuck_) return born;
   for (const raft::Entry& entry : entries) {
     Fate fate = Fate::done;
     if (entry.index > applied_.index) {
       fate = apply(entry, born);
+      if (fate == Fate::lost) break;
       applied_ = {entry.index, entry.term};
     }
     proposed_.drop(entry.index);
@@ -124,6 +157,13 @@ Trouble Replica::changed() const {
   return trouble;
 }
 
+// Commits, rollbacks and heartbeats always pass: they are small, and they end what is under way.
+bool Replica::is_overloaded(const mvcc::Request& request) const {
+  if (is_read(request)) return store_.answer_bytes >= store_.answer_bytes_max;
+  if (!std::holds_alternative<mvcc::Prewrite>(request)) return false;
+  return is_throttled_ || (store_.is_backlogged && store_.is_backlogged());
+}
+
 std::optional<Trouble> Replica::why_not(Epoch epoch, const KeyRange& keys) const {
   if (!door_.leads()) return door_.why_not();
   if (!serves()) return trouble(Trouble::Kind::not_ready);
@@ -146,23 +186,30 @@ Replica::Computed Replica::compute(const AskRegion& question) {
     proposed_term_ = term;
   }
   const ProposedView view(store_.engine.view(), proposed_);
-  mvcc::Done done = mvcc::execute(view, question.request, store_.newest_read);
-  if (const auto failure = view.failure()) {
-    computed.trouble = failed(failure->what);
+  mvcc::Done done = execute_bounded(view, question.request, store_.newest_read, store_.limits,
+                                    question.is_keys_only);
+  if (store_.has_failed(view)) {  // this node stops, so the client has to find the next leader
+    computed.trouble = trouble(Trouble::Kind::not_leader);
     return computed;
   }
   computed.answer = std::move(done.answer);
   if (view.saw() != raft::Index{}) computed.depends_on = Place{view.saw(), term};
   if (done.batch.is_empty()) return computed;
   const Command command{region_.epoch, WriteRows{std::move(done.batch)}};
-  Result<Place, Trouble> place = door_.propose(encode(command));
+  const raft::Bytes entry = encode(command);
+  if (entry.size() > store_.limits.message_bytes) {
+    computed.trouble = failed("a Raft entry has at most " +
+                              std::to_string(store_.limits.message_bytes) + " bytes");
+    return computed;
+  }
+  Result<Place, Trouble> place = door_.propose(entry);
   if (!place.has_value()) {
     computed.trouble = std::move(place.error());
     return computed;
   }
   proposed_.add(std::get<WriteRows>(command.what).batch, place.value().index);
   computed.depends_on = place.value();
-  computed.has_proposed = true;
+  computed.proposed_bytes = entry.size();
   return computed;
 }
 
@@ -171,7 +218,13 @@ Fate Replica::apply(const raft::Entry& entry, std::vector<ReplicaNote>& born) {
     members_ = raft::Configuration::decode(entry.data).value();
   if (entry.kind != raft::EntryKind::command) return Fate::done;
   std::optional<Command> command = decode_command(entry.data);
-  PATINA_ASSERT(command, "what a leader has proposed can be read");
+  if (!command) {
+    if (store_.on_error)
+      store_.on_error({"entry " + raft::to_string(entry.index) + " of region " +
+                       to_string(region_.group) + " is no command of this program's version"});
+    is_stuck_ = true;
+    return Fate::lost;
+  }
   const Epoch epoch = region_.epoch;
   Effect effect = cluster::apply(region_, std::move(*command));
   if (effect.is_refused) return Fate::refused;

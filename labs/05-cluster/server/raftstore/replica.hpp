@@ -31,11 +31,13 @@
 // Thread rule: the executor's thread.
 #pragma once
 
+#include <server/client/size_limits.hpp>
 #include <server/raftstore/group_door.hpp>
 #include <server/raftstore/proposed_rows.hpp>
 #include <server/raftstore/replica_note.hpp>
 
 #include <algorithm>
+#include <functional>
 #include <optional>
 #include <string>
 #include <utility>
@@ -48,6 +50,16 @@ struct NodeStore {
   storage::Engine& engine;
   mvcc::Timestamp newest_read;  // no commit is computed at or before it
   mvcc::Timestamp safepoint;    // versions from before it may be gone
+
+  RpcLimits limits{};
+  std::size_t proposed_bytes = 0;  // of entries that requests wait for
+  std::size_t answer_bytes = 0;    // of reads that wait for a confirmation of leadership
+  std::size_t answer_bytes_max = SIZE_MAX;
+  std::function<bool()> is_backlogged{};  // too many rows wait for a flush: writes must back off
+  std::function<void(const storage::EngineError&)> on_error{};  // the node has to stop
+
+  // Returns true iff the view has failed, and reports it. Nothing read from it may be used then.
+  bool has_failed(const storage::View& view) const;
 
   // The rows that a batch brings may say that they were collected elsewhere: the latest safepoint
   // counts, and is kept with them.
@@ -65,6 +77,11 @@ class Replica final : private LeadingReplica {
   // The term for which newest_read was taken from a fresh timestamp; until then nothing is served.
   void refreshed(raft::Term term) { refreshed_ = term; }
   bool serves() const;
+  // While a snapshot replaces its rows, nobody may read them.
+  void set_installing(bool is_installing) { is_installing_ = is_installing; }
+  bool is_installing() const { return is_installing_; }
+  // While a follower needs more of the log than fits into memory, writes must back off.
+  void set_throttled(bool is_throttled) { is_throttled_ = is_throttled; }
   Task<Reply> ask(AskRegion question);
   Task<Reply> split(SplitRegion question, GroupId right);
   Task<Reply> read_point(AskReadPoint question);
@@ -85,12 +102,13 @@ class Replica final : private LeadingReplica {
     std::optional<Trouble> trouble;
     mvcc::Answer answer;
     std::optional<Place> depends_on;  // the last entry that it saw, or that it became
-    bool has_proposed = false;
+    std::size_t proposed_bytes = 0;  // 0: it has proposed nothing
   };
 
   static Trouble trouble(Trouble::Kind kind);
   static Trouble failed(std::string what);
   Trouble changed() const;
+  bool is_overloaded(const mvcc::Request& request) const;
   std::optional<Trouble> why_not(Epoch epoch, const KeyRange& keys) const;
 
   // What read_point() asks of a leader.
@@ -113,6 +131,9 @@ class Replica final : private LeadingReplica {
   raft::Term refreshed_;
   ProposedRows proposed_;  // of proposed_term_, and not applied
   raft::Term proposed_term_;
+  bool is_installing_ = false;
+  bool is_throttled_ = false;
+  bool is_stuck_ = false;  // at an entry that it cannot read; the node stops
 };
 
 }  // namespace patina::cluster

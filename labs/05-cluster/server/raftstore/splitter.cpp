@@ -5,7 +5,7 @@
 
 #include <patina/timer.hpp>
 #include <server/raftstore/middle_search.hpp>
-#include <server/raftstore/region_rows.hpp>
+#include <server/raftstore/snapshot_pages.hpp>
 
 namespace patina::cluster {
 
@@ -27,28 +27,45 @@ Task<Reply> Splitter::split(SplitRegion request) {
 }
 
 void Splitter::check_size(GroupId group) {
-  if (written_bytes_[group] > context_.config.region_bytes)
+  if (written_bytes_[group] > std::max(context_.config.region_bytes, unsplit_bytes_[group]) &&
+      searching_.insert(group).second)
     context_.executor.spawn(split_if_large(group)).detach();
 }
 
 // The search reads the whole region, so it yields between steps. It keeps no view across a step,
 // because an old view would block SQLite's checkpoint.
 Task<void> Splitter::split_if_large(GroupId group) {
-  if (replicas_.find(group) == nullptr) co_return;
-  const Region region = replicas_.find(group)->region();
+  const Replica* const here = replicas_.find(group);
+  const Region region = here != nullptr ? here->region() : Region{};
   written_bytes_[group] = 0;
   MiddleSearch search(region.keys, context_.config.region_bytes);
-  while (!search.look(*context_.rows.view())) co_await sleep_for(std::chrono::milliseconds(1));
-  if (!search.middle()) co_return;
-  SplitRegion request{region.group, region.epoch, *search.middle()};
-  static_cast<void>(co_await split(std::move(request)));
+  bool is_done = false;
+  while (replicas_.find(group) != nullptr) {
+    std::unique_ptr<storage::View> view = context_.rows.view();
+    const bool is_last = search.look(*view);
+    if (context_.store.has_failed(*view)) break;
+    if ((is_done = is_last)) break;
+    view.reset();
+    co_await sleep_for(std::chrono::milliseconds(1));
+  }
+  // The versions of one key cannot be split. The more there are, the later the next search comes.
+  if (is_done) unsplit_bytes_[group] = search.middle() ? 0 : search.bytes() / 2;
+  if (is_done && search.middle()) {
+    SplitRegion request{region.group, region.epoch, *search.middle()};
+    static_cast<void>(co_await split(std::move(request)));
+  }
+  searching_.erase(group);
+}
+
+void Splitter::forget(GroupId group) {
+  written_bytes_.erase(group);
+  unsplit_bytes_.erase(group);
 }
 
 void Splitter::create_child(ReplicaNote child, bool is_leader) {
   const GroupId group = child.region.group;
   if (context_.groups.left().count(group) > 0) {  // it came before its parent did, and has left
-    const auto cleared = context_.rows.write(clearing(*context_.rows.view(), child.region.keys));
-    PATINA_ASSERT(cleared.has_value(), "rows leave the memory of the engine");
+    context_.flusher.ingest(deletion_of(child.region.keys), {}, {});
     return;
   }
   if (auto log = recovered_.extract(group)) {

@@ -24,6 +24,7 @@
 
 #include <cstdint>
 #include <map>
+#include <set>
 #include <utility>
 
 namespace patina::cluster {
@@ -38,7 +39,7 @@ class Splitter {
   void check_size(GroupId group);
   void create_child(ReplicaNote child, bool is_leader);
   void keep_recovered(std::map<GroupId, raft::Restored> groups) { recovered_ = std::move(groups); }
-  void forget(GroupId group) { written_bytes_.erase(group); }
+  void forget(GroupId group);
 
  private:
   Task<void> split_if_large(GroupId group);
@@ -47,6 +48,8 @@ class Splitter {
   const StoreContext& context_;
   ReplicaSet& replicas_;
   std::map<GroupId, std::uint64_t> written_bytes_;  // since the last search for a split key
+  std::map<GroupId, std::uint64_t> unsplit_bytes_;  // of a search that found none
+  std::set<GroupId> searching_;
   std::map<GroupId, raft::Restored> recovered_;
 };
 

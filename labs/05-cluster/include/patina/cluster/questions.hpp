@@ -10,6 +10,7 @@
 //   AskMembers    which nodes have replicas of a region
 //   DescribeRegion  what a leader sees of its region, for the leader of the map group (5h)
 //   TakeTimestamps, FindRegion, ReportRegion, NewGroup      of the leader of the map group (5d)
+//   Greet, JoinNode, RemoveNode, AskOldest                  about nodes (node_questions.hpp)
 //
 // A node that can't serve a question answers with a Trouble. The client's table of 5e says what to
 // do next.
@@ -25,6 +26,7 @@
 #pragma once
 
 #include <patina/cluster/codec.hpp>
+#include <patina/cluster/node_questions.hpp>
 #include <patina/cluster/picture.hpp>
 #include <patina/cluster/plan.hpp>
 #include <patina/cluster/region.hpp>
@@ -125,8 +127,12 @@ struct AskRegion {
   Epoch epoch;
   mvcc::Request request;
   bool is_for_any = false;  // a replica that does not lead may answer, too, if this is a read (5j)
+  bool is_keys_only = false;  // of a Scan: its rows come without their values
+  mvcc::Timestamp fresh{};    // of a Prewrite: a commit timestamp that the leader computes is later
 };
-inline auto fields(AskRegion& a) { return std::tie(a.group, a.epoch, a.request, a.is_for_any); }
+inline auto fields(AskRegion& a) {
+  return std::tie(a.group, a.epoch, a.request, a.is_for_any, a.is_keys_only, a.fresh);
+}
 
 struct SplitRegion {
   GroupId group;
@@ -231,7 +237,8 @@ inline auto fields(Advice& a) { return std::tie(a.directive); }
 
 using Question =
     std::variant<AskRegion, SplitRegion, TakeTimestamps, FindRegion, ReportRegion, NewGroup,
-                 TakePage, AskPlan, AskReadPoint, AskMembers, DescribeRegion>;
+                 TakePage, AskPlan, AskReadPoint, AskMembers, DescribeRegion, Greet, JoinNode,
+                 RemoveNode, AskOldest>;
 
 struct Noted {};
 inline auto fields(Noted&) { return std::tuple<>(); }
@@ -240,7 +247,8 @@ inline auto fields(Noted&) { return std::tuple<>(); }
 // ReportRegion: Noted. NewGroup: a group that no region has had. AskPlan: a PlanPage. AskReadPoint:
 // a ReadPoint. AskMembers: a raft::Configuration. DescribeRegion: an Advice.
 using Reply = std::variant<Trouble, mvcc::Answer, std::vector<Region>, mvcc::Timestamp, Route,
-                           Noted, GroupId, PlanPage, ReadPoint, raft::Configuration, Advice>;
+                           Noted, GroupId, PlanPage, ReadPoint, raft::Configuration, Advice,
+                           Greeting, NodeList>;
 
 // Their codecs are large, so they are compiled once (given/cluster/questions.cpp).
 extern template std::string to_bytes(const Question&);

@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// Batches: a request that is too large for one Raft entry, as several requests.
+//
+// Interface:
+//   cut_into_batches(request, limits)   moves its keys into batches; none if it is small enough
+//   lets_continue(answer)               may the next batch follow this answer?
+//
+// Invariants:
+//   - the first batch of a Prewrite holds the primary key. Heartbeats extend only that lock, and a
+//     reader rolls back an old transaction whose primary key has none;
+//   - a Prewrite in batches commits in two phases.
+// Thread rule: pure functions.
+#pragma once
+
+#include <patina/mvcc/requests.hpp>
+#include <server/client/size_limits.hpp>
+
+#include <vector>
+
+namespace patina::cluster {
+
+std::vector<mvcc::Request> cut_into_batches(mvcc::Request& request, const RpcLimits& limits);
+bool lets_continue(const mvcc::Answer& answer);
+
+}  // namespace patina::cluster

@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <server/client/cluster_service.hpp>
+
+#include <patina/cluster/region_map.hpp>
+#include <patina/mvcc/client.hpp>
+
+namespace patina::cluster {
+
+namespace {
+
+mvcc::Scan clip_scan(mvcc::Scan scan, const KeyRange& keys) {
+  scan.begin = std::max(scan.begin, keys.begin);
+  if (keys.end && (!scan.end || *keys.end < *scan.end)) scan.end = keys.end;
+  return scan;
+}
+
+// Narrows the scan to what follows this page of the region `keys`. Returns false if nothing does.
+bool advance_scan(mvcc::Scan& scan, const KeyRange& keys, const mvcc::Scan::Answer& page) {
+  scan.limit -= std::min<std::uint64_t>(scan.limit, page.rows.size());
+  const bool stays = page.has_more && !page.rows.empty();
+  if (scan.is_backward) {
+    scan.end = stays ? page.rows.back().key : keys.begin;
+    return *scan.end > scan.begin;
+  }
+  if (!stays && !keys.end) return false;
+  scan.begin = stays ? page.rows.back().key + '\0' : *keys.end;
+  return !scan.end || scan.begin < *scan.end;
+}
+
+}  // namespace
+
+Task<Result<mvcc::Answer, ClusterService::Lost>> ClusterService::scan_regions(mvcc::Scan scan) {
+  const OpenTransaction* const entry = open_.find(scan.at);
+  const bool is_keys_only = entry != nullptr && entry->is_keys_only;
+  std::size_t bytes = entry != nullptr ? entry->scan_bytes : 0;
+  Time deadline = asker_.deadline();
+  Attempt attempt;
+  mvcc::Scan::Answer all;
+  while (asker_.is_before(deadline)) {
+    // Backward, the scan begins in the region that holds the keys before `end`.
+    FindRegion first{scan.is_backward ? scan.end.value_or("") : scan.begin, scan.is_backward};
+    const Route* const found =
+        scan.is_backward ? asker_.map().find_before(first.key) : asker_.map().find(first.key);
+    if (found == nullptr) {
+      co_await asker_.look_up(std::move(first), deadline, attempt);
+      continue;
+    }
+    const KeyRange keys = found->region.keys;
+    RegionRequest piece{*found, clip_scan(scan, keys), is_keys_only};
+    std::optional<Result<mvcc::Answer, Lost>> answer =
+        co_await ask_piece(std::move(piece), deadline, attempt);
+    if (!answer) continue;
+    if (!answer->has_value()) co_return std::move(*answer);
+    auto& page = std::get<mvcc::Scan::Answer>(answer->value());
+    all.has_more = advance_scan(scan, keys, page);
+    for (mvcc::Scan::Row& row : page.rows) {
+      bytes += write_cost(row.key.size(), row.value.size(), 0);
+      all.rows.push_back(std::move(row));
+    }
+    if (bytes > limits_.scan_bytes)
+      co_return unexpected(Lost{"a scan returns at most " + std::to_string(limits_.scan_bytes) +
+                                    " bytes: ask for fewer rows",
+                                true});
+    deadline = asker_.deadline();
+    if (all.has_more && scan.limit > 0) continue;
+    // A page with locks is read again, and must not count twice.
+    OpenTransaction* const still = open_.find(scan.at);
+    if (still != nullptr && mvcc::blockers_of(all).empty()) still->scan_bytes = bytes;
+    co_return mvcc::Answer(std::move(all));
+  }
+  co_return unexpected(Lost{attempt.what});
+}
+
+}  // namespace patina::cluster

@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// IdentityFile: what a data folder knows of itself and of the other nodes' folders. It is apart
+// from the rows, because it has to survive their repair.
+//
+// Interface:
+//   IdentityFile::open(files, background)   reads it; state().folder is 0 if there is none
+//   IdentityFile::in_memory(background)     one that is never written
+//   file.state()                            change it, and then call one of:
+//   file.save_now()                         on this thread, during the start
+//   file.save()                             in the background
+//   co_await file.saved()                   all earlier saves are durable; false: an error
+//
+// It is two files, identity.0 and identity.1, each a CRC-32C and then the state. They are written
+// one after the other, so a torn write or a flipped bit leaves one of them.
+// Thread rule: the executor's thread; the Offload writes.
+#pragma once
+
+#include <patina/async/offload.hpp>
+#include <patina/cluster/node_questions.hpp>
+#include <patina/oneshot.hpp>
+#include <patina/raft/store_files.hpp>
+#include <patina/result.hpp>
+#include <patina/task.hpp>
+#include <server/node/node_error.hpp>
+
+#include <array>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace patina::cluster {
+
+// What a replica had promised when its rows were lost.
+struct LostReplica {
+  std::uint64_t group = 0;
+  raft::Term last_term;
+  raft::Index last_index;
+};
+inline auto fields(LostReplica& l) { return std::tie(l.group, l.last_term, l.last_index); }
+
+struct FolderState {
+  std::uint64_t format = 1;
+  std::uint64_t version = 0;  // counts the saves
+  std::string owner;          // "node 1 of cluster patina"
+  std::uint64_t folder = 0;   // random
+  std::vector<Boot> boots;    // the latest ones
+  std::vector<Witness> witnessed;
+  std::vector<raft::NodeId> founders;  // empty until a node that joins has been accepted
+  std::vector<NodeRecord> records;
+  std::vector<LostReplica> lost;
+  std::string refusal;  // why this folder never starts again; empty: it may
+};
+inline auto fields(FolderState& s) {
+  return std::tie(s.format, s.version, s.owner, s.folder, s.boots, s.witnessed, s.founders,
+                  s.records, s.lost, s.refusal);
+}
+
+class IdentityFile {
+ public:
+  using Opened = Result<std::unique_ptr<IdentityFile>, NodeError>;
+
+  static Opened open(storage::Directory& files, Offload& background);
+  static std::unique_ptr<IdentityFile> in_memory(Offload& background);
+
+  FolderState& state() { return state_; }
+  const FolderState& state() const { return state_; }
+  void on_error(std::function<void(const NodeError&)> hear) { on_error_ = std::move(hear); }
+
+  [[nodiscard]] std::optional<NodeError> save_now();
+  void save();
+  Task<bool> saved();
+
+ private:
+  using Copies = std::array<std::shared_ptr<storage::File>, 2>;  // in the order of writing
+
+  explicit IdentityFile(Offload& background) : background_(background) {}
+  static storage::Errno write(const Copies& copies, const std::string& bytes);
+  std::string encode();
+  void begin_save();
+  void end_save(storage::Errno result);
+
+  Offload& background_;
+  Copies copies_;
+  FolderState state_;
+  std::function<void(const NodeError&)> on_error_;
+  std::vector<OneshotSender<bool>> waiting_;
+  bool is_saving_ = false;
+  bool is_dirty_ = false;  // since the running save began
+  bool has_failed_ = false;
+  std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);
+};
+
+NodeError disk_error(storage::Errno cause, const std::string& what);
+
+}  // namespace patina::cluster

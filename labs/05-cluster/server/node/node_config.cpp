@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <server/node/node_config.hpp>
+
+#include <algorithm>
+
+namespace patina::cluster {
+
+// Without a planner, a node has a replica of every region.
+std::uint64_t count_repairs(const NodeStatus& status, const NodeConfig& config) {
+  if (!config.voters.empty()) return 0;  // some nodes are meant to have none
+  std::uint64_t count = status.groups.empty() ? 1 : 0;
+  for (const GroupStatus& each : status.groups) {
+    const raft::Configuration& members = each.raft.configuration;
+    const bool must_vote = !config.planner || each.group == map_group;
+    count += (must_vote ? !members.is_voter(config.id) : members.is_learner(config.id)) ? 1 : 0;
+  }
+  if (config.planner) return count;
+  for (const Route& route : status.routes) {
+    const auto holds = [&route](const GroupStatus& each) {
+      return each.group != map_group && each.region.keys.has(route.region.keys.begin);
+    };
+    count += std::none_of(status.groups.begin(), status.groups.end(), holds) ? 1 : 0;
+  }
+  return count;
+}
+
+}  // namespace patina::cluster

@@ -1,0 +1,188 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <server/node/peer_gate.hpp>
+
+#include <patina/cluster/calls.hpp>
+
+#include <algorithm>
+
+namespace patina::cluster {
+
+namespace {
+
+using Verdict = Greeting::Verdict;
+
+// Has this folder ever been as the witness saw it? Of a boot that it no longer lists, we assume so.
+bool descends_from(const std::vector<Boot>& boots, const Boot& seen) {
+  if (seen.number < boots.front().number) return true;
+  const auto is_it = [&seen](const Boot& each) { return each.id == seen.id; };
+  const auto found = std::find_if(boots.begin(), boots.end(), is_it);
+  if (found == boots.end()) return false;
+  return std::next(found) == boots.end() || found->log_position >= seen.log_position;
+}
+
+}  // namespace
+
+std::string replacement_advice(NodeId node) {
+  const std::string id = raft::to_string(node);
+  return "Node " + id +
+         " must not vote again, or acknowledged writes could be lost. Start it with " +
+         "an empty folder, a new --id and --join, and retire the old id with: patina remove " + id;
+}
+
+PeerGate::PeerGate(const StoreContext& context, IdentityFile& identity, const NodeLog& log,
+                   Stop stop)
+    : context_(context), identity_(identity), log_(log), stop_(std::move(stop)) {}
+
+void PeerGate::tick() {
+  const NodeConfig& config = context_.config;
+  if (!is_enabled() || is_refused_ || identity_.state().founders.empty()) return;
+  const Time now = context_.driver.now();
+  if (!waits_until_) waits_until_ = now + 2 * config.tick * config.election_ticks;
+  has_waited_ = has_waited_ || now >= *waits_until_;
+  std::erase_if(peers_, [&](const auto& each) {  // one that is not a member here has to call again
+    return !each.second.has_admitted && each.second.next_greet != Time{} &&
+           !std::binary_search(config.nodes.begin(), config.nodes.end(), each.first) &&
+           now >= each.second.next_greet;
+  });
+  for (const NodeId node : config.nodes) on_heard(node);
+  for (auto& [node, peer] : peers_) {
+    if (now < peer.next_greet) continue;
+    peer.next_greet = now + config.patience.attempt * (peer.has_admitted ? 5 : 1);
+    context_.executor.spawn(greet(node)).detach();
+  }
+}
+
+bool PeerGate::is_open(NodeId peer) const {
+  if (!is_enabled()) return true;
+  const auto found = peers_.find(peer);
+  return has_waited_ && !is_refused_ && found != peers_.end() && found->second.has_admitted;
+}
+
+std::optional<Boot> PeerGate::boot() const {
+  if (!is_enabled()) return std::nullopt;
+  Boot boot = identity_.state().boots.back();
+  boot.log_position = log_.position();
+  return boot;
+}
+
+bool PeerGate::witness(NodeId from, std::uint64_t boot_id, std::uint64_t log_position) {
+  if (!is_enabled()) return true;
+  Witness* const known = find(from);
+  if (known == nullptr || known->boot.id != boot_id) return false;
+  has_news_ = has_news_ || log_position > known->boot.log_position;
+  known->boot.log_position = std::max(known->boot.log_position, log_position);
+  return true;
+}
+
+void PeerGate::on_heard(NodeId from) {
+  if (is_enabled() && from != context_.config.id) peers_.try_emplace(from);
+}
+
+void PeerGate::save() {
+  if (!is_enabled()) return;
+  std::uint64_t& own = identity_.state().boots.back().log_position;
+  if (!std::exchange(has_news_, false) && own == log_.position()) return;
+  own = log_.position();
+  identity_.save();
+}
+
+Witness* PeerGate::find(NodeId node) const {
+  for (Witness& each : identity_.state().witnessed)
+    if (each.node == node) return &each;
+  return nullptr;
+}
+
+Verdict PeerGate::judge(NodeId from, const Greet& greet) const {
+  const FolderState& state = identity_.state();
+  for (const NodeRecord& record : state.records)
+    if (record.id == from && record.state == NodeRecord::State::removed) return Verdict::removed;
+  if (const Witness* const known = find(from)) {
+    if (known->folder != greet.folder) return Verdict::emptied;
+    if (!descends_from(greet.boots, known->boot)) return Verdict::rolled_back;
+  }
+  if (state.founders.empty() || state.founders == greet.founders) return Verdict::admitted;
+  const raft::Node* const pd = context_.groups.find(map_group);
+  const bool is_running = pd != nullptr && pd->glance().commit > raft::Index{};
+  return is_running ? Verdict::not_a_member : Verdict::other_nodes;
+}
+
+Task<Reply> PeerGate::answer(NodeId from, Greet greet) {
+  if (!is_enabled() || is_refused_ || greet.boots.empty())
+    co_return trouble_of(Trouble::Kind::not_ready);
+  Greeting greeting{judge(from, greet), {}};
+  if (greeting.verdict != Verdict::admitted) co_return greeting;
+  const Witness seen{from, greet.folder, greet.boots.back()};
+  Witness* const known = find(from);
+  if (known == nullptr || known->boot.id != seen.boot.id) {
+    (known != nullptr ? *known : identity_.state().witnessed.emplace_back()) = seen;
+    identity_.save();
+  }
+  if (Peer& peer = peers_[from]; !peer.has_admitted) peer.next_greet = {};
+  const bool is_durable = co_await identity_.saved();
+  if (!is_durable) co_return trouble_of(Trouble::Kind::not_ready);
+  greeting.witnessed = identity_.state().witnessed;
+  co_return greeting;
+}
+
+Task<void> PeerGate::greet(NodeId peer) {
+  const FolderState& state = identity_.state();
+  Greet own{state.folder, state.boots, state.founders};
+  own.boots.back().log_position = log_.position();
+  std::string question = to_bytes(Question(std::move(own)));
+  const Time deadline = context_.driver.now() + context_.config.patience.request;
+  const auto answer = co_await context_.calls.call(peer, std::move(question), deadline);
+  const auto reply = answer.has_value() ? from_bytes<Reply>(answer.value()) : std::nullopt;
+  const auto* const greeting = reply ? std::get_if<Greeting>(&*reply) : nullptr;
+  if (greeting == nullptr || is_refused_) co_return;
+  if (greeting->verdict == Verdict::admitted)
+    on_admitted(peer, *greeting);
+  else
+    co_await on_refused(peer, greeting->verdict);
+}
+
+// Only unknown nodes are taken from the peer's list. What it says of known ones may come from an
+// older copy that it has admitted, and must not erase the evidence here.
+void PeerGate::on_admitted(NodeId peer, const Greeting& greeting) {
+  peers_[peer].has_admitted = true;
+  for (const Witness& each : greeting.witnessed) {
+    if (each.node == context_.config.id || find(each.node) != nullptr) continue;
+    identity_.state().witnessed.push_back(each);
+    identity_.save();
+  }
+  const auto has_answered = [](const auto& each) { return each.second.has_admitted; };
+  has_waited_ = has_waited_ || std::all_of(peers_.begin(), peers_.end(), has_answered);
+}
+
+Task<void> PeerGate::on_refused(NodeId peer, Verdict verdict) {
+  const NodeId id = context_.config.id;
+  const std::string name = "node " + raft::to_string(id), other = "node " + raft::to_string(peer);
+  NodeError error{NodeError::Kind::damaged, {}};
+  if (verdict == Verdict::emptied) {
+    error.what = other + " knows " + name + " with another data folder. If the right disk is not " +
+                 "mounted, mount it. Otherwise: " + replacement_advice(id);
+  } else if (verdict == Verdict::rolled_back) {
+    error.what = "this data folder is an older copy, or has lost the end of its log: " + other +
+                 " has seen a later state. " + replacement_advice(id);
+  } else if (verdict == Verdict::removed) {
+    error = {NodeError::Kind::removed, name +
+                                           " was removed from the cluster. To use this machine " +
+                                           "again, give it an empty folder, a new --id and --join"};
+  } else {
+    const raft::Node* const pd = context_.groups.find(map_group);
+    if (verdict != Verdict::not_a_member || pd->glance().last.index > raft::Index{}) co_return;
+    error = {NodeError::Kind::foreign,
+             other + " is in a running cluster that began with other " +
+                 "nodes than --peers names. To add this node, use --join"};
+  }
+  is_refused_ = true;
+  if (error.kind != NodeError::Kind::foreign) {
+    identity_.state().refusal = error.what;
+    identity_.save();
+    static_cast<void>(co_await identity_.saved());
+  }
+  stop_(error);
+}
+
+}  // namespace patina::cluster

@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// NodeChanges: makes the Raft groups follow the roster. Each leader changes its own group, one step
+// a second, by joint consensus (3f).
+//
+//   - A node that has joined becomes a learner, and a voter once it has caught up. It joins the
+//     placement driver's group, and every region unless a planner (5h) places the replicas.
+//   - A node that is leaving is taken out of each group. If it is the only voter, another node gets
+//     a replica first.
+//   - The placement driver's leader records it as removed when no group has it any more.
+//
+// Interface: changes.tick(), once a second.
+// Invariants: no change makes a group depend on a majority that is not alive.
+// Thread rule: the executor's thread.
+#pragma once
+
+#include <server/pd/roster.hpp>
+
+#include <map>
+#include <optional>
+
+namespace patina::cluster {
+
+class NodeChanges {
+ public:
+  NodeChanges(const StoreContext& context, const Roster& roster, MapServer& pd,
+              const RaftTransport& transport)
+      : context_(context), roster_(roster), pd_(pd), transport_(transport) {}
+
+  void tick();
+
+ private:
+  std::optional<raft::Configuration> next_members(GroupId group, const raft::Status& status);
+  bool has_live_majority(const std::vector<NodeId>& voters) const;
+  Task<void> retire(NodeId node);
+  Task<bool> has_left(Route route, NodeId node);
+
+  const StoreContext& context_;
+  const Roster& roster_;
+  MapServer& pd_;
+  const RaftTransport& transport_;
+  std::map<GroupId, raft::Index> commits_;  // as of the last tick: a learner that has these is fit
+  bool is_retiring_ = false;
+};
+
+}  // namespace patina::cluster

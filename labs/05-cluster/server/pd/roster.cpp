@@ -1,0 +1,148 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <server/pd/roster.hpp>
+
+#include <algorithm>
+#include <set>
+
+namespace patina::cluster {
+
+std::vector<NodeId> current_nodes(const std::vector<NodeId>& founders,
+                                  const std::vector<NodeRecord>& records) {
+  std::set<NodeId> nodes(founders.begin(), founders.end());
+  for (const NodeRecord& record : records)
+    if (record.state == NodeRecord::State::removed)
+      nodes.erase(record.id);
+    else
+      nodes.insert(record.id);
+  return {nodes.begin(), nodes.end()};
+}
+
+void Roster::update() { take(pd_.nodes()); }
+
+void Roster::take(const std::vector<NodeRecord>& records) {
+  FolderState& state = identity_.state();
+  for (const NodeRecord& record : records) {
+    if (!merge_record(state.records, record)) continue;
+    if (on_address_ && !record.address.empty()) on_address_(record.id, record.address);
+    nodes_ = current_nodes(state.founders, state.records);
+    context_.client.asker().set_nodes(nodes_);
+    identity_.save();
+  }
+}
+
+void Roster::on_address(OnAddress hear) {
+  on_address_ = std::move(hear);
+  for (const NodeRecord& record : records())
+    if (!record.address.empty()) on_address_(record.id, record.address);
+}
+
+std::vector<NodeId> Roster::leaving() const {
+  std::vector<NodeId> nodes;
+  for (const NodeRecord& record : records())
+    if (record.state != NodeRecord::State::active) nodes.push_back(record.id);
+  return nodes;
+}
+
+const NodeRecord* Roster::find(NodeId id) const {
+  for (const NodeRecord& record : records())
+    if (record.id == id) return &record;
+  return nullptr;
+}
+
+NodeList Roster::list(std::string refusal) const {
+  return {identity_.state().founders, records(), std::move(refusal)};
+}
+
+// The node has no group until the answer is durable, and then begins as a member of none.
+Task<std::string> Roster::join() {
+  const NodeConfig& config = context_.config;
+  const NodeRecord own{config.id, {}, config.address, identity_.state().folder};
+  for (;;) {
+    Question question = JoinNode{own, config.nodes};
+    const Result<Reply, mvcc::Unreachable> reply =
+        co_await context_.client.ask_map(std::move(question));
+    const auto* const told = reply.has_value() ? std::get_if<NodeList>(&reply.value()) : nullptr;
+    if (told == nullptr) continue;
+    if (!told->refusal.empty()) co_return told->refusal;
+    identity_.state().founders = told->founders;
+    take(told->records);
+    identity_.save();
+    const bool is_durable = co_await identity_.saved();
+    if (!is_durable) co_return "the folder's identity could not be written";
+    context_.groups.set_first_voters(config.voters.empty() ? told->founders : config.voters);
+    context_.groups.add(map_group, {});
+    co_return "";
+  }
+}
+
+Task<Result<bool, mvcc::Unreachable>> Roster::remove(NodeId id) {
+  Question question = RemoveNode{id};
+  const auto reply = co_await context_.client.ask_map(std::move(question));
+  if (!reply.has_value()) co_return unexpected(reply.error());
+  const auto* const list = std::get_if<NodeList>(&reply.value());
+  if (list == nullptr) co_return unexpected(mvcc::Unreachable{"the answer is malformed"});
+  if (!list->refusal.empty()) co_return unexpected(mvcc::Unreachable{list->refusal, true});
+  const std::vector<NodeId> nodes = current_nodes(list->founders, list->records);
+  co_return !std::binary_search(nodes.begin(), nodes.end(), id);
+}
+
+std::string Roster::objection(const JoinNode& request) const {
+  const std::vector<NodeId>& founders = identity_.state().founders;
+  const NodeRecord* const known = find(request.node.id);
+  const std::string id = raft::to_string(request.node.id);
+  const bool is_retry = known != nullptr && known->folder == request.node.folder &&
+                        known->state == NodeRecord::State::active;
+  if (is_retry) return {};
+  if (known != nullptr || std::count(founders.begin(), founders.end(), request.node.id) > 0)
+    return "the cluster has had a node " + id + ", and an id is never used twice: take an empty " +
+           "folder and another --id. If node " + id + " is gone for good, run: patina remove " + id;
+  for (const NodeId node : founders)
+    if (find(node) == nullptr && std::count(request.known.begin(), request.known.end(), node) == 0)
+      return "--peers lacks node " + raft::to_string(node) + ": name all nodes of the cluster";
+  return {};
+}
+
+std::string Roster::objection(const RemoveNode& request) const {
+  const std::string id = raft::to_string(request.id);
+  if (std::count(nodes_.begin(), nodes_.end(), request.id) == 0)
+    return "the cluster has no node " + id;
+  const std::vector<NodeId> gone = leaving();
+  std::size_t staying = 0, alive = 0;
+  for (const NodeId node : nodes_) {
+    if (node == request.id || std::count(gone.begin(), gone.end(), node) > 0) continue;
+    ++staying;
+    alive += transport_.is_alive(node) ? 1 : 0;
+  }
+  if (2 * alive > staying) return {};
+  return "without node " + id + ", " + std::to_string(alive) + " of " + std::to_string(staying) +
+         " nodes would be up, which is no majority. Start or remove the silent nodes first";
+}
+
+Task<Reply> Roster::answer(JoinNode request) {
+  if (!pd_.door().leads()) co_return pd_.door().why_not();
+  update();
+  request.node.state = NodeRecord::State::active;
+  if (objection(request).empty() && find(request.node.id) == nullptr) {
+    const bool is_applied = co_await pd_.commit(request.node);
+    if (!is_applied) co_return pd_.door().why_not();
+    update();
+  }
+  co_return list(objection(request));  // another folder may have taken the id meanwhile
+}
+
+Task<Reply> Roster::answer(RemoveNode request) {
+  if (!pd_.door().leads()) co_return pd_.door().why_not();
+  update();
+  const NodeRecord* const known = find(request.id);
+  if (known != nullptr && known->state != NodeRecord::State::active) co_return list({});
+  if (std::string why = objection(request); !why.empty()) co_return list(std::move(why));
+  NodeRecord leaves{request.id, NodeRecord::State::leaving, {}, 0};
+  const bool is_applied = co_await pd_.commit(std::move(leaves));
+  if (!is_applied) co_return pd_.door().why_not();
+  update();
+  co_return list({});
+}
+
+}  // namespace patina::cluster

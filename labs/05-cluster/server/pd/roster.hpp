@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// Roster: the nodes of the cluster. These are the founders, and the nodes that have joined since,
+// without those that were removed. The placement driver's log holds the changes, and each node
+// keeps a copy in its identity file.
+//
+// Interface:
+//   roster.update()                  takes over what the placement driver has applied here
+//   roster.on_address(function)      calls it for each node that has joined, now and later
+//   co_await roster.join()           on a new node: asks until it is accepted or refused
+//   co_await roster.answer(request)  JoinNode and RemoveNode, on the placement driver's leader
+//   roster.leaving()                 the nodes that are leaving or removed
+//
+// The roster only says who should be a member. node_changes.hpp changes the Raft groups.
+// Invariants: an id is never used twice; a node leaves only if the others have a live majority.
+// Thread rule: the executor's thread.
+#pragma once
+
+#include <server/node/identity_file.hpp>
+#include <server/pd/map_server.hpp>
+#include <server/raftstore/raft_transport.hpp>
+#include <server/raftstore/store_context.hpp>
+
+#include <functional>
+#include <string>
+#include <vector>
+
+namespace patina::cluster {
+
+// Ascending. A node that is still leaving is among them.
+std::vector<NodeId> current_nodes(const std::vector<NodeId>& founders,
+                                  const std::vector<NodeRecord>& records);
+
+class Roster {
+ public:
+  using OnAddress = std::function<void(NodeId, const std::string&)>;
+
+  // `nodes` is context.config.nodes, which the roster keeps up to date.
+  Roster(const StoreContext& context, std::vector<NodeId>& nodes, IdentityFile& identity,
+         MapServer& pd, const RaftTransport& transport)
+      : context_(context), nodes_(nodes), identity_(identity), pd_(pd), transport_(transport) {}
+
+  void update();
+  void on_address(OnAddress hear);
+  bool has_joined() const { return !identity_.state().founders.empty(); }
+  const std::vector<NodeRecord>& records() const { return identity_.state().records; }
+  std::vector<NodeId> leaving() const;
+
+  Task<std::string> join();  // empty: accepted. Otherwise why not
+  Task<Result<bool, mvcc::Unreachable>> remove(NodeId id);  // as Node::remove
+  Task<Reply> answer(JoinNode request);
+  Task<Reply> answer(RemoveNode request);
+
+ private:
+  void take(const std::vector<NodeRecord>& records);
+  const NodeRecord* find(NodeId id) const;
+  std::string objection(const JoinNode& request) const;
+  std::string objection(const RemoveNode& request) const;
+  NodeList list(std::string refusal) const;
+
+  const StoreContext& context_;
+  std::vector<NodeId>& nodes_;
+  IdentityFile& identity_;
+  MapServer& pd_;
+  const RaftTransport& transport_;
+  OnAddress on_address_;
+};
+
+}  // namespace patina::cluster

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// Runs lab 04's rule for a request, and keeps its answer within the limits of an RPC.
+//
+// The rules count rows, not bytes. A scan therefore runs on a view that stops loading long values
+// once the page is full, and the rows from there on are left to the next page.
+//
+// Interface:
+//   execute_bounded(view, request, newest_read, limits, is_keys_only)   as mvcc::execute
+//   answer_bytes(answer)    about the memory that it takes
+// Invariants: a page has at least one row if the range has one. A Prewrite that meets many locks
+// names only the first ones; the client resolves these and asks again.
+// Thread rule: pure functions.
+#pragma once
+
+#include <patina/mvcc/execute.hpp>
+#include <server/client/size_limits.hpp>
+
+#include <cstddef>
+
+namespace patina::cluster {
+
+mvcc::Done execute_bounded(const storage::View& view, const mvcc::Request& request,
+                           mvcc::Timestamp newest_read, const RpcLimits& limits, bool is_keys_only);
+std::size_t answer_bytes(const mvcc::Answer& answer);
+
+}  // namespace patina::cluster

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// Scrubber: reads all rows of the node over and over, a few at a time. A follower reads little
+// else, so without it damage would stay hidden until the node leads.
+//
+// Interface:
+//   scrubber.step(bytes)   reads about so many bytes; NodeStore::on_error learns of damage
+// Thread rule: the executor's thread.
+#pragma once
+
+#include <server/raftstore/replica.hpp>
+
+#include <cstddef>
+#include <string>
+
+namespace patina::cluster {
+
+class Scrubber {
+ public:
+  explicit Scrubber(const NodeStore& store) : store_(store) {}
+
+  void step(std::size_t bytes);
+
+ private:
+  const NodeStore& store_;
+  std::size_t family_ = 0;
+  std::string next_;
+  std::size_t debt_ = 0;  // a large value takes the bytes of several steps
+};
+
+}  // namespace patina::cluster

@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <server/raftstore/snapshot_sender.hpp>
+
+#include <patina/cluster/calls.hpp>
+#include <patina/cluster/raft_codec.hpp>
+#include <patina/mvcc/safepoint.hpp>
+#include <patina/timer.hpp>
+#include <server/raftstore/snapshot_pages.hpp>
+
+namespace patina::cluster {
+
+namespace {
+
+// Raft's message, made to speak of the rows that the replica has now.
+std::string install_message(raft::Message message, const Replica& source) {
+  const Applied applied = source.applied();
+  message.snapshot = std::make_shared<const raft::Snapshot>(
+      raft::Snapshot{applied.index, applied.term, source.members(), {}});
+  message.offset = 0;
+  message.chunk = {};
+  message.is_last = true;
+  ByteWriter writer;
+  put(writer, message);
+  return std::move(writer).take();
+}
+
+}  // namespace
+
+void SnapshotSender::send(GroupId group, NodeId to, raft::Message message) {
+  static constexpr std::size_t streams_max = 2;
+  const Replica* const source = replicas_.find(group);
+  const Target target{group, to};
+  if (source == nullptr || sending_.contains(target)) return;
+  if (streaming_.size() == streams_max || !streaming_.insert(to).second) return;
+  sending_[target] = {source->applied().index, outrun_.contains(target)};
+  context_.executor.spawn(transfer(target, std::move(message))).detach();
+}
+
+std::vector<SnapshotSender::Need> SnapshotSender::needs(GroupId group) const {
+  std::vector<Need> all;
+  for (const auto& [target, need] : sending_)
+    if (target.first == group) all.push_back(need);
+  return all;
+}
+
+// The backoff also gives the follower time to fetch the entries that follow the snapshot.
+Task<void> SnapshotSender::transfer(Target target, raft::Message message) {
+  const bool has_arrived = co_await stream(target, std::move(message));
+  streaming_.erase(target.second);
+  co_await sleep_for(context_.config.tick * 10);
+  const raft::Index after = sending_.at(target).after;
+  sending_.erase(target);
+  outrun_.erase(target);
+  Replica* const source = replicas_.find(target.first);
+  if (source == nullptr) co_return;
+  source->set_throttled(false);
+  const raft::Status status = context_.groups.find(target.first)->status();
+  for (const raft::PeerStatus& peer : status.peers)
+    if (has_arrived && peer.id == target.second &&
+        std::max(peer.match_index, after) < status.snapshot_index)
+      outrun_.insert(target);
+}
+
+Task<bool> SnapshotSender::stream(Target target, raft::Message message) {
+  const Replica* const source = replicas_.find(target.first);
+  if (source == nullptr || source->is_installing()) co_return false;
+  const Region region = source->region();
+  const std::string last_message = install_message(std::move(message), *source);
+  const std::uint64_t number = ++last_transfer_;
+  SnapshotReader reader(context_.rows.view(), region.keys);
+  for (std::uint64_t page = 0; !reader.is_done(); ++page) {
+    storage::Batch rows = reader.next(context_.config.rpc.batch_bytes);
+    if (reader.is_done()) {
+      const mvcc::Timestamp safepoint = mvcc::safepoint_in(reader.view());
+      if (safepoint != mvcc::Timestamp{}) mvcc::keep_safepoint(rows, safepoint);
+    }
+    if (context_.store.has_failed(reader.view())) co_return false;
+    std::string question = to_bytes(Question(
+        TakePage{region.group, number, page, reader.is_done(), region,
+                 storage::encode(std::exchange(rows, {})), reader.is_done() ? last_message : ""}));
+    const Time deadline = context_.driver.now() + context_.config.patience.request;
+    const auto answer = co_await context_.calls.call(target.second, std::move(question), deadline);
+    // The install of a large snapshot outlasts the deadline, and goes on without the RPC.
+    if (!answer.has_value()) co_return reader.is_done();
+    const std::optional<Reply> reply = from_bytes<Reply>(answer.value());
+    if (!reply || !std::holds_alternative<Noted>(*reply)) co_return false;
+  }
+  co_return true;
+}
+
+}  // namespace patina::cluster

@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// SnapshotSender: streams a region's snapshot to a replica that the log cannot catch up.
+// transfers.hpp describes the protocol.
+//
+// Interface:
+//   sender.send(group, to, message)   starts a transfer if there is room for one; Raft asks again
+//   sender.needs(group)               after which entries the group's transfers need the log
+//
+// Invariants:
+//   - two transfers run at a time at most, one to each node, with one page in flight each;
+//   - no page of a view that has failed is sent;
+//   - a follower catches up under any load. If the log was compacted past one transfer, the next
+//     one holds it, and the region's writes back off if that takes too much memory.
+// Thread rule: the executor's thread.
+#pragma once
+
+#include <server/raftstore/replica_set.hpp>
+
+#include <cstdint>
+#include <map>
+#include <set>
+#include <utility>
+#include <vector>
+
+namespace patina::cluster {
+
+class SnapshotSender {
+ public:
+  struct Need {
+    raft::Index after;
+    bool holds_log = false;
+  };
+
+  SnapshotSender(const StoreContext& context, ReplicaSet& replicas)
+      : context_(context), replicas_(replicas) {}
+
+  void send(GroupId group, NodeId to, raft::Message message);
+  std::vector<Need> needs(GroupId group) const;
+
+ private:
+  using Target = std::pair<GroupId, NodeId>;
+
+  Task<void> transfer(Target target, raft::Message message);
+  Task<bool> stream(Target target, raft::Message message);  // returns true iff all pages arrived
+
+  const StoreContext& context_;
+  ReplicaSet& replicas_;
+  std::map<Target, Need> sending_;  // also during the backoff that follows
+  std::set<NodeId> streaming_;
+  std::set<Target> outrun_;
+  std::uint64_t last_transfer_ = 0;
+};
+
+}  // namespace patina::cluster
