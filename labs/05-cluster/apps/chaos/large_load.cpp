@@ -6,6 +6,7 @@
 #include <patina/base/random.hpp>
 #include <server/client/size_limits.hpp>
 #include <server/resp/data_commands.hpp>
+#include <server/resp/footprint.hpp>
 
 #include <chrono>
 #include <set>
@@ -197,7 +198,7 @@ bool LargeLoad::write_oversized() {
 // As many values as one reply may hold.
 bool LargeLoad::range() {
   return check_range("large/value/", "large/value0",
-                     cluster::RpcLimits().scan_bytes / resp::value_bytes_max - 1);
+                     resp::reply_bytes_max / resp::value_bytes_max - 1);
 }
 
 bool LargeLoad::check_range(const std::string& begin, const std::string& end, std::size_t limit) {
