@@ -26,7 +26,7 @@ inline void add_guards(CLI::App& verb, GuardOptions& options, const std::string&
       ->envname("PATINA_CERT");
   verb.add_option("--key", options.tls.key, "the key of that certificate")->envname("PATINA_KEY");
   verb.add_option("--authority", options.tls.authority,
-                  "certificate of the authority that has signed those of all nodes and clients")
+                  "the CA certificate that has signed those of all nodes and clients")
       ->envname("PATINA_AUTHORITY");
   verb.add_option("--password-file", options.password_file, password)
       ->envname("PATINA_PASSWORD_FILE");
@@ -47,6 +47,18 @@ inline void add_node(CLI::App& app, NodeOptions& options) {
         return folder.empty() ? std::string("it names no folder") : std::string();
       })
       ->envname("PATINA_DATA");
+  node->add_flag("--join", options.joins,
+                 "join a running cluster, with an empty folder and an id that it has never had")
+      ->envname("PATINA_JOIN");
+  node->add_option("--keep-versions", options.keep_versions_s,
+                   "garbage collection keeps old versions for so many seconds")
+      ->check(CLI::Range(1, 1'000'000'000))
+      ->capture_default_str()
+      ->envname("PATINA_KEEP_VERSIONS");
+  node->add_option("--memory", options.memory_mib, "the node's memory budget in MiB")
+      ->check(CLI::Range(256, 1 << 20))
+      ->capture_default_str()
+      ->envname("PATINA_MEMORY");
   node->add_option("--listen", options.listen, "where other nodes reach it; default: as in --peers")
       ->envname("PATINA_LISTEN");
   node->add_option("--redis", options.redis, "where clients reach it")
@@ -57,30 +69,28 @@ inline void add_node(CLI::App& app, NodeOptions& options) {
                    "which the log names")
       ->capture_default_str()
       ->envname("PATINA_HTTP");
-  node->add_option("--slow", options.slow_ms, "the log tells of requests from so many ms on")
+  node->add_option("--slow", options.slow_ms, "log requests with at least this latency in ms")
       ->capture_default_str()
       ->envname("PATINA_SLOW");
   node->add_flag("--log-json", options.is_log_json, "write the log as JSON, an event a line")
       ->envname("PATINA_LOG_JSON");
   node->add_flag("--leases", options.has_leases,
-                 "answer reads without asking the other nodes, for some time after they have "
-                 "answered; only if no clock is much faster than another one")
+                 "lease reads, without a round trip to the followers; needs bounded clock drift")
       ->envname("PATINA_LEASES");
   node->add_option("--reads", options.reads,
-                   "who answers the reads of this node's clients: the leader of the region, or the "
-                   "replica here, if it can")
+                   "leader reads, or follower reads from the replica on this node")
       ->check(CLI::IsMember({"leader", "here"}))
       ->capture_default_str()
       ->envname("PATINA_READS");
   CLI::Option* const replicas =
       node->add_option(
               "--replicas", options.replicas,
-              "replicas of each region. They move between nodes: those of a dead node are made "
-              "anew elsewhere. Without this, no replica moves")
+              "replication factor; turns on replica scheduling. Without it, every node holds every "
+              "region")
           ->check(CLI::Range(1, 7))
           ->envname("PATINA_REPLICAS");
   node->add_option("--dead-after", options.dead_after_s,
-                   "with --replicas: a node that says nothing for so many seconds is dead")
+                   "with --replicas: seconds of silence before a node's replicas are replaced")
       ->check(CLI::Range(5, 1'000'000))
       ->needs(replicas)
       ->capture_default_str()

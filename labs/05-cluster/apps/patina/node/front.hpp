@@ -6,7 +6,7 @@
 // Interface:
 //   Front front(io, executor, node, measures, offload)
 //   front.guard(guards, log)      before listen: who is served
-//   front.admit(clients)          before listen: so many of Redis' clients at once
+//   front.admit(clients, bytes)   before listen: so many of Redis' clients, in so much memory
 //   front.listen(redis, http)     Result: how to reach both, for people, or why a port can't be had
 //   front.close()                 no new clients
 // Lifetime: all that it is given outlives it, but the executor's tasks end first.
@@ -42,6 +42,19 @@ class Commands final : public resp::ClusterCommands {
       co_return resp::error("ERR a region begins at that key already");
     co_return resp::simple("OK");
   }
+  cluster::OpenTransactions* open_transactions() override {
+    return &node_.service().open_transactions();
+  }
+
+  Task<std::string> remove_node(std::uint64_t id) override {
+    const auto is_removed = co_await node_.remove(cluster::NodeId{id});
+    if (!is_removed.has_value())
+      co_return resp::error((is_removed.error().is_final ? "ERR " : "UNREACHABLE ") +
+                            is_removed.error().why);
+    if (is_removed.value()) co_return resp::simple("OK");
+    co_return resp::error("PENDING node " + std::to_string(id) + " is still in some Raft groups");
+  }
+
   std::int64_t leader(const std::string& key) const override {
     for (const cluster::GroupStatus& group : node_.status().groups)
       if (group.group != cluster::map_group && group.region.keys.has(key))
@@ -52,7 +65,7 @@ class Commands final : public resp::ClusterCommands {
     const auto silent = node_.silent();
     const std::size_t all = node_.config().nodes.size();
     if (2 * (all - silent.size()) > all) return {};
-    return "no majority: " + silent_text(silent) + ", and " + std::to_string(all / 2 + 1) + " of " +
+    return "no quorum: " + silent_text(silent) + ", and " + std::to_string(all / 2 + 1) + " of " +
            std::to_string(all) + " nodes are needed";
   }
 
@@ -80,7 +93,10 @@ class Front {
   Front& operator=(const Front&) = delete;
 
   void guard(const access::Guards& guards, const Log& log) { clients_.guard(guards, log); }
-  void admit(std::size_t clients) { clients_.admit(clients); }
+  void admit(std::size_t clients, std::size_t bytes) {
+    clients_.admit(clients);
+    clients_.limit_memory(bytes);
+  }
   Result<std::string, std::string> listen(const Endpoint& redis, const Endpoint& http) {
     const auto clients_at = clients_.listen(redis);
     if (!clients_at.has_value()) return unexpected(clients_at.error());

@@ -33,8 +33,9 @@ inline Task<void> watch_members(const cluster::Node& node, const Log& log) {
       if (is_new || entry->second == members.voters) continue;
       entry->second = members.voters;
       if (group.raft.role == raft::Role::leader)
-        log("region " + to_string(group.group) + " has its replicas on " +
-            nodes_text(members.voters) + " now");
+        log((group.group == cluster::map_group ? "the placement driver"
+                                               : "region " + to_string(group.group)) +
+            " has its replicas on " + nodes_text(members.voters) + " now");
     }
   }
 }

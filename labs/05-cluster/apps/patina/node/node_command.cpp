@@ -17,6 +17,7 @@
 #include <patina/storage/posix.hpp>
 #include <server/net/asio_transport.hpp>
 #include <server/net/descriptors.hpp>
+#include <server/node/data_folder.hpp>
 #include <server/node/node.hpp>
 #include <server/observability/measured_offload.hpp>
 #include <server/pd/replica_planner.hpp>
@@ -31,6 +32,7 @@
 #include <random>
 #include <string>
 #include <utility>
+#include <vector>
 
 namespace patina::app {
 namespace {
@@ -57,6 +59,11 @@ Task<void> end_in_order(Ending& ending, cluster::Node& node, Front& front) {
   if (!node.failure()) co_await node.hand_over();
 }
 
+// A larger budget gives each part of the node more by the same factor.
+std::uint64_t share_of(const NodeOptions& options, std::uint64_t of_256_mib) {
+  return of_256_mib / 256 * options.memory_mib;
+}
+
 // The nodes of the cluster are still missing in it.
 cluster::NodeConfig config_of(const NodeOptions& options) {
   cluster::NodeConfig config;
@@ -64,6 +71,13 @@ cluster::NodeConfig config_of(const NodeOptions& options) {
   config.cluster = options.cluster;
   config.seed = std::random_device{}();
   config.has_leases = options.has_leases;
+  config.joins = options.joins;
+  config.keep_versions = std::chrono::seconds(options.keep_versions_s);
+  config.scrub_bytes = 8 << 10;  // a tick, so 14 GiB a day
+  cluster::MemoryLimits& memory = config.memory;
+  for (std::uint64_t* const part :
+       {&memory.flush_bytes, &memory.backlog_bytes, &memory.log_bytes, &memory.answer_bytes})
+    *part = share_of(options, *part);
   if (options.reads == "here") config.reads_from = config.id;
   if (options.replicas > 0) {
     config.planner = cluster::replica_planner();
@@ -76,6 +90,8 @@ cluster::NodeConfig config_of(const NodeOptions& options) {
 std::string objection_to(const std::optional<Peers>& peers, const NodeOptions& options) {
   if (!peers || peers->count(cluster::NodeId{options.id}) == 0)
     return "--peers names each node once, this one too: 1=127.0.0.1:7001,...";
+  if (options.joins && peers->size() < 2)
+    return "--join needs --peers to name the nodes of the running cluster, and this one";
   if (options.replicas > peers->size())
     return "--replicas " + std::to_string(options.replicas) + " needs as many nodes, and --peers " +
            "names " + std::to_string(peers->size());
@@ -83,6 +99,7 @@ std::string objection_to(const std::optional<Peers>& peers, const NodeOptions& o
 }
 
 int exit_code_of(const cluster::NodeError& error) {
+  if (error.kind == cluster::NodeError::Kind::removed) return exit_done;
   const bool is_disk =
       error.kind == cluster::NodeError::Kind::full || error.kind == cluster::NodeError::Kind::io;
   return is_disk ? exit_disk : exit_data;
@@ -91,6 +108,111 @@ int exit_code_of(const cluster::NodeError& error) {
 std::string advice_for(const cluster::NodeError& error) {
   return error.kind == cluster::NodeError::Kind::full ? " Make room, then start this node again."
                                                       : "";
+}
+
+// What the flags come to, once they are checked.
+struct Setup {
+  const NodeOptions& options;
+  cluster::NodeConfig config;
+  Peers peers;
+  asio::ip::tcp::endpoint listen, redis, http;
+  const access::Guards& guards;
+  storage::Directory& files;
+  const Log& log;
+};
+
+using Outcome = Result<int, cluster::NodeError>;  // an exit code, or why the node has stopped
+
+Task<void> tell_of_joining(const cluster::Node& node, const Log& log) {
+  for (;;) {
+    co_await sleep_for(std::chrono::seconds(10));
+    if (!node.status().groups.empty()) co_return;
+    log("still asking to join: no placement driver answers at the addresses of --peers");
+  }
+}
+
+// One boot of the node. A repair of its rows takes another one.
+Outcome serve(const Setup& setup, cluster::NodeConfig config, storage::SqliteEngine& sqlite) {
+  const NodeOptions& options = setup.options;
+  const Log& log = setup.log;
+  asio::io_context io(1);
+  AsioDriver driver(io);
+  cluster::AsioTransport transport(io, {config.cluster, config.id}, log,
+                                   setup.guards.credentials());
+  for (const auto& [node, address] : setup.peers) transport.know(node, address);
+  if (const auto listening = transport.listen(setup.listen); !listening.has_value())
+    return complain(exit_port, listening.error().what);
+
+  mvcc::SystemTimeOfDay clock;
+  auto executor = std::make_unique<Executor>(driver);
+  auto syncs = std::make_unique<ThreadOffload>(*executor, 0);
+  auto flushes = std::make_unique<ThreadOffload>(*executor, 0);
+  seeing::MeasuredOffload measured_syncs(*syncs), measured_flushes(*flushes);
+  const bool has_slow_disk = options.drill == Drill::disk;
+  DelayedOffload disk(measured_syncs, std::chrono::milliseconds(has_slow_disk ? 200 : 0));
+  Measures measures(options.id, std::chrono::milliseconds(options.slow_ms), log, measured_syncs,
+                    measured_flushes);
+  std::random_device random;
+  config.boot_id = std::uniform_int_distribution<std::uint64_t>(1)(random);
+  auto started = cluster::Node::start(
+      config, {config.id, driver, clock, transport, setup.files, disk, measured_flushes}, *executor,
+      sqlite);
+  if (!started.has_value()) return unexpected(started.error());
+  cluster::Node& node = *started.value();
+  node.on_address([&](cluster::NodeId id, const std::string& address) {
+    if (!setup.peers.contains(id)) transport.know(id, address);
+  });
+
+  Front front(io, *executor, node, measures, *flushes);
+  // Threads first, then tasks, and last what the tasks still refer to.
+  const auto stop = [&] {
+    syncs.reset();
+    flushes.reset();
+    executor.reset();
+  };
+  front.guard(setup.guards, log);
+  front.admit(access::clients_max(10'000), share_of(options, 32 << 20));
+  const auto addresses = front.listen(setup.redis, setup.http);
+  if (!addresses.has_value()) {
+    stop();
+    return complain(exit_port, addresses.error());
+  }
+  log("node " + std::to_string(options.id) + " is up: " + addresses.value());
+  executor->spawn(measures.watch_loop()).detach();
+  executor->spawn(watch_members(node, log)).detach();
+  executor->spawn(watch_certificates(options, log)).detach();
+  executor->spawn(tell_of_joining(node, log)).detach();
+  executor->spawn(run_drill(options.drill)).detach();
+  Ending ending(io, node);
+  executor->block_on(end_in_order(ending, node, front));
+  stop();
+  if (node.failure()) return unexpected(*node.failure());
+  return exit_done;
+}
+
+Outcome open_and_serve(const Setup& setup) {
+  storage::SqliteOptions options;
+  options.cache_kib = static_cast<int>(share_of(setup.options, 8 << 10));
+  auto rows =
+      cluster::open_rows(setup.config, setup.files, setup.options.data + "/rows.db", options);
+  if (!rows.has_value()) return unexpected(rows.error());
+  return serve(setup, setup.config, *rows.value());
+}
+
+// A disk that damages each new file at once is not worth another repair.
+int serve_and_repair(const Setup& setup) {
+  using Clock = std::chrono::steady_clock;
+  for (int in_a_row = 1;; ++in_a_row) {
+    const Clock::time_point began = Clock::now();
+    const Outcome outcome = open_and_serve(setup);
+    if (outcome.has_value()) return outcome.value();
+    const cluster::NodeError& error = outcome.error();
+    if (Clock::now() - began > std::chrono::seconds(10)) in_a_row = 1;
+    if (error.kind != cluster::NodeError::Kind::damaged_rows || in_a_row > 5)
+      return complain(exit_code_of(error), error.what + advice_for(error));
+    setup.log("rows.db is damaged, and is set aside. The other nodes repair this one. The cause: " +
+              error.what);
+  }
 }
 
 }  // namespace
@@ -102,11 +224,14 @@ int run_node(const NodeOptions& options) {
   if (const std::string why = objection_to(peers, options); !why.empty())
     return complain(exit_usage, why);
   for (const auto& [node, address] : *peers) config.nodes.push_back(node);
-  const auto listen = read_address(options.listen.empty() ? peers->at(config.id) : options.listen);
-  const auto redis = read_address(options.redis);
-  const auto http = read_address(options.http);
-  if (!listen || !redis || !http)
-    return complain(exit_usage, "an address is HOST:PORT, as in 127.0.0.1:7001");
+  config.address = peers->at(config.id);
+  std::vector<asio::ip::tcp::endpoint> ports;
+  for (const std::string& text :
+       {options.listen.empty() ? config.address : options.listen, options.redis, options.http}) {
+    const auto port = read_address(text);
+    if (!port) return complain(exit_usage, address_error(text));
+    ports.push_back(*port);
+  }
   const auto guards = guards_of(options, config, *peers);
   if (!guards.has_value()) return complain(exit_usage, guards.error());
 
@@ -114,56 +239,9 @@ int run_node(const NodeOptions& options) {
   if (storage::PosixDirectory::open(options.data, files) != storage::Errno::none)
     return complain(exit_data, "cannot open the data folder " + options.data +
                                    ": make it first, or let --data name another one");
-  auto sqlite = storage::SqliteEngine::open(options.data + "/rows.db");
-  if (!sqlite.has_value()) return complain(exit_data, sqlite.error().what);
-
   const Log log(options.is_log_json);
-  asio::io_context io(1);
-  AsioDriver driver(io);
-  cluster::AsioTransport transport(io, {config.cluster, config.id}, log, guards->credentials());
-  for (const auto& [node, address] : *peers)
-    if (const auto at = read_address(address)) transport.know(node, *at);
-  if (const auto listening = transport.listen(*listen); !listening.has_value())
-    return complain(exit_port, listening.error().what);
-  mvcc::SystemTimeOfDay clock;
-  auto executor = std::make_unique<Executor>(driver);
-  auto syncs = std::make_unique<ThreadOffload>(*executor, 0);
-  auto flushes = std::make_unique<ThreadOffload>(*executor, 0);
-  seeing::MeasuredOffload measured_syncs(*syncs), measured_flushes(*flushes);
-  const bool has_slow_disk = options.drill == Drill::disk;
-  DelayedOffload disk(measured_syncs, std::chrono::milliseconds(has_slow_disk ? 200 : 0));
-  Measures measures(options.id, std::chrono::milliseconds(options.slow_ms), log, measured_syncs,
-                    measured_flushes);
-  auto started = cluster::Node::start(
-      config, {config.id, driver, clock, transport, *files, disk, measured_flushes}, *executor,
-      *sqlite.value());
-  if (!started.has_value()) return complain(exit_code_of(started.error()), started.error().what);
-  cluster::Node& node = *started.value();
-  Front front(io, *executor, node, measures, *flushes);
-  // Threads first, then tasks, and last what the tasks still refer to.
-  const auto stop = [&] {
-    syncs.reset();
-    flushes.reset();
-    executor.reset();
-  };
-  front.guard(guards.value(), log);
-  front.admit(access::clients_max(10'000));
-  const auto addresses = front.listen(*redis, *http);
-  if (!addresses.has_value()) {
-    stop();
-    return complain(exit_port, addresses.error());
-  }
-  log("node " + std::to_string(options.id) + " is up: " + addresses.value());
-
-  executor->spawn(measures.watch_loop()).detach();
-  executor->spawn(watch_members(node, log)).detach();
-  executor->spawn(run_drill(options.drill)).detach();
-  Ending ending(io, node);
-  executor->block_on(end_in_order(ending, node, front));
-  stop();
-  if (!node.failure()) return exit_done;
-  return complain(exit_code_of(*node.failure()),
-                  node.failure()->what + advice_for(*node.failure()));
+  return serve_and_repair(
+      {options, config, *peers, ports[0], ports[1], ports[2], guards.value(), *files, log});
 }
 
 }  // namespace patina::app

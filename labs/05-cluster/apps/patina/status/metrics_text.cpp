@@ -107,6 +107,10 @@ std::string metrics_text(const cluster::NodeStatus& status, std::size_t silent, 
   add_number(metrics, silent, "patina_silent_nodes", "Peers that are unreachable");
   add_number(metrics, status.log_segments, "patina_log_segments", "Segment files of the WAL");
   add_number(metrics, status.rows_in_memory, "patina_rows_in_memory", "Rows not yet flushed");
+  add_number(metrics, status.backlog_bytes, "patina_backlog_bytes", "Bytes not yet flushed");
+  add_number(metrics, status.repairing, "patina_repairing_groups", "Raft groups not yet here");
+  add_number(metrics, milliseconds_of(status.safepoint) / 1000, "patina_safepoint_seconds",
+             "Unix time before which old versions are collected");
   add_process(metrics);
   return std::move(metrics).take();
 }

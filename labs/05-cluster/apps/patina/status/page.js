@@ -118,6 +118,10 @@ async function look() {
     document.title = find('name').textContent = `Patina node ${status.node}`;
     const silent = status.silent.map((node) => `node ${node} is unreachable`).join(', ');
     showState(silent || 'All nodes are reachable.', silent !== '');
+    const repairs = status.repairing > 0 ? ` Repairing ${status.repairing} Raft groups.` : '';
+    find('safepoint').textContent = (status.safepoint_ms > 0
+      ? `Safepoint: ${new Date(status.safepoint_ms).toLocaleString()}. Older versions are collected.`
+      : 'No safepoint yet: every version is kept.') + repairs;
     showRegions(status.node, regions.regions);
     showSlow(status);
     if (before) showRates(status, before.status, (at - before.at) / 1000);

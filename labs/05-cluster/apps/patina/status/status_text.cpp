@@ -4,6 +4,7 @@
 #include "status_text.hpp"
 
 #include <patina/shell/words.hpp>
+#include <server/observability/log_line.hpp>
 
 #include <algorithm>
 #include <cstdlib>
@@ -70,6 +71,11 @@ std::string status_text(const cluster::NodeStatus& status,
     text += cell(to_string(route.region.group), 6) + cell(keys_text(route.region.keys), 28) +
             "no replica here: ask another node\n";
   }
+  if (status.repairing > 0)
+    text += "repairing: " + std::to_string(status.repairing) +
+            " Raft groups still have to reach this node\n";
+  if (status.safepoint != mvcc::Timestamp{})
+    text += "safepoint: " + seeing::time_text(milliseconds_of(status.safepoint)) + "\n";
   if (std::abs(status.clock_ahead_ms) > 1000)
     text += "this node's clock is " + std::to_string(std::abs(status.clock_ahead_ms) / 1000) +
             " s " + (status.clock_ahead_ms > 0 ? "ahead of" : "behind") +
