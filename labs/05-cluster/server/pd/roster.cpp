@@ -96,8 +96,9 @@ std::string Roster::objection(const JoinNode& request) const {
                         known->state == NodeRecord::State::active;
   if (is_retry) return {};
   if (known != nullptr || std::count(founders.begin(), founders.end(), request.node.id) > 0)
-    return "the cluster has had a node " + id + ", and an id is never used twice: take an empty " +
-           "folder and another --id. If node " + id + " is gone for good, run: patina remove " + id;
+    return "the cluster has had a node " + id + ", and an id is never used twice. Use --join " +
+           "with an empty folder and another --id. If node " + id +
+           " is gone for good, run: patina remove " + id;
   for (const NodeId node : founders)
     if (find(node) == nullptr && std::count(request.known.begin(), request.known.end(), node) == 0)
       return "--peers lacks node " + raft::to_string(node) + ": name all nodes of the cluster";
