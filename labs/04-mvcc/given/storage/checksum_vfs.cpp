@@ -38,7 +38,9 @@ class ChecksumVfs::ShimFile final : public sqlite3_file {
 
   std::span<char, page_bytes> page() { return std::span(frame_).last<page_bytes>(); }
   int read_below(void* to, int size, Offset offset) {
-    return below()->pMethods->xRead(below(), to, size, offset);
+    const int code = below()->pMethods->xRead(below(), to, size, offset);
+    // SQLite would report EIO as a corrupt file. The next read may succeed, so it is no damage.
+    return code == SQLITE_IOERR_CORRUPTFS ? SQLITE_IOERR_READ : code;
   }
   int write_below(const void* from, int size, Offset offset) {
     return below()->pMethods->xWrite(below(), from, size, offset);
