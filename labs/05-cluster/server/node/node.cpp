@@ -208,9 +208,9 @@ struct Node::Parts final : GroupsPort {
   GcWorker gc_worker{context, map_server.door()};
   Scheduler scheduler{context, map_server.door(), transport, roster};
   RegionHeartbeats heartbeats{context, replicas, membership, splitter};
-  RpcDispatcher dispatcher{
-      context,
-      {replicas, splitter, receiver, membership, heartbeats, scheduler, map_server, gate, roster}};
+  RpcDispatcher::Handlers handlers{replicas,  splitter,   receiver, membership, heartbeats,
+                                   scheduler, map_server, gate,     roster};
+  RpcDispatcher dispatcher{context, handlers};
 
   std::uint64_t backlogged_ticks = 0;
   std::optional<NodeError> failure;

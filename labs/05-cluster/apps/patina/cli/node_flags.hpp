@@ -32,6 +32,18 @@ inline void add_guards(CLI::App& verb, GuardOptions& options, const std::string&
       ->envname("PATINA_PASSWORD_FILE");
 }
 
+inline void add_limits(CLI::App& node, NodeOptions& options) {
+  node.add_option("--keep-versions", options.keep_versions_s,
+                   "garbage collection keeps old versions for so many seconds")
+      ->check(CLI::Range(1, 1'000'000'000))
+      ->capture_default_str()
+      ->envname("PATINA_KEEP_VERSIONS");
+  node.add_option("--memory", options.memory_mib, "the node's memory budget in MiB")
+      ->check(CLI::Range(256, 1 << 20))
+      ->capture_default_str()
+      ->envname("PATINA_MEMORY");
+}
+
 inline void add_node(CLI::App& app, NodeOptions& options) {
   CLI::App* const node = app.add_subcommand("node", "Run one node of a cluster, until SIGTERM");
   node->add_option("--id", options.id, "this node's number, from 1")
@@ -50,15 +62,7 @@ inline void add_node(CLI::App& app, NodeOptions& options) {
   node->add_flag("--join", options.joins,
                  "join a running cluster, with an empty folder and an id that it has never had")
       ->envname("PATINA_JOIN");
-  node->add_option("--keep-versions", options.keep_versions_s,
-                   "garbage collection keeps old versions for so many seconds")
-      ->check(CLI::Range(1, 1'000'000'000))
-      ->capture_default_str()
-      ->envname("PATINA_KEEP_VERSIONS");
-  node->add_option("--memory", options.memory_mib, "the node's memory budget in MiB")
-      ->check(CLI::Range(256, 1 << 20))
-      ->capture_default_str()
-      ->envname("PATINA_MEMORY");
+  add_limits(*node, options);
   node->add_option("--listen", options.listen, "where other nodes reach it; default: as in --peers")
       ->envname("PATINA_LISTEN");
   node->add_option("--redis", options.redis, "where clients reach it")

@@ -47,7 +47,8 @@ class Commands final : public resp::ClusterCommands {
   }
 
   Task<std::string> remove_node(std::uint64_t id) override {
-    const auto is_removed = co_await node_.remove(cluster::NodeId{id});
+    const cluster::NodeId node{id};
+    const auto is_removed = co_await node_.remove(node);
     if (!is_removed.has_value())
       co_return resp::error((is_removed.error().is_final ? "ERR " : "UNREACHABLE ") +
                             is_removed.error().why);
