@@ -23,7 +23,7 @@ class ChecksumVfs::ShimFile final : public sqlite3_file {
   static constexpr int header_size = frame_header_bytes;
   static constexpr int file_header_size = 100;
   static constexpr int reserved_bytes_offset = 20;
-  static constexpr int second_salt_offset = 20;
+  static constexpr int salts_offset = 16;
 
   // The number of the WAL frame that begins at `offset`, from 1; 0: none begins there.
   static std::uint32_t frame_at(Offset offset) {
@@ -78,20 +78,20 @@ class ChecksumVfs::ShimFile final : public sqlite3_file {
   }
 
   int read_salt() {
-    char bytes[4];
-    const int code = read_below(bytes, sizeof bytes, second_salt_offset);
-    if (code == SQLITE_OK) salt_ = big_endian_at(bytes);
+    char bytes[8];
+    const int code = read_below(bytes, sizeof bytes, salts_offset);
+    if (code == SQLITE_OK) salt_ = salt_at(bytes);
     return code == SQLITE_IOERR_SHORT_READ ? SQLITE_OK : code;
   }
 
   // SQLite's own checksum cannot see a stamp, so recovery would keep a frame of which a crash has
   // torn off only that. Such a frame is handed over with a wrong checksum, and ends the WAL.
   int read_for_recovery(char* to, Offset offset) {
-    constexpr int salt_offset = 12;
+    constexpr int frame_salts_offset = 8;
     constexpr int checksum_offset = 16;
     const int code = read_below(to, frame_bytes, offset);
     const PageBytes read(to + header_size, page_bytes);
-    const std::uint32_t position = big_endian_at(to + salt_offset) + frame_at(offset);
+    const std::uint32_t position = salt_at(to + frame_salts_offset) + frame_at(offset);
     if (stamp_of(read).origin.position != position || !is_intact(read, big_endian_at(to)))
       to[checksum_offset] = static_cast<char>(~to[checksum_offset]);
     return code;
@@ -116,7 +116,7 @@ class ChecksumVfs::ShimFile final : public sqlite3_file {
   int write_wal(const void* from, int size, Offset offset) {
     const char* const bytes = static_cast<const char*>(from);
     if (offset == 0 && size == wal_header_bytes) {
-      salt_ = big_endian_at(bytes + second_salt_offset);
+      salt_ = salt_at(bytes + salts_offset);
       announced_frame_ = committed_frames_ = synced_frames_ = 0;
     } else if (size == header_size && frame_at(offset) != 0) {
       announced_frame_ = frame_at(offset);

@@ -91,6 +91,10 @@ WalSum add_to_wal_sum(WalSum sum, std::string_view bytes) {
   return sum;
 }
 
+std::uint32_t salt_at(const char* bytes) {
+  return big_endian_at(bytes) * 0x9e3779b1U + big_endian_at(bytes + 4);
+}
+
 std::uint32_t big_endian_at(const char* bytes) {
   return __builtin_bswap32(detail::crc32c_word(bytes));
 }

@@ -74,7 +74,7 @@ class WalAudit {
       return std::nullopt;
     const WalSum stored{big_endian_at(&header[24]), big_endian_at(&header[28])};
     if (add_to_wal_sum({}, {header.data(), 24}) != stored) return std::nullopt;
-    return big_endian_at(&header[20]);
+    return salt_at(&header[16]);
   }
 
   // Frames with another salt are left from before the WAL was restarted.

@@ -15,11 +15,10 @@ using namespace patina::storage;
 using testkit::storage::Keep;
 using testkit::storage::TrialDisk;
 
-// One run of a process on the disk. The seed makes the WAL's salts, which must not repeat.
+// One run of a process on the disk. Each run draws the same random numbers for the WAL's salts.
 struct Process {
-  explicit Process(TrialDisk& disk, std::uint64_t stop = 0, SqliteOptions options = {},
-                   std::uint64_t seed = 0)
-      : vfs(disk.start(), {.seed = seed, .unix_milliseconds = {}}) {
+  explicit Process(TrialDisk& disk, std::uint64_t stop = 0, SqliteOptions options = {})
+      : vfs(disk.start()) {
     if (stop > 0) disk.stop_at(stop);
     options.vfs = &vfs;
     auto opened = SqliteEngine::open("db", options);
@@ -101,7 +100,7 @@ TEST_CASE("Repeated power cuts are never reported as damage", "[engine]") {
     const SqliteOptions options{.is_synced = seed % 2 == 0, .checkpoint_pages = 10};
     TrialDisk disk;
     for (int crash = 0; crash < 12; ++crash) {
-      Process process(disk, 0, options, random.next());
+      Process process(disk, 0, options);
       process.rows();
       CAPTURE(seed, crash);
       REQUIRE(process.error() == "");

@@ -36,7 +36,7 @@ using PageBytes = std::span<const char, page_bytes>;
 
 // The WAL frame in which a page was written. A checkpoint copies it into the database file.
 struct PageOrigin {
-  std::uint32_t position = 0;       // the frame's number, from 1, plus the WAL's second salt
+  std::uint32_t position = 0;       // the frame's number, from 1, plus the WAL's salt_at()
   std::uint32_t synced_frames = 0;  // how many frames were committed and durable by then
   friend bool operator==(const PageOrigin&, const PageOrigin&) = default;
 };
@@ -58,6 +58,10 @@ bool is_edited_by_other(PageBytes first_page);
 
 // REQUIRES: the size of `bytes` is a multiple of 8.
 WalSum add_to_wal_sum(WalSum sum, std::string_view bytes);
+
+// The two salts of a header in the WAL, as one word. The first counts the WAL's restarts, so the
+// word changes even where a simulated process draws the same second salt after each crash.
+std::uint32_t salt_at(const char* bytes);
 
 // Four bytes as SQLite's headers hold them.
 std::uint32_t big_endian_at(const char* bytes);

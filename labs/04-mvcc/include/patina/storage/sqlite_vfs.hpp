@@ -38,7 +38,7 @@
 namespace patina::storage {
 
 struct SqliteVfsOptions {
-  std::uint64_t seed = 1;  // draw one for each restart: wal_audit.hpp needs salts that differ
+  std::uint64_t seed = 1;
   std::function<std::int64_t()> unix_milliseconds;  // without one it is always 1970
 };
 
