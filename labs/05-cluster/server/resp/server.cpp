@@ -7,6 +7,8 @@
 #include <patina/async/patience.hpp>
 #include <server/resp/line.hpp>
 
+#include <fcntl.h>
+
 namespace patina::resp {
 
 struct Server::Connection {
@@ -29,15 +31,21 @@ Server::Server(asio::io_context& io, Executor& executor, mvcc::Service& service,
                ClusterCommands& cluster)
     : acceptor_(io), executor_(executor), service_(service), cluster_(cluster) {}
 
-Result<Server::Endpoint, std::string> Server::listen(const Endpoint& at) {
+Result<Server::Endpoint, std::string> Server::listen(const Endpoint& at, int listening) {
   const std::string why = access::objection(access::Port::clients, at, guards_->kinds());
   if (!why.empty()) return unexpected(why);
-  if (const asio::error_code error = access::open_port(acceptor_, at))
-    return unexpected(access::why_not_open(error, at, "--redis"));
+  asio::error_code error;
+  if (listening >= 0)
+    acceptor_.assign(at.protocol(), listening, error);
+  else
+    error = access::open_port(acceptor_, at);
+  if (error) return unexpected(access::why_not_open(error, at, "--redis"));
   const auto welcome = [this](Socket socket) { return serve(std::move(socket)); };
   executor_.spawn(access::accept_all(acceptor_, executor_, welcome)).detach();
   return acceptor_.local_endpoint();
 }
+
+int Server::share_port() { return ::fcntl(acceptor_.native_handle(), F_DUPFD_CLOEXEC, 0); }
 
 void Server::close() {
   is_closing_ = true;

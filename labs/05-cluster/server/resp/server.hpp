@@ -9,6 +9,8 @@
 //   server.close()               no new clients; those that are there end after their next reply
 //   server.clients()             how many there are
 //   server.on_served(function)   calls it after each command, with what served.hpp says
+//   server.share_port()          a descriptor of the port, for listen(endpoint, descriptor) of the
+//                                next Server. Clients that connect meanwhile wait for that one
 //   server.guard(guards, log)    before listen: who is served. The log hears why others are not
 //   server.admit(count)          before listen: so many clients at once, and no more (10,000)
 //   server.limit_memory(bytes)   for all clients' commands, transactions and replies (32 MiB)
@@ -59,7 +61,8 @@ class Server {
   Server(const Server&) = delete;
   Server& operator=(const Server&) = delete;
 
-  Result<Endpoint, std::string> listen(const Endpoint& at);
+  Result<Endpoint, std::string> listen(const Endpoint& at, int listening = -1);
+  int share_port();
 
   void close();
   void guard(const access::Guards& guards, std::function<void(const std::string&)> log);

@@ -98,14 +98,17 @@ class Front {
     clients_.admit(clients);
     clients_.limit_memory(bytes);
   }
-  Result<std::string, std::string> listen(const Endpoint& redis, const Endpoint& http) {
-    const auto clients_at = clients_.listen(redis);
+  Result<std::string, std::string> listen(const Endpoint& redis, const Endpoint& http,
+                                          int kept_port) {
+    const auto clients_at = clients_.listen(redis, kept_port);
     if (!clients_at.has_value()) return unexpected(clients_at.error());
     const auto pages_at = pages_.listen(http);
     if (!pages_at.has_value()) return unexpected(pages_at.error());
     return "redis-cli -p " + std::to_string(clients_at.value().port()) +
            ", http://127.0.0.1:" + std::to_string(pages_at.value().port());
   }
+
+  int share_port() { return clients_.share_port(); }  // as resp::Server says
 
   void close() {
     clients_.close();

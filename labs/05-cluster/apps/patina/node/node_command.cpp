@@ -53,8 +53,10 @@ class Ending {
   cluster::Signal work_;
 };
 
-Task<void> end_in_order(Ending& ending, cluster::Node& node, Front& front) {
+Task<void> end_in_order(Ending& ending, cluster::Node& node, Front& front, int& kept_port) {
   co_await ending.wait();
+  if (node.failure() && node.failure()->kind == cluster::NodeError::Kind::damaged_rows)
+    kept_port = front.share_port();
   front.close();
   if (!node.failure()) co_await node.hand_over();
 }
@@ -119,6 +121,7 @@ struct Setup {
   const access::Guards& guards;
   storage::Directory& files;
   const Log& log;
+  int& kept_port;  // the clients' port stays open between two boots; -1: it is not
 };
 
 using Outcome = Result<int, cluster::NodeError>;  // an exit code, or why the node has stopped
@@ -172,7 +175,7 @@ Outcome serve(const Setup& setup, cluster::NodeConfig config, storage::SqliteEng
   };
   front.guard(setup.guards, log);
   front.admit(access::clients_max(10'000), share_of(options, 32 << 20));
-  const auto addresses = front.listen(setup.redis, setup.http);
+  const auto addresses = front.listen(setup.redis, setup.http, std::exchange(setup.kept_port, -1));
   if (!addresses.has_value()) {
     stop();
     return complain(exit_port, addresses.error());
@@ -184,7 +187,7 @@ Outcome serve(const Setup& setup, cluster::NodeConfig config, storage::SqliteEng
   executor->spawn(tell_of_joining(node, log)).detach();
   executor->spawn(run_drill(options.drill)).detach();
   Ending ending(io, node);
-  executor->block_on(end_in_order(ending, node, front));
+  executor->block_on(end_in_order(ending, node, front, setup.kept_port));
   stop();
   if (node.failure()) return unexpected(*node.failure());
   return exit_done;
@@ -240,8 +243,9 @@ int run_node(const NodeOptions& options) {
     return complain(exit_data, "cannot open the data folder " + options.data +
                                    ": make it first, or let --data name another one");
   const Log log(options.is_log_json);
-  return serve_and_repair(
-      {options, config, *peers, ports[0], ports[1], ports[2], guards.value(), *files, log});
+  int kept_port = -1;
+  return serve_and_repair({options, config, *peers, ports[0], ports[1], ports[2], guards.value(),
+                           *files, log, kept_port});
 }
 
 }  // namespace patina::app
