@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# Does each rule of replicas that move have a test that fails without it? Each patch in
+# Does each of the cluster's safety rules have a test that fails without it? Each patch in
 # grader/testkit/mutants/cluster takes a rule out of the server of lab 05, in its headers or its sources. Its
 # first line names the test that has to fail then. The patches are applied one by one to a copy of the course
 # under build/cluster_mutants, where only what they change is compiled again. 77 (skipped) without solutions.

@@ -1,0 +1,189 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// Disks that lie or stall, and nodes that come and go: one small story for each.
+#include <server/node/tests/mixed_clients.hpp>
+#include <server/wal/node_log.hpp>
+#include <testkit/storage/trial_disk.hpp>
+
+#include <testkit/catch.hpp>
+
+namespace testkit::cluster {
+
+namespace {
+
+constexpr NodeId node_one{1}, node_two{2}, node_three{3};
+
+void write_through(FaultyCluster& cluster, NodeId id, int times = 1) {
+  for (int i = 0; i < times; ++i)
+    cluster.finish(id, [&](Host& host) { return write_everything(cluster, host); });
+}
+
+// Node 3 misses a commit, node 1 goes down, and node 2 comes back with `copy`. If 2 and 3 elected a
+// leader, the commit would be lost.
+void meet_stale_peer(FaultyCluster& cluster, const FolderCopy& copy) {
+  cluster.world().isolate(actor(node_three));
+  write_through(cluster, node_one);
+  cluster.world().crash(actor(node_one));
+  cluster.machine(node_two).may_be_refused = true;
+  cluster.restart(node_two, [&](Directory& files) { restore_folder(files, copy); });
+  cluster.world().heal();
+  cluster.run_for(4s);
+  check(cluster.machine(node_two).is_refused, "the stale peer refuses the node");
+  cluster.restart(node_one);
+  check_recovery(cluster);
+}
+
+}  // namespace
+
+TEST_CASE("A wiped node and a stale peer elect no leader") {
+  sim::simulate([](sim::Run& run) {
+    FaultyCluster cluster(run);
+    cluster.settle();
+    meet_stale_peer(cluster, {});
+  });
+  CHECK(broken_rules() == 0);
+}
+
+TEST_CASE("A copy from an earlier boot and a stale peer elect no leader") {
+  sim::simulate([](sim::Run& run) {
+    FaultyCluster cluster(run);
+    cluster.settle();
+    const FolderCopy copy = copy_folder(cluster.host(node_two)->files());
+    cluster.restart(node_two);
+    cluster.settle();
+    cluster.run_for(1s);
+    meet_stale_peer(cluster, copy);
+  });
+  CHECK(broken_rules() == 0);
+}
+
+TEST_CASE("A copy from the same boot is refused, and stays refused") {
+  sim::simulate([](sim::Run& run) {
+    FaultyCluster cluster(run);
+    cluster.replaces_refused = false;
+    cluster.settle();
+    const FolderCopy copy = copy_folder(cluster.host(node_two)->files());
+    write_through(cluster, node_one);
+    cluster.settle();
+    cluster.machine(node_two).may_be_refused = true;
+    cluster.restart(node_two, [&](Directory& files) { restore_folder(files, copy); });
+    cluster.run_until(
+        "the node is refused", [&] { return cluster.refusals == 1; }, 5s);
+    run.world().isolate(actor(node_two));
+    cluster.restart(node_two);
+    check(cluster.node(node_two) == nullptr, "it does not start, even without a witness");
+  });
+  CHECK(broken_rules() == 0);
+}
+
+TEST_CASE("Lost rows are repaired from the other replicas") {
+  sim::simulate([](sim::Run& run) {
+    FaultyCluster cluster(run);
+    cluster.settle();
+    cluster.split("h");
+    write_through(cluster, node_one, 3);
+    cluster.restart(node_two, [](Directory& files) {
+      FolderCopy rest = copy_folder(files);
+      std::erase_if(rest, [](const auto& file) { return file.first.starts_with("rows.db"); });
+      restore_folder(files, rest);
+    });
+    check_recovery(cluster);
+  });
+  CHECK(broken_rules() == 0);
+}
+
+TEST_CASE("Damaged rows are repaired from the other replicas") {
+  sim::simulate([](sim::Run& run) {
+    FaultyCluster cluster(run);
+    cluster.settle();
+    cluster.split("h");
+    write_through(cluster, node_one, 5);
+    cluster.machine(node_two).has_flipped_rows = true;
+    patina::base::Random random = run.world().stream("flips");
+    cluster.restart(node_two, [&](Directory& files) {
+      for (int i = 0; i < 100; ++i) flip_bit(files, "rows.db", random.next());
+    });
+    check_recovery(cluster);
+    check(cluster.repairs == 1, "the node finds the damage, once");
+  });
+  CHECK(broken_rules() == 0);
+}
+
+TEST_CASE("A snapshot whose install outlasts its RPC still takes effect") {
+  // A snapshot is one page here, so the first or the second background job is its install.
+  const auto one_page = [](NodeConfig& config) {
+    config.rpc.batch_rows = 2048;
+    config.memory.log_bytes = 0;
+    config.flush_rows = 1;
+  };
+  for (const std::uint64_t skips : {0, 1})
+    sim::simulate([&](sim::Run& run) {
+      FaultyCluster cluster(run, 3, one_page);
+      cluster.settle();
+      run.world().isolate(actor(node_three));
+      cluster.finish(node_one, [&](Host& host) { return append_a_little(cluster, host); });
+      cluster.run_for(2s);
+      cluster.machine(node_three).background_stall = Stall{skips, 4s};
+      run.world().heal();
+      cluster.run_for(5s);
+      check_recovery(cluster);
+    });
+  CHECK(broken_rules() == 0);
+}
+
+TEST_CASE("A node whose flushes stall takes in a bounded backlog") {
+  sim::simulate([](sim::Run& run) {
+    FaultyCluster cluster(run);
+    cluster.settle();
+    cluster.machine(node_two).background_stall = Stall{0, 30s};
+    write_through(cluster, node_one, 10);
+    check_recovery(cluster);
+  });
+  CHECK(broken_rules() == 0);
+}
+
+TEST_CASE("A first node that is stopped before it has met its peers starts again") {
+  sim::simulate([](sim::Run& run) {
+    FaultyCluster cluster(run, 3, {}, 1);
+    cluster.run_for(2s);
+    cluster.restart(node_one);
+    cluster.run_for(1s);
+    cluster.restart(node_two);
+    cluster.restart(node_three);
+    check_recovery(cluster);
+  });
+  CHECK(broken_rules() == 0);
+}
+
+TEST_CASE("New nodes join and all founders are removed, and the data stays") {
+  sim::simulate([](sim::Run& run) {
+    FaultyCluster cluster(run);
+    cluster.settle();
+    cluster.split("h");
+    for (const NodeId founder : {node_one, node_two, node_three}) {
+      write_through(cluster, founder);
+      cluster.join();
+      cluster.retire(founder);
+      cluster.settle();
+      cluster.run_until("the removed node stops", [&] { return cluster.node(founder) == nullptr; });
+    }
+    check_recovery(cluster);
+  });
+  CHECK(broken_rules() == 0);
+}
+
+TEST_CASE("After a failed sync of the log, every later one fails") {
+  storage::TrialDisk disk;
+  const auto log = patina::cluster::NodeLog::open(disk.start(), [](auto, const auto&) {});
+  REQUIRE(log.has_value());
+  patina::cluster::LogSync first = log.value()->begin_sync();
+  patina::cluster::LogSync second = log.value()->begin_sync();
+  disk.fail_at(1, patina::storage::Errno::io);
+  first.run();
+  second.run();
+  CHECK(!first.is_done());
+  CHECK(!second.is_done());
+}
+
+}  // namespace testkit::cluster

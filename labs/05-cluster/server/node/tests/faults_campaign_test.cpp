@@ -1,0 +1,226 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// The whole cluster under faults of disks, clocks and membership, with data at the size limits. A
+// run has rounds. Each plays one such fault, then the Nemesis, and waits until the cluster is whole
+// again. So one disk lies at a time, and two other nodes hold the data.
+//
+// PATINA_WORLDS sets the number of seeds.
+#include <patina/raft/store_files.hpp>
+#include <server/node/tests/mixed_clients.hpp>
+#include <server/pd/replica_planner.hpp>
+
+#include <testkit/catch.hpp>
+
+#include <cstdlib>
+#include <deque>
+#include <iostream>
+
+namespace testkit::cluster {
+
+namespace {
+
+using Tally = std::map<std::string, std::uint64_t>;
+
+// All nodes of a run draw the same.
+void draw_options(sim::Run& run, NodeConfig& config) {
+  patina::base::Random random = run.world().stream("options");
+  if (random.chance(1, 4)) config.region_bytes = 24 << 10;
+  if (random.chance(1, 4)) config.reads_from = config.id;
+  config.has_leases = random.chance(1, 4);
+  if (random.chance(1, 4)) config.planner = patina::cluster::replica_planner();
+  config.limits.dead_after = 10s;
+}
+
+class FaultRounds {
+ public:
+  FaultRounds(sim::Run& run, Tally& tally)
+      : run_(run),
+        tally_(tally),
+        cluster_(run, 3, [&run](NodeConfig& config) { draw_options(run, config); }) {}
+
+  void play() {
+    patina::base::Random random = run_.world().stream("rounds");
+    cluster_.settle();
+    if (random.chance(2, 3)) cluster_.split("c");
+    if (random.chance(1, 3)) cluster_.split("h");
+    cluster_.client = [this](Host& host) { return mixed_client(cluster_, host); };
+    cluster_.run_for(1s);
+    for (std::uint64_t round = 1; round <= 2; ++round) play_round(round);
+    check_recovery(cluster_);
+    tally_["commits"] += cluster_.notes.committed;
+    tally_["nodes refused and replaced"] += cluster_.refusals;
+    tally_["repairs of rows"] += cluster_.repairs;
+  }
+
+ private:
+  // Each returns false if it found nothing to do.
+  using Fault = bool (FaultRounds::*)();
+
+  void play_round(std::uint64_t round) {
+    static constexpr std::pair<const char*, Fault> faults[] = {
+        {"wiped disk", &FaultRounds::wipe},
+        {"rolled back disk", &FaultRounds::roll_back},
+        {"flipped bit in the log", &FaultRounds::flip_log},
+        {"flipped bit in the rows", &FaultRounds::flip_rows},
+        {"stalled disk", &FaultRounds::stall},
+        {"stalled disk of a lagging node", &FaultRounds::stall_lagging},
+        {"clock a day ahead", &FaultRounds::set_clock_ahead},
+        {"join", &FaultRounds::grow},
+        {"join and removal", &FaultRounds::replace}};
+    random_ = run_.world().stream("round/" + std::to_string(round));
+    cluster_.settle();
+    const auto& [name, fault] = faults[random_.below(std::size(faults))];
+    const std::vector<NodeId> members = cluster_.members();
+    victim_ = members[random_.below(members.size())];
+    if (run_.world().takes("fault", round) && (this->*fault)()) {
+      run_.tell("round " + std::to_string(round), name + (" at node " + to_string(victim_)));
+      ++tally_[name];
+    }
+    play_nemesis(round);
+    Machine& machine = cluster_.machine(victim_);
+    if (std::exchange(machine.is_day_ahead, false)) cluster_.restart(victim_);
+    if (std::exchange(must_be_refused_, false))
+      cluster_.run_until("the node is refused", [&] { return machine.is_refused; });
+    cluster_.settle();
+  }
+
+  void play_nemesis(std::uint64_t round) {
+    sim::SwarmLimits limits;
+    limits.safety = 3s;
+    limits.pace = 400ms;
+    limits.down_max = 2;
+    const sim::Swarm swarm = sim::draw_swarm(run_.seed() + round, limits);
+    for (const auto& [name, value] : swarm.drawn)
+      run_.tell(name + " " + std::to_string(round), value);
+    sim::Actors actors;
+    for (const NodeId id : cluster_.members()) actors.push_back(actor(id));
+    sim::Nemesis& nemesis = nemeses_.emplace_back(run_.world(), swarm, actors);
+    cluster_.calm_since.reset();
+    nemesis.begin();
+    tally_["acts planned by the Nemesis"] += nemesis.acts();
+    cluster_.run_for(limits.safety + 100ms);
+    cluster_.calm_since = run_.world().now();
+  }
+
+  void tamper(std::function<void(Directory&)> change) {
+    cluster_.machine(victim_).may_be_refused = true;
+    cluster_.restart(victim_, std::move(change));
+  }
+
+  bool wipe() {
+    tamper([](Directory& files) { restore_folder(files, {}); });
+    return must_be_refused_ = true;
+  }
+
+  // Is there a leader that has had an acknowledgment from the victim beyond that state?
+  bool has_witness(const patina::cluster::NodeStatus& copied) const {
+    for (const NodeId id : cluster_.members()) {
+      if (id == victim_ || cluster_.node(id) == nullptr) continue;
+      for (const auto& group : cluster_.node(id)->status().groups)
+        for (const auto& old : copied.groups)
+          for (const auto& peer : group.raft.peers)
+            if (old.group == group.group && peer.id == victim_ &&
+                peer.match_index > old.raft.last.index)
+              return true;
+    }
+    return false;
+  }
+
+  // The witness stays reachable for two election timeouts, as the stated limit demands.
+  bool roll_back() {
+    const FolderCopy copy = copy_folder(cluster_.host(victim_)->files());
+    const patina::cluster::NodeStatus copied = cluster_.node(victim_)->status();
+    if (random_.chance(1, 2)) cluster_.restart(victim_);
+    cluster_.run_for(1500ms);
+    if (!has_witness(copied)) return false;
+    tamper([copy](Directory& files) { restore_folder(files, copy); });
+    cluster_.run_for(1s);
+    return must_be_refused_ = true;
+  }
+
+  // A flip in the last record looks like a torn write, and so like a rollback.
+  bool flip_log() {
+    bool has_flipped = false;
+    tamper([&](Directory& files) {
+      const std::vector<std::uint64_t> segments = patina::raft::StoreFiles(files).segments();
+      const std::uint64_t segment = segments[random_.below(segments.size())];
+      has_flipped = flip_bit(files, patina::raft::segment_name(segment), random_.next());
+    });
+    cluster_.run_for(1s);
+    return has_flipped;
+  }
+
+  bool flip_rows() {
+    bool has_flipped = false;
+    const std::string name = random_.chance(1, 3) ? "rows.db-wal" : "rows.db";
+    cluster_.machine(victim_).has_flipped_rows = true;
+    cluster_.restart(
+        victim_, [&](Directory& files) { has_flipped = flip_bit(files, name, random_.next()); });
+    return has_flipped;
+  }
+
+  bool stall() {
+    Machine& machine = cluster_.machine(victim_);
+    const std::uint64_t which = random_.below(3);
+    const Stall stall{0, std::chrono::milliseconds(random_.between(2000, 10'000))};
+    if (which != 0) machine.log_stall = stall;
+    if (which != 1) machine.background_stall = stall;
+    cluster_.run_for(stall.length - 2s);
+    return true;
+  }
+
+  // Its next background jobs are those of a snapshot.
+  bool stall_lagging() {
+    cluster_.calm_since.reset();
+    run_.world().isolate(actor(victim_));
+    cluster_.run_for(3s);
+    run_.world().heal();
+    cluster_.machine(victim_).background_stall = Stall{random_.below(12), 2s};
+    cluster_.run_for(1s);
+    return true;
+  }
+
+  bool set_clock_ahead() {
+    if (random_.chance(1, 2)) victim_ = cluster_.leader(patina::cluster::map_group);
+    cluster_.machine(victim_).is_day_ahead = true;
+    cluster_.restart(victim_);
+    return true;
+  }
+
+  // A planner would leave a fourth node without some regions, which the checks do not expect.
+  bool grow() {
+    if (cluster_.node(victim_)->config().planner) return false;
+    victim_ = cluster_.join();
+    return true;
+  }
+
+  bool replace() {
+    cluster_.join();
+    cluster_.retire(victim_);
+    return true;
+  }
+
+  sim::Run& run_;
+  Tally& tally_;
+  FaultyCluster cluster_;
+  std::deque<sim::Nemesis> nemeses_;
+  patina::base::Random random_{0};
+  NodeId victim_;
+  bool must_be_refused_ = false;
+};
+
+}  // namespace
+
+TEST_CASE("The cluster loses nothing and stays up") {
+  const char* const worlds = std::getenv("PATINA_WORLDS");  // NOLINT(concurrency-mt-unsafe)
+  Tally tally;
+  const sim::Result result = sim::simulate(sim::seeds(worlds != nullptr ? std::stoull(worlds) : 20),
+                                           [&](sim::Run& run) { FaultRounds(run, tally).play(); });
+  CHECK(testkit::broken_rules() == 0);
+  if (worlds == nullptr || result.has_failed) return;
+  std::cout << result.runs << " seeds\n";
+  for (const auto& [name, count] : tally) std::cout << count << " " << name << "\n";
+}
+
+}  // namespace testkit::cluster

@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// FaultyCluster: whole nodes on faulty machines, with identities, garbage collection, and limits
+// of a few KiB. It also plays the operator, who restarts a node that has stopped, and replaces one
+// that is refused.
+//
+// Interface:
+//   cluster.run_for(time), run_until(what, is_so)   lets time pass, and checks the invariants
+//   cluster.settle()               until every member votes in every group and has caught up
+//   cluster.restart(id, change)    a crash; `change` gets the data folder before the next start
+//   cluster.join(), retire(id)     begin what `--join` and `patina remove` do
+//   cluster.finish(id, task)       runs a task in that node to its end
+//
+// Invariants, whose breach fails the run: no healthy node is refused or finds damage; frames and
+// backlogs stay within the bounds below; no client has set notes.broken.
+// Thread rule: one thread.
+#pragma once
+
+#include <server/node/tests/faulty_machine.hpp>
+#include <testkit/cluster/workload.hpp>
+
+#include <functional>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace testkit::cluster {
+
+// In the proportions of the real limits.
+inline constexpr std::size_t small_batch_bytes = 512;
+inline constexpr std::size_t small_value_bytes = 4 * small_batch_bytes;
+inline constexpr std::size_t small_message_bytes = 8 * small_batch_bytes;
+inline constexpr std::size_t small_backlog_bytes = 40 * small_batch_bytes;
+
+class FaultyCluster {
+ public:
+  using Tune = std::function<void(NodeConfig&)>;
+  using Client = std::function<Task<void>(Host&)>;
+
+  // Starts the first `started` founders; 0: all of them.
+  explicit FaultyCluster(sim::Run& run, std::uint64_t founders = 3, Tune tune = {},
+                         std::uint64_t started = 0);
+
+  sim::World& world() const { return notes.run.world(); }
+  Machine& machine(NodeId id) { return machines_.at(id); }
+  Host* host(NodeId id) const { return nodes_.find(id); }
+  patina::cluster::Node* node(NodeId id) const;         // null unless it runs
+  std::vector<NodeId> members() const;                  // neither refused nor leaving
+  NodeId leader(patina::cluster::GroupId group) const;  // REQUIRES: the cluster has settled
+  patina::mvcc::Timestamp safepoint() const;            // the latest that any node has
+
+  void run_for(sim::Duration time);
+  void run_until(const std::string& what, const std::function<bool()>& is_so,
+                 sim::Duration limit = 60s);
+  void settle();
+  void finish(NodeId id, const Client& task);
+  void split(const std::string& key);
+
+  NodeId join();
+  void retire(NodeId id) { machine(id).is_leaving = true; }
+  void restart(NodeId id, std::function<void(Directory&)> change = {});
+
+  Notes notes;
+  Client client;                           // each start of a node gets one
+  std::optional<sim::Time> calm_since{0};  // none while the Nemesis plays
+  bool replaces_refused = true;
+  std::uint64_t repairs = 0, refusals = 0;
+
+ private:
+  std::unique_ptr<Host> start(Surroundings& around, Executor& executor);
+  void tend(NodeId id);
+  void on_failure(NodeId id, const Host& failed);
+  void remove_leaving(NodeId through);
+  bool is_whole() const;
+  std::string describe() const;
+
+  const std::uint64_t founders_;
+  const Tune tune_;
+  std::map<NodeId, Machine> machines_;
+  Nodes<Host> nodes_;
+};
+
+}  // namespace testkit::cluster
