@@ -28,7 +28,7 @@ bool is_well_formed(GroupId group, const raft::Message& message) {
 }  // namespace
 
 void RaftTransport::send(std::vector<Outgoing> messages) {
-  static constexpr std::size_t batch_bytes_max = 2 << 20;  // then another batch begins
+  const std::size_t batch_bytes_max = 2 * context_.config.rpc.batch_bytes;  // then another begins
   std::map<NodeId, ByteWriter> batches;
   for (Outgoing& each : messages) {
     const NodeId to = each.message.to;
