@@ -76,6 +76,14 @@ std::vector<mvcc::Request> cut_into_batches(mvcc::Request& request, const RpcLim
   return {};
 }
 
+std::size_t prewrite_bytes(const mvcc::Request& request) {
+  std::size_t bytes = 0;
+  if (const auto* const prewrite = std::get_if<mvcc::Prewrite>(&request))
+    for (const mvcc::Mutation& each : prewrite->mutations)
+      bytes += write_cost(each.key.size(), each.value.size(), prewrite->primary.size());
+  return bytes;
+}
+
 bool lets_continue(const mvcc::Answer& answer) {
   if (const auto* const told = std::get_if<mvcc::Prewrite::Answer>(&answer))
     return told->blockers.empty() && !told->conflict && !told->committed;

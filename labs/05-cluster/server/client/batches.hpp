@@ -22,6 +22,7 @@
 namespace patina::cluster {
 
 std::vector<mvcc::Request> cut_into_batches(mvcc::Request& request, const RpcLimits& limits);
+std::size_t prewrite_bytes(const mvcc::Request& request);  // 0 for other requests
 bool lets_continue(const mvcc::Answer& answer);
 
 }  // namespace patina::cluster

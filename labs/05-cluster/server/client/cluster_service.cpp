@@ -50,7 +50,7 @@ Task<Result<mvcc::Answer, ClusterService::Lost>> ClusterService::call(mvcc::Requ
     if (entry != nullptr && entry->is_explicit) fresh = co_await timestamp();
   }
   if (!fresh.has_value()) co_return unexpected(std::move(fresh.error()));
-  auto work = batches.empty() ? ask_pieces(std::move(request), asker_.deadline(), fresh.value())
+  auto work = batches.empty() ? ask_batch(std::move(request), fresh.value())
                               : ask_batches(std::move(batches));
   Result<mvcc::Answer, Lost> answer = co_await std::move(work);
   note_outcome(start, answer);
@@ -66,11 +66,26 @@ void ClusterService::note_outcome(mvcc::Timestamp start, const Result<mvcc::Answ
   entry->is_error_final = answer.error().is_final;
 }
 
+Task<Result<mvcc::Answer, ClusterService::Lost>> ClusterService::ask_batch(mvcc::Request request,
+                                                                           mvcc::Timestamp fresh) {
+  if (prewrite_bytes(request) > limits_.batch_bytes / 16)
+    return ask_in_turn(std::move(request), fresh);
+  return ask_pieces(std::move(request), asker_.deadline(), fresh);
+}
+
+Task<Result<mvcc::Answer, ClusterService::Lost>> ClusterService::ask_in_turn(
+    mvcc::Request request, mvcc::Timestamp fresh) {
+  const SendWindow::Slot slot =
+      co_await window_.enter(prewrite_bytes(request), 4 * limits_.batch_bytes);
+  const Time deadline = asker_.deadline();
+  co_return co_await ask_pieces(std::move(request), deadline, fresh);
+}
+
 // One after the other, each with a deadline of its own, so that few bytes are in flight.
 Task<Result<mvcc::Answer, ClusterService::Lost>> ClusterService::ask_batches(
     std::vector<mvcc::Request> batches) {
   for (std::size_t i = 0;; ++i) {
-    auto work = ask_pieces(std::move(batches[i]), asker_.deadline(), mvcc::Timestamp{});
+    auto work = ask_batch(std::move(batches[i]), mvcc::Timestamp{});
     Result<mvcc::Answer, Lost> answer = co_await std::move(work);
     if (!answer.has_value() || !lets_continue(answer.value()) || i + 1 == batches.size())
       co_return answer;

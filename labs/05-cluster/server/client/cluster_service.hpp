@@ -27,6 +27,7 @@
 #include <server/client/asker.hpp>
 #include <server/client/open_transactions.hpp>
 #include <server/client/routing.hpp>
+#include <server/client/send_window.hpp>
 #include <server/client/size_limits.hpp>
 
 #include <algorithm>
@@ -65,7 +66,9 @@ class ClusterService final : public mvcc::Service {
  private:
   Task<void> fetch_timestamps();
   Task<Result<mvcc::Answer, Lost>> ask_batches(std::vector<mvcc::Request> batches);
-  // `fresh` is for AskRegion::fresh.
+  // `fresh` is for AskRegion::fresh. A large request first waits for its turn.
+  Task<Result<mvcc::Answer, Lost>> ask_batch(mvcc::Request request, mvcc::Timestamp fresh);
+  Task<Result<mvcc::Answer, Lost>> ask_in_turn(mvcc::Request request, mvcc::Timestamp fresh);
   Task<Result<mvcc::Answer, Lost>> ask_pieces(mvcc::Request request, Time deadline,
                                               mvcc::Timestamp fresh);
   Task<std::optional<Result<mvcc::Answer, Lost>>> ask_piece(RegionRequest piece, Time deadline,
@@ -90,6 +93,7 @@ class ClusterService final : public mvcc::Service {
   Asker asker_;
   OpenTransactions open_;
   RpcLimits limits_;
+  SendWindow window_;
   std::vector<OneshotSender<Result<mvcc::Timestamp, Lost>>> waiting_;
   bool is_fetching_ = false;
   NodeId reads_from_;  // no_node: leaders answer reads
