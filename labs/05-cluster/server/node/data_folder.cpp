@@ -50,8 +50,8 @@ Refusal check_owner(const NodeConfig& config, const DataFolder& data) {
   const std::string own = identity_of(config);
   for (const std::string& owner : {note_in(data.notes, "node"), state.owner})
     if (!owner.empty() && owner != own)
-      return NodeError{NodeError::Kind::foreign,
-                       "this data is of " + owner + ", and not of " + own};
+      return NodeError{NodeError::Kind::foreign, "this data is of " + owner + ", and not of " +
+                                                     own + ": give it an empty folder"};
   if (!state.refusal.empty()) return NodeError{NodeError::Kind::damaged, state.refusal};
   const std::string folder = note_in(data.notes, "folder");
   if (config.boot_id != 0 && !folder.empty() && folder != std::to_string(state.folder))

@@ -26,9 +26,9 @@ bool descends_from(const std::vector<Boot>& boots, const Boot& seen) {
 
 std::string replacement_advice(NodeId node) {
   const std::string id = raft::to_string(node);
-  return "Node " + id +
-         " must not vote again, or acknowledged writes could be lost. Start it with " +
-         "an empty folder, a new --id and --join, and retire the old id with: patina remove " + id;
+  return "Node " + id + " must not vote again, or acknowledged writes could be lost. Start a " +
+         "node with a new folder, a new --id that --peers names too, and --join. Then retire " +
+         "the old id with: patina remove " + id;
 }
 
 PeerGate::PeerGate(const StoreContext& context, IdentityFile& identity, const NodeLog& log,

@@ -98,7 +98,7 @@ std::string Roster::objection(const JoinNode& request) const {
   if (known != nullptr || std::count(founders.begin(), founders.end(), request.node.id) > 0)
     return "the cluster has had a node " + id + ", and an id is never used twice. Use --join " +
            "with an empty folder and another --id. If node " + id +
-           " is gone for good, run: patina remove " + id;
+           " is dead and still a member, run: patina remove " + id;
   for (const NodeId node : founders)
     if (find(node) == nullptr && std::count(request.known.begin(), request.known.end(), node) == 0)
       return "--peers lacks node " + raft::to_string(node) + ": name all nodes of the cluster";
@@ -117,8 +117,9 @@ std::string Roster::objection(const RemoveNode& request) const {
     alive += transport_.is_alive(node) ? 1 : 0;
   }
   if (2 * alive > staying) return {};
+  if (staying == 0) return "node " + id + " is the last node, and holds the only copy of the data";
   return "without node " + id + ", " + std::to_string(alive) + " of " + std::to_string(staying) +
-         " nodes would be up, which is no majority. Start or remove the silent nodes first";
+         " nodes would be up, which is no quorum. Start or remove the others first";
 }
 
 Task<Reply> Roster::answer(JoinNode request) {

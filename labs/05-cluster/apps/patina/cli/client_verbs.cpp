@@ -41,7 +41,7 @@ std::optional<Reply> run_until_final(resp::Client& client, const std::vector<std
   for (std::string shown;; std::this_thread::sleep_for(std::chrono::seconds(1))) {
     std::optional<Reply> reply = client.run(words);
     if (!reply || !reply->is_error() || !reply->text.starts_with("PENDING")) return reply;
-    if (reply->text != shown) std::cerr << "waiting: " << reply->text << "\n";
+    if (reply->text != shown) std::cerr << "waiting:" << reply->text.substr(7) << "\n";
     shown = reply->text;
   }
 }

@@ -130,7 +130,8 @@ Task<void> tell_of_joining(const cluster::Node& node, const Log& log) {
   for (;;) {
     co_await sleep_for(std::chrono::seconds(10));
     if (!node.status().groups.empty()) co_return;
-    log("still asking to join: no placement driver answers at the addresses of --peers");
+    log("still asking to join: no answer has come. Is a quorum of --peers up, and is this "
+        "--id new? Answers for an id that is in use go to the other node");
   }
 }
 
@@ -213,8 +214,9 @@ int serve_and_repair(const Setup& setup) {
     if (Clock::now() - began > std::chrono::seconds(10)) in_a_row = 1;
     if (error.kind != cluster::NodeError::Kind::damaged_rows || in_a_row > 5)
       return complain(exit_code_of(error), error.what + advice_for(error));
-    setup.log("rows.db is damaged, and is set aside. The other nodes repair this one. The cause: " +
-              error.what);
+    // The engine's advice, after the semicolon, is for a file without replicas.
+    setup.log(error.what.substr(0, error.what.rfind(';')) +
+              ". The damaged file becomes rows.db.damaged, and the other nodes repair this one");
   }
 }
 
