@@ -3,6 +3,7 @@
 
 // `patina node`: one node of the cluster on a machine. It ends in good order on SIGTERM and SIGINT:
 // other nodes take over what it leads, and its rows go to SQLite.
+#include "allocator.hpp"
 #include "cli/addresses.hpp"
 #include "cli/options.hpp"
 #include "cli/stubs.hpp"
@@ -224,6 +225,7 @@ int serve_and_repair(const Setup& setup) {
 
 int run_node(const NodeOptions& options) {
   mind_stubs();
+  return_large_blocks();
   cluster::NodeConfig config = config_of(options);
   const std::optional<Peers> peers = read_peers(options.peers);
   if (const std::string why = objection_to(peers, options); !why.empty())
