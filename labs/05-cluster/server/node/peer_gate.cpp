@@ -37,12 +37,12 @@ PeerGate::PeerGate(const StoreContext& context, IdentityFile& identity, const No
 
 void PeerGate::tick() {
   const NodeConfig& config = context_.config;
-  if (!is_enabled() || is_refused_ || identity_.state().founders.empty()) return;
+  if (!is_enabled() || is_refused_) return;
   const Time now = context_.driver.now();
   if (!waits_until_) waits_until_ = now + 2 * config.tick * config.election_ticks;
   has_waited_ = has_waited_ || now >= *waits_until_;
   std::erase_if(peers_, [&](const auto& each) {  // one that is not a member here has to call again
-    return !each.second.has_admitted && each.second.next_greet != Time{} &&
+    return each.second.next_greet != Time{} &&
            !std::binary_search(config.nodes.begin(), config.nodes.end(), each.first) &&
            now >= each.second.next_greet;
   });
@@ -171,6 +171,7 @@ Task<void> PeerGate::on_refused(NodeId peer, Verdict verdict) {
                                            "again, give it an empty folder, a new --id and --join"};
   } else {
     const raft::Node* const pd = context_.groups.find(map_group);
+    if (pd == nullptr) co_return;  // it is joining, and knows no founders yet
     if (verdict != Verdict::not_a_member || pd->glance().last.index > raft::Index{}) co_return;
     error = {NodeError::Kind::foreign,
              other + " is in a running cluster that began with other " +
