@@ -47,7 +47,7 @@ class Roster {
   const std::vector<NodeRecord>& records() const { return identity_.state().records; }
   std::vector<NodeId> leaving() const;
 
-  Task<std::string> join();  // empty: accepted. Otherwise why not
+  Task<std::string> join();                                 // empty: accepted. Otherwise why not
   Task<Result<bool, mvcc::Unreachable>> remove(NodeId id);  // as Node::remove
   Task<Reply> answer(JoinNode request);
   Task<Reply> answer(RemoveNode request);

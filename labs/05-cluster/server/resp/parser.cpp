@@ -23,7 +23,7 @@ bool is_line_of_http(std::string_view line) {
 
 std::size_t bytes_of(const Words& words) {
   std::size_t bytes = 0;
-  for (const std::string& word : words) bytes += sizeof word + word.size();
+  for (const std::string& word : words) bytes += sizeof(std::string) + word.size();
   return bytes;
 }
 

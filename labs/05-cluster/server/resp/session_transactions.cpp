@@ -149,7 +149,7 @@ std::string Session::queue(Words words) {
     return refuse("ERR a transaction has at most " + std::to_string(Parser::bytes_max) + " bytes");
   if (is_queue_bad_) return simple("QUEUED");
   if (const Footprint::Refusal refusal = footprint_.keep_commands()) return refuse(*refusal);
-  queued_bytes_ += sizeof words + bytes_of(words);
+  queued_bytes_ += sizeof(Words) + bytes_of(words);
   queue_->push_back(std::move(words));
   return simple("QUEUED");
 }
