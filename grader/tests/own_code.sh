@@ -69,13 +69,16 @@ tidy_unit() {
   shift 2
   sh grader/cmake/join.sh "$unit" "$@"
   flags="-I. -I$folder -I$folder/.. -I$folder/../.. -Igrader/testkit/include -Ibuild/plain/moved"
-  for path in solutions/*/src labs/*/include labs/*/apps labs/05-cluster; do flags="$flags -I$path"; done
+  for path in solutions/*/src labs/*/include labs/*/apps labs/05-cluster labs/05-cluster/apps/patina; do
+    flags="$flags -I$path"
+  done
   [ -f /usr/include/catch2/catch.hpp ] || flags="$flags -Igrader/testkit/catch2_v3"
   case $folder in */explore) flags="$flags -DPATINA_EXPLORE" ;; esac
   filter=$(for file; do echo "(^|/)(${folder##*/}|\\.\\.?)/${file##*/}\$"; done | paste -sd '|')
   # shellcheck disable=SC2086  # one flag a word
   "$tool" --quiet --config-file=.clang-tidy --warnings-as-errors='*' --header-filter="$filter" "$unit" -- -std=c++20 -w \
-    $flags -DPATINA_ROOT='"."' -DPATINA_VERSION='"0"' -DPATINA_HAS_OPENSSL -DPATINA_HAS_LIBEDIT >"$unit.log" 2>&1
+    $flags -DPATINA_ROOT='"."' -DPATINA_VERSION='"0"' -DPATINA_PROGRAM='""' -DPATINA_PRELOAD='""' \
+    -DPATINA_HAS_OPENSSL -DPATINA_HAS_LIBEDIT >"$unit.log" 2>&1
 }
 
 tidy_folder() {

@@ -115,7 +115,7 @@ std::string inspect(SqliteConnection& connection, int cache_kib) {
   const bool is_empty = read_value(connection, "SELECT count(*) FROM sqlite_master") == "0";
   const std::string refusal = is_empty ? "" : refusal_of(connection);
   const bool has_format = !is_empty && !refusal.starts_with("it is a database");
-  const std::string format = has_format ? format_of(connection) : "";
+  std::string format = has_format ? format_of(connection) : "";
   const bool is_edited = checksums.is_edited() && format == sqlite_format_name;
   if (is_later_format(format) || (!refusal.empty() && !checksums.has_mismatch()))
     connection.fail("open", refusal);

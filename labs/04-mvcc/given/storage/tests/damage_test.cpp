@@ -61,7 +61,7 @@ Maps rows_after(int batches) {
 // The last transaction holds no rows: damage to it would look like a crash.
 void fill(TrialDisk& disk, bool keeps_wal) {
   const Process process(disk);
-  REQUIRE(process.error() == "");
+  REQUIRE(process.error().empty());
   for (int nth = 0; nth < 3; ++nth) REQUIRE(process.engine->write(batch_of(nth)));
   REQUIRE(process.engine->write({}, {{"last", "1"}}));
   if (keeps_wal) disk.kill();
@@ -103,7 +103,7 @@ TEST_CASE("Repeated power cuts are never reported as damage", "[engine]") {
       Process process(disk, 0, options);
       process.rows();
       CAPTURE(seed, crash);
-      REQUIRE(process.error() == "");
+      REQUIRE(process.error().empty());
       disk.stop_at(1 + random.below(random.chance(1, 2) ? 6 : 120));
       while (process.engine->write(batch_of(static_cast<int>(random.below(6))))) {
       }
@@ -145,7 +145,7 @@ TEST_CASE("A file of format 1 opens whole, also after a crash at any write", "[e
       is_stopped = !disk.is_alive();
       disk.crash(keep, stop);
       Process process(disk);
-      REQUIRE(process.error() == "");
+      REQUIRE(process.error().empty());
       REQUIRE(process.rows() == rows_after(3));
       REQUIRE(*process.engine->note("applied") == "7");
       REQUIRE(disk.bytes("db")[20] == sizeof(PageStamp));  // the bytes reserved in each page
@@ -175,7 +175,7 @@ TEST_CASE("An ingest replaces its range atomically, whenever the power goes", "[
     }
     Process process(disk);
     const Maps rows = process.rows();
-    REQUIRE(process.error() == "");
+    REQUIRE(process.error().empty());
     REQUIRE((rows == replaced || (!is_written && rows == before)));
   }
 }
