@@ -130,12 +130,14 @@ Task<void> PeerGate::greet(NodeId peer) {
   const FolderState& state = identity_.state();
   Greet own{state.folder, state.boots, state.founders};
   own.boots.back().log_position = log_.position();
+  const bool was_joining = own.founders.empty();
   std::string question = to_bytes(Question(std::move(own)));
   const Time deadline = context_.driver.now() + context_.config.patience.request;
   const auto answer = co_await context_.calls.call(peer, std::move(question), deadline);
   const auto reply = answer.has_value() ? from_bytes<Reply>(answer.value()) : std::nullopt;
   const auto* const greeting = reply ? std::get_if<Greeting>(&*reply) : nullptr;
   if (greeting == nullptr || is_refused_) co_return;
+  if (was_joining && greeting->verdict == Verdict::not_a_member) co_return;
   if (greeting->verdict == Verdict::admitted)
     on_admitted(peer, *greeting);
   else
