@@ -218,9 +218,10 @@ TEST_CASE("The cluster loses nothing and stays up") {
   const sim::Result result = sim::simulate(sim::seeds(worlds != nullptr ? std::stoull(worlds) : 20),
                                            [&](sim::Run& run) { FaultRounds(run, tally).play(); });
   CHECK(testkit::broken_rules() == 0);
-  if (worlds == nullptr || result.has_failed) return;
-  std::cout << result.runs << " seeds\n";
-  for (const auto& [name, count] : tally) std::cout << count << " " << name << "\n";
+  if (worlds != nullptr && !result.has_failed) {
+    std::cout << result.runs << " seeds\n";
+    for (const auto& [name, count] : tally) std::cout << count << " " << name << "\n";
+  }
 }
 
 }  // namespace testkit::cluster

@@ -53,6 +53,11 @@ struct Node {
       while (!asked) co_await sleep_for(std::chrono::milliseconds(1));
     }(is_done));
     client.join();
+    // The server logs a refusal after it has sent it, so the client may be done first.
+    executor->block_on([](const std::string& lines) -> Task<> {
+      for (int i = 0; i < 200 && lines.empty(); ++i)
+        co_await sleep_for(std::chrono::milliseconds(1));
+    }(log));
     return answer;
   }
 
