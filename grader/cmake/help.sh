@@ -11,7 +11,7 @@ patina_sentence() {  # id in the catalogue; its text may stand on the line below
   sed -n "/^ *\"$1\":/{
     /\": *\$/N
     s/^ *\"$1\": *\n* *\"\(.*\)\",*\$/\1/p
-  }" "$PATINA_ROOT/grader/report/messages/en.json"
+  }" "$PATINA_ROOT"/grader/report/messages/en.*json
 }
 
 patina_help() {

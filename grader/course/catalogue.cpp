@@ -46,16 +46,39 @@ std::string language_asked_for() {
   return std::all_of(language.begin(), language.end(), is_plain) ? language : "";
 }
 
+Sentences read_language(const std::filesystem::path& root, const std::string& language) {
+  Sentences sentences;
+  for (const auto& file : catalogue_files(root, language)) sentences.merge(read_sentences(file));
+  return sentences;
+}
+
+std::filesystem::path catalogue_file(const std::filesystem::path& root,
+                                     const std::string& language) {
+  return root / "grader" / "report" / "messages" / (language + ".json");
+}
+
 }  // namespace
 
+std::vector<std::filesystem::path> catalogue_files(const std::filesystem::path& root,
+                                                   const std::string& language) {
+  std::vector<std::filesystem::path> files{catalogue_file(root, language)};
+  std::error_code missing;
+  for (const auto& entry : std::filesystem::directory_iterator(files[0].parent_path(), missing)) {
+    const std::filesystem::path& file = entry.path();
+    if (file != files[0] && file.extension() == ".json" && file.stem().stem() == language)
+      files.push_back(file);
+  }
+  std::sort(files.begin(), files.end());
+  return files;
+}
+
 void load_catalogue(const std::filesystem::path& root) {
-  const auto folder = root / "grader" / "report" / "messages";
-  Sentences sentences = read_sentences(folder / "en.json");
+  Sentences sentences = read_language(root, "en");
   const std::string language = language_asked_for();
-  const auto file = folder / (language + ".json");
+  const auto file = catalogue_file(root, language);
   loaded_language() = "en";
   if (!language.empty() && language != "en" && std::filesystem::exists(file)) {
-    Sentences translated = read_sentences(file);
+    Sentences translated = read_language(root, language);
     translated.merge(sentences);  // English fills the gaps
     sentences = std::move(translated);
     loaded_language() = language;

@@ -4,7 +4,8 @@
 // Every sentence that a learner sees, by id, in the language asked for.
 //
 // Interface:
-//   load_catalogue(root)            reads grader/report/messages/<language>.json
+//   load_catalogue(root)            reads grader/report/messages/<language>.json, and its parts
+//   catalogue_files(root, "en")     en.json and each en.PART.json, in the order of their names
 //   catalogue_language()            "en"
 //   say("run.all-passed", 14, ..)   the sentence, with {0}, {1}.. filled in
 //
@@ -18,10 +19,13 @@
 #include <filesystem>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace grader {
 
 void load_catalogue(const std::filesystem::path& root);
+std::vector<std::filesystem::path> catalogue_files(const std::filesystem::path& root,
+                                                   const std::string& language);
 const std::string& sentence(std::string_view id);
 const std::string& catalogue_language();  // of the sentences that are loaded
 bool has_sentence(std::string_view id);

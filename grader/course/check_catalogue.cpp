@@ -67,7 +67,9 @@ bool is_used(const std::string& id, const std::set<std::string>& literals) {
 void check_catalogue(const Course& course, CheckReport& report) {
   const std::string place = "grader/report/messages/en.json";
   if (!fs::exists(course.root / place)) return;
-  const auto catalogue = nlohmann::json::parse(read_text(course.root / place));
+  auto catalogue = nlohmann::json::object();
+  for (const fs::path& file : catalogue_files(course.root, "en"))
+    catalogue.update(nlohmann::json::parse(read_text(file)));
   std::set<std::string> ids, rooms, literals;
   for (const auto& [id, text] : catalogue.items()) {
     ids.insert(id);

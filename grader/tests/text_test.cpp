@@ -250,7 +250,6 @@ TEST_CASE("catalogue: every verdict has its sentence") {
 }
 
 TEST_CASE("catalogue: no sentence advises a run of all labs") {
-  const std::string sentences =
-      read_text(std::string(PATINA_ROOT) + "/grader/report/messages/en.json");
-  CHECK_FALSE(has(sentences, "./grade run --"));
+  for (const auto& file : catalogue_files(PATINA_ROOT, "en"))
+    CHECK_FALSE(has(read_text(file), "./grade run --"));
 }
