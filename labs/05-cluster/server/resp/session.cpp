@@ -3,6 +3,8 @@
 
 #include <server/resp/session.hpp>
 
+#include <server/resp/transaction_errors.hpp>
+
 #include <charconv>
 
 namespace patina::resp {
@@ -18,22 +20,25 @@ Session::Session(mvcc::Service& service, Executor& executor, ScanCursors& cursor
       cursors_(cursors),
       cluster_(cluster),
       admission_(password),
-      footprint_(std::move(budget)) {
+      footprint_(budget),
+      explicit_({service, executor, cluster, footprint_, std::move(budget),
+                 std::bind_front(&Session::run_in, this)}) {
   options_.background = &executor;
 }
 
 Task<std::string> Session::run(Words words) {
-  if (can_expire()) expire_if_due(co_await time_now());
+  if (queue_ && !has_expired_) expire_if_due(co_await time_now());
   take_over(words);
-  transaction_ = open_ ? open_->start() : mvcc::Timestamp{};
+  transaction_ = explicit_.start();
   if (auto refusal = admission_.refusal(words)) co_return *refusal;
+  if (is_locking_read(words) && !queue_) co_return co_await explicit_.run(std::move(words));
   if (auto trouble = complaint(words)) co_return refuse(*trouble);
   const CommandRow& row = *find_command(words.front());
   if (row.kind == CommandKind::session) co_return co_await run_session(row.name, std::move(words));
   if (row.kind == CommandKind::cluster) co_return co_await run_cluster(row.name, std::move(words));
-  if (has_expired_) co_return expired();
+  if (has_expired_) co_return expired_reply();
   if (queue_) co_return queue(std::move(words));
-  if (open_) co_return co_await run_in_open(words);
+  if (explicit_.is_open()) co_return co_await explicit_.run(std::move(words));
   if (row.name == "GET") co_return co_await get(words[1]);
   std::vector<Words> one;
   one.push_back(std::move(words));
@@ -59,13 +64,9 @@ Task<std::string> Session::run_session(std::string_view name, Words words) {
     end_transaction();
     co_return simple("OK");
   }
-  if (name == "BEGIN") co_return co_await begin();
-  if (name == "COMMIT") co_return co_await commit();
-  if (name == "ROLLBACK") {
-    if (!is_in_begin()) co_return error("ERR ROLLBACK without BEGIN");
-    end_transaction();
-    co_return simple("OK");
-  }
+  if (name == "BEGIN") co_return co_await begin(std::move(words));
+  if (name == "COMMIT") co_return co_await explicit_.commit();
+  if (name == "ROLLBACK") co_return co_await explicit_.rollback();
   co_return small_talk(name, words);
 }
 

@@ -8,6 +8,7 @@
 //   Session session(service, executor, cursors, cluster, password)     null: there is no password
 //   co_await session.run(words)      the reply to one command
 //   session.is_over()                the client has sent QUIT
+//   session.is_autocommit()          the client is admitted, and in neither MULTI nor BEGIN
 //   session.transaction()            the start timestamp of the last command's; 0: it had none
 //   session.refuse(sentence)         the reply to a command that the server could not read in
 //   co_await session.expire_in_time()   between commands: frees a transaction once it is too old
@@ -32,6 +33,7 @@
 #include <server/client/open_transactions.hpp>
 #include <server/resp/admission.hpp>
 #include <server/resp/data_commands.hpp>
+#include <server/resp/explicit_transaction.hpp>
 
 #include <functional>
 #include <memory>
@@ -69,7 +71,8 @@ class Session {
   mvcc::Timestamp transaction() const { return transaction_; }
 
   bool is_admitted() const { return admission_.is_admitted(); }
-  bool can_expire() const { return open_ || (queue_ && !has_expired_); }
+  bool is_autocommit() const { return is_admitted() && !queue_ && !explicit_.is_open(); }
+  bool can_expire() const { return explicit_.can_expire() || (queue_ && !has_expired_); }
   std::size_t bytes_held() const { return footprint_.bytes(); }
 
   void take_over(const Words& words) { footprint_.begin_command(queued_bytes_ + bytes_of(words)); }
@@ -87,13 +90,11 @@ class Session {
   };
 
   std::string unreachable(const mvcc::Unreachable& why) const;
-  std::string failure(const mvcc::TransactionOutcome& outcome, const std::string& conflict) const;
-  static std::string expired();
-  bool is_in_begin() const { return open_ || (has_expired_ && !queue_); }
   void register_transaction();
   void end_transaction();
   void expire_if_due(Time now);
-  Task<std::string> run_in_open(const Words& words);
+  Task<DataReply> run_in(mvcc::Transaction& transaction, cluster::OpenTransaction* entry,
+                         const Words& words);
   Task<std::string> get(const std::string& key);
   Task<DataReply> get_once(const std::string& key);
   Task<Replies> run_together(std::vector<Words> commands);
@@ -104,8 +105,7 @@ class Session {
   Task<std::string> run_session(std::string_view name, Words words);
   std::string multi(Time now);
   Task<std::string> exec();
-  Task<std::string> begin();
-  Task<std::string> commit();
+  Task<std::string> begin(Words words);
   std::string small_talk(std::string_view name, const Words& words);
   std::string hello(const Words& words);
   static std::string command(const Words& words);
@@ -118,11 +118,11 @@ class Session {
   Admission admission_;
   mvcc::TransactionOptions options_;
   mvcc::Timestamp transaction_;              // of the last command
-  std::optional<mvcc::Transaction> open_;    // between BEGIN and COMMIT
   std::optional<std::vector<Words>> queue_;  // between MULTI and EXEC
-  std::optional<cluster::OpenTransaction> entry_;  // of the transaction that runs, or is open
+  std::optional<cluster::OpenTransaction> entry_;  // of the transaction that runs
   Footprint footprint_;
-  Time deadline_{};               // of open_ or queue_
+  ExplicitTransaction explicit_;  // between BEGIN and COMMIT
+  Time deadline_{};               // of queue_
   std::size_t queued_bytes_ = 0;  // in memory
   std::size_t queued_payload_bytes_ = 0;
   std::size_t last_get_bytes_ = 0;

@@ -1,36 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The part of Session that runs transactions: autocommit, MULTI and BEGIN.
+// The part of Session that runs transactions: autocommit and MULTI.
 #include <server/resp/session.hpp>
 
 #include <patina/async/patience.hpp>
 #include <patina/mvcc/transact.hpp>
+#include <server/resp/transaction_errors.hpp>
 
 #include <algorithm>
 
 namespace patina::resp {
 
 std::string Session::unreachable(const mvcc::Unreachable& why) const {
-  if (why.is_final) return error("ERR " + why.why);
-  const std::string missing = cluster_.missing();
-  return error("UNREACHABLE " + (missing.empty() ? why.why : missing));
-}
-
-// A Transaction reports every certain failure as a conflict. The entry knows the real cause.
-std::string Session::failure(const mvcc::TransactionOutcome& outcome,
-                             const std::string& conflict) const {
-  if (outcome.kind == mvcc::TransactionOutcome::undetermined)
-    return error("UNDETERMINED " + outcome.why);
-  if (!entry_ || (entry_->has_met_other && !entry_->is_error_final)) return error(conflict);
-  if (entry_->error.empty()) return unreachable({"the transaction's locks expired: begin again"});
-  return unreachable({entry_->error, entry_->is_error_final});
-}
-
-std::string Session::expired() {
-  return error("ERR the transaction was open for " +
-               std::to_string(cluster::transaction_age_max.count()) +
-               " minutes and has expired, and nothing of it is committed: end it, and begin again");
+  return unreachable_reply(cluster_, why);
 }
 
 void Session::register_transaction() {
@@ -38,7 +21,6 @@ void Session::register_transaction() {
 }
 
 void Session::end_transaction() {
-  open_.reset();
   queue_.reset();
   entry_.reset();
   footprint_.clear_writes();
@@ -48,14 +30,18 @@ void Session::end_transaction() {
 
 void Session::expire_if_due(Time now) {
   if (now < deadline_ && !(entry_ && entry_->is_too_old())) return;
-  const bool is_multi = queue_.has_value();
   end_transaction();
-  if (is_multi) queue_.emplace();
+  queue_.emplace();
   has_expired_ = true;
   release();
 }
 
 Task<void> Session::expire_in_time() {
+  if (explicit_.can_expire()) {
+    co_await explicit_.expire_in_time();
+    release();
+    co_return;
+  }
   co_await sleep_until(deadline_);
   if (can_expire()) expire_if_due(deadline_);
 }
@@ -107,7 +93,8 @@ Task<Session::Replies> Session::run_together(std::vector<Words> commands) {
   const auto outcome = co_await mvcc::transact(service_, body, options_);
   if (!outcome.has_value() && !replies.trouble) replies.trouble = unreachable(outcome.error());
   if (outcome.has_value() && outcome->kind != mvcc::TransactionOutcome::committed)
-    replies.trouble = failure(*outcome, "CONFLICT others were faster, each time: " + outcome->key);
+    replies.trouble = failure_reply(cluster_, entry_ ? &*entry_ : nullptr, *outcome,
+                                    "CONFLICT others were faster, each time: " + outcome->key);
   end_transaction();
   co_return replies;
 }
@@ -128,7 +115,7 @@ Task<Result<void, mvcc::Unreachable>> Session::run_all(mvcc::Transaction& transa
     auto reply = co_await run_data(scope, words);
     if (!reply.has_value()) co_return unexpected(reply.error());
     if (scope.refusal) replies.trouble = scope.refused();
-    if (entry_ && entry_->is_too_old()) replies.trouble = expired();
+    if (entry_ && entry_->is_too_old()) replies.trouble = expired_reply();
     if (replies.trouble) co_return unexpected(mvcc::Unreachable{*replies.trouble, true});
     replies.joined = std::move(replies.joined) + std::move(reply.value());
   }
@@ -137,7 +124,7 @@ Task<Result<void, mvcc::Unreachable>> Session::run_all(mvcc::Transaction& transa
 
 std::string Session::multi(Time now) {
   if (queue_) return error("ERR MULTI calls can not be nested");
-  if (is_in_begin()) return error("ERR a transaction is open: COMMIT or ROLLBACK it first");
+  if (explicit_.is_open()) return error("ERR a transaction is open: COMMIT or ROLLBACK it first");
   queue_.emplace();
   deadline_ = now + cluster::transaction_age_max;
   return simple("OK");
@@ -159,7 +146,7 @@ Task<std::string> Session::exec() {
   std::vector<Words> commands = std::move(*queue_);
   const bool has_expired = has_expired_, is_bad = is_queue_bad_;
   end_transaction();
-  if (has_expired) co_return expired();
+  if (has_expired) co_return expired_reply();
   if (is_bad) co_return error("EXECABORT Transaction discarded because of previous errors.");
   if (commands.empty()) co_return list({});
   const std::size_t count = commands.size();
@@ -167,46 +154,17 @@ Task<std::string> Session::exec() {
   co_return replies.trouble ? *replies.trouble : list_of(count, std::move(replies.joined));
 }
 
-Task<std::string> Session::begin() {
-  if (open_ || queue_) co_return error("ERR a transaction is open already");
-  end_transaction();
-  register_transaction();
-  const Time now = co_await time_now();
-  auto transaction = co_await mvcc::Transaction::begin(service_, options_);
-  if (!transaction.has_value()) {
-    end_transaction();
-    co_return unreachable(transaction.error());
-  }
-  deadline_ = now + cluster::transaction_age_max;
-  transaction_ = transaction->start();
-  open_.emplace(std::move(transaction.value()));
-  if (entry_) {
-    entry_->begun(transaction_);
-    entry_->is_explicit = true;
-  }
-  co_return simple("OK");
-}
-
-Task<std::string> Session::run_in_open(const Words& words) {
-  DataScope scope{*open_, cursors_, footprint_, entry_ ? &*entry_ : nullptr};
-  DataReply reply = co_await run_data(scope, words);
-  expire_if_due(co_await time_now());  // garbage collection may have overtaken the read
-  if (has_expired_) co_return expired();
-  co_return reply.has_value() ? std::move(reply.value()) : unreachable(reply.error());
-}
-
-Task<std::string> Session::commit() {
-  if (!is_in_begin()) co_return error("ERR COMMIT without BEGIN");
-  std::string reply = has_expired_ ? expired() : simple("OK");
-  if (open_) {
-    if (entry_) entry_->begun(open_->start());  // forgets the errors of earlier reads
-    const mvcc::TransactionOutcome outcome = co_await open_->commit();
-    if (outcome.kind != mvcc::TransactionOutcome::committed)
-      reply = failure(
-          outcome, "CONFLICT " + outcome.key + " was changed by another transaction: begin again");
-  }
-  end_transaction();
+Task<std::string> Session::begin(Words words) {
+  if (queue_) co_return error("ERR a transaction is open already");
+  std::string reply = co_await explicit_.begin(std::move(words));
+  transaction_ = explicit_.start();
   co_return reply;
+}
+
+Task<DataReply> Session::run_in(mvcc::Transaction& transaction, cluster::OpenTransaction* entry,
+                                const Words& words) {
+  DataScope scope{transaction, cursors_, footprint_, entry};
+  co_return co_await run_data(scope, words);
 }
 
 }  // namespace patina::resp

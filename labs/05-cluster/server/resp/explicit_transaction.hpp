@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// ExplicitTransaction: one connection's transaction from BEGIN to COMMIT or ROLLBACK.
+//
+// Interface:
+//   co_await it.begin(words), commit(), rollback()   the replies to these commands, in any state
+//   co_await it.run(words)         the reply to a data command while is_open(), or to a locking
+//                                  read in any state
+//   is_locking_read(words)         is it GET key FOR UPDATE?
+//   it.is_open()                   the client has begun one and not ended it, though it may have
+//                                  failed
+//   it.can_expire()                it is open and has not failed
+//   co_await it.expire_in_time()   between commands: frees it once it is too old
+//   it.start()                     its start timestamp; 0 unless can_expire()
+// To destroy it, as the end of a connection does, rolls the transaction back.
+//
+// Invariants: once it has failed, every data command fails until the client ends it, so that none
+// of them commits by itself.
+// Lifetime: all that Env names outlives it. Thread rule: the executor's thread, one command at a
+// time.
+#pragma once
+
+#include <patina/async/driver.hpp>
+#include <patina/executor.hpp>
+#include <patina/mvcc/service.hpp>
+#include <server/resp/data_commands.hpp>
+
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+
+namespace patina::resp {
+
+class ClusterCommands;
+
+bool is_locking_read(const Words& words);
+
+class ExplicitTransaction {
+ public:
+  // Runs one data command. The entry may be null. All three outlive the task.
+  using RunData =
+      std::function<Task<DataReply>(mvcc::Transaction&, cluster::OpenTransaction*, const Words&)>;
+
+  struct Env {
+    mvcc::Service& service;
+    Executor& executor;
+    ClusterCommands& cluster;
+    Footprint& footprint;
+    std::shared_ptr<MemoryBudget> budget;  // may be null
+    RunData run_data;
+  };
+
+  explicit ExplicitTransaction(Env env);
+  ExplicitTransaction(const ExplicitTransaction&) = delete;
+  ExplicitTransaction& operator=(const ExplicitTransaction&) = delete;
+  ExplicitTransaction(ExplicitTransaction&&) = delete;
+  ExplicitTransaction& operator=(ExplicitTransaction&&) = delete;
+  ~ExplicitTransaction();
+
+  [[nodiscard]] bool is_open() const { return running_ || failure_; }
+  [[nodiscard]] bool can_expire() const { return running_ != nullptr; }
+  [[nodiscard]] mvcc::Timestamp start() const;
+
+  Task<std::string> begin(Words words);
+  Task<std::string> run(Words words);
+  Task<std::string> commit();
+  Task<std::string> rollback();
+  Task<void> expire_in_time();
+
+ private:
+  struct Running;
+
+  void expire_if_due(Time now);
+  void end();
+
+  Env env_;
+  std::unique_ptr<Running> running_;
+  std::optional<std::string> failure_;  // the reply to each command of one that has failed
+};
+
+}  // namespace patina::resp

@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// The error replies of a transaction that has failed, however it was begun.
+//
+// Interface:
+//   unreachable_reply(cluster, why)                    a request got no answer, or a final error
+//   failure_reply(cluster, entry, outcome, conflict)   of a commit. `conflict` is the sentence for
+//                                                      a real conflict; `entry` may be null
+//   expired_reply()                                    it was open for transaction_age_max
+// Thread rule: the executor's thread.
+#pragma once
+
+#include <patina/mvcc/client.hpp>
+#include <patina/mvcc/service.hpp>
+#include <server/client/open_transactions.hpp>
+
+#include <string>
+
+namespace patina::resp {
+
+class ClusterCommands;
+
+std::string unreachable_reply(const ClusterCommands& cluster, const mvcc::Unreachable& why);
+std::string failure_reply(const ClusterCommands& cluster, const cluster::OpenTransaction* entry,
+                          const mvcc::TransactionOutcome& outcome, const std::string& conflict);
+std::string expired_reply();
+
+}  // namespace patina::resp
