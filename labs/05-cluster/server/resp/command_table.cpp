@@ -3,38 +3,95 @@
 
 #include <server/resp/command_table.hpp>
 
-#include <cctype>
+#include <algorithm>
+#include <initializer_list>
 
 namespace patina::resp {
+namespace {
+
+constexpr std::size_t quoted_bytes_max = 128;
+
+constexpr std::string_view no_expiry =
+    "ERR keys do not expire in Patina: write the key without an expiry, and DEL it when it is due";
+
+char to_capital(char c) { return c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c; }
+
+bool is_any_word(std::string_view word, std::initializer_list<std::string_view> choices) {
+  return std::ranges::any_of(choices, [&](auto choice) { return is_word(word, choice); });
+}
+
+// Redis quotes a word as a C string.
+std::string quotable(const std::string& word, std::size_t bytes_max) {
+  return word.substr(0, std::min(word.find('\0'), bytes_max));
+}
+
+std::string unknown_command(const Words& words) {
+  std::string arguments;
+  for (std::size_t i = 1; i < words.size() && arguments.size() < quoted_bytes_max; ++i)
+    arguments += "'" + quotable(words[i], quoted_bytes_max - arguments.size()) + "' ";
+  return "ERR unknown command '" + quotable(words.front(), quoted_bytes_max) +
+         "', with args beginning with: " + arguments;
+}
+
+bool has_expiry_option(const CommandRow& row, const Words& words) {
+  if (words.size() == row.words_min || (row.name != "SET" && row.name != "GETEX")) return false;
+  for (std::size_t i = row.words_min; i < words.size(); ++i)
+    if (is_any_word(words[i], {"EX", "PX", "EXAT", "PXAT"})) return true;
+  return false;
+}
+
+bool is_expiry_command(std::string_view name) {
+  return is_any_word(name, {"EXPIRE", "PEXPIRE", "EXPIREAT", "PEXPIREAT", "SETEX", "PSETEX"});
+}
+
+}  // namespace
 
 std::string upper(std::string_view word) {
   std::string text(word);
-  for (char& c : text) c = static_cast<char>(std::toupper(static_cast<unsigned char>(c)));
+  for (char& c : text) c = to_capital(c);
   return text;
 }
 
+std::string lower(std::string_view word) {
+  std::string text(word);
+  for (char& c : text) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+  return text;
+}
+
+bool is_word(std::string_view word, std::string_view capitals) {
+  return std::ranges::equal(word, capitals, {}, to_capital);
+}
+
 const CommandRow* find_command(std::string_view name) {
-  const std::string wanted = upper(name);
   for (const CommandRow& row : command_table)
-    if (row.name == wanted) return &row;
+    if (is_word(name, row.name)) return &row;
   return nullptr;
 }
 
 std::optional<std::string> complaint(const Words& words) {
   const CommandRow* const row = find_command(words.front());
-  if (row == nullptr) {
-    std::string sentence = "ERR unknown command '" + words.front().substr(0, 128) + "'";
-    if (words.size() > 1)
-      sentence += ", with args beginning with: '" + words[1].substr(0, 128) + "'";
-    return sentence;
-  }
-  const bool is_pairs = row->name == "MSET" && words.size() % 2 == 0;
-  if (words.size() >= row->words_min && (row->words_max == 0 || words.size() <= row->words_max) &&
-      !is_pairs)
-    return std::nullopt;
-  std::string name(row->name);
-  for (char& c : name) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
-  return "ERR wrong number of arguments for '" + name + "' command";
+  if (row == nullptr)
+    return is_expiry_command(words.front()) ? std::string(no_expiry) : unknown_command(words);
+  if (words.size() < row->words_min || (row->words_max != 0 && words.size() > row->words_max))
+    return wrong_arity(row->name);
+  if (has_expiry_option(*row, words)) return std::string(no_expiry);
+  return std::nullopt;
+}
+
+std::string wrong_arity(std::string_view name) {
+  return "ERR wrong number of arguments for '" + lower(name) + "' command";
+}
+
+std::vector<std::string_view> keys_of(const CommandRow& row, const Words& words) {
+  std::vector<std::string_view> keys;
+  if (row.keys.first == 0) return keys;
+  const std::size_t last = row.keys.last == 0 ? words.size() - 1 : row.keys.last;
+  for (std::size_t i = row.keys.first; i <= last; i += row.keys.step) keys.emplace_back(words[i]);
+  return keys;
+}
+
+bool needs_values(const CommandRow& row, const Words& words) {
+  return row.reads || (row.name == "SET" && words.size() > row.words_min);
 }
 
 }  // namespace patina::resp

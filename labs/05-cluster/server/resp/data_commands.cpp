@@ -3,17 +3,21 @@
 
 #include <server/resp/data_commands.hpp>
 
+#include <patina/base/assert.hpp>
 #include <patina/mvcc/transaction.hpp>
+#include <server/resp/key_commands.hpp>
+#include <server/resp/keyspace_commands.hpp>
 #include <server/resp/scan_commands.hpp>
+#include <server/resp/value_commands.hpp>
 
 #include <algorithm>
 #include <charconv>
-#include <limits>
 
 namespace patina::resp {
 namespace detail {
 
 std::optional<std::int64_t> integer(std::string_view text) {
+  if (text.starts_with("-0") || (text.starts_with('0') && text.size() > 1)) return std::nullopt;
   std::int64_t number = 0;
   const char* const end = text.data() + text.size();
   const auto [stop, error] = std::from_chars(text.data(), end, number);
@@ -21,117 +25,96 @@ std::optional<std::int64_t> integer(std::string_view text) {
   return number;
 }
 
-namespace {
-
-std::optional<std::string> too_large(const Words& words, std::size_t keys_from, std::size_t step) {
-  for (std::size_t i = keys_from; i < words.size(); i += step) {
-    if (words[i].size() > key_bytes_max)
-      return "ERR a key has at most " + std::to_string(key_bytes_max) + " bytes";
-    if (step == 2 && i + 1 < words.size() && words[i + 1].size() > value_bytes_max)
-      return "ERR a value has at most " + std::to_string(value_bytes_max) + " bytes";
-  }
-  return std::nullopt;
+std::string too_long(std::string_view what, std::size_t bytes_max) {
+  return "ERR a " + std::string(what) + " has at most " + std::to_string(bytes_max) + " bytes";
 }
-
-bool put(DataScope& scope, const std::string& key, const std::string& value) {
-  if (!scope.may_write({{key, value.size()}})) return false;
-  scope.transaction.put(key, value);
-  return true;
-}
-
-std::string put_all(DataScope& scope, const Words& words) {
-  Footprint::Writes writes;
-  for (std::size_t i = 1; i < words.size(); i += 2) writes[words[i]] = words[i + 1].size();
-  if (!scope.may_write(writes)) return scope.refused();
-  for (std::size_t i = 1; i < words.size(); i += 2) scope.transaction.put(words[i], words[i + 1]);
-  return simple("OK");
-}
-
-Task<DataReply> set(DataScope& scope, const Words& words) {
-  bool wants_new = false, wants_old = false, gives_old = false;
-  for (std::size_t i = 3; i < words.size(); ++i) {
-    const std::string option = upper(words[i]);
-    if (option != "NX" && option != "XX" && option != "GET")
-      co_return error("ERR syntax error: SET knows NX, XX and GET; keys do not expire here");
-    (option == "NX" ? wants_new : option == "XX" ? wants_old : gives_old) = true;
-  }
-  if (wants_new && wants_old) co_return error("ERR syntax error");
-  std::optional<std::string> old;
-  if (words.size() > 3) {
-    auto found = co_await scope.transaction.get(words[1]);
-    if (!found.has_value()) co_return unexpected(found.error());
-    old = std::move(found.value());
-  }
-  const bool is_set = !(wants_new && old) && !(wants_old && !old);
-  if (gives_old && old && !scope.may_reply(old->size())) co_return scope.refused();
-  if (is_set && !put(scope, words[1], words[2])) co_return scope.refused();
-  if (gives_old) co_return maybe(old);
-  co_return is_set ? simple("OK") : nothing();
-}
-
-// DEL and EXISTS count the keys that were there; EXISTS one that is named twice twice.
-Task<DataReply> count(DataScope& scope, const Words& words, bool erases) {
-  std::int64_t found = 0;
-  Footprint::Writes erased;
-  for (std::size_t i = 1; i < words.size(); ++i) {
-    const auto value = co_await scope.transaction.get(words[i]);
-    if (!value.has_value()) co_return unexpected(value.error());
-    if (value.value() && (!erases || erased.emplace(words[i], 0).second)) ++found;
-  }
-  if (!scope.may_write(erased)) co_return scope.refused();
-  for (const auto& write : erased) scope.transaction.erase(std::string(write.first));
-  co_return number(found);
-}
-
-// GET and MGET.
-Task<DataReply> get_all(DataScope& scope, const Words& words, bool is_list) {
-  std::string values;
-  for (std::size_t i = 1; i < words.size(); ++i) {
-    const auto value = co_await scope.transaction.get(words[i]);
-    if (!value.has_value()) co_return unexpected(value.error());
-    const std::string reply = maybe(value.value());
-    if (!scope.may_reply(reply.size())) co_return scope.refused();
-    values += reply;
-  }
-  if (is_list) values = list_of(words.size() - 1, std::move(values));
-  co_return values;
-}
-
-Task<DataReply> add(DataScope& scope, const std::string& key, std::int64_t by) {
-  const auto value = co_await scope.transaction.get(key);
-  if (!value.has_value()) co_return unexpected(value.error());
-  const std::optional<std::int64_t> old = value.value() ? integer(*value.value()) : 0;
-  std::int64_t sum = 0;
-  if (!old) co_return error("ERR value is not an integer or out of range");
-  if (__builtin_add_overflow(*old, by, &sum))
-    co_return error("ERR increment or decrement would overflow");
-  if (!put(scope, key, std::to_string(sum))) co_return scope.refused();
-  co_return number(sum);
-}
-
-}  // namespace
 
 ScanWords scan_words(const Words& words) {
   ScanWords scan;
-  for (std::size_t i = 2; i < words.size(); i += 2) {
-    const std::string option = upper(words[i]);
+  for (std::size_t i = 2; i < words.size() && !scan.trouble; i += 2) {
     const bool has_value = i + 1 < words.size();
-    if (has_value && option == "MATCH") {
+    if (has_value && is_word(words[i], "MATCH")) {
       scan.pattern = words[i + 1];
-      if (scan.pattern->size() > key_bytes_max)
-        scan.trouble = "ERR a pattern has at most " + std::to_string(key_bytes_max) + " bytes";
-    } else if (has_value && option == "COUNT") {
+      if (scan.pattern->size() > key_bytes_max) scan.trouble = too_long("pattern", key_bytes_max);
+    } else if (has_value && is_word(words[i], "COUNT")) {
       const std::optional<std::int64_t> count = integer(words[i + 1]);
-      if (!count || *count < 1) scan.trouble = "ERR value is not an integer or out of range";
+      if (!count || *count < 1) scan.trouble = count ? syntax_error : not_an_integer;
       scan.count = std::min<std::int64_t>(count.value_or(1), 10'000);
-    } else if (!has_value || option != "TYPE") {
-      scan.trouble = "ERR syntax error";
+    } else if (has_value && is_word(words[i], "TYPE")) {
+      scan.wants_strings = is_word(words[i + 1], "STRING");
+    } else {
+      scan.trouble = syntax_error;
     }
   }
   return scan;
 }
 
 }  // namespace detail
+
+namespace {
+
+struct DataHandler {
+  std::string_view name;
+  Task<DataReply> (*run)(DataScope&, const Words&);
+};
+
+// All other data commands are in value_commands.hpp.
+constexpr DataHandler data_handlers[] = {
+    {"DEL", run_del},
+    {"UNLINK", run_del},
+    {"EXISTS", run_exists},
+    {"TOUCH", run_exists},
+    {"MGET", run_mget},
+    {"MSET", run_mset},
+    {"MSETNX", run_mset},
+    {"RENAME", run_rename},
+    {"RENAMENX", run_rename},
+    {"COPY", run_copy},
+    {"SCAN", run_scan},
+    {"RANGE", run_range},
+    {"KEYS", run_keys},
+    {"DBSIZE", run_dbsize},
+    {"RANDOMKEY", run_randomkey},
+    {"FLUSHALL", run_flush},
+    {"FLUSHDB", run_flush},
+};
+
+std::optional<std::string> oversized_word(const CommandRow& row, const Words& words) {
+  const KeyPositions keys = row.name == "RANGE" ? detail::two_keys : row.keys;
+  for (std::size_t i = 1; i < words.size(); ++i) {
+    if (words[i].size() <= key_bytes_max) continue;
+    const bool is_key = keys.first != 0 && i >= keys.first && (keys.last == 0 || i <= keys.last) &&
+                        (i - keys.first) % keys.step == 0;
+    if (is_key) return detail::too_long("key", key_bytes_max);
+    if (words[i].size() > value_bytes_max) return detail::too_long("value", value_bytes_max);
+  }
+  return std::nullopt;
+}
+
+Task<DataReply> reply_at_once(std::string reply) { co_return reply; }
+
+Task<DataReply> run_on_value(DataScope& scope, const Words& words, ValueCommand command,
+                             bool is_read) {
+  const std::string& key = words[1];
+  std::optional<std::string> old;
+  if (is_read) {
+    auto found = co_await scope.transaction.get(key);
+    if (!found.has_value()) co_return unexpected(found.error());
+    old = std::move(found.value());
+  }
+  ValueEdit edit = command(words, old, scope.protocol);
+  if (edit.reply.starts_with('$') && !scope.may_reply(edit.reply.size())) co_return scope.refused();
+  if (edit.value || edit.erases) {
+    if (!scope.may_write({{key, edit.value ? edit.value->size() : 0}})) co_return scope.refused();
+    if (edit.value)
+      scope.transaction.put(key, std::move(*edit.value));
+    else
+      scope.transaction.erase(key);
+  }
+  co_return std::move(edit.reply);
+}
+
+}  // namespace
 
 bool DataScope::may_write(const Footprint::Writes& writes) {
   refusal = footprint.add_writes(writes);
@@ -150,22 +133,14 @@ Task<DataReply> run_data(mvcc::Transaction& transaction, Words words, ScanCursor
 }
 
 Task<DataReply> run_data(DataScope& scope, const Words& words) {
-  const std::string name = upper(words.front());
-  if (name == "SCAN") co_return co_await run_scan(scope, words);
-  const bool has_pairs = name == "MSET" || name == "SET";
-  if (auto trouble = detail::too_large(words, 1, has_pairs ? 2 : 1)) co_return error(*trouble);
-  if (name == "GET" || name == "MGET")
-    co_return co_await detail::get_all(scope, words, name == "MGET");
-  if (name == "SET") co_return co_await detail::set(scope, words);
-  if (name == "MSET") co_return detail::put_all(scope, words);
-  if (name == "RANGE") co_return co_await run_range(scope, words);
-  if (name == "DEL" || name == "EXISTS")
-    co_return co_await detail::count(scope, words, name == "DEL");
-  std::optional<std::int64_t> by = words.size() > 2 ? detail::integer(words[2]) : 1;
-  const bool is_down = name.starts_with("DECR");
-  if (!by || (is_down && *by == std::numeric_limits<std::int64_t>::min()))
-    co_return error("ERR value is not an integer or out of range");
-  co_return co_await detail::add(scope, words[1], is_down ? -*by : *by);
+  const CommandRow* const row = find_command(words.front());
+  PATINA_ASSERT(row != nullptr, "the caller has checked the command");
+  if (auto trouble = oversized_word(*row, words)) return reply_at_once(error(*trouble));
+  if (const ValueCommand command = find_value_command(row->name))
+    return run_on_value(scope, words, command, needs_values(*row, words));
+  const auto* const handler = std::ranges::find(data_handlers, row->name, &DataHandler::name);
+  PATINA_ASSERT(handler != std::end(data_handlers), "each data command has a handler");
+  return handler->run(scope, words);
 }
 
 }  // namespace patina::resp

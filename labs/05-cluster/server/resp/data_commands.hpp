@@ -9,7 +9,8 @@
 //                                                    limits span all commands of the transaction
 // REQUIRES: complaint(words) has none, and the command is of kind data.
 // Limits: key_bytes_max (also of patterns and range bounds), value_bytes_max, and those of
-// footprint.hpp. A command that passes a limit changes nothing.
+// footprint.hpp.
+// ENSURES: a command that replies with an error, or gets no answer, has written nothing.
 // Thread rule: the executor's thread.
 #pragma once
 
@@ -48,6 +49,7 @@ struct DataScope {
   Footprint& footprint;
   cluster::OpenTransaction* entry = nullptr;
   Footprint::Refusal refusal = std::nullopt;  // of the command that has passed a limit
+  Protocol protocol = Protocol::resp2;
 
   bool may_write(const Footprint::Writes& writes);
   bool may_reply(std::size_t bytes);
@@ -61,12 +63,19 @@ namespace detail {
 struct ScanWords {
   std::optional<std::string> pattern;
   std::int64_t count = 10;
+  bool wants_strings = true;  // TYPE names no other type
   std::optional<std::string> trouble;
 };
 
 ScanWords scan_words(const Words& words);
 
+// Only in its shortest form, as in Redis: not "007", "+7" or "-0".
 std::optional<std::int64_t> integer(std::string_view text);
+
+inline constexpr std::string_view not_an_integer = "ERR value is not an integer or out of range";
+inline constexpr std::string_view syntax_error = "ERR syntax error";
+
+std::string too_long(std::string_view what, std::size_t bytes_max);  // the sentence
 
 }  // namespace detail
 

@@ -20,10 +20,11 @@ OneByte match_set(std::string_view pattern, char byte) {
   if (is_other) ++at;
   bool is_in = false;
   for (; at < pattern.size() && pattern[at] != ']'; ++at) {
-    if (pattern[at] == '\\' && at + 1 < pattern.size()) ++at;
+    const bool is_escaped = pattern[at] == '\\' && at + 1 < pattern.size();
+    if (is_escaped) ++at;
     const auto low = static_cast<unsigned char>(pattern[at]);
     auto high = low;
-    if (at + 2 < pattern.size() && pattern[at + 1] == '-') {
+    if (!is_escaped && at + 2 < pattern.size() && pattern[at + 1] == '-') {
       high = static_cast<unsigned char>(pattern[at + 2]);
       at += 2;
     }

@@ -40,4 +40,32 @@ std::string list_of(std::size_t count, std::string joined) {
   return joined;
 }
 
+std::string nothing(Protocol protocol) { return protocol == Protocol::resp3 ? "_\r\n" : nothing(); }
+
+std::string maybe(const std::optional<std::string>& value, Protocol protocol) {
+  return value ? bulk(*value) : nothing(protocol);
+}
+
+std::string no_list(Protocol protocol) { return protocol == Protocol::resp3 ? "_\r\n" : "*-1\r\n"; }
+
+std::string map_of(const std::vector<std::string>& keys_and_values, Protocol protocol) {
+  std::string text = list(keys_and_values);
+  if (protocol == Protocol::resp3)
+    text.replace(0, text.find('\r'), "%" + std::to_string(keys_and_values.size() / 2));
+  return text;
+}
+
+std::string set_of(const std::vector<std::string>& replies, Protocol protocol) {
+  std::string text = list(replies);
+  if (protocol == Protocol::resp3) text.front() = '~';
+  return text;
+}
+
+std::string verbatim(std::string_view text, Protocol protocol) {
+  if (protocol == Protocol::resp2) return bulk(text);
+  std::string reply = bulk("txt:" + std::string(text));
+  reply.front() = '=';
+  return reply;
+}
+
 }  // namespace patina::resp

@@ -7,25 +7,16 @@
 #include <server/client/open_transactions.hpp>
 
 #include <algorithm>
+#include <cctype>
+#include <cerrno>
+#include <cstdlib>
 
 namespace patina::resp {
 namespace {
 
-using ScanPage = Result<std::vector<mvcc::Pair>, mvcc::Unreachable>;
 using ScanPlace = Result<std::optional<std::string>, mvcc::Unreachable>;
 
-constexpr std::size_t scan_page_rows = 1024;
 constexpr std::size_t scan_page_bytes = 1 << 20;
-constexpr std::size_t match_steps_max = 16 << 20;  // a pattern must not stall the node's loop
-
-// The callers bound what all of their pages add up to.
-Task<ScanPage> read_scan_page(DataScope& scope, const mvcc::Range& range, bool is_keys_only) {
-  if (scope.entry != nullptr) {
-    scope.entry->is_keys_only = is_keys_only;
-    scope.entry->scan_bytes = 0;
-  }
-  return scope.transaction.scan(range);
-}
 
 Task<ScanPlace> find_scan_place(DataScope& scope, std::uint64_t cursor) {
   std::optional<std::string> place = scope.cursors.find(cursor);
@@ -59,7 +50,8 @@ Task<DataReply> scan_from(DataScope& scope, std::string place, const detail::Sca
     for (; pair != page.value().end() && bytes < bytes_max; ++pair, --left) {
       bytes += pair->key.size();
       range.begin = pair->key + '\0';
-      if (options.pattern && !matches(*options.pattern, pair->key)) continue;
+      if (!options.wants_strings) continue;
+      if (options.pattern && !matches_key(*options.pattern, pair->key)) continue;
       keys.push_back(bulk(pair->key));
       if (!scope.may_reply(keys.back().size())) co_return scope.refused();
     }
@@ -69,13 +61,36 @@ Task<DataReply> scan_from(DataScope& scope, std::string place, const detail::Sca
   co_return list({bulk(std::to_string(next)), list(keys)});
 }
 
+// Redis reads a cursor with strtoul.
+std::optional<std::uint64_t> parse_cursor(const std::string& word) {
+  char* stop = nullptr;
+  errno = 0;
+  const std::uint64_t cursor = std::strtoull(word.c_str(), &stop, 10);
+  const bool has_space = std::isspace(static_cast<unsigned char>(word[0])) != 0;
+  if (has_space || *stop != '\0' || errno == ERANGE) return std::nullopt;
+  return cursor;
+}
+
 }  // namespace
 
+Task<ScanPage> read_scan_page(DataScope& scope, const mvcc::Range& range, bool is_keys_only) {
+  if (scope.entry != nullptr) {
+    scope.entry->is_keys_only = is_keys_only;
+    scope.entry->scan_bytes = 0;
+  }
+  return scope.transaction.scan(range);
+}
+
+bool matches_key(std::string_view pattern, std::string_view key) {
+  return matches(pattern, key) && (!key.empty() || pattern.size() <= 1);
+}
+
 Task<DataReply> run_scan(DataScope& scope, const Words& words) {
+  const std::optional<std::uint64_t> cursor = parse_cursor(words[1]);
+  if (!cursor) co_return error("ERR invalid cursor");
   const detail::ScanWords options = detail::scan_words(words);
   if (options.trouble) co_return error(*options.trouble);
-  const auto cursor = static_cast<std::uint64_t>(detail::integer(words[1]).value_or(-1));
-  ScanPlace place = co_await find_scan_place(scope, cursor);
+  ScanPlace place = co_await find_scan_place(scope, *cursor);
   if (!place.has_value()) co_return unexpected(place.error());
   if (!place.value()) co_return error("ERR invalid cursor: begin again with 0");
   co_return co_await scan_from(scope, std::move(*place.value()), options);

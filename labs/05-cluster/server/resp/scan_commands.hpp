@@ -4,7 +4,7 @@
 // SCAN and RANGE, the commands that read ranges of keys. Both read page by page.
 //
 // Interface:
-//   co_await run_scan(scope, words)    SCAN cursor [MATCH pattern] [COUNT count]
+//   co_await run_scan(scope, words)    SCAN cursor [MATCH pattern] [COUNT count] [TYPE type]
 //   co_await run_range(scope, words)   RANGE [begin [end [limit]]]: keys and values, for people
 //
 // A node that does not remember a cursor (scan_cursors.hpp) looks for the key that it was made
@@ -13,6 +13,7 @@
 // REQUIRES: both arguments outlive the task. Thread rule: the executor's thread.
 #pragma once
 
+#include <patina/mvcc/client.hpp>
 #include <server/resp/data_commands.hpp>
 
 #include <cstddef>
@@ -20,6 +21,16 @@
 namespace patina::resp {
 
 inline constexpr std::size_t cursor_search_keys = 100'000;
+inline constexpr std::size_t scan_page_rows = 1024;
+inline constexpr std::size_t match_steps_max = 16 << 20;  // a pattern must not stall the loop
+
+using ScanPage = Result<std::vector<mvcc::Pair>, mvcc::Unreachable>;
+
+// The callers bound what all of their pages add up to.
+Task<ScanPage> read_scan_page(DataScope& scope, const mvcc::Range& range, bool is_keys_only);
+
+// As matches(), but for the empty key, which in Redis matches one star and not several.
+bool matches_key(std::string_view pattern, std::string_view key);
 
 Task<DataReply> run_scan(DataScope& scope, const Words& words);
 
