@@ -11,7 +11,7 @@ Admission::Admission(const access::Password* password)
 std::optional<std::string> Admission::refusal(const Words& words) const {
   if (is_admitted_) return std::nullopt;
   const std::string name = upper(words.front());
-  if (name == "AUTH" || name == "HELLO" || name == "QUIT") return std::nullopt;
+  if (name == "AUTH" || name == "HELLO" || name == "QUIT" || name == "RESET") return std::nullopt;
   return error("NOAUTH Authentication required.");
 }
 

@@ -33,6 +33,8 @@ class Admission {
 
   bool is_admitted() const { return is_admitted_; }
 
+  void reset() { is_admitted_ = password_ == nullptr; }
+
   std::string auth(const Words& words);
 
   std::optional<std::string> hello(const Words& words);

@@ -14,6 +14,24 @@ constexpr std::size_t quoted_bytes_max = 128;
 constexpr std::string_view no_expiry =
     "ERR keys do not expire in Patina: write the key without an expiry, and DEL it when it is due";
 
+struct Subcommand {
+  std::string_view command;
+  std::string_view name;
+  std::size_t words_min;
+  std::size_t words_max;  // 0: any number
+};
+
+constexpr Subcommand subcommands[] = {
+    {"CLIENT", "ID", 2, 2},      {"CLIENT", "GETNAME", 2, 2}, {"CLIENT", "SETNAME", 3, 3},
+    {"CLIENT", "SETINFO", 4, 4}, {"CLIENT", "HELP", 2, 2},    {"COMMAND", "COUNT", 2, 2},
+    {"COMMAND", "LIST", 2, 2},   {"COMMAND", "INFO", 2, 0},   {"COMMAND", "DOCS", 2, 0},
+    {"COMMAND", "HELP", 2, 2},   {"CONFIG", "GET", 3, 0},
+};
+
+bool has_arity(const auto& row, const Words& words) {
+  return words.size() >= row.words_min && (row.words_max == 0 || words.size() <= row.words_max);
+}
+
 char to_capital(char c) { return c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c; }
 
 bool is_any_word(std::string_view word, std::initializer_list<std::string_view> choices) {
@@ -31,6 +49,19 @@ std::string unknown_command(const Words& words) {
     arguments += "'" + quotable(words[i], quoted_bytes_max - arguments.size()) + "' ";
   return "ERR unknown command '" + quotable(words.front(), quoted_bytes_max) +
          "', with args beginning with: " + arguments;
+}
+
+std::optional<std::string> subcommand_complaint(const CommandRow& row, const Words& words) {
+  const std::string command(row.name);
+  for (const Subcommand& known : subcommands) {
+    if (known.command != command || !is_word(words[1], known.name)) continue;
+    if (has_arity(known, words)) return std::nullopt;
+    return wrong_arity(command + "|" + words[1]);
+  }
+  if (command == "CONFIG") return "ERR this server is set up by flags: see patina node --help";
+  if (command != "CLIENT" && command != "COMMAND") return std::nullopt;
+  return "ERR unknown subcommand '" + quotable(words[1], quoted_bytes_max) + "'. Try " + command +
+         " HELP.";
 }
 
 bool has_expiry_option(const CommandRow& row, const Words& words) {
@@ -72,8 +103,9 @@ std::optional<std::string> complaint(const Words& words) {
   const CommandRow* const row = find_command(words.front());
   if (row == nullptr)
     return is_expiry_command(words.front()) ? std::string(no_expiry) : unknown_command(words);
-  if (words.size() < row->words_min || (row->words_max != 0 && words.size() > row->words_max))
-    return wrong_arity(row->name);
+  if (!has_arity(*row, words)) return wrong_arity(row->name);
+  if (row->kind == CommandKind::session && words.size() > 1)
+    return subcommand_complaint(*row, words);
   if (has_expiry_option(*row, words)) return std::string(no_expiry);
   return std::nullopt;
 }

@@ -73,7 +73,7 @@ Task<DataReply> run_dbsize(DataScope& scope, const Words& /*words*/) {
   }
 }
 
-// Cuts the range between its first and last key and keeps a random side, until one page holds it.
+// Cuts the range after its first page and keeps a random side, until one page holds all of it.
 // Any key can be chosen, though not all are equally likely.
 Task<DataReply> run_randomkey(DataScope& scope, const Words& /*words*/) {
   static thread_local std::uint64_t calls = 0;  // tells the calls of one transaction apart
@@ -84,15 +84,18 @@ Task<DataReply> run_randomkey(DataScope& scope, const Words& /*words*/) {
     if (!page.has_value()) co_return unexpected(page.error());
     const std::vector<mvcc::Pair>& rows = page.value();
     if (rows.empty()) co_return nothing(scope.protocol);
-    if (rows.size() < range.limit) {
+    std::string last = rows.back().key;
+    if (rows.size() == range.limit) {
+      const mvcc::Range backward(range.begin, range.end, 1, true);
+      const ScanPage tail = co_await read_scan_page(scope, backward, true);
+      if (!tail.has_value()) co_return unexpected(tail.error());
+      if (!tail.value().empty()) last = tail.value().front().key;
+    }
+    if (last <= rows.back().key) {
       std::string reply = bulk(rows[random() % rows.size()].key);
       co_return scope.may_reply(reply.size()) ? std::move(reply) : scope.refused();
     }
-    const mvcc::Range backward(range.begin, range.end, 1, true);
-    const ScanPage tail = co_await read_scan_page(scope, backward, true);
-    if (!tail.has_value()) co_return unexpected(tail.error());
-    const std::string& last = (tail.value().empty() ? rows : tail.value()).back().key;
-    std::string cut = random_cut(rows.front().key, std::max(last, rows.back().key), random);
+    std::string cut = random_cut(rows.back().key, last, random);
     if (random() % 2 == 0)
       range.begin = std::move(cut);
     else

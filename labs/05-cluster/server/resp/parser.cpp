@@ -3,6 +3,8 @@
 
 #include <server/resp/parser.hpp>
 
+#include <server/resp/inline_command.hpp>
+
 #include <algorithm>
 #include <cctype>
 #include <charconv>
@@ -68,7 +70,9 @@ bool Parser::begin_command() {
   // A page can also choose bytes of the handshake that a browser sends for an https:// address.
   if (line->starts_with("\x16\x03")) return fail("this port does not speak TLS");
   if (!line->starts_with('*')) {
-    split_line(*line);
+    std::optional<Words> words = split_inline(*line);
+    if (!words) return fail("unbalanced quotes in request");
+    words_ = std::move(*words);
     return true;
   }
   const std::optional<std::int64_t> count = number(line->substr(1));
@@ -123,17 +127,8 @@ std::optional<std::string_view> Parser::take_line() {
   return line;
 }
 
-void Parser::split_line(std::string_view line) {
-  while (true) {
-    line.remove_prefix(std::min(line.find_first_not_of(" \t"), line.size()));
-    if (line.empty()) return;
-    const std::string_view word = line.substr(0, line.find_first_of(" \t"));
-    words_.emplace_back(word);
-    line.remove_prefix(word.size());
-  }
-}
-
 std::optional<std::int64_t> Parser::number(std::string_view text) {
+  if (text.starts_with("-0") || (text.starts_with('0') && text.size() > 1)) return std::nullopt;
   std::int64_t number = 0;
   const char* const end = text.data() + text.size();
   const auto [stop, error] = std::from_chars(text.data(), end, number);

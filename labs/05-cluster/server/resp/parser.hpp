@@ -14,9 +14,10 @@
 //   parser.distrust(true)    before AUTH: a command has stranger_bytes_max bytes at most
 //
 // Two forms: an array of bulk strings, "*2\r\n$3\r\nGET\r\n$1\r\nk\r\n", which holds any bytes; and
-// a line of words, "GET k\r\n", for people with telnet. An empty line is no command. Limits: a
-// command has at most words_max words, and bytes_max bytes in all. Beyond these limits there is an
-// error at once. The parser reserves no memory for a word before its first byte has come.
+// a line of words, "GET k\r\n", for people with telnet (inline_command.hpp). An empty line is no
+// command. Limits: a command has at most words_max words, and bytes_max bytes in all. Beyond these
+// limits there is an error at once. The parser reserves no memory for a word before its first byte
+// has come.
 //
 // A line of an HTTP request is an error, too: otherwise any web page could make a browser send
 // commands in a request's body. Redis looks for "POST" and "Host:". The parser also knows a request
@@ -65,7 +66,6 @@ class Parser {
   bool begin_word();
   bool take_word();
   std::optional<std::string_view> take_line();
-  void split_line(std::string_view line);
   static std::optional<std::int64_t> number(std::string_view text);
   bool fail(std::string what);
   void shrink();

@@ -3,14 +3,29 @@
 
 #include <server/resp/session.hpp>
 
+#include <server/resp/keyspace_commands.hpp>
 #include <server/resp/transaction_errors.hpp>
 
 #include <charconv>
 
 namespace patina::resp {
+namespace {
+
+// The commands that begin or end something, and so run at once between MULTI and EXEC too.
+bool is_never_queued(std::string_view name) {
+  return name == "MULTI" || name == "EXEC" || name == "DISCARD" || name == "WATCH" ||
+         name == "BEGIN" || name == "COMMIT" || name == "ROLLBACK" || name == "QUIT" ||
+         name == "RESET";
+}
+
+}  // namespace
 
 Task<std::string> ClusterCommands::remove_node(std::uint64_t) {
   co_return error("ERR this cluster cannot remove nodes");
+}
+
+Task<std::string> ClusterCommands::query(const Words&, mvcc::Service&, Footprint&, Protocol) {
+  co_return error("ERR this cluster runs no queries");
 }
 
 Session::Session(mvcc::Service& service, Executor& executor, ScanCursors& cursors,
@@ -19,7 +34,7 @@ Session::Session(mvcc::Service& service, Executor& executor, ScanCursors& cursor
     : service_(service),
       cursors_(cursors),
       cluster_(cluster),
-      admission_(password),
+      connection_(password),
       footprint_(budget),
       explicit_({service, executor, cluster, footprint_, std::move(budget),
                  std::bind_front(&Session::run_in, this)}) {
@@ -30,20 +45,30 @@ Task<std::string> Session::run(Words words) {
   if (queue_ && !has_expired_) expire_if_due(co_await time_now());
   take_over(words);
   transaction_ = explicit_.start();
-  if (auto refusal = admission_.refusal(words)) co_return *refusal;
+  if (auto refusal = connection_.admission().refusal(words)) co_return *refusal;
   if (is_locking_read(words) && !queue_) co_return co_await explicit_.run(std::move(words));
-  if (auto trouble = complaint(words)) co_return refuse(*trouble);
+  if (auto trouble = complaint(words)) co_return reject(words, *trouble);
   const CommandRow& row = *find_command(words.front());
+  if (row.name == "QUERY" && !is_autocommit())
+    co_return refuse("ERR QUERY is a transaction of its own: end this one first");
+  if (queue_ && (row.name == "SPLIT" || row.name == "REMOVE"))  // EXEC could not undo them
+    co_return refuse("ERR Command not allowed inside a transaction");
+  if (queue_ && !is_never_queued(row.name))
+    co_return has_expired_ ? expired_reply() : queue(std::move(words));
   if (row.kind == CommandKind::session) co_return co_await run_session(row.name, std::move(words));
-  if (row.kind == CommandKind::cluster) co_return co_await run_cluster(row.name, std::move(words));
-  if (has_expired_) co_return expired_reply();
-  if (queue_) co_return queue(std::move(words));
+  if (row.kind == CommandKind::cluster) co_return co_await run_cluster(row.name, words, protocol());
   if (explicit_.is_open()) co_return co_await explicit_.run(std::move(words));
   if (row.name == "GET") co_return co_await get(words[1]);
-  std::vector<Words> one;
-  one.push_back(std::move(words));
-  Replies replies = co_await run_together(std::move(one));
-  co_return std::move(replies.trouble ? *replies.trouble : replies.joined);
+  if (row.name.starts_with("FLUSH") && is_valid_flush(words)) co_return co_await flush_all();
+  co_return co_await run_alone(words);
+}
+
+// An EXEC with arguments still ends its transaction.
+std::string Session::reject(const Words& words, const std::string& sentence) {
+  if (!is_word(words.front(), "EXEC") || explicit_.is_open()) return refuse(sentence);
+  end_transaction();
+  watch_.clear();
+  return error("EXECABORT Transaction discarded because of:" + sentence.substr(sentence.find(' ')));
 }
 
 // EXEC will fail, so the queue's memory can go now.
@@ -62,59 +87,36 @@ Task<std::string> Session::run_session(std::string_view name, Words words) {
   if (name == "DISCARD") {
     if (!queue_) co_return error("ERR DISCARD without MULTI");
     end_transaction();
+  }
+  if (name == "DISCARD" || name == "UNWATCH") {
+    watch_.clear();
     co_return simple("OK");
   }
+  if (name == "WATCH") co_return co_await watch(words);
   if (name == "BEGIN") co_return co_await begin(std::move(words));
   if (name == "COMMIT") co_return co_await explicit_.commit();
   if (name == "ROLLBACK") co_return co_await explicit_.rollback();
-  co_return small_talk(name, words);
-}
-
-std::string Session::small_talk(std::string_view name, const Words& words) {
-  if (name == "PING") return words.size() > 1 ? bulk(words[1]) : simple("PONG");
-  if (name == "ECHO") return bulk(words[1]);
+  if (name == "RESET") co_return co_await reset();
   if (name == "QUIT") {
     is_over_ = true;
-    return simple("OK");
+    co_return simple("OK");
   }
-  if (name == "SELECT")
-    return words[1] == "0" ? simple("OK") : error("ERR DB index is out of range");
-  if (name == "AUTH") return admission_.auth(words);
-  if (name == "HELLO") return hello(words);
-  if (name == "COMMAND") return command(words);
-  if (name == "CONFIG") return config(words);
-  const std::string what = upper(words[1]);  // of CLIENT
-  if (what == "SETNAME" || what == "SETINFO") return simple("OK");
-  if (what == "GETNAME") return nothing();
-  return error("ERR unknown subcommand '" + words[1].substr(0, 128) + "'");
+  co_return connection_.run(name, words);
 }
 
-std::string Session::hello(const Words& words) {
-  if (words.size() > 1 && words[1] != "2")
-    return error("NOPROTO unsupported protocol version: this server speaks version 2");
-  if (auto trouble = admission_.hello(words)) return *trouble;
-  return list({bulk("server"), bulk("patina"), bulk("version"), bulk("7.0.0"), bulk("proto"),
-               number(2), bulk("mode"), bulk("standalone"), bulk("role"), bulk("master")});
+Task<std::string> Session::reset() {
+  if (explicit_.is_open()) static_cast<void>(co_await explicit_.rollback());
+  end_transaction();
+  watch_.clear();
+  connection_.reset();
+  co_return simple("RESET");
 }
 
-std::string Session::command(const Words& words) {
-  if (words.size() > 1 && upper(words[1]) == "COUNT")
-    return number(static_cast<std::int64_t>(std::size(command_table)));
-  return list({});
-}
-
-// What redis-benchmark asks for before it begins.
-std::string Session::config(const Words& words) {
-  if (upper(words[1]) != "GET" || words.size() != 3)
-    return error("ERR this server is set up by flags: see patina node --help");
-  if (words[2] == "save") return list({bulk("save"), bulk("")});
-  if (words[2] == "appendonly") return list({bulk("appendonly"), bulk("yes")});
-  return list({});
-}
-
-Task<std::string> Session::run_cluster(std::string_view name, Words words) {
+Task<std::string> Session::run_cluster(std::string_view name, const Words& words,
+                                       Protocol protocol) {
+  if (name == "QUERY") co_return co_await cluster_.query(words, service_, footprint_, protocol);
   if (name == "STATUS") co_return bulk(co_await cluster_.status());
-  if (name == "INFO") co_return bulk(cluster_.info());
+  if (name == "INFO") co_return verbatim(cluster_.info(), protocol);
   if (name == "REMOVE") {
     std::uint64_t id = 0;
     const char* const end = words[1].data() + words[1].size();

@@ -9,12 +9,13 @@
 //   co_await session.run(words)      the reply to one command
 //   session.is_over()                the client has sent QUIT
 //   session.is_autocommit()          the client is admitted, and in neither MULTI nor BEGIN
+//   session.protocol()               RESP2, until HELLO chooses another
 //   session.transaction()            the start timestamp of the last command's; 0: it had none
 //   session.refuse(sentence)         the reply to a command that the server could not read in
 //   co_await session.expire_in_time()   between commands: frees a transaction once it is too old
 //   session.take_over(words), release()   around run(): the budget counts the command, and then
 //                                    its reply until the caller has counted that
-//   ClusterCommands                  answers STATUS, INFO, SPLIT, LEADER and REMOVE
+//   ClusterCommands                  answers STATUS, INFO, SPLIT, LEADER, REMOVE and QUERY
 //
 // Each single command is a transaction, and so are all commands between MULTI and EXEC. After a
 // conflict these run again, because the client has not seen any result yet. Between BEGIN and
@@ -26,14 +27,16 @@
 //   TRYAGAIN       nothing has happened: the node is short of memory (memory_budget.hpp)
 // A transaction of BEGIN or MULTI expires after transaction_age_max. Its commands then fail until
 // the client ends it, so that none of them commits by itself.
+// A WATCH expires as well, and its EXEC then replies with null.
 // Thread rule: the executor's thread.
 #pragma once
 
 #include <patina/mvcc/transaction.hpp>
 #include <server/client/open_transactions.hpp>
-#include <server/resp/admission.hpp>
+#include <server/resp/connection_state.hpp>
 #include <server/resp/data_commands.hpp>
 #include <server/resp/explicit_transaction.hpp>
+#include <server/resp/watch.hpp>
 
 #include <functional>
 #include <memory>
@@ -59,6 +62,9 @@ class ClusterCommands {
   // A reply: OK once the node is out of all Raft groups, and an error that begins with PENDING
   // while it is being moved out. Any other error is final.
   virtual Task<std::string> remove_node(std::uint64_t id);
+  // The reply to QUERY (server/query/). The arguments are the session's, and outlive the task.
+  virtual Task<std::string> query(const Words& words, mvcc::Service& service, Footprint& footprint,
+                                  Protocol protocol);
 };
 
 class Session {
@@ -70,26 +76,35 @@ class Session {
   bool is_over() const { return is_over_; }
   mvcc::Timestamp transaction() const { return transaction_; }
 
-  bool is_admitted() const { return admission_.is_admitted(); }
+  Protocol protocol() const { return connection_.protocol(); }
+  bool is_admitted() const { return connection_.admission().is_admitted(); }
   bool is_autocommit() const { return is_admitted() && !queue_ && !explicit_.is_open(); }
-  bool can_expire() const { return explicit_.can_expire() || (queue_ && !has_expired_); }
+  bool can_expire() const {
+    return explicit_.can_expire() || (queue_ && !has_expired_) || watch_.bytes() > 0;
+  }
   std::size_t bytes_held() const { return footprint_.bytes(); }
 
-  void take_over(const Words& words) { footprint_.begin_command(queued_bytes_ + bytes_of(words)); }
+  void take_over(const Words& words) { footprint_.begin_command(kept_bytes() + bytes_of(words)); }
   Task<std::string> run(Words words);
   std::string refuse(const std::string& sentence);
-  void release() { footprint_.end_command(queued_bytes_); }
+  void release() { footprint_.end_command(kept_bytes()); }
 
   Task<void> expire_in_time();
 
  private:
+  using Outcome = Result<void, mvcc::Unreachable>;
+  using Body = std::function<Task<Outcome>(DataScope&)>;  // of a transaction; runs in each attempt
+  using Failure = std::optional<std::string>;             // the reply of one that has not committed
+
   struct Replies {
     std::string joined;
-    std::optional<std::string> trouble;  // instead of all of them
-    bool is_retry = false;
+    ConnectionState connection;  // as the commands leave it
+    bool is_watch_broken = false;
   };
 
+  std::size_t kept_bytes() const { return queued_bytes_ + watch_.bytes(); }
   std::string unreachable(const mvcc::Unreachable& why) const;
+  std::string reject(const Words& words, const std::string& sentence);
   void register_transaction();
   void end_transaction();
   void expire_if_due(Time now);
@@ -97,30 +112,32 @@ class Session {
                          const Words& words);
   Task<std::string> get(const std::string& key);
   Task<DataReply> get_once(const std::string& key);
-  Task<Replies> run_together(std::vector<Words> commands);
-  Task<Result<void, mvcc::Unreachable>> run_all(mvcc::Transaction& transaction,
-                                                const std::vector<Words>& commands,
-                                                Replies& replies);
-  std::string queue(Words words);
+  Task<Failure> transact(mvcc::Service& service, const Body& body);
+  Task<Outcome> attempt(mvcc::Transaction& transaction, const Body& body, bool is_retry,
+                        Failure& failure);
+  Task<std::string> run_alone(const Words& words);
+  Task<std::string> flush_all();
   Task<std::string> run_session(std::string_view name, Words words);
+  Task<std::string> watch(const Words& words);
   std::string multi(Time now);
+  std::string queue(Words words);
   Task<std::string> exec();
+  Task<Outcome> run_queue(DataScope& scope, const std::vector<Words>& commands,
+                          WatchedService* watched, Replies& replies);
   Task<std::string> begin(Words words);
-  std::string small_talk(std::string_view name, const Words& words);
-  std::string hello(const Words& words);
-  static std::string command(const Words& words);
-  static std::string config(const Words& words);
-  Task<std::string> run_cluster(std::string_view name, Words words);
+  Task<std::string> reset();
+  Task<std::string> run_cluster(std::string_view name, const Words& words, Protocol protocol);
 
   mvcc::Service& service_;
   ScanCursors& cursors_;
   ClusterCommands& cluster_;
-  Admission admission_;
+  ConnectionState connection_;
   mvcc::TransactionOptions options_;
   mvcc::Timestamp transaction_;              // of the last command
   std::optional<std::vector<Words>> queue_;  // between MULTI and EXEC
   std::optional<cluster::OpenTransaction> entry_;  // of the transaction that runs
   Footprint footprint_;
+  Watch watch_;
   ExplicitTransaction explicit_;  // between BEGIN and COMMIT
   Time deadline_{};               // of queue_
   std::size_t queued_bytes_ = 0;  // in memory

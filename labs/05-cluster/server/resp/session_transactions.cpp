@@ -1,16 +1,49 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The part of Session that runs transactions: autocommit and MULTI.
+// The part of Session that runs transactions, and lets them expire.
 #include <server/resp/session.hpp>
 
 #include <patina/async/patience.hpp>
 #include <patina/mvcc/transact.hpp>
+#include <server/resp/keyspace_commands.hpp>
 #include <server/resp/transaction_errors.hpp>
 
 #include <algorithm>
 
 namespace patina::resp {
+namespace {
+
+constexpr std::size_t flush_step_bytes = 1 << 20;
+
+Task<Result<void, mvcc::Unreachable>> run_into(DataScope& scope, const Words& words,
+                                               std::string& reply) {
+  DataReply result = co_await run_data(scope, words);
+  if (!result.has_value()) co_return unexpected(std::move(result.error()));
+  reply = std::move(result.value());
+  co_return {};
+}
+
+// A step that has met a conflict runs again with fewer keys, so that busy keys cannot starve it.
+struct FlushProgress {
+  Task<Result<void, mvcc::Unreachable>> step(DataScope& scope) {
+    after = before;
+    const auto is_last = co_await erase_some(scope, after, std::exchange(bytes, bytes / 8));
+    if (!is_last.has_value()) co_return unexpected(is_last.error());
+    is_done = is_last.value();
+    co_return {};
+  }
+  void on_commit() {
+    before = after;
+    bytes = std::clamp<std::size_t>(16 * bytes, 512, flush_step_bytes);
+  }
+
+  mvcc::Range before{""}, after{""};  // the keys that are left
+  std::size_t bytes = flush_step_bytes;
+  bool is_done = false;
+};
+
+}  // namespace
 
 std::string Session::unreachable(const mvcc::Unreachable& why) const {
   return unreachable_reply(cluster_, why);
@@ -42,6 +75,12 @@ Task<void> Session::expire_in_time() {
     release();
     co_return;
   }
+  if (watch_.bytes() > 0) {
+    co_await sleep_until(watch_.deadline());
+    watch_.fail();
+    release();
+  }
+  if (!queue_) co_return;
   co_await sleep_until(deadline_);
   if (can_expire()) expire_if_due(deadline_);
 }
@@ -49,7 +88,7 @@ Task<void> Session::expire_in_time() {
 // A value's size is known only once it is here. One that does not fit is dropped, and read again
 // when there is room. A client that reads large values waits for that room beforehand.
 Task<std::string> Session::get(const std::string& key) {
-  if (key.size() > key_bytes_max) co_return nothing();
+  if (key.size() > key_bytes_max) co_return nothing(protocol());
   for (bool may_retry = true;; may_retry = false) {
     if (last_get_bytes_ > MemoryBudget::tiny_bytes) {
       const bool has_room = co_await footprint_.wait_for_reply(last_get_bytes_);
@@ -73,7 +112,7 @@ Task<DataReply> Session::get_once(const std::string& key) {
   mvcc::Get question{key, mvcc::newest, {}};
   auto answer = co_await mvcc::ask(service_, std::move(question));
   if (!answer.has_value()) co_return unexpected(answer.error());
-  if (!answer->blocker) co_return maybe(answer->value);
+  if (!answer->blocker) co_return maybe(answer->value, protocol());
   register_transaction();
   auto transaction = co_await mvcc::Transaction::begin(service_, options_);
   if (!transaction.has_value()) co_return unexpected(transaction.error());
@@ -81,81 +120,69 @@ Task<DataReply> Session::get_once(const std::string& key) {
   if (entry_) entry_->begun(transaction_);
   auto value = co_await transaction->get(key);
   if (!value.has_value()) co_return unexpected(value.error());
-  co_return maybe(value.value());
+  co_return maybe(value.value(), protocol());
 }
 
-Task<Session::Replies> Session::run_together(std::vector<Words> commands) {
-  Replies replies;
-  const auto body = [&](mvcc::Transaction& transaction) {
-    return run_all(transaction, commands, replies);
+Task<Session::Failure> Session::transact(mvcc::Service& service, const Body& body) {
+  Failure failure;
+  bool is_retry = false;
+  const auto each_time = [&](mvcc::Transaction& transaction) {
+    return attempt(transaction, body, std::exchange(is_retry, true), failure);
   };
   register_transaction();
-  const auto outcome = co_await mvcc::transact(service_, body, options_);
-  if (!outcome.has_value() && !replies.trouble) replies.trouble = unreachable(outcome.error());
+  const auto outcome = co_await mvcc::transact(service, each_time, options_);
+  if (!outcome.has_value() && !failure) failure = unreachable(outcome.error());
   if (outcome.has_value() && outcome->kind != mvcc::TransactionOutcome::committed)
-    replies.trouble = failure_reply(cluster_, entry_ ? &*entry_ : nullptr, *outcome,
-                                    "CONFLICT others were faster, each time: " + outcome->key);
+    failure = failure_reply(cluster_, entry_ ? &*entry_ : nullptr, *outcome,
+                            "CONFLICT others were faster, each time: " + outcome->key);
   end_transaction();
-  co_return replies;
+  co_return failure;
 }
 
 // A command that passes a limit fails all of them, so that EXEC never commits a part.
-Task<Result<void, mvcc::Unreachable>> Session::run_all(mvcc::Transaction& transaction,
-                                                       const std::vector<Words>& commands,
-                                                       Replies& replies) {
-  if (std::exchange(replies.is_retry, true) && entry_ && entry_->is_error_final)
+Task<Session::Outcome> Session::attempt(mvcc::Transaction& transaction, const Body& body,
+                                        bool is_retry, Failure& failure) {
+  if (is_retry && entry_ && entry_->is_error_final)
     co_return unexpected(mvcc::Unreachable{entry_->error, true});
-  replies.joined.clear();
   footprint_.clear_writes();
   footprint_.clear_reply();
   transaction_ = transaction.start();
   if (entry_) entry_->begun(transaction_);
   DataScope scope{transaction, cursors_, footprint_, entry_ ? &*entry_ : nullptr};
-  for (const Words& words : commands) {
-    auto reply = co_await run_data(scope, words);
-    if (!reply.has_value()) co_return unexpected(reply.error());
-    if (scope.refusal) replies.trouble = scope.refused();
-    if (entry_ && entry_->is_too_old()) replies.trouble = expired_reply();
-    if (replies.trouble) co_return unexpected(mvcc::Unreachable{*replies.trouble, true});
-    replies.joined = std::move(replies.joined) + std::move(reply.value());
+  scope.protocol = protocol();
+  Outcome outcome = co_await body(scope);
+  if (!outcome.has_value()) co_return outcome;
+  if (scope.refusal) failure = scope.refused();
+  if (entry_ && entry_->is_too_old()) failure = expired_reply();
+  if (failure) co_return unexpected(mvcc::Unreachable{*failure, true});
+  co_return outcome;
+}
+
+Task<std::string> Session::run_alone(const Words& words) {
+  std::string reply;
+  const Body body = [&](DataScope& scope) { return run_into(scope, words, reply); };
+  Failure failure = co_await transact(service_, body);
+  co_return std::move(failure ? *failure : reply);
+}
+
+// After the first step an error no longer means that nothing has happened, and it says so.
+Task<std::string> Session::flush_all() {
+  FlushProgress progress;
+  const Body body = [&](DataScope& scope) { return progress.step(scope); };
+  for (bool is_first = true; !progress.is_done; is_first = false) {
+    const Failure failure = co_await transact(service_, body);
+    if (failure && is_first) co_return *failure;
+    if (failure)
+      co_return error("ERR only some keys were deleted, so send the command again: " +
+                      failure->substr(1, failure->size() - 3));
+    progress.on_commit();
   }
-  co_return {};
-}
-
-std::string Session::multi(Time now) {
-  if (queue_) return error("ERR MULTI calls can not be nested");
-  if (explicit_.is_open()) return error("ERR a transaction is open: COMMIT or ROLLBACK it first");
-  queue_.emplace();
-  deadline_ = now + cluster::transaction_age_max;
-  return simple("OK");
-}
-
-std::string Session::queue(Words words) {
-  for (const std::string& word : words) queued_payload_bytes_ += word.size();
-  if (queued_payload_bytes_ > Parser::bytes_max)
-    return refuse("ERR a transaction has at most " + std::to_string(Parser::bytes_max) + " bytes");
-  if (is_queue_bad_) return simple("QUEUED");
-  if (const Footprint::Refusal refusal = footprint_.keep_commands()) return refuse(*refusal);
-  queued_bytes_ += sizeof(Words) + bytes_of(words);
-  queue_->push_back(std::move(words));
-  return simple("QUEUED");
-}
-
-Task<std::string> Session::exec() {
-  if (!queue_) co_return error("ERR EXEC without MULTI");
-  std::vector<Words> commands = std::move(*queue_);
-  const bool has_expired = has_expired_, is_bad = is_queue_bad_;
-  end_transaction();
-  if (has_expired) co_return expired_reply();
-  if (is_bad) co_return error("EXECABORT Transaction discarded because of previous errors.");
-  if (commands.empty()) co_return list({});
-  const std::size_t count = commands.size();
-  Replies replies = co_await run_together(std::move(commands));
-  co_return replies.trouble ? *replies.trouble : list_of(count, std::move(replies.joined));
+  co_return simple("OK");
 }
 
 Task<std::string> Session::begin(Words words) {
   if (queue_) co_return error("ERR a transaction is open already");
+  if (watch_.is_active()) co_return error("ERR WATCH works with MULTI, not BEGIN: UNWATCH first");
   std::string reply = co_await explicit_.begin(std::move(words));
   transaction_ = explicit_.start();
   co_return reply;
@@ -164,6 +191,7 @@ Task<std::string> Session::begin(Words words) {
 Task<DataReply> Session::run_in(mvcc::Transaction& transaction, cluster::OpenTransaction* entry,
                                 const Words& words) {
   DataScope scope{transaction, cursors_, footprint_, entry};
+  scope.protocol = protocol();
   co_return co_await run_data(scope, words);
 }
 

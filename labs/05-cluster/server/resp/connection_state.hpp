@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// ConnectionState: what a client has set up on its connection, and the commands that need nothing
+// else: PING, ECHO, TIME, SELECT, AUTH, HELLO, CLIENT, COMMAND and CONFIG.
+//
+// Interface:
+//   ConnectionState state(password)    null: there is no password
+//   state.run(name, words)             the reply to one of these commands
+//   state.reset()                      RESP2, no name, and not authenticated; the id stays
+//
+// It is a value, so that EXEC can run these commands on a copy, and keep the copy if it commits.
+// REQUIRES: complaint(words) has none, and `name` is that of the command's row.
+// Thread rule: the executor's thread.
+#pragma once
+
+#include <server/resp/admission.hpp>
+#include <server/resp/reply.hpp>
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace patina::resp {
+
+class ConnectionState {
+ public:
+  explicit ConnectionState(const access::Password* password);
+
+  [[nodiscard]] const Admission& admission() const { return admission_; }
+  [[nodiscard]] Protocol protocol() const { return protocol_; }
+
+  std::string run(std::string_view name, const Words& words);
+  void reset();
+
+ private:
+  std::string hello(const Words& words);
+  std::string client(const Words& words);
+  std::string set_name(const std::string& name);
+
+  Admission admission_;
+  Protocol protocol_ = Protocol::resp2;
+  std::optional<std::string> name_;
+  std::int64_t id_;
+};
+
+}  // namespace patina::resp

@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <server/resp/watch.hpp>
+
+#include <patina/async/patience.hpp>
+#include <patina/mvcc/serializable.hpp>
+#include <patina/mvcc/transaction.hpp>
+
+#include <algorithm>
+#include <utility>
+#include <variant>
+
+namespace patina::resp {
+namespace {
+
+constexpr std::size_t watched_key_overhead_bytes = 96;  // of a node of the map
+
+}  // namespace
+
+// Each key is read at the snapshot, which forces a write that is under way to commit after it.
+// Otherwise that write could appear later with an earlier timestamp, and EXEC would miss it.
+Task<Result<void, mvcc::Unreachable>> Watch::add(const Words& words, mvcc::Service& service,
+                                                 cluster::OpenTransactions* open) {
+  if (has_failed_) co_return {};
+  const bool is_first = since_.empty();
+  const Time now = co_await time_now();
+  if (is_first) deadline_ = now + cluster::transaction_age_max;
+  if (is_first && open != nullptr) entry_.emplace(*open);
+  auto snapshot = co_await mvcc::Transaction::begin(service);
+  if (!snapshot.has_value()) co_return unexpected(snapshot.error());
+  if (is_first && entry_) entry_->begun(snapshot->start());
+  for (std::size_t i = 1; i < words.size(); ++i) {
+    if (!since_.emplace(words[i], snapshot->start()).second) continue;
+    bytes_ += words[i].size() + watched_key_overhead_bytes;
+    if (bytes_ > bytes_max)
+      co_return unexpected(mvcc::Unreachable{
+          "watched keys take at most " + std::to_string(bytes_max) + " bytes: watch fewer", true});
+    const auto value = co_await snapshot->get(words[i]);
+    if (!value.has_value()) co_return unexpected(value.error());
+  }
+  co_return {};
+}
+
+void Watch::fail() {
+  clear();
+  has_failed_ = true;
+}
+
+void Watch::clear() {
+  since_.clear();
+  entry_.reset();
+  bytes_ = 0;
+  has_failed_ = false;
+}
+
+WatchedService::WatchedService(mvcc::Service& inner, const Watch& watch)
+    : inner_(inner), watch_(watch), validating_(std::make_unique<mvcc::Serializable>(inner)) {}
+
+Task<Result<bool, mvcc::Unreachable>> WatchedService::has_changed(mvcc::Transaction& transaction) {
+  for (const auto& watched : watch_.since_) {
+    auto is_changed = co_await has_changed(transaction, watched.first, watched.second);
+    if (!is_changed.has_value() || is_changed.value()) co_return is_changed;
+  }
+  // Past the deadline, garbage collection may have removed the evidence.
+  const Time now = co_await time_now();
+  co_return watch_.has_failed_ || now >= watch_.deadline_;
+}
+
+// Once the transaction has read the key, any lock that is still on it commits after the start.
+Task<Result<bool, mvcc::Unreachable>> WatchedService::has_changed(mvcc::Transaction& transaction,
+                                                                  const std::string& key,
+                                                                  mvcc::Timestamp since) {
+  const mvcc::TransactionOptions defaults;
+  Patience patience(defaults.patience);
+  mvcc::Scan changes{key, key + '\0', transaction.start(), 2, false, {}, since};
+  const auto ask = [&] { return mvcc::ask(*validating_, changes); };
+  for (bool has_read = false;; has_read = true) {
+    const auto answer = co_await insist(patience, ask);
+    if (!answer.has_value()) co_return unexpected(answer.error());
+    if (answer->rows.empty()) co_return false;
+    const std::optional<mvcc::Blocker>& blocker = answer->rows.front().blocker;
+    if (!blocker) co_return true;
+    if (has_read) {
+      changes.passes.push_back(blocker->lock.start);
+      continue;
+    }
+    const auto value = co_await transaction.get(key);
+    if (!value.has_value()) co_return unexpected(value.error());
+  }
+}
+
+Task<Result<mvcc::Timestamp, mvcc::Unreachable>> WatchedService::timestamp() {
+  return inner_.timestamp();
+}
+
+// The usual check-and-set writes all that it watches, and so keeps its one-phase commit.
+Task<Result<mvcc::Answer, mvcc::Unreachable>> WatchedService::call(mvcc::Request request) {
+  const auto* const prewrite = std::get_if<mvcc::Prewrite>(&request);
+  if (prewrite != nullptr) {
+    const auto is_watched = [&](const mvcc::Mutation& write) {
+      return watch_.since_.contains(write.key);
+    };
+    writes_all_ =
+        std::ranges::count_if(prewrite->mutations, is_watched) == std::ssize(watch_.since_);
+  }
+  const bool commits = prewrite != nullptr || std::holds_alternative<mvcc::Commit>(request);
+  return (commits && !writes_all_ ? *validating_ : inner_).call(std::move(request));
+}
+
+}  // namespace patina::resp

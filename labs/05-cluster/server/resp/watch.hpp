@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// Watch: the keys that a connection has named in WATCH, each with the snapshot of that moment.
+// Nothing is locked, and no other node knows of it: EXEC asks the store what has changed.
+//
+// Interface:
+//   co_await watch.add(words, service, open)   WATCH; `open` may be null
+//   watch.fail()                    a WATCH was refused, or is too old: EXEC must not run
+//   watch.clear()                   UNWATCH, and the end of EXEC
+//   watch.bytes(), deadline()       its memory; when to call fail(), if it holds any
+//   WatchedService service(inner, watch)       for the transaction of EXEC
+//   co_await service.has_changed(transaction)  first thing in each attempt
+//
+// has_changed covers the time from each WATCH to the transaction's start. From there to the commit,
+// a watched key that the transaction writes is covered by its write conflict, and any other by the
+// validation of task 4i. Either conflict starts a new attempt, whose has_changed finds the write.
+// Invariant: garbage collection stays before the oldest snapshot, until the deadline.
+// Thread rule: the executor's thread, one command at a time.
+#pragma once
+
+#include <patina/mvcc/service.hpp>
+#include <server/client/open_transactions.hpp>
+#include <server/resp/data_commands.hpp>
+
+#include <cstddef>
+#include <functional>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+
+namespace patina::resp {
+
+class Watch {
+ public:
+  static constexpr std::size_t bytes_max = 1 << 20;
+
+  [[nodiscard]] bool is_active() const { return has_failed_ || !since_.empty(); }
+  [[nodiscard]] std::size_t bytes() const { return bytes_; }
+  [[nodiscard]] Time deadline() const { return deadline_; }
+
+  Task<Result<void, mvcc::Unreachable>> add(const Words& words, mvcc::Service& service,
+                                            cluster::OpenTransactions* open);
+  void fail();
+  void clear();
+
+ private:
+  friend class WatchedService;
+
+  std::map<std::string, mvcc::Timestamp, std::less<>> since_;
+  std::optional<cluster::OpenTransaction> entry_;  // at the oldest snapshot
+  Time deadline_{};
+  std::size_t bytes_ = 0;
+  bool has_failed_ = false;
+};
+
+// Lifetime: both arguments outlive it.
+class WatchedService final : public mvcc::Service {
+ public:
+  WatchedService(mvcc::Service& inner, const Watch& watch);
+
+  Task<Result<bool, mvcc::Unreachable>> has_changed(mvcc::Transaction& transaction);
+
+  Task<Result<mvcc::Timestamp, mvcc::Unreachable>> timestamp() override;
+  Task<Result<mvcc::Answer, mvcc::Unreachable>> call(mvcc::Request request) override;
+
+ private:
+  Task<Result<bool, mvcc::Unreachable>> has_changed(mvcc::Transaction& transaction,
+                                                    const std::string& key, mvcc::Timestamp since);
+
+  mvcc::Service& inner_;
+  const Watch& watch_;
+  std::unique_ptr<mvcc::Service> validating_;  // sees the reads of watched keys, and no others
+  bool writes_all_ = false;                    // of the watched keys, in the latest attempt
+};
+
+}  // namespace patina::resp
