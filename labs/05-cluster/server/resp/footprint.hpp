@@ -42,6 +42,9 @@ class Footprint {
   explicit Footprint(std::shared_ptr<MemoryBudget> budget = nullptr) : share_(std::move(budget)) {}
 
   [[nodiscard]] std::size_t bytes() const { return share_.bytes(); }
+  [[nodiscard]] std::size_t keys_written() const { return value_bytes_.size(); }
+  [[nodiscard]] std::size_t payload_bytes() const { return payload_bytes_; }
+  [[nodiscard]] bool is_written(std::string_view key) const { return value_bytes_.contains(key); }
 
   void begin_command(std::size_t bytes);
   [[nodiscard]] Refusal keep_commands() const;  // may they stay, in the queue of MULTI?

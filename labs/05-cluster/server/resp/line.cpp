@@ -3,7 +3,9 @@
 
 #include <server/resp/line.hpp>
 
+#include <patina/async/beside.hpp>
 #include <patina/async/patience.hpp>
+#include <patina/future.hpp>
 #include <server/resp/reply.hpp>
 
 #include <asio/write.hpp>
@@ -16,6 +18,7 @@ Line::Line(Socket socket, std::unique_ptr<access::TlsSession> tls)
     : socket_(std::move(socket)), tls_(std::move(tls)) {
   asio::error_code ignored;
   socket_.set_option(asio::ip::tcp::no_delay(true), ignored);
+  socket_.non_blocking(true, ignored);
 }
 
 Task<std::optional<std::string_view>> Line::hear(std::uint64_t part, std::size_t bytes) {
@@ -36,8 +39,21 @@ Task<std::optional<std::string_view>> Line::hear(std::uint64_t part, std::size_t
 }
 
 std::size_t Line::backlog() {
+  if (spool_ && spool_->size() > 0) return std::min(spool_->size(), piece_bytes);
   asio::error_code ignored;
   return has_filled_room_ ? std::min(socket_.available(ignored), piece_bytes) : 0;
+}
+
+std::string_view Line::hear_backlog(std::size_t bytes) {
+  if (tls_ || is_discarding_ || (spool_ && spool_->size() > 0)) return {};
+  large_room_.resize(bytes);
+  asio::error_code ignored;  // the next hear() meets it again
+  return std::string_view(large_room_)
+      .substr(0, socket_.read_some(asio::buffer(large_room_), ignored));
+}
+
+void Line::spool_into(const std::shared_ptr<SpoolSpace>& space) {
+  if (!spool_) spool_.emplace(space);
 }
 
 void Line::forget() {
@@ -46,11 +62,6 @@ void Line::forget() {
 }
 
 Task<bool> Line::say(std::string replies) {
-  if (replies.size() <= room_bytes) {  // the usual case needs no timer
-    if (tls_) replies = access::sealed(*tls_, replies);
-    const auto sent = co_await asio::async_write(socket_, asio::buffer(replies), as_future);
-    co_return sent.has_value();
-  }
   if (!tls_) co_return co_await write_in_time(replies);
   for (std::size_t at = 0; at < replies.size(); at += piece_bytes) {
     const auto piece = access::sealed(*tls_, std::string_view(replies).substr(at, piece_bytes));
@@ -61,13 +72,56 @@ Task<bool> Line::say(std::string replies) {
 }
 
 Task<bool> Line::write_in_time(std::string_view bytes) {
+  asio::error_code error;  // the usual case needs no timer, and no turn of the loop
+  bytes.remove_prefix(socket_.write_some(asio::buffer(bytes.data(), bytes.size()), error));
+  if (error && error != asio::error::would_block) co_return false;
   while (!bytes.empty()) {
-    auto writing = socket_.async_write_some(asio::buffer(bytes.data(), bytes.size()), as_future);
-    const auto sent = co_await timeout(patience, std::move(writing));
-    if (!sent.has_value() || !sent->has_value()) co_return false;
-    bytes.remove_prefix(sent->value());
+    const std::size_t spooled = spooled_;
+    auto writable = socket_.async_wait(Socket::wait_write, as_future);
+    auto waiting = beside(timeout(patience, std::move(writable)), spool_input());
+    const auto woken = co_await std::move(waiting);
+    if (!woken.has_value() && is_spool_full_ && !is_discarding_) {
+      is_discarding_ = true;
+    } else if (!woken.has_value() && spooled_ == spooled) {
+      co_return false;
+    }
+    bytes.remove_prefix(socket_.write_some(asio::buffer(bytes.data(), bytes.size()), error));
+    if (error && error != asio::error::would_block) co_return false;
   }
   co_return true;
+}
+
+// A client that reads is never far behind, so its commands stay in the socket. Bytes leave the
+// socket only once the spool has them.
+Task<void> Line::spool_input() {
+  is_spool_full_ = false;
+  if (!spool_) co_return;
+  co_await sleep_for(std::chrono::milliseconds(20));
+  for (std::size_t discarded = 0; discarded < heard_bytes_max;) {
+    const auto is_readable = co_await socket_.async_wait(Socket::wait_read, as_future);
+    if (!is_readable.has_value()) co_return;
+    std::string piece(piece_bytes, '\0');
+    asio::error_code error;
+    piece.resize(socket_.receive(asio::buffer(piece), Socket::message_peek, error));
+    if (error && error != asio::error::would_block) co_return;
+    is_spool_full_ = !is_discarding_ && !spool_->append(piece);
+    if (is_spool_full_) co_return;
+    spooled_ += socket_.read_some(asio::buffer(piece), error);
+    discarded += is_discarding_ ? piece.size() : 0;
+  }
+}
+
+Task<std::optional<std::size_t>> Line::read_spool(asio::mutable_buffer room) {
+  co_await yield_now();
+  if (spool_->size() > 0)
+    if (const auto size = spool_->take({static_cast<char*>(room.data()), room.size()}))
+      co_return size;
+  is_discarding_ = true;
+  spool_->clear();
+  static_cast<void>(co_await say(
+      error("ERR this pipeline is too long, and its other commands have not run: read the replies "
+            "while you send, or send fewer commands at a time")));
+  co_return std::nullopt;
 }
 
 Task<void> Line::end() {
@@ -79,6 +133,7 @@ Task<void> Line::end() {
 
 // The size of what has arrived. `part` is what the client has begun; for each it has time anew.
 Task<std::optional<std::size_t>> Line::read(std::uint64_t part, asio::mutable_buffer room) {
+  if (is_discarding_ || (spool_ && spool_->size() > 0)) co_return co_await read_spool(room);
   auto reading = socket_.async_read_some(asio::buffer(room), as_future);
   if (part == 0) {
     const auto size = co_await std::move(reading);

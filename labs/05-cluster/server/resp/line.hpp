@@ -9,6 +9,8 @@
 //                                    `part` numbers the command that is here in part; 0: none is
 //   line.backlog()                   how much has arrived, if the last hear() may have left some
 //   co_await line.hear(part, bytes)  reads up to so many bytes of it, and not only room_bytes
+//   line.hear_backlog(bytes)         the same without waiting; with TLS it gives nothing
+//   line.spool_into(space)           from now on say() takes in what the client sends meanwhile
 //   line.forget()                    frees what hear() has returned
 //   co_await line.say(replies)       false: the client has gone
 //   co_await line.end()              all is said: waits for the client to close
@@ -17,7 +19,8 @@
 // Between two commands a client may be silent for as long as it likes. What it has begun it has to
 // end within `patience`: its TLS handshake, each command, and its goodbye. Otherwise anybody could
 // fill a node's memory with halves of commands. For the same reason a client loses its connection
-// if it takes nothing of a large reply for `patience`.
+// if it takes nothing of a large reply for `patience`, and sends nothing that can be spooled. If
+// the spool is full by then, the rest of the pipeline is discarded, and its last reply says so.
 // Thread rule: the executor's thread.
 #pragma once
 
@@ -25,6 +28,7 @@
 #include <patina/task.hpp>
 #include <patina/timer.hpp>
 #include <server/net/tls.hpp>
+#include <server/resp/spool.hpp>
 
 #include <asio/ip/tcp.hpp>
 
@@ -52,7 +56,9 @@ class Line {
 
   Task<std::optional<std::string_view>> hear(std::uint64_t part, std::size_t bytes = 0);
   std::size_t backlog();
+  std::string_view hear_backlog(std::size_t bytes);
   void forget();
+  void spool_into(const std::shared_ptr<SpoolSpace>& space);
 
   Task<bool> say(std::string replies);
 
@@ -70,6 +76,8 @@ class Line {
 
   Task<std::optional<std::size_t>> read(std::uint64_t part, asio::mutable_buffer room);
   Task<bool> write_in_time(std::string_view bytes);
+  Task<std::optional<std::size_t>> read_spool(asio::mutable_buffer room);
+  Task<void> spool_input();
   Task<bool> decipher(std::string_view heard);
   Task<void> hear_out();
 
@@ -81,6 +89,9 @@ class Line {
   std::string plain_;        // was deciphered last
   std::uint64_t begun_ = 0;  // the part for which `end_` counts
   Time end_{};
+  std::optional<Spool> spool_;
+  std::size_t spooled_ = 0;  // bytes so far, discarded ones too
+  bool is_spool_full_ = false, is_discarding_ = false;
   std::string trouble_;
 };
 

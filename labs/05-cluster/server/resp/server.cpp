@@ -6,6 +6,7 @@
 #include <patina/async/beside.hpp>
 #include <patina/async/patience.hpp>
 #include <server/resp/line.hpp>
+#include <server/resp/pipeline.hpp>
 
 #include <fcntl.h>
 
@@ -16,11 +17,15 @@ struct Server::Connection {
       : line(own),
         session(server.service_, server.executor_, server.cursors_, server.cluster_,
                 server.guards_->password(), server.budget_),
+        pipeline(session, server.batcher_, server.budget_),
         input(server.budget_),
-        output(server.budget_) {}
+        output(server.budget_) {
+    pipeline.on_served(server.hear_served_);
+  }
 
   Line& line;
   Session session;
+  Pipeline pipeline;
   Parser parser;
   Reservation input, output;  // of the parser, and of `replies`
   std::string replies;        // not written yet
@@ -108,6 +113,7 @@ Task<bool> Server::reserve_input(Connection& client) {
     if (is_granted) co_return true;
   }
   client.refusal = client.input.refusal(in_all);
+  client.pipeline.set_refusal(client.refusal);
   client.parser.skip_command();
   co_return client.input.try_resize(client.parser.bytes_held());
 }
@@ -124,30 +130,39 @@ Task<bool> Server::read_more(Connection& client) {
   else
     heard = co_await std::move(hearing);
   if (heard) client.parser.feed(*heard);
+  // A pipeline that is here as a whole should become one batch.
+  if (heard && bytes == 0 && client.session.is_admitted()) {
+    bytes = client.line.backlog();
+    if (bytes > 0 && client.input.try_resize(client.input.bytes() + bytes))
+      client.parser.feed(client.line.hear_backlog(bytes));
+  }
   client.line.forget();
   co_return heard.has_value();
 }
 
 // Returns false iff the client has gone. The rest of its pipeline is not run then.
 Task<bool> Server::run_commands(Connection& client) {
-  while (auto words = client.parser.next()) {
-    // The session takes over the command's bytes before any waiting client can.
-    client.session.take_over(*words);
+  for (;;) {
+    while (client.pipeline.wants_more()) {
+      std::optional<Words> words = client.parser.next();
+      if (!words) break;
+      client.pipeline.push(std::move(*words));
+    }
+    if (client.pipeline.is_empty()) break;
     client.input.resize(client.parser.bytes_held());
-    std::string reply;
-    if (words->empty())
-      reply = client.session.refuse(client.refusal);
-    else
-      reply = co_await run(client.session, std::move(*words));
-    client.replies = client.replies.empty() ? std::move(reply) : std::move(client.replies) + reply;
+    Pipeline::Replies replies = co_await client.pipeline.step();
+    for (std::string& reply : replies)
+      client.replies =
+          client.replies.empty() ? std::move(reply) : std::move(client.replies) + reply;
     const bool may_gather = client.replies.size() < reply_bytes && client.session.is_admitted() &&
                             client.output.fits(client.replies.size());
     client.output.resize(client.replies.size());
-    client.session.release();
+    client.pipeline.release();
     client.parser.distrust(!client.session.is_admitted());
+    if (client.session.is_admitted()) client.line.spool_into(spool_space_);
     if (client.session.is_over()) break;
     if (may_gather) continue;
-    std::string().swap(reply);
+    replies.clear();
     const bool is_there = co_await flush(client);
     if (!is_there) co_return false;
   }
@@ -178,19 +193,6 @@ void Server::send_away(Socket& socket) const {
   asio::error_code ignored;
   socket.non_blocking(true, ignored);
   socket.write_some(asio::buffer(error("ERR max number of clients reached")), ignored);
-}
-
-Task<std::string> Server::run(Session& session, Words words) {
-  if (!hear_served_) co_return co_await session.run(std::move(words));
-  Served served = begin_served(words);
-  const Time begun = co_await time_now();
-  std::string reply = co_await session.run(std::move(words));
-  const Time ended = co_await time_now();
-  served.took = ended - begun;
-  served.transaction = session.transaction();
-  served.has_failed = reply.starts_with('-');
-  hear_served_(served);
-  co_return reply;
 }
 
 }  // namespace patina::resp

@@ -15,9 +15,11 @@
 //   server.admit(count)          before listen: so many clients at once, and no more (10,000)
 //   server.limit_memory(bytes)   for all clients' commands, transactions and replies (32 MiB)
 //   server.memory_used()         how much of it they hold
+//   server.limit_spool(bytes)    for pipelines whose clients do not read yet (spool.hpp; 1 GiB)
+//   server.route_by(function)    the region of a key, for the batches (batcher.hpp)
 //
-// Commands of one client run one after the other; commands of different clients run in parallel. If
-// a client sends several commands at once (a pipeline), their answers are sent in one write. Where
+// Commands of one client take effect in their order; those of different clients run in parallel. If
+// a client sends several commands at once (pipeline.hpp), their replies leave in one write. Where
 // it listens, and for whom, server/net/port.hpp says; how long a client may hesitate, line.hpp.
 // Beyond the limit, a new client gets Redis' own error, and its connection ends
 // (redis.io/docs/latest/develop/reference/errors/common/err-max-clients). With TLS it gets no
@@ -35,10 +37,12 @@
 #include <server/net/guards.hpp>
 #include <server/net/port.hpp>
 #include <server/net/rate_limit.hpp>
+#include <server/resp/batcher.hpp>
 #include <server/resp/memory_budget.hpp>
 #include <server/resp/parser.hpp>
 #include <server/resp/served.hpp>
 #include <server/resp/session.hpp>
+#include <server/resp/spool.hpp>
 
 #include <asio/ip/tcp.hpp>
 
@@ -69,6 +73,8 @@ class Server {
   void admit(std::size_t count) { clients_max_ = count; }
   void limit_memory(std::size_t bytes) { budget_->limit(bytes); }
   std::size_t memory_used() const { return budget_->used(); }
+  void limit_spool(std::size_t bytes) { spool_space_->bytes_max = bytes; }
+  void route_by(Batcher::RegionOf region_of) { batcher_.route_by(std::move(region_of)); }
   std::size_t clients() const { return clients_; }
   void on_served(std::function<void(const Served&)> hear) { hear_served_ = std::move(hear); }
 
@@ -83,7 +89,6 @@ class Server {
   static Task<bool> flush(Connection& client);
   Task<void> log_limited(access::RateLimit& limit, std::string sentence);
   void send_away(Socket& socket) const;
-  Task<std::string> run(Session& session, Words words);
 
   static constexpr std::size_t reply_bytes = 256 << 10;  // then a pipeline hears the first part
 
@@ -95,6 +100,8 @@ class Server {
   const access::Guards* guards_ = &no_guards_;
   std::function<void(const std::string&)> log_;
   ScanCursors cursors_;
+  Batcher batcher_{service_, executor_, cursors_, cluster_};
+  const std::shared_ptr<SpoolSpace> spool_space_ = std::make_shared<SpoolSpace>();
   std::function<void(const Served&)> hear_served_;
   std::size_t clients_max_ = 10'000;
   const std::shared_ptr<MemoryBudget> budget_ = std::make_shared<MemoryBudget>();

@@ -172,6 +172,28 @@ TEST_CASE("A client that is silent in a transaction, or reads no replies, loses 
   CHECK(port.until([&] { return port.server.memory_used() == 0; }, std::chrono::seconds(20)));
 }
 
+TEST_CASE("A client may send a long pipeline before it reads any reply") {
+  Port port;
+  Caller& caller = port.call();
+  const std::string echo = resp::bulk(large_value());
+  caller.is_reading = false;
+  for (int i = 0; i < 80; ++i) caller.say({"ECHO", large_value()});
+  SECTION("and gets all of them, within the memory budget") {
+    REQUIRE(port.until([&] { return caller.unsent.empty(); }));
+    CHECK(port.server.memory_used() <= 1 << 20);
+    caller.is_reading = true;
+    CHECK(port.until([&] { return caller.heard.size() == 80 * echo.size(); }));
+  }
+  SECTION("or, past the limit, the first ones and an error") {
+    port.server.limit_spool(1 << 20);
+    REQUIRE(port.until([&] { return caller.unsent.empty(); }, std::chrono::seconds(1)));
+    caller.is_reading = true;
+    REQUIRE(port.until([&] { return caller.is_closed; }));
+    CHECK_THAT(caller.heard.substr(caller.heard.size() / echo.size() * echo.size()),
+               StartsWith("-ERR this pipeline is too long"));
+  }
+}
+
 TEST_CASE("Before AUTH a command is small, and the next one in the pipeline may be large") {
   Port port(access::Password("sesame"));
   for (const std::string& bytes :

@@ -1,0 +1,149 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <server/resp/batch.hpp>
+
+#include <patina/mvcc/transaction.hpp>
+#include <server/resp/data_commands.hpp>
+#include <server/resp/session.hpp>
+#include <server/resp/transaction_errors.hpp>
+
+#include <algorithm>
+#include <set>
+
+namespace patina::resp {
+
+Batch::Batch(const BatchContext& context, std::size_t reads_ahead)
+    : context_(context),
+      reads_ahead_(reads_ahead),
+      service_(context.service, context.executor, context.options) {}
+
+Task<void> Batch::run(Submissions submissions) {
+  stops_.resize(submissions.size());
+  if (cluster::OpenTransactions* const all = context_.cluster.open_transactions())
+    entry_.emplace(*all);
+  auto transaction = co_await mvcc::Transaction::begin(service_, context_.options);
+  if (!transaction.has_value()) {
+    fail(transaction.error());
+    co_return;
+  }
+  if (entry_) entry_->begun(transaction->start());
+  DataScope scope{transaction.value(), context_.cursors, footprint_, entry_ ? &*entry_ : nullptr};
+  for (std::size_t i = 0; i < submissions.size() && !is_full(); ++i) {
+    submissions[i]->transaction = transaction->start();
+    scope.protocol = submissions[i]->protocol;
+    co_await run_commands(scope, submissions.subspan(i), stops_[i]);
+    if (outcome_ != Outcome::committed) co_return;
+  }
+  const mvcc::TransactionOutcome outcome = co_await transaction->commit();
+  conclude(outcome);
+}
+
+Task<void> Batch::run_commands(DataScope& scope, Submissions rest, Stop& stop) {
+  Submission& own = *rest.front();
+  bool is_at_commit = false;  // the connection has written, or has seen a write of the batch
+  while (own.replies.size() < own.count && !is_full()) {
+    const ParsedCommand& command = own.commands[own.replies.size()];
+    const std::size_t written = keys_written(command);
+    const bool reads = needs_values(*command.row, command.words);
+    const bool is_misplaced =
+        reads && written < command.keys.size() && (is_at_commit || written > 0);
+    // If it writes the one key that it reads, all is well. Otherwise it leaves no trace.
+    if (is_misplaced && !(command.row->writes && command.keys.size() == 1)) co_return;
+    const auto is_missing = [this](std::string_view key) { return is_unread(key); };
+    while (reads && std::ranges::any_of(command.keys, is_missing)) {
+      co_await service_.read_ahead(keys_to_read(rest), scope.transaction.start());
+      if (!has_values(command, stop)) co_return;
+    }
+    if (reads && !has_values(command, stop)) co_return;
+
+    const std::size_t written_before = footprint_.keys_written();
+    scope.refusal.reset();
+    footprint_.clear_reply();
+    DataReply reply = co_await run_data(scope, command.words);
+    if (!reply.has_value()) {
+      fail(reply.error());
+      co_return;
+    }
+    const bool has_written = footprint_.keys_written() > written_before;
+    if (is_misplaced && !has_written) co_return;
+    is_at_commit = is_at_commit || has_written || written > 0;
+    keys_ += command.keys.size();
+    reply_bytes_ += reply.value().size();
+    own.replies.push_back(std::move(reply.value()));
+  }
+}
+
+bool Batch::is_full() const {
+  return keys_ >= keys_max || std::max(footprint_.payload_bytes(), reply_bytes_) >= bytes_max ||
+         (keys_ > 0 && service_.bytes_read() >= 4 * bytes_max);
+}
+
+std::size_t Batch::keys_written(const ParsedCommand& command) const {
+  const auto is_written = [this](std::string_view key) { return footprint_.is_written(key); };
+  return static_cast<std::size_t>(std::ranges::count_if(command.keys, is_written));
+}
+
+bool Batch::is_unread(std::string_view key) const {
+  return !footprint_.is_written(key) && service_.find(key) == nullptr;
+}
+
+// Those of the next command, and of later ones that are likely to run in this batch.
+std::vector<std::string_view> Batch::keys_to_read(Submissions rest) const {
+  std::set<std::string_view> keys;
+  std::size_t room = 0;
+  for (const std::shared_ptr<Submission>& each : rest) {
+    room += each == rest.front() ? 1 + reads_ahead_ : 1;
+    bool has_written = false;
+    for (std::size_t i = each->replies.size(); i < each->count && keys.size() < room; ++i) {
+      const ParsedCommand& command = each->commands[i];
+      if (has_written && !command.row->writes) break;
+      has_written = command.row->writes;
+      if (!needs_values(*command.row, command.words)) continue;
+      for (const std::string_view key : command.keys)
+        if (keys.size() < room && is_unread(key)) keys.insert(key);
+    }
+    if (keys_ + keys.size() >= keys_max) break;
+  }
+  return {keys.begin(), keys.end()};
+}
+
+// Of the keys that were read so far.
+bool Batch::has_values(const ParsedCommand& command, Stop& stop) {
+  using State = BatchService::Read::State;
+  std::size_t bytes = 0;
+  for (const std::string_view key : command.keys) {
+    const BatchService::Read* const read = service_.find(key);
+    if (read == nullptr || footprint_.is_written(key)) continue;
+    bytes += read->value ? read->value->size() : 0;
+    if (read->state == State::found && bytes <= bytes_max) continue;
+    if (read->state == State::unreachable) fail(read->error);
+    stop.reason = read->state == State::locked ? Stop::Reason::locked : Stop::Reason::too_large;
+    stop.key = key;
+    return false;
+  }
+  return true;
+}
+
+void Batch::fail(const mvcc::Unreachable& why) {
+  outcome_ = why.is_final ? Outcome::refused : Outcome::failed;
+  error_ = error_if_not_run_ = unreachable_reply(context_.cluster, why);
+}
+
+void Batch::conclude(const mvcc::TransactionOutcome& outcome) {
+  if (outcome.kind == mvcc::TransactionOutcome::committed) return;
+  contended_keys_ = has_met_lock() ? service_.locked_keys() : std::vector{outcome.key};
+  const std::string cause = has_met_lock() ? "CONFLICT another transaction keeps its lock on "
+                                           : "CONFLICT others were faster, each time: ";
+  error_ = failure_reply(context_.cluster, entry_ && !has_met_lock() ? &*entry_ : nullptr, outcome,
+                         cause + contended_keys_.front());
+  may_have_committed_ = outcome.kind == mvcc::TransactionOutcome::undetermined;
+  if (may_have_committed_) {
+    outcome_ = Outcome::failed;
+    error_if_not_run_ = unreachable_reply(context_.cluster, {outcome.why});
+  } else {
+    outcome_ = entry_ && entry_->is_error_final ? Outcome::refused : Outcome::contended;
+  }
+}
+
+}  // namespace patina::resp

@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// Batch: one attempt to run the commands of several submissions as one Transaction.
+//
+// Interface:
+//   Batch batch(context)
+//   co_await batch.run(submissions)     in their order. Then, for the submission with index i:
+//   batch.stop(i)                       why its commands after those with a reply did not run
+//   batch.outcome()                     unless it is `committed`, all replies are void
+//
+// The transaction reads at its start and writes at its commit, yet each command must seem to happen
+// at one moment, after its connection's earlier ones. A key that the batch writes cannot change in
+// between, or the batch conflicts. Any other key can. So a command that reads another key counts as
+// having happened at the start, and waits for the next batch if it has to follow one of the writes.
+//
+// Invariant: the first command of the first submission runs, unless it stops for a reason other
+// than `later`.
+// Thread rule: the executor's thread.
+#pragma once
+
+#include <patina/mvcc/client.hpp>
+#include <server/client/open_transactions.hpp>
+#include <server/resp/batch_service.hpp>
+#include <server/resp/footprint.hpp>
+#include <server/resp/submission.hpp>
+
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <span>
+#include <string>
+#include <vector>
+
+namespace patina::resp {
+
+class ClusterCommands;
+class ScanCursors;
+struct DataScope;
+
+struct BatchContext {
+  mvcc::Service& service;
+  Executor& executor;
+  ScanCursors& cursors;
+  ClusterCommands& cluster;
+  // Without `background`: the Transaction's service ends with the batch, so nothing may outlast it.
+  mvcc::TransactionOptions options = {};
+};
+
+class Batch {
+ public:
+  using Submissions = std::span<const std::shared_ptr<Submission>>;
+
+  // A batch ends with the command that reaches one of these.
+  static constexpr std::size_t keys_max = 1024;
+  static constexpr std::size_t bytes_max = 256 << 10;  // written, and again read or replied
+
+  struct Stop {
+    enum class Reason : std::uint8_t { later, locked, too_large };
+    Reason reason = Reason::later;
+    std::string key;  // that is locked
+  };
+  enum class Outcome : std::uint8_t {
+    committed,
+    contended,  // nothing has happened: contended_keys() are locked, or were written meanwhile
+    refused,    // nothing has happened, and the same batch would fail again
+    failed,     // error() is the reply to each command that took part
+  };
+
+  // `reads_ahead`: so many keys are read at once, besides one for each submission.
+  Batch(const BatchContext& context, std::size_t reads_ahead);
+
+  Task<void> run(Submissions submissions);
+
+  [[nodiscard]] Outcome outcome() const { return outcome_; }
+  [[nodiscard]] const Stop& stop(std::size_t i) const { return stops_[i]; }
+  [[nodiscard]] const std::vector<std::string>& contended_keys() const { return contended_keys_; }
+  [[nodiscard]] bool has_met_lock() const { return !service_.locked_keys().empty(); }
+  [[nodiscard]] bool has_met_large_value() const { return service_.has_met_large_value(); }
+  [[nodiscard]] bool may_have_committed() const { return may_have_committed_; }
+  [[nodiscard]] const std::string& error() const { return error_; }
+  [[nodiscard]] const std::string& error_if_not_run() const { return error_if_not_run_; }
+
+ private:
+  Task<void> run_commands(DataScope& scope, Submissions rest, Stop& stop);
+  [[nodiscard]] bool is_full() const;
+  [[nodiscard]] std::size_t keys_written(const ParsedCommand& command) const;
+  [[nodiscard]] bool is_unread(std::string_view key) const;
+  [[nodiscard]] std::vector<std::string_view> keys_to_read(Submissions rest) const;
+  bool has_values(const ParsedCommand& command, Stop& stop);
+  void fail(const mvcc::Unreachable& why);
+  void conclude(const mvcc::TransactionOutcome& outcome);
+
+  const BatchContext& context_;
+  std::size_t reads_ahead_;
+  BatchService service_;
+  std::optional<cluster::OpenTransaction> entry_;
+  Footprint footprint_;
+  std::size_t keys_ = 0, reply_bytes_ = 0;
+  std::vector<Stop> stops_;
+  Outcome outcome_ = Outcome::committed;
+  std::vector<std::string> contended_keys_;
+  std::string error_, error_if_not_run_;
+  bool may_have_committed_ = false;
+};
+
+}  // namespace patina::resp

@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// BatchService: what the Transaction of one batch sees of the cluster. It reads ahead, and it does
+// not let the batch wait for another transaction's lock.
+//
+// Interface:
+//   BatchService service(cluster, executor, options)
+//   co_await service.read_ahead(keys, at)   reads them in parallel
+//   service.find(key)                       what was read; null: nothing yet
+//   service.call(request)                   answers a Get from what was read. A Prewrite that meets
+//                                           a live lock gets a final error, so the Transaction
+//                                           rolls back: a copy of the request may still be under
+//                                           way
+//   service.locked_keys()                   the keys of that lock's transaction
+// Thread rule: the executor's thread.
+#pragma once
+
+#include <patina/mvcc/client.hpp>
+#include <patina/mvcc/service.hpp>
+
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace patina::resp {
+
+class BatchService final : public mvcc::Service {
+ public:
+  static constexpr std::size_t value_bytes_max = 64 << 10;  // a larger value is not kept
+
+  struct Read {
+    enum class State : std::uint8_t { found, locked, too_large, unreachable };
+    State state = State::found;
+    std::optional<std::string> value;
+    mvcc::Unreachable error;
+  };
+
+  BatchService(mvcc::Service& cluster, Executor& executor, const mvcc::TransactionOptions& options)
+      : cluster_(cluster), executor_(executor), options_(options) {}
+
+  Task<void> read_ahead(std::vector<std::string_view> keys, mvcc::Timestamp at);
+  [[nodiscard]] const Read* find(std::string_view key) const;
+  [[nodiscard]] std::size_t bytes_read() const { return bytes_read_; }
+  [[nodiscard]] bool has_met_large_value() const { return has_met_large_value_; }
+  [[nodiscard]] const std::vector<std::string>& locked_keys() const { return locked_keys_; }
+
+  Task<Result<mvcc::Timestamp, mvcc::Unreachable>> timestamp() override;
+  Task<Result<mvcc::Answer, mvcc::Unreachable>> call(mvcc::Request request) override;
+
+ private:
+  static constexpr int waits_max = 3;  // for a younger transaction: 7 ms in all
+
+  Task<void> read(std::string_view key, mvcc::Timestamp at);
+  Task<Read> read_past_locks(mvcc::Get get);
+  Task<Result<mvcc::Answer, mvcc::Unreachable>> prewrite(mvcc::Request request);
+  static Task<Result<mvcc::Answer, mvcc::Unreachable>> answer_from(const Read& read);
+
+  mvcc::Service& cluster_;
+  Executor& executor_;
+  mvcc::TransactionOptions options_;
+  std::map<std::string, Read, std::less<>> reads_;
+  std::vector<std::string> locked_keys_;
+  std::size_t bytes_read_ = 0;
+  int waits_ = 0;
+  bool has_met_large_value_ = false;
+};
+
+}  // namespace patina::resp

@@ -1,0 +1,165 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <server/resp/batcher.hpp>
+
+#include <patina/async/patience.hpp>
+#include <patina/executor.hpp>
+
+#include <algorithm>
+#include <chrono>
+#include <iterator>
+#include <set>
+#include <utility>
+
+namespace patina::resp {
+
+// One batch of a lane, and what becomes of its submissions.
+struct Batcher::Round {
+  const LaneId& lane;
+  Queue taken;
+  Queue kept = {};  // for the lane's next batch
+  Time now{};
+  bool has_progress = false;
+  bool is_locked = false;  // the lane's own key
+};
+
+Task<void> Batcher::run(std::shared_ptr<Submission> submission) {
+  PATINA_ASSERT(submission->count > 0, "a submission has a command");
+  submission->replies.clear();
+  submission->contended_since.reset();
+  submission->arrived = co_await time_now();
+  enqueue(lane_of(*submission), submission);
+  co_await submission->done.wait();
+}
+
+Batcher::LaneId Batcher::lane_of(const Submission& submission) const {
+  LaneId id;
+  const bool has_key_lanes = !lanes_.empty() && lanes_.begin()->first.regions.empty();
+  const ParsedCommand& first = submission.commands.front();
+  if (has_key_lanes && first.row->writes && first.keys.size() == 1) {
+    id.key = first.keys.front();
+    if (lanes_.contains(id)) return id;
+    id.key.clear();
+  }
+  for (std::size_t i = 0; i < submission.count; ++i) {
+    for (const std::string_view key : submission.commands[i].keys) {
+      const std::uint64_t region = region_of_ ? region_of_(key) : 0;
+      const auto place = std::ranges::lower_bound(id.regions, region);
+      if (place == id.regions.end() || *place != region) id.regions.insert(place, region);
+    }
+  }
+  return id;
+}
+
+void Batcher::enqueue(LaneId id, std::shared_ptr<Submission> submission) {
+  const auto [lane, is_new] = lanes_.try_emplace(std::move(id));
+  lane->second.push_back(std::move(submission));
+  if (is_new) context_.executor.spawn(drive(lane->first)).detach();
+}
+
+Task<void> Batcher::drive(LaneId id) {
+  using std::chrono::milliseconds;
+  Queue& waiting = lanes_.at(id);
+  milliseconds backoff{0};
+  for (Time now = co_await time_now(); !waiting.empty(); now = co_await time_now()) {
+    Round round{id, std::exchange(waiting, {})};
+    Batch batch(context_, now < large_values_until_ ? 0 : 16);
+    co_await batch.run(round.taken);
+    round.now = co_await time_now();
+    if (batch.has_met_large_value()) large_values_until_ = round.now + std::chrono::seconds(10);
+    if (batch.outcome() == Batch::Outcome::committed) {
+      after_commit(round, batch);
+    } else if (batch.outcome() == Batch::Outcome::contended) {
+      after_contention(round, batch, backoff > milliseconds(0));
+    } else {
+      std::ranges::move(std::exchange(waiting, {}), std::back_inserter(round.taken));
+      after_failure(round, batch);
+    }
+    std::ranges::move(waiting, std::back_inserter(round.kept));
+    waiting = std::move(round.kept);
+    // A conflict means that somebody has committed, and a long pause would only let them win again.
+    const milliseconds pause = std::min(backoff, milliseconds(round.is_locked ? 64 : 2));
+    backoff = round.has_progress ? milliseconds(0) : 2 * pause + milliseconds(1);
+    if (!round.has_progress && pause > milliseconds(0) && !waiting.empty())
+      co_await sleep_for(pause);
+  }
+  lanes_.erase(id);
+}
+
+void Batcher::after_commit(Round& round, const Batch& batch) {
+  for (std::size_t i = 0; i < round.taken.size(); ++i) {
+    std::shared_ptr<Submission>& each = round.taken[i];
+    const Batch::Stop& stop = batch.stop(i);
+    if (!each->replies.empty() || stop.reason == Batch::Stop::Reason::too_large) {
+      round.has_progress = true;
+      each->done.set();
+    } else if (stop.reason == Batch::Stop::Reason::locked) {
+      round.is_locked = true;
+      wait_for_key(round, std::move(each), stop.key,
+                   error("UNREACHABLE " + stop.key + " stays locked"));
+    } else {
+      round.kept.push_back(std::move(each));
+    }
+  }
+}
+
+// After a first conflict the same batch runs again. Otherwise the commands on those keys leave it.
+void Batcher::after_contention(Round& round, const Batch& batch, bool is_repeated) {
+  round.is_locked = batch.has_met_lock();
+  std::set<std::string_view> keys;
+  if (is_repeated || round.is_locked)
+    keys.insert(batch.contended_keys().begin(), batch.contended_keys().end());
+  for (std::shared_ptr<Submission>& each : round.taken) {
+    const std::size_t ran = std::exchange(each->replies, {}).size();
+    std::optional<std::string> first;
+    for (std::size_t i = 0; i < std::min(ran, each->count) && !first; ++i) {
+      const std::vector<std::string_view>& own = each->commands[i].keys;
+      const auto key = std::ranges::find_if(own, [&](auto name) { return keys.contains(name); });
+      if (key == own.end() || !each->commands[i].row->writes) continue;
+      if (i == 0) first = *key;
+      if (i > 0) each->count = i;
+    }
+    if (first)
+      wait_for_key(round, std::move(each), *first, batch.error());
+    else if (round.lane.regions.empty() && !each->commands.front().row->writes)
+      enqueue(lane_of(*each), each);  // a lock that stops writers need not stop a reader
+    else
+      round.kept.push_back(std::move(each));
+  }
+}
+
+// Whoever has waited long behind a batch that got no answer would only wait as long again.
+void Batcher::after_failure(Round& round, const Batch& batch) const {
+  round.has_progress = true;
+  for (std::shared_ptr<Submission>& each : round.taken) {
+    const std::size_t ran = std::exchange(each->replies, {}).size();
+    if (batch.outcome() == Batch::Outcome::failed) {
+      if (batch.may_have_committed() && ran > 0) {
+        each->replies.assign(ran, batch.error());
+      } else if (round.now - each->arrived >= context_.options.patience / 2) {
+        each->replies.assign(each->count, batch.error_if_not_run());
+      } else {
+        round.kept.push_back(std::move(each));
+        continue;
+      }
+    }
+    each->done.set();
+  }
+}
+
+void Batcher::wait_for_key(Round& round, std::shared_ptr<Submission> submission,
+                           const std::string& key, const std::string& last_error) {
+  if (!submission->contended_since) submission->contended_since = round.now;
+  LaneId lane{{}, key};
+  if (round.now - *submission->contended_since >= context_.options.patience) {
+    submission->replies.push_back(last_error);
+    submission->done.set();
+  } else if (lane == round.lane) {
+    round.kept.push_back(std::move(submission));
+  } else {
+    enqueue(std::move(lane), std::move(submission));
+  }
+}
+
+}  // namespace patina::resp

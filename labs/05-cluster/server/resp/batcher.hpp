@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// Batcher: runs the autocommit commands that wait on a node together, so that they share one
+// timestamp, one Raft entry and one sync.
+//
+// Interface:
+//   Batcher batcher(service, executor, cursors, cluster)
+//   batcher.route_by(function)          the region of a key, as far as the node knows it
+//   co_await batcher.run(submission)    then it has replies, or its first command has to run alone
+//
+// Submissions wait in lanes, in the order of their arrival, and a lane runs one batch at a time.
+// Those that need the same regions share a lane: most often that is one region, whose batch commits
+// in one phase. A pipeline over several regions commits as one transaction, which keeps its order.
+// A key that is locked, or conflicts again and again, gets a lane of its own for as long as
+// commands wait for it, so it holds up nobody else.
+//
+// Invariants: a batch takes its timestamp after all its commands have arrived. It runs again only
+// if it is certain that nothing of it was committed.
+// Lifetime: it outlives the executor's tasks, or these do not run again.
+// Thread rule: the executor's thread.
+#pragma once
+
+#include <server/resp/batch.hpp>
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace patina::resp {
+
+class Batcher {
+ public:
+  using RegionOf = std::function<std::uint64_t(std::string_view key)>;
+
+  Batcher(mvcc::Service& service, Executor& executor, ScanCursors& cursors,
+          ClusterCommands& cluster)
+      : context_{service, executor, cursors, cluster} {}
+
+  void route_by(RegionOf region_of) { region_of_ = std::move(region_of); }
+  Task<void> run(std::shared_ptr<Submission> submission);
+
+ private:
+  using Queue = std::vector<std::shared_ptr<Submission>>;
+  struct LaneId {
+    std::vector<std::uint64_t> regions;  // none: it is the lane of `key`
+    std::string key;
+    auto operator<=>(const LaneId&) const = default;
+  };
+  struct Round;
+
+  [[nodiscard]] LaneId lane_of(const Submission& submission) const;
+  void enqueue(LaneId id, std::shared_ptr<Submission> submission);
+  Task<void> drive(LaneId id);
+  void after_commit(Round& round, const Batch& batch);
+  void after_contention(Round& round, const Batch& batch, bool is_repeated);
+  void after_failure(Round& round, const Batch& batch) const;
+  void wait_for_key(Round& round, std::shared_ptr<Submission> submission, const std::string& key,
+                    const std::string& last_error);
+
+  BatchContext context_;
+  RegionOf region_of_;
+  std::map<LaneId, Queue> lanes_;  // each has a task that drives it
+  Time large_values_until_{};      // one was read lately, so batches read no more than they must
+};
+
+}  // namespace patina::resp

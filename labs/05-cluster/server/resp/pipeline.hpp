@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// Pipeline: the commands of one connection that have arrived and have no reply yet. Consecutive
+// autocommit commands go to the Batcher together, and all others to the Session, one at a time.
+//
+// Interface:
+//   Pipeline pipeline(session, batcher, budget)    a null budget has no limit
+//   pipeline.wants_more()       another command could run together with those that are here
+//   pipeline.push(words)        REQUIRES: wants_more(). No words: the command was too large to read
+//   pipeline.is_empty()
+//   co_await pipeline.step()    the replies to one or more of the first commands
+//   pipeline.release()          the caller has counted the replies' memory
+//   pipeline.on_served(hear)    calls it after each command
+//
+// Invariant: a command never takes effect before an earlier one, unless that one's outcome is
+// undetermined.
+// REQUIRES: after a step was dropped before its end, the Pipeline is only destroyed.
+// Thread rule: the executor's thread.
+#pragma once
+
+#include <patina/task.hpp>
+#include <server/resp/memory_budget.hpp>
+#include <server/resp/served.hpp>
+#include <server/resp/submission.hpp>
+
+#include <cstddef>
+#include <functional>
+#include <memory>
+#include <string>
+#include <vector>
+
+namespace patina::resp {
+
+class Batcher;
+class Session;
+
+class Pipeline {
+ public:
+  using Replies = std::vector<std::string>;
+
+  Pipeline(Session& session, Batcher& batcher, std::shared_ptr<MemoryBudget> budget = nullptr);
+
+  void on_served(const std::function<void(const Served&)>& hear) { hear_ = &hear; }
+  void set_refusal(std::string sentence) { refusal_ = std::move(sentence); }  // for no words
+
+  [[nodiscard]] bool wants_more() const;
+  [[nodiscard]] bool is_empty() const { return queue_->commands.empty(); }
+  void push(Words words);
+  Task<Replies> step();
+  void release();
+
+ private:
+  static constexpr std::size_t command_bytes_max = 64 << 10;  // a larger one runs alone
+  static constexpr std::size_t command_keys_max = 256;
+
+  [[nodiscard]] std::size_t batchable_count() const;
+  [[nodiscard]] bool is_heard() const { return hear_ != nullptr && *hear_; }
+  Task<Replies> run_alone();
+  void tell(Served served, Time begun, Time ended, const std::string& reply) const;
+  void pop();
+
+  Session& session_;
+  Batcher& batcher_;
+  std::shared_ptr<Submission> queue_ = std::make_shared<Submission>();
+  Reservation share_;
+  std::size_t bytes_ = 0;
+  std::size_t window_;  // twice what the last batch took, if it did not take all
+  const std::function<void(const Served&)>* hear_ = nullptr;
+  std::string refusal_;
+  bool has_read_large_value_ = false;
+};
+
+}  // namespace patina::resp

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// Submission: consecutive autocommit commands of one connection, on their way through the Batcher.
+//
+// Invariant: `replies` answer the first commands, in order. The others have not run.
+// Thread rule: the executor's thread.
+#pragma once
+
+#include <patina/async/driver.hpp>
+#include <patina/mvcc/timestamp.hpp>
+#include <server/raftstore/signal.hpp>
+#include <server/resp/command_table.hpp>
+#include <server/resp/reply.hpp>
+
+#include <cstddef>
+#include <deque>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace patina::resp {
+
+struct ParsedCommand {
+  Words words;
+  const CommandRow* row = nullptr;     // null: it cannot run in a batch
+  std::vector<std::string_view> keys;  // into `words`
+  std::size_t bytes = 0;               // in memory
+};
+
+struct Submission {
+  std::deque<ParsedCommand> commands;
+  std::size_t count = 0;  // so many of them may run. The Batcher lowers it, but not to 0
+  Protocol protocol = Protocol::resp2;
+
+  std::vector<std::string> replies;  // none: the first command has to run by itself
+  mvcc::Timestamp transaction;
+  cluster::Signal done;
+
+  Time arrived{};
+  std::optional<Time> contended_since;
+};
+
+}  // namespace patina::resp
