@@ -17,6 +17,7 @@
 #include "status/site.hpp"
 #include "status/status_text.hpp"
 
+#include <patina/cluster/region_map.hpp>
 #include <server/http/server.hpp>
 #include <server/node/node.hpp>
 #include <server/resp/server.hpp>
@@ -87,6 +88,10 @@ class Front {
         pages_(io, executor,
                [this](http::Request asked) { return site_.answer(std::move(asked)); }) {
     commands_.count(clients_);
+    clients_.route_by([&node](std::string_view key) -> std::uint64_t {
+      const cluster::Route* const route = node.service().map().find(key);
+      return route == nullptr ? 0 : route->region.group.value();
+    });
     clients_.on_served([&measures](const resp::Served& served) { measures.take(served); });
     node.on_served([&measures](const cluster::ServedQuestion& served) { measures.take(served); });
   }
