@@ -47,7 +47,7 @@ Task<Result<PlanPage, mvcc::Unreachable>> ask_page(Asker& asker, const PlanCurso
     attempt.what = "a node has answered another plan";
     break;
   }
-  co_return unexpected(mvcc::Unreachable{attempt.what});
+  co_return unexpected(mvcc::Unreachable{attempt.what, attempt.is_final});
 }
 
 }  // namespace
@@ -55,18 +55,28 @@ Task<Result<PlanPage, mvcc::Unreachable>> ask_page(Asker& asker, const PlanCurso
 Task<Result<std::vector<Row>, mvcc::Unreachable>> query(ClusterService& service, Plan plan,
                                                         KeyRange keys, mvcc::Timestamp at,
                                                         std::uint64_t rows_max) {
-  PlanCursor pages(std::move(plan), std::move(keys), at);
+  const QueryRequest request{std::move(plan), std::move(keys), service, rows_max, {}};
+  co_return co_await query(service.asker(), request, at);
+}
+
+Task<Result<std::vector<Row>, mvcc::Unreachable>> query(Asker& asker, const QueryRequest& request,
+                                                        mvcc::Timestamp at) {
+  PlanCursor pages(request.plan, request.keys, at);
   AskPlan asked;
-  asked.rows_max = rows_max;
-  patina::Patience patience(mvcc::TransactionOptions().patience);
+  asked.rows_max = request.rows_max;
+  const patina::Patience for_each_page(mvcc::TransactionOptions().patience);
+  patina::Patience patience = for_each_page;
   while (!pages.is_done()) {
-    auto page = co_await ask_page(service.asker(), pages, asked);
+    auto page = co_await ask_page(asker, pages, asked);
     if (!page.has_value()) co_return unexpected(page.error());
     if (page->blockers.empty()) {
+      if (request.on_page)
+        if (auto error = request.on_page(asked.group, *page)) co_return unexpected(*error);
       pages.take(asked, std::move(*page));
+      patience = for_each_page;
       continue;
     }
-    const auto settled = co_await mvcc::settle(service, page->blockers, at);
+    const auto settled = co_await mvcc::settle(request.transactions, page->blockers, at);
     if (!settled.has_value()) co_return unexpected(settled.error());
     asked.passes.insert(asked.passes.end(), settled->passes.begin(), settled->passes.end());
     if (!settled->live) continue;

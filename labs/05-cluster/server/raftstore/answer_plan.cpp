@@ -10,22 +10,53 @@ namespace patina::cluster {
 
 namespace {
 
-Reply page_of(const Plan& plan, mvcc::Scan::Answer scanned) {
+// A null takes one byte in a value, and forty in memory.
+bool has_too_many_cells(std::string_view value) {
+  constexpr std::uint64_t cells_max = 256;
+  return value.starts_with('\0') && ByteReader(value.substr(1)).number() > cells_max;
+}
+
+// Puts each upper half that the plan measures behind the key, and renumbers the plan's columns.
+void add_upper_halves(Plan& plan, std::vector<Row>& rows) {
+  std::vector<std::uint64_t> halved;
+  for (const Measure& each : plan.measures)
+    if (each.column >= upper_half) halved.push_back(each.column - upper_half);
+  if (halved.empty()) return;
+  for (Row& row : rows) {
+    Row halves(halved.size());
+    for (std::size_t i = 0; i < halved.size(); ++i)
+      if (const auto* const whole = std::get_if<std::int64_t>(&cell_of(row, halved[i])))
+        halves[i] = *whole >> 32;
+    row.insert(row.begin() + 1, halves.begin(), halves.end());
+  }
+  std::uint64_t next_half = 1;
+  const auto moved = [&](std::uint64_t column) { return column == 0 ? 0 : column + halved.size(); };
+  for (Condition& each : plan.where) each.column = moved(each.column);
+  for (std::uint64_t& each : plan.columns) each = moved(each);
+  for (Measure& each : plan.measures)
+    each.column = each.column >= upper_half ? next_half++ : moved(each.column);
+}
+
+Reply page_of(Plan plan, mvcc::Scan::Answer scanned) {
   PlanPage page;
   page.blockers = mvcc::blockers_of(scanned);
   if (!page.blockers.empty()) return page;
   if (scanned.has_more && !scanned.rows.empty()) page.next = scanned.rows.back().key + '\0';
   std::vector<Row> rows;
   for (mvcc::Scan::Row& each : scanned.rows) {
-    std::optional<Row> row = row_of(each.key, std::move(each.value));
+    ++page.rows_read;
+    page.bytes_read += each.key.size() + each.value.size();
+    std::optional<Row> row;
+    if (!has_too_many_cells(each.value)) row = row_of(each.key, std::move(each.value));
     if (!row) {
       Trouble damaged;
       damaged.kind = Trouble::Kind::failed;
-      damaged.what = "the value of " + each.key + " is no row";
+      damaged.what = "the value of " + each.key + " is no row: leave that key out of the range";
       return damaged;
     }
     rows.push_back(std::move(*row));
   }
+  add_upper_halves(plan, rows);
   page.rows = evaluate_plan(plan, rows);
   return page;
 }
@@ -39,7 +70,7 @@ Task<Reply> answer_plan(Replica& replica, AskPlan asked) {
   Reply reply = co_await replica.ask(std::move(question));
   auto* const answer = std::get_if<mvcc::Answer>(&reply);
   if (answer == nullptr) co_return reply;
-  co_return page_of(asked.plan, std::move(std::get<mvcc::Scan::Answer>(*answer)));
+  co_return page_of(std::move(asked.plan), std::move(std::get<mvcc::Scan::Answer>(*answer)));
 }
 
 }  // namespace patina::cluster

@@ -5,14 +5,20 @@
 //
 // It forwards to run() of task 5f. This header does not include the task, so that an edit in 5f
 // does not recompile the raftstore.
+//
+// A sum of 5f wraps around. To notice that, a client also sums `column | upper_half`, which stands
+// for the upper 32 bits of that column's integers. answer_plan() adds it to the rows as a column.
 // Thread rule: a pure function.
 #pragma once
 
 #include <patina/cluster/plan.hpp>
 
+#include <cstdint>
 #include <vector>
 
 namespace patina::cluster {
+
+inline constexpr std::uint64_t upper_half = std::uint64_t{1} << 63;
 
 std::vector<Row> evaluate_plan(const Plan& plan, const std::vector<Row>& rows);
 

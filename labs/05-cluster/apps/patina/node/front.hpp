@@ -20,6 +20,7 @@
 #include <patina/cluster/region_map.hpp>
 #include <server/http/server.hpp>
 #include <server/node/node.hpp>
+#include <server/query/run_query.hpp>
 #include <server/resp/server.hpp>
 
 #include <cstddef>
@@ -42,6 +43,10 @@ class Commands final : public resp::ClusterCommands {
     if (regions.value().size() < 2)
       co_return resp::error("ERR a region begins at that key already");
     co_return resp::simple("OK");
+  }
+  Task<std::string> query(const resp::Words& words, mvcc::Service& service,
+                          resp::Footprint& footprint, resp::Protocol protocol) override {
+    return sql::run_query(words, {node_.service(), service, footprint, protocol, *this});
   }
   cluster::OpenTransactions* open_transactions() override {
     return &node_.service().open_transactions();

@@ -203,8 +203,12 @@ struct PlanPage {
   std::vector<Row> rows;                     // the result of the rows that were looked at
   std::optional<std::string> next;           // the key to go on with; none: all keys are done
   std::vector<mvcc::Blocker> blockers = {};  // if there are any, the rest says nothing yet
+  std::uint64_t rows_read = 0;               // that the region has looked at
+  std::uint64_t bytes_read = 0;              // of their keys and values
 };
-inline auto fields(PlanPage& p) { return std::tie(p.rows, p.next, p.blockers); }
+inline auto fields(PlanPage& p) {
+  return std::tie(p.rows, p.next, p.blockers, p.rows_read, p.bytes_read);
+}
 
 // A replica wants to read at `at`: the leader says how far it has to be.
 struct AskReadPoint {

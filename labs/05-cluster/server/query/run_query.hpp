@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// run_query(words, context): the reply to the command QUERY. docs/queries.md is its manual.
+//
+// A SELECT runs task 5f next to the data, at one timestamp, which holds back garbage collection
+// like that of any transaction. Every other statement is a transaction, or for LOAD SAMPLE several.
+//
+// REQUIRES: the words, and all that the context names, outlive the task.
+// Thread rule: the executor's thread.
+#pragma once
+
+#include <patina/task.hpp>
+#include <server/resp/reply.hpp>
+
+#include <string>
+#include <vector>
+
+namespace patina::cluster {
+class ClusterService;
+}
+namespace patina::mvcc {
+class Service;
+}
+namespace patina::resp {
+class ClusterCommands;
+class Footprint;
+}  // namespace patina::resp
+
+namespace patina::sql {
+
+struct QueryContext {
+  cluster::ClusterService& cluster;  // carries plans to the regions
+  mvcc::Service& transactions;       // the node's: reads, writes and settles locks
+  resp::Footprint& footprint;        // the session's share of the node's memory
+  resp::Protocol protocol;
+  const resp::ClusterCommands& commands;  // knows which nodes are missing
+};
+
+Task<std::string> run_query(const std::vector<std::string>& words, QueryContext context);
+
+}  // namespace patina::sql

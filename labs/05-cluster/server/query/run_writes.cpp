@@ -1,0 +1,155 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <server/query/run_writes.hpp>
+
+#include <patina/mvcc/transact.hpp>
+#include <server/client/cluster_service.hpp>
+#include <server/query/catalog.hpp>
+#include <server/query/sample.hpp>
+#include <server/query/tokens.hpp>
+#include <server/resp/data_commands.hpp>
+#include <server/resp/transaction_errors.hpp>
+
+#include <functional>
+#include <map>
+
+namespace patina::sql {
+namespace {
+
+using Writes = std::map<std::string, std::string>;
+using Prepared = Result<Writes, mvcc::Unreachable>;
+using Prepare = std::function<Task<Prepared>(mvcc::Transaction&)>;
+
+// One transaction that writes what `prepare` has found to write.
+class Writer {
+ public:
+  Writer(QueryContext context, Prepare prepare)
+      : context_(context),
+        prepare_(std::move(prepare)),
+        entry_(context.cluster.open_transactions()) {}
+
+  // The error reply, if there is one.
+  Task<std::optional<std::string>> commit() {
+    const auto body = [this](mvcc::Transaction& transaction) { return attempt(transaction); };
+    const auto outcome = co_await mvcc::transact(context_.transactions, body);
+    context_.footprint.clear_writes();
+    if (refused_) co_return resp::error(*refused_);
+    if (!outcome.has_value()) co_return resp::unreachable_reply(context_.commands, outcome.error());
+    if (outcome->kind == mvcc::TransactionOutcome::committed) co_return std::nullopt;
+    co_return resp::failure_reply(context_.commands, &entry_, outcome.value(),
+                                  "CONFLICT others were faster, each time: " + outcome->key);
+  }
+
+ private:
+  Task<Result<void, mvcc::Unreachable>> attempt(mvcc::Transaction& transaction) {
+    if (entry_.is_error_final) co_return unexpected(refusal(entry_.error));
+    entry_.begun(transaction.start());
+    const Prepared writes = co_await prepare_(transaction);
+    if (!writes.has_value()) co_return unexpected(writes.error());
+    resp::Footprint::Writes sizes;
+    for (const auto& [key, value] : writes.value()) sizes[key] = value.size();
+    refused_ = context_.footprint.add_writes(sizes);
+    if (refused_) co_return unexpected(refusal(*refused_));
+    for (const auto& [key, value] : writes.value()) transaction.put(key, value);
+    co_return {};
+  }
+
+  QueryContext context_;
+  Prepare prepare_;
+  cluster::OpenTransaction entry_;
+  resp::Footprint::Refusal refused_;
+};
+
+Task<Prepared> prepare_create(mvcc::Transaction& transaction, const CreateTable& create) {
+  const auto found = co_await look_up(transaction, create.table);
+  if (!found.has_value()) co_return unexpected(found.error());
+  if (found->is_defined)
+    co_return unexpected(refusal("the table " + create.table +
+                                 " exists already, with the columns " +
+                                 found->table.column_names()));
+  Writes writes;
+  writes[definition_key(create.table)] = Table{create.table, create.columns}.definition();
+  co_return writes;
+}
+
+Prepared rows_of(const Insert& insert, const Table& table) {
+  Writes writes;
+  for (const std::vector<Literal>& row : insert.rows) {
+    if (row.size() != table.columns.size())
+      return unexpected(
+          refusal("a row of " + table.name + " needs a value for each of " + table.column_names()));
+    const std::optional<std::string> key = table.key_of(row.front());
+    if (!key || key->size() > resp::key_bytes_max)
+      return unexpected(refusal(table.columns.front() + " is the key: it is not NULL, and has " +
+                                "at most " + std::to_string(resp::key_bytes_max) +
+                                " bytes with the table's name"));
+    cluster::Row cells;
+    for (std::size_t i = 1; i < row.size(); ++i) cells.push_back(row[i].cell);
+    if (!writes.insert_or_assign(*key, cluster::encode_value(cells)).second && !insert.replaces)
+      return unexpected(refusal("two rows have the key " + excerpt(*key)));
+  }
+  return writes;
+}
+
+Task<Prepared> prepare_insert(mvcc::Transaction& transaction, const Insert& insert) {
+  const auto found = co_await look_up(transaction, insert.table);
+  if (!found.has_value()) co_return unexpected(found.error());
+  if (!found->is_defined) co_return unexpected(no_such_table(insert.table));
+  Prepared writes = rows_of(insert, found->table);
+  if (!writes.has_value() || insert.replaces) co_return writes;
+  for (const auto& write : writes.value()) {
+    const auto old = co_await transaction.get(write.first);
+    if (!old.has_value()) co_return unexpected(old.error());
+    if (old.value())
+      co_return unexpected(
+          refusal("the key " + excerpt(write.first) + " exists: REPLACE INTO overwrites it"));
+  }
+  co_return writes;
+}
+
+constexpr std::size_t sample_batch_rows = 500;
+static_assert(sample_rows % sample_batch_rows == 0);
+
+Task<Prepared> prepare_sample(mvcc::Transaction& transaction, std::size_t first) {
+  const Table table = sample_table();
+  const auto found = co_await look_up(transaction, table.name);
+  if (!found.has_value()) co_return unexpected(found.error());
+  if (found->exists && found->table.columns != table.columns)
+    co_return unexpected(refusal("there is another table " + table.name + ": delete the keys " +
+                                 table.prefix() + "* and " + definition_key(table.name) +
+                                 " first"));
+  Writes writes;
+  if (!found->is_defined) writes[definition_key(table.name)] = table.definition();
+  for (std::size_t i = first; i < first + sample_batch_rows; ++i)
+    writes[table.prefix() + sample_key(i)] = cluster::encode_value(sample_cells(i));
+  co_return writes;
+}
+
+}  // namespace
+
+Task<std::string> run_create(const CreateTable& create, QueryContext context) {
+  Writer writer(context, [&](mvcc::Transaction& each) { return prepare_create(each, create); });
+  const std::optional<std::string> error = co_await writer.commit();
+  co_return error.value_or(resp::simple("OK"));
+}
+
+Task<std::string> run_insert(const Insert& insert, QueryContext context) {
+  Writer writer(context, [&](mvcc::Transaction& each) { return prepare_insert(each, insert); });
+  const std::optional<std::string> error = co_await writer.commit();
+  co_return error.value_or(resp::number(static_cast<std::int64_t>(insert.rows.size())));
+}
+
+Task<std::string> load_sample(QueryContext context) {
+  for (std::size_t first = 0; first < sample_rows; first += sample_batch_rows) {
+    Writer writer(context,
+                  [first](mvcc::Transaction& each) { return prepare_sample(each, first); });
+    const std::optional<std::string> error = co_await writer.commit();
+    if (error) co_return *error;
+  }
+  const Table table = sample_table();
+  co_return resp::simple("loaded " + std::to_string(sample_rows) + " rows into " + table.name +
+                         " (" + table.column_names() + ")");
+}
+
+}  // namespace patina::sql

@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// SelectPlan: a SELECT as a coprocessor's plan (5f), and the way from that plan's rows to its own.
+//
+// Interface:
+//   plan_select(select, table)    the plan, or why the names do not fit the table
+//   planned.overflow_in(row)      the title of a sum that does not fit into 64 bits
+//   output.of(row)                a cell that the SELECT asks for
+//
+// The plan has each cell once, however often the SELECT names it, and it may have more: sort keys,
+// and for each sum the sum of the upper halves (evaluate_plan.hpp). Conditions on the key also
+// narrow `keys`, so that regions do not read what cannot match.
+// Invariants: a plan with sums has no limit, because a sum that has wrapped around sorts to the
+// wrong place. The caller checks all groups, and then applies `limit`.
+// Thread rule: value types and pure functions.
+#pragma once
+
+#include <server/query/table.hpp>
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace patina::sql {
+
+struct SelectPlan {
+  struct Output {
+    std::string title;
+    std::size_t cell = 0;          // in a row of the plan
+    std::size_t prefix_bytes = 0;  // of a key: the table's prefix, which is not shown
+
+    [[nodiscard]] cluster::Cell of(const cluster::Row& row) const;
+  };
+  struct Sum {
+    std::string title;
+    std::size_t cell = 0;
+    std::size_t upper_cell = 0;
+  };
+
+  cluster::Plan plan;
+  cluster::KeyRange keys;
+  std::vector<Output> outputs;
+  std::vector<Sum> sums;
+  std::uint64_t limit = cluster::Plan::no_limit;
+
+  [[nodiscard]] std::optional<std::string> overflow_in(const cluster::Row& row) const;
+};
+
+[[nodiscard]] Result<SelectPlan, std::string> plan_select(const Select& select, const Table& table);
+
+}  // namespace patina::sql

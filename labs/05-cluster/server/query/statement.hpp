@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// Statement: what a QUERY command asks for, before its names are looked up.
+//
+// Interface:
+//   parse(words)      the statement of a command, or what is wrong with it
+//   is_name(word)     may a table or a column be called so?
+//
+// docs/queries.md has the grammar. It has no rule that contains itself, so nothing nests and the
+// parser does not recurse.
+// Invariants: no list but an insert's rows has more than list_items_max items.
+// Thread rule: value types and pure functions.
+#pragma once
+
+#include <patina/cluster/plan.hpp>
+#include <patina/result.hpp>
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <variant>
+#include <vector>
+
+namespace patina::sql {
+
+inline constexpr std::size_t list_items_max = 64;
+
+struct Literal {
+  cluster::Cell cell;
+  std::string unquoted;  // as it was typed, if it is an integer, or a text without quotes
+};
+
+// A column or its aggregate. "*" is all columns; in ORDER BY and GROUP BY, digits are a position.
+struct Term {
+  std::string column;
+  std::optional<cluster::Measure::Kind> aggregate;
+  std::string title;  // in the result
+};
+
+struct Predicate {
+  std::string column;
+  cluster::Comparison comparison{};
+  Literal with;
+};
+
+struct SortKey {
+  Term term;
+  bool is_descending = false;
+};
+
+struct Select {
+  bool is_distinct = false;
+  std::vector<Term> terms;
+  std::string table;  // empty: all keys
+  std::vector<Predicate> where;
+  std::vector<Term> group_by;
+  std::vector<SortKey> order_by;
+  std::uint64_t limit = cluster::Plan::no_limit;
+};
+
+struct CreateTable {
+  std::string table;
+  std::vector<std::string> columns;
+};
+
+struct Insert {
+  std::string table;
+  std::vector<std::vector<Literal>> rows;
+  bool replaces = false;
+};
+
+struct LoadSample {};
+
+using Statement = std::variant<Select, CreateTable, Insert, LoadSample>;
+
+[[nodiscard]] Result<Statement, std::string> parse(const std::vector<std::string>& words);
+
+[[nodiscard]] bool is_name(std::string_view word);
+
+}  // namespace patina::sql

@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// Table: names for the cells of the rows under one prefix of keys.
+//
+// The row with the key K of the table T is stored at "T/K", as plan.hpp encodes it. The names of
+// the columns are the value of the key "table:T", with blanks between them. Keys that nobody has
+// declared a table for have the columns `key` and `value`.
+//
+// Interface:
+//   table_of(name, definition)    from the value of definition_key(name), if there is one
+//   table.column(name)            its number in a plan, or an error that lists the columns
+//   table.key_of(literal)         the stored key of a row; nothing if the literal is no key
+// Invariants: column 0 is the key, and there are 1 to list_items_max columns.
+// Thread rule: value types and pure functions.
+#pragma once
+
+#include <patina/cluster/region.hpp>
+#include <server/query/statement.hpp>
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace patina::sql {
+
+struct Table {
+  std::string name;  // empty: all keys
+  std::vector<std::string> columns = {"key", "value"};
+
+  [[nodiscard]] std::string prefix() const { return name.empty() ? name : name + "/"; }
+  [[nodiscard]] cluster::KeyRange keys() const;
+  [[nodiscard]] std::string definition() const { return column_names(" "); }
+  [[nodiscard]] std::string column_names(const std::string& separator = ", ") const;
+  [[nodiscard]] Result<std::uint64_t, std::string> column(const std::string& wanted) const;
+  [[nodiscard]] std::optional<std::string> key_of(const Literal& literal) const;
+};
+
+[[nodiscard]] inline std::string definition_key(const std::string& table) {
+  return "table:" + table;
+}
+
+[[nodiscard]] Result<Table, std::string> table_of(const std::string& name,
+                                                  const std::optional<std::string>& definition);
+
+}  // namespace patina::sql

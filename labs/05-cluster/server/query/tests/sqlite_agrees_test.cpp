@@ -1,0 +1,170 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// Generated statements go to a cluster and to SQLite, which has the same rows.
+#include "query_cluster.hpp"
+
+#include <patina/base/random.hpp>
+#include <server/resp/reply.hpp>
+#include <testkit/catch.hpp>
+
+#include <sqlite3.h>
+
+#include <string>
+#include <vector>
+
+namespace generated_sql {
+namespace {
+
+using namespace testkit::cluster;
+using patina::base::Random;
+using Texts = std::vector<std::string>;
+namespace resp = patina::resp;
+
+class Sqlite {
+ public:
+  Sqlite() { sqlite3_open(":memory:", &database_); }
+  Sqlite(const Sqlite&) = delete;
+  Sqlite& operator=(const Sqlite&) = delete;
+  ~Sqlite() { sqlite3_close(database_); }
+
+  // The rows, as a node would send them.
+  std::string run(const std::string& sql) {
+    sqlite3_stmt* statement = nullptr;
+    if (sqlite3_prepare_v2(database_, sql.c_str(), -1, &statement, nullptr) != SQLITE_OK)
+      return sqlite3_errmsg(database_);
+    Texts rows;
+    while (sqlite3_step(statement) == SQLITE_ROW) {
+      Texts cells;
+      for (int i = 0; i < sqlite3_column_count(statement); ++i) cells.push_back(cell(statement, i));
+      rows.push_back(resp::list(cells));
+    }
+    return sqlite3_finalize(statement) == SQLITE_OK ? resp::list(rows) : sqlite3_errmsg(database_);
+  }
+
+ private:
+  static std::string cell(sqlite3_stmt* statement, int column) {
+    const int type = sqlite3_column_type(statement, column);
+    if (type == SQLITE_NULL) return resp::nothing();
+    if (type == SQLITE_INTEGER) return resp::number(sqlite3_column_int64(statement, column));
+    return resp::bulk(reinterpret_cast<const char*>(sqlite3_column_text(statement, column)));
+  }
+
+  sqlite3* database_ = nullptr;
+};
+
+std::string pick(Random& random, const Texts& texts) { return texts[random.below(texts.size())]; }
+
+std::string joined(const Texts& items, const std::string& head = "", const char* between = ", ") {
+  std::string text;
+  for (const std::string& item : items) text += (text.empty() ? head : between) + item;
+  return text;
+}
+
+// `small` and `large` hold integers, `name` texts, and `mixed` both.
+const Texts columns = {"id", "small", "large", "name", "mixed"};
+
+std::string literal_for(Random& random, const std::string& column) {
+  if (column == "id") return "'" + std::to_string(random.below(400)) + "'";
+  if (random.chance(1, 8)) return "null";
+  if (column == "large") return std::to_string(static_cast<std::int64_t>(random.next()) >> 10);
+  if (column == "small" || (column == "mixed" && random.chance(1, 2)))
+    return std::to_string(static_cast<int>(random.below(9)) - 4);
+  return pick(random, {"''", "'a'", "'A'", "'a b'", "'it''s'", "'7'", "'z'", "'\xc3\xa9'"});
+}
+
+std::string condition(Random& random) {
+  const std::string column = pick(random, columns);
+  const std::string literal = literal_for(random, column);
+  if (random.chance(1, 10)) return column + " is not null";
+  if (random.chance(1, 6))
+    return column + " between " + literal + " and " + literal_for(random, column);
+  return column + pick(random, {" = ", "!=", " <> ", "<", " <= ", " > ", ">="}) + literal;
+}
+
+// A sum of texts is a floating-point number in SQLite, and a cell has no such type.
+std::string aggregate(Random& random) {
+  if (random.chance(1, 3)) return pick(random, {"count(*)", "sum(small)", "SUM(large)"});
+  const std::string function = pick(random, {"count(", "min(", "max("});
+  return function + pick(random, columns) + ")";
+}
+
+template <class Draw>
+Texts some(Random& random, std::uint64_t least, std::uint64_t most, Draw draw) {
+  Texts texts(least + random.below(most - least + 1));
+  for (std::string& text : texts) text = draw(random);
+  return texts;
+}
+
+// SQL leaves ties open. QUERY breaks them by key or by group, which SQLite has to be told.
+struct Drawn {
+  std::string ours;
+  std::string sqlites;
+};
+
+Drawn draw_select(Random& random) {
+  const auto column = [](Random& each) { return pick(each, columns); };
+  const bool is_grouped = random.chance(1, 2);
+  const bool is_distinct = !is_grouped && random.chance(1, 4);
+  const Texts groups = some(random, 0, is_grouped ? 2 : 0, column);
+  const auto term = [&](Random& each) {
+    if (!is_grouped) return column(each);
+    return groups.empty() || each.chance(2, 3) ? aggregate(each) : pick(each, groups);
+  };
+  const Texts terms = some(random, 1, 4, term);
+  Texts order = some(random, 0, 2, [&](Random& each) {
+    const bool is_position = is_distinct || each.chance(1, 2);
+    const std::string key = is_position ? std::to_string(1 + each.below(terms.size())) : term(each);
+    return key + pick(each, {"", " asc", " desc"});
+  });
+  const bool is_all = !is_grouped && !is_distinct && terms.size() == 1 && random.chance(1, 2);
+  const std::string head = std::string(is_distinct ? "select distinct " : "select ") +
+                           (is_all ? "*" : joined(terms)) + " from t" +
+                           joined(some(random, 0, 2, condition), " where ", " and ") +
+                           joined(groups, " group by ");
+  const std::string limit = random.chance(1, 2) ? " limit " + std::to_string(random.below(9)) : "";
+  const std::string ours = head + joined(order, " order by ") + limit;
+  const Texts ties = is_grouped ? groups : is_distinct ? terms : Texts{"id"};
+  order.insert(order.end(), ties.begin(), ties.end());
+  return {ours, head + joined(order, " order by ") + limit};
+}
+
+std::string draw_replace(Random& random, std::uint64_t rows) {
+  const auto row = [](Random& each) {
+    Texts cells;
+    for (const std::string& column : columns) cells.push_back(literal_for(each, column));
+    return "(" + joined(cells) + ")";
+  };
+  return "replace into t values " + joined(some(random, rows, rows, row));
+}
+
+TEST_CASE("QUERY answers generated statements as SQLite does, over several regions and pages") {
+  const auto story = [](QueryCluster& cluster) {
+    Random random(30);
+    Sqlite sqlite;
+    sqlite.run("create table t (id text primary key, small, large, name, mixed)");
+    cluster.ask("create table t (" + joined(columns) + ")");
+    for (const char* const neighbour : {"t", "t.", "t0"}) cluster.set(neighbour, "no row of t");
+    for (const char* const key : {"t/15", "t/25", "t/5"}) cluster.split(key);
+    for (int round = 0; round < 600; ++round) {
+      if (round % 100 == 0) {
+        const std::string replace = draw_replace(random, 80);
+        sqlite.run(replace);
+        testkit::check(cluster.ask(replace) == ":80\r\n", "the rows are written");
+      }
+      const Drawn select = draw_select(random);
+      const std::string found = rows_in(cluster.ask(select.ours));
+      const std::string expected = sqlite.run(select.sqlites);
+      if (found != expected)
+        testkit::broke_rule(select.ours + " gives " + found + "; SQLite gives " + expected);
+    }
+    const std::string all = cluster.ask("select count(*) from t");
+    testkit::check(figure_in(all, "regions") == 4, "the rows are in four regions");
+    testkit::check(figure_in(all, "pages") > 8, "a region answers in several pages");
+  };
+  with_query_cluster(story, 2 << 10);
+  CHECK(testkit::broken_rules() == 0);
+}
+
+}  // namespace
+}  // namespace generated_sql

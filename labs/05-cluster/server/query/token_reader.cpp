@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <server/query/token_reader.hpp>
+
+#include <charconv>
+
+namespace patina::sql {
+namespace {
+
+// What people who know SQL will try, and a coprocessor's plan cannot express.
+std::string_view advice_on(const std::string& word) {
+  if (word == "or" || word == "in" || word == "(")
+    return ". Conditions are joined by AND alone, and nothing nests";
+  if (word == "like" || word == "glob") return ". For a prefix, compare: key >= 'a' and key < 'b'";
+  if (word == "join" || word == "having" || word == "offset" || word == "union")
+    return ". QUERY has no JOIN, HAVING, OFFSET or UNION";
+  if (word == "update" || word == "delete" || word == "drop")
+    return ". REPLACE INTO changes a row, and the command DEL deletes one";
+  return "";
+}
+
+}  // namespace
+
+bool TokenReader::is_at_number() const {
+  return next().kind == Token::Kind::word && next().text.find_first_of("+-.0123456789") == 0;
+}
+
+bool TokenReader::take(std::string_view word) {
+  if (next().kind == Token::Kind::text || next().kind == Token::Kind::end) return false;
+  if (lower(next().text) != word) return false;
+  ++at_;
+  return true;
+}
+
+void TokenReader::expect(std::string_view word) {
+  if (!take(word)) fail_expecting(excerpt(word));
+}
+
+std::string TokenReader::name(std::string_view what) {
+  if (next().kind == Token::Kind::word && is_name(next().text)) return tokens_[at_++].text;
+  fail_expecting(what);
+  return {};
+}
+
+Literal TokenReader::literal() {
+  if (take("null")) return {};
+  const Token& token = next();
+  if (is_at_number()) return {integer(), token.text};
+  const bool is_bare = token.kind == Token::Kind::word && allows_bare_texts_;
+  if (token.kind != Token::Kind::text && !is_bare) {
+    fail_expecting("an integer, a text in single quotes, or NULL");
+    return {};
+  }
+  ++at_;
+  return {token.text, is_bare ? token.text : std::string()};
+}
+
+std::uint64_t TokenReader::count() {
+  if (is_at_number() && !next().text.starts_with('-')) return static_cast<std::uint64_t>(integer());
+  fail_expecting("a number from 0");
+  return 0;
+}
+
+std::int64_t TokenReader::integer() {
+  const std::string& digits = tokens_[at_++].text;
+  const char* const end = digits.data() + digits.size();
+  std::int64_t number = 0;
+  const auto [stop, error] = std::from_chars(digits.data(), end, number);
+  if (error == std::errc::result_out_of_range)
+    fail("integer overflow: " + excerpt(digits) + " does not fit into 64 bits");
+  else if (error != std::errc() || stop != end)
+    fail(excerpt(digits) + " is not an integer. A text needs single quotes; in redis-cli, put " +
+         "the whole statement in double quotes to keep them");
+  return number;
+}
+
+void TokenReader::fail(std::string sentence) {
+  if (!error_) error_ = std::move(sentence);
+  at_ = tokens_.size() - 1;
+}
+
+void TokenReader::fail_expecting(std::string_view what) {
+  const bool is_end = next().kind == Token::Kind::end;
+  fail("syntax error " + (is_end ? "at the end" : "near " + excerpt(next().text)) + ": expected " +
+       std::string(what) + std::string(advice_on(lower(next().text))));
+}
+
+}  // namespace patina::sql

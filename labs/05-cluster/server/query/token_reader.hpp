@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// TokenReader: the parser's place in the tokens, and its first error.
+//
+// Interface:
+//   reader.take("from")        steps over this keyword or symbol if it is next
+//   reader.expect("by")        the same, and it is an error if something else is next
+//   reader.name(what), literal(), count()      the next token as one of these
+//   reader.fail(sentence), fail_expecting(what)   errors of the caller's
+//
+// Invariants: after an error the reader is at the end and takes nothing, so every loop of the
+// parser ends, and the parser asks for error() only once.
+// Thread rule: one thread.
+#pragma once
+
+#include <server/query/statement.hpp>
+#include <server/query/tokens.hpp>
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace patina::sql {
+
+class TokenReader {
+ public:
+  // `allows_bare_texts`: the client may have removed the quotes.
+  TokenReader(std::vector<Token> tokens, bool allows_bare_texts)
+      : tokens_(std::move(tokens)), allows_bare_texts_(allows_bare_texts) {}
+
+  [[nodiscard]] const Token& next() const { return tokens_[at_]; }
+  [[nodiscard]] bool is_at_number() const;
+  [[nodiscard]] const std::optional<std::string>& error() const { return error_; }
+
+  bool take(std::string_view word);
+  void expect(std::string_view word);
+  std::string name(std::string_view what);
+  Literal literal();
+  std::uint64_t count();
+
+  void fail(std::string sentence);
+  void fail_expecting(std::string_view what);
+
+ private:
+  std::int64_t integer();
+
+  std::vector<Token> tokens_;
+  std::size_t at_ = 0;
+  bool allows_bare_texts_;
+  std::optional<std::string> error_;
+};
+
+}  // namespace patina::sql

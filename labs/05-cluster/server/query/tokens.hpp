@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// Tokens: the words of a QUERY command, cut into the tokens of SQL.
+//
+// Interface:
+//   tokenize(words)      the tokens behind the command's name, or what is wrong
+//   excerpt(text)        the beginning of a user's text, in quotes, for an error
+//
+// A statement arrives as one word, or as the words into which redis-cli has split a line. There
+// the quotes are gone, so a word with a blank that follows a comparison is one text.
+// Invariants: the last token, and no other, has the kind `end`.
+// Thread rule: pure functions.
+#pragma once
+
+#include <patina/result.hpp>
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace patina::sql {
+
+inline constexpr std::size_t statement_bytes_max = 64 << 10;
+
+struct Token {
+  enum class Kind : std::uint8_t {
+    word,    // a keyword, a name or a number
+    text,    // was in quotes
+    symbol,  // a comparison, or one of ( ) , * ;
+    end,
+  };
+  Kind kind = Kind::end;
+  std::string text;
+};
+
+[[nodiscard]] Result<std::vector<Token>, std::string> tokenize(
+    const std::vector<std::string>& words);
+
+[[nodiscard]] std::string lower(std::string_view word);
+[[nodiscard]] std::string excerpt(std::string_view text);
+
+}  // namespace patina::sql
