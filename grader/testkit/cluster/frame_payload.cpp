@@ -3,7 +3,27 @@
 
 #include <testkit/cluster/frame_payload.hpp>
 
+#include <map>
+#include <vector>
+
 namespace testkit::cluster {
+namespace {
+
+// Takes up to `count` LEB128 numbers off the front: fewer if one is cut off or exceeds 64 bits.
+std::vector<std::uint64_t> cut_varints(std::string_view& bytes, std::size_t count) {
+  std::vector<std::uint64_t> numbers;
+  std::uint64_t number = 0;
+  for (unsigned shift = 0; numbers.size() < count && !bytes.empty(); bytes.remove_prefix(1)) {
+    const std::uint64_t byte = static_cast<unsigned char>(bytes.front());
+    if (shift == 63 && byte > 1) break;
+    number |= (byte & 0x7fU) << shift;
+    shift = byte < 0x80 ? 0 : shift + 7;
+    if (shift == 0) numbers.push_back(std::exchange(number, 0));
+  }
+  return numbers;
+}
+
+}  // namespace
 
 std::string quoted(std::string_view bytes) {
   std::string text = "\"";
@@ -13,22 +33,21 @@ std::string quoted(std::string_view bytes) {
 }
 
 std::string describe_frame(std::string_view bytes) {
-  static constexpr std::string_view kinds[] = {"message", "question", "answer", "refusal",
-                                               "cancel"};
-  patina::storage::ByteReader reader(bytes);
-  const std::uint8_t kind = reader.byte();
-  const std::uint64_t id = reader.number();
-  const std::uint64_t left = reader.number();
-  const std::string_view payload = reader.text();
-  if (!reader.is_whole() || !reader.is_at_end() || kind < 1 || kind > 5)
-    return "no frame " + quoted(bytes);
-  std::string text(kinds[kind - 1]);
-  if (id != 0) text += " " + std::to_string(id);
-  if (left != 0) text += " for " + std::to_string(left / 1000) + "ms";
+  static const std::map<std::uint64_t, std::string_view> kinds = {
+      {1, "message"}, {2, "question"}, {3, "answer"}, {4, "refusal"}, {5, "cancel"}};
+  // On the wire a frame is four varints, and as many more bytes as the last of them says.
+  std::string_view payload = bytes;
+  const std::vector<std::uint64_t> head = cut_varints(payload, 4);
+  const bool fits = head.size() == 4 && head[3] == payload.size();
+  const auto kind = fits ? kinds.find(static_cast<unsigned char>(bytes.front())) : kinds.end();
+  if (kind == kinds.end()) return "no frame " + quoted(bytes);
+  std::string text(kind->second);
+  if (head[1] != 0) text += " " + std::to_string(head[1]);
+  if (head[2] != 0) text += " for " + std::to_string(head[2] / 1000) + "ms";
   if (payload.empty()) return text;
-  const std::string told = tell_payload == nullptr ? "" : tell_payload(kinds[kind - 1], payload);
+  const std::string told = tell_payload == nullptr ? "" : tell_payload(kind->second, payload);
   if (told.empty()) return text + " " + quoted(payload);
-  return id == 0 ? told : text + " " + told;
+  return head[1] == 0 ? told : text + " " + told;
 }
 
 FramePayload::FramePayload(std::string bytes) : frame(std::move(bytes)) {}

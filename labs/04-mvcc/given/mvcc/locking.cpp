@@ -135,4 +135,52 @@ Task<> LockingTransaction::let_go() {
   static_cast<void>(co_await insist(patience, [&] { return ask(*service_, request); }));
 }
 
+namespace {
+
+// How a LockingTransaction ended without a decision. insist() asks `is_final`.
+struct LockingSetback {
+  bool is_final = false;
+  std::string contested_key;
+  Unreachable cause;  // if it is final
+};
+
+using LockingAttempt = Result<TransactionOutcome, LockingSetback>;
+
+LockingAttempt gives_up(Unreachable cause) {
+  return unexpected(LockingSetback{true, "", std::move(cause)});
+}
+
+LockingAttempt loses(std::string key) {
+  return unexpected(LockingSetback{false, std::move(key), {}});
+}
+
+Task<LockingAttempt> attempt_locking(Service& service, const detail::LockingBody& body,
+                                     TransactionOptions options) {
+  auto holder = co_await LockingTransaction::begin(service, options);
+  if (!holder.has_value()) co_return gives_up(holder.error());
+  const Result<void, NotHeld> held = co_await body(*holder);
+  if (!held.has_value()) {
+    co_await holder->rollback();
+    if (held.error().is_deadlock()) co_return loses(held.error().cycle.front().key);
+    Unreachable cause{held.error().why};
+    co_return gives_up(std::move(cause));
+  }
+  TransactionOutcome end = co_await holder->commit();
+  if (end.kind == TransactionOutcome::conflict) co_return loses(end.key);
+  co_return end;
+}
+
+}  // namespace
+
+Task<Result<TransactionOutcome, Unreachable>> detail::run_locking(Service& service,
+                                                                  const LockingBody& body,
+                                                                  TransactionOptions options) {
+  Patience patience(options.patience);
+  const LockingAttempt last =
+      co_await insist(patience, [&] { return attempt_locking(service, body, options); });
+  if (last.has_value()) co_return *last;
+  if (last.error().is_final) co_return unexpected(last.error().cause);
+  co_return TransactionOutcome::conflict_on(last.error().contested_key);
+}
+
 }  // namespace patina::mvcc

@@ -35,6 +35,7 @@
 #include <patina/mvcc/transaction.hpp>
 
 #include <chrono>
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -108,27 +109,24 @@ class LockingTransaction {
   std::optional<std::string> refused_;  // asked for, and not locked
 };
 
+namespace detail {
+
+using LockingBody = std::function<Task<Result<void, NotHeld>>(LockingTransaction&)>;
+
+Task<Result<TransactionOutcome, Unreachable>> run_locking(Service& service, const LockingBody& body,
+                                                          TransactionOptions options);
+
+}  // namespace detail
+
 // Unreachable: nothing has happened.
 template <class Body>
 Task<Result<TransactionOutcome, Unreachable>> transact_locking(Service& service, Body body,
                                                                TransactionOptions options = {}) {
-  Patience patience(options.patience);
-  for (;;) {
-    auto transaction = co_await LockingTransaction::begin(service, options);
-    if (!transaction.has_value()) co_return unexpected(std::move(transaction).error());
-    const Result<void, NotHeld> done = co_await body(*transaction);
-    TransactionOutcome outcome = TransactionOutcome::conflict_on("");
-    if (done.has_value()) {
-      outcome = co_await transaction->commit();
-      if (outcome.kind != TransactionOutcome::Kind::conflict) co_return outcome;
-    } else {
-      co_await transaction->rollback();
-      if (!done.error().is_deadlock()) co_return unexpected(Unreachable{done.error().why});
-      outcome.key = done.error().cycle.front().key;
-    }
-    const bool is_patient = co_await patience.pause();
-    if (!is_patient) co_return outcome;
-  }
+  const detail::LockingBody erased =
+      [&body](LockingTransaction& transaction) -> Task<Result<void, NotHeld>> {
+    co_return co_await body(transaction);
+  };
+  co_return co_await detail::run_locking(service, erased, options);
 }
 
 }  // namespace patina::mvcc
