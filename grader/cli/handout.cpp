@@ -19,15 +19,17 @@ struct HandoutOptions {
   std::string folder;
   std::string through;
   std::string workshop;
+  std::string given;
 };
 
 void handout(Context& context, const HandoutOptions& options) {
   const Course& course = context.course();
   if (options.through.empty()) throw UsageError(say("handout.through-missing"));
-  const HandoutPlan plan = plan_handout(course, options.through, options.workshop);
+  const HandoutPlan plan = plan_handout(course, options.through, options.workshop, options.given);
   std::filesystem::path folder = std::filesystem::absolute(options.folder).lexically_normal();
   if (!folder.has_filename()) folder = folder.parent_path();  // it ended in a slash
   const Handout made = make_handout(course, plan, folder);
+  for (const std::string& note : untracked_notes(course, &plan)) fmt::print("{}\n", note);
   for (const std::string& leak : made.leaks) fmt::print("{}\n", leak);
   if (!made.leaks.empty()) {
     fmt::print("{}\n", say("handout.leaks", made.leaks.size(), options.folder));
@@ -35,6 +37,8 @@ void handout(Context& context, const HandoutOptions& options) {
     return;
   }
   fmt::print("{}\n", say("handout.made", options.folder, options.through, made.files));
+  if (!plan.given.empty())
+    fmt::print("{}\n", say("handout.made-given", fmt::format("{}", fmt::join(plan.given, ", "))));
   const std::string path =
       plan.workshop == nullptr ? "" : fmt::format("{}", fmt::join(plan.workshop->workshop, " "));
   fmt::print("{}\n", path.empty() ? say("handout.try", options.folder)
@@ -49,6 +53,7 @@ void add_handout(Arguments& arguments, Context& context) {
       .operand("folder", options->folder, say("handout.folder"), "DIR", true)
       .option("--through", options->through, say("handout.through"))
       .option("--workshop", options->workshop, say("handout.workshop"))
+      .option("--given", options->given, say("handout.given"))
       .example(say("handout.example"))
       .action([&context, options] { handout(context, *options); });
 }

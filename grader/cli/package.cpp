@@ -5,6 +5,7 @@
 #include <grader/cli/arguments.hpp>
 #include <grader/cli/context.hpp>
 #include <grader/course/catalogue.hpp>
+#include <grader/engine/handout/handout.hpp>
 #include <grader/engine/package/package.hpp>
 
 #include <fmt/format.h>
@@ -44,6 +45,10 @@ void package(Context& context, const PackageOptions& options) {
   const Course& course = context.course();
   const PackagePlan plan = plan_package(course, platform, options.lab, options.tasks);
   const std::vector<std::string> leaks = make_package(course, plan, options.out);
+  const HandoutPlan handed{plan.lab};
+  const bool is_whole = platform == Platform::gradescope || platform == Platform::autolab;
+  for (const std::string& note : untracked_notes(course, is_whole ? nullptr : &handed))
+    fmt::print("{}\n", note);
   for (const std::string& leak : leaks) fmt::print("{}\n", leak);
   if (leaks.empty()) {
     fmt::print("{}\n", say("package.made", options.out, options.platform));

@@ -36,6 +36,7 @@ bool ends_with(const std::string& path, const std::string& tail) {
 std::vector<Starter> files_named(const Course& course, const std::string& word,
                                  const fs::path& here) {
   if (const Task* task = course.task(word)) return starters_of_task(course, *task);
+  if (const Lab* lab = course.lab(word)) return derive_starters(course.root, *lab);
   const std::string from_here =
       fs::relative(fs::weakly_canonical(here / word), fs::weakly_canonical(course.root))
           .generic_string();

@@ -4,8 +4,8 @@
 // Finds the starters that a learner names to begin a file or a task anew.
 //
 // Interface:
-//   files_named(course, word, here)   the starters that a task, or a file as somebody types it,
-//                                     names; `here` is where they stand. A UsageError if none
+//   files_named(course, word, here)   the starters that a lab, a task, or a file as somebody types
+//                                     it, names; `here` is where they stand. A UsageError if none
 //
 // A file is named by its path from the root, from `here` or from the lab's src, or by its name
 // alone where that is unique.

@@ -3,7 +3,7 @@
 # Copyright The Patina Authors
 
 # Does a class get its handout, and later its fixes? The commands of docs/courses.md, in the blocks behind
-# <!-- commands: handout --> and <!-- commands: handout again -->, are typed as they stand there, on a copy of
+# <!-- commands: handout -->, "handout again" and "handout given", are typed as they stand there, on a copy of
 # the course. A learner clones what the teacher published, works, and updates. All this happens under
 # build/handouts.
 set -eu
@@ -38,11 +38,20 @@ git ls-files -co --exclude-standard -z |
 printf '#!/bin/sh\nexec "%s" "$@"\n' "$grader" >"$work/course/grade"  # built already
 git -C "$work/course" init -q
 git -C "$work/course" add -A
-git init -q --bare --initial-branch=main "$work/patina.git"
+git init -q --bare "$work/patina.git"
 
 teach "handout"
 git clone -q "$work/patina.git" "$work/mine"
+[ -f "$work/mine/$box" ] || complain "a clone of the published handout is empty"
 [ ! -e "$work/mine/solutions" ] || complain "the handout holds solutions"
+for page in README.md docs/student.md; do
+  ! grep -nE 'grade (solution|demo)|--(tree|base) solutions|any (order|lab)|the reference|@[A-Z]+@' "$work/mine/$page" ||
+    complain "$page of the handout promises what only the full course has"
+  grep -q './grade submit 01' "$work/mine/$page" || complain "$page of the handout does not say how to hand in"
+  for link in $(grep -o '](\([^):#]*\)[#)]' "$work/mine/$page" | tr -d ']()#'); do
+    [ -e "$work/mine/$(dirname "$page")/$link" ] || complain "$page of the handout links to $link"
+  done
+done
 sed -i '0,/not_implemented(.*/s//return my_own_work();/' "$work/mine/$box"
 
 echo "A better sentence." >>"$work/course/docs/student.md"
@@ -56,3 +65,12 @@ sed -n 's/.*\(diff -u .*\)/\1/p' "$work/log" >"$work/commands"
 (cd "$work/mine" && sh "$work/commands") | grep -q "A newer contract" ||
   complain "the printed command does not compare both versions"
 echo "ok    a handout is made, published, cloned and updated"
+
+teach "handout given"
+(cd "$work/mine" && "$grader" update) >"$work/log" 2>&1 || { cat "$work/log"; complain "the update fails"; }
+grep -q my_own_work "$work/mine/$box" || complain "a complete lab has replaced the learner's work"
+grep -q './grade reset 01' "$work/log" || complain "the update does not say how to take the complete lab"
+(cd "$work/mine" && "$grader" reset 01 --yes) >"$work/log" 2>&1 || { cat "$work/log"; complain "the reset fails"; }
+! grep -rn 'not_implemented("' "$work/mine"/labs/0[123]-*/src || complain "a given lab is not complete"
+grep -rq 'not_implemented("' "$work/mine"/labs/05-*/src || complain "lab 05 is given away"
+echo "ok    labs are handed out complete, and a learner takes them"

@@ -5,6 +5,7 @@
 #include <grader/course/parts.hpp>
 #include <grader/course/reset.hpp>
 #include <grader/course/starter.hpp>
+#include <grader/engine/handout/course_files.hpp>
 #include <grader/engine/handout/handout.hpp>
 #include <grader/engine/handout/open_regions.hpp>
 #include <grader/engine/handout/update.hpp>
@@ -125,6 +126,78 @@ TEST_CASE("A workshop's handout leaves only the parts of its path to write") {
   CHECK(has(starter, "make() {\n  not_implemented();\n}"));
   CHECK(has(starter, "rest() {\n  rest_of_it();\n}"));
   CHECK(tasks_given(teacher.desk / "new").empty());  // 1a is still to do
+}
+
+TEST_CASE("A given lab is handed out complete, and an update keeps the learner's version") {
+  const Teacher teacher;
+  teacher.make("mine");
+  teacher.desk.write("mine/" + box, "my own work\n");
+  const Course course = teacher.course.load();
+  const fs::path newer = teacher.desk / "newer";
+  REQUIRE(make_handout(course, plan_handout(course, "01", "", "01"), newer).leaks.empty());
+  CHECK(has(teacher.read("newer/" + box), "work(39);"));
+  CHECK_FALSE(has(teacher.read("newer/" + box), "SOLUTION"));
+  CHECK_FALSE(teacher.has_file("newer/grader/hidden"));
+  CHECK(tasks_given(newer) == std::set<std::string>{"1a"});
+  CHECK(update(teacher.desk / "mine", newer).given_labs == std::set<std::string>{"01"});
+  CHECK(teacher.read("mine/" + box) == "my own work\n");
+  const Course mine = load_course(teacher.desk / "mine");
+  CHECK(files_named(mine, "01", mine.root).at(0).text == teacher.read("newer/" + box));
+}
+
+TEST_CASE("A given lab has to be one that is handed out, and not the workshop's") {
+  load_catalogue(PATINA_ROOT);
+  const Course course = load_course(PATINA_ROOT);
+  CHECK(plan_handout(course, "05", "", "01,03").given == std::set<std::string>{"01", "03"});
+  CHECK(has(usage_error([&] { plan_handout(course, "02", "", "03"); }), "--through"));
+  CHECK(has(usage_error([&] { plan_handout(course, "02", "02", "02"); }), "--workshop"));
+  CHECK(has(usage_error([&] { plan_handout(course, "02", "", "1a"); }), "The labs are"));
+}
+
+TEST_CASE("A handout takes new tests that git does not track, and names what it leaves out") {
+  const Teacher teacher;
+  teacher.make("first");
+  const std::string test = "labs/01-ownership/tests/1a/new.cpp";
+  const std::string hidden = "grader/hidden/01-ownership/1a/new.cpp";
+  const std::vector<std::string> others = {hidden, test + "~", "docs/exam.md", "grades.csv"};
+  teacher.course.folder.write(".git/info/exclude", "/grader/hidden/\n");
+  teacher.course.folder.write(test, "// new\n");
+  for (const std::string& file : others) teacher.course.folder.write(file, "// new\n");
+  const Course course = teacher.course.load();
+  const HandoutPlan plan = plan_handout(course, "01", "");
+  REQUIRE(make_handout(course, plan, teacher.desk / "new").leaks.empty());
+  CHECK(teacher.has_file("new/" + test));
+  for (const std::string& file : others) CHECK_FALSE(teacher.has_file("new/" + file));
+  const std::vector<std::string> notes = untracked_notes(course, &plan);
+  REQUIRE(notes.size() == 2);
+  CHECK(has(notes[0], test));
+  CHECK(has(notes[1], "git add docs/exam.md"));
+  CHECK(course_files(course.root).added == std::vector<std::string>{hidden, test});
+}
+
+TEST_CASE("A handout's own pages take sections of the course's, and name its labs") {
+  const Teacher teacher;
+  const std::string pattern = "grader/engine/handout/pages/README.md";
+  teacher.course.folder.write("README.md", "# All\n\n## Kept\n\nYes.\n\n## Demo\n\nNo.\n");
+  teacher.course.folder.write(pattern, "Run @FIRST@.\n@LABS@\n<!-- section: Kept -->\nEnd.\n");
+  REQUIRE(teacher.make("new").leaks.empty());
+  const std::string readme = teacher.read("new/README.md");
+  CHECK(readme.starts_with("Run 1a.\n"));
+  CHECK(has(readme, "[01 Ownership](labs/01-ownership/README.md)"));
+  CHECK(readme.ends_with("## Kept\n\nYes.\nEnd.\n"));
+  CHECK(has(teacher.read("new/labs/01-ownership/README.md"), "in order"));
+  teacher.course.replace("README.md", "## Kept", "## Renamed");
+  CHECK(has(usage_error([&] { teacher.make("newer"); }), "Kept"));
+}
+
+TEST_CASE("An update finds main in a repository whose HEAD names another branch") {
+  const Teacher teacher;
+  teacher.make("mine");
+  const std::string bare = (teacher.desk / "bare.git").string();
+  ask_git(teacher.desk.path(), {"init", "-q", "--bare", "--initial-branch=trunk", bare});
+  ask_git(teacher.desk / "mine", {"push", "-q", bare, "main"});
+  const fs::path fetched = newer_handout(teacher.desk / "mine", bare);
+  CHECK(read_text(fetched / box) == teacher.read("mine/" + box));
 }
 
 TEST_CASE("A workshop leaves functions to write that the lab's solution has") {

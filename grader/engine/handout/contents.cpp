@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-#include <grader/course/catalogue.hpp>
-#include <grader/course/git.hpp>
 #include <grader/course/parts.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/handout/contents.hpp>
-#include <grader/engine/handout/open_page.hpp>
+#include <grader/engine/handout/course_files.hpp>
 #include <grader/engine/handout/open_regions.hpp>
+#include <grader/engine/handout/own_pages.hpp>
 
 #include <algorithm>
 #include <set>
@@ -20,7 +19,7 @@ constexpr std::string_view handed_folders[] = {
     "docs/",         "grader/cli/",    "grader/cmake/",     "grader/course/", "grader/engine/",
     "grader/peers/", "grader/report/", "grader/gradebook/", "grader/testkit/"};
 constexpr std::string_view kept_folders[] = {"grader/testkit/tests/", "grader/testkit/bench/",
-                                             "grader/testkit/mutants/"};
+                                             "grader/testkit/mutants/", handout_templates};
 
 template <std::size_t Size>
 bool is_in(const std::string& path, const std::string_view (&folders)[Size]) {
@@ -37,15 +36,9 @@ bool is_handed_of_lab(const HandoutPlan& plan, const std::string& path) {
   return path.find("/src/") != inside && path.find("/tests/", inside + 1) == std::string::npos;
 }
 
-bool is_handed(const HandoutPlan& plan, const std::string& path) {
-  if (path.find('/') == std::string::npos) return true;
-  if (path.starts_with("labs/")) return is_handed_of_lab(plan, path);
-  return is_in(path, handed_folders) && !is_in(path, kept_folders);
-}
-
 std::vector<Starter> starters_for(const Course& course, const HandoutPlan& plan, const Lab& lab) {
   std::vector<Starter> starters = derive_starters(course.root, lab);
-  if (plan.workshop == nullptr || lab.id > plan.workshop->id) return starters;
+  if (&lab != plan.workshop && !plan.is_given(lab)) return starters;
   std::set<std::string> parts;
   if (&lab == plan.workshop) parts.insert(lab.workshop_parts.begin(), lab.workshop_parts.end());
   for (Starter& starter : starters) {
@@ -62,7 +55,7 @@ std::vector<Starter> starters_for(const Course& course, const HandoutPlan& plan,
   return starters;
 }
 
-// What a workshop brings complete, a task a line.
+// What the handout brings complete, a task a line.
 std::string given_tasks(const Course& course, const HandoutPlan& plan) {
   std::set<std::string> blank;
   for (const Region& region : blank_regions(course, plan)) blank.insert(region.task);
@@ -74,6 +67,12 @@ std::string given_tasks(const Course& course, const HandoutPlan& plan) {
 }
 
 }  // namespace
+
+bool is_handed(const HandoutPlan& plan, const std::string& path) {
+  if (path.find('/') == std::string::npos) return true;
+  if (path.starts_with("labs/")) return is_handed_of_lab(plan, path);
+  return is_in(path, handed_folders) && !is_in(path, kept_folders);
+}
 
 HandoutFile file_of_course(const fs::path& root, const std::string& path) {
   const bool is_program =
@@ -92,14 +91,11 @@ void write_files(const fs::path& folder, const std::vector<HandoutFile>& files) 
 }
 
 std::vector<HandoutFile> contents_of(const Course& course, const HandoutPlan& plan) {
-  const auto tracked = tracked_files(course.root);
-  if (!tracked) throw UsageError(say("handout.no-history"));
   std::vector<HandoutFile> files = plan.extras;
-  for (const std::string& path : *tracked) {
-    const fs::path file = course.root / path;
-    if (!is_handed(plan, path) || !fs::is_regular_file(fs::symlink_status(file))) continue;
+  for (const std::string& path : course_files(course.root).all) {
+    if (!is_handed(plan, path)) continue;
     files.push_back(file_of_course(course.root, path));
-    if (path.ends_with(".md")) files.back().text = open_page(files.back().text);
+    if (path.ends_with(".md")) files.back().text = page_in_handout(course, plan, path);
   }
   for (const Lab& lab : course.labs) {
     if (lab.id > plan.through->id) break;
@@ -108,7 +104,8 @@ std::vector<HandoutFile> contents_of(const Course& course, const HandoutPlan& pl
       files.push_back({starters_of_handouts + starter.path.substr(4), starter.text});
     }
   }
-  if (plan.workshop != nullptr) files.push_back({given_tasks_file, given_tasks(course, plan)});
+  if (plan.workshop != nullptr || !plan.given.empty())
+    files.push_back({given_tasks_file, given_tasks(course, plan)});
   std::sort(files.begin(), files.end(),
             [](const HandoutFile& a, const HandoutFile& b) { return a.path < b.path; });
   return files;

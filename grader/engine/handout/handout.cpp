@@ -4,6 +4,7 @@
 #include <grader/course/catalogue.hpp>
 #include <grader/course/parts.hpp>
 #include <grader/course/text.hpp>
+#include <grader/engine/handout/course_files.hpp>
 #include <grader/engine/handout/handout.hpp>
 #include <grader/engine/handout/leaks.hpp>
 #include <grader/engine/handout/open_regions.hpp>
@@ -11,6 +12,9 @@
 #include <grader/engine/handout/repository.hpp>
 
 #include <fmt/format.h>
+
+#include <algorithm>
+#include <sstream>
 
 namespace grader {
 namespace fs = std::filesystem;
@@ -47,13 +51,21 @@ std::vector<std::string> leaks_in_folder(const Course& course, const HandoutPlan
 }  // namespace
 
 HandoutPlan plan_handout(const Course& course, const std::string& through,
-                         const std::string& workshop) {
+                         const std::string& workshop, std::string given) {
   HandoutPlan plan;
   plan.through = handed_lab(course, through);
+  std::replace(given.begin(), given.end(), ',', ' ');
+  std::istringstream words(given);
+  for (std::string word; words >> word;) {
+    const Lab* const lab = handed_lab(course, word);
+    if (lab->id > plan.through->id) throw UsageError(say("handout.given-later", word, through));
+    plan.given.insert(lab->id);
+  }
   if (workshop.empty()) return plan;
   plan.workshop = handed_lab(course, workshop);
   if (plan.workshop->id > plan.through->id)
     throw UsageError(say("handout.workshop-later", workshop, through));
+  if (plan.is_given(*plan.workshop)) throw UsageError(say("handout.given-workshop", workshop));
   if (plan.workshop->workshop_parts.empty()) throw UsageError(say("handout.no-workshop", workshop));
   return plan;
 }
@@ -74,6 +86,16 @@ Handout make_handout(const Course& course, const HandoutPlan& plan, const fs::pa
   else
     fs::remove_all(aside);
   return handout;
+}
+
+std::vector<std::string> untracked_notes(const Course& course, const HandoutPlan* plan) {
+  const CourseFiles files = course_files(course.root);
+  std::vector<std::string> notes;
+  for (const auto& [paths, id] : {std::pair(&files.added, "handout.untracked-taken"),
+                                  std::pair(&files.left_out, "handout.untracked-left")})
+    for (const std::string& path : *paths)
+      if (plan == nullptr || is_handed(*plan, path)) notes.push_back(say(id, path));
+  return notes;
 }
 
 }  // namespace grader

@@ -31,6 +31,7 @@ HandoutRecord record_of(const HandoutPlan& plan, const std::vector<HandoutFile>&
   HandoutRecord record;
   record.through = plan.through->id;
   record.workshop = plan.workshop == nullptr ? "" : plan.workshop->id;
+  record.given = plan.given;
   for (const HandoutFile& file : files) record.checksums[file.path] = checksum_of(file.text);
   return record;
 }
@@ -44,6 +45,7 @@ std::optional<HandoutRecord> read_record(const fs::path& folder) {
     if (json.at("format") != 1) throw UsageError(say("handout.bad-record", file.string()));
     record.through = json.at("through").get<std::string>();
     record.workshop = json.at("workshop").get<std::string>();
+    record.given = json.value("given", std::set<std::string>());
     record.checksums = json.at("files").get<std::map<std::string, std::string>>();
   } catch (const nlohmann::json::exception&) {
     throw UsageError(say("handout.bad-record", file.string()));
@@ -57,6 +59,7 @@ void write_record(const fs::path& folder, const HandoutRecord& record) {
   const nlohmann::json json = {{"format", 1},
                                {"through", record.through},
                                {"workshop", record.workshop},
+                               {"given", record.given},
                                {"files", record.checksums}};
   write_text(folder / handout_record_file, json.dump(1) + "\n");
 }

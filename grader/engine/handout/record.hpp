@@ -28,6 +28,7 @@ struct HandoutRecord {
   std::string through;
   std::string workshop;  // empty: none
   std::map<std::string, std::string> checksums;
+  std::set<std::string> given;  // labs that --given has handed out complete
 };
 
 HandoutRecord record_of(const HandoutPlan& plan, const std::vector<HandoutFile>& files);

@@ -83,6 +83,13 @@ void fetch_repository(const std::string& from, const fs::path& folder) {
   if (done.status != 0) throw UsageError(say("update.not-fetched", from, done.output));
 }
 
+void switch_to_main(const fs::path& folder) {
+  // With the learner's own settings, which may hold what the server asks for.
+  const Words fetch = {"git", "-C", folder.string(), "fetch", "--depth=1", "origin", "main"};
+  if (os::run_process({fetch, {}, {}, {}}).status == 0)
+    git(folder, {"checkout", "--quiet", "FETCH_HEAD"});
+}
+
 std::string origin_of(const fs::path& folder) {
   const os::Completed done = git_in(folder, {"config", "--get", "remote.origin.url"});
   const auto lines = lines_of(done.output);

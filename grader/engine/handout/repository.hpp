@@ -9,6 +9,8 @@
 //   leaks_of_history(folder, paths)  a sentence for each object that is in none of these files, and
 //                                    for whatever lies in the folder besides them
 //   fetch_repository(from, folder)   the newest state of a repository, by its address
+//   switch_to_main(folder)           in such a copy, the branch main if there is one: the HEAD of a
+//                                    bare repository may name a branch that nobody has pushed
 //   origin_of(folder)                the address that it was cloned from; empty if it was not
 //
 // No setting of whoever calls takes part: neither a template nor a hook, name or line end.
@@ -27,6 +29,7 @@ void commit_all(const std::filesystem::path& folder, const std::string& message)
 std::vector<std::string> leaks_of_history(const std::filesystem::path& folder,
                                           const std::set<std::string>& paths);
 void fetch_repository(const std::string& from, const std::filesystem::path& folder);
+void switch_to_main(const std::filesystem::path& folder);
 std::string origin_of(const std::filesystem::path& folder);
 
 }  // namespace grader

@@ -84,6 +84,8 @@ class Updater {
     if (is_learners_file(path)) {
       copy(path, root_ / newer_folder / path);
       result_.conflicts.push_back({path, std::string(newer_folder) + "/" + path, true});
+      for (const std::string& lab : comes_.given)
+        if (path.starts_with("labs/" + lab)) result_.given_labs.insert(lab);
       return;
     }
     replace(path, false);
@@ -113,6 +115,7 @@ fs::path newer_handout(const fs::path& root, const std::string& from) {
   const fs::path folder = root / ".grader/fetched";
   fs::remove_all(folder);
   fetch_repository(address, folder);
+  if (!fs::exists(folder / handout_record_file)) switch_to_main(folder);
   return folder;
 }
 

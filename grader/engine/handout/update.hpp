@@ -19,6 +19,7 @@
 #pragma once
 
 #include <filesystem>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -35,6 +36,7 @@ struct Update {
   std::size_t added = 0;
   std::size_t removed = 0;
   std::vector<BothChanged> conflicts;
+  std::set<std::string> given_labs;  // now complete, where the learner's own files stay in place
   std::filesystem::path backup;
 };
 

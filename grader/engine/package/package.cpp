@@ -2,11 +2,11 @@
 // Copyright The Patina Authors
 
 #include <grader/course/catalogue.hpp>
-#include <grader/course/git.hpp>
 #include <grader/course/machine_error.hpp>
 #include <grader/course/parts.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/build/machine_trouble.hpp>
+#include <grader/engine/handout/course_files.hpp>
 #include <grader/engine/handout/handout.hpp>
 #include <grader/engine/package/pack.hpp>
 #include <grader/engine/package/package.hpp>
@@ -23,12 +23,9 @@ namespace {
 
 // The course as its authors have it, with starters in the place of their own edits.
 std::vector<HandoutFile> whole_course(const Course& course) {
-  const auto tracked = tracked_files(course.root);
-  if (!tracked) throw UsageError(say("handout.no-history"));
   std::map<std::string, HandoutFile> files;
-  for (const std::string& path : *tracked)
-    if (fs::is_regular_file(fs::symlink_status(course.root / path)))
-      files.emplace(path, file_of_course(course.root, path));
+  for (const std::string& path : course_files(course.root).all)
+    files.emplace(path, file_of_course(course.root, path));
   for (const Lab& lab : course.labs)
     for (const Starter& starter : derive_starters(course.root, lab))
       files[starter.path] = {starter.path, starter.text};

@@ -13,9 +13,17 @@ jobs:
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v4
-      - uses: actions/cache@v4
+      - uses: actions/cache/restore@v4
+        id: ccache
         with:
           path: ~/.cache/ccache
-          key: patina-${{ github.run_id }}
+          key: patina-${{ github.run_id }}-${{ github.run_attempt }}
           restore-keys: patina-
       - run: sh grader/engine/package/judge_push.sh @WHAT@
+      # actions/cache alone saves only after a green job, and a lab is red until it is finished
+      # (https://github.com/actions/cache/tree/main/save#always-save-cache).
+      - uses: actions/cache/save@v4
+        if: always()
+        with:
+          path: ~/.cache/ccache
+          key: ${{ steps.ccache.outputs.cache-primary-key }}

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// Which files of a teacher's clone belong to the course.
+//
+// Interface:
+//   course_files(root).all        what git tracks, and `added`; sorted
+//   course_files(root).added      new tests, given code and solutions that git does not track yet,
+//                                 or ignores
+//   course_files(root).left_out   other untracked files under docs/ and labs/
+//
+// A teacher's clone also holds notes, grades and submissions. So an untracked file counts only
+// where the build looks for it. An editor's leftovers are in none of the lists.
+// Thread rule: as os::run_process.
+#pragma once
+
+#include <filesystem>
+#include <string>
+#include <vector>
+
+namespace grader {
+
+struct CourseFiles {  // relative to the root, with slashes
+  std::vector<std::string> all;
+  std::vector<std::string> added;
+  std::vector<std::string> left_out;
+};
+
+// A UsageError if the course is no git repository.
+CourseFiles course_files(const std::filesystem::path& root);
+
+}  // namespace grader

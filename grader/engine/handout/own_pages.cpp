@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <grader/course/catalogue.hpp>
+#include <grader/course/pattern.hpp>
+#include <grader/course/text.hpp>
+#include <grader/engine/handout/open_page.hpp>
+#include <grader/engine/handout/own_pages.hpp>
+
+#include <fmt/format.h>
+
+#include <map>
+
+namespace grader {
+namespace fs = std::filesystem;
+namespace {
+
+// The end of the ids of the sentences about this lab.
+std::string part_in_handout(const HandoutPlan& plan, const Lab& lab) {
+  if (lab.id > plan.through->id) return "later";
+  if (plan.is_given(lab)) return "given";
+  return &lab == plan.workshop ? "workshop" : "open";
+}
+
+std::string table_of_labs(const Course& course, const HandoutPlan& plan) {
+  std::string text = say("handout.labs-head") + "\n|---|---|";
+  for (const Lab& lab : course.labs)
+    text += fmt::format("\n| [{} {}](labs/{}/README.md) | {} |", lab.id, lab.title, lab.folder,
+                        say("handout.lab-" + part_in_handout(plan, lab)));
+  return text;
+}
+
+const Lab& first_open_lab(const Course& course, const HandoutPlan& plan) {
+  for (const Lab& lab : course.labs)
+    if (lab.id < plan.through->id && !plan.is_given(lab)) return lab;
+  return *plan.through;
+}
+
+// From its heading up to the next one of the same level.
+std::string section_of_page(const std::string& page, const std::string& path,
+                            const std::string& heading) {
+  const std::size_t begin = page.find("\n## " + heading + "\n");
+  if (begin == std::string::npos) throw UsageError(say("handout.no-section", path, heading));
+  const std::size_t end = page.find("\n\n## ", begin);
+  return page.substr(begin + 1, end == std::string::npos ? end : end - begin);
+}
+
+std::string from_template(const Course& course, const HandoutPlan& plan, const std::string& path,
+                          const fs::path& pattern) {
+  static const Pattern section("<!-- section: (.+) -->");
+  const Lab& first = first_open_lab(course, plan);
+  const std::map<std::string, std::string> words = {{"@LABS@", table_of_labs(course, plan)},
+                                                    {"@FIRST@", first.tasks.front().id},
+                                                    {"@LAB@", first.id}};
+  const std::string page = read_text(course.root / path);
+  std::string text;
+  for (std::string line : lines_of(read_text(pattern))) {
+    for (const auto& [word, meaning] : words)
+      for (std::size_t at = line.find(word); at != std::string::npos; at = line.find(word, at))
+        line.replace(at, word.size(), meaning);
+    const auto found = section.match(line);
+    text += found ? section_of_page(page, path, (*found)[1]) : line + "\n";
+  }
+  return text;
+}
+
+// The note follows the title. The invitation to try the reference first is left out.
+std::string with_lab_note(std::string page, const std::string& note) {
+  if (const std::size_t at = page.find("\n\n**See it first:**"); at != std::string::npos)
+    page.erase(at, page.find("\n\n", at + 1) - at);
+  return page.insert(page.find('\n') + 1, "\n> " + note + "\n");
+}
+
+}  // namespace
+
+std::string page_in_handout(const Course& course, const HandoutPlan& plan,
+                            const std::string& path) {
+  const fs::path pattern = course.root / handout_templates / path;
+  if (fs::exists(pattern)) return open_page(from_template(course, plan, path, pattern));
+  std::string page = open_page(read_text(course.root / path));
+  for (const Lab& lab : course.labs)
+    if (path == "labs/" + lab.folder + "/README.md")
+      return with_lab_note(std::move(page), say("handout.note-" + part_in_handout(plan, lab)));
+  return page;
+}
+
+}  // namespace grader
