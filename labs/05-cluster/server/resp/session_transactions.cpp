@@ -130,7 +130,9 @@ Task<Session::Failure> Session::transact(mvcc::Service& service, const Body& bod
     return attempt(transaction, body, std::exchange(is_retry, true), failure);
   };
   register_transaction();
-  const auto outcome = co_await mvcc::transact(service, each_time, options_);
+  mvcc::TransactionOptions options = options_;
+  if (&service != &service_) options.background = nullptr;  // no task may outlive that service
+  const auto outcome = co_await mvcc::transact(service, each_time, options);
   if (!outcome.has_value() && !failure) failure = unreachable(outcome.error());
   if (outcome.has_value() && outcome->kind != mvcc::TransactionOutcome::committed)
     failure = failure_reply(cluster_, entry_ ? &*entry_ : nullptr, *outcome,

@@ -122,6 +122,17 @@ TEST_CASE("A check-and-set that writes all of its watched keys commits in one ph
   CHECK(world.ann(set_x) == has_run);
 }
 
+TEST_CASE("A watched EXEC leaves no task behind that could use its service") {
+  TwoClients world;
+  int resolves = 0;
+  world.cluster.on_call = [&](const mvcc::Request& request) {
+    resolves += std::holds_alternative<mvcc::Resolve>(request) ? 1 : 0;
+    return std::optional<mvcc::Unreachable>();
+  };
+  CHECK_THAT(world.ann("WATCH k; MULTI; MSET a 1 b 2; EXEC"), EndsWith("*1 +OK"));
+  CHECK(resolves == 1);
+}
+
 TEST_CASE("WATCH is refused inside MULTI, and does not mix with BEGIN") {
   TwoClients world;
   CHECK(world.ann("MULTI; WATCH k; EXEC") == "+OK -ERR WATCH inside MULTI is not allowed *0");
