@@ -7,11 +7,34 @@
 #   patina_build TARGET   configures build/grader if need be, and builds (exit 70 if it cannot, 75 if the
 #                         disk is full); then patina_grader is the program's path
 
+# Prints the smallest limit that FILE sets in our cgroup or one above it, as engine/os/cgroup.cpp finds it: bytes
+# of memory, or processors. The arguments are a controller of cgroup v1, or "" for v2, and the file. Tests put another
+# folder in the place of / by PATINA_SYSTEM_ROOT.
+patina_cgroup_limit() {
+  folder=$(sed -n -E "s/^[0-9]+:${1:+([^:]*,)?$1(,[^:]*)?}://p" "${PATINA_SYSTEM_ROOT-}/proc/self/cgroup" 2>/dev/null)
+  folder=/$folder/
+  while [ -n "$folder" ]; do
+    folder=${folder%/*}
+    file=${PATINA_SYSTEM_ROOT-}/sys/fs/cgroup/$1$folder/$2
+    [ -r "$file" ] || continue
+    read -r limit period <"$file" || :
+    [ "$2" != cpu.cfs_quota_us ] || period=$(cat "${file%/*}/cpu.cfs_period_us" 2>/dev/null)
+    case $limit in '' | *[!0-9]*) continue ;; esac  # "max" or -1
+    echo $(((limit - 1) / ${period:-1} + 1))
+  done | sort -n | sed -n 1p
+}
+
 # A gigabyte and a half a compiler: a machine with little memory builds slowly rather than not at all.
 patina_jobs() {
   jobs=$(nproc 2>/dev/null || echo 2)
-  kilobytes=$(sed -n 's/^MemAvailable: *\([0-9]*\).*/\1/p' /proc/meminfo 2>/dev/null)
+  kilobytes=$(sed -n 's/^MemAvailable: *\([0-9]*\).*/\1/p' "${PATINA_SYSTEM_ROOT-}/proc/meminfo" 2>/dev/null)
   room=$((${kilobytes:-4000000} / 1500000))
+  for bytes in $(patina_cgroup_limit "" memory.max) $(patina_cgroup_limit memory memory.limit_in_bytes); do
+    [ "$room" -le $((bytes / 1500000000)) ] || room=$((bytes / 1500000000))
+  done
+  for processors in $(patina_cgroup_limit "" cpu.max) $(patina_cgroup_limit cpu cpu.cfs_quota_us); do
+    [ "$jobs" -le "$processors" ] || jobs=$processors
+  done
   [ "$room" -ge 1 ] || room=1
   [ "$jobs" -le "$room" ] || jobs=$room
   echo "$jobs"

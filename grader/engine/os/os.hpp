@@ -95,7 +95,7 @@ void keep_addresses_fixed();
 // could not be started.
 void become(const std::vector<std::string>& arguments, const std::filesystem::path& folder);
 
-int processor_count();
+int processor_count();         // that we can keep busy: a container may have fewer (cgroup.hpp)
 std::string processor_name();  // as its maker calls it; empty if the system doesn't say
 double load();                 // processes that wanted to run, on average over the last minute
 

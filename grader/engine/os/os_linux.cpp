@@ -2,6 +2,7 @@
 // Copyright The Patina Authors
 
 // Linux: helper programs. Judged programs are os_linux_supervise.cpp's business.
+#include <grader/engine/os/cgroup.hpp>
 #include <grader/engine/os/os.hpp>
 #include <grader/engine/os/own_children.hpp>
 
@@ -22,7 +23,6 @@
 #include <map>
 #include <string>
 #include <string_view>
-#include <thread>
 #include <utility>
 #include <vector>
 
@@ -136,8 +136,9 @@ void keep_addresses_fixed() {
 }
 
 int processor_count() {
-  const unsigned count = std::thread::hardware_concurrency();
-  return count == 0 ? 1 : static_cast<int>(count);
+  static const int count =
+      jobs_within(cgroup_limits("/"), static_cast<int>(usable_processors().size()));
+  return count;
 }
 
 std::string processor_name() {
