@@ -46,7 +46,10 @@ void scan_directive(std::string_view directive, int& depth, SourceFile& file) {
   std::optional<Include> found;
   if (directive.starts_with(include))
     found = include_at(after_blanks(directive.substr(include.size())), depth > 0);
-  if (!found || found->is_quoted) file.can_be_wrapped = false;
+  // An #else or #endif belongs to an #if, which has decided.
+  const bool is_of_twin = directive == "ifdef PATINA_TWIN" || directive == "ifndef PATINA_TWIN" ||
+                          directive.starts_with("else") || directive.starts_with("endif");
+  if (found ? found->is_quoted || found->is_conditional : !is_of_twin) file.can_be_wrapped = false;
   if (found) file.includes.push_back(*found);
   if (directive.starts_with("if")) ++depth;
   if (directive.starts_with("endif")) --depth;

@@ -38,7 +38,7 @@ struct SourceFile {
   std::string hash;
   std::vector<Include> includes;
   // Does it mean the same inside a namespace, behind other files? Not if it has any directive but
-  // #include <...>, or opens a named namespace.
+  // #include <...> and the test for PATINA_TWIN, or opens a named namespace.
   bool can_be_wrapped = true;
 };
 
