@@ -71,6 +71,7 @@ void add_run(Arguments& arguments, Context& context);
 void add_show(Arguments& arguments, Context& context);
 void add_solution(Arguments& arguments, Context& context);
 void add_starter(Arguments& arguments, Context& context);
+void add_submit(Arguments& arguments, Context& context);
 void add_update(Arguments& arguments, Context& context);
 void add_watch(Arguments& arguments, Context& context);
 

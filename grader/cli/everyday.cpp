@@ -69,6 +69,7 @@ void add_prove(Arguments& arguments, Context&) { hand_over(arguments, "prove", "
 void add_starter(Arguments& arguments, Context&) {
   hand_over(arguments, "starter", "starter.about");
 }
+void add_submit(Arguments& arguments, Context&) { hand_over(arguments, "submit", "submit.about"); }
 void add_update(Arguments& arguments, Context&) { hand_over(arguments, "update", "update.about"); }
 
 // `replay --gdb` has judged the test by then, and judges it once more.
@@ -85,7 +86,7 @@ std::string write_report(Format /*format*/, const RunResult& run, const Course& 
 // For judge mode, where every start is somebody else's submission.
 Diagnosis examine_sandbox(const std::filesystem::path&) { start_whole_grader(); }
 JudgedSubmission judge_submission(const Course&, const Request&, const std::filesystem::path&,
-                                  const Progress&) {
+                                  const Progress&, const TimeLimit&) {
   start_whole_grader();
 }
 void tell_hints(const std::filesystem::path&) { start_whole_grader(); }

@@ -57,6 +57,7 @@ void add_verbs(Arguments& arguments, Context& context) {
   add_list(arguments, context);
   add_doctor(arguments, context);
   add_clean(arguments, context);
+  add_submit(arguments, context);
   add_update(arguments, context);
   add_handout(arguments, context);
   add_package(arguments, context);

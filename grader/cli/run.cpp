@@ -12,11 +12,11 @@
 #include <grader/engine/os/os.hpp>
 #include <grader/engine/tools/doctor.hpp>
 #include <grader/gradebook/progress.hpp>
-#include <grader/report/printable.hpp>
 #include <grader/report/report.hpp>
 
 #include <fmt/format.h>
 
+#include <cstdlib>
 #include <map>
 #include <memory>
 
@@ -32,6 +32,7 @@ struct RunOptions {
   Request request;
   Mode mode = Mode::learn;
   std::string submission;
+  int time_limit_s = 0;
   bool public_only = false;
   bool verbose = false;
   Format format = Format::text;
@@ -56,6 +57,8 @@ void check_mode(const RunOptions& options) {
   const Request& request = options.request;
   if (options.mode == Mode::learn && !options.submission.empty())
     throw UsageError(say("run.no-judge"));
+  if (options.mode == Mode::learn && options.time_limit_s > 0)
+    throw UsageError(say("run.no-judge-limit"));
   if (options.mode == Mode::learn) return;
   if (options.submission.empty()) throw UsageError(say("run.no-submission"));
   if (request.tree != Tree::labs || request.base != Base::automatic)
@@ -80,14 +83,20 @@ void report_run(Context& context, const RunOptions& options, const RunResult& re
 
 void judge_stranger(Context& context, const RunOptions& options) {
   if (!can_judge(context, options.mode)) return;
-  const JudgedSubmission judged = judge_submission(context.course(), options.request,
-                                                   options.submission, progress_line(context));
+  const auto report_and_exit = [&](const RunResult& so_far) {
+    try {
+      report_run(context, options, so_far);
+    } catch (const std::exception& error) {
+      fmt::print(stderr, "{}\n", error.what());
+      context.exit_code = exit_fault;
+    }
+    std::_Exit(context.exit_code);  // compilers and tests end with their parent
+  };
+  const JudgedSubmission judged =
+      judge_submission(context.course(), options.request, options.submission,
+                       progress_line(context), {options.time_limit_s, report_and_exit});
   clear_progress();
   report_run(context, options, judged.run);
-  const auto& left_out = judged.left_out;
-  if (!left_out.empty())
-    fmt::print(stderr, "{}\n",
-               say("run.left-out", left_out.size(), one_line(printable(left_out.front()))));
 }
 
 void run(Context& context, RunOptions& options) {
@@ -133,6 +142,7 @@ void add_run(Arguments& arguments, Context& context) {
       .option("--timeout", options->request.timeout_s, say("run.timeout"))
       .option("--out,-o", options->out, say("run.out"))
       .option("--submission", options->submission, say("run.submission"))
+      .option("--time-limit", options->time_limit_s, say("run.time-limit"))
       .action([&context, options] { run(context, *options); });
 }
 

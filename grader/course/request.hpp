@@ -16,6 +16,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -47,6 +48,7 @@ struct Request {
   bool is_being_edited = true;   // if it is one task: what no edit of it changes is precompiled
   bool is_untrusted = false;     // judge mode: REQUIRES a pristine copy of the course
   std::string refusal;           // judge mode: why the submission was not taken in
+  std::set<std::string> own_tasks;  // with base solutions: these tasks' files are the learner's
 };
 
 // Told what is going on, from one thread: a stage ("configure", "build", "run"), how far, of how

@@ -9,6 +9,7 @@
 // optional for exercises that are practised rather than taught.
 #include <grader/course/catalogue.hpp>
 #include <grader/report/printable.hpp>
+#include <grader/report/receipt.hpp>
 #include <grader/report/report.hpp>
 #include <grader/report/tally.hpp>
 #include <grader/report/text_parts.hpp>
@@ -67,6 +68,17 @@ int number_of(const Course& course, const std::string& id) {
   return 0;
 }
 
+// The format has no text for the whole run, so it goes where the learner looks first.
+void add_receipt(const std::string& receipt, Json& tests) {
+  if (receipt.empty()) return;
+  for (Json& test : tests) {
+    if (!test.contains("message")) continue;
+    test["message"] = receipt + test["message"].get<std::string>();
+    return;
+  }
+  tests.front()["output"] = cut_output(receipt + tests.front().value("output", ""));
+}
+
 }  // namespace
 
 std::string exercism_report(const RunResult& run, const Course& course) {
@@ -81,7 +93,7 @@ std::string exercism_report(const RunResult& run, const Course& course) {
   if (is_error) {
     const std::string message = judged.empty() ? say("exercism.nothing-judged")
                                                : plain_story(clean, course, *judged.front());
-    json["message"] = cut_bytes(message, message_bytes_max);
+    json["message"] = cut_bytes(receipt_text(clean) + message, message_bytes_max);
     json["tests"] = Json::array();
     return json.dump(2) + "\n";
   }
@@ -95,6 +107,7 @@ std::string exercism_report(const RunResult& run, const Course& course) {
           json["tests"].push_back(json_of(clean, course, test, task_id));
     }
   }
+  add_receipt(receipt_text(clean), json["tests"]);
   return json.dump(2) + "\n";
 }
 

@@ -9,6 +9,7 @@
 // its command; no other line can begin one.
 #include <grader/course/catalogue.hpp>
 #include <grader/report/printable.hpp>
+#include <grader/report/receipt.hpp>
 #include <grader/report/report.hpp>
 #include <grader/report/tally.hpp>
 #include <grader/report/text_parts.hpp>
@@ -143,6 +144,9 @@ std::string github_report(const RunResult& run, const Course& course) {
   for (std::size_t i = 0; i < count; ++i) text += annotation(teller, *told_of[i]);
   if (has_more)
     text += "::error::" + escape_data(say("github.more", told_of.size() - count)) + "\n";
+  if (const std::string receipt = receipt_text(clean); !receipt.empty())
+    text += fmt::format("::notice title={}::{}\n", escape_property(say("receipt.heading")),
+                        escape_data(receipt));
   text += score_notice(clean);
   return text + without_workflow_commands(summary(teller) + red_list(teller));
 }

@@ -8,6 +8,7 @@
 // because then students would not see their total; what hidden tests may say is already little.
 // Whatever a program printed goes out as text, never as HTML, Markdown or ANSI.
 #include <grader/course/catalogue.hpp>
+#include <grader/report/receipt.hpp>
 #include <grader/report/report.hpp>
 #include <grader/report/text_parts.hpp>
 #include <grader/report/told.hpp>
@@ -58,9 +59,10 @@ std::string gradescope_report(const RunResult& run, const Course& course) {
     for (const TaskResult& task : lab.tasks)
       for (const TestResult& test : task.tests) tests.push_back(json_of(clean, course, task, test));
   }
+  const std::string totals = task_table(teller) + "\n" + lab_lines(teller);
   const Json json = {{"score", score.rounded()},
                      {"execution_time", (clean.build_ms + clean.run_ms + 999) / 1000},
-                     {"output", task_table(teller) + "\n" + lab_lines(teller)},
+                     {"output", receipt_text(clean) + totals},
                      {"output_format", "text"},
                      {"test_output_format", "text"},
                      {"test_name_format", "text"},

@@ -4,6 +4,7 @@
 // The whole run for scripts: docs/grader.md, "The JSON", documents every field,
 // and a test compares the two both ways. Every field is always there; what is unknown is null.
 #include <grader/report/campaigns.hpp>
+#include <grader/report/receipt.hpp>
 #include <grader/report/report.hpp>
 #include <grader/report/told.hpp>
 
@@ -103,6 +104,21 @@ Json json_of(const LabResult& lab) {
           {"tasks", list_of(lab.tasks)}};
 }
 
+Json submission_json(const RunResult& run) {
+  if (run.mode != "judge") return nullptr;
+  Json own_base = Json::object();
+  for (const LabResult& lab : run.labs)
+    for (const TaskResult& task : lab.tasks)
+      if (!task.own_base.empty()) own_base[task.id] = task.own_base;
+  return {{"attention", text_or_null(attention_of(run))},
+          {"taken", run.receipt.taken},
+          {"missing", run.receipt.missing},
+          {"unchanged", run.receipt.unchanged},
+          {"left_out", run.receipt.left_out},
+          {"own_base", own_base},
+          {"notes", run.receipt.notes}};
+}
+
 }  // namespace
 
 std::string json_report(const RunResult& run) {
@@ -116,6 +132,7 @@ std::string json_report(const RunResult& run) {
                      {"seed", clean.seed},
                      {"build_ms", clean.build_ms},
                      {"run_ms", clean.run_ms},
+                     {"submission", submission_json(clean)},
                      {"labs", list_of(clean.labs)},
                      {"exit", clean.exit}};
   return json.dump(2) + "\n";

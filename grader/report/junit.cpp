@@ -7,6 +7,7 @@
 // because nothing was built or the grader failed. XML knows no control characters: told() has
 // spelled them out, and escape_markup() does the rest.
 #include <grader/report/printable.hpp>
+#include <grader/report/receipt.hpp>
 #include <grader/report/report.hpp>
 #include <grader/report/text_parts.hpp>
 #include <grader/report/told.hpp>
@@ -93,6 +94,8 @@ std::string junit_report(const RunResult& run, const Course& course) {
         add(all, test);
         cases += case_of(clean, course, lab, test);
       }
+      if (const std::string receipt = receipt_text(clean); suites.empty() && !receipt.empty())
+        cases += "    <system-out>" + escape_markup(receipt) + "</system-out>\n";
       suites += "  <testsuite" + attribute("name", task.id + " " + task.title) + counts(totals) +
                 attribute("skipped", std::to_string(totals.skipped)) +
                 attribute("time", seconds_text(totals.ms)) + ">\n" + cases + "  </testsuite>\n";

@@ -6,6 +6,7 @@
 // Interface:
 //   Points                            an exact fraction; rounded once, by rounded()
 //   Failure                           the story of one red test, ready to be told
+//   Receipt                           which files of a submission were judged (receipt.hpp)
 //   TestResult, TaskResult, LabResult, RunResult
 //
 // Invariants: a TaskResult holds every test of the task that was asked for, in manifest order.
@@ -145,6 +146,8 @@ struct TaskResult {
   Points score;
   Points max;
   std::string base;  // "solutions" if any earlier task that it ran on came from there, or "labs"
+  // Judge mode: it did not build on the reference, and ran on the learner's files of these tasks.
+  std::vector<std::string> own_base;
   std::vector<TestResult> tests;
 };
 
@@ -160,6 +163,18 @@ struct LabResult {
   std::vector<TaskResult> tasks;
 };
 
+// What judge mode found in a submission. A place is a path in the course, as
+// "labs/01-ownership/src/patina/box.hpp"; a name is a path in the submission.
+struct Receipt {
+  std::map<std::string, std::string> taken;  // place -> name
+  std::vector<std::string> missing;          // places of the tasks asked for: starters stood in
+  std::vector<std::string> unchanged;        // places of these tasks that hold their starter
+  std::vector<std::string> left_out;         // names
+  std::vector<std::string> doubted;          // tasks for which a file left out may have been meant
+  std::vector<std::string> notes;            // sentences
+  std::string problem;  // empty, or "refused", "ambiguous", "nothing-found", "out-of-time"
+};
+
 struct RunResult {
   std::string mode = "learn";
   std::string sanitize = "none";
@@ -171,6 +186,7 @@ struct RunResult {
   int exit = 0;
   std::int64_t build_ms = 0;
   std::int64_t run_ms = 0;
+  Receipt receipt;  // empty in learn mode
 };
 
 }  // namespace grader

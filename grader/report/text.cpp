@@ -7,6 +7,7 @@
 #include <grader/report/campaigns.hpp>
 #include <grader/report/printable.hpp>
 #include <grader/report/races.hpp>
+#include <grader/report/receipt.hpp>
 #include <grader/report/report.hpp>
 #include <grader/report/tally.hpp>
 #include <grader/report/text_parts.hpp>
@@ -80,6 +81,13 @@ std::string red_part(const Teller& teller, const Tests& red) {
   if (others.empty()) return text;
   text += teller.paint.strong(say("report.also-failing", others.size())) + "\n";
   return text + lines_for(teller, others) + "\n";
+}
+
+std::string receipt_part(const Teller& teller) {
+  std::string text;
+  for (const std::string& sentence : receipt_lines(teller.run))
+    for (const std::string& line : wrap(sentence, teller.columns - 2)) text += "  " + line + "\n";
+  return text.empty() ? "" : teller.paint.strong(say("receipt.heading")) + "\n" + text + "\n";
 }
 
 std::string fault_part(const Teller& teller, const Tests& faults) {
@@ -162,7 +170,7 @@ std::string text_report(const RunResult& run, const Course& course, const Report
   const Tests red = tests_where(clean, [](const TestResult& t) { return is_red(t.verdict); });
   const Tests faults =
       tests_where(clean, [](const TestResult& t) { return t.verdict == Verdict::grader_error; });
-  std::string text = red_part(teller, red);
+  std::string text = receipt_part(teller) + red_part(teller, red);
   text += fault_part(teller, faults);
   text += todo_part(teller, red.empty() && faults.empty());
   if (options.is_plain || options.verbose) text += lines_for(teller, tests_of(clean)) + "\n";

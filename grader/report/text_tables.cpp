@@ -65,13 +65,18 @@ int core_points(const Lab& lab) {
   return points;
 }
 
+// A handout has no hidden tests.
+bool is_teachers(const TestResult& test) {
+  return test.verdict == Verdict::skipped && test.message == say("engine.skipped-absent");
+}
+
 // Which --sanitize would judge what this run did not.
 std::string modes_of_skipped(const Teller& teller, const LabResult& lab) {
   std::set<std::string> modes;
   for (const TaskResult& task : lab.tasks)
     for (const TestResult& test : task.tests)
       if (const Test* entry = teller.course.test(test.id);
-          test.verdict == Verdict::skipped && entry != nullptr)
+          test.verdict == Verdict::skipped && !is_teachers(test) && entry != nullptr)
         modes.insert(entry->modes.begin(), entry->modes.end());
   return fmt::format("{}", fmt::join(modes, ", "));
 }
@@ -87,7 +92,8 @@ std::string borrowed(const Teller& teller) {
       std::string list;
       for (const std::string& used : teller.course.task(result.id)->uses)
         if (const auto found = teller.run.base.find(used);
-            found != teller.run.base.end() && found->second == "solutions")
+            found != teller.run.base.end() && found->second == "solutions" &&
+            std::count(result.own_base.begin(), result.own_base.end(), used) == 0)
           list += (list.empty() ? "" : ", ") + used;
       has_others = has_others || list.empty();
       if (list.empty()) continue;
@@ -118,8 +124,15 @@ std::string lab_line(const Teller& teller, const LabResult& lab) {
 
 std::string notes_of(const Teller& teller, const LabResult& lab) {
   std::string text;
-  if (!lab.not_judged.is_zero())
-    text += "  " + say("report.not-judged", lab.not_judged.text(), modes_of_skipped(teller, lab)) +
+  Points hidden;
+  Points of_other_modes;
+  for (const TaskResult& task : lab.tasks)
+    for (const TestResult& test : task.tests)
+      if (test.verdict == Verdict::skipped)
+        (is_teachers(test) ? hidden : of_other_modes) += test.max;
+  if (!hidden.is_zero()) text += "  " + say("report.not-judged-hidden", hidden.text()) + "\n";
+  if (!of_other_modes.is_zero())
+    text += "  " + say("report.not-judged", of_other_modes.text(), modes_of_skipped(teller, lab)) +
             "\n";
   if (!lab.added_files.empty())
     text += "  " + say("report.added-files", fmt::format("{}", fmt::join(lab.added_files, ", "))) +

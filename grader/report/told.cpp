@@ -15,6 +15,7 @@ constexpr std::size_t told_sentence_bytes_max = 4000;
 constexpr std::size_t detail_bytes_max = 64 * 1024;
 constexpr std::size_t told_output_bytes_max = 16 * 1024;
 constexpr std::size_t events_max = 2000;
+constexpr std::size_t receipt_lines_max = 100;
 
 void clean(std::string& text, std::size_t most_bytes) {
   std::string whole = printable(text);
@@ -63,6 +64,21 @@ void clean(TestResult& test) {
   clean(test.steps);
   clean(test.life);
   if (test.failure) clean(*test.failure);
+}
+
+void clean(Receipt& receipt) {
+  std::map<std::string, std::string> taken;
+  for (auto [place, name] : receipt.taken) {
+    std::string told_place = place;
+    clean_line(told_place);
+    clean_line(name);
+    taken[told_place] = name;
+  }
+  receipt.taken = std::move(taken);
+  for (std::vector<std::string>* texts : {&receipt.left_out, &receipt.notes}) {
+    if (texts->size() > receipt_lines_max) texts->resize(receipt_lines_max);
+    for (std::string& text : *texts) clean_line(text);
+  }
 }
 
 // A sentence may quote a line of the hidden test, as one about a conflict of borrows does.
@@ -120,6 +136,7 @@ void withhold(TestResult& test) {
   test.choices.clear();
   test.threads.clear();
   if (!is_red(test.verdict) || test.verdict == Verdict::refused) return;
+  if (test.message == say("intake.not-reached") && !test.failure) return;
   test.message = verdict_sentence(test.verdict);
   test.failure.reset();
 }
@@ -128,6 +145,7 @@ void withhold(TestResult& test) {
 
 RunResult told(const RunResult& run) {
   RunResult copy = run;
+  clean(copy.receipt);
   for (LabResult& lab : copy.labs) {
     for (std::string& file : lab.added_files) clean_line(file);
     for (TaskResult& task : lab.tasks) {

@@ -32,12 +32,13 @@ bool is_done(const Course& course, const Request& request, const Task& task,
 
 // A program may hold all of its lab's files, as those of lab 03 do. What the task has no use for is
 // the reference's there: so no edit of a later task builds an earlier one again, or breaks it.
-void add_later_tasks(const Course& course, const Task& task,
+void add_later_tasks(const Course& course, const Request& request, const Task& task,
                      std::map<std::string, std::string>& trees) {
   const Lab& lab = course.lab_of(task);
   if (!has_solutions(course, lab)) return;
   for (const Task& other : lab.tasks)
-    if (other.id != task.id) trees.emplace(other.id, "solutions");
+    if (other.id != task.id)
+      trees.emplace(other.id, request.own_tasks.contains(other.id) ? "labs" : "solutions");
 }
 
 // A test of a whole system, as in lab 05, runs nearly all tasks of earlier labs, and not only those
@@ -49,7 +50,7 @@ void add_earlier_labs(const Course& course, const Request& request, const Task& 
     if (lab.id == course.lab_of(task).id) break;
     for (const Task& other : lab.tasks) {
       if (trees.contains(other.id)) continue;
-      const bool is_lent = has_solutions(course, lab) &&
+      const bool is_lent = has_solutions(course, lab) && !request.own_tasks.contains(other.id) &&
                            (request.base == Base::solutions || has_stub(course, other));
       trees.emplace(other.id, is_lent ? "solutions" : "labs");
     }
@@ -60,6 +61,7 @@ void add_earlier_labs(const Course& course, const Request& request, const Task& 
 bool is_own(const Course& course, const Request& request, const Task& used,
             const Progress& progress) {
   if (!has_solutions(course, course.lab_of(used))) return true;
+  if (request.own_tasks.contains(used.id)) return true;
   return request.base == Base::automatic && is_done(course, request, used, progress);
 }
 
@@ -72,6 +74,8 @@ void require_trees(const Course& course, const Request& request, const Task& tas
 
 Code code_for(const Request& request, const Task& task) {
   if (request.tree == Tree::solutions) return Code::solutions_on_solutions;
+  // A learner's file may use more than its task does, and a submission may lack those files.
+  if (request.is_untrusted && request.base == Base::solutions) return Code::labs_on_auto;
   if (task.uses.empty() || request.base == Base::labs) return Code::labs_on_labs;
   return Code::labs_on_auto;
 }
@@ -97,7 +101,7 @@ std::map<std::string, Code> choose_base(const Course& course, const Request& req
         run.base[used] = trees[used];
         if (trees[used] == "solutions") result.base = "solutions";
       }
-      add_later_tasks(course, task, chosen);
+      add_later_tasks(course, request, task, chosen);
       add_earlier_labs(course, request, task, chosen);
       write_overlay(course, build_folder(course.root, request.sanitize), course.lab_of(task),
                     task.id, chosen);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
+#include <grader/course/added_files.hpp>
 #include <grader/course/catalogue.hpp>
 #include <grader/course/starter_files.hpp>
 #include <grader/course/text.hpp>
@@ -103,6 +104,23 @@ void bring_back_starters(const Course& course, const Lab& lab,
   }
 }
 
+// What judge mode would not take in is refused at home, too. Returns whether it was.
+bool refuse_added_file(const Course& course, const Lab& lab, LabResult& result) {
+  for (const std::string& file : result.added_files) {
+    const std::string place = "labs/" + lab.folder + "/" + file;
+    const std::string trouble = trouble_with_added(course, lab, place);
+    if (trouble.empty()) continue;
+    for (TaskResult& task : result.tasks) {
+      for (TestResult& test : task.tests) {
+        test.verdict = Verdict::refused;
+        test.message = trouble;
+      }
+    }
+    return true;
+  }
+  return false;
+}
+
 }  // namespace
 
 void blame_build(const Course& course, Tree tree, Program& program) {
@@ -150,8 +168,9 @@ void refuse(const Course& course, Tree tree, RunResult& run) {
   const bool is_untrusted = run.mode == "judge";
   for (LabResult& result : run.labs) {
     const Lab& lab = *course.lab(result.id);
-    if (lab.refuses.empty() && !is_untrusted) continue;
-    std::vector<GateFinding> found = gate(course, lab, tree);
+    if (!is_untrusted && (refuse_added_file(course, lab, result) || lab.refuses.empty())) continue;
+    std::vector<GateFinding> found =
+        gate(course, lab, tree, is_untrusted ? GateScope::all_files : GateScope::files_in_use);
     const auto is_advice = [&](const GateFinding& one) {
       return !is_untrusted && !is_among(lab.refuses, one.rule);
     };

@@ -149,7 +149,8 @@ bool build_all(const Course& course, const Request& request, std::deque<Program>
   }
   take_built(built, programs);
   for (Program& program : programs) {
-    if (program.built.is_ok && request.is_untrusted) refuse_symbols(course, program);
+    if (program.built.is_ok && request.is_untrusted)
+      refuse_symbols(course, program, !request.own_tasks.empty());
     if (program.built.is_ok || program.results.front()->verdict == Verdict::refused) continue;
     if (program.built.trouble.empty())
       blame_build(course, request.tree, program);

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
+#include <grader/course/added_files.hpp>
 #include <grader/course/pattern.hpp>
-#include <grader/course/sources.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/judge/gate.hpp>
 #include <grader/engine/judge/gate_scan.hpp>
@@ -101,6 +101,18 @@ bool holds(const GateRule& rule, const std::vector<std::string>& refused) {
          std::find(refused.begin(), refused.end(), rule.name) != refused.end();
 }
 
+// #include "../mine.hpp", which leads to a file of the same src/ and passes nothing else.
+bool climbs_inside(const fs::path& src, const fs::path& file, const GateFinding& finding) {
+  static const Pattern line(
+      R"re(#\s*include\s*"((?:\.\./)+)([\w /.-]{1,200})"\s*(?://[^#]{0,200})?)re");
+  const auto found = finding.rule == "reads-solution" ? line.match(finding.text) : std::nullopt;
+  if (!found || has((*found)[2], "..")) return false;
+  const fs::path top = (file.parent_path() / (*found)[1]).lexically_normal();
+  return top.string().starts_with((src / "").lexically_normal().string()) &&
+         fs::is_regular_file(top / (*found)[2]) &&
+         gate_text("#include \"" + (*found)[2] + "\"").empty();
+}
+
 }  // namespace
 
 std::vector<GateFinding> gate_text(std::string_view text, const std::vector<std::string>& refused) {
@@ -121,14 +133,18 @@ std::vector<GateFinding> gate_text(std::string_view text, const std::vector<std:
   return findings;
 }
 
-std::vector<GateFinding> gate(const Course& course, const Lab& lab, Tree tree) {
+std::vector<GateFinding> gate(const Course& course, const Lab& lab, Tree tree, GateScope scope) {
   std::vector<GateFinding> all;
-  for (const fs::path& file : files_under(course.root / to_string(tree) / lab.folder / "src")) {
-    if (!is_source(file)) continue;
+  const fs::path src = course.root / to_string(tree) / lab.folder / "src";
+  const std::set<std::string> in_use = files_in_use(course, lab, tree);
+  for (const fs::path& file : files_under(src)) {
+    const std::string place = file.lexically_relative(course.root).generic_string();
+    if (scope == GateScope::files_in_use && !in_use.contains(place)) continue;
     for (GateFinding& finding : gate_text(read_text(file), lab.refuses)) {
       const auto& permits = lab.permits;
       if (std::find(permits.begin(), permits.end(), finding.rule) != permits.end()) continue;
-      finding.file = fs::relative(file, course.root).generic_string();
+      if (climbs_inside(src, file, finding)) continue;
+      finding.file = place;
       all.push_back(std::move(finding));
     }
   }

@@ -5,7 +5,7 @@
 // sanitizers or the runner instead of doing the task.
 //
 // Interface:
-//   gate(course, lab, tree)      the findings in every C++ file of the lab's src/
+//   gate(course, lab, tree)      the findings in the files of the lab's src/ that a build reads
 //   gate_text(text)              the same for one text, without its file
 //
 // It reads tokens, not meaning: it knows comments and literals, macros only by name. In learn mode
@@ -33,7 +33,11 @@ struct GateFinding {
   std::string text;  // the line, without its indent
 };
 
-std::vector<GateFinding> gate(const Course& course, const Lab& lab, Tree tree);
+// In a pristine copy every file of src/ is there to be compiled, whatever its ending.
+enum class GateScope { files_in_use, all_files };
+
+std::vector<GateFinding> gate(const Course& course, const Lab& lab, Tree tree,
+                              GateScope scope = GateScope::files_in_use);
 // `refused`: the rules for some labs that hold here too (lab.json, "refuses").
 std::vector<GateFinding> gate_text(std::string_view text,
                                    const std::vector<std::string>& refused = {});

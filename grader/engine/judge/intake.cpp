@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
+#include <grader/course/added_files.hpp>
 #include <grader/course/catalogue.hpp>
 #include <grader/course/sources.hpp>
 #include <grader/engine/judge/intake.hpp>
 
-#include <algorithm>
 #include <set>
 
 namespace grader {
@@ -28,12 +28,10 @@ void take_in(const Course& course, RunResult& run) {
     for (const std::string& file : known)
       if (!fs::exists(folder / file))
         throw UsageError(say("intake.missing", (fs::path("labs") / lab.folder / file).string()));
-    std::error_code ignored;
-    for (const auto& entry : fs::recursive_directory_iterator(folder / "src", ignored)) {
-      const std::string name = entry.path().lexically_relative(folder).string();
-      if (entry.is_regular_file() && !known.contains(name)) result.added_files.push_back(name);
+    for (const std::string& file : files_in_use(course, lab, Tree::labs)) {
+      const std::string name = (course.root / file).lexically_relative(folder).string();
+      if (!known.contains(name)) result.added_files.push_back(name);
     }
-    std::sort(result.added_files.begin(), result.added_files.end());
   }
 }
 

@@ -3,8 +3,8 @@
 
 // Step 1, intake: which of the learner's files take part.
 //
-// Interface: take_in(course, run) lists the files in src/ that the course did not put there, and
-// throws UsageError if one that a task needs is gone.
+// Interface: take_in(course, run) lists the files that the learner has added to src/ and that a
+// build reads, and throws UsageError if one that a task needs is gone.
 // Thread rule: reads only.
 #pragma once
 

@@ -3,9 +3,15 @@
 
 // Judge mode: judges what somebody has handed in, and trusts none of it.
 //
-// Interface: judge_submission(course, request, submission, progress) gives the result of judge(),
-// with mode "judge", and the names of the submission's files that were not judged. A submission
-// that is not taken in makes every test REFUSED.
+// Interface:
+//   judge_submission(course, request, submission, progress)   the result of judge(), with mode
+//                                                             "judge" and the submission's receipt
+//   judge_submission(course, request, path, progress, limit)  takes the submission in first, and
+//                                                             also names the files not judged
+//
+// A submission that is not taken in makes every test REFUSED. Each task builds on the reference, so
+// that one mistake costs points once. A task that does not build there is tried on the learner's
+// own files of other tasks (decision 48).
 //
 // REQUIRES: os::sandbox_trouble() is empty. Without a sandbox nothing is judged.
 // Invariant: the course and its learner's files stay as they are. All is built in build/judge, one
@@ -15,8 +21,10 @@
 #pragma once
 
 #include <grader/engine/judge/engine.hpp>
+#include <grader/engine/submission/submission.hpp>
 
 #include <filesystem>
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -27,8 +35,17 @@ struct JudgedSubmission {
   std::vector<std::string> left_out;
 };
 
+// With a limit the tasks are judged one by one. When the time is up, another thread calls
+// `on_reached` with the results so far, in which the other tests are TIMEOUT. It ends the process.
+struct TimeLimit {
+  int seconds = 0;  // 0: none
+  std::function<void(const RunResult&)> on_reached;
+};
+
+RunResult judge_submission(const Course& course, const Request& request,
+                           const Submission& submission, const Progress& progress);
 JudgedSubmission judge_submission(const Course& course, const Request& request,
-                                  const std::filesystem::path& submission,
-                                  const Progress& progress);
+                                  const std::filesystem::path& submission, const Progress& progress,
+                                  const TimeLimit& limit = {});
 
 }  // namespace grader

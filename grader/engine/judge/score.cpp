@@ -17,10 +17,11 @@ int weight_of(const Course& course, const Task& task) {
 void score_task(const Course& course, LabResult& lab, TaskResult& task) {
   const Task& entry = *course.task(task.id);
   const int weights = weight_of(course, entry);
+  task.score = task.max = {};
   for (TestResult& test : task.tests) {
     const int weight = course.test(test.id)->weight;
     test.max = Points(static_cast<std::int64_t>(entry.points) * weight, weights);
-    if (test.verdict == Verdict::pass) test.score = test.max;
+    test.score = test.verdict == Verdict::pass ? test.max : Points();
     if (test.verdict == Verdict::skipped) {
       lab.not_judged += test.max;
       continue;
@@ -35,8 +36,10 @@ void score_task(const Course& course, LabResult& lab, TaskResult& task) {
 }  // namespace
 
 void score(const Course& course, RunResult& run) {
-  for (LabResult& lab : run.labs)
+  for (LabResult& lab : run.labs) {
+    lab.score = lab.max = lab.bonus = lab.bonus_max = lab.not_judged = {};
     for (TaskResult& task : lab.tasks) score_task(course, lab, task);
+  }
 }
 
 int exit_code_for(const RunResult& run) {

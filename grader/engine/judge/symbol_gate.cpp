@@ -124,7 +124,7 @@ void excuse_given_symbols(std::vector<ForeignSymbol>& found, std::string_view wh
   });
 }
 
-void refuse_symbols(const Course& course, Program& program) {
+void refuse_symbols(const Course& course, Program& program, bool has_own_base) {
   const Lab& lab = course.lab_of(course.task_of(*program.tests.front()));
   const std::vector<std::string>& objects = program.built.judged_objects;
   const auto list = [&](std::vector<std::string> words, const std::vector<std::string>& files) {
@@ -136,7 +136,10 @@ void refuse_symbols(const Course& course, Program& program) {
     return files.empty() ? os::Completed{0, ""} : list({"nm", "--extern-only"}, files);
   };
   const os::Completed others = list_any(program.built.other_objects);
-  const os::Completed testkit = list_any(program.built.testkit_libraries);
+  // The testkit's libraries can only excuse a symbol, and most programs have none to excuse.
+  const os::Completed testkit = foreign_symbols(listed.output, lab.permits).empty()
+                                    ? os::Completed{0, ""}
+                                    : list_any(program.built.testkit_libraries);
   if (listed.status != 0 || others.status != 0 || testkit.status != 0 || objects.empty()) {
     // Nobody could look at it, so it is not run.
     program.built.is_ok = false;
@@ -151,14 +154,16 @@ void refuse_symbols(const Course& course, Program& program) {
   };
   // The rest of the given code calls the system and is the testkit, but may see earlier tasks.
   std::vector<ForeignSymbol> elsewhere = foreign_symbols(others.output, lab.permits);
-  std::erase_if(elsewhere, [](const ForeignSymbol& symbol) {
+  std::erase_if(elsewhere, [&](const ForeignSymbol& symbol) {
+    if (has_own_base && symbol.rule == "system-call") return false;
     return symbol.rule != "foreign-symbol" || has(symbol.name, "7testkit");
   });
   if (foreign_in(listed.output).empty() && elsewhere.empty()) return;
   program.built.is_ok = false;
   // Asked for places, nm reads all that is there for a debugger, which takes long.
   const auto found = foreign_in(list({"nm", "-l", "--extern-only"}, objects).output);
-  const ForeignSymbol first = found.empty() ? ForeignSymbol{"foreign-symbol", "", "", 0} : found[0];
+  ForeignSymbol first{"foreign-symbol", "", "", 0};
+  if (!found.empty() || !elsewhere.empty()) first = found.empty() ? elsewhere[0] : found[0];
   for (TestResult* result : program.results) refuse_test(*result, finding_for(course, first));
 }
 

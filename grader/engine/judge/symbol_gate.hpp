@@ -38,6 +38,8 @@ std::vector<ForeignSymbol> foreign_symbols(std::string_view listing,
 // The testkit's parts for labs 04 and 05 are compiled with the learner's code, and define names of
 // the testkit. Such a name passes if it replaces nothing: the program has no other definition.
 void excuse_given_symbols(std::vector<ForeignSymbol>& found, std::string_view whole_listing);
-void refuse_symbols(const Course& course, Program& program);
+// `has_own_base`: the learner's files of other tasks are compiled into given code, which then must
+// make no refused system call either.
+void refuse_symbols(const Course& course, Program& program, bool has_own_base = false);
 
 }  // namespace grader

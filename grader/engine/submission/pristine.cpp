@@ -26,6 +26,14 @@ class Mirror {
   }
   void copy(const std::string& path) { put(path, read_text(root_ / path)); }
 
+  // The others go first: one submission may have a file where the last had a folder.
+  void put_learners(const Texts& learners) {
+    std::error_code ignored;
+    for (const auto& lab : fs::directory_iterator(to_ / "labs", ignored))
+      remove_but(lab.path() / "src", learners);
+    for (const auto& [path, text] : learners) put(path, text);
+  }
+
   void remove_others() const {
     for (const char* folder : {"labs", "solutions", "grader", names_of_hidden_tests})
       for (const fs::path& file : files_under(to_ / folder))
@@ -33,6 +41,13 @@ class Mirror {
   }
 
  private:
+  void remove_but(const fs::path& path, const Texts& kept) const {
+    std::error_code in_use;
+    for (const auto& inner : fs::directory_iterator(path, in_use)) remove_but(inner.path(), kept);
+    if (fs::is_directory(path) || !kept.contains(path.lexically_relative(to_).generic_string()))
+      fs::remove(path, in_use);
+  }
+
   const fs::path root_;
   const fs::path to_;
   std::set<std::string> kept_;
@@ -54,16 +69,23 @@ void mirror_course(const fs::path& root, const fs::path& to, const Texts* learne
   }
   for (const char* file : mirrored_files)
     if (fs::exists(root / file)) mirror.copy(file);
-  if (learners != nullptr)
-    for (const auto& [path, text] : *learners) mirror.put(path, text);
+  if (learners != nullptr) mirror.put_learners(*learners);
   mirror.remove_others();
 }
 
-Course lay_out(const Course& course, const Submission& submission, const fs::path& to) {
-  Texts learners = submission.files;  // emplace() below leaves them as they are
+Texts over_starters(const Course& course, Texts files) {
   for (const Lab& lab : course.labs)
     for (Starter& starter : derive_starters(course.root, lab))
-      learners.emplace(starter.path, std::move(starter.text));
+      files.emplace(starter.path, std::move(starter.text));  // leaves the learner's as they are
+  return files;
+}
+
+void put_learners(const fs::path& to, const Texts& learners) {
+  Mirror({}, to).put_learners(learners);
+}
+
+Course lay_out(const Course& course, const Submission& submission, const fs::path& to) {
+  const Texts learners = over_starters(course, submission.files);
   mirror_course(course.root, to, &learners);
   return load_course(to);
 }

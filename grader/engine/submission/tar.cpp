@@ -66,9 +66,10 @@ std::vector<Entry> entries_of_tar(std::string_view bytes, const IsWanted& is_wan
     if (type == '5') continue;  // a folder
     if (entries.size() >= entries_max) throw RefusedError(say("intake.many", entries_max));
     if (entry.kind == Entry::Kind::file && is_wanted(entry.name)) {
-      if (size > file_bytes_max)
-        throw RefusedError(say("intake.large", entry.name, file_bytes_max / 1024));
-      entry.text = body;
+      if (size > file_bytes_max && !is_archive_name(entry.name))
+        entry.kind = Entry::Kind::large;
+      else
+        entry.text = body;
     }
     entries.push_back(std::move(entry));
   }

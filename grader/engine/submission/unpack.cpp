@@ -18,8 +18,10 @@ namespace {
 constexpr const char* script = R"(
 ulimit -t 20
 ulimit -v 1000000
-said=$(bsdtar -xOf "$1" --exclude .git --passphrase - 2>&1 >/dev/null) || { echo "$said"; exit 1; }
-exec bsdtar -cf - --format=gnutar --exclude .git "@$1" 2>/dev/null
+archive=$1
+shift
+said=$(bsdtar -xOf "$archive" "$@" --passphrase - 2>&1 >/dev/null) || { echo "$said"; exit 1; }
+exec bsdtar -cf - --format=gnutar "$@" "@$archive" 2>/dev/null
 )";
 constexpr const char* wall_seconds_max = "60";
 constexpr int status_killed = 128 + 9;
@@ -44,6 +46,8 @@ std::string unpack(const fs::path& archive) {
   if (command.sandbox.empty()) place = archive;  // the whole machine is the sandbox
   command.arguments = {"timeout", "-s",   "KILL", wall_seconds_max, "sh",
                        "-c",      script, "sh",   place.string()};
+  for (const char* pattern : unread_folders)
+    command.arguments.insert(command.arguments.end(), {"--exclude", pattern});
   command.environment = {"LC_ALL=C.UTF-8"};  // otherwise it can't write down names in UTF-8
   command.output_bytes_max = archive_bytes_max;
   os::Completed done = os::run_process(command);

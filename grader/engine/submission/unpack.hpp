@@ -3,8 +3,9 @@
 
 // Makes one plain tar of any archive that bsdtar reads: zip, tar.gz, tar.xz, 7z and others.
 //
-// Interface: unpack(archive) gives the tar's bytes. An archive that is damaged, has a password, or
-// costs more than source files may is a RefusedError, in bsdtar's own words where it has some.
+// Interface: unpack(archive) gives the tar's bytes, without unread_folders. An archive that is
+// damaged, has a password, or costs more than source files may is a RefusedError, in bsdtar's own
+// words where it has some.
 //
 // bsdtar runs in a sandbox that sees the archive and the system's programs, because it reads
 // formats that nobody here has asked for.

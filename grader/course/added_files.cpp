@@ -1,0 +1,128 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <grader/course/added_files.hpp>
+#include <grader/course/catalogue.hpp>
+#include <grader/course/text.hpp>
+
+#include <algorithm>
+#include <cctype>
+
+namespace grader {
+namespace fs = std::filesystem;
+namespace {
+
+constexpr std::size_t added_name_bytes_max = 200;
+
+bool is_file_at(const fs::path& path) {
+  std::error_code absent;
+  return fs::is_regular_file(path, absent);
+}
+
+std::vector<fs::path> folders_in(const fs::path& folder) {
+  std::vector<fs::path> found;
+  std::error_code absent;
+  for (const auto& entry : fs::directory_iterator(folder, absent)) found.push_back(entry.path());
+  return found;
+}
+
+// Where GCC and clang look, whatever their versions and the processor.
+std::vector<fs::path> system_include_folders() {
+  std::vector<fs::path> folders = {"/usr/local/include", "/usr/include"};
+  for (const fs::path& folder : folders_in("/usr/include"))
+    if (has(folder.filename().string(), "-linux-")) folders.push_back(folder);
+  for (const fs::path& folder : std::vector(folders))
+    for (const fs::path& version : folders_in(folder / "c++")) folders.push_back(version);
+  for (const fs::path& target : folders_in("/usr/lib/gcc"))
+    for (const fs::path& version : folders_in(target)) folders.push_back(version / "include");
+  return folders;
+}
+
+bool is_header_of_lab(const Course& course, const Lab& lab, const std::string& name) {
+  for (const Task& task : lab.tasks)
+    if (std::find(task.files.begin(), task.files.end(), "src/" + name) != task.files.end())
+      return true;
+  const fs::path folder = course.root / "labs" / lab.folder;
+  if (is_file_at(folder / "include" / name)) return true;
+  if (name.starts_with("server/") && is_file_at(folder / name)) return true;
+  const fs::path moved = folder / "server/moved.txt";
+  return is_file_at(moved) && has(read_text(moved), "\n" + name + " ");
+}
+
+// A compiler would load a .gch or .pch file as its own state, which no gate can read.
+bool is_harmless_name(const std::string& name) {
+  const auto is_harmless = [](unsigned char c) {
+    return c >= 0x80 || std::isalnum(c) != 0 || has("_-./ +(),=@~", std::string(1, char(c)));
+  };
+  return name.size() <= added_name_bytes_max &&
+         std::all_of(name.begin(), name.end(), is_harmless) && !has(name + "/", ".gch/") &&
+         !has(name + "/", ".pch/") && !has(name, "//") && !has(name + "/", "/./") &&
+         !has(name + "/", "/../");
+}
+
+std::string_view without_leading(std::string_view text, std::string_view letters) {
+  return text.substr(std::min(text.find_first_not_of(letters), text.size()));
+}
+
+}  // namespace
+
+std::vector<IncludedName> included_names(std::string_view text) {
+  static constexpr std::string_view directive = "include";
+  std::vector<IncludedName> names;
+  for (const std::string& whole : lines_of(text)) {
+    std::string_view line = without_leading(whole, " \t\xef\xbb\xbf");  // a byte order mark too
+    if (!line.starts_with('#')) continue;
+    line = without_leading(line.substr(1), " \t");
+    if (!line.starts_with(directive)) continue;
+    line = without_leading(line.substr(directive.size()), " \t");
+    if (!line.starts_with('"') && !line.starts_with('<')) continue;
+    const bool is_quoted = line.front() == '"';
+    const std::size_t end = line.find(is_quoted ? '"' : '>', 1);
+    if (end == std::string_view::npos || end == 1 || line[1] == '/') continue;
+    names.push_back({std::string(line.substr(1, end - 1)), is_quoted});
+  }
+  return names;
+}
+
+bool is_foreign_header(const Course& course, const Lab& lab, const std::string& name) {
+  static const std::vector<fs::path> of_system = system_include_folders();
+  for (const Lab& earlier : course.labs)
+    if (earlier.id <= lab.id && is_header_of_lab(course, earlier, name)) return true;
+  return is_file_at(course.root / "grader/testkit/include" / name) ||
+         std::any_of(of_system.begin(), of_system.end(),
+                     [&](const fs::path& folder) { return is_file_at(folder / name); });
+}
+
+std::string trouble_with_added(const Course& course, const Lab& lab, const std::string& place) {
+  static constexpr std::string_view src = "/src/";
+  if (!is_harmless_name(place)) return say("intake.odd-name", place);
+  const std::string name = place.substr(place.find(src) + src.size());
+  return is_foreign_header(course, lab, name) ? say("intake.hides", place) : "";
+}
+
+std::set<std::string> files_in_use(const Course& course, const Lab& lab, Tree tree) {
+  const fs::path folder = fs::path(to_string(tree)) / lab.folder;
+  const std::string src = (folder / "src/").string();
+  std::set<std::string> used;
+  std::vector<fs::path> unread;
+  const auto use = [&](const fs::path& path) {
+    const fs::path file = path.lexically_normal();
+    if (!file.string().starts_with(src) || !is_file_at(course.root / file)) return false;
+    if (used.insert(file.string()).second) unread.push_back(file);
+    return true;
+  };
+  for (const Task& task : lab.tasks)
+    for (const std::string& file : task.files) use(folder / file);
+  for (const fs::path& file : files_under(course.root / src))
+    if (file.extension() == ".cpp" && !file.filename().string().starts_with('.'))
+      use(file.lexically_relative(course.root));
+  while (!unread.empty()) {
+    const fs::path file = unread.back();
+    unread.pop_back();
+    for (const auto& [name, is_quoted] : included_names(read_text(course.root / file)))
+      if (!is_quoted || !use(file.parent_path() / name)) use(src + name);
+  }
+  return used;
+}
+
+}  // namespace grader

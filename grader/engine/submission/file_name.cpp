@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <grader/course/text.hpp>
+#include <grader/engine/submission/file_name.hpp>
+
+#include <algorithm>
+#include <cctype>
+
+namespace grader {
+namespace {
+
+bool is_listed_word(std::string_view list, const std::string& word) {
+  return has(list, " " + word + " ");
+}
+
+bool is_number_word(std::string_view word) {
+  if (word.starts_with('v')) word.remove_prefix(1);
+  return !word.empty() && word.find_first_not_of("0123456789") == std::string_view::npos;
+}
+
+// What marks a copy or a version. A word in another script is no word here at all.
+bool is_decoration(const std::string& word) {
+  return is_number_word(word) ||
+         is_listed_word(" copy of kopie copie copia kopia von de di final new fixed latest ", word);
+}
+
+bool is_cxx_ending(const std::string& word) {
+  return is_listed_word(" hpp h hh hxx ipp tpp inl inc cpp cc cxx ", word);
+}
+
+// Runs of ASCII letters and digits.
+std::vector<std::string> lower_words(std::string_view text) {
+  std::vector<std::string> words(1);
+  for (const char letter : text) {
+    const auto byte = static_cast<unsigned char>(letter);
+    if (byte < 0x80 && std::isalnum(byte) != 0)
+      words.back() += static_cast<char>(std::tolower(byte));
+    else if (!words.back().empty())
+      words.emplace_back();
+  }
+  if (words.back().empty()) words.pop_back();
+  return words;
+}
+
+}  // namespace
+
+FileName::FileName(std::string_view path)
+    : whole(path.substr(path.find_last_of("/\\") + 1)), words(lower_words(whole)) {
+  const std::size_t dot = whole.find('.');
+  if (dot == std::string::npos) return;
+  const std::size_t before_dot = lower_words(whole.substr(0, dot)).size();
+  // "box.hpp (1)", "box.hpp.1", "box.hpp.txt"
+  while (words.size() > before_dot + 1 &&
+         (is_decoration(words.back()) ||
+          (words.back() == "txt" && is_cxx_ending(words[words.size() - 2]))))
+    words.pop_back();
+  if (words.size() == before_dot) return;
+  ending = words.back();
+  words.pop_back();
+}
+
+bool FileName::is_renamed(const FileName& original) const {
+  const auto is_unit = [](const FileName& name) {
+    return is_listed_word(" cpp cc cxx ", name.ending);
+  };
+  if (original.words.empty() || is_unit(*this) != is_unit(original)) return false;
+  if (ending != original.ending && !may_be_cxx()) return false;
+  const auto at =
+      std::find_end(words.begin(), words.end(), original.words.begin(), original.words.end());
+  if (at == words.end()) return false;
+  // A platform's prefix ends with an id or a time.
+  const bool is_prefixed = at != words.begin() && is_number_word(*(at - 1));
+  return (is_prefixed || std::all_of(words.begin(), at, is_decoration)) &&
+         std::all_of(at + static_cast<std::ptrdiff_t>(original.words.size()), words.end(),
+                     is_decoration);
+}
+
+bool FileName::is_cxx() const {
+  const bool is_editors = whole.starts_with('.') || whole.ends_with('~') || whole.ends_with('#');
+  return !is_editors && is_cxx_ending(ending);
+}
+
+bool FileName::may_be_cxx() const {
+  return is_cxx() ||
+         (!whole.starts_with('.') && !whole.ends_with('~') && (ending.empty() || ending == "txt"));
+}
+
+}  // namespace grader

@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// The name of a file that was handed in, after browsers, platforms and systems have renamed it.
+//
+// Interface:
+//   FileName(path)              of the path's last part
+//   name.is_renamed(original)   "box (1).hpp", "Copy of Box.HPP", "ada_104_9001_box-2.hpp" and
+//                               "box.hpp.txt" are "box.hpp"; "box_helpers.hpp" is not
+//   name.is_cxx()               has it the ending of a C++ file?
+//   name.may_be_cxx()           or one that a text editor gives it, or none?
+//
+// Thread rule: a plain value.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace grader {
+
+struct FileName {
+  explicit FileName(std::string_view path);
+
+  [[nodiscard]] bool is_renamed(const FileName& original) const;
+  [[nodiscard]] bool is_cxx() const;
+  [[nodiscard]] bool may_be_cxx() const;
+
+  std::string whole;               // "Box (1).hpp.txt"
+  std::vector<std::string> words;  // before the ending, in lower case: "box", "1"
+  std::string ending;              // "hpp"; empty if there is none
+};
+
+}  // namespace grader

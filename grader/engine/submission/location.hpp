@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// What the folders in the name of a handed-in file say about it.
+//
+// Interface: locate(course, name). A whole course folder may be handed in, so most names are
+// `is_foreign`: the course's own files, and what tools and operating systems leave behind.
+// Thread rule: reads only.
+#pragma once
+
+#include <grader/course/manifest.hpp>
+
+#include <string>
+#include <string_view>
+
+namespace grader {
+
+struct Location {
+  std::string path;          // the name with plain slashes
+  bool is_foreign = false;   // no work of the learner's
+  const Lab* lab = nullptr;  // if it lies in a lab's src/, as in "hw/01-ownership/src/mine.hpp"
+  std::string place;         // then "labs/01-ownership/src/mine.hpp"
+};
+
+Location locate(const Course& course, std::string_view name);
+
+}  // namespace grader

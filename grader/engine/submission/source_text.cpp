@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <grader/engine/submission/source_text.hpp>
+
+#include <iconv.h>
+
+#include <algorithm>
+#include <cstdint>
+
+namespace grader {
+namespace {
+
+// By its byte order mark, or by the zero beside each of its first letters. Null if it is no UTF-16.
+const char* utf16_of(std::string_view bytes) {
+  if (bytes.size() < 4) return nullptr;
+  if (bytes.starts_with("\xff\xfe") || (bytes[1] == 0 && bytes[3] == 0)) return "UTF-16LE";
+  if (bytes.starts_with("\xfe\xff") || (bytes[0] == 0 && bytes[2] == 0)) return "UTF-16BE";
+  return nullptr;
+}
+
+// The bytes as they are, if they are not in that encoding after all.
+std::string to_utf8(std::string bytes, const char* encoding) {
+  iconv_t converter = ::iconv_open("UTF-8", encoding);
+  if (reinterpret_cast<std::intptr_t>(converter) == -1) return bytes;
+  std::string text(2 * bytes.size(), '\0');
+  char* source = bytes.data();
+  char* target = text.data();
+  std::size_t unread = bytes.size();
+  std::size_t room = text.size();
+  ::iconv(converter, &source, &unread, &target, &room);
+  ::iconv_close(converter);
+  text.resize(text.size() - room);
+  return unread <= 1 ? text : bytes;
+}
+
+}  // namespace
+
+std::string as_source(std::string_view bytes) {
+  static constexpr std::string_view mark = "\xef\xbb\xbf";
+  const char* const encoding = utf16_of(bytes);
+  std::string saved(bytes);
+  if (encoding != nullptr) saved = to_utf8(saved, encoding);
+  while (saved.starts_with(mark)) saved.erase(0, mark.size());
+  while (saved.ends_with('\0') || saved.ends_with('\x1a')) saved.pop_back();
+  std::string text;
+  for (std::size_t i = 0; i < saved.size(); ++i) {
+    if (saved[i] != '\r')
+      text += saved[i];
+    else if (i + 1 == saved.size() || saved[i + 1] != '\n')
+      text += '\n';
+  }
+  return text;
+}
+
+bool is_same_code(std::string_view one, std::string_view other) {
+  const auto without_blanks = [](std::string_view text) {
+    std::string rest(text);
+    std::erase_if(rest, [](char c) { return c == ' ' || c == '\t' || c == '\n'; });
+    return rest;
+  };
+  return one == other || without_blanks(one) == without_blanks(other);
+}
+
+}  // namespace grader
