@@ -24,6 +24,7 @@ class ChecksumVfs::ShimFile final : public sqlite3_file {
   static constexpr int file_header_size = 100;
   static constexpr int reserved_bytes_offset = 20;
   static constexpr int salts_offset = 16;
+  static constexpr std::size_t pending_bytes_max = 120'000;  // the unix VFS writes under 128 KiB
 
   // The number of the WAL frame that begins at `offset`, from 1; 0: none begins there.
   static std::uint32_t frame_at(Offset offset) {
@@ -38,12 +39,28 @@ class ChecksumVfs::ShimFile final : public sqlite3_file {
 
   std::span<char, page_bytes> page() { return std::span(frame_).last<page_bytes>(); }
   int read_below(void* to, int size, Offset offset) {
+    if (const int code = write_pending(); code != SQLITE_OK) return code;
     const int code = below()->pMethods->xRead(below(), to, size, offset);
     // SQLite would report EIO as a corrupt file. The next read may succeed, so it is no damage.
     return code == SQLITE_IOERR_CORRUPTFS ? SQLITE_IOERR_READ : code;
   }
+  // SQLite makes two system calls a frame. Nobody else reads a frame before its transaction's last
+  // one is written, so those before it are written together.
   int write_below(const void* from, int size, Offset offset) {
-    return below()->pMethods->xWrite(below(), from, size, offset);
+    const bool follows = offset == pending_at_ + std::ssize(pending_);
+    if (!may_wait_ || !follows || pending_.size() >= pending_bytes_max)
+      if (const int code = write_pending(); code != SQLITE_OK) return code;
+    if (!may_wait_) return below()->pMethods->xWrite(below(), from, size, offset);
+    if (pending_.empty()) pending_at_ = offset;
+    pending_.append(static_cast<const char*>(from), static_cast<std::size_t>(size));
+    return SQLITE_OK;
+  }
+  int write_pending() {
+    if (pending_.empty()) return SQLITE_OK;
+    const int size = static_cast<int>(pending_.size());
+    const int code = below()->pMethods->xWrite(below(), pending_.data(), size, pending_at_);
+    pending_.clear();
+    return code;
   }
 
   // Checksums never go off again: a damaged header must not disable them.
@@ -118,10 +135,13 @@ class ChecksumVfs::ShimFile final : public sqlite3_file {
     if (offset == 0 && size == wal_header_bytes) {
       salt_ = salt_at(bytes + salts_offset);
       announced_frame_ = committed_frames_ = synced_frames_ = 0;
+      may_wait_ = false;
     } else if (size == header_size && frame_at(offset) != 0) {
       announced_frame_ = frame_at(offset);
       announced_page_ = big_endian_at(bytes);
-      if (big_endian_at(bytes + 4) != 0) committed_frames_ = announced_frame_;
+      const bool is_commit = big_endian_at(bytes + 4) != 0;
+      if (is_commit) committed_frames_ = announced_frame_;
+      may_wait_ = !is_commit && vfs_.is_on();
     } else if (vfs_.is_on() && size == page_size && frame_at(offset - header_size) != 0) {
       return write_frame(bytes, offset);
     }
@@ -154,7 +174,7 @@ class ChecksumVfs::ShimFile final : public sqlite3_file {
                         : self.write_database(from, size, offset);
   }
   static int sync(sqlite3_file* file, int flags) {
-    const int code = pass<&sqlite3_io_methods::xSync, int>(file, flags);
+    const int code = pass_after_writes<&sqlite3_io_methods::xSync>(file, flags);
     if (code == SQLITE_OK) of(file).synced_frames_ = of(file).committed_frames_;
     return code;
   }
@@ -162,6 +182,16 @@ class ChecksumVfs::ShimFile final : public sqlite3_file {
   static int characteristics(sqlite3_file* file) {
     return pass<&sqlite3_io_methods::xDeviceCharacteristics, int>(file) |
            SQLITE_IOCAP_POWERSAFE_OVERWRITE;
+  }
+  static int close(sqlite3_file* file) {
+    const int code = pass<&sqlite3_io_methods::xClose, int>(file);
+    std::string().swap(of(file).pending_);  // not committed; SQLite runs no destructor
+    return code;
+  }
+  template <auto method, class... Arguments>
+  static int pass_after_writes(sqlite3_file* file, Arguments... arguments) {
+    const int code = of(file).write_pending();
+    return code != SQLITE_OK ? code : pass<method, int>(file, arguments...);
   }
   template <auto method, class Returned, class... Arguments>
   static Returned pass(sqlite3_file* file, Arguments... arguments) {
@@ -178,17 +208,20 @@ class ChecksumVfs::ShimFile final : public sqlite3_file {
   std::uint32_t announced_page_ = 0;
   std::uint32_t committed_frames_ = 0;
   std::uint32_t synced_frames_ = 0;
+  bool may_wait_ = false;  // the frame that is being written does not commit
+  Offset pending_at_ = 0;
+  std::string pending_;
   std::array<char, frame_bytes> frame_{};
 };
 
 const sqlite3_io_methods ChecksumVfs::ShimFile::methods = {
     .iVersion = 2,  // without memory-mapped files, whose reads would bypass the shim
-    .xClose = pass<&sqlite3_io_methods::xClose>,
+    .xClose = close,
     .xRead = read,
     .xWrite = write,
-    .xTruncate = pass<&sqlite3_io_methods::xTruncate>,
+    .xTruncate = pass_after_writes<&sqlite3_io_methods::xTruncate>,
     .xSync = sync,
-    .xFileSize = pass<&sqlite3_io_methods::xFileSize>,
+    .xFileSize = pass_after_writes<&sqlite3_io_methods::xFileSize>,
     .xLock = pass<&sqlite3_io_methods::xLock>,
     .xUnlock = pass<&sqlite3_io_methods::xUnlock>,
     .xCheckReservedLock = pass<&sqlite3_io_methods::xCheckReservedLock>,

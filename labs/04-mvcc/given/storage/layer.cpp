@@ -7,6 +7,7 @@ namespace patina::storage {
 
 // A node of the map (72 bytes), one of the list (56), and malloc's share of four blocks.
 constexpr std::size_t layer_row_overhead_bytes = 192;
+constexpr std::size_t layer_small_row_bytes_max = 1024;
 
 void Layer::apply(const Batch& batch, const Notes& notes, std::uint64_t now, std::uint64_t seen) {
   for (const Change& change : batch.changes()) {
@@ -16,11 +17,12 @@ void Layer::apply(const Batch& batch, const Notes& notes, std::uint64_t now, std
       versions.front() = {now, change.value};
     else
       versions.push_front({now, change.value});
-    bytes_ += change.key.size() + (change.value ? change.value->size() : 0);
+    const std::size_t bytes = change.key.size() + (change.value ? change.value->size() : 0);
+    bytes_ += bytes + layer_row_overhead_bytes;
+    if (bytes <= layer_small_row_bytes_max) small_bytes_ += bytes + layer_row_overhead_bytes;
   }
   for (const auto& [name, value] : notes) notes_.insert_or_assign(name, value);
   changes_ += batch.changes().size();
-  bytes_ += batch.changes().size() * layer_row_overhead_bytes;
 }
 
 Batch Layer::batch() const {

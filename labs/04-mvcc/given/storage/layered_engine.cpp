@@ -5,6 +5,41 @@
 
 namespace patina::storage {
 
+// The View of the engine below, with a list of its locks.
+class LayeredEngine::SharedView final : public View {
+ public:
+  explicit SharedView(std::unique_ptr<View> view) : view_(std::move(view)) {}
+
+  std::optional<std::string> get(Family family, std::string_view key) const override {
+    if (family == Family::lock && !may_have_lock(key)) return std::nullopt;
+    return view_->get(family, key);
+  }
+  std::unique_ptr<Cursor> cursor(Family family) const override { return view_->cursor(family); }
+  std::optional<EngineError> failure() const override { return view_->failure(); }
+
+ private:
+  static constexpr std::size_t listed_bytes_max = 256 << 10;
+
+  bool may_have_lock(std::string_view key) const {
+    if (!std::exchange(is_listed_, true)) list_locks();
+    if (unlisted_from_ && key >= *unlisted_from_) return true;
+    return std::binary_search(locks_.begin(), locks_.end(), key);
+  }
+
+  void list_locks() const {
+    const std::unique_ptr<Cursor> cursor = view_->cursor(Family::lock);
+    std::size_t bytes = 0;
+    for (cursor->seek(""); cursor->is_valid() && bytes < listed_bytes_max; cursor->next())
+      bytes += sizeof(std::string) + locks_.emplace_back(cursor->key()).size();
+    if (cursor->is_valid()) unlisted_from_ = cursor->key();
+  }
+
+  const std::unique_ptr<View> view_;
+  mutable bool is_listed_ = false;
+  mutable std::vector<std::string> locks_;  // ascending
+  mutable std::optional<std::string> unlisted_from_;
+};
+
 class LayeredEngine::LayeredView final : public View {
  public:
   explicit LayeredView(const LayeredEngine& engine)
@@ -46,7 +81,8 @@ class LayeredEngine::LayeredView final : public View {
 };
 
 std::unique_ptr<View> LayeredEngine::view() const {
-  if (below_view_ == nullptr || below_view_->failure()) below_view_ = below_.view();
+  if (below_view_ == nullptr || below_view_->failure())
+    below_view_ = std::make_shared<SharedView>(below_.view());
   return std::make_unique<LayeredView>(*this);
 }
 

@@ -34,13 +34,21 @@ Result<void, EngineError> SqliteEngine::write(const Batch& batch, const Notes& n
   // One statement is a transaction by itself.
   const bool has_many = batch.changes().size() + notes.size() > 1 || !ingests.empty();
   if (has_many) writer_.finish(begin_.get(), writing);
-  for (const Change& change : batch.changes()) make(change);
-  for (const Ingest& ingest : ingests) {
-    erase_range(ingest);
-    if (ingest.next_page) write_pages(ingest);
-  }
-  for (const auto& [name, value] : notes) keep(name, value);
+  make(batch);
+  make(notes, ingests);
   if (has_many) writer_.finish(commit_.get(), writing);
+  return outcome();
+}
+
+Result<void, EngineError> SqliteEngine::write_layer(const Layer& layer, const Notes& notes,
+                                                    const std::vector<Ingest>& ingests) {
+  if (!std::exchange(is_wal_trimmed_, true)) trim_wal(writer_);
+  writer_.finish(begin_.get(), writing);
+  for (const Family family : families)
+    for (const auto& [key, versions] : layer.rows(family))
+      make(family, key, versions.front().value);
+  make(notes, ingests);
+  writer_.finish(commit_.get(), writing);
   return outcome();
 }
 
@@ -106,12 +114,25 @@ bool SqliteEngine::prepare() {
   return !writer_.failure();
 }
 
-void SqliteEngine::make(const Change& change) {
-  const auto& statements = change.value ? puts_ : erases_;
-  sqlite3_stmt* const statement = statements[index(change.family)].get();
-  bind_bytes(statement, 1, change.key);
-  if (change.value) bind_bytes(statement, 2, *change.value);
+void SqliteEngine::make(Family family, std::string_view key,
+                        const std::optional<std::string>& value) {
+  const auto& statements = value ? puts_ : erases_;
+  sqlite3_stmt* const statement = statements[index(family)].get();
+  bind_bytes(statement, 1, key);
+  if (value) bind_bytes(statement, 2, *value);
   writer_.finish(statement, writing);
+}
+
+void SqliteEngine::make(const Batch& batch) {
+  for (const Change& change : batch.changes()) make(change.family, change.key, change.value);
+}
+
+void SqliteEngine::make(const Notes& notes, const std::vector<Ingest>& ingests) {
+  for (const Ingest& ingest : ingests) {
+    erase_range(ingest);
+    if (ingest.next_page) write_pages(ingest);
+  }
+  for (const auto& [name, value] : notes) keep(name, value);
 }
 
 void SqliteEngine::erase_range(const Ingest& ingest) {
@@ -133,7 +154,7 @@ void SqliteEngine::write_pages(const Ingest& ingest) {
       return writer_.fail(page.error());
     }
     if (!page->has_value()) return;
-    for (const Change& change : (*page)->changes()) make(change);
+    make(**page);
   }
 }
 

@@ -48,7 +48,11 @@ struct Node::Parts final : GroupsPort {
     flusher.on_done([this] { on_flushed(); });
     identity->on_error([this](const NodeError& error) { fail(error); });
     store.answer_bytes_max = config.memory.answer_bytes;
-    store.is_backlogged = [this] { return backlog_bytes() >= config.memory.backlog_bytes; };
+    store.is_backlogged = [this] {
+      const std::uint64_t extra =
+          std::min<std::uint64_t>(rows.small_bytes(), config.memory.small_rows_bytes);
+      return backlog_bytes() >= config.memory.backlog_bytes + extra;
+    };
     // The error is met inside an RPC, which must end before the node closes its Calls.
     store.on_error = [this](const storage::EngineError& error) {
       context.executor.spawn(fail_soon(error)).detach();

@@ -28,6 +28,9 @@ struct MemoryLimits {
   std::uint64_t backlog_bytes = 20 << 20;  // of proposed and unflushed rows, past which writes wait
   std::uint64_t log_bytes = 16 << 20;      // of flushed entries, kept for followers that lag
   std::uint64_t answer_bytes = 8 << 20;    // of reads in flight, past which reads wait
+  // Rows of at most 1 KiB may take so much beyond flush_bytes and backlog_bytes. They share pages
+  // in SQLite, so a larger flush costs less a row.
+  std::uint64_t small_rows_bytes = 0;
 };
 
 struct NodeConfig {

@@ -44,7 +44,7 @@ void Flusher::ingest(storage::Ingest rows, const storage::Notes& notes,
   flush();
 }
 
-void Flusher::end(const Job& job) {
+void Flusher::end(Job& job) {
   failure_ = job.failure;
   if (!failure_) {
     rows_.flushed();
@@ -53,14 +53,15 @@ void Flusher::end(const Job& job) {
   for (auto& sender : std::exchange(told_, {}))
     static_cast<void>(std::move(sender).send(!failure_.has_value()));
   if (done_) done_();
-  if (!failure_) begin_checkpoint();
+  if (!failure_) begin_checkpoint(std::move(job.rows));
 }
 
-void Flusher::begin_checkpoint() {
+void Flusher::begin_checkpoint(std::shared_ptr<const storage::Layer> flushed) {
   const auto failure = std::make_shared<std::optional<storage::EngineError>>();
   const std::weak_ptr<bool> alive = alive_;
   background_.start(
-      [failure, &sqlite = sqlite_] {
+      [failure, flushed = std::move(flushed), &sqlite = sqlite_]() mutable {
+        flushed.reset();
         if (const auto done = sqlite.checkpoint(); !done.has_value()) *failure = done.error();
       },
       [this, alive, failure] {

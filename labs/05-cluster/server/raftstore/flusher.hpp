@@ -71,15 +71,16 @@ class Flusher {
         failure = storage::EngineError{"the log could not be synced", false};
         return;
       }
-      const auto written = sqlite.write(rows->batch(), notes, ingests.rows);
+      const auto written = sqlite.write_layer(*rows, notes, ingests.rows);
       if (!written.has_value()) failure = written.error();
     }
   };
 
-  void end(const Job& job);
+  void end(Job& job);
 
-  // Between two flushes no View holds SQLite's log: it can begin anew, and stays short.
-  void begin_checkpoint();
+  // Between two flushes no View holds SQLite's log: it can begin anew, and stays short. The
+  // flushed rows are freed there too, which would stall the loop for milliseconds.
+  void begin_checkpoint(std::shared_ptr<const storage::Layer> flushed);
 
   storage::LayeredEngine& rows_;
   storage::SqliteEngine& sqlite_;

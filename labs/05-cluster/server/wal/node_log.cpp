@@ -29,7 +29,9 @@ NodeLog::Done NodeLog::write(const std::vector<LogRecord>& records) {
   for (const LogRecord& record : records) append_frame(buffer_, encode_record(record));
   const std::uint64_t end = end_ + buffer_.size();
   if (end > room_end_) {
-    room_end_ = end + std::min(room_bytes, segment_bytes_max_);
+    // A sync of a file that has grown also commits the file system's journal.
+    const std::uint64_t room = std::clamp(end / 4, room_bytes, 8 * room_bytes);
+    room_end_ = end + std::min(room, segment_bytes_max_);
     buffer_.resize(room_end_ - end_, '\0');
   }
   PATINA_TRY(attempt("write " + name() + " at byte " + std::to_string(end_),

@@ -12,6 +12,7 @@
 //   layer.batch(), notes()                 all of it, to be written below; rows ascend by key
 //   layer.changes()                        how many were made
 //   layer.bytes()                          their keys and values, and what a row costs in memory
+//   layer.small_bytes()                    the part of bytes() that is in rows of at most 1 KiB
 //
 // Invariants: a version that a View shows is never changed and never moves, so a cursor may go on
 // while others write. A version that no View shows is replaced in place.
@@ -63,6 +64,7 @@ class Layer {
   std::size_t changes() const { return changes_; }
   // Overwritten values count too: the log that made them durable holds them until the flush.
   std::size_t bytes() const { return bytes_; }
+  std::size_t small_bytes() const { return small_bytes_; }
 
  private:
   static std::size_t index(Family family) { return static_cast<std::size_t>(family); }
@@ -71,6 +73,7 @@ class Layer {
   Notes notes_;
   std::size_t changes_ = 0;
   std::size_t bytes_ = 0;
+  std::size_t small_bytes_ = 0;
 };
 
 // Not a Cursor: an erased row has no value, and whoever merges must hear of it.

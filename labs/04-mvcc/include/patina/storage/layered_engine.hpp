@@ -10,6 +10,7 @@
 //   engine.write(batch, notes)         notes go below with their batch
 //   engine.changes()                   since the last freeze(): is it time for the next?
 //   engine.bytes(), frozen_bytes()     the same in bytes (layer.hpp), and of the frozen layer
+//   engine.small_bytes()               the part of both that is in small rows
 //   auto layer = engine.freeze()       what is to be written below, while new rows come
 //   below.write(layer->batch(), layer->notes())      elsewhere: on a thread, or later
 //   engine.flushed()                   it is written: the layer is not needed any more
@@ -21,6 +22,8 @@
 //     SQLite's log can begin anew: make the checkpoint after flushed(), and before the next
 //     freeze().
 //   - A write copies nothing but its own rows, however many Views are alive.
+//   - Every request looks for a lock, and few locks live long enough to be flushed. So the keys of
+//     the locks below are kept in memory while they are few, and a miss does not go below.
 // Thread rule: one thread has this engine. One other may write what freeze() gave to the engine
 // below.
 #pragma once
@@ -52,6 +55,9 @@ class LayeredEngine final : public Engine {
   std::size_t changes() const { return active_->changes(); }
   std::size_t bytes() const { return active_->bytes(); }
   std::size_t frozen_bytes() const { return frozen_ != nullptr ? frozen_->bytes() : 0; }
+  std::size_t small_bytes() const {
+    return active_->small_bytes() + (frozen_ != nullptr ? frozen_->small_bytes() : 0);
+  }
   bool is_flushing() const { return frozen_ != nullptr; }
 
   std::shared_ptr<const Layer> freeze();
@@ -59,6 +65,7 @@ class LayeredEngine final : public Engine {
 
  private:
   class LayeredView;
+  class SharedView;
 
   const Engine& below_;
   std::shared_ptr<Layer> active_ = std::make_shared<Layer>();

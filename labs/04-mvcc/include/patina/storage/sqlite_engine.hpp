@@ -8,6 +8,7 @@
 //   engine.view(), engine.write(batch)  as engine.hpp says
 //   engine.write(batch, notes)          both in one transaction
 //   engine.write(batch, notes, ingests) the same, and whole ranges of keys are replaced
+//   engine.write_layer(layer, notes, ingests)   the same for layer.batch(), without that copy
 //   engine.notes(prefix), note(name)    what was noted last
 //   engine.sync()                       all that was written is durable
 //   engine.checkpoint()                 moves what the log holds into the file
@@ -31,6 +32,7 @@
 #pragma once
 
 #include <patina/storage/file_claim.hpp>
+#include <patina/storage/layer.hpp>
 #include <patina/storage/sqlite_view.hpp>
 
 #include <array>
@@ -72,6 +74,8 @@ class SqliteEngine final : public Engine {
   // cache in memory. An error of next_page() rolls all back, and is the engine's failure.
   Result<void, EngineError> write(const Batch& batch, const Notes& notes,
                                   const std::vector<Ingest>& ingests);
+  Result<void, EngineError> write_layer(const Layer& layer, const Notes& notes,
+                                        const std::vector<Ingest>& ingests);
 
   // Those whose names begin with `prefix`.
   Result<Notes, EngineError> notes(std::string_view prefix = "") const;
@@ -92,7 +96,9 @@ class SqliteEngine final : public Engine {
   bool start();
   bool prepare();
 
-  void make(const Change& change);
+  void make(Family family, std::string_view key, const std::optional<std::string>& value);
+  void make(const Batch& batch);
+  void make(const Notes& notes, const std::vector<Ingest>& ingests);
   void erase_range(const Ingest& ingest);
   void write_pages(const Ingest& ingest);
   void keep(const std::string& name, const std::string& value);

@@ -81,6 +81,8 @@ cluster::NodeConfig config_of(const NodeOptions& options) {
   for (std::uint64_t* const part :
        {&memory.flush_bytes, &memory.backlog_bytes, &memory.log_bytes, &memory.answer_bytes})
     *part = share_of(options, *part);
+  memory.small_rows_bytes = share_of(options, 26 << 20);
+  config.flush_rows = UINT64_MAX;  // their bytes decide
   if (options.reads == "here") config.reads_from = config.id;
   if (options.replicas > 0) {
     config.planner = cluster::replica_planner();
@@ -198,6 +200,7 @@ Outcome serve(const Setup& setup, cluster::NodeConfig config, storage::SqliteEng
 Outcome open_and_serve(const Setup& setup) {
   storage::SqliteOptions options;
   options.cache_kib = static_cast<int>(share_of(setup.options, 8 << 10));
+  options.checkpoint_pages = 0;  // the Flusher makes them
   auto rows =
       cluster::open_rows(setup.config, setup.files, setup.options.data + "/rows.db", options);
   if (!rows.has_value()) return unexpected(rows.error());
