@@ -83,7 +83,8 @@ void GroupDoor::on_applied(raft::Index index) {
 void GroupDoor::on_reads(const std::vector<raft::ReadState>& reads) {
   for (const raft::ReadState& read : reads) {
     auto found = reads_.extract(read.context);
-    if (found) static_cast<void>(std::move(found.mapped()).send(!read.is_refused));
+    if (!found) continue;
+    for (auto& sender : found.mapped()) static_cast<void>(std::move(sender).send(!read.is_refused));
   }
 }
 
@@ -111,9 +112,7 @@ Time GroupDoor::now() const { return clock_->now(); }
 Task<bool> GroupDoor::ask_others() {
   if (node() == nullptr) co_return false;
   auto [sender, receiver] = oneshot<bool>();
-  const std::uint64_t context = ++last_context_;
-  reads_.emplace(context, std::move(sender));
-  node()->read_index(context);
+  reads_[groups_.read_index(group_)].push_back(std::move(sender));
   work_.set();
   const auto is_leader = co_await receiver;
   co_return is_leader.has_value() && is_leader.value();

@@ -97,8 +97,7 @@ class GroupDoor final : private Leadership {
   Signal& work_;
   raft::Term applied_term_;
   std::multimap<raft::Index, Waiting> waiting_;
-  std::map<std::uint64_t, OneshotSender<bool>> reads_;
-  std::uint64_t last_context_ = 0;
+  std::map<std::uint64_t, std::vector<OneshotSender<bool>>> reads_;  // by context
   std::multimap<raft::Index, OneshotSender<bool>> reaching_;
   raft::Index applied_;
   Driver* clock_ = nullptr;  // null: no leases

@@ -71,8 +71,10 @@ raft::Node* Groups::find(GroupId group) const {
 }
 
 void Groups::tick() {
-  for (const auto& [group, node] : nodes_)
+  for (const auto& [group, node] : nodes_) {
     if (!paused_.contains(group)) node->tick();
+    changed_.insert(changed_.end(), group);
+  }
 }
 
 void Groups::step(GroupId group, const raft::Message& message) {
@@ -84,6 +86,10 @@ void Groups::turn() {
   while (!has_failed_ && take_turn()) {
   }
   begin_sync();
+}
+
+std::uint64_t Groups::read_index(GroupId group) {
+  return reads_due_.try_emplace(group, ++last_read_).first->second;
 }
 
 void Groups::compact(GroupId group, raft::Index index, const raft::Bytes& token) {
@@ -99,10 +105,13 @@ void Groups::cut_log() {
 }
 
 bool Groups::take_turn() {
+  for (const auto& [group, context] : std::exchange(reads_due_, {}))
+    if (raft::Node* const node = find(group)) node->read_index(context);
   std::vector<GroupNode> ready;
   for (const auto& [group, node] : nodes_)
     if (node->has_ready() && !paused_.contains(group)) ready.push_back({group, node.get()});
   if (ready.empty()) return false;
+  for (const GroupNode& each : ready) changed_.insert(each.group);
   Turn turn = turns_.take(ready);
   if (!write(turn.write)) return false;
   if (!turn.send.empty()) port_.send(std::move(turn.send));

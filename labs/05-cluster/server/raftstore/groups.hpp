@@ -10,6 +10,9 @@
 //   groups.tick(), step(group, message)
 //   groups.turn()                  does all that is ready. Call it after inputs: however many there
 //                                  were, it costs one write and one sync
+//   groups.read_index(group)       the context of a read index that the next turn asks for. All
+//                                  reads until then share it, and one round of messages
+//   groups.take_changed()          the groups that had a Ready or a tick since the last call
 //   groups.compact(group, index)   the engine has entries up to `index`, durably: the log may drop
 //                                  them
 //   groups.remove(group)           the region has left this node. forget(group): its rows are gone
@@ -100,6 +103,8 @@ class Groups {
   void tick();
   void step(GroupId group, const raft::Message& message);
   void turn();
+  std::uint64_t read_index(GroupId group);
+  std::set<GroupId> take_changed() { return std::exchange(changed_, {}); }
   void compact(GroupId group, raft::Index index, const raft::Bytes& token);
 
   // Files that no group needs go. Before, groups that keep the first one are written anew.
@@ -139,6 +144,9 @@ class Groups {
   };
   std::map<GroupId, Leaving> leaving_;
   std::set<GroupId> paused_;
+  std::set<GroupId> changed_;
+  std::map<GroupId, std::uint64_t> reads_due_;  // contexts that their nodes have not heard of yet
+  std::uint64_t last_read_ = 0;
   Turns turns_;
   std::uint64_t last_turn_ = 0;
   std::uint64_t pending_cut_ = 0;  // segments before it may go once the next sync is done; 0: none

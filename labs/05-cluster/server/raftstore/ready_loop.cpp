@@ -12,11 +12,18 @@ Task<void> ReadyLoop::run() {
     co_await context_.work.wait();
     context_.groups.turn();
     pd_.look();
-    for (const auto& [group, replica] : replicas_.all()) after_turn(*replica);
-    if (context_.rows.changes() >= context_.config.flush_rows ||
-        context_.rows.bytes() >= context_.config.memory.flush_bytes)
-      context_.flusher.flush();
+    for (const GroupId group : context_.groups.take_changed())
+      if (Replica* const replica = replicas_.find(group)) after_turn(*replica);
+    if (is_flush_due()) context_.flusher.flush();
   }
+}
+
+// A flush writes each page that it touches, so the more small rows wait, the more share a page.
+bool ReadyLoop::is_flush_due() const {
+  const storage::LayeredEngine& rows = context_.rows;
+  const MemoryLimits& memory = context_.config.memory;
+  const std::uint64_t extra = std::min<std::uint64_t>(rows.small_bytes(), memory.small_rows_bytes);
+  return rows.changes() >= context_.config.flush_rows || rows.bytes() >= memory.flush_bytes + extra;
 }
 
 void ReadyLoop::apply(const Committed& committed) {
@@ -46,6 +53,7 @@ Task<void> ReadyLoop::start_leading(GroupId group, raft::Term term) {
   starting_.erase(group);
   if (now.has_value()) {
     context_.store.newest_read = std::max(context_.store.newest_read, now.value());
+    context_.store.recent.raise_floor(now.value());
     if (Replica* const here = replicas_.find(group)) here->refreshed(term);
     co_await replicas_.report(group);
   }

@@ -37,6 +37,7 @@ class ReadyLoop {
   void transfer_leaders();  // one attempt, without waiting
 
  private:
+  bool is_flush_due() const;
   void after_turn(Replica& replica);
   Task<void> start_leading(GroupId group, raft::Term term);
   bool leads_any() const;

@@ -186,7 +186,11 @@ Replica::Computed Replica::compute(const AskRegion& question) {
     proposed_term_ = term;
   }
   const ProposedView view(store_.engine.view(), proposed_);
-  mvcc::Done done = execute_bounded(view, question.request, store_.newest_read, store_.limits,
+  std::optional<PrewriteView> narrow;
+  if (const auto* const prewrite = std::get_if<mvcc::Prewrite>(&question.request))
+    narrow.emplace(view, *prewrite, store_.recent);
+  const storage::View& rows = narrow ? static_cast<const storage::View&>(*narrow) : view;
+  mvcc::Done done = execute_bounded(rows, question.request, store_.newest_read, store_.limits,
                                     question.is_keys_only);
   if (store_.has_failed(view)) {  // this node stops, so the client has to find the next leader
     computed.trouble = trouble(Trouble::Kind::not_leader);
@@ -208,6 +212,7 @@ Replica::Computed Replica::compute(const AskRegion& question) {
     return computed;
   }
   proposed_.add(std::get<WriteRows>(command.what).batch, place.value().index);
+  store_.recent.note(std::get<WriteRows>(command.what).batch);
   computed.depends_on = place.value();
   computed.proposed_bytes = entry.size();
   return computed;

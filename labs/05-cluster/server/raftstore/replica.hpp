@@ -34,6 +34,7 @@
 #include <server/client/size_limits.hpp>
 #include <server/raftstore/group_door.hpp>
 #include <server/raftstore/proposed_rows.hpp>
+#include <server/raftstore/recent_writes.hpp>
 #include <server/raftstore/replica_note.hpp>
 
 #include <algorithm>
@@ -57,6 +58,7 @@ struct NodeStore {
   std::size_t answer_bytes_max = SIZE_MAX;
   std::function<bool()> is_backlogged{};  // too many rows wait for a flush: writes must back off
   std::function<void(const storage::EngineError&)> on_error{};  // the node has to stop
+  RecentWrites recent{};
 
   // Returns true iff the view has failed, and reports it. Nothing read from it may be used then.
   bool has_failed(const storage::View& view) const;
