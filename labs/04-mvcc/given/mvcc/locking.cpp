@@ -3,6 +3,8 @@
 
 #include <patina/mvcc/locking.hpp>
 
+#include <patina/future.hpp>
+
 namespace patina::mvcc {
 
 namespace detail {
@@ -25,18 +27,25 @@ Task<Result<LockingTransaction, Unreachable>> LockingTransaction::begin(
 
 Task<Result<LockingTransaction::Value, NotHeld>> LockingTransaction::get_for_update(
     std::string key) {
-  if (const auto held = held_.find(key); held != held_.end()) co_return held->second;
+  if (held_.contains(key)) {
+    auto own = co_await transaction_.get(std::move(key));
+    if (!own.has_value()) co_return unexpected(NotHeld{own.error().why, {}, true});
+    co_return std::move(*own);
+  }
   if (refused_) co_return unexpected(NotHeld{*refused_ + " was not locked: roll back", {}});
   refused_ = key;  // until it is locked
-  Patience patience(options_.patience);
-  for (;;) {
+  for (Patience waiting(lock_wait_);;) {
+    Patience patience(options_.patience);
     const auto now = co_await insist(patience, [&] { return service_->timestamp(); });
-    if (!now.has_value()) co_return unexpected(NotHeld{now.error().why, {}});
+    if (!now.has_value()) co_return unexpected(NotHeld{now.error().why, {}, true});
+    const Time asked = co_await time_now();
     auto answer = co_await ask_for(key, *now, patience);
-    if (!answer.has_value()) co_return unexpected(NotHeld{answer.error().why, {}});
+    const Time answered = co_await time_now();
+    if (!answer.has_value()) co_return unexpected(std::move(answer).error());
     if (answer->outcome == Hold::Outcome::held) {
       service_->for_update = *now;
-      held_[key] = answer->value;
+      held_.insert(key);
+      answer->value ? put(key, *answer->value) : erase(key);
       refused_.reset();
       co_return std::move(answer->value);
     }
@@ -48,16 +57,18 @@ Task<Result<LockingTransaction::Value, NotHeld>> LockingTransaction::get_for_upd
     const std::vector<Blocker> blockers = {*answer->blocker};
     const auto settled =
         co_await insist(patience, [&] { return settle(*service_, blockers, Timestamp()); });
-    bool is_patient = settled.has_value();
-    // A service that has no line to wait in is asked again and again.
-    if (is_patient && settled->live) is_patient = co_await patience.pause(settled->wait);
+    if (!settled.has_value()) co_return unexpected(NotHeld{settled.error().why, {}, true});
+    if (!settled->live) continue;
+    // A service that has no line to wait in is polled. One that has let it wait needs no backoff.
+    const bool has_waited = answered - asked >= std::chrono::milliseconds(50);
+    const bool is_patient =
+        co_await waiting.pause(has_waited ? Patience::pause_min : settled->wait);
     if (!is_patient) co_return unexpected(NotHeld{key + " stays locked", {}});
   }
 }
 
 Task<Result<LockingTransaction::Value, Unreachable>> LockingTransaction::get(std::string key) {
-  if (const auto held = held_.find(key); held != held_.end()) co_return held->second;
-  co_return co_await transaction_.get(std::move(key));
+  return transaction_.get(std::move(key));
 }
 
 Task<Result<std::vector<Pair>, Unreachable>> LockingTransaction::scan(Range range) {
@@ -65,14 +76,10 @@ Task<Result<std::vector<Pair>, Unreachable>> LockingTransaction::scan(Range rang
 }
 
 void LockingTransaction::put(std::string key, std::string value) {
-  if (const auto held = held_.find(key); held != held_.end()) held->second = value;
   transaction_.put(std::move(key), std::move(value));
 }
 
-void LockingTransaction::erase(std::string key) {
-  if (const auto held = held_.find(key); held != held_.end()) held->second.reset();
-  transaction_.erase(std::move(key));
-}
+void LockingTransaction::erase(std::string key) { transaction_.erase(std::move(key)); }
 
 Task<TransactionOutcome> LockingTransaction::commit() {
   if (refused_) {
@@ -80,14 +87,9 @@ Task<TransactionOutcome> LockingTransaction::commit() {
     co_await rollback();
     co_return TransactionOutcome::conflict_on(key);
   }
-  for (const auto& [key, value] : held_) {
-    if (value)
-      transaction_.put(key, *value);
-    else
-      transaction_.erase(key);
-  }
   TransactionOutcome outcome = co_await beside(transaction_.commit(), prolong());
   if (outcome.kind != TransactionOutcome::committed) co_await let_go();
+  held_.clear();
   co_return outcome;
 }
 
@@ -102,32 +104,35 @@ LockingTransaction::LockingTransaction(std::unique_ptr<detail::HoldingService> s
     : service_(std::move(service)),
       transaction_(std::move(transaction)),
       options_(options),
+      lock_wait_(options.patience),
       begun_(begun) {}
 
-Task<Result<Hold::Answer, Unreachable>> LockingTransaction::ask_for(std::string key, Timestamp now,
-                                                                    Patience& patience) {
+Task<Result<Hold::Answer, NotHeld>> LockingTransaction::ask_for(std::string key, Timestamp now,
+                                                                Patience& patience) {
   const Hold request{start(), key, now, static_cast<std::uint64_t>(options_.ttl.count())};
   auto question = insist(patience, [&] { return ask(*service_, request); });
-  auto answer = co_await timeout(options_.patience, beside(std::move(question), prolong()));
-  if (!answer.has_value()) co_return unexpected(Unreachable{key + " stays locked"});
-  co_return std::move(*answer);
+  auto answer = co_await timeout(lock_wait_, beside(std::move(question), prolong()));
+  if (!answer.has_value()) co_return unexpected(NotHeld{key + " stays locked", {}});
+  if (!answer->has_value()) co_return unexpected(NotHeld{answer->error().why, {}, true});
+  co_return std::move(**answer);
 }
 
+// All keys at once, and not for long: a key that gets no answer must not cost the other locks.
 Task<> LockingTransaction::prolong() {
   for (;;) {
     co_await sleep_for(options_.ttl / 3);
     const Time now = co_await time_now();
     const auto age = std::chrono::ceil<std::chrono::milliseconds>(now - begun_);
-    for (const auto& [key, value] : held_) {
-      Heartbeat request{key, start(), static_cast<std::uint64_t>((age + options_.ttl).count())};
-      static_cast<void>(co_await ask(*service_, std::move(request)));
-    }
+    const auto ttl_ms = static_cast<std::uint64_t>((age + options_.ttl).count());
+    std::vector<Task<Result<Answer, Unreachable>>> beats;
+    for (const std::string& key : held_)
+      beats.push_back(service_->call(Heartbeat{key, start(), ttl_ms}));
+    static_cast<void>(co_await timeout(options_.ttl / 2, join_all(std::move(beats))));
   }
 }
 
 Task<> LockingTransaction::let_go() {
-  Release request{start(), {}};
-  for (const auto& [key, value] : held_) request.keys.push_back(key);
+  Release request{start(), {held_.begin(), held_.end()}};
   if (refused_) request.keys.push_back(*refused_);  // a late request may have locked it
   held_.clear();
   if (request.keys.empty()) co_return;

@@ -73,6 +73,7 @@ std::vector<mvcc::Request> cut_into_batches(mvcc::Request& request, const RpcLim
   if (auto* const each = std::get_if<mvcc::Commit>(&request)) return cut_keys(*each, limits);
   if (auto* const each = std::get_if<mvcc::Rollback>(&request)) return cut_keys(*each, limits);
   if (auto* const each = std::get_if<mvcc::Resolve>(&request)) return cut_keys(*each, limits);
+  if (auto* const each = std::get_if<mvcc::Release>(&request)) return cut_keys(*each, limits);
   return {};
 }
 

@@ -27,15 +27,32 @@ Task<Result<mvcc::Timestamp, ClusterService::Lost>> ClusterService::timestamp() 
   co_return std::move(answer.value());
 }
 
+class ClusterService::Direct final : public mvcc::Service {
+ public:
+  explicit Direct(ClusterService& service) : service_(service) {}
+  Task<Result<mvcc::Timestamp, Lost>> timestamp() override { return service_.timestamp(); }
+  Task<Result<mvcc::Answer, Lost>> call(mvcc::Request request) override {
+    return service_.send(std::move(request));
+  }
+
+ private:
+  ClusterService& service_;
+};
+
+void ClusterService::enable_async_commit() {
+  if (!modes_) modes_.emplace(std::make_unique<Direct>(*this), executor_);
+}
+
 Task<Result<mvcc::Answer, ClusterService::Lost>> ClusterService::call(mvcc::Request request) {
+  return modes_ ? modes_->call(std::move(request)) : send(std::move(request));
+}
+
+Task<Result<mvcc::Answer, ClusterService::Lost>> ClusterService::send(mvcc::Request request) {
   if (auto* const scan = std::get_if<mvcc::Scan>(&request)) {
     co_return co_await scan_regions(std::move(*scan));
   }
   if (auto* const collect = std::get_if<mvcc::Collect>(&request)) {
     co_return co_await collect_region(std::move(*collect));
-  }
-  if (auto* const release = std::get_if<mvcc::Release>(&request)) {
-    co_return co_await release_each(std::move(*release));
   }
   const auto* const prewrite = std::get_if<mvcc::Prewrite>(&request);
   const auto* const commit = std::get_if<mvcc::Commit>(&request);
@@ -236,29 +253,6 @@ Task<Result<mvcc::Answer, ClusterService::Lost>> ClusterService::collect_region(
     co_return std::move(*answer);
   }
   co_return unexpected(Lost{attempt.what});
-}
-
-Task<Result<mvcc::Answer, ClusterService::Lost>> ClusterService::release_each(
-    mvcc::Release release) {
-  const Time deadline = asker_.deadline();
-  Attempt attempt;
-  while (!release.keys.empty()) {
-    if (!asker_.is_before(deadline)) co_return unexpected(Lost{attempt.what});
-    const Route* const found = asker_.map().find(release.keys.back());
-    if (found == nullptr) {
-      FindRegion wanted{release.keys.back()};
-      co_await asker_.look_up(std::move(wanted), deadline, attempt);
-      continue;
-    }
-    mvcc::Release one{release.start, {release.keys.back()}};
-    RegionRequest piece{*found, std::move(one)};
-    std::optional<Result<mvcc::Answer, Lost>> answer =
-        co_await ask_piece(std::move(piece), deadline, attempt);
-    if (!answer) continue;
-    if (!answer->has_value()) co_return std::move(*answer);
-    release.keys.pop_back();
-  }
-  co_return mvcc::Answer(mvcc::Release::Answer{});
 }
 
 }  // namespace patina::cluster

@@ -11,6 +11,8 @@
 //   co_await service.ask_map(question)              a question for the map group's leader
 //   service.read_from(node)                         from now on this node's replicas answer reads
 //                                                   if they can (5j); no_node: leaders do
+//   service.enable_async_commit()                   from now on each request passes CommitModes.
+//                                                   All nodes of a cluster do so, or none
 //   service.open_transactions()                     where sessions register their transactions
 //
 // A large request travels in batches (batches.hpp). A region returns a scan in pages of limited
@@ -25,6 +27,7 @@
 #include <patina/executor.hpp>
 #include <patina/oneshot.hpp>
 #include <server/client/asker.hpp>
+#include <server/client/commit_modes.hpp>
 #include <server/client/open_transactions.hpp>
 #include <server/client/routing.hpp>
 #include <server/client/send_window.hpp>
@@ -53,6 +56,7 @@ class ClusterService final : public mvcc::Service {
   void read_from(NodeId node) { reads_from_ = node; }
   void set_limits(const RpcLimits& limits) { limits_ = limits; }
   OpenTransactions& open_transactions() { return open_; }
+  void enable_async_commit();
 
   Task<Result<mvcc::Timestamp, Lost>> timestamp() override;
   Task<Result<mvcc::Answer, Lost>> call(mvcc::Request request) override;
@@ -64,6 +68,9 @@ class ClusterService final : public mvcc::Service {
   Task<Result<Reply, Lost>> ask_map(Question question);
 
  private:
+  class Direct;
+
+  Task<Result<mvcc::Answer, Lost>> send(mvcc::Request request);
   Task<void> fetch_timestamps();
   Task<Result<mvcc::Answer, Lost>> ask_batches(std::vector<mvcc::Request> batches);
   // `fresh` is for AskRegion::fresh. A large request first waits for its turn.
@@ -83,15 +90,13 @@ class ClusterService final : public mvcc::Service {
   // One region's part; `next` leads on to the region behind it.
   Task<Result<mvcc::Answer, Lost>> collect_region(mvcc::Collect collect);
 
-  // Key by key: a transaction seldom locks many keys that it does not write.
-  Task<Result<mvcc::Answer, Lost>> release_each(mvcc::Release release);
-
   // From region to region, in the direction of the scan, until there are rows enough.
   Task<Result<mvcc::Answer, Lost>> scan_regions(mvcc::Scan scan);
 
   Executor& executor_;
   Asker asker_;
   OpenTransactions open_;
+  std::optional<CommitModes> modes_;
   RpcLimits limits_;
   SendWindow window_;
   std::vector<OneshotSender<Result<mvcc::Timestamp, Lost>>> waiting_;

@@ -15,6 +15,18 @@ void join_async(mvcc::Prewrite::Answer& all, const mvcc::Prewrite::Answer& piece
   if (!piece.min_commit) all.min_commit.reset();
 }
 
+// Its keys are divided as those of a Resolve are.
+template <class Asked>
+Division divide_keys(Asked request, const RegionMap& map) {
+  Division division =
+      divide(mvcc::Resolve{request.start, std::nullopt, std::move(request.keys)}, map);
+  for (Piece& piece : division.pieces) {
+    request.keys = std::move(std::get<mvcc::Resolve>(piece.request).keys);
+    piece.request = request;
+  }
+  return division;
+}
+
 }  // namespace
 
 Division divide_any(const mvcc::Request& request, const RegionMap& map) {
@@ -23,18 +35,15 @@ Division divide_any(const mvcc::Request& request, const RegionMap& map) {
     if (route == nullptr) return {{}, hold->key};
     return {{{*route, request}}, std::nullopt};
   }
-  const auto* const check = std::get_if<mvcc::CheckSecondaries>(&request);
-  if (check == nullptr) return divide(request, map);
-  // Its keys are divided as those of a Resolve are.
-  Division division = divide(mvcc::Resolve{check->start, std::nullopt, check->keys}, map);
-  for (Piece& piece : division.pieces) {
-    auto& keys = std::get<mvcc::Resolve>(piece.request).keys;
-    piece.request = mvcc::CheckSecondaries{check->start, std::move(keys), check->is_overdue};
-  }
-  return division;
+  if (const auto* const check = std::get_if<mvcc::CheckSecondaries>(&request))
+    return divide_keys(*check, map);
+  if (const auto* const release = std::get_if<mvcc::Release>(&request))
+    return divide_keys(*release, map);
+  return divide(request, map);
 }
 
 mvcc::Answer join_any(std::vector<mvcc::Answer> answers) {
+  if (std::holds_alternative<mvcc::Release::Answer>(answers.front())) return answers.front();
   if (const auto* const first = std::get_if<mvcc::CheckSecondaries::Answer>(&answers.front())) {
     mvcc::CheckSecondaries::Answer all = *first;
     for (const mvcc::Answer& each : answers)

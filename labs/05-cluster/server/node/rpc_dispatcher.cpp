@@ -37,7 +37,13 @@ Task<Reply> RpcDispatcher::dispatch(NodeId from, Question question) {
       handlers_.heartbeats.on_request(ask->group, span_of(ask->request).begin);
     if (ask->is_for_any && !asked->serves() && is_read(ask->request))
       co_return co_await replicas.follower_reads(ask->group).answer(std::move(*ask));
+    if (std::holds_alternative<mvcc::Hold>(ask->request))
+      co_return co_await lock_waits_.hold(std::move(*ask));
+    lock_waits_.on_request(ask->request);
     co_return co_await asked->ask(std::move(*ask));
+  }
+  if (const auto* const report = std::get_if<ReportWait>(&question)) {
+    co_return deadlocks_.answer(*report);
   }
   if (auto* const ask = std::get_if<AskReadPoint>(&question)) {
     Replica* const asked = replicas.find(ask->group);

@@ -12,6 +12,8 @@
 // Thread rule: the executor's thread.
 #pragma once
 
+#include <server/node/deadlock_detector.hpp>
+#include <server/node/lock_waits.hpp>
 #include <server/node/peer_gate.hpp>
 #include <server/node/served_question.hpp>
 #include <server/pd/map_server.hpp>
@@ -38,7 +40,10 @@ class RpcDispatcher {
   };
 
   RpcDispatcher(const StoreContext& context, Handlers handlers)
-      : context_(context), handlers_(handlers) {}
+      : context_(context),
+        handlers_(handlers),
+        lock_waits_(context, handlers.replicas),
+        deadlocks_(context, handlers.map_server.door()) {}
 
   Task<std::string> serve(NodeId from, std::string bytes);
   void on_served(QuestionWatch::Hear hear) { on_served_ = std::move(hear); }
@@ -50,6 +55,8 @@ class RpcDispatcher {
 
   const StoreContext& context_;
   const Handlers handlers_;
+  LockWaits lock_waits_;
+  DeadlockDetector deadlocks_;
   QuestionWatch::Hear on_served_;
 };
 

@@ -4,6 +4,7 @@
 #include <server/resp/explicit_transaction.hpp>
 
 #include <patina/mvcc/transaction.hpp>
+#include <server/resp/explicit_mode.hpp>
 #include <server/resp/session.hpp>
 #include <server/resp/transaction_errors.hpp>
 
@@ -16,7 +17,7 @@ bool is_locking_read(const Words& words) {
 
 struct ExplicitTransaction::Running {
   std::unique_ptr<cluster::OpenTransaction> entry;
-  std::optional<mvcc::Transaction> transaction;
+  std::unique_ptr<TransactionMode> mode;
   Time deadline{};
 };
 
@@ -24,23 +25,22 @@ ExplicitTransaction::ExplicitTransaction(Env env) : env_(std::move(env)) {}
 ExplicitTransaction::~ExplicitTransaction() = default;
 
 mvcc::Timestamp ExplicitTransaction::start() const {
-  return running_ ? running_->transaction->start() : mvcc::Timestamp{};
+  return running_ ? running_->mode->transaction().start() : mvcc::Timestamp{};
 }
 
 Task<std::string> ExplicitTransaction::begin(Words words) {
   if (running_) co_return error("ERR a transaction is open already");
-  if (words.size() > 1) co_return error("ERR syntax error");
-  end();
   auto running = std::make_unique<Running>();
+  running->mode = mode_of(words, env_);
+  if (!running->mode)
+    co_return error("ERR syntax error: try BEGIN, BEGIN PESSIMISTIC or BEGIN SERIALIZABLE");
+  end();
   if (cluster::OpenTransactions* const all = env_.cluster.open_transactions())
     running->entry = std::make_unique<cluster::OpenTransaction>(*all);
   const Time now = co_await time_now();
   running->deadline = now + cluster::transaction_age_max;
-  mvcc::TransactionOptions options;
-  options.background = &env_.executor;
-  auto transaction = co_await mvcc::Transaction::begin(env_.service, options);
-  if (!transaction.has_value()) co_return unreachable_reply(env_.cluster, transaction.error());
-  running->transaction.emplace(std::move(transaction.value()));
+  const TransactionMode::Begun begun = co_await running->mode->begin();
+  if (!begun.has_value()) co_return unreachable_reply(env_.cluster, begun.error());
   running_ = std::move(running);
   if (running_->entry) {
     running_->entry->begun(start());
@@ -52,8 +52,17 @@ Task<std::string> ExplicitTransaction::begin(Words words) {
 Task<std::string> ExplicitTransaction::run(Words words) {
   expire_if_due(co_await time_now());
   if (failure_) co_return *failure_;
-  if (is_locking_read(words)) co_return error("ERR FOR UPDATE needs BEGIN PESSIMISTIC");
-  DataReply reply = co_await env_.run_data(*running_->transaction, running_->entry.get(), words);
+  if (!running_) co_return misplaced_locking_read();
+  TransactionMode& mode = *running_->mode;
+  const std::optional<TransactionMode::Refusal> refusal = co_await mode.prepare(words);
+  if (refusal && refusal->aborts) {
+    co_await mode.rollback();
+    end();
+    failure_ = refusal->reply;
+  }
+  if (refusal) co_return refusal->reply;
+  if (is_locking_read(words)) words.resize(2);
+  DataReply reply = co_await env_.run_data(mode.transaction(), running_->entry.get(), words);
   expire_if_due(co_await time_now());  // garbage collection may have overtaken the read
   if (failure_) co_return *failure_;
   if (!reply.has_value()) co_return unreachable_reply(env_.cluster, reply.error());
@@ -66,11 +75,9 @@ Task<std::string> ExplicitTransaction::commit() {
   std::string reply = failure_.value_or(simple("OK"));
   if (running_) {
     if (running_->entry) running_->entry->begun(start());  // forgets the errors of earlier reads
-    const mvcc::TransactionOutcome outcome = co_await running_->transaction->commit();
+    const mvcc::TransactionOutcome outcome = co_await running_->mode->commit();
     if (outcome.kind != mvcc::TransactionOutcome::committed)
-      reply = failure_reply(
-          env_.cluster, running_->entry.get(), outcome,
-          "CONFLICT " + outcome.key + " was changed by another transaction: begin again");
+      reply = running_->mode->failure(outcome, running_->entry.get());
   }
   end();
   co_return reply;
@@ -78,6 +85,7 @@ Task<std::string> ExplicitTransaction::commit() {
 
 Task<std::string> ExplicitTransaction::rollback() {
   if (!is_open()) co_return error("ERR ROLLBACK without BEGIN");
+  if (running_) co_await running_->mode->rollback();
   end();
   co_return simple("OK");
 }

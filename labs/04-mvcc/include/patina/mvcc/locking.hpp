@@ -13,11 +13,14 @@
 //   get_for_update(key)    locks the key, and gives its newest value; or NotHeld
 //   NotHeld                why not. Then the transaction can only be rolled back, so that others
 //                          can go on: commit() says `conflict`
+//   set_lock_wait(time)    how long get_for_update waits for a lock; at first options.patience
+//   prolong()              never ends. Run it beside a pause, and the locks outlive that pause
+//   inner()                the Transaction that buffers the writes, for code that takes one
 //   transact_locking(service, body, options)     begins again after a deadlock or a conflict, as
 //                          transact() does. The body gives Result<void, NotHeld>
 //
 // get() and scan() show the database as it was at the start, but for locked keys: of such a key
-// get() gives the value that was locked. Keys that were not locked may still meet a conflict. While
+// they give the value that was locked. Keys that were not locked may still meet a conflict. While
 // one of its tasks runs, it prolongs its locks. In between they live for options.ttl.
 //
 // commit() writes every locked key, with its old value if there is no new one. So a transaction has
@@ -36,9 +39,9 @@
 
 #include <chrono>
 #include <functional>
-#include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -48,6 +51,7 @@ namespace patina::mvcc {
 struct NotHeld {
   std::string why;                // a sentence for people
   std::vector<Hold::Wait> cycle;  // of a deadlock: who waits for whom, and for which key
+  bool is_unreachable = false;    // no answer came
 
   bool is_deadlock() const { return !cycle.empty(); }
 };
@@ -80,6 +84,10 @@ class LockingTransaction {
   Timestamp start() const { return transaction_.start(); }
 
   Task<Result<Value, NotHeld>> get_for_update(std::string key);
+  void set_lock_wait(std::chrono::milliseconds time) { lock_wait_ = time; }
+  const std::set<std::string>& held() const { return held_; }
+  Task<> prolong();
+  Transaction& inner() { return transaction_; }
 
   Task<Result<Value, Unreachable>> get(std::string key);
   Task<Result<std::vector<Pair>, Unreachable>> scan(Range range);
@@ -94,18 +102,16 @@ class LockingTransaction {
                      TransactionOptions options, Time begun);
 
   // The service may let the request wait for long. Meanwhile the other locks must not expire.
-  Task<Result<Hold::Answer, Unreachable>> ask_for(std::string key, Timestamp now,
-                                                  Patience& patience);
-
-  Task<> prolong();
+  Task<Result<Hold::Answer, NotHeld>> ask_for(std::string key, Timestamp now, Patience& patience);
 
   Task<> let_go();
 
   std::unique_ptr<detail::HoldingService> service_;  // stays where it is: the Transaction knows it
   Transaction transaction_;
   TransactionOptions options_;
+  std::chrono::milliseconds lock_wait_;
   Time begun_;                          // not after the start timestamp was given
-  std::map<std::string, Value> held_;   // with the value that this transaction sees
+  std::set<std::string> held_;          // each is among the writes of transaction_
   std::optional<std::string> refused_;  // asked for, and not locked
 };
 

@@ -92,6 +92,7 @@ class Front {
         site_(node, clients_, measures, offload),
         pages_(io, executor,
                [this](http::Request asked) { return site_.answer(std::move(asked)); }) {
+    node.service().enable_async_commit();
     commands_.count(clients_);
     clients_.route_by([&node](std::string_view key) -> std::uint64_t {
       const cluster::Route* const route = node.service().map().find(key);

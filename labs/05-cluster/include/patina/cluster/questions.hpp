@@ -10,6 +10,7 @@
 //   AskMembers    which nodes have replicas of a region
 //   DescribeRegion  what a leader sees of its region, for the leader of the map group (5h)
 //   TakeTimestamps, FindRegion, ReportRegion, NewGroup      of the leader of the map group (5d)
+//   ReportWait    who waits for whose pessimistic lock, for the deadlock detector at that leader
 //   Greet, JoinNode, RemoveNode, AskOldest                  about nodes (node_questions.hpp)
 //
 // A node that can't serve a question answers with a Trouble. The client's table of 5e says what to
@@ -239,10 +240,16 @@ struct Advice {
 };
 inline auto fields(Advice& a) { return std::tie(a.directive); }
 
+// The answer is Noted, or a Hold::Answer with the cycle that this wait would close.
+struct ReportWait {
+  mvcc::Hold::Wait wait;
+};
+inline auto fields(ReportWait& r) { return std::tie(r.wait); }
+
 using Question =
     std::variant<AskRegion, SplitRegion, TakeTimestamps, FindRegion, ReportRegion, NewGroup,
                  TakePage, AskPlan, AskReadPoint, AskMembers, DescribeRegion, Greet, JoinNode,
-                 RemoveNode, AskOldest>;
+                 RemoveNode, AskOldest, ReportWait>;
 
 struct Noted {};
 inline auto fields(Noted&) { return std::tuple<>(); }

@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// DeadlockDetector: the cluster's wait-for graph (Deadlocks, 4g), at the placement driver's leader.
+//
+// Interface:
+//   detector.answer(report)   Noted, or the cycle that this wait would close
+//
+// A transaction has one edge, which its next report replaces. An edge expires unless it is reported
+// again, so no message has to end a wait, and a new leader has the whole graph after one round
+// (lock_waits.hpp).
+// Invariants: of a cycle only the wait that closes it is refused. An outdated edge leads to a
+// transaction that has ended, so it closes a cycle only just after its own waiter has given up.
+// Thread rule: the executor's thread.
+#pragma once
+
+#include <server/raftstore/store_context.hpp>
+
+#include <map>
+#include <memory>
+#include <string>
+
+namespace patina::mvcc {
+class Deadlocks;
+}
+
+namespace patina::cluster {
+
+class DeadlockDetector {
+ public:
+  DeadlockDetector(const StoreContext& context, GroupDoor& pd);
+  DeadlockDetector(const DeadlockDetector&) = delete;
+  DeadlockDetector& operator=(const DeadlockDetector&) = delete;
+  DeadlockDetector(DeadlockDetector&&) = delete;
+  DeadlockDetector& operator=(DeadlockDetector&&) = delete;
+  ~DeadlockDetector();
+
+  Reply answer(const ReportWait& report);
+
+ private:
+  struct Edge {
+    std::string key;
+    Time until;
+  };
+
+  const StoreContext& context_;
+  GroupDoor& pd_;
+  std::unique_ptr<mvcc::Deadlocks> graph_;
+  std::map<mvcc::Timestamp, Edge> edges_;  // of the graph, by their waiters
+};
+
+}  // namespace patina::cluster

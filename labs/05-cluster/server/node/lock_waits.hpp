@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// LockWaits: where requests for pessimistic locks wait at a region's leader (WaitQueue, 4g).
+//
+// Interface:
+//   co_await waits.hold(question)   serves a Hold. It waits at most lock_wait_round() for the key,
+//                                   and then answers `blocked`: the client resolves the lock if it
+//                                   has expired, and asks again
+//   waits.on_request(request)       wakes the first waiter of each key that it may unlock. Call it
+//                                   just before the replica computes the request, so that the
+//                                   waiter's lock is proposed right behind the unlocking
+//
+// A wait for a pessimistic lock is reported to the deadlock detector in each round. The owner of
+// any other lock is committing, and waits for no pessimistic lock (commit_modes.hpp).
+// Invariants: nothing here is durable, and a lost wake-up costs one round.
+// Thread rule: the executor's thread.
+#pragma once
+
+#include <server/raftstore/replica_set.hpp>
+
+#include <chrono>
+#include <memory>
+#include <optional>
+
+namespace patina::mvcc {
+class WaitQueue;
+}
+
+namespace patina::cluster {
+
+// It ends well before the client would try another node.
+inline std::chrono::milliseconds lock_wait_round(const NodeConfig& config) {
+  return config.patience.attempt / 2;
+}
+
+class LockWaits {
+ public:
+  LockWaits(const StoreContext& context, ReplicaSet& replicas);
+
+  // REQUIRES: its request is a Hold.
+  Task<Reply> hold(AskRegion question);
+  void on_request(const mvcc::Request& request);
+
+ private:
+  Task<std::optional<Reply>> find_deadlock(mvcc::Timestamp waiter, mvcc::Blocker blocker,
+                                           Time deadline);
+
+  const StoreContext& context_;
+  ReplicaSet& replicas_;
+  std::shared_ptr<mvcc::WaitQueue> queue_;  // shared with the tasks that have a place in it
+};
+
+}  // namespace patina::cluster

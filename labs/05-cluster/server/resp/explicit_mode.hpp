@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// TransactionMode: all that differs between BEGIN, BEGIN PESSIMISTIC and BEGIN SERIALIZABLE.
+// docs/transactions.md says what each promises.
+//
+// Interface:
+//   mode_of(words, env)             the mode that a BEGIN asks for; null: there is no such mode
+//   co_await mode.begin()           takes the start timestamp. Everything below REQUIRES that
+//   mode.transaction()              data commands run in it
+//   co_await mode.prepare(words)    before a data command or a locking read: why it must not run
+//   co_await mode.commit(), rollback()
+//   mode.failure(outcome, entry)    the reply to a COMMIT that has failed
+// To destroy a mode releases its locks in the background.
+// Lifetime: the Env outlives it. Thread rule: the executor's thread.
+#pragma once
+
+#include <patina/mvcc/client.hpp>
+#include <server/resp/explicit_transaction.hpp>
+
+#include <chrono>
+#include <cstddef>
+#include <memory>
+#include <optional>
+#include <string>
+
+namespace patina::resp {
+
+inline constexpr std::chrono::seconds lock_wait_max{30};  // for one key
+inline constexpr std::size_t locks_max = 1024;            // each costs a heartbeat a second
+inline constexpr std::size_t validated_reads_max = 4096;  // each costs an RPC at COMMIT
+
+class TransactionMode {
+ public:
+  using Env = ExplicitTransaction::Env;
+  using Begun = Result<void, mvcc::Unreachable>;
+
+  struct Refusal {
+    std::string reply;
+    bool aborts = false;  // the transaction has to be rolled back
+  };
+
+  explicit TransactionMode(const Env& env) : env_(env) {}
+  TransactionMode(const TransactionMode&) = delete;
+  TransactionMode& operator=(const TransactionMode&) = delete;
+  TransactionMode(TransactionMode&&) = delete;
+  TransactionMode& operator=(TransactionMode&&) = delete;
+  virtual ~TransactionMode() = default;
+
+  virtual Task<Begun> begin() = 0;
+  virtual mvcc::Transaction& transaction() = 0;
+  // REQUIRES: the words outlive the task.
+  virtual Task<std::optional<Refusal>> prepare(const Words& words);
+  virtual Task<mvcc::TransactionOutcome> commit();
+  virtual Task<void> rollback();
+  [[nodiscard]] virtual std::string failure(const mvcc::TransactionOutcome& outcome,
+                                            const cluster::OpenTransaction* entry) const;
+
+ protected:
+  [[nodiscard]] const Env& env() const { return env_; }
+
+ private:
+  const Env& env_;
+};
+
+std::unique_ptr<TransactionMode> mode_of(const Words& words, const TransactionMode::Env& env);
+std::unique_ptr<TransactionMode> pessimistic_mode(const TransactionMode::Env& env);
+std::unique_ptr<TransactionMode> serializable_mode(const TransactionMode::Env& env);
+
+// The reply to GET key FOR UPDATE in any other place than a pessimistic transaction.
+std::string misplaced_locking_read();
+
+}  // namespace patina::resp

@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// BEGIN PESSIMISTIC: a LockingTransaction (4g) that locks the keys of each command that writes.
+#include <server/resp/explicit_mode.hpp>
+
+#include <patina/mvcc/locking.hpp>
+#include <patina/oneshot.hpp>
+#include <server/resp/transaction_errors.hpp>
+
+#include <set>
+
+namespace patina::resp {
+namespace {
+
+std::string deadlock_reply(const std::vector<mvcc::Hold::Wait>& cycle) {
+  const auto name = [](mvcc::Timestamp start) { return "@" + std::to_string(start.value()); };
+  std::string text = "DEADLOCK ";
+  for (const mvcc::Hold::Wait& wait : cycle) {
+    const bool is_own = &wait == &cycle.front();
+    text += is_own ? "this transaction (" + name(wait.waiter) + ")" : "; " + name(wait.waiter);
+    text += " waits for \"" + wait.key.substr(0, 128) + "\", locked by " + name(wait.holder);
+  }
+  return error(text + ". It is rolled back: end it, and begin again");
+}
+
+// Sends heartbeats until the mode is destroyed, and then releases the locks that are left.
+Task<void> keep_locks(std::shared_ptr<mvcc::LockingTransaction> locking,
+                      OneshotReceiver<bool> mode_ends) {
+  static_cast<void>(co_await beside(std::move(mode_ends), locking->prolong()));
+  co_await locking->rollback();
+}
+
+class PessimisticMode final : public TransactionMode {
+ public:
+  using TransactionMode::TransactionMode;
+
+  // Without a background: what ran there would outlive the service that LockingTransaction owns.
+  Task<Begun> begin() override {
+    auto begun = co_await mvcc::LockingTransaction::begin(env().service);
+    if (!begun.has_value()) co_return unexpected(begun.error());
+    locking_ = std::make_shared<mvcc::LockingTransaction>(std::move(begun.value()));
+    locking_->set_lock_wait(lock_wait_max);
+    auto [sender, receiver] = oneshot<bool>();
+    lifeline_.emplace(std::move(sender));
+    env().executor.spawn(keep_locks(locking_, std::move(receiver))).detach();
+    co_return {};
+  }
+
+  mvcc::Transaction& transaction() override { return locking_->inner(); }
+  Task<mvcc::TransactionOutcome> commit() override { return locking_->commit(); }
+  Task<void> rollback() override { return locking_->rollback(); }
+
+  // In the order of the keys, so that two commands alone never deadlock.
+  Task<std::optional<Refusal>> prepare(const Words& words) override {
+    const CommandRow& row = *find_command(words.front());
+    std::set<std::string> keys;
+    if (is_locking_read(words)) {
+      keys.insert(words[1]);
+    } else if (row.writes) {
+      for (const auto& key : keys_of(row, words)) keys.emplace(key);
+      if (keys.empty())
+        co_return Refusal{error("ERR " + std::string(row.name) +
+                                " names no keys to lock: run it outside BEGIN PESSIMISTIC")};
+    }
+    std::erase_if(keys, [this](const std::string& key) {
+      return key.size() > key_bytes_max || locking_->held().contains(key);  // the command refuses
+    });
+    if (locking_->held().size() + keys.size() > locks_max)
+      co_return Refusal{error("ERR a pessimistic transaction locks at most " +
+                              std::to_string(locks_max) + " keys: use several transactions")};
+    for (const std::string& key : keys) {
+      std::optional<std::string> failure = co_await lock(key);
+      if (failure) co_return Refusal{std::move(*failure), true};
+    }
+    co_return std::nullopt;
+  }
+
+  [[nodiscard]] std::string failure(const mvcc::TransactionOutcome& outcome,
+                                    const cluster::OpenTransaction* entry) const override {
+    return failure_reply(env().cluster, entry, outcome,
+                         "CONFLICT the lock on " + outcome.key + " has expired: begin again");
+  }
+
+ private:
+  // Returns the reply if it fails. COMMIT writes each locked key, so its value counts as a write.
+  Task<std::optional<std::string>> lock(std::string key) {
+    const auto value = co_await locking_->get_for_update(key);
+    if (value.has_value()) {
+      const std::size_t bytes = value.value() ? value.value()->size() : 0;
+      const Footprint::Refusal refusal = env().footprint.add_writes({{key, bytes}});
+      if (!refusal) co_return std::nullopt;
+      co_return error(*refusal);
+    }
+    const mvcc::NotHeld& why = value.error();
+    if (why.is_deadlock()) co_return deadlock_reply(why.cycle);
+    if (why.is_unreachable) co_return unreachable_reply(env().cluster, {why.why});
+    co_return error("CONFLICT " + why.why +
+                    ". The transaction is rolled back: end it, and begin again");
+  }
+
+  std::shared_ptr<mvcc::LockingTransaction> locking_;
+  std::optional<OneshotSender<bool>> lifeline_;  // keep_locks() notices its destruction
+};
+
+}  // namespace
+
+std::unique_ptr<TransactionMode> pessimistic_mode(const TransactionMode::Env& env) {
+  return std::make_unique<PessimisticMode>(env);
+}
+
+}  // namespace patina::resp
