@@ -8,6 +8,7 @@
 // PATINA_WORLDS sets the number of seeds.
 #include <patina/raft/store_files.hpp>
 #include <server/node/tests/mixed_clients.hpp>
+#include <server/node/tests/mode_clients.hpp>
 #include <server/pd/replica_planner.hpp>
 
 #include <testkit/catch.hpp>
@@ -44,10 +45,16 @@ class FaultRounds {
     cluster_.settle();
     if (random.chance(2, 3)) cluster_.split("c");
     if (random.chance(1, 3)) cluster_.split("h");
-    cluster_.client = [this](Host& host) { return mixed_client(cluster_, host); };
+    cluster_.client = [this](Host& host) {
+      host.run(mode_client(cluster_, host, modes_));
+      return mixed_client(cluster_, host);
+    };
     cluster_.run_for(1s);
     for (std::uint64_t round = 1; round <= 2; ++round) play_round(round);
     check_recovery(cluster_);
+    check_modes(cluster_, modes_);
+    for (const auto& [name, count] : modes_.counts())
+      tally_[name] += static_cast<std::uint64_t>(count);
     tally_["commits"] += cluster_.notes.committed;
     tally_["nodes refused and replaced"] += cluster_.refusals;
     tally_["repairs of rows"] += cluster_.repairs;
@@ -203,6 +210,7 @@ class FaultRounds {
 
   sim::Run& run_;
   Tally& tally_;
+  isolation::ModeWorkload modes_ = mode_workload();
   FaultyCluster cluster_;
   std::deque<sim::Nemesis> nemeses_;
   patina::base::Random random_{0};

@@ -88,10 +88,13 @@ Host::Host(Surroundings& around, Executor& executor, const NodeConfig& config, M
   const Surroundings faulty{around.id,    around.driver, *this,          around.transport,
                             around.files, log_work,      background_work};
   auto node = patina::cluster::Node::start(config, faulty, executor, *rows_);
-  if (node.has_value())
-    node_ = std::move(node.value());
-  else
+  if (!node.has_value()) {
     error_ = node.error();
+    return;
+  }
+  node_ = std::move(node.value());
+  node_->service().enable_async_commit();
+  front_ = std::make_unique<RespFront>(*node_, executor);
 }
 
 }  // namespace testkit::cluster

@@ -13,6 +13,7 @@
 // Thread rule: one thread.
 #pragma once
 
+#include <server/node/tests/resp_front.hpp>
 #include <testkit/cluster/members.hpp>
 
 #include <functional>
@@ -80,6 +81,7 @@ class Host final : private patina::mvcc::TimeOfDay {
   patina::cluster::Node* node() { return failure() ? nullptr : node_.get(); }
   const std::optional<NodeError>& failure() const { return node_ ? node_->failure() : error_; }
   bool has_rows() const { return rows_ != nullptr; }
+  RespFront& front() { return *front_; }  // REQUIRES: node()
   Directory& files() { return around_.files; }
   void run(Task<void> task) { executor_.spawn(std::move(task)).detach(); }
 
@@ -97,6 +99,7 @@ class Host final : private patina::mvcc::TimeOfDay {
   patina::storage::SqliteVfs vfs_;
   std::unique_ptr<patina::storage::SqliteEngine> rows_;
   std::unique_ptr<patina::cluster::Node> node_;
+  std::unique_ptr<RespFront> front_;
 };
 
 }  // namespace testkit::cluster

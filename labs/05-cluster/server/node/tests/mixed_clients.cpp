@@ -3,7 +3,10 @@
 
 #include <server/node/tests/mixed_clients.hpp>
 
+#include <patina/mvcc/key.hpp>
 #include <patina/mvcc/safepoint.hpp>
+
+#include <set>
 
 namespace testkit::cluster {
 
@@ -162,8 +165,14 @@ Rows rows_of(const patina::cluster::Node& node) {
 // Each key has one commit record, and at most one long value.
 bool has_no_garbage(const Rows& rows) {
   std::map<Family, std::uint64_t> counts;
-  for (const auto& [place, value] : rows) ++counts[place.first];
-  return counts[Family::lock] == 0 && counts[Family::write] == list_count + register_count &&
+  std::set<std::string> keys;
+  for (const auto& [place, value] : rows) {
+    ++counts[place.first];
+    const auto version = patina::mvcc::decode_version(place.second);
+    if (place.first == Family::write && version) keys.insert(version->key);
+  }
+  return counts[Family::lock] == 0 && counts[Family::write] == keys.size() &&
+         keys.size() >= list_count + register_count &&
          counts[Family::data] <= list_count + register_count;
 }
 
