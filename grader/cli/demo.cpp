@@ -7,12 +7,12 @@
 #include <grader/cli/build_failure.hpp>
 #include <grader/cli/choices.hpp>
 #include <grader/cli/context.hpp>
+#include <grader/cli/program_code.hpp>
 #include <grader/cli/progress.hpp>
 #include <grader/course/catalogue.hpp>
 #include <grader/course/parts.hpp>
 #include <grader/engine/build/build.hpp>
 #include <grader/engine/os/os.hpp>
-#include <grader/engine/tools/play.hpp>
 
 #include <memory>
 #include <stdexcept>
@@ -22,6 +22,8 @@ namespace {
 
 struct DemoOptions {
   Tree tree = Tree::solutions;
+  Base base = Base::automatic;
+  bool has_zones = false;
   std::string keep;
   std::string script;
 };
@@ -32,16 +34,12 @@ void demo(Context& context, const DemoOptions& options) {
   const Test& any = *select(course, {"05"}, false).front();
   const Lab& lab = course.lab_of(course.task_of(any));
   if (options.tree == Tree::solutions) require_solutions(course, lab);
-  const Code code = options.tree == Tree::labs ? Code::labs_on_labs : Code::solutions_on_solutions;
-  const std::string target = "patina_" + lab.id + "_" + std::string(to_string(code)) + "_demo";
-  if (options.tree == Tree::labs) {
-    const std::vector<const Task*> undone = undone_tasks(course, lab, code, "patina");
-    if (!undone.empty()) {
-      print_undone(undone, has_solutions(course, lab) ? "./grade demo" : "");
-      context.exit_code = exit_failed;
-      return;
-    }
-  }
+  std::optional<Code> code = Code::solutions_on_solutions;
+  if (options.tree == Tree::labs)
+    code = prepare_program(
+        context, {lab, "patina", options.base, course.root / "build" / "release", "./grade demo"});
+  if (!code) return;
+  const std::string target = "patina_" + lab.id + "_" + std::string(to_string(*code)) + "_demo";
   const BuildResult built =
       build_in(course.root, "release", {target}, os::processor_count(), progress_line(context));
   clear_progress();
@@ -51,6 +49,7 @@ void demo(Context& context, const DemoOptions& options) {
     return;
   }
   std::vector<std::string> command = {built.programs.at(target).program.string(), "demo"};
+  if (options.has_zones) command.emplace_back("--zones");
   if (!options.keep.empty()) command.insert(command.end(), {"--keep", options.keep});
   if (!options.script.empty()) command.insert(command.end(), {"--script", options.script});
   os::become(command, std::filesystem::current_path());
@@ -64,8 +63,10 @@ void add_demo(Arguments& arguments, Context& context) {
   Verb verb = arguments.verb("demo", say("demo.about"));
   verb.example(say("demo.example"))
       .operand("script", options->script, say("demo.script"), "[SCRIPT]")
+      .flag("--zones", options->has_zones, say("demo.zones"))
       .option("--keep", options->keep, say("demo.keep"));
   add_tree_choice(verb, options->tree);
+  add_base_choice(verb, options->base);
   verb.action([&context, options] { demo(context, *options); });
 }
 

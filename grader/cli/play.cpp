@@ -6,6 +6,7 @@
 #include <grader/cli/build_failure.hpp>
 #include <grader/cli/choices.hpp>
 #include <grader/cli/context.hpp>
+#include <grader/cli/program_code.hpp>
 #include <grader/cli/progress.hpp>
 #include <grader/course/catalogue.hpp>
 #include <grader/course/parts.hpp>
@@ -26,38 +27,24 @@ struct PlayOptions {
   std::vector<std::string> app;  // its name, and what it is started with; none: the scratch program
   Tree tree = Tree::labs;
   Sanitize sanitize = Sanitize::none;
-  bool is_on_own_labs = false;
+  Base base = Base::automatic;
 };
 
-Code code_of(const PlayOptions& options) {
-  if (options.tree == Tree::solutions) return Code::solutions_on_solutions;
-  return options.is_on_own_labs ? Code::labs_on_labs : Code::labs_on_auto;
-}
-
-// What is to be built. A lab's programs rest on the solution's earlier labs: yours may be undone.
-std::string target_of(const Course& course, const Lab& lab, const PlayOptions& options) {
+// What is to be built; nothing if the program can't run yet.
+std::optional<std::string> target_of(Context& context, const Lab& lab, const PlayOptions& options) {
+  const Course& course = context.course();
   if (options.app.empty()) return scratch_target(lab, options.tree);
   const std::string& name = options.app.front();
   const std::vector<std::string> apps = apps_of(course, lab);
   if (std::find(apps.begin(), apps.end(), name) == apps.end())
     throw UsageError(say("play.no-such-app", lab.id, name,
                          fmt::format("{}", fmt::join(apps, ", "))));
-  const Code code = code_of(options);
-  if (code == Code::labs_on_auto)
-    for (const std::string& each : apps)  // one may start another, as chaos starts patina
-      lay_solutions_under(course, build_folder(course.root, options.sanitize), lab, each);
-  return app_target(lab, code, name);
-}
-
-// Says so where tasks are still to do without which the program can't run.
-bool is_undone(const Course& course, const Lab& lab, const PlayOptions& options) {
-  if (options.app.empty() || options.tree == Tree::solutions) return false;
-  const std::string& app = options.app.front();
-  const std::vector<const Task*> undone = undone_tasks(course, lab, code_of(options), app);
-  if (undone.empty()) return false;
-  const std::string instead = "./grade play " + lab.id + " " + app + " --tree solutions";
-  print_undone(undone, has_solutions(course, lab) ? instead : "");
-  return true;
+  if (options.tree == Tree::solutions) return app_target(lab, Code::solutions_on_solutions, name);
+  const std::string instead = "./grade play " + lab.id + " " + name + " --tree solutions";
+  const std::optional<Code> code = prepare_program(
+      context, {lab, name, options.base, build_folder(course.root, options.sanitize), instead});
+  if (!code) return std::nullopt;
+  return app_target(lab, *code, name);
 }
 
 // The lab's programs have their own words; a scratch program has a file to be told of.
@@ -71,11 +58,9 @@ void play(Context& context, const PlayOptions& options) {
   const Test& any = *select(course, {options.lab}, false).front();
   const Lab& lab = course.lab_of(course.task_of(any));
   if (options.tree == Tree::solutions) require_solutions(course, lab);
-  if (is_undone(course, lab, options)) {
-    context.exit_code = exit_failed;
-    return;
-  }
-  const std::string target = target_of(course, lab, options);
+  const std::optional<std::string> wanted = target_of(context, lab, options);
+  if (!wanted) return;
+  const std::string& target = *wanted;
   const auto file = options.app.empty() ? make_scratch(course, lab) : std::filesystem::path();
   const BuildResult built = build(course.root, options.sanitize, {target}, os::processor_count(),
                                   progress_line(context));
@@ -101,10 +86,8 @@ void add_play(Arguments& arguments, Context& context) {
   const auto options = std::make_shared<PlayOptions>();
   Verb verb = arguments.verb("play", say("play.about"));
   verb.example(say("play.example")).operand("lab", options->lab, say("play.lab"), "LAB", true)
-      .operand("app", options->app, say("play.app"), "[APP [WORD...]]")
-      .choice("--base", {"solutions", "labs"},
-              [options](const std::string& word) { options->is_on_own_labs = word == "labs"; },
-              say("play.base"));
+      .operand("app", options->app, say("play.app"), "[APP [WORD...]]");
+  add_base_choice(verb, options->base);
   add_tree_choice(verb, options->tree);
   add_sanitize_choice(verb, options->sanitize);
   verb.action([&context, options] { play(context, *options); });

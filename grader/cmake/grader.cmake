@@ -13,10 +13,10 @@ find_package(CLI11 REQUIRED)
 # that has it goes out of this list, or cli/everyday.cpp hands the work over to the whole grader.
 set(PATINA_SELDOM
     "cli/(bench|class|course_check|debug|debugger|demo|doctor|handout|lint|package|play|prove|starter|update)"
-    "cli/submit"
+    "cli/(program_code|submit)"
     "course/(check.*|page.*|snippets)"
     "engine/(bench|class|handout|package|prove|submission)/.*"
-    "engine/(build/variant|judge/judge_submission|tools/(debug|doctor|lint|play|practice))"
+    "engine/(build/variant|judge/judge_submission|tools/(debug|doctor|lint|own_program|play|practice))"
     "engine/judge/submission_build"
     "report/(autolab|exercism|github|gradescope|json|junit|report)")
 list(JOIN PATINA_SELDOM "|" PATINA_SELDOM)

@@ -85,6 +85,8 @@ void lay_solutions_under(const Course& course, const fs::path& build_folder, con
     if (earlier.id < lab.id)
       for (const Task& task : earlier.tasks)
         trees[task.id] = has_solutions(course, earlier) ? "solutions" : "labs";
+  if (!lab.programs.empty())  // own_program.hpp may have lent these
+    for (const Task& task : lab.tasks) trees[task.id] = "labs";
   write_overlay(course, build_folder, lab, app, trees);
 }
 

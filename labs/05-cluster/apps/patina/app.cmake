@@ -49,6 +49,6 @@ target_sources(${target} PRIVATE ${prompt} "${page}")
 target_link_libraries(${target} PRIVATE patina_app_needs)
 patina_join_rooms(${target})
 
-if(PATINA_MODE STREQUAL "release" AND NOT code STREQUAL "labs_on_auto")
+if(PATINA_MODE STREQUAL "release")
   include("${here}/demo/demo.cmake")
 endif()

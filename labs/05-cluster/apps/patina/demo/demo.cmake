@@ -15,7 +15,7 @@ foreach(seldom_run
     "given/shell/words" "given/mvcc/(direct_store|store|hold_desk|locking|compiled_hold|compiled_collect)"
     "server/http/[^/]*" "server/observability/(exposition|flame_graph|json|key_rows|log_line|rows_audit|text)"
     "server/pd/(fleet|fleet_replica|replica_planner|zone_planner)" "server/node/bootstrap"
-    "server/client/(query|plan_cursor)" "server/raftstore/(answer_plan|evaluate_plan)"
+    "server/query/[^/]*" "server/client/(query|plan_cursor)" "server/raftstore/(answer_plan|evaluate_plan)"
     "server/net/(authority|openssl)" "server/resp/client")
   list(FILTER hot EXCLUDE REGEX "/${seldom_run}\\.cpp$")
 endforeach()
@@ -25,6 +25,9 @@ list(REMOVE_ITEM cold ${hot})
 # it comes last.
 add_library(${demo}_cold STATIC EXCLUDE_FROM_ALL ${cold})
 target_link_libraries(${demo}_cold PUBLIC patina_05_${code} patina_app_needs Threads::Threads)
+if(code STREQUAL "labs_on_auto")  # the grader has chosen, for each task, the learner's code or the reference
+  target_include_directories(${demo}_cold BEFORE PUBLIC "${CMAKE_BINARY_DIR}/overlay/05-cluster/patina")
+endif()
 add_executable(${demo} EXCLUDE_FROM_ALL ${hot})
 target_link_libraries(${demo} PRIVATE ${demo}_cold)
 target_link_options(${demo} PRIVATE ${PATINA_FAST_LINK})

@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <grader/cli/build_failure.hpp>
+#include <grader/cli/program_code.hpp>
+#include <grader/cli/progress.hpp>
+#include <grader/course/catalogue.hpp>
+#include <grader/course/parts.hpp>
+#include <grader/engine/judge/done_tasks.hpp>
+#include <grader/engine/os/os.hpp>
+#include <grader/engine/tools/own_program.hpp>
+#include <grader/engine/tools/play.hpp>
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace grader {
+namespace {
+
+bool passes_public_tests(Context& context, const Task& task) {
+  const Course& course = context.course();
+  Request request;
+  if (const std::optional<bool> known = known_outcome(course, request, task)) return *known;
+  request.keep_capsules = request.wants_shrinking = request.is_being_edited = false;
+  for (const Test* const test : course.tests_of(task))
+    if (!test->is_hidden) request.tests.push_back(test);
+  fmt::print(stderr, "{}\n", say("play.judging", task.id));
+  os::become_subreaper();
+  const bool has_passed = judge(course, request, progress_line(context)).exit == 0;
+  clear_progress();
+  return has_passed;
+}
+
+std::string task_ids(const std::vector<const Task*>& tasks) {
+  std::string ids;
+  for (const Task* const task : tasks) ids += (ids.empty() ? "" : ", ") + task->id;
+  return ids;
+}
+
+void print_sources(const ProgramSources& sources) {
+  const auto print = [](const std::string& line) { fmt::print(stderr, "{}\n", line); };
+  print(sources.own.empty() ? say("play.own-none") : say("play.own", task_ids(sources.own)));
+  if (!sources.undone.empty()) print(say("play.lent-undone", task_ids(sources.undone)));
+  if (!sources.failing.empty())
+    print(say("play.lent-failing", task_ids(sources.failing), sources.failing.front()->id));
+  if (!sources.stubbed.empty()) print(say("play.stubbed", task_ids(sources.stubbed)));
+}
+
+}  // namespace
+
+std::optional<Code> prepare_program(Context& context, const WantedProgram& wanted) {
+  const Course& course = context.course();
+  const Lab& lab = wanted.lab;
+  const bool is_mixed =
+      wanted.base == Base::automatic &&
+      std::any_of(lab.programs.begin(), lab.programs.end(),
+                  [&](const LabProgram& each) { return each.name == wanted.app; });
+  const Code code = wanted.base == Base::labs ? Code::labs_on_labs : Code::labs_on_auto;
+  std::vector<const Task*> missing = undone_tasks(course, lab, code, wanted.app);
+  if (is_mixed)
+    std::erase_if(missing,
+                  [&](const Task* task) { return has_solutions(course, course.lab_of(*task)); });
+  if (!missing.empty()) {
+    print_undone(missing, has_solutions(course, lab) ? wanted.instead : "");
+    if (is_mixed) fmt::print(stderr, "{}\n", say("play.no-reference"));
+    context.exit_code = exit_failed;
+    return std::nullopt;
+  }
+  if (!is_mixed) {
+    if (code == Code::labs_on_auto)
+      for (const std::string& app : apps_of(course, lab))  // one may start another
+        lay_solutions_under(course, wanted.build_folder, lab, app);
+    return code;
+  }
+  const ProgramSources sources = choose_sources(
+      course, lab, [&](const Task& task) { return passes_public_tests(context, task); });
+  print_sources(sources);
+  if (sources.own.empty() && sources.stubbed.empty()) return Code::solutions_on_solutions;
+  lay_sources(course, wanted.build_folder, lab, sources);
+  return code;
+}
+
+}  // namespace grader
