@@ -15,6 +15,8 @@
 #include <chrono>
 #include <cmath>
 #include <map>
+#include <numeric>
+#include <set>
 
 namespace grader {
 namespace fs = std::filesystem;
@@ -52,10 +54,14 @@ struct Plan {
   struct Row {
     BenchRow row;
     std::map<std::string, Goal> goals;  // by side
+    int rounds = 0;                     // unless the request says; 0: as usual
   };
   std::vector<Row> rows;
   std::vector<BenchSide> sides;
   std::vector<BenchSide> counts;
+  std::set<std::string> compared;
+  std::set<std::string> summed;
+  int rounds = 0;
 };
 
 // 1.1, for the median; or {"at_most": 1.0, "of": "upper quartile"}.
@@ -77,8 +83,12 @@ Plan read_plan(const fs::path& file, const std::string& only) {
   const OrderedJson all = OrderedJson::parse(read_text(file), nullptr, false);
   if (all.is_discarded() || all.value("format", 0) != 1 || !all.contains("rows"))
     throw CourseError(say("bench.bad-rows", file.string()));
+  plan.rounds = all.value("rounds", 0);
+  plan.compared = all.value("compared", std::set<std::string>());
+  plan.summed = all.value("summed", std::set<std::string>());
   for (const OrderedJson& entry : all["rows"]) {
     Plan::Row row;
+    row.rounds = entry.value("rounds", plan.rounds);
     row.row.id = entry.value("id", "");
     row.row.title = entry.value("title", "");
     row.row.note = entry.value("note", "");
@@ -107,17 +117,28 @@ void note(const Measurement& measured, Values& ns, ValuesByName& numbers) {
   for (const auto& [name, number] : measured.numbers) numbers[name].push_back(number);
 }
 
-std::vector<BenchCount> medians(const std::vector<BenchSide>& counts, const ValuesByName& numbers) {
+std::vector<BenchCount> medians(const Plan& plan, const ValuesByName& numbers) {
   std::vector<BenchCount> all;
-  for (const BenchSide& count : counts)
-    if (const auto found = numbers.find(count.name); found != numbers.end())
-      all.push_back({count.name, quartiles(found->second)[1]});
+  for (const BenchSide& count : plan.counts) {
+    const auto found = numbers.find(count.name);
+    if (found == numbers.end()) continue;
+    const Values& values = found->second;
+    all.push_back({count.name, plan.summed.contains(count.name)
+                                   ? std::accumulate(values.begin(), values.end(), 0.0)
+                                   : quartiles(values)[1]});
+  }
   return all;
 }
 
+void compare_counts(const Plan& plan, const BenchRow& row, BenchPeer& peer) {
+  for (BenchCount& theirs : peer.counts)
+    for (const BenchCount& ours : row.counts)
+      if (ours.name == theirs.name && plan.compared.contains(ours.name) && theirs.median > 0)
+        theirs.ratio = ours.median / theirs.median;
+}
+
 // Measures in rounds: ours, then each peer. Ends at once if ours does not come to its end.
-void measure_row(const Sides& sides, int asked, const std::vector<BenchSide>& counts,
-                 BenchRow& row) {
+void measure_row(const Sides& sides, int asked, const Plan& plan, BenchRow& row) {
   Values own;
   ValuesByName own_numbers;
   ValuesByName ns;
@@ -144,13 +165,14 @@ void measure_row(const Sides& sides, int asked, const std::vector<BenchSide>& co
   row.is_measured = true;
   row.others = others_since(before, std::chrono::steady_clock::now() - start);
   row.ns = quartiles(own);
-  row.counts = medians(counts, own_numbers);
+  row.counts = medians(plan, own_numbers);
   for (BenchPeer& peer : row.peers) {
     if (ns[peer.side].empty()) continue;
     peer.is_measured = true;
     peer.ns = quartiles(ns[peer.side]);
     peer.ratio = quartiles(ratios[peer.side]);
-    peer.counts = medians(counts, numbers[peer.side]);
+    peer.counts = medians(plan, numbers[peer.side]);
+    compare_counts(plan, row, peer);
   }
 }
 
@@ -236,6 +258,7 @@ BenchResult bench(const Course& course, const Lab& lab, const BenchRequest& requ
     return result;
   }
   Plan plan = read_plan(list, request.only);
+  if (request.pairs <= 0 && plan.rounds > 0) result.pairs = plan.rounds;
   fs::path program;
   if (!build_bench(course, bench_target(lab, request.tree), progress, result, program))
     return result;
@@ -251,7 +274,7 @@ BenchResult bench(const Course& course, const Lab& lab, const BenchRequest& requ
              planned.row.title);
     BenchRow row = planned.row;
     add_peers(sides, planned, result.absent, row);
-    measure_row(sides, request.pairs, plan.counts, row);
+    measure_row(sides, request.pairs > 0 ? request.pairs : planned.rounds, plan, row);
     result.rows.push_back(std::move(row));
   }
   result.counts = std::move(plan.counts);

@@ -38,7 +38,8 @@ inline constexpr double others_to_mention = 0.15;  // processors
 // What was counted beside time, an operation: "allocations".
 struct BenchCount {
   std::string name;
-  double median = 0;
+  double median = 0;              // of the rounds; their sum, if rows.json lists it in "summed"
+  std::optional<double> ratio{};  // of a peer: ours / theirs, if rows.json lists it in "compared"
 };
 
 struct BenchPeer {
@@ -81,7 +82,7 @@ struct BenchSide {
 
 struct BenchRequest {
   Tree tree = Tree::solutions;
-  int pairs = 0;            // how many rounds; 0: 15, and fewer for a row that would take minutes
+  int pairs = 0;            // how many rounds; 0: as rows.json says, or 15; fewer for a slow row
   std::string only;         // a part of a row's id; empty: all rows
   bool with_peers = false;  // those too that packages have to be installed for
 };

@@ -71,12 +71,11 @@ class Kitchen {
         place_(folder / "peers" / lab.id) {}
 
   bool has_all_for(const Peer& peer) const {
+    if (!peer.program.empty() && !is_in_path(peer.program)) return false;
     if (peer.kind == Kind::rustc) return is_in_path("rustc");
     if (peer.kind == Kind::cargo)
       return is_in_path("rustc") && is_in_path("cargo") && !versions_of(peer.crate).empty();
-    if (peer.kind == Kind::go)
-      return is_in_path("go") && fs::exists(go_folder(peer)) &&
-             (peer.program.empty() || is_in_path(peer.program));
+    if (peer.kind == Kind::go) return is_in_path("go") && fs::exists(go_folder(peer));
     const Words look = {compiler_of(folder_), "-std=c++20", "-fsyntax-only", "-include",
                         peer.header,          "-x",         "c++",           "/dev/null"};
     return run(look, folder_).status == 0;

@@ -41,7 +41,7 @@ struct Peer {
   std::string import;                           // go: the package it is about
   std::vector<std::string> libraries;           // cpp: what is linked beside Google Benchmark
   std::map<std::string, std::string> packages;  // package manager: package
-  std::string program{};                        // go: what it starts, from PATH; mostly empty
+  std::string program{};                        // what it starts, from PATH; mostly empty
 };
 
 struct PeerProgram {

@@ -39,8 +39,12 @@ std::string line_of(const std::string& title, const std::string& side, const Qua
 // "      messages 8, allocations 3", or nothing.
 std::string text_of(const std::vector<BenchCount>& counts) {
   std::string text;
-  for (const BenchCount& count : counts)
-    text += fmt::format("{}{} {:.3g}", text.empty() ? "" : ", ", count.name, count.median);
+  for (const BenchCount& count : counts) {
+    text += (text.empty() ? "" : ", ") + count.name + " ";
+    text += count.median < 1000 ? fmt::format("{:.3g}", count.median)
+                                : fmt::format("{:.0f}", count.median);
+    if (count.ratio) text += " [" + shown(*count.ratio) + "]";
+  }
   return text.empty() ? "" : pad("", title_columns) + "  " + text + "\n";
 }
 
@@ -150,6 +154,8 @@ Json json_of(const BenchPeer& peer) {
   all["goal_of"] = peer.goal ? Json(peer.goal_quartile == 1 ? "median" : "upper quartile") : Json();
   all["met"] = peer.goal ? Json(peer.is_met()) : Json();
   all["counts"] = json_of(peer.counts);
+  for (const BenchCount& count : peer.counts)
+    if (count.ratio) all["count_ratios"][count.name] = *count.ratio;
   return all;
 }
 

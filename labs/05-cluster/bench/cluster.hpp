@@ -8,44 +8,26 @@
 //   Cluster cluster                starts them
 //   cluster.wait_until_ready()     false: they do not answer, or Ctrl-C came
 //   cluster.cpu_time()             what the nodes and this process have used so far
-//   cluster.connect(node, client)  false: it does not answer
-//   mind_signals(), is_ending()    after Ctrl-C the measurement ends early, in good order
+//   cluster.ports()                where its nodes speak RESP
 // Invariant: the nodes and their data are gone after the destructor.
-// Thread rule: one thread; connect() and is_ending() may be called by all.
+// Thread rule: one thread.
 #pragma once
 
-#include "demo/ending.hpp"
 #include "demo/processes.hpp"
 #include "folder.hpp"
+#include "process.hpp"
 
 #include <server/resp/client.hpp>
 
 #include <chrono>
-#include <csignal>
-#include <ctime>
+#include <cstdint>
 #include <string>
 #include <thread>
+#include <vector>
 
 #include <unistd.h>
 
 namespace patina::bench {
-
-using namespace std::chrono_literals;
-
-using app::is_ending;
-
-inline void mind_signals() {
-  struct sigaction action {};
-  action.sa_handler = [](int) { app::has_ending_signal = true; };
-  for (const int signal : {SIGINT, SIGTERM, SIGHUP}) ::sigaction(signal, &action, nullptr);
-}
-
-inline std::chrono::nanoseconds cpu_time_of(pid_t process) {
-  clockid_t clock{};
-  timespec time{};
-  if (::clock_getcpuclockid(process, &clock) != 0 || ::clock_gettime(clock, &time) != 0) return 0ns;
-  return std::chrono::seconds(time.tv_sec) + std::chrono::nanoseconds(time.tv_nsec);
-}
 
 class Cluster {
  public:
@@ -55,8 +37,8 @@ class Cluster {
     for (int node = 1; node <= size; ++node) nodes_.start(node);
   }
 
-  bool connect(int node, resp::Client& client) const {
-    return client.connect("127.0.0.1", nodes_.redis_port(node), 10s);
+  std::vector<std::uint16_t> ports() const {
+    return {nodes_.redis_port(1), nodes_.redis_port(2), nodes_.redis_port(3)};
   }
 
   bool wait_until_ready() {
@@ -79,7 +61,7 @@ class Cluster {
  private:
   bool answers(int node) const {
     resp::Client client;
-    if (!connect(node, client)) return false;
+    if (!client.connect("127.0.0.1", nodes_.redis_port(node), 10s)) return false;
     const auto reply = client.run({"GET", "anything"});
     return reply && !reply->is_error();
   }

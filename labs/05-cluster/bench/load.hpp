@@ -1,96 +1,159 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Load: clients that each send a command, wait for the answer, and send the next one.
+// Load: clients that each send a command or a pipeline, wait for the replies, and send the next.
 //
 // Interface:
-//   fill(cluster)                          writes every key once; false: a node did not answer
-//   Load load(cluster, operation, clients) begins; the destructor ends it
-//   load.done()                            how many commands have succeeded so far
-//   load.has_failed()                      a node did not answer: nothing can be said
-// A client takes the three nodes in turn, so that it does not matter which of them leads. The peer
-// (grader/peers/go/etcd) does the same: change both.
-// Thread rule: one thread owns it; each client is a thread.
+//   fill(port)                  writes every key once; false: the server did not answer
+//   Load load(row, ports)       connects, and sends the first commands
+//   load.run(time, tally)       goes on for so long; false: the server has gone, or Ctrl-C came
+// One thread drives all clients, as in redis-benchmark, so that the server gets the cores. Ours and
+// Redis get this very load. etcd's peer (grader/peers/go/etcd) does the same: change both.
+// Thread rule: one thread.
 #pragma once
 
-#include "cluster.hpp"
+#include "connection.hpp"
+#include "process.hpp"
 
 #include <array>
-#include <atomic>
+#include <chrono>
 #include <cstdint>
+#include <deque>
 #include <random>
 #include <string>
-#include <thread>
 #include <vector>
+
+#include <sys/epoll.h>
 
 namespace patina::bench {
 
-enum class Operation : std::uint8_t { put, get, pair };
+using Clock = std::chrono::steady_clock;
+
+enum class Operation : std::uint8_t { put, get, pair, increment };
 
 inline constexpr int key_count = 10'000;
 inline constexpr int keys_in_one_command = 100;  // etcd takes up to 128
 inline constexpr std::size_t value_bytes = 100;
 
-inline std::string key_of(int number) { return "key" + std::to_string(number % key_count); }
+struct Row {
+  const char* id;
+  Operation operation;
+  int clients;
+  // A client of etcd takes the nodes in turn, so that it does not matter which of them leads. A
+  // client of Redis knows one address.
+  bool takes_turns = true;
+  int pipeline = 1;
+  int keys = key_count;  // only the first key_count are there at the start
+  Clock::duration measured = 1s;
+};
 
-inline resp::Words command(Operation operation, int key) {
-  static const std::string value(value_bytes, 'x');
-  if (operation == Operation::get) return {"GET", key_of(key)};
-  if (operation == Operation::put) return {"SET", key_of(key), value};
-  return {"MSET", key_of(key), value, key_of(key + key_count / 2), value};
-}
+struct Tally {
+  std::int64_t done = 0;
+  std::int64_t failed = 0;                 // got an error: it costs time, and is not done
+  std::vector<Clock::duration> latencies;  // from the sending of a pipeline to each reply
+};
 
-inline bool fill(const Cluster& cluster) {
-  resp::Client client;
-  if (!cluster.connect(1, client)) return false;
+inline std::string key_of(int number) { return "key" + std::to_string(number); }
+
+inline bool fill(std::uint16_t port) {
+  Connection connection(port);
   for (int key = 0; key < key_count && !is_ending();) {
-    resp::Words words = {"MSET"};
-    for (int i = 0; i < keys_in_one_command; ++i)
-      words.insert(words.end(), {key_of(key++), std::string(value_bytes, 'x')});
-    const auto reply = client.run(words);
-    if (!reply || reply->is_error()) return false;
+    std::string bytes = "*" + std::to_string(1 + 2 * keys_in_one_command) + "\r\n";
+    append_word(bytes, "MSET");
+    for (int i = 0; i < keys_in_one_command; ++i) {
+      append_word(bytes, key_of(key++));
+      append_word(bytes, std::string(value_bytes, 'x'));
+    }
+    if (!connection.send(bytes)) return false;
+    for (Replies replies; replies.good == 0;)
+      if (!connection.receive(replies) || replies.errors > 0) return false;
   }
   return !is_ending();
 }
 
 class Load {
  public:
-  Load(const Cluster& cluster, Operation operation, int clients) {
-    for (int client = 0; client < clients; ++client)
-      threads_.emplace_back([this, &cluster, operation, client] {
-        if (!run(cluster, operation, client)) has_failed_ = true;
-      });
+  Load(const Row& row, std::vector<std::uint16_t> ports)
+      : row_(row), clients_(static_cast<std::size_t>(row.clients)) {
+    if (!row.takes_turns) ports.resize(1);
+    for (std::size_t number = 0; number < clients_.size(); ++number) {
+      Client& client = clients_[number];
+      client.turn = number;
+      for (const std::uint16_t port : ports) {
+        const Connection& connection = client.connections.emplace_back(port);
+        epoll_event event{EPOLLIN, {&client}};
+        ::epoll_ctl(epoll_, EPOLL_CTL_ADD, connection.descriptor(), &event);
+      }
+    }
+    for (Client& client : clients_) is_whole_ = is_whole_ && send(client);
   }
-  ~Load() {
-    is_over_ = true;
-    for (std::thread& thread : threads_) thread.join();
-  }
+  ~Load() { ::close(epoll_); }
   Load(const Load&) = delete;
   Load& operator=(const Load&) = delete;
 
-  std::int64_t done() const { return done_; }
-  bool has_failed() const { return has_failed_; }
-
- private:
-  // A command that the cluster refuses, for a conflict, costs time but is not counted.
-  bool run(const Cluster& cluster, Operation operation, int number) {
-    std::array<resp::Client, Cluster::size> nodes;
-    for (int node = 1; node <= Cluster::size; ++node)
-      if (!cluster.connect(node, nodes[static_cast<std::size_t>(node - 1)])) return false;
-    std::minstd_rand random(static_cast<unsigned>(number) + 1);
-    std::uniform_int_distribution<int> any_key(0, key_count - 1);
-    for (auto turn = static_cast<std::size_t>(number); !is_over_; ++turn) {
-      const auto reply = nodes[turn % nodes.size()].run(command(operation, any_key(random)));
-      if (!reply) return false;
-      if (!reply->is_error()) ++done_;
+  bool run(Clock::duration time, Tally& tally) {
+    std::array<epoll_event, 64> events{};
+    for (const auto end = Clock::now() + time; is_whole_ && !is_ending() && Clock::now() < end;) {
+      const int count = ::epoll_wait(epoll_, events.data(), events.size(), 10);
+      for (int i = 0; i < count && is_whole_; ++i)
+        is_whole_ = receive(*static_cast<Client*>(events[std::size_t(i)].data.ptr), tally);
     }
-    return true;
+    return is_whole_ && !is_ending();
   }
 
-  std::atomic<std::int64_t> done_ = 0;
-  std::atomic<bool> has_failed_ = false;
-  std::atomic<bool> is_over_ = false;
-  std::vector<std::thread> threads_;
+ private:
+  struct Client {
+    std::deque<Connection> connections;
+    std::size_t turn = 0;
+    int awaited = 0;  // replies
+    Clock::time_point sent;
+
+    Connection& current() { return connections[turn % connections.size()]; }
+  };
+
+  void append_next() {
+    static const std::string value(value_bytes, 'x');
+    const int number = std::uniform_int_distribution<int>(0, row_.keys - 1)(random_);
+    const std::string key = key_of(number);
+    switch (row_.operation) {
+      case Operation::put:
+        return append_command(bytes_, {"SET", key, value});
+      case Operation::get:
+        return append_command(bytes_, {"GET", key});
+      case Operation::pair:
+        return append_command(
+            bytes_, {"MSET", key, value, key_of((number + row_.keys / 2) % row_.keys), value});
+      case Operation::increment:
+        return append_command(bytes_, {"INCR", "counter"});
+    }
+  }
+
+  bool send(Client& client) {
+    bytes_.clear();
+    for (int i = 0; i < row_.pipeline; ++i) append_next();
+    ++client.turn;
+    client.awaited = row_.pipeline;
+    client.sent = Clock::now();
+    return client.current().send(bytes_);
+  }
+
+  bool receive(Client& client, Tally& tally) {
+    Replies replies;
+    if (!client.current().receive(replies)) return false;
+    const int count = replies.good + replies.errors;
+    tally.done += replies.good;
+    tally.failed += replies.errors;
+    tally.latencies.insert(tally.latencies.end(), std::size_t(count), Clock::now() - client.sent);
+    client.awaited -= count;
+    return client.awaited > 0 || send(client);
+  }
+
+  const Row row_;
+  const int epoll_ = ::epoll_create1(EPOLL_CLOEXEC);
+  std::vector<Client> clients_;
+  std::mt19937 random_{1};
+  std::string bytes_;
+  bool is_whole_ = true;
 };
 
 }  // namespace patina::bench

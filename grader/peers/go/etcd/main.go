@@ -4,6 +4,7 @@
 // Three nodes of etcd on loopback, and clients over clientv3. Does the same as labs/05-cluster/bench:
 // a new cluster with its data on the disk, 10,000 keys of 100 bytes, clients that each send a command,
 // wait for the answer and send the next one, and that take the three nodes in turn.
+// etcd has neither pipelines nor a command that increments, so it lacks those two rows.
 //
 // `PROGRAM --list` names its rows, one a line. `PROGRAM ROW` prints nanoseconds of CPU time an operation,
 // of all nodes and this client, and below that what else was counted, a name and a number a line.
@@ -16,6 +17,7 @@ import (
 	"os"
 	"os/signal"
 	"runtime"
+	"sort"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -29,14 +31,13 @@ const (
 	keyCount       = 10000
 	keysInOneTxn   = 100
 	warmUp         = 300 * time.Millisecond
-	measured       = time.Second
 	startLimit     = 20 * time.Second
 	operationLimit = 10 * time.Second
 )
 
 var value = strings.Repeat("x", 100)
 
-func keyOf(number int) string { return fmt.Sprint("key", number%keyCount) }
+func keyOf(number int) string { return fmt.Sprint("key", number) }
 
 type operation func(ctx context.Context, client *clientv3.Client, key int) error
 
@@ -53,23 +54,25 @@ func get(ctx context.Context, client *clientv3.Client, key int) error {
 
 func pair(ctx context.Context, client *clientv3.Client, key int) error {
 	_, err := client.Txn(ctx).Then(clientv3.OpPut(keyOf(key), value),
-		clientv3.OpPut(keyOf(key+keyCount/2), value)).Commit()
+		clientv3.OpPut(keyOf((key+keyCount/2)%keyCount), value)).Commit()
 	return err
 }
 
 type row struct {
-	name    string
-	run     operation
-	clients int
+	name     string
+	run      operation
+	clients  int
+	keys     int // only the first keyCount are there at the start
+	measured time.Duration
 }
 
 func rows() (all []row) {
 	for _, clients := range []int{1, 16, 64} {
-		all = append(all, row{fmt.Sprint("put_", clients), put, clients},
-			row{fmt.Sprint("get_", clients), get, clients},
-			row{fmt.Sprint("pair_", clients), pair, clients})
+		all = append(all, row{fmt.Sprint("put_", clients), put, clients, keyCount, time.Second},
+			row{fmt.Sprint("get_", clients), get, clients, keyCount, time.Second},
+			row{fmt.Sprint("pair_", clients), pair, clients, keyCount, time.Second})
 	}
-	return all
+	return append(all, row{"set_million", put, 64, 1000000, 30 * time.Second})
 }
 
 func fill(ctx context.Context, client *clientv3.Client) error {
@@ -87,27 +90,46 @@ func fill(ctx context.Context, client *clientv3.Client) error {
 
 // The clients of one measurement, each a goroutine.
 type load struct {
-	done   int64
-	isOver int32
-	failed chan error
-	all    sync.WaitGroup
+	isOver    int32
+	all       sync.WaitGroup
+	mutex     sync.Mutex // of what follows
+	done      int
+	failed    int // got an error: it costs time, and is not done
+	latencies []time.Duration
+}
+
+func (l *load) note(latency time.Duration, err error) {
+	l.mutex.Lock()
+	defer l.mutex.Unlock()
+	l.latencies = append(l.latencies, latency)
+	if err == nil {
+		l.done++
+	} else {
+		l.failed++
+	}
+}
+
+// What was noted since the last call; failures are never reset.
+func (l *load) take() (done, failed int, latencies []time.Duration) {
+	l.mutex.Lock()
+	defer l.mutex.Unlock()
+	done, failed, latencies = l.done, l.failed, l.latencies
+	l.done, l.latencies = 0, nil
+	return
 }
 
 func begin(ctx context.Context, client *clientv3.Client, r row) *load {
-	l := &load{failed: make(chan error, r.clients)}
+	l := &load{}
 	for number := 0; number < r.clients; number++ {
 		l.all.Add(1)
 		go func(random *rand.Rand) {
 			defer l.all.Done()
 			for atomic.LoadInt32(&l.isOver) == 0 {
 				limited, cancel := context.WithTimeout(ctx, operationLimit)
-				err := r.run(limited, client, random.Intn(keyCount))
+				sent := time.Now()
+				err := r.run(limited, client, random.Intn(r.keys))
 				cancel()
-				if err != nil {
-					l.failed <- err
-					return
-				}
-				atomic.AddInt64(&l.done, 1)
+				l.note(time.Since(sent), err)
 			}
 		}(rand.New(rand.NewSource(int64(number) + 1)))
 	}
@@ -123,8 +145,6 @@ func (l *load) letRun(ctx context.Context, limit time.Duration) error {
 	select {
 	case <-ctx.Done():
 		return ctx.Err()
-	case err := <-l.failed:
-		return err
 	case <-time.After(limit):
 		return nil
 	}
@@ -149,16 +169,30 @@ func measure(ctx context.Context, r row) error {
 	if err := l.letRun(ctx, warmUp); err != nil {
 		return err
 	}
-	start, cpuBefore, doneBefore := time.Now(), nodes.cpuTime(), atomic.LoadInt64(&l.done)
-	if err := l.letRun(ctx, measured); err != nil {
-		return err
+	l.take()
+	start, cpuBefore := time.Now(), nodes.cpuTime()
+	var thirds [3]int
+	var failed int
+	var latencies []time.Duration
+	for i := range thirds {
+		if err := l.letRun(ctx, r.measured/3); err != nil {
+			return err
+		}
+		var more []time.Duration
+		thirds[i], failed, more = l.take()
+		latencies = append(latencies, more...)
 	}
-	done := float64(atomic.LoadInt64(&l.done) - doneBefore)
+	done := float64(thirds[0] + thirds[1] + thirds[2])
 	cpu, took := nodes.cpuTime()-cpuBefore, time.Since(start)
 	if done == 0 {
 		return fmt.Errorf("no operation came to its end")
 	}
 	fmt.Printf("%f\na_second %f\n", float64(cpu.Nanoseconds())/done, done/took.Seconds())
+	sort.Slice(latencies, func(a, b int) bool { return latencies[a] < latencies[b] })
+	fmt.Printf("p99_ms %f\nfailed %d\n", latencies[len(latencies)*99/100].Seconds()*1000, failed)
+	if r.keys > keyCount && thirds[0] > 0 {
+		fmt.Printf("level %f\n", float64(thirds[2])/float64(thirds[0]))
+	}
 	return nil
 }
 
