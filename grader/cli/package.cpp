@@ -10,6 +10,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <map>
 #include <memory>
 
@@ -27,6 +28,7 @@ struct PackageOptions {
   std::string lab;
   std::string tasks;
   std::string out;
+  int minutes = 0;  // 0: the platform's default
 };
 
 Platform platform_of(const std::string& word) {
@@ -43,7 +45,8 @@ void package(Context& context, const PackageOptions& options) {
   if (options.lab.empty()) throw UsageError(say("package.lab-missing"));
   if (options.out.empty()) throw UsageError(say("package.out-missing"));
   const Course& course = context.course();
-  const PackagePlan plan = plan_package(course, platform, options.lab, options.tasks);
+  PackagePlan plan = plan_package(course, platform, options.lab, options.tasks);
+  if (options.minutes > 0) plan.minutes = std::min(options.minutes, 24 * 60);
   const std::vector<std::string> leaks = make_package(course, plan, options.out);
   const HandoutPlan handed{plan.lab};
   const bool is_whole = platform == Platform::gradescope || platform == Platform::autolab;
@@ -66,6 +69,7 @@ void add_package(Arguments& arguments, Context& context) {
       .operand("platform", options->platform, say("package.platform"), "PLATFORM", true)
       .option("--lab", options->lab, say("package.lab"))
       .option("--tasks", options->tasks, say("package.tasks"))
+      .option("--minutes", options->minutes, say("package.minutes"))
       .option("--out,-o", options->out, say("package.out"))
       .example(say("package.example"))
       .action([&context, options] { package(context, *options); });

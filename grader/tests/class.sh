@@ -19,7 +19,7 @@ src=01-ownership/src/patina/box.hpp
 rm -rf "$work"
 mkdir -p "$work/kinds/solutions/${src%/*}" "$work/handed-in"
 cp "solutions/$src" "$work/kinds/0.hpp"
-git show "HEAD:labs/$src" >"$work/kinds/1.hpp"
+{ git show "HEAD:labs/$src" && echo 'struct Begun {};'; } >"$work/kinds/1.hpp"
 kinds=2
 for mutant in assign-leaks move-keeps-pointer upcast-slices; do
   cp "solutions/$src" "$work/kinds/solutions/$src"
@@ -68,7 +68,9 @@ records >"$work/after"
 [ "$(grep -c '^"' "$work/results/results.csv")" = 40 ] || complain "a row is missing"
 [ "$(find "$work/results/reports" -type f | wc -l)" = 40 ] || complain "a report is missing"
 grep -q "^\"'=1+1.hpp\",[1-9]" "$work/results/results.csv" || complain "=1+1 is no text, or has no points"
-grep -q '^"damaged.zip",0,' "$work/results/results.csv" || complain "the damaged archive has no row"
+sed -n 2p "$work/results/results.csv" | grep -q '^"damaged.zip",,.*,refused,' ||
+  complain "the damaged archive is not the first row, or has a score"
 "$grader" "$@" >"$work/log" 2>&1 || complain "the third run fails"
 ! grep -q '^[0-9]*/40' "$work/log" || complain "a third run judges again"
 echo "ok    forty submissions, killed after $(wc -l <"$work/before"): each was judged once"
+sh grader/tests/class_exports.sh

@@ -25,6 +25,9 @@ class Classroom {
     handed_in_.write(name, text);
   }
   void withdraw(const std::string& name) const { std::filesystem::remove_all(handed_in_ / name); }
+  void overwrite(const std::string& file, const std::string& text) const {
+    results_.write(file, text);
+  }
   std::string published(const std::string& file) const { return results_.read(file); }
 
   // Returns which tests were judged, as "1a.01 1a.02 of ada; ".
@@ -33,7 +36,7 @@ class Classroom {
     const Course loaded = course.load();
     Request request;
     request.tests = select(loaded, {"01"}, false);
-    const auto one = [&](const Request& asked, const std::filesystem::path& submission) {
+    const auto one = [&](const Request& asked, const Submission& submission) {
       return judge_by_text(asked, submission);
     };
     class_ = judge_class(loaded, request, handed_in(handed_in_.path(), results_.path()),
@@ -53,17 +56,21 @@ class Classroom {
   bool is_broken = false;  // the grader
 
  private:
-  RunResult judge_by_text(const Request& asked, const std::filesystem::path& submission) {
-    const std::string text = read_text(files_under(submission).front());
+  RunResult judge_by_text(const Request& asked, const Submission& submission) {
+    const bool is_refused = !submission.refusal.empty();
+    const std::string text = is_refused ? "" : submission.files.begin()->second;
     RunResult run;
     run.mode = "judge";
     run.labs.emplace_back().tasks.emplace_back().id = "1a";
     for (const Test* test : asked.tests) {
-      judged_ += test->id + " ";
+      if (!is_refused) judged_ += test->id + " ";
       TestResult& result = run.labs.front().tasks.front().tests.emplace_back();
       result.id = test->id;
       result.rule = test->rule;
+      result.message = submission.refusal;
       result.verdict = is_broken             ? Verdict::grader_error
+                       : is_refused          ? Verdict::refused
+                       : has(text, "#error") ? Verdict::build
                        : has(text, test->id) ? Verdict::pass
                                              : Verdict::wrong;
     }
@@ -122,7 +129,7 @@ TEST_CASE("a submission that can't be read has a row, and the others are judged"
   room.hand_in_file("empty/notes.txt", "I did it on paper.\n");
   CHECK(room.judge() == "1a.01 1a.02 1a.h01 of ada; of empty; ");
   room.publish();
-  CHECK(has(room.published("results.csv"), "\"empty\",0,100,0,0,"));
+  CHECK(has(room.published("results.csv"), "\"empty\",,100,,,"));
   CHECK(has(room.published("results.csv"), "labs/01-ownership/src/"));
   CHECK(has(room.published("reports/empty.txt"), "REFUSED"));
   CHECK(room.judge().empty());
@@ -160,6 +167,59 @@ TEST_CASE("a published score stays until the teacher agrees to the new one", "[c
   CHECK(has(room.published("results.csv"), "\"ada\",66.67,"));
   CHECK_FALSE(has(room.published("results.csv"), "bob"));
   CHECK(room.publish().empty());
+}
+
+TEST_CASE("a row that needs review comes first, has no score, and holds back no later one",
+          "[class]") {
+  Classroom room;
+  room.hand_in("ada", "// nothing passes\n");
+  room.hand_in("zed", "#error\n");
+  room.judge();
+  room.publish();
+  const std::vector<std::string> lines = lines_of(room.published("results.csv"));
+  REQUIRE(lines.size() == 3);
+  CHECK(has(lines[0], "submission,score,max,bonus,1a,hints,note,report,id,late,review,"));
+  CHECK(lines[1].starts_with("\"zed\",,100,,,"));
+  CHECK(has(lines[1], ",does-not-build,0"));
+  CHECK(lines[2].starts_with("\"ada\",0,100,0,0,"));
+  const std::string page = room.published("index.html");
+  CHECK(page.find("does not build") < page.find(">ada<"));
+  room.hand_in("zed", all);
+  room.judge();
+  CHECK(room.publish().empty());
+  CHECK(has(room.published("results.csv"), "\"zed\",100,"));
+  room.hand_in("zed", "#error\n");
+  room.judge();
+  CHECK(has(room.publish().at(0).to, "needs review"));
+  CHECK(has(room.published("results.csv"), "\"zed\",100,"));
+}
+
+TEST_CASE("a student with only a receipt has a row that needs review", "[class]") {
+  Classroom room;
+  room.hand_in_file("Lab 1_u1_attempt_2026-10-01-12-00-00.txt", "Name: A/../B (u1)\n");
+  room.judge();
+  room.publish();
+  CHECK(has(room.published("results.csv"), "\"A/../B\",,100,"));
+  CHECK(has(room.published("results.csv"), "\"reports/A_.._B_u1-"));
+  CHECK(has(room.published("results.csv"), "\"u1\",,nothing-found,"));
+}
+
+TEST_CASE("a score that was published without an id stays its student's", "[class]") {
+  Classroom room;
+  const std::string entry = "Student A_101_assignsubmission_file";
+  room.overwrite("records/published.json",
+                 R"({"format": 1, "lab": "01", "rows": {")" + key_of_entry(entry) + R"(": {
+    "name": "old", "report": "old.txt", "submission": "0", "score": "50", "max": "100",
+    "bonus": "0", "tasks": [], "verdicts": {}, "note": "", "hints": -1}}})");
+  room.hand_in(entry, all);
+  room.judge();
+  const std::vector<ScoreChange> changes = room.publish();
+  REQUIRE(changes.size() == 1);
+  CHECK(changes[0].from + " " + changes[0].to == "50 100");
+  CHECK(lines_of(room.published("results.csv")).size() == 2);
+  room.publish(true);
+  CHECK(has(room.published("results.csv"), "\"Student A\",100,"));
+  CHECK(has(room.published("results.csv"), "\"reports/Student A_101.txt\",\"101\","));
 }
 
 TEST_CASE("another weight changes the score without judging anything", "[class]") {

@@ -18,6 +18,17 @@ std::string report_for(const Course& course, const RunResult& run) {
   return write_report(Format::text, run, course, options);
 }
 
+// An older grader, or --plain, has published a student's row under the name of an entry.
+void follow_entries(ClassRows& published, const std::vector<JudgedHandedIn>& judged) {
+  for (const JudgedHandedIn& one : judged)
+    for (const Upload& upload : one.from.uploads) {
+      const auto old = published.find(key_of_entry(upload.path.filename().string()));
+      if (old == published.end() || published.contains(one.from.key())) continue;
+      published[one.from.key()] = old->second;
+      published.erase(old);
+    }
+}
+
 }  // namespace
 
 fs::path records_in(const fs::path& folder, const Lab& lab) {
@@ -29,7 +40,8 @@ Publication publish_in(const fs::path& folder, const Course& course, const Lab& 
                        const std::vector<JudgedHandedIn>& judged, bool is_agreed) {
   const fs::path published = folder / published_rows;
   const fs::path reports = folder / "reports";
-  const ClassRows old = read_rows(published, lab);
+  ClassRows old = read_rows(published, lab);
+  follow_entries(old, judged);
   ClassRows rows;
   for (const JudgedHandedIn& one : judged) rows[one.from.key()] = row_of(one);
   Publication now = publish(old, rows, is_agreed);
@@ -39,8 +51,10 @@ Publication publish_in(const fs::path& folder, const Course& course, const Lab& 
   write_rows(published, lab, now.rows);
   write_text(folder / "results.csv", class_csv(now.rows));
   write_text(folder / "index.html", class_page(course, lab, now.rows));
+  std::set<std::string> linked;
+  for (const auto& [key, row] : now.rows) linked.insert(row.report);
   for (const auto& [key, row] : old)
-    if (!now.rows.contains(key)) fs::remove(reports / row.report);
+    if (!linked.contains(row.report)) fs::remove(reports / row.report);
   return now;
 }
 

@@ -4,13 +4,14 @@
 // The folder in which a class's results lie.
 //
 //   index.html, results.csv   what is published, to look at and to hand on
+//   canvas.csv and the like   for a gradebook, if it was asked for (grade_import.hpp)
 //   reports/                  the learners' own reports
 //   records/                  the grader's memory: what was judged, and what was published
 //
 // Interface:
 //   records_in(folder, lab)                              for judge_class(); a UsageError if the
 //                                                        folder holds the results of another lab
-//   publish_in(folder, course, lab, judged, is_agreed)   writes all of the above
+//   publish_in(folder, course, lab, judged, is_agreed)   writes the results and the reports
 //
 // Invariant: each file is whole or as it was. After a stop, the next run completes the rest.
 // Thread rule: one writer a folder.

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The page is two tables without a script: they are read out, searched, copied and printed.
+// The page is three tables without a script: they are read out, searched, copied and printed.
 #include <grader/course/catalogue.hpp>
 #include <grader/engine/class/class_sheet.hpp>
 #include <grader/report/printable.hpp>
@@ -21,6 +21,8 @@ constexpr std::size_t rules_shown_max = 8;
 constexpr std::string_view class_style = R"css(
 td { min-width: 0; height: auto; padding: .35rem .6rem; text-align: right; background: none;
   white-space: nowrap; }
+td.word, thead th.word { text-align: left; }
+.review { color: var(--bad); font-weight: bold; }
 td.note { text-align: left; white-space: normal; min-width: 16rem; overflow-wrap: anywhere; }
 tbody tr { border-top: 1px solid var(--rule); }
 tbody th { min-width: 0; max-width: 22rem; padding-left: .6rem; }
@@ -52,6 +54,7 @@ std::string score_cell(const std::string& score, const std::string& max) {
 }
 
 struct Columns {  // that only some classes have
+  bool id = false;
   bool bonus = false;
   bool hints = false;
 };
@@ -59,16 +62,26 @@ struct Columns {  // that only some classes have
 Columns columns_for(const ClassRows& rows) {
   Columns has;
   for (const auto& [key, row] : rows) {
+    has.id = has.id || !row.id.empty();
     has.bonus = has.bonus || (!row.bonus.empty() && row.bonus != "0");
     has.hints = has.hints || row.hints >= 0;
   }
   return has;
 }
 
+std::string name_cells(const ClassRow& row, Columns has) {
+  const std::string text = fmt::format("<tr><th scope=\"row\"><a href=\"reports/{}\">{}</a></th>",
+                                       address_of(row.report), markup_of(row.name));
+  return has.id ? text + "<td class=\"word\">" + markup_of(row.id) + "</td>" : text;
+}
+
+std::string note_cell(const ClassRow& row) {
+  const std::string late = row.is_late ? "<b>" + markup_of(say("class.late")) + "</b> " : "";
+  return "<td class=\"note\">" + late + markup_of(row.note) + "</td></tr>\n";
+}
+
 std::string row_for(const ClassRow& row, const std::vector<std::string>& tasks, Columns has) {
-  std::string text = fmt::format("<tr><th scope=\"row\"><a href=\"reports/{}\">{}</a></th>",
-                                 address_of(row.report), markup_of(row.name));
-  text += score_cell(row.score, row.max);
+  std::string text = name_cells(row, has) + score_cell(row.score, row.max);
   if (has.bonus) text += "<td>" + row.bonus + "</td>";
   for (const std::string& task : tasks) {
     const TaskScore* const score = score_in(row, task);
@@ -76,7 +89,7 @@ std::string row_for(const ClassRow& row, const std::vector<std::string>& tasks, 
   }
   if (has.hints)
     text += "<td>" + (row.hints < 0 ? std::string() : std::to_string(row.hints)) + "</td>";
-  return text + "<td class=\"note\">" + markup_of(row.note) + "</td></tr>\n";
+  return text + note_cell(row);
 }
 
 std::string heading(const std::string& words, const char* classes = "") {
@@ -91,16 +104,40 @@ std::string task_heading(const ClassRows& rows, const std::string& task) {
                      markup_of(say("class.of", max)));
 }
 
+std::string table_begin(Columns has) {
+  return "<div class=\"scroll\" tabindex=\"0\"><table class=\"class\">\n<thead><tr>" +
+         heading(say("class.submission")) +
+         (has.id ? heading(say("class.id"), " class=\"word\"") : "");
+}
+
+std::string review_table(const ClassRows& rows) {
+  const Columns has = columns_for(rows);
+  std::string body;
+  for (const ClassRow* row : rows_by_name(rows))
+    if (row->needs_review())
+      body += fmt::format("{}<td class=\"word review\">{}</td><td>{}</td>{}", name_cells(*row, has),
+                          markup_of(review_words(*row)), row->score == "0" ? "" : row->score,
+                          note_cell(*row));
+  if (body.empty()) return "";
+  return fmt::format(
+      "<h2>{}</h2>\n<p>{}</p>\n{}{}{}{}</tr></thead>\n<tbody>\n{}</tbody></table></div>\n"
+      "<h2>{}</h2>\n",
+      markup_of(say("class.to-review-title")), markup_of(say("class.to-review-how")),
+      table_begin(has), heading(say("class.problem"), " class=\"word\""),
+      heading(say("class.provisional")), heading(say("class.note"), " class=\"note\""), body,
+      markup_of(say("class.scored")));
+}
+
 std::string class_table(const ClassRows& rows) {
   const std::vector<std::string> tasks = tasks_in(rows);
   const Columns has = columns_for(rows);
-  std::string text = "<div class=\"scroll\" tabindex=\"0\"><table class=\"class\">\n<thead><tr>";
-  text += heading(say("class.submission")) + heading(say("class.score"));
+  std::string text = table_begin(has) + heading(say("class.score"));
   if (has.bonus) text += heading(say("class.bonus"));
   for (const std::string& task : tasks) text += task_heading(rows, task);
   if (has.hints) text += heading(say("class.hints"));
   text += heading(say("class.note"), " class=\"note\"") + "</tr></thead>\n<tbody>\n";
-  for (const ClassRow* row : rows_by_name(rows)) text += row_for(*row, tasks, has);
+  for (const ClassRow* row : rows_by_name(rows))
+    if (!row->needs_review()) text += row_for(*row, tasks, has);
   return text + "</tbody></table></div>\n";
 }
 
@@ -137,7 +174,7 @@ std::string class_page(const Course& course, const Lab& lab, const ClassRows& ro
   if (const std::vector<BrokenRule> rules = broken_rules(course, rows); !rules.empty())
     text += fmt::format("<p>{} <a href=\"#rules\">{}</a></p>\n", markup_of(say("class.first-rule")),
                         markup_of(rules.front().rule->sentence));
-  text += class_table(rows);
+  text += review_table(rows) + class_table(rows);
   text +=
       "<h2 id=\"rules\">" + markup_of(say("class.rules")) + "</h2>\n" + rules_table(course, rows);
   return text + "</main>\n</body>\n</html>\n";

@@ -5,6 +5,7 @@
 #include <grader/course/text.hpp>
 #include <grader/engine/class/class_rows.hpp>
 #include <grader/report/printable.hpp>
+#include <grader/report/receipt.hpp>
 #include <grader/report/tally.hpp>
 
 #include <fmt/format.h>
@@ -27,10 +28,45 @@ std::string note_of(const std::vector<const TestResult*>& tests) {
   return "";
 }
 
+std::string file_name_of(const std::string& path) { return path.substr(path.rfind('/') + 1); }
+
+// What a teacher would not expect. The learner's report has the whole receipt.
+std::string remarks_on(const JudgedHandedIn& judged) {
+  const RunResult& run = judged.judgement.run;
+  std::vector<std::string> remarks = {note_of(tests_of(run))};
+  for (const std::string& note : run.receipt.notes)
+    if (!has(remarks.front(), note)) remarks.push_back(cut_bytes(note, note_bytes_max));
+  for (const auto& [place, name] : run.receipt.taken)
+    if (file_name_of(place) != file_name_of(name))
+      remarks.push_back(say("class.taken-for", name, file_name_of(place)));
+  for (const TaskResult& task : run.labs.front().tasks)
+    if (!task.own_base.empty())
+      remarks.push_back(
+          say("receipt.own-base", task.id, fmt::format("{}", fmt::join(task.own_base, ", "))));
+  std::vector<std::string> missing;
+  for (const std::string& place : run.receipt.missing) missing.push_back(file_name_of(place));
+  if (!missing.empty() && !run.receipt.taken.empty())
+    remarks.push_back(say("class.missing", fmt::format("{}", fmt::join(missing, ", "))));
+  if (const auto& older = judged.from.superseded; !older.empty())
+    remarks.push_back(say("class.superseded", fmt::format("{}", fmt::join(older, ", "))));
+  std::erase(remarks, "");
+  return one_line(printable(fmt::format("{}", fmt::join(remarks, " "))));
+}
+
+// A last attempt that lacks files may have been meant to add to the one before.
+std::string review_of(const JudgedHandedIn& judged) {
+  const RunResult& run = judged.judgement.run;
+  const std::string attention = attention_of(run);
+  const bool is_partial = !judged.from.superseded.empty() && !run.receipt.missing.empty();
+  return attention.empty() && is_partial ? "ambiguous" : attention;
+}
+
 // Two names that print alike are still two.
-std::string report_of(const HandedIn& submission, const std::string& name) {
-  const std::string part = cut_bytes(name, report_name_bytes_max);
-  return part == submission.name ? part + ".txt" : part + "-" + submission.key() + ".txt";
+std::string report_of(const HandedIn& submission, const ClassRow& row) {
+  const std::string id = submission.id.empty() ? "" : "_" + submission.id;
+  std::string part = cut_bytes(row.name + one_line(printable(id)), report_name_bytes_max);
+  std::replace(part.begin(), part.end(), '/', '_');
+  return part == submission.name + id ? part + ".txt" : part + "-" + submission.key() + ".txt";
 }
 
 bool is_same_score(const ClassRow& a, const ClassRow& b) {
@@ -61,6 +97,7 @@ std::string why(const ClassRow& from, const ClassRow& to) {
 }
 
 std::string total_of(const ClassRow& row) {
+  if (row.needs_review()) return say("class.to-review", review_words(row));
   const bool has_bonus = !row.bonus.empty() && row.bonus != "0";
   return has_bonus ? row.score + "+" + row.bonus : row.score;
 }
@@ -71,20 +108,29 @@ ClassRow row_of(const JudgedHandedIn& judged) {
   const LabResult& lab = judged.judgement.run.labs.front();
   ClassRow row;
   row.name = one_line(printable(judged.from.name));
-  row.report = report_of(judged.from, row.name);
+  row.platform = judged.from.platform;
+  row.id = one_line(printable(judged.from.id));
+  row.is_importable = judged.from.is_importable;
+  row.is_late = judged.from.is_late;
+  row.report = report_of(judged.from, row);
   row.submission = judged.judgement.submission;
   row.hints = judged.judgement.hints;
-  row.note = note_of(tests_of(judged.judgement.run));
+  row.note = remarks_on(judged);
   for (const TestResult* test : tests_of(judged.judgement.run)) {
     row.verdicts[test->id] = to_string(test->verdict);
     if (test->verdict == Verdict::grader_error) return row;  // no score is better than a wrong one
   }
+  row.review = review_of(judged);
   row.score = lab.score.text();
   row.max = lab.max.text();
   row.bonus = lab.bonus.text();
   for (const TaskResult& task : lab.tasks)
     row.tasks.push_back({task.id, task.score.text(), task.max.text()});
   return row;
+}
+
+std::string review_words(const ClassRow& row) {
+  return say("class.review-" + (row.score.empty() ? "grader-error" : row.review));
 }
 
 Publication publish(const ClassRows& published, const ClassRows& judged, bool is_agreed) {
@@ -95,15 +141,15 @@ Publication publish(const ClassRows& published, const ClassRows& judged, bool is
   };
   for (const auto& [key, old] : published) {
     const auto found = judged.find(key);
-    if (old.score.empty()) continue;
+    if (old.needs_review()) continue;
     if (found != judged.end() && found->second.score.empty()) {  // the grader failed this time
       keep(key, old);
       continue;
     }
     if (found != judged.end() && is_same_score(old, found->second)) continue;
     now.changes.push_back(found == judged.end()
-                              ? ScoreChange{old.name, total_of(old), "", say("class.why-absent")}
-                              : ScoreChange{old.name, total_of(old), total_of(found->second),
+                              ? ScoreChange{old.label(), total_of(old), "", say("class.why-absent")}
+                              : ScoreChange{old.label(), total_of(old), total_of(found->second),
                                             why(old, found->second)});
     if (!is_agreed) keep(key, old);
   }
@@ -114,14 +160,21 @@ Publication publish(const ClassRows& published, const ClassRows& judged, bool is
 
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(TaskScore, id, score, max)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ClassRow, name, report, submission, score, max, bonus, tasks,
-                                   verdicts, note, hints)
+                                   verdicts, note, hints, platform, id, is_importable, is_late,
+                                   review)
 
 ClassRows read_rows(const std::filesystem::path& file, const Lab& lab) {
   if (!std::filesystem::exists(file)) return {};
   const auto json = nlohmann::json::parse(read_text(file), nullptr, false);
   if (!json.is_object() || json.value("format", 0) != 1 || json.value("lab", "") != lab.id)
     throw UsageError(say("class.bad-record", file.string()));
-  return json.at("rows").get<ClassRows>();
+  ClassRows rows;
+  for (const auto& [key, fields] : json.at("rows").items()) {
+    nlohmann::json row = ClassRow();  // for the fields that an older grader has not written
+    row.update(fields);
+    rows[key] = row.get<ClassRow>();
+  }
+  return rows;
 }
 
 void write_rows(const std::filesystem::path& file, const Lab& lab, const ClassRows& rows) {

@@ -5,12 +5,13 @@
 //
 // Interface:
 //   row_of(judged)                          what a judged submission comes to
+//   review_words(row)                       why it needs review, in a few words
 //   publish(published, judged, is_agreed)   the rows to publish now, and whose score changes
 //   read_rows(file, lab), write_rows(file, lab, rows)   a UsageError for those of another lab
 //
 // Invariants: a published score stays as it is until somebody agrees to the change; what is new, or
-// has the same scores, is published at once. Points are kept as they were published, whatever
-// becomes of the course's weights.
+// has the same scores, is published at once. A provisional score is no published one. Points
+// are kept as they were published, whatever becomes of the course's weights.
 // Thread rule: pure, but for reading and writing files.
 #pragma once
 
@@ -42,6 +43,16 @@ struct ClassRow {
   std::map<std::string, std::string> verdicts;  // by test
   std::string note;                             // why it was refused, or does not compile
   int hints = -1;                               // steps of hints taken; -1: it does not say
+
+  // Results that were published before these fields existed have none of them.
+  std::string platform;  // as in HandedIn
+  std::string id;
+  bool is_importable = false;
+  bool is_late = false;
+  std::string review;  // why the score is provisional: a word of attention_of()
+
+  bool needs_review() const { return !review.empty() || score.empty(); }
+  std::string label() const { return id.empty() || id == name ? name : name + " (" + id + ")"; }
 };
 
 using ClassRows = std::map<std::string, ClassRow>;  // by HandedIn::key()
@@ -60,6 +71,7 @@ struct Publication {
 };
 
 ClassRow row_of(const JudgedHandedIn& judged);
+std::string review_words(const ClassRow& row);
 Publication publish(const ClassRows& published, const ClassRows& judged, bool is_agreed);
 
 ClassRows read_rows(const std::filesystem::path& file, const Lab& lab);

@@ -2,29 +2,41 @@
 // Copyright The Patina Authors
 
 #include <grader/engine/class/class_sheet.hpp>
+#include <grader/engine/class/csv.hpp>
 #include <grader/report/printable.hpp>
 #include <grader/report/told.hpp>
 
-#include <fmt/format.h>
-
 #include <algorithm>
+#include <tuple>
 
 namespace grader {
 namespace {
 
-// Excel runs a cell that begins so, also between quotes.
-bool looks_like_formula(const std::string& text) {
-  return !text.empty() && std::string_view("=+-@\t\r").find(text.front()) != std::string_view::npos;
+// A task of a row that needs review has a score of its own if all of its tests were run.
+bool was_run(const ClassRow& row, const std::string& task) {
+  return std::none_of(row.verdicts.begin(), row.verdicts.end(), [&](const auto& test) {
+    const auto verdict = verdict_of(test.second);
+    return test.first.starts_with(task + ".") &&
+           (verdict == Verdict::build || verdict == Verdict::refused);
+  });
 }
 
-std::string text_cell(const std::string& text) {
-  std::string cell = looks_like_formula(text) ? "\"'" : "\"";
-  for (const char c : text) cell += c == '"' ? std::string("\"\"") : std::string(1, c);
-  return cell + '"';
-}
-
-std::string line_of(const std::vector<std::string>& cells) {
-  return fmt::format("{}\r\n", fmt::join(cells, ","));
+CsvRow cells_of(const ClassRow& row, const std::vector<std::string>& tasks) {
+  const bool is_open = row.needs_review();
+  CsvRow cells = {csv_text(row.name), is_open ? "" : row.score, row.max, is_open ? "" : row.bonus};
+  for (const std::string& task : tasks) {
+    const TaskScore* const score = score_in(row, task);
+    const bool is_known = score != nullptr && (!is_open || was_run(row, task));
+    cells.push_back(is_known ? score->score : "");
+  }
+  cells.push_back(row.hints < 0 ? "" : std::to_string(row.hints));
+  cells.push_back(csv_text(row.note));
+  cells.push_back(csv_text("reports/" + row.report));
+  cells.push_back(csv_text(row.id));
+  cells.emplace_back(row.is_late ? "yes" : "");
+  cells.push_back(row.score.empty() ? "grader-error" : row.review);
+  cells.push_back(is_open ? row.score : "");
+  return cells;
 }
 
 // Nothing was tried where a stub stands, and nothing can be said where nothing was run.
@@ -43,7 +55,8 @@ std::vector<const ClassRow*> rows_by_name(const ClassRows& rows) {
     return name;
   };
   std::stable_sort(sorted.begin(), sorted.end(), [&](const ClassRow* a, const ClassRow* b) {
-    return in_one_case(a->name) < in_one_case(b->name);
+    return std::tuple(!a->needs_review(), in_one_case(a->name), a->id) <
+           std::tuple(!b->needs_review(), in_one_case(b->name), b->id);
   });
   return sorted;
 }
@@ -65,19 +78,9 @@ std::string class_csv(const ClassRows& rows) {
   const std::vector<std::string> tasks = tasks_in(rows);
   std::vector<std::string> head = {"submission", "score", "max", "bonus"};
   head.insert(head.end(), tasks.begin(), tasks.end());
-  head.insert(head.end(), {"hints", "note", "report"});
-  std::string text = "\xEF\xBB\xBF" + line_of(head);
-  for (const ClassRow* row : rows_by_name(rows)) {
-    std::vector<std::string> cells = {text_cell(row->name), row->score, row->max, row->bonus};
-    for (const std::string& task : tasks) {
-      const TaskScore* const score = score_in(*row, task);
-      cells.push_back(score == nullptr ? "" : score->score);
-    }
-    cells.push_back(row->hints < 0 ? "" : std::to_string(row->hints));
-    cells.push_back(text_cell(row->note));
-    cells.push_back(text_cell("reports/" + row->report));
-    text += line_of(cells);
-  }
+  head.insert(head.end(), {"hints", "note", "report", "id", "late", "review", "provisional"});
+  std::string text = std::string(utf8_mark) + csv_line(head);
+  for (const ClassRow* row : rows_by_name(rows)) text += csv_line(cells_of(*row, tasks));
   return text;
 }
 

@@ -9,8 +9,9 @@
 //   broken_rules(course, rows)     the rules that submissions break, and how many do; most first
 //   rows_by_name, tasks_in, score_in   what both of them are made of
 //
-// Invariants: rows are sorted by name, and nobody is ranked. A name that a spreadsheet would take
-// for a formula stays text.
+// Invariants: rows that need review come first, and their column "score" is empty. Otherwise rows
+// are sorted by name, and nobody is ranked. A name that a spreadsheet would take for a formula
+// stays text. New columns of the CSV are added at its end.
 // Thread rule: pure.
 #pragma once
 

@@ -61,13 +61,20 @@ std::string ask_in_sandbox(const fs::path& file, const char* kind) {
   return done.status == 0 ? done.output : "";
 }
 
+// Moodle puts the archive that was uploaded into a folder.
+int hints_in_only_file(const Lab& lab, const fs::path& folder) {
+  std::error_code error;
+  const std::vector<fs::path> entries(fs::directory_iterator(folder, error), {});
+  return entries.size() == 1 && is_plain_file(entries[0]) ? hints_taken(lab, entries[0]) : -1;
+}
+
 }  // namespace
 
 int hints_taken(const Lab& lab, const fs::path& submission) {
   std::string told;
   if (fs::is_directory(submission)) {
     const fs::path gradebook = gradebook_in(submission);
-    if (gradebook.empty()) return -1;
+    if (gradebook.empty()) return hints_in_only_file(lab, submission);
     told = ask_in_sandbox(gradebook, "gradebook");
   } else if (!is_source(submission)) {
     told = ask_in_sandbox(submission, "archive");

@@ -3,9 +3,7 @@
 
 // Judges a folder of submissions, one after the other, and goes on after a stop.
 //
-// Interface:
-//   handed_in(folder, out)             its submissions, sorted by name
-//   judge_class(course, request, ..)   judges those whose result is not kept yet
+// Interface: judge_class(course, request, ..) judges those whose result is not kept yet.
 //
 // A result is kept, whole or not at all, as soon as there is one. It holds as long as the
 // submission, the options, and what its verdicts depend on (dependencies.hpp) stay as they are;
@@ -17,8 +15,10 @@
 // Thread rule: as judge(); a second grader with the same `records` waits.
 #pragma once
 
+#include <grader/engine/class/handed_in.hpp>
 #include <grader/engine/class/judgement.hpp>
 #include <grader/engine/judge/engine.hpp>
+#include <grader/engine/submission/submission.hpp>
 
 #include <filesystem>
 #include <functional>
@@ -27,12 +27,6 @@
 
 namespace grader {
 
-struct HandedIn {
-  std::string name;  // the bytes of the file's name, whatever they are
-  std::filesystem::path path;
-  std::string key() const;  // a plain word for it
-};
-
 struct JudgedHandedIn {
   HandedIn from;
   Judgement judgement;
@@ -40,14 +34,10 @@ struct JudgedHandedIn {
 };
 
 // judge_submission(), or in a test what stands for it.
-using JudgeOne = std::function<RunResult(const Request&, const std::filesystem::path&)>;
+using JudgeOne = std::function<RunResult(const Request&, const Submission&)>;
 
 // Told of each submission when its result is there.
 using ClassProgress = std::function<void(const JudgedHandedIn&, std::size_t done, std::size_t all)>;
-
-// `out`, where the results go, is no submission.
-std::vector<HandedIn> handed_in(const std::filesystem::path& folder,
-                                const std::filesystem::path& out);
 
 std::vector<JudgedHandedIn> judge_class(const Course& course, const Request& request,
                                         const std::vector<HandedIn>& submissions,

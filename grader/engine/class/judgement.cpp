@@ -23,7 +23,7 @@ struct adl_serializer<std::optional<Value>> {
 namespace grader {
 namespace {
 
-constexpr int judgement_format = 1;  // one more whenever a field below changes
+constexpr int judgement_format = 2;  // one more whenever a field below changes
 
 }  // namespace
 
@@ -46,7 +46,7 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(TestResult, id, title, task, visibility, verd
                                    misconception, duration_ms, seed, failure, steps, life, threads,
                                    moments, campaign, broken_rule, options, output, needs,
                                    stub_file, stub_line)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(TaskResult, id, title, is_core, base, tests)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(TaskResult, id, title, is_core, base, own_base, tests)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(LabResult, id, title, added_files, tasks)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(RunResult, mode, sanitize, tree, asked_base, base, seed, labs)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Judgement, submission, tasks, run, hints)

@@ -4,7 +4,7 @@
 
 # Judges one submission on the machine of a course platform, which prepare.sh has made ready.
 #
-#   judge.sh FORMAT SUBMISSION REPORT WHAT...
+#   judge.sh FORMAT SUBMISSION REPORT WHAT... [OPTION OF run...]
 #
 # Where this machine can make a sandbox, the submission is judged in one. Most platforms' containers cannot:
 # there the container itself is the sandbox, and it is thrown away afterwards.

@@ -53,6 +53,8 @@ class Filler {
                {"@ID@", plan.lab->id},
                {"@TITLE@", "Patina " + plan.lab->id + " " + plan.lab->title},
                {"@WHAT@", plan.what},
+               {"@TIMEOUT@", std::to_string(plan.minutes * 60 - 1)},  // Autolab takes 899 at most
+               {"@SECONDS@", std::to_string(plan.minutes * 54)},  // a tenth is left for the report
                {"@PROBLEMS@", problems_of(plan)}} {}
 
   // A file of grader/engine/package, in another place.
@@ -148,6 +150,7 @@ class Packer {
 PackagePlan plan_package(const Course& course, Platform platform, const std::string& lab,
                          const std::string& tasks) {
   PackagePlan plan{platform, plan_handout(course, lab, "").through, {}, lab};
+  if (platform == Platform::autolab) plan.minutes = 15;
   std::string words = tasks;
   std::replace(words.begin(), words.end(), ',', ' ');
   std::istringstream stream(words);

@@ -30,6 +30,7 @@ struct PackagePlan {
   const Lab* lab = nullptr;
   std::vector<const Task*> tasks;  // that are judged; core and stretch
   std::string what;                // the same for the command line: "01", "1a 1c"
+  int minutes = 10;                // after which Gradescope or Autolab stops a run
 };
 
 PackagePlan plan_package(const Course& course, Platform platform, const std::string& lab,

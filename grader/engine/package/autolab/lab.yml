@@ -15,6 +15,6 @@ general:
   category_name: Lab
 problems:
 @PROBLEMS@autograder:
-  autograde_timeout: 900
+  autograde_timeout: @TIMEOUT@
   autograde_image: patina@ID@
   release_score: true

@@ -1,0 +1,171 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <grader/course/pattern.hpp>
+#include <grader/course/text.hpp>
+#include <grader/engine/class/export_names.hpp>
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <set>
+
+namespace grader {
+namespace fs = std::filesystem;
+namespace {
+
+constexpr std::uintmax_t blackboard_receipt_bytes_max = 1U << 20U;
+constexpr std::size_t blackboard_line_bytes_max = 1000;
+
+// Moodle replaces the underscores of a name by blanks. Its default group has no number.
+void read_moodle_name(ExportEntry& entry) {
+  static const Pattern form(R"((.*?)(?:_(\d+))?_assignsubmission_([a-z0-9]+)(?:_([^]*))?)");
+  const auto found = form.match(entry.file);
+  if (!found) return;
+  entry.platform = "moodle";
+  entry.student = (*found)[1];
+  entry.id = (*found)[2];
+  entry.is_work = (*found)[3] == "file";
+  entry.is_importable = !entry.id.empty();
+  entry.file = (*found)[4];
+}
+
+// A name may end in a number, as "team_2" does, and a file's name may begin with one. Of three
+// numbers in a row, the first belongs to the name if it is much shorter than the second.
+std::optional<ExportEntry> read_canvas_name(ExportEntry entry) {
+  static const std::string rest = R"(_(?:(\d+)_([^]+)|(?:text|link)\.html))";
+  static const Pattern anonymous("()(LATE_)?(anon_[A-Za-z0-9]+)" + rest);
+  static const Pattern numbered(R"(((?:(?!_\d).)*_\d\d?)_(LATE_)?(\d{3,}))" + rest);
+  static const Pattern named(R"((.*?)_(LATE_|late_)?(\d+))" + rest);
+  auto found = anonymous.match(entry.file);
+  if (!found) found = numbered.match(entry.file);
+  if (!found) found = named.match(entry.file);
+  if (!found) return std::nullopt;
+  entry.platform = "canvas";
+  entry.id = (*found)[3];
+  entry.student = (*found)[1].empty() ? entry.id : (*found)[1];
+  entry.is_late = !(*found)[2].empty();
+  entry.attempt = entry.is_late ? "late" : "";
+  entry.upload = fmt::format("{:0>20}", (*found)[4]);
+  entry.is_work = !(*found)[4].empty();
+  entry.is_importable = !entry.id.starts_with("anon_");
+  entry.file = (*found)[5];
+  return entry;
+}
+
+// "ada_2026_10_lab.zip" fits too. But in Canvas an id has one name, and a file's number is unique.
+void read_canvas_names(std::vector<ExportEntry>& entries) {
+  std::map<ExportEntry*, ExportEntry> read;
+  std::map<std::string, std::set<std::string>> names;  // by id
+  std::map<std::string, int> uses;                     // by id and the file's number
+  for (ExportEntry& entry : entries) {
+    if (!entry.platform.empty() || fs::is_directory(fs::symlink_status(entry.path))) continue;
+    if (const auto one = read_canvas_name(entry)) {
+      names[one->id].insert(one->student);
+      if (one->is_work) ++uses[one->id + one->attempt + one->upload];
+      read.emplace(&entry, *one);
+    }
+  }
+  for (auto& [entry, one] : read)
+    if (names[one.id].size() == 1 && uses[one.id + one.attempt + one.upload] <= 1)
+      *entry = std::move(one);
+}
+
+// Both the title and the username may have underscores. A receipt tells where one ends.
+class BlackboardNames {
+ public:
+  explicit BlackboardNames(std::vector<ExportEntry>& entries) {
+    static const Pattern form(R"((.+?_.+?)_([^_]+)_(\d{4}(?:-\d\d){5})(?:\.txt|_([^]+)))");
+    std::set<std::string> words = {"attempt"};  // another word counts if a receipt has it
+    for (const ExportEntry& entry : entries)
+      if (const auto found = form.match(entry.file); found && (*found)[4].empty()) {
+        words.insert((*found)[2]);
+        read_receipt(entry.path, (*found)[1]);
+      }
+    for (ExportEntry& entry : entries)
+      if (const auto found = form.match(entry.file); found && words.contains((*found)[2]))
+        found_.emplace(&entry, *found);
+  }
+
+  void describe() const {
+    for (const auto& [entry, found] : found_) {
+      const auto known = students_.find(found[1]);
+      const auto original = originals_.find(entry->file);
+      entry->platform = "blackboard";
+      entry->id = known != students_.end() ? known->second.id : username_in(found[1]);
+      entry->student = known != students_.end() ? known->second.name : entry->id;
+      entry->is_importable =
+          !has(entry->id, " ") && (known == students_.end() || !known->second.is_group);
+      entry->attempt = found[3];
+      entry->is_work = !found[4].empty();
+      entry->file = original != originals_.end() ? original->second : found[4];
+    }
+  }
+
+ private:
+  struct Named {
+    std::string name;
+    std::string id;
+    bool is_group = false;
+  };
+
+  // Its first line is "Name: Full Name (username)", or names a group. Each file has two lines, of
+  // its original name and of its name here. The labels are in the language of the course.
+  void read_receipt(const fs::path& file, const std::string& prefix) {
+    static const Pattern person(R"([^:]*: *(.*?)(?: *\(([^()]+)\))?\s*)");
+    static const Pattern labelled(R"(\t[^:]*: (.*?)\s*)");
+    if (!fs::is_regular_file(fs::symlink_status(file))) return;
+    if (fs::file_size(file) > blackboard_receipt_bytes_max) return;
+    std::vector<std::string> lines = lines_of(read_text(file));
+    for (std::string& line : lines) line.resize(std::min(line.size(), blackboard_line_bytes_max));
+    if (const auto found = lines.empty() ? std::nullopt : person.match(lines.front())) {
+      const bool is_group = (*found)[2].empty();
+      const std::string& id = (*found)[is_group ? 1 : 2];
+      if (prefix.ends_with("_" + id)) {
+        students_[prefix] = {(*found)[1].empty() ? id : (*found)[1], id, is_group};
+        titles_.insert(prefix.substr(0, prefix.size() - id.size()));
+      }
+    }
+    for (std::size_t i = 1; i < lines.size(); ++i) {
+      const auto original = labelled.match(lines[i - 1]);
+      const auto here = labelled.match(lines[i]);
+      if (original && here && (*here)[1].starts_with(file.stem().string() + "_"))
+        originals_[(*here)[1]] = fs::path((*original)[1]).filename().string();
+    }
+  }
+
+  // Without a receipt: the title is that of another receipt, or what all names begin with.
+  std::string username_in(const std::string& prefix) const {
+    for (const std::string& title : titles_)
+      if (prefix.starts_with(title)) return prefix.substr(title.size());
+    std::size_t end = prefix.rfind('_');
+    for (const auto& [entry, found] : found_)
+      while (end > prefix.find('_') && !found[1].starts_with(prefix.substr(0, end + 1)))
+        end = prefix.rfind('_', end - 1);
+    return prefix.substr(end + 1);
+  }
+
+  std::map<ExportEntry*, Pattern::Found> found_;
+  std::map<std::string, Named> students_;         // by TITLE_USERNAME
+  std::map<std::string, std::string> originals_;  // by the name in the export
+  std::set<std::string> titles_;                  // with the underscore behind them
+};
+
+}  // namespace
+
+std::vector<ExportEntry> read_export_names(const std::vector<fs::path>& entries) {
+  std::vector<ExportEntry> read(entries.size());
+  for (std::size_t i = 0; i < entries.size(); ++i) {
+    read[i].path = entries[i];
+    read[i].file = entries[i].filename().string();
+  }
+  BlackboardNames(read).describe();
+  for (ExportEntry& entry : read)
+    if (entry.platform.empty()) read_moodle_name(entry);
+  read_canvas_names(read);
+  return read;
+}
+
+}  // namespace grader

@@ -1,0 +1,153 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <grader/course/catalogue.hpp>
+#include <grader/course/manifest.hpp>
+#include <grader/course/pattern.hpp>
+#include <grader/course/sha256.hpp>
+#include <grader/engine/class/export_names.hpp>
+#include <grader/engine/class/handed_in.hpp>
+#include <grader/engine/os/bubblewrap.hpp>
+#include <grader/engine/os/os.hpp>
+#include <grader/report/printable.hpp>
+
+#include <algorithm>
+#include <map>
+#include <tuple>
+
+namespace grader {
+namespace fs = std::filesystem;
+namespace {
+
+// A password is given, because bsdtar would ask for one for ever. An archive's own permissions
+// could keep us from reading or removing a folder.
+constexpr const char* unpack_export_script = R"(
+bsdtar -xf /tmp/export -C "$1" --passphrase - --no-same-owner --no-same-permissions
+status=$?
+chmod -R u+rwX "$1"
+exit $status
+)";
+
+std::vector<fs::path> entries_handed_in(const fs::path& folder, const fs::path& out) {
+  static const Pattern of_a_desktop(R"(\.[^]*|__MACOSX|Thumbs\.db|desktop\.ini)");
+  std::error_code error;
+  std::vector<fs::path> found;
+  for (fs::directory_iterator at(folder, error), end; !error && at != end; at.increment(error)) {
+    const fs::path inside = out.lexically_relative(fs::absolute(at->path()).lexically_normal());
+    const bool holds_results = !inside.empty() && *inside.begin() != "..";
+    if (!of_a_desktop.matches(at->path().filename().string()) && !holds_results)
+      found.push_back(at->path());
+  }
+  if (error) throw UsageError(say("intake.no-folder", folder.string(), error.message()));
+  std::sort(found.begin(), found.end());
+  return found;
+}
+
+// Canvas numbers a name that a student has used before: "box-1.hpp", "lab1.tar-2.gz".
+std::string without_canvas_number(const std::string& file) {
+  static const Pattern numbered(R"((.*)-\d+(\.[^.]*))");
+  const auto found = numbered.match(file);
+  return found ? (*found)[1] + (*found)[2] : file;
+}
+
+bool supersedes(const ExportEntry& later, const ExportEntry& entry) {
+  if (!later.is_work) return false;
+  if (later.attempt != entry.attempt) return later.attempt > entry.attempt;
+  return later.upload > entry.upload &&
+         without_canvas_number(later.file) == without_canvas_number(entry.file);
+}
+
+HandedIn joined_entries(const std::vector<ExportEntry>& entries) {
+  const ExportEntry& first = entries.front();
+  HandedIn one;
+  one.name = first.student;
+  one.platform = first.platform;
+  one.id = first.id;
+  one.is_importable = first.is_importable;
+  for (const ExportEntry& entry : entries) {
+    if (!entry.is_work) continue;
+    if (std::any_of(entries.begin(), entries.end(),
+                    [&](const ExportEntry& other) { return supersedes(other, entry); })) {
+      one.superseded.push_back(entry.path.filename().string());
+      continue;
+    }
+    one.uploads.push_back({entry.file, entry.path});
+    one.is_late = one.is_late || entry.is_late;
+  }
+  return one;
+}
+
+HandedIn plain_entry(const fs::path& path) {
+  HandedIn one;
+  one.name = path.filename().string();
+  one.uploads.push_back({one.name, path});
+  return one;
+}
+
+fs::path lock_of_export(const fs::path& records) {
+  fs::create_directories(records);
+  return records / "export.lock";
+}
+
+}  // namespace
+
+std::string key_of_entry(const std::string& name) {
+  Sha256 hash;
+  hash.add(name);
+  return hash.hex().substr(0, 16);
+}
+
+std::string HandedIn::key() const {
+  return key_of_entry(platform.empty() ? name : platform + "/" + (id.empty() ? name : id));
+}
+
+std::vector<HandedIn> handed_in(const fs::path& folder, const fs::path& out, bool is_plain) {
+  std::vector<HandedIn> found;
+  std::map<std::pair<std::string, std::string>, std::vector<ExportEntry>> students;
+  for (const ExportEntry& entry : read_export_names(entries_handed_in(folder, out))) {
+    if (is_plain || entry.platform.empty())
+      found.push_back(plain_entry(entry.path));
+    else
+      students[{entry.platform, entry.id.empty() ? entry.student : entry.id}].push_back(entry);
+  }
+  for (const auto& [who, entries] : students) found.push_back(joined_entries(entries));
+  if (found.empty()) throw UsageError(say("class.empty", folder.string()));
+  std::sort(found.begin(), found.end(), [](const HandedIn& a, const HandedIn& b) {
+    return std::tie(a.name, a.id) < std::tie(b.name, b.id);
+  });
+  return found;
+}
+
+UnpackedExport::UnpackedExport(const fs::path& archive, const fs::path& records)
+    : top_(records / "export"), lock_(lock_of_export(records)) {
+  fs::remove_all(top_);
+  fs::create_directory(top_);
+  top_ = fs::canonical(top_);
+  os::View view;
+  view.covers = {{"/tmp/export", fs::canonical(archive)}};
+  view.writable = {top_};
+  os::Command command;
+  command.sandbox = os::sandbox_words(view);
+  command.arguments = {"sh", "-c", unpack_export_script, "sh", top_.string()};
+  command.environment = {"LC_ALL=C.UTF-8"};
+  const os::Completed done = os::run_process(command);
+  if (done.status == 0 && !entries_handed_in(top_, {}).empty()) return;
+  fs::remove_all(top_);
+  if (done.status == 0) throw UsageError(say("class.empty", archive.string()));
+  throw UsageError(say("class.not-unpacked", archive.string(),
+                       one_line(done.output.substr(0, done.output.find('\n')))));
+}
+
+UnpackedExport::~UnpackedExport() {
+  std::error_code ignored;
+  fs::remove_all(top_, ignored);
+}
+
+fs::path UnpackedExport::folder() const {
+  const std::vector<fs::path> entries = entries_handed_in(top_, {});
+  const bool is_wrapped = entries.size() == 1 && fs::is_directory(fs::symlink_status(entries[0])) &&
+                          read_export_names(entries)[0].platform.empty();
+  return is_wrapped ? entries[0] : top_;
+}
+
+}  // namespace grader
