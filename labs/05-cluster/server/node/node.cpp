@@ -272,6 +272,7 @@ NodeStatus Node::status() const {
   NodeStatus status;
   status.id = parts.config.id;
   status.routes = parts.map_server.routes();
+  status.zones = parts.map_server.zones();
   status.log_segments = parts.log->segment() - parts.log->first_segment() + 1;
   status.rows_in_memory = parts.rows.changes();
   status.clock_ahead_ms = parts.day.drift_ms();

@@ -13,6 +13,8 @@ std::uint64_t count_repairs(const NodeStatus& status, const NodeConfig& config) 
   std::uint64_t count = status.groups.empty() ? 1 : 0;
   for (const GroupStatus& each : status.groups) {
     const raft::Configuration& members = each.raft.configuration;
+    if (each.group == map_group && !status.zones.is_empty() && members.has(config.id))
+      continue;  // zones may keep it a learner
     const bool must_vote = !config.planner || each.group == map_group;
     count += (must_vote ? !members.is_voter(config.id) : members.is_learner(config.id)) ? 1 : 0;
   }

@@ -59,6 +59,8 @@ struct NodeConfig {
   std::uint64_t boot_id = 0;
   bool joins = false;     // a new node of a running cluster. REQUIRES: boot_id
   std::string address{};  // where the others reach a node that joins
+  std::string zone{};     // its failure domain (5i); empty: it has none
+  std::string preferred_zone{};  // where leaders belong. REQUIRES: zone
 };
 
 // For so long after it has heard a leader, a node votes for no other one: election_ticks, and two
@@ -85,6 +87,8 @@ struct NodeStatus {
   mvcc::Timestamp safepoint{};      // versions before it may be gone
   std::uint64_t backlog_bytes = 0;
   std::uint64_t repairing = 0;    // groups that it still has to copy, or has not yet got a vote in
+  Zoning zones{};
+  std::vector<RegionSeen> elsewhere{};  // regions without a replica here, if PD was asked for them
 };
 
 std::uint64_t count_repairs(const NodeStatus& status, const NodeConfig& config);

@@ -64,6 +64,7 @@ Task<Reply> RpcDispatcher::dispatch(NodeId from, Question question) {
   if (auto* const heartbeat = std::get_if<DescribeRegion>(&question)) {
     co_return co_await handlers_.scheduler.on_heartbeat(std::move(heartbeat->seen));
   }
+  if (std::holds_alternative<AskPlacement>(question)) co_return handlers_.scheduler.placement();
   if (auto* const page = std::get_if<TakePage>(&question)) {
     if (!handlers_.gate.is_open(from)) co_return trouble_of(Trouble::Kind::not_ready);
     handlers_.membership.on_leader_message(page->group);

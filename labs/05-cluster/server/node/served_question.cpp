@@ -13,7 +13,7 @@ std::string_view kind_of(const Question& question) {
       "request",         "split", "timestamps", "find-region", "report-region",
       "new-group",       "page",  "plan",       "read-point",  "members",
       "describe-region", "greet", "join-node",  "remove-node", "oldest-transaction",
-      "report-wait"};
+      "report-wait",     "declare-zone", "placement"};
   static_assert(std::size(requests) == std::variant_size_v<mvcc::Request>);
   static_assert(std::size(others) == std::variant_size_v<Question>);
   const auto* const asked = std::get_if<AskRegion>(&question);

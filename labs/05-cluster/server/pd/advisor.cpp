@@ -27,8 +27,8 @@ bool Advisor::must_plan(Time now) {
   return true;
 }
 
-void Advisor::plan(const NodeConfig& config, const std::map<NodeId, Time>& heard, Time now,
-                   const std::vector<NodeId>& leaving) {
+Picture Advisor::picture(const NodeConfig& config, const std::map<NodeId, Time>& heard, Time now,
+                         const std::vector<NodeId>& leaving) const {
   Picture picture;
   for (const NodeId node : config.nodes) {
     const auto last = heard.find(node);
@@ -46,8 +46,17 @@ void Advisor::plan(const NodeConfig& config, const std::map<NodeId, Time>& heard
       place = picture.nodes.insert(place, {node});
     place->silent = 2 * config.limits.dead_after;
   }
+  return picture;
+}
+
+void Advisor::plan(const NodeConfig& config, const std::map<NodeId, Time>& heard, Time now,
+                   const std::vector<NodeId>& leaving, const Zoning& zones) {
+  const Picture seen = picture(config, heard, now, leaving);
+  const Planner& planner = config.planner;
   advice_.clear();
-  for (Directive& each : config.planner.plan(picture, config.limits)) {
+  for (Directive& each : planner.places_by(zones)
+                             ? planner.plan_in_zones(seen, config.limits, zones)
+                             : planner.plan(seen, config.limits)) {
     const GroupId group = each.given.group;
     advice_.insert_or_assign(group, std::move(each));
   }

@@ -10,6 +10,7 @@
 //   advisor.take(seen)              a region, as its leader has described it
 //   advisor.must_plan(now)          is it time for a new plan? Says yes once a second
 //   advisor.plan(config, heard, now)
+//   advisor.picture(config, heard, now, leaving)    what a plan starts from
 //   advisor.advice(group)           what the region's leader should do; says it once
 //
 // Nothing here is durable, and all of it may be old: the leader of a region follows an instruction
@@ -35,7 +36,9 @@ class Advisor {
   void take(RegionSeen seen);
   bool must_plan(Time now);
   void plan(const NodeConfig& config, const std::map<NodeId, Time>& heard, Time now,
-            const std::vector<NodeId>& leaving = {});
+            const std::vector<NodeId>& leaving = {}, const Zoning& zones = {});
+  Picture picture(const NodeConfig& config, const std::map<NodeId, Time>& heard, Time now,
+                  const std::vector<NodeId>& leaving) const;
   std::optional<Directive> advice(GroupId group);
 
  private:

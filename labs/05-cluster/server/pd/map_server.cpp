@@ -31,6 +31,7 @@ Task<Reply> MapServer::answer(Question question) {
   if (const auto* report = std::get_if<ReportRegion>(&question)) {
     co_return co_await take_report(report->route);
   }
+  if (const auto* label = std::get_if<DeclareZone>(&question)) co_return co_await take_zone(*label);
   co_return co_await new_group();
 }
 
@@ -61,7 +62,8 @@ std::string MapServer::note() const {
   writer.number(window_.end().value());
   writer.number(next_group_.value());
   writer.text(to_bytes(regions));
-  if (!nodes_.empty()) writer.text(to_bytes(nodes_));
+  if (!nodes_.empty() || !zones_.is_empty()) writer.text(to_bytes(nodes_));
+  if (!zones_.is_empty()) writer.text(to_bytes(zones_));
   return std::move(writer).take();
 }
 
@@ -73,8 +75,10 @@ bool MapServer::restore(std::string_view note) {
   const auto regions = from_bytes<std::vector<Region>>(reader.text());
   const auto nodes = reader.is_at_end() ? std::optional(std::vector<NodeRecord>())
                                         : from_bytes<std::vector<NodeRecord>>(reader.text());
-  if (!reader.is_whole() || !regions || !nodes) return false;
+  const auto zones = reader.is_at_end() ? Zoning() : from_bytes<Zoning>(reader.text());
+  if (!reader.is_whole() || !regions || !nodes || !zones) return false;
   nodes_ = *nodes;
+  zones_ = *zones;
   applied_ = applied;
   window_.applied(end);
   next_group_ = next;
@@ -174,6 +178,21 @@ Task<Reply> MapServer::new_group() {
   co_return taken.mapped();
 }
 
+Task<Reply> MapServer::take_zone(DeclareZone label) {
+  if (zones_.label_of(label.node) == label) co_return Noted{};
+  const Result<Place, Trouble> place = door_.propose(entry_of(std::move(label)));
+  if (!place.has_value()) co_return place.error();
+  const Fate fate = co_await door_.applied(place.value());
+  if (fate != Fate::done) co_return door_.why_not();
+  co_return Noted{};
+}
+
+void MapServer::apply(const DeclareZone& label) {
+  for (const NodeRecord& record : nodes_)
+    if (record.id == label.node && record.state == NodeRecord::State::removed) return;
+  zones_.declare(label);
+}
+
 raft::Bytes MapServer::entry_of(MapCommand command) { return raft::Bytes(to_bytes(command)); }
 
 void MapServer::apply(const raft::Entry& entry) {
@@ -182,6 +201,9 @@ void MapServer::apply(const raft::Entry& entry) {
     is_stuck_ = true;
   } else if (const auto* record = std::get_if<NodeRecord>(&*command)) {
     merge_record(nodes_, *record);
+    if (record->state == NodeRecord::State::removed) zones_.declare({record->id, {}, {}});
+  } else if (const auto* label = std::get_if<DeclareZone>(&*command)) {
+    apply(*label);
   } else if (const auto* move = std::get_if<MoveEnd>(&*command)) {
     window_.applied(move->end);
     if (entry.index >= moving_.index) is_moving_end_ = false;

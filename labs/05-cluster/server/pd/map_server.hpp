@@ -5,11 +5,13 @@
 // new ones (5d).
 //
 // Interface:
-//   co_await server.answer(question)   TakeTimestamps, FindRegion, ReportRegion or NewGroup
+//   co_await server.answer(question)   TakeTimestamps, FindRegion, ReportRegion, NewGroup or
+//                                      DeclareZone
 //   server.apply(committed)            applies what the group has committed
 //   server.note(), restore(note)       the whole state as a few bytes
 //   server.routes()                    the map as this node knows it
 //   server.nodes(), commit(record)     the nodes that have joined or left (roster.hpp)
+//   server.zones()                     the zones that nodes have declared
 //
 // Only the leader answers. A timestamp needs no log entry, but the other nodes must confirm that
 // this node still leads; otherwise a leader that was cut off would give old timestamps. Only the
@@ -22,6 +24,7 @@
 #include <patina/cluster/region_map.hpp>
 #include <patina/cluster/timestamp_window.hpp>
 #include <server/pd/steady_day.hpp>
+#include <server/pd/zoning.hpp>
 #include <server/raftstore/group_door.hpp>
 
 #include <string>
@@ -38,7 +41,7 @@ struct MoveEnd {
 inline auto fields(MoveEnd& m) { return std::tie(m.end); }
 struct TakeGroup {};
 inline auto fields(TakeGroup&) { return std::tuple<>(); }
-using MapCommand = std::variant<MoveEnd, TakeGroup, Region, NodeRecord>;
+using MapCommand = std::variant<MoveEnd, TakeGroup, Region, NodeRecord, DeclareZone>;
 
 // Adds the record, or advances the state of a known node. Returns true iff that changes anything.
 bool merge_record(std::vector<NodeRecord>& records, const NodeRecord& record);
@@ -52,6 +55,7 @@ class MapServer {
   raft::Index applied() const { return applied_; }
 
   const std::vector<NodeRecord>& nodes() const { return nodes_; }
+  const Zoning& zones() const { return zones_; }
   bool is_stuck() const { return is_stuck_; }  // at an entry or snapshot that it cannot read
 
   Task<Reply> answer(Question question);
@@ -75,6 +79,8 @@ class MapServer {
 
   Task<Reply> take_report(Route reported);
   Task<Reply> new_group();
+  Task<Reply> take_zone(DeclareZone label);
+  void apply(const DeclareZone& label);
   static raft::Bytes entry_of(MapCommand command);
   void apply(const raft::Entry& entry);
 
@@ -89,6 +95,7 @@ class MapServer {
   std::uint64_t first_ms_ = 0;                   // the high-water mark then
   std::uint64_t began_ms_ = 0;                   // and day_ then
   std::vector<NodeRecord> nodes_;
+  Zoning zones_;
   bool is_stuck_ = false;
   bool is_moving_end_ = false;
   Place moving_;  // the entry that moves the end

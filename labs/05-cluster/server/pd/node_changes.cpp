@@ -16,7 +16,10 @@ void insert_node(std::vector<NodeId>& nodes, NodeId node) {
 }  // namespace
 
 void NodeChanges::tick() {
-  if (roster_.records().empty()) return;
+  // Founders become learners only by zones, and must vote again when the cluster gives those up.
+  const raft::Node* const pd = context_.groups.find(map_group);
+  if (roster_.records().empty() && (pd == nullptr || pd->status().configuration.learners.empty()))
+    return;
   std::map<GroupId, raft::Index> commits;
   for (const auto& [group, node] : context_.groups.all()) {
     if (node->glance().role != raft::Role::leader) continue;
@@ -54,9 +57,11 @@ std::optional<raft::Configuration> NodeChanges::next_members(GroupId group,
   if (next != members) return next;
   if (group != map_group && context_.config.planner && !needs_heir) return std::nullopt;
 
+  const bool votes_by_zone = group == map_group && !roster_.has_leaving(members) &&
+                             context_.config.planner.places_by(roster_.zones());
   for (const raft::PeerStatus& peer : status.peers) {
     const bool is_fit = peer.match_index >= commits_.at(group) && transport_.is_alive(peer.id);
-    if (!members.is_learner(peer.id) || !is_fit) continue;
+    if (!members.is_learner(peer.id) || !is_fit || votes_by_zone) continue;
     std::erase(next.learners, peer.id);
     insert_node(next.voters, peer.id);
     return has_live_majority(next.voters) ? std::optional(next) : std::nullopt;

@@ -5,7 +5,8 @@
 // a second, by joint consensus (3f).
 //
 //   - A node that has joined becomes a learner, and a voter once it has caught up. It joins the
-//     placement driver's group, and every region unless a planner (5h) places the replicas.
+//     placement driver's group, and every region unless a planner (5h) places the replicas. With
+//     zones, the scheduler decides whether it votes in the placement driver's group.
 //   - A node that is leaving is taken out of each group. If it is the only voter, another node gets
 //     a replica first.
 //   - The placement driver's leader records it as removed when no group has it any more.

@@ -7,13 +7,16 @@
 //   planner.plan(picture, limits)                         what to change now
 //   planner.members_after(instruction, epoch, members)    a region's members after the instruction;
 //                                                         nothing if the instruction is stale
+//   planner.plan_in_zones(picture, limits, zones)         instead of plan, once a node has a zone
+//   planner.plan_pd(pd, picture, limits, zones)           and then for the placement driver's group
 //
-// replica_planner.hpp makes one of task 5h's functions. Without a planner, every replica stays
-// where it is.
+// replica_planner.hpp makes one of task 5h's functions, and zone_aware_planner.hpp adds 5i's.
+// Without a planner, every replica stays where it is.
 // Thread rule: a value type.
 #pragma once
 
 #include <patina/cluster/picture.hpp>
+#include <server/pd/zoning.hpp>
 
 #include <functional>
 #include <optional>
@@ -21,12 +24,21 @@
 
 namespace patina::cluster {
 
+struct PdPlan {
+  raft::Configuration members;
+  NodeId leader;
+};
+
 struct Planner {
   std::function<std::vector<Directive>(const Picture&, const Limits&)> plan;
   std::function<std::optional<raft::Configuration>(const Instruction&, Epoch,
                                                    const raft::Configuration&)>
       members_after;
+  std::function<std::vector<Directive>(const Picture&, const Limits&, const Zoning&)>
+      plan_in_zones{};
+  std::function<PdPlan(const RegionSeen&, const Picture&, const Limits&, const Zoning&)> plan_pd{};
   explicit operator bool() const { return plan && members_after; }
+  bool places_by(const Zoning& zones) const { return plan_in_zones && !zones.is_empty(); }
 };
 
 }  // namespace patina::cluster

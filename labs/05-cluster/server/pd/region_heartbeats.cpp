@@ -3,6 +3,8 @@
 
 #include <server/pd/region_heartbeats.hpp>
 
+#include <server/pd/caught_up.hpp>
+
 namespace patina::cluster {
 
 void RegionHeartbeats::send_all() {
@@ -15,7 +17,10 @@ void RegionHeartbeats::on_request(GroupId group, std::string key) {
   load_[group].note(std::move(key));
 }
 
-void RegionHeartbeats::forget(GroupId group) { load_.erase(group); }
+void RegionHeartbeats::forget(GroupId group) {
+  load_.erase(group);
+  commits_.erase(group);
+}
 
 RegionSeen RegionHeartbeats::describe(const Replica& replica) {
   static constexpr std::uint64_t lag_max = 10;  // entries that a caught-up learner may lack
@@ -36,15 +41,18 @@ RegionSeen RegionHeartbeats::describe(const Replica& replica) {
 Task<void> RegionHeartbeats::send(GroupId group) {
   const Replica* const here = replicas_.find(group);
   if (here != nullptr && here->serves()) {
+    const raft::Index commit =
+        std::exchange(commits_[group], context_.groups.find(group)->glance().commit);
     Question heartbeat = DescribeRegion{describe(*here)};
     Result<Reply, mvcc::Unreachable> reply = co_await context_.client.ask_map(std::move(heartbeat));
     auto* const advice = reply.has_value() ? std::get_if<Advice>(&reply.value()) : nullptr;
-    if (advice != nullptr && advice->directive) co_await execute(std::move(*advice->directive));
+    if (advice != nullptr && advice->directive)
+      co_await execute(std::move(*advice->directive), commit);
   }
   membership_.end_query(group);
 }
 
-Task<void> RegionHeartbeats::execute(Directive directive) {
+Task<void> RegionHeartbeats::execute(Directive directive, raft::Index earlier_commit) {
   using Kind = Instruction::Kind;
   const Instruction& given = directive.given;
   Replica* const here = replicas_.find(given.group);
@@ -55,7 +63,9 @@ Task<void> RegionHeartbeats::execute(Directive directive) {
       context_.config.planner.members_after(given, here->region().epoch, members);
   if (!next || members.is_joint()) co_return;
   if (given.kind == Kind::lead) {
-    here->door().hand_over(given.node);
+    // A zone that is back is preferred at once, and a transfer stops writes until it has caught up.
+    if (context_.config.zone.empty() || has_caught_up(node.status(), given.node, earlier_commit))
+      here->door().hand_over(given.node);
   } else if (given.kind == Kind::split) {
     SplitRegion request{given.group, given.epoch, given.at};
     static_cast<void>(co_await splitter_.split(std::move(request)));

@@ -39,13 +39,14 @@ class RegionHeartbeats {
  private:
   RegionSeen describe(const Replica& replica);
   Task<void> send(GroupId group);
-  Task<void> execute(Directive directive);
+  Task<void> execute(Directive directive, raft::Index earlier_commit);
 
   const StoreContext& context_;
   ReplicaSet& replicas_;
   Membership& membership_;
   Splitter& splitter_;
   std::map<GroupId, AskedKeys> load_;
+  std::map<GroupId, raft::Index> commits_;  // as of the last heartbeat
 };
 
 }  // namespace patina::cluster

@@ -3,6 +3,8 @@
 
 #include <server/pd/roster.hpp>
 
+#include <patina/timer.hpp>
+
 #include <algorithm>
 #include <set>
 
@@ -19,7 +21,21 @@ std::vector<NodeId> current_nodes(const std::vector<NodeId>& founders,
   return {nodes.begin(), nodes.end()};
 }
 
-void Roster::update() { take(pd_.nodes()); }
+void Roster::update() {
+  take(pd_.nodes());
+  const NodeConfig& config = context_.config;
+  DeclareZone own{config.id, config.zone, config.preferred_zone};
+  if (has_joined() && zones().label_of(config.id) != own && !std::exchange(is_declaring_, true))
+    context_.executor.spawn(declare(std::move(own))).detach();
+}
+
+// The answer does not matter: update() asks again until this node's own replica has the label.
+Task<void> Roster::declare(DeclareZone own) {
+  Question question = std::move(own);
+  static_cast<void>(co_await context_.client.ask_map(std::move(question)));
+  co_await sleep_for(context_.config.patience.attempt);
+  is_declaring_ = false;
+}
 
 void Roster::take(const std::vector<NodeRecord>& records) {
   FolderState& state = identity_.state();
@@ -43,6 +59,10 @@ std::vector<NodeId> Roster::leaving() const {
   for (const NodeRecord& record : records())
     if (record.state != NodeRecord::State::active) nodes.push_back(record.id);
   return nodes;
+}
+
+bool Roster::has_leaving(const raft::Configuration& members) const {
+  return std::ranges::any_of(leaving(), [&members](NodeId node) { return members.has(node); });
 }
 
 const NodeRecord* Roster::find(NodeId id) const {

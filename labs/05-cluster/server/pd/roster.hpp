@@ -6,11 +6,13 @@
 // keeps a copy in its identity file.
 //
 // Interface:
-//   roster.update()                  takes over what the placement driver has applied here
+//   roster.update()                  takes over what the placement driver has applied here, and
+//                                    declares this node's zone if that differs
 //   roster.on_address(function)      calls it for each node that has joined, now and later
 //   co_await roster.join()           on a new node: asks until it is accepted or refused
 //   co_await roster.answer(request)  JoinNode and RemoveNode, on the placement driver's leader
 //   roster.leaving()                 the nodes that are leaving or removed
+//   roster.zones()                   the zone of each node
 //
 // The roster only says who should be a member. node_changes.hpp changes the Raft groups.
 // Invariants: an id is never used twice; a node leaves only if the others have a live majority.
@@ -46,6 +48,8 @@ class Roster {
   bool has_joined() const { return !identity_.state().founders.empty(); }
   const std::vector<NodeRecord>& records() const { return identity_.state().records; }
   std::vector<NodeId> leaving() const;
+  bool has_leaving(const raft::Configuration& members) const;
+  const Zoning& zones() const { return pd_.zones(); }
 
   Task<std::string> join();                                 // empty: accepted. Otherwise why not
   Task<Result<bool, mvcc::Unreachable>> remove(NodeId id);  // as Node::remove
@@ -54,6 +58,7 @@ class Roster {
 
  private:
   void take(const std::vector<NodeRecord>& records);
+  Task<void> declare(DeclareZone own);
   const NodeRecord* find(NodeId id) const;
   std::string objection(const JoinNode& request) const;
   std::string objection(const RemoveNode& request) const;
@@ -65,6 +70,7 @@ class Roster {
   MapServer& pd_;
   const RaftTransport& transport_;
   OnAddress on_address_;
+  bool is_declaring_ = false;
 };
 
 }  // namespace patina::cluster

@@ -3,10 +3,12 @@
 
 // Scheduler: the placement driver's side of region heartbeats. On PD's leader it collects them,
 // runs the planner once a second, and answers each heartbeat with that region's next instruction.
+// With zones it also places the votes and the leader of PD's own group.
 //
 // Interface:
 //   scheduler.tick(now)                     call it once a second, on every node
 //   co_await scheduler.on_heartbeat(seen)   the answer to DescribeRegion
+//   scheduler.placement()                   the answer to AskPlacement
 //
 // Invariants: the scheduler plans only after a majority has confirmed that this node leads. None of
 // its state is durable (advisor.hpp).
@@ -28,13 +30,18 @@ class Scheduler {
 
   void tick(Time now);
   Task<Reply> on_heartbeat(RegionSeen seen);
+  Reply placement() const;
 
  private:
+  Picture picture() const;
+  void place_pd(const raft::Status& status, raft::Index earlier_commit);
+
   const StoreContext& context_;
   GroupDoor& pd_;
   const RaftTransport& transport_;
   Roster& roster_;
   Advisor advisor_;
+  std::optional<raft::Index> pd_commit_;  // as of the last tick, if this node led then
 };
 
 }  // namespace patina::cluster

@@ -7,6 +7,8 @@
 //   JoinNode     asks the placement driver to add a node. The answer is a NodeList
 //   RemoveNode   asks it to retire one. The answer is a NodeList
 //   AskOldest    the oldest start timestamp that is open on a node; mvcc::newest if there is none
+//   DeclareZone  tells the placement driver a node's zone. The answer is Noted
+//   AskPlacement all regions, as their leaders last described them to the placement driver
 // Thread rule: value types.
 #pragma once
 
@@ -86,5 +88,16 @@ inline auto fields(NodeList& l) { return std::tie(l.founders, l.records, l.refus
 
 struct AskOldest {};
 inline auto fields(AskOldest&) { return std::tuple<>(); }
+
+struct DeclareZone {
+  raft::NodeId node;
+  std::string zone;       // empty: it has none
+  std::string preferred;  // the zone for leaders; empty: it names none
+  friend bool operator==(const DeclareZone&, const DeclareZone&) = default;
+};
+inline auto fields(DeclareZone& d) { return std::tie(d.node, d.zone, d.preferred); }
+
+struct AskPlacement {};
+inline auto fields(AskPlacement&) { return std::tuple<>(); }
 
 }  // namespace patina::cluster

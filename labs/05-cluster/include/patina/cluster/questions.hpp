@@ -249,7 +249,7 @@ inline auto fields(ReportWait& r) { return std::tie(r.wait); }
 using Question =
     std::variant<AskRegion, SplitRegion, TakeTimestamps, FindRegion, ReportRegion, NewGroup,
                  TakePage, AskPlan, AskReadPoint, AskMembers, DescribeRegion, Greet, JoinNode,
-                 RemoveNode, AskOldest, ReportWait>;
+                 RemoveNode, AskOldest, ReportWait, DeclareZone, AskPlacement>;
 
 struct Noted {};
 inline auto fields(Noted&) { return std::tuple<>(); }
@@ -259,7 +259,7 @@ inline auto fields(Noted&) { return std::tuple<>(); }
 // a ReadPoint. AskMembers: a raft::Configuration. DescribeRegion: an Advice.
 using Reply = std::variant<Trouble, mvcc::Answer, std::vector<Region>, mvcc::Timestamp, Route,
                            Noted, GroupId, PlanPage, ReadPoint, raft::Configuration, Advice,
-                           Greeting, NodeList>;
+                           Greeting, NodeList, std::vector<RegionSeen>>;
 
 // Their codecs are large, so they are compiled once (given/cluster/questions.cpp).
 extern template std::string to_bytes(const Question&);
