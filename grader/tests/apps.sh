@@ -4,10 +4,11 @@
 
 # Do the programs of the labs do what their scripts say? Of every labs/NN/apps/NAME/x.txt that has an
 # x.out beside it, the reference's output must be that, to the letter, three times in a row: what
-# threads do one time in three shows. A script waits for conditions and never for time.
+# threads do one time in three shows. A script waits for conditions and never for time. Only a real
+# cluster's timestamps are masked.
 #
 #   apps.sh             compares
-#   apps.sh --once      compares each script once, as in ./test
+#   apps.sh --once      compares each script once, as in ./test, but for those that mostly wait for a cluster
 #   apps.sh --rewrite   writes x.out anew: look at the difference before you commit it
 set -eu
 cd "$PATINA_ROOT"
@@ -19,7 +20,8 @@ printed=$PATINA_ROOT/build/app.out
 play() {  # script
   folder=${1%/*} lab=${1#labs/} lab=${lab%%-*}
   "$grader" play "$lab" "${folder##*/}" "$1" --tree solutions 2>&1 </dev/null |
-    grep -v ' s so far)$' >"$printed"  # signs of life of slow builds
+    grep -v ' s so far)$' |  # signs of life of slow builds
+    sed 's/@[0-9]\{15,\}/@TIMESTAMP/g' >"$printed"
 }
 
 attempts="1 2 3"
@@ -28,6 +30,7 @@ failures=0
 for wanted in labs/*/apps/*/*.out; do
   [ -f "$wanted" ] || { echo "No program has a script with its output."; exit 1; }
   script=${wanted%.out}.txt
+  case ${1-}:$script in --once:*/patina/lose.txt | --once:*/patina/zone.txt) continue ;; esac
   for attempt in $attempts; do
     play "$script"
     [ "${1-}" != --rewrite ] || cp "$printed" "$wanted"

@@ -7,6 +7,7 @@
 #include "options.hpp"
 #include "stubs.hpp"
 
+#include <server/query/table_text.hpp>
 #include <server/resp/client.hpp>
 
 #include <chrono>
@@ -86,7 +87,10 @@ int run_client(const ClientOptions& options, const std::vector<std::string>& wor
     return reply->text.starts_with("UNREACHABLE") ? exit_unreachable : exit_failed;
   }
   if (reply->kind == Reply::Kind::nothing) return exit_failed;  // there is no such key
-  print(*reply);
+  if (words.front() == "QUERY" && reply->kind == Reply::Kind::list)
+    std::cout << sql::table_text(*reply) << "\n";
+  else
+    print(*reply);
   return exit_done;
 }
 

@@ -47,9 +47,10 @@ const std::vector<OneShot> one_shots = {
      "[FROM [TO [LIMIT]]]",
      0,
      3},
+    {"query", "runs SQL next to the data, and prints a table", {"QUERY"}, "STATEMENT", 1, 1000},
     {"split", "splits a region at KEY", {"SPLIT"}, "KEY", 1, 1},
     {"remove", "takes node ID out of the cluster for good, and waits", {"REMOVE"}, "ID", 1, 1},
-    {"status", "regions, leaders and log indexes", {"STATUS"}, "", 0, 0},
+    {"status", "regions, leaders, log indexes and zones", {"STATUS"}, "", 0, 0},
 };
 
 void add_certify(CLI::App& app, CertifyOptions& options) {
@@ -85,6 +86,14 @@ void add_top(CLI::App& app, TopOptions& options) {
   top->footer("Example: patina top --pages 8181,8182,8183");
 }
 
+void add_demo(CLI::App& app, DemoOptions& options) {
+  CLI::App* const demo = app.add_subcommand("demo", "Three nodes on this machine, and a prompt");
+  demo->add_option("--keep", options.keep, "keep the data in this folder, and find it there again");
+  demo->add_option("--script", options.script, "take the commands from this file, and show them");
+  demo->add_flag("--zones", options.has_zones, "six nodes in three zones, some ms apart");
+  demo->footer("Example: patina demo --keep shop, or: echo 'put a 1' | patina demo");
+}
+
 void add_kv(CLI::App& app, kv::PromptOptions& options) {
   options.is_read_only = true;  // other nodes hold the same rows
   CLI::App* const verb =
@@ -104,6 +113,7 @@ void add_one_shot(CLI::App& app, const OneShot& shot, ClientOptions& options,
   if (shot.words_max > 0) verb->add_option("words", words, shot.words)->expected(0, -1);
   verb->footer("Example: patina " + shot.verb + " " +
                (shot.verb == "put"    ? "city Oslo"
+                : shot.verb == "query" ? "\"select count(*) from orders\""
                 : shot.verb == "remove" ? "3"
                 : shot.words_max == 0 ? ""
                                       : "city"));
@@ -132,12 +142,7 @@ int main(int count, char** arguments) {
   add_top(app, top);
   CertifyOptions certify;
   add_certify(app, certify);
-  CLI::App* const demo_verb =
-      app.add_subcommand("demo", "Three nodes on this machine, and a prompt");
-  demo_verb->add_option("--keep", demo.keep,
-                        "keep the data in this folder, and find it there again");
-  demo_verb->add_option("--script", demo.script, "take the commands from this file, and show them");
-  demo_verb->footer("Example: patina demo --keep shop, or: echo 'put a 1' | patina demo");
+  add_demo(app, demo);
   kv::PromptOptions prompt;
   add_kv(app, prompt);
   for (const OneShot& shot : one_shots) add_one_shot(app, shot, client, words);

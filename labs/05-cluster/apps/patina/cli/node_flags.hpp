@@ -14,6 +14,8 @@
 #include "node/drill.hpp"
 #include "options.hpp"
 
+#include <server/pd/zoning.hpp>
+
 #include <CLI/CLI.hpp>
 
 #include <cstddef>
@@ -42,6 +44,43 @@ inline void add_limits(CLI::App& node, NodeOptions& options) {
       ->check(CLI::Range(256, 1 << 20))
       ->capture_default_str()
       ->envname("PATINA_MEMORY");
+}
+
+inline void add_placement(CLI::App& node, NodeOptions& options) {
+  const auto check_zone = [](const std::string& name) -> std::string {
+    if (cluster::is_zone_name(name)) return {};
+    return "a zone's name is 1 to 63 letters, digits, dots, dashes and underscores";
+  };
+  node.add_option("--replicas", options.replicas,
+                  "replication factor; turns on replica scheduling. Without it or --zone, every "
+                  "node holds every region")
+      ->check(CLI::Range(1, 7))
+      ->envname("PATINA_REPLICAS");
+  CLI::Option* const zone =
+      node.add_option("--zone", options.zone,
+                      "this node's failure domain. Replicas are spread over the zones: 3 of each "
+                      "region, or --replicas")
+          ->check(check_zone)
+          ->envname("PATINA_ZONE");
+  node.add_option("--prefer-zone", options.preferred_zone, "the zone where leaders belong")
+      ->check(check_zone)
+      ->needs(zone)
+      ->envname("PATINA_PREFER_ZONE");
+  const CLI::Option* const dead_after =
+      node.add_option("--dead-after", options.dead_after_s,
+                      "with --replicas or --zone: seconds of silence before a node's replicas are "
+                      "replaced")
+          ->check(CLI::Range(5, 1'000'000))
+          ->capture_default_str()
+          ->envname("PATINA_DEAD_AFTER");
+  node.add_option("--delay", options.delays,
+                  "to try out distances: delay what is sent to these nodes, in ms: 2=5,3=15")
+      ->delimiter(',')
+      ->envname("PATINA_DELAY");
+  node.callback([&options, dead_after] {
+    if (dead_after->count() > 0 && options.replicas == 0 && options.zone.empty())
+      throw CLI::RequiresError("--dead-after", "--replicas or --zone");
+  });
 }
 
 inline void add_node(CLI::App& app, NodeOptions& options) {
@@ -86,19 +125,7 @@ inline void add_node(CLI::App& app, NodeOptions& options) {
       ->check(CLI::IsMember({"leader", "here"}))
       ->capture_default_str()
       ->envname("PATINA_READS");
-  CLI::Option* const replicas =
-      node->add_option(
-              "--replicas", options.replicas,
-              "replication factor; turns on replica scheduling. Without it, every node holds every "
-              "region")
-          ->check(CLI::Range(1, 7))
-          ->envname("PATINA_REPLICAS");
-  node->add_option("--dead-after", options.dead_after_s,
-                   "with --replicas: seconds of silence before a node's replicas are replaced")
-      ->check(CLI::Range(5, 1'000'000))
-      ->needs(replicas)
-      ->capture_default_str()
-      ->envname("PATINA_DEAD_AFTER");
+  add_placement(*node, options);
   node->add_option("--drill", options.drill, "be slow on purpose, for the demo's command slow")
       ->check(CLI::Range(std::size_t{0}, Drill::names.size()))
       ->group("");  // not in the help: it would give the answer away

@@ -58,6 +58,9 @@ struct NodeOptions {
   bool joins = false;     // enters a running cluster under a new id
   std::uint64_t keep_versions_s = 600;  // garbage collection keeps old versions for so long
   std::uint64_t memory_mib = 256;       // the node's memory budget
+  std::string zone;                     // its failure domain (5i); empty: it has none
+  std::string preferred_zone;           // where leaders belong
+  std::vector<std::string> delays;      // ID=MS: frames to that node are held back for so long
 };
 
 struct TopOptions {
@@ -73,6 +76,7 @@ struct ClientOptions {
 struct DemoOptions {
   std::string keep;    // a folder; empty: a temporary one
   std::string script;  // a file of commands; empty: standard input
+  bool has_zones = false;  // six nodes in three zones
 };
 
 int run_node(const NodeOptions& options);  // until SIGTERM or SIGINT

@@ -2,12 +2,13 @@
 // Copyright The Patina Authors
 
 // `patina demo`: three nodes on loopback, each a process, and a prompt. Without --keep their data
-// is in a temporary folder, which is removed at the end.
+// is in a temporary folder, which is removed at the end. With --zones there are six nodes.
 #include "bank.hpp"
 #include "cli/options.hpp"
 #include "ending.hpp"
 #include "processes.hpp"
 #include "prompt.hpp"
+#include "zone_layout.hpp"
 
 #include <patina/shell/line_reader.hpp>
 #include <patina/storage/posix.hpp>
@@ -63,12 +64,14 @@ class Folder {
   std::string path_;  // empty: it could not be made
 };
 
-std::string last_line_of(const std::string& file) {
-  std::ifstream text(file);
-  std::string last;
-  for (std::string line; std::getline(text, line);)
-    if (!line.empty()) last = line;
-  return last;
+void introduce(const Processes& nodes, bool has_zones) {
+  std::cout << (has_zones ? "Six nodes in three zones" : "Three nodes on this machine")
+            << " hold one store. Each speaks to Redis' clients, and has a page:\n";
+  for (int node = 1; node <= nodes.count(); ++node)
+    std::cout << "  node " << node << ": redis-cli -p " << nodes.redis_port(node)
+              << "   http://127.0.0.1:" << nodes.http_port(node)
+              << (has_zones ? "   " + ZoneLayout::zone_of(node) : "") << "\n";
+  std::cout << "Type help to list the commands, or quit.\n" << std::flush;
 }
 
 // Ctrl-C ends what runs, and the prompt with its last line: the destructors end the nodes.
@@ -102,22 +105,18 @@ int run_demo(const DemoOptions& options) {
   }
   mind_signals();
   Processes nodes(folder.path(), 3);
-  for (int node = 1; node <= nodes.count(); ++node) nodes.start(node);
-  Prompt prompt(nodes);
-  if (!prompt.wait_until_ready()) {
+  shell::LineReader lines(is_script ? static_cast<std::istream&>(script) : std::cin);
+  Prompt prompt(nodes, lines.is_terminal());
+  const bool has_zones = options.has_zones || ZoneLayout::is_kept(nodes);
+  if (has_zones) std::cout << "Placing replicas and leaders in their zones ...\n" << std::flush;
+  for (int node = 1; node <= nodes.count() && !has_zones; ++node) nodes.start(node);
+  if ((has_zones && !prompt.start_zones()) || !prompt.wait_until_ready()) {
     std::cerr << "the cluster does not answer. The last log line of each node:\n";
     for (int node = 1; node <= nodes.count(); ++node)
-      std::cerr << "  node " << node << ": " << last_line_of(nodes.log_of(node)) << "\n";
+      std::cerr << "  node " << node << ": " << nodes.last_log_line(node) << "\n";
     return exit_unreachable;
   }
-  std::cout
-      << "Three nodes on this machine hold one store. Each speaks to Redis' clients, and has a "
-         "page:\n";
-  for (int node = 1; node <= nodes.count(); ++node)
-    std::cout << "  node " << node << ": redis-cli -p " << nodes.redis_port(node)
-              << "   http://127.0.0.1:" << nodes.http_port(node) << "\n";
-  std::cout << "Type help to list the commands, or quit.\n" << std::flush;
-  shell::LineReader lines(is_script ? static_cast<std::istream&>(script) : std::cin);
+  introduce(nodes, has_zones);
   while (const std::optional<std::string> line = lines.read("patina> ")) {
     if (is_script) std::cout << "patina> " << *line << "\n";
     if (!prompt.run(*line)) break;

@@ -7,6 +7,7 @@
 
 #include <chrono>
 #include <csignal>
+#include <fstream>
 #include <numeric>
 #include <string_view>
 #include <thread>
@@ -196,6 +197,14 @@ bool Processes::is_up(int node) {
     process.status = status;
   }
   return process.pid != 0;
+}
+
+std::string Processes::last_log_line(int node) const {
+  std::ifstream text(log_of(node));
+  std::string last;
+  for (std::string line; std::getline(text, line);)
+    if (!line.empty()) last = line;
+  return last;
 }
 
 std::optional<int> Processes::take_status(int node) {

@@ -14,11 +14,12 @@
 //   processes.stop_all()                   the same for all, at the same time
 //   processes.lead(from, to, port)         from its next start, `from` finds `to` at this port
 //   processes.add_node(peers)              the next id; its --peers names these nodes and itself
+//   processes.set_peers(node, peers)       what its --peers names from its next start
 //   processes.set_variable(node, name, value)   in the environment of its later starts
 //   processes.take_status(node)            once: waitpid's status, if it exited, or died of a
 //                                          signal that kill() and stop() did not send
 //   processes.is_up(node), port(node), redis_port(node), http_port(node), log_of(node),
-//   pid_of(node), data_of(node)
+//   pid_of(node), data_of(node), last_log_line(node)
 //
 // Invariants: when this process ends, in whatever way, its nodes end too (PR_SET_PDEATHSIG).
 // Thread rule: one thread starts and ends nodes; others may ask, but not during add_node().
@@ -52,6 +53,7 @@ class Processes {
   void stop_all();
   void lead(int from, int to, std::uint16_t port) { at(from).ways[to] = port; }
   int add_node(std::vector<int> peers);
+  void set_peers(int node, std::vector<int> peers) { at(node).peers = std::move(peers); }
   void set_variable(int node, const std::string& name, std::string value) {
     at(node).variables[name] = std::move(value);
   }
@@ -63,6 +65,7 @@ class Processes {
   pid_t pid_of(int node) const { return at(node).pid; }  // 0: it is down
   std::string data_of(int node) const { return folder_ + "/node" + std::to_string(node); }
   std::string log_of(int node) const { return folder_ + "/node" + std::to_string(node) + ".log"; }
+  std::string last_log_line(int node) const;
 
  private:
   struct Process {

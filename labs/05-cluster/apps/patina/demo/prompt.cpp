@@ -6,6 +6,7 @@
 #include "bank.hpp"
 #include "cli/addresses.hpp"
 #include "ending.hpp"
+#include "zone_layout.hpp"
 
 #include <patina/shell/words.hpp>
 
@@ -13,20 +14,30 @@
 #include <chrono>
 #include <iostream>
 #include <thread>
+#include <utility>
 
 namespace patina::app {
 namespace {
 
 using resp::Reply;
 
+// Commands about the cluster have a connection of their own, so they work while terminals wait.
+constexpr char cluster_terminal = '*';
+
 constexpr const char* help_text =
     "  get KEY              reads a key\n"
     "  put KEY VALUE        writes a key; quote spaces: put k \"two words\"\n"
     "  del KEY\n"
     "  scan [FROM [TO]]     keys in order, up to 100\n"
-    "  begin                starts a transaction\n"
+    "  query STATEMENT      SQL next to the data: query load sample, and then\n"
+    "                       query select city, sum(price) from orders group by city\n"
+    "  begin [pessimistic | serializable]   starts a transaction\n"
+    "  get KEY for update   reads a key and locks it, in a pessimistic transaction\n"
     "  commit               commits it\n"
     "  rollback             aborts it\n"
+    "  b: COMMAND           runs it in terminal b, which has a transaction of its own; a is the\n"
+    "                       usual one\n"
+    "  wait                 shows the replies of terminals that wait for a lock\n"
     "  split KEY            splits a region at KEY\n"
     "  status               regions with their ranges, leaders and log indexes\n"
     "  kill N, start N      crashes a node (SIGKILL); restarts it\n"
@@ -35,8 +46,10 @@ constexpr const char* help_text =
     "  top                  CPU, ops/s and p99 latency of each node\n"
     "  slow [SEED]          makes a node slow: find out which one, and why, and\n"
     "  accuse NODE CAUSE    says whether you are right\n"
-    "  lose NODE            simulates the loss of one of five nodes, and the repair\n"
-    "                       lose north: simulates an outage of one of three zones\n"
+    "  zones                replicas and leaders by zone. Three nodes first become six, in zones\n"
+    "  lose ZONE            kills north, south or west; start ZONE brings it back\n"
+    "  lose NODE            kills a node, and waits until its replicas are replaced\n"
+    "  ! COMMAND            in a script: the command has to fail. # begins a comment\n"
     "  help, quit\n";
 
 // "put KEY VALUE", as the help has it; empty: there is no such command.
@@ -55,63 +68,23 @@ void rest(std::chrono::milliseconds time) {
     std::this_thread::sleep_for(std::chrono::milliseconds(10));
 }
 
+// Takes blanks, and then `mark` if it comes next, off the text.
+bool take_mark(std::string_view& text, std::string_view mark) {
+  text.remove_prefix(std::min(text.size(), text.find_first_not_of(" \t")));
+  if (!text.starts_with(mark)) return false;
+  text.remove_prefix(mark.size());
+  return true;
+}
+
 }  // namespace
 
-void Prompt::say(const std::string& text) const { std::cout << text << "\n" << std::flush; }
+void Prompt::say(const std::string& text) {
+  std::cout << std::exchange(lead_, {}) << text << "\n" << std::flush;
+}
 
 void Prompt::complain(const std::string& sentence) {
   has_failed_ = true;
   say(sentence);
-}
-
-// To the node of before, if it answers, and otherwise to the next one.
-bool Prompt::connect() {
-  if (client_.is_open()) return true;
-  for (int tries = 0; tries < nodes_.count(); ++tries) {
-    connected_to_ = connected_to_ % nodes_.count() + 1;
-    if (nodes_.is_up(connected_to_) &&
-        client_.connect("127.0.0.1", nodes_.redis_port(connected_to_), std::chrono::seconds(30)))
-      return true;
-  }
-  return false;
-}
-
-std::optional<Reply> Prompt::ask(const Words& words) {
-  if (!connect()) return std::nullopt;
-  std::optional<Reply> reply = client_.run(words);
-  return reply;
-}
-
-// A transaction lives in the node on which it began, and goes with that node. What follows must not
-// be taken for a part of it, nor happen outside of it.
-bool Prompt::has_lost_transaction(const std::string& verb) {
-  if (is_open_ && !client_.is_open()) {
-    is_open_ = false;
-    is_lost_ = true;
-  }
-  if (!is_lost_) return false;
-  if (verb == "begin" || verb == "rollback") {
-    is_lost_ = false;
-    if (verb == "rollback") say("OK");
-    return verb == "rollback";
-  }
-  for (const char* const part : {"get", "put", "del", "scan", "commit"}) {
-    if (verb != part) continue;
-    complain("node " + std::to_string(connected_to_) +
-             " is down, so your transaction was aborted and wrote nothing. Type begin to "
-             "try again, or rollback to go on without it");
-    return true;
-  }
-  return false;
-}
-
-void Prompt::end_transaction(const std::string& verb) {
-  const std::optional<Reply> reply = ask({verb});
-  is_open_ = verb == "begin" && reply && !reply->is_error();
-  if (!reply && verb == "commit")
-    return complain(
-        "the outcome is undetermined: the commit got no reply. Read its keys to find out");
-  tell(reply);
 }
 
 bool Prompt::wait_until_ready() {
@@ -137,27 +110,43 @@ void Prompt::tell(const std::optional<Reply>& reply) {
 }
 
 bool Prompt::run(const std::string& line) {
-  const Result<Words, std::string> split = shell::split_words(line);
-  if (!split.has_value()) return complain(split.error()), true;
-  const Words& words = split.value();
-  if (words.empty()) return true;
-  const std::string verb = words.front() == "abort" ? "rollback" : words.front();
-  if (has_lost_transaction(verb)) return true;
+  std::string_view text = line;
+  if (take_mark(text, "#")) return true;
+  const bool must_fail = take_mark(text, "! ");
+  char terminal = 'a';
+  for (char name = 'a'; name <= 'z'; ++name)
+    if (take_mark(text, std::string{name, ':'})) terminal = name;
+  const bool had_failed = std::exchange(has_failed_, false);
+  bool goes_on = true;
+  const Result<Words, std::string> words = shell::split_words(text);
+  if (!words.has_value())
+    complain(words.error());
+  else if (!words.value().empty())
+    goes_on = run_command(terminal, words.value(), text);
+  if (must_fail && !has_failed_) say("this command should have failed");
+  has_failed_ = had_failed || has_failed_ != must_fail;
+  if (is_typed_ && goes_on) show_replies_that_came();
+  return goes_on;
+}
+
+bool Prompt::run_command(char terminal, const Words& words, std::string_view text) {
+  const std::string& verb = words.front();
+  if ((verb == "quit" || verb == "exit") && words.size() == 1) return false;
+  if (verb == "help") return std::cout << help_text << std::flush, true;
+  if (verb == "wait" && words.size() == 1) return wait(), true;
+  enter(cluster_terminal);
+  if (run_on_cluster(words) || !is_free(terminal) || run_on_data(words, text)) return true;
+  const std::string usage = usage_of(verb);
+  complain(usage.empty() ? "there is no command " + verb + ": type help to list them"
+                         : "usage: " + usage);
+  return true;
+}
+
+bool Prompt::run_on_cluster(const Words& words) {
+  const std::string& verb = words.front();
   const auto is = [&](std::string_view name, std::size_t count) {
     return verb == name && words.size() == count;
   };
-  if (is("quit", 1) || is("exit", 1)) return false;
-  if (verb == "help") return std::cout << help_text << std::flush, true;
-  if (is("get", 2)) return get(words), true;
-  if (is("put", 3)) return tell(ask({"SET", words[1], words[2]})), true;
-  if (is("del", 2)) {
-    const std::optional<Reply> reply = ask({"DEL", words[1]});
-    if (reply && reply->kind == Reply::Kind::number)
-      return say(reply->number > 0 ? "OK" : "(no such key)"), true;
-    return tell(reply), true;
-  }
-  if (verb == "scan" && words.size() <= 3) return scan(words), true;
-  if (is("begin", 1) || is("commit", 1) || is("rollback", 1)) return end_transaction(verb), true;
   if (is("split", 2)) return tell(ask({"SPLIT", words[1]})), true;
   if (is("status", 1)) return status(), true;
   if (is("kill", 2)) return kill(words), true;
@@ -166,27 +155,9 @@ bool Prompt::run(const std::string& line) {
   if (is("top", 1)) return top(), true;
   if (verb == "slow" && words.size() <= 2) return slow(words), true;
   if (is("accuse", 3)) return accuse(words), true;
+  if (is("zones", 1)) return zones(), true;
   if (is("lose", 2)) return lose(words), true;
-  const std::string usage = usage_of(verb);
-  complain(usage.empty() ? "there is no command " + verb + ": type help to list them"
-                         : "usage: " + usage);
-  return true;
-}
-
-void Prompt::get(const Words& words) {
-  const std::optional<Reply> reply = ask({"GET", words[1]});
-  if (!reply || reply->is_error()) return tell(reply);
-  say(reply->kind == Reply::Kind::nothing ? "(no such key)" : shell::quoted(reply->text));
-}
-
-void Prompt::scan(const Words& words) {
-  Words command = {"RANGE"};
-  command.insert(command.end(), words.begin() + 1, words.end());
-  const std::optional<Reply> reply = ask(command);
-  if (!reply || reply->is_error()) return tell(reply);
-  for (std::size_t i = 0; i + 1 < reply->list.size(); i += 2)
-    say(shell::quoted(reply->list[i].text) + " = " + shell::quoted(reply->list[i + 1].text));
-  if (reply->list.empty()) say("(no keys)");
+  return false;
 }
 
 void Prompt::status() {
@@ -206,17 +177,21 @@ void Prompt::kill(const Words& words) {
   const std::optional<int> node = node_of(words);
   if (!node) return;
   const std::string name = "node " + std::to_string(*node);
+  if (has_zones()) static_cast<void>(has_quorums());  // while the node can still tell of its groups
   if (!nodes_.kill(*node)) return complain(name + " is down already");
   int up = 0;
   for (int each = 1; each <= nodes_.count(); ++each) up += nodes_.is_up(each) ? 1 : 0;
   const std::string back = "start " + std::to_string(*node) + " brings it back";
-  if (2 * up > nodes_.count()) return say(name + " is down. The others go on; " + back);
+  if (has_zones() ? has_quorums() : 2 * up > nodes_.count())
+    return say(name + " is down. The others go on; " + back);
+  if (has_zones()) return say(name + " is down, and there is no quorum without it: " + back);
   say(name + " is down, and only " + std::to_string(up) + " of " + std::to_string(nodes_.count()) +
       " nodes is up. There is no quorum: until another one is back, commands wait for some " +
       "seconds and then fail. " + back);
 }
 
 void Prompt::start(const Words& words) {
+  if (has_zones() && !ZoneLayout::nodes_in(words[1]).empty()) return start_zone(words[1]);
   const std::optional<int> node = node_of(words);
   if (!node) return;
   const std::string name = "node " + std::to_string(*node);

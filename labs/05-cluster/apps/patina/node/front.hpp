@@ -13,9 +13,11 @@
 // Thread rule: the executor's thread.
 #pragma once
 
+#include "blocked_clients.hpp"
 #include "measures.hpp"
 #include "status/site.hpp"
 #include "status/status_text.hpp"
+#include "status/zone_status.hpp"
 
 #include <patina/cluster/region_map.hpp>
 #include <server/http/server.hpp>
@@ -32,11 +34,16 @@ namespace patina::app {
 
 class Commands final : public resp::ClusterCommands {
  public:
-  explicit Commands(cluster::Node& node) : node_(node) {}
+  Commands(cluster::Node& node, const BlockedClients& blocked) : node_(node), blocked_(blocked) {}
   void count(const resp::Server& server) { server_ = &server; }
 
-  Task<std::string> status() override { co_return status_text(node_.status(), node_.silent()); }
-  std::string info() override { return info_text(node_.status(), server_->clients()); }
+  Task<std::string> status() override {
+    const cluster::NodeStatus status = co_await cluster_status(node_);
+    co_return status_text(status, node_.silent());
+  }
+  std::string info() override {
+    return info_text(node_.status(), server_->clients(), blocked_.count());
+  }
   Task<std::string> split(std::string key) override {
     const auto regions = co_await node_.service().split(std::move(key));
     if (!regions.has_value()) co_return resp::error("UNREACHABLE " + regions.error().why);
@@ -70,6 +77,8 @@ class Commands final : public resp::ClusterCommands {
   }
   std::string missing() const override {
     const auto silent = node_.silent();
+    if (const cluster::NodeStatus status = node_.status(); !status.zones.is_empty())
+      return lost_quorum_text(status, silent);
     const std::size_t all = node_.config().nodes.size();
     if (2 * (all - silent.size()) > all) return {};
     return "no quorum: " + silent_text(silent) + ", and " + std::to_string(all / 2 + 1) + " of " +
@@ -78,6 +87,7 @@ class Commands final : public resp::ClusterCommands {
 
  private:
   cluster::Node& node_;
+  const BlockedClients& blocked_;
   const resp::Server* server_ = nullptr;
 };
 
@@ -87,8 +97,9 @@ class Front {
 
   Front(asio::io_context& io, Executor& executor, cluster::Node& node, Measures& measures,
         Offload& offload)
-      : commands_(node),
-        clients_(io, executor, node.service(), commands_),
+      : service_(node.service()),
+        commands_(node, service_),
+        clients_(io, executor, service_, commands_),
         site_(node, clients_, measures, offload),
         pages_(io, executor,
                [this](http::Request asked) { return site_.answer(std::move(asked)); }) {
@@ -127,6 +138,7 @@ class Front {
   }
 
  private:
+  BlockedClients service_;
   Commands commands_;
   resp::Server clients_;
   Site site_;

@@ -7,6 +7,7 @@
 #include "cli/addresses.hpp"
 #include "cli/options.hpp"
 #include "cli/stubs.hpp"
+#include "distance.hpp"
 #include "drill.hpp"
 #include "front.hpp"
 #include "guards.hpp"
@@ -21,7 +22,7 @@
 #include <server/node/data_folder.hpp>
 #include <server/node/node.hpp>
 #include <server/observability/measured_offload.hpp>
-#include <server/pd/replica_planner.hpp>
+#include <server/pd/zone_aware_planner.hpp>
 #include <server/raftstore/signal.hpp>
 
 #include <asio/signal_set.hpp>
@@ -84,9 +85,11 @@ cluster::NodeConfig config_of(const NodeOptions& options) {
   memory.small_rows_bytes = share_of(options, 26 << 20);
   config.flush_rows = UINT64_MAX;  // their bytes decide
   if (options.reads == "here") config.reads_from = config.id;
-  if (options.replicas > 0) {
-    config.planner = cluster::replica_planner();
-    config.limits.replicas = options.replicas;
+  config.zone = options.zone;
+  config.preferred_zone = options.preferred_zone;
+  if (options.replicas > 0 || !options.zone.empty()) {
+    config.planner = cluster::zone_aware_planner();
+    if (options.replicas > 0) config.limits.replicas = options.replicas;
     config.limits.dead_after = std::chrono::seconds(options.dead_after_s);
   }
   return config;
@@ -100,6 +103,8 @@ std::string objection_to(const std::optional<Peers>& peers, const NodeOptions& o
   if (options.replicas > peers->size())
     return "--replicas " + std::to_string(options.replicas) + " needs as many nodes, and --peers " +
            "names " + std::to_string(peers->size());
+  if (!read_delays(options.delays))
+    return "--delay gives nodes 0 to " + std::to_string(delay_ms_max) + " ms each: 2=5,3=15";
   return "";
 }
 
@@ -159,10 +164,13 @@ Outcome serve(const Setup& setup, cluster::NodeConfig config, storage::SqliteEng
   DelayedOffload disk(measured_syncs, std::chrono::milliseconds(has_slow_disk ? 200 : 0));
   Measures measures(options.id, std::chrono::milliseconds(options.slow_ms), log, measured_syncs,
                     measured_flushes);
+  DelayedTransport delayed(transport, *executor, read_delays(options.delays).value_or(Delays()));
+  cluster::Transport& network =
+      options.delays.empty() ? static_cast<cluster::Transport&>(transport) : delayed;
   std::random_device random;
   config.boot_id = std::uniform_int_distribution<std::uint64_t>(1)(random);
   auto started = cluster::Node::start(
-      config, {config.id, driver, clock, transport, setup.files, disk, measured_flushes}, *executor,
+      config, {config.id, driver, clock, network, setup.files, disk, measured_flushes}, *executor,
       sqlite);
   if (!started.has_value()) return unexpected(started.error());
   cluster::Node& node = *started.value();

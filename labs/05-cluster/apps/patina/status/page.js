@@ -45,7 +45,21 @@ function behind(region, node) {
   return late.map((peer) => `node ${peer.node}: ${peer.lag}`).join(', ') || 'none';
 }
 
-function showRegions(node, regions) {
+const replicasOf = (region) => region.replicas.map((replica) =>
+  [replica.zone, replica.node, replica.is_learner && '(learner)'].filter(Boolean).join(' ')
+).join(', ');
+
+function showZones(zones, silent) {
+  find('zoned').hidden = zones.length === 0;
+  fill('zones', zones.map((zone) => [
+    zone.zone + (zone.is_preferred ? ' (preferred)' : ''),
+    zone.nodes.map((node) => node + (silent.includes(node) ? ' (unreachable)' : '')).join(', '),
+    String(zone.replicas), String(zone.leaders),
+    zone.pd_votes + (zone.leads_pd ? ', and its leader' : ''),
+  ]));
+}
+
+function showRegions(node, regions, elsewhere) {
   find('map').replaceChildren(...regions.filter((region) => !region.is_map).map((region) => {
     const colour = region.leader && (region.leader - 1) % 5 + 1;  // 0: nobody leads it
     const box = make('li', `region ${region.region}`, `leader-${colour}`);
@@ -53,10 +67,13 @@ function showRegions(node, regions) {
     box.append(make('small', leaderOf(region)), begin);
     return box;
   }));
+  const others = elsewhere.map((region) => [String(region.region), keysOf(region),
+    leaderOf(region), '', '', '', behind(region, null), replicasOf(region)]);
   fill('regions', regions.map((region) => [
     region.is_map ? 'PD' : String(region.region), keysOf(region), leaderOf(region),
     String(region.committed), String(region.applied), String(region.durable), behind(region, node),
-  ]));
+    replicasOf(region),
+  ]).concat(others));
 }
 
 const timeText = (us) => us < 1000 ? `${us} µs` : us < 1e6 ? `${us / 1000} ms` : `${us / 1e6} s`;
@@ -122,7 +139,8 @@ async function look() {
     find('safepoint').textContent = (status.safepoint_ms > 0
       ? `Safepoint: ${new Date(status.safepoint_ms).toLocaleString()}. Older versions are collected.`
       : 'No safepoint yet: every version is kept.') + repairs;
-    showRegions(status.node, regions.regions);
+    showRegions(status.node, regions.regions, regions.elsewhere);
+    showZones(regions.zones, status.silent);
     showSlow(status);
     if (before) showRates(status, before.status, (at - before.at) / 1000);
     before = {status, at};

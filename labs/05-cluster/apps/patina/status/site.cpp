@@ -7,6 +7,7 @@
 #include "metrics_text.hpp"
 #include "page.hpp"
 #include "status_json.hpp"
+#include "zone_status.hpp"
 
 #include <patina/timer.hpp>
 #include <server/observability/exposition.hpp>
@@ -64,7 +65,10 @@ Task<http::Reply> Site::answer(http::Request request) {
   if (path == "/status")
     co_return reply(json,
                     status_json(node_.status(), node_.silent(), clients_.clients(), measures_));
-  if (path == "/regions") co_return reply(json, regions_json(node_.status()));
+  if (path == "/regions") {
+    const cluster::NodeStatus status = co_await cluster_status(node_);
+    co_return reply(json, regions_json(status));
+  }
   if (path == "/slow") co_return reply(http::Reply().type, slow_text(measures_));
   if (path.starts_with(transactions))
     co_return co_await transaction(path.substr(transactions.size()));

@@ -34,7 +34,7 @@ namespace patina::app {
 
 class Site {
  public:
-  Site(const cluster::Node& node, const resp::Server& clients, const Measures& measures,
+  Site(cluster::Node& node, const resp::Server& clients, const Measures& measures,
        Offload& offload)
       : node_(node), clients_(clients), measures_(measures), profiler_(offload) {}
 
@@ -48,7 +48,7 @@ class Site {
   Task<http::Reply> audit();
   Task<http::Reply> profile(http::Query query);
 
-  const cluster::Node& node_;
+  cluster::Node& node_;
   const resp::Server& clients_;
   const Measures& measures_;
   Profiler profiler_;

@@ -3,6 +3,8 @@
 
 #include "status_json.hpp"
 
+#include "zone_status.hpp"
+
 #include <server/observability/json.hpp>
 
 #include <algorithm>
@@ -57,7 +59,47 @@ std::string slow_json(const seeing::RequestBook& book) {
   return json::list(slow);
 }
 
-std::string region_json(const cluster::GroupStatus& group) {
+std::string replicas_json(const raft::Configuration& members, const cluster::Zoning& zones) {
+  std::vector<std::string> replicas;
+  for (const cluster::NodeId node : members.everyone())
+    replicas.push_back(json::object({{"node", json::number(node.value())},
+                                     {"zone", json::text(zones.label_of(node).zone)},
+                                     {"is_learner", json::truth(members.is_learner(node))}}));
+  return json::list(replicas);
+}
+
+std::string elsewhere_json(const cluster::NodeStatus& status) {
+  std::vector<std::string> regions;
+  for (const cluster::RegionSeen& seen : status.elsewhere) {
+    const auto& [begin, end] = seen.region.keys;
+    regions.push_back(json::object(
+        {{"region", json::number(seen.region.group.value())},
+         {"begin", begin.empty() ? json::nothing() : json::text(seeing::shown_key(begin))},
+         {"end", end ? json::text(seeing::shown_key(*end)) : json::nothing()},
+         {"leader", json::number(seen.leader.value())},
+         {"replicas", replicas_json(seen.members, status.zones)}}));
+  }
+  return json::list(regions);
+}
+
+std::string zones_json(const cluster::NodeStatus& status) {
+  if (status.zones.is_empty()) return json::list({});
+  std::vector<std::string> zones;
+  for (const auto& [zone, share] : shares_of(status.zones, all_groups(status))) {
+    std::vector<std::string> nodes;
+    for (const cluster::NodeId node : share.nodes) nodes.push_back(json::number(node.value()));
+    zones.push_back(json::object({{"zone", json::text(zone)},
+                                  {"is_preferred", json::truth(zone == status.zones.preferred())},
+                                  {"nodes", json::list(nodes)},
+                                  {"replicas", json::number(share.replicas)},
+                                  {"leaders", json::number(share.leaders)},
+                                  {"pd_votes", json::number(share.pd_votes)},
+                                  {"leads_pd", json::truth(share.leads_pd)}}));
+  }
+  return json::list(zones);
+}
+
+std::string region_json(const cluster::GroupStatus& group, const cluster::Zoning& zones) {
   std::vector<std::string> peers;
   for (const raft::PeerStatus& peer : group.raft.peers) {
     const std::uint64_t lag = group.raft.last.index - peer.match_index;
@@ -77,7 +119,8 @@ std::string region_json(const cluster::GroupStatus& group) {
        {"committed", json::number(group.raft.commit.value())},
        {"applied", json::number(group.applied.value())},
        {"durable", json::number(group.durable.value())},
-       {"peers", json::list(peers)}});
+       {"peers", json::list(peers)},
+       {"replicas", replicas_json(group.raft.configuration, zones)}});
 }
 
 }  // namespace
@@ -115,9 +158,12 @@ std::string regions_json(const cluster::NodeStatus& status) {
     return place(*left) < place(*right);
   });
   std::vector<std::string> regions;
-  for (const cluster::GroupStatus* const group : groups) regions.push_back(region_json(*group));
-  return json::object(
-      {{"node", json::number(status.id.value())}, {"regions", json::list(regions)}});
+  for (const cluster::GroupStatus* const group : groups)
+    regions.push_back(region_json(*group, status.zones));
+  return json::object({{"node", json::number(status.id.value())},
+                       {"regions", json::list(regions)},
+                       {"elsewhere", elsewhere_json(status)},
+                       {"zones", zones_json(status)}});
 }
 
 }  // namespace patina::app

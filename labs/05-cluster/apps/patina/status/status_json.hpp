@@ -6,7 +6,7 @@
 //
 //   status_json      the node: its counts, its times, and its last slow requests
 //   regions_json     the map's group and then all regions, by their keys: leader, and how far each
-//                    node is
+//                    node is. With zones also the regions on other nodes, and what each zone has
 // Thread rule: pure functions.
 #pragma once
 

@@ -3,6 +3,8 @@
 
 #include "status_text.hpp"
 
+#include "zone_status.hpp"
+
 #include <patina/shell/words.hpp>
 #include <server/observability/log_line.hpp>
 
@@ -23,7 +25,8 @@ std::string keys_text(const cluster::KeyRange& keys) {
 }
 
 // "1 2 3", and "1 2 3 +4" while node 4 copies the region.
-std::string replicas_text(const raft::Configuration& members) {
+std::string replicas_text(const raft::Configuration& members, const cluster::Zoning& zones) {
+  if (!zones.is_empty()) return members_text(members, zones);
   std::string text;
   for (const raft::NodeId id : members.everyone())
     text += (text.empty() ? "" : " ") + std::string(members.is_learner(id) ? "+" : "") +
@@ -51,6 +54,46 @@ std::string silent_text(const std::vector<cluster::NodeId>& silent) {
   return nodes_text(silent) + (silent.size() == 1 ? " is unreachable" : " are unreachable");
 }
 
+std::string zones_text(const cluster::Zoning& zones, const std::vector<cluster::RegionSeen>& groups,
+                       const std::vector<cluster::NodeId>& silent) {
+  const std::map<std::string, ZoneShare> shares = shares_of(zones, groups);
+  std::size_t width = 6;
+  for (const auto& [zone, share] : shares) width = std::max(width, zone.size());
+  std::string text = cell("zone", width) + cell("nodes", 8) + cell("up", 2) + cell("replicas", 8) +
+                     cell("leaders", 7) + "PD votes\n";
+  for (const auto& [zone, share] : shares) {
+    std::string nodes;
+    std::size_t up = 0;
+    for (const cluster::NodeId node : share.nodes) {
+      nodes += (nodes.empty() ? "" : " ") + raft::to_string(node);
+      up += std::count(silent.begin(), silent.end(), node) == 0 ? 1 : 0;
+    }
+    text += cell(zone, width) + cell(nodes, 8) + cell(std::to_string(up), 2);
+    text += cell(std::to_string(share.replicas), 8) + cell(std::to_string(share.leaders), 7);
+    text += std::to_string(share.pd_votes) + (share.leads_pd ? ", and its leader\n" : "\n");
+  }
+  if (const std::string preferred = zones.preferred(); !preferred.empty())
+    text += "preferred zone: " + preferred +
+            (shares.contains(preferred) ? "\n" : ", but no node is in it\n");
+  return text;
+}
+
+std::string lost_quorum_text(const cluster::NodeStatus& status,
+                             const std::vector<cluster::NodeId>& silent) {
+  const auto is_up = [&silent](cluster::NodeId node) {
+    return std::count(silent.begin(), silent.end(), node) == 0;
+  };
+  for (const cluster::GroupStatus& group : status.groups) {
+    const raft::Configuration& members = group.raft.configuration;
+    if (silent.empty() || members.agrees(is_up)) continue;
+    const bool is_pd = group.group == cluster::map_group;
+    return "no quorum: " + silent_text(silent) + ", and " +
+           (is_pd ? "the placement driver" : "region " + to_string(group.group)) +
+           " needs a majority of " + nodes_text(members.voters);
+  }
+  return {};
+}
+
 std::string status_text(const cluster::NodeStatus& status,
                         const std::vector<cluster::NodeId>& silent) {
   std::string text = "seen by node " + raft::to_string(status.id);
@@ -63,14 +106,21 @@ std::string status_text(const cluster::NodeStatus& status,
     text += cell(is_map ? "(placement driver, TSO)" : keys_text(group.region.keys), 28);
     text += cell(node_text(group.raft.leader), 8) + cell(raft::to_string(group.raft.commit), 9);
     text += cell(raft::to_string(group.applied), 9) + cell(raft::to_string(group.durable), 9);
-    text += replicas_text(group.raft.configuration) + "\n";
+    text += replicas_text(group.raft.configuration, status.zones) + "\n";
   }
+  for (const cluster::RegionSeen& seen : status.elsewhere) {
+    text += cell(to_string(seen.region.group), 6) + cell(keys_text(seen.region.keys), 28);
+    text += cell(node_text(seen.leader), 8) + cell("-", 9) + cell("-", 9) + cell("-", 9);
+    text += replicas_text(seen.members, status.zones) + "\n";
+  }
+  const std::vector<cluster::RegionSeen> known = all_groups(status);
   for (const cluster::Route& route : status.routes) {
-    const auto is_it = [&route](const auto& group) { return group.group == route.region.group; };
-    if (std::any_of(status.groups.begin(), status.groups.end(), is_it)) continue;
+    const auto is_it = [&](const auto& seen) { return seen.region.group == route.region.group; };
+    if (std::any_of(known.begin(), known.end(), is_it)) continue;
     text += cell(to_string(route.region.group), 6) + cell(keys_text(route.region.keys), 28) +
             "no replica here: ask another node\n";
   }
+  if (!status.zones.is_empty()) text += zones_text(status.zones, known, silent);
   if (status.repairing > 0)
     text += "repairing: " + std::to_string(status.repairing) +
             " Raft groups still have to reach this node\n";
@@ -83,7 +133,7 @@ std::string status_text(const cluster::NodeStatus& status,
   return text;
 }
 
-std::string info_text(const cluster::NodeStatus& status, std::size_t clients) {
+std::string info_text(const cluster::NodeStatus& status, std::size_t clients, std::size_t blocked) {
   std::size_t leads = 0;
   for (const cluster::GroupStatus& group : status.groups)
     leads += group.raft.role == raft::Role::leader ? 1 : 0;
@@ -91,12 +141,20 @@ std::string info_text(const cluster::NodeStatus& status, std::size_t clients) {
   std::string text = "# Server\r\nredis_version:7.0.0\r\nredis_mode:standalone\r\n";
   text += "patina_node:" + raft::to_string(status.id) + "\r\n";
   text += "# Clients\r\nconnected_clients:" + std::to_string(clients) + "\r\n";
+  text += "blocked_clients:" + std::to_string(blocked) + "\r\n";
   text += "# Replication\r\nrole:master\r\n";
   text += "# Cluster\r\ncluster_enabled:0\r\n";
   text += "patina_groups:" + std::to_string(status.groups.size()) + "\r\n";
   text += "patina_leads:" + std::to_string(leads) + "\r\n";
   text += "patina_log_segments:" + std::to_string(status.log_segments) + "\r\n";
   text += "patina_rows_in_memory:" + std::to_string(status.rows_in_memory) + "\r\n";
+  text += "patina_regions:" + std::to_string(status.routes.size()) + "\r\n";
+  if (status.zones.is_empty()) return text;
+  text += "patina_zone:" + status.zones.zone_of(status.id) + "\r\n";
+  for (const cluster::GroupStatus& group : status.groups)
+    if (group.raft.role == raft::Role::leader)
+      text += "patina_leads_" + to_string(group.group) + ":" +
+              std::string(group.raft.configuration.encode().view()) + "\r\n";
   return text;
 }
 

@@ -14,7 +14,15 @@ namespace patina::app {
 
 std::string status_text(const cluster::NodeStatus& status,
                         const std::vector<cluster::NodeId>& silent);
-std::string info_text(const cluster::NodeStatus& status, std::size_t clients);
+std::string info_text(const cluster::NodeStatus& status, std::size_t clients,
+                      std::size_t blocked = 0);
+
+// A table with a line for each zone: its nodes, replicas and leaders.
+std::string zones_text(const cluster::Zoning& zones, const std::vector<cluster::RegionSeen>& groups,
+                       const std::vector<cluster::NodeId>& silent);
+// Why a group on this node has no quorum; empty: each has one.
+std::string lost_quorum_text(const cluster::NodeStatus& status,
+                             const std::vector<cluster::NodeId>& silent);
 
 // "node 2", "nodes 1, 2 and 3".
 std::string nodes_text(const std::vector<cluster::NodeId>& nodes);

@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include "zone_status.hpp"
+
+#include <patina/async/patience.hpp>
+#include <server/node/node.hpp>
+
+#include <algorithm>
+#include <chrono>
+
+namespace patina::app {
+
+Task<cluster::NodeStatus> cluster_status(cluster::Node& node) {
+  cluster::NodeStatus status = node.status();
+  if (status.zones.is_empty()) co_return status;
+  cluster::Question question = cluster::AskPlacement{};
+  const Time now = co_await time_now();
+  const Time deadline = now + std::chrono::seconds(1);
+  auto reply = co_await node.service().asker().ask_map(std::move(question), deadline);
+  using Regions = std::vector<cluster::RegionSeen>;
+  Regions* const regions = reply.has_value() ? std::get_if<Regions>(&reply.value()) : nullptr;
+  if (regions == nullptr) co_return status;
+  for (cluster::RegionSeen& seen : *regions) {
+    const auto here =
+        std::ranges::find(status.groups, seen.region.group, &cluster::GroupStatus::group);
+    if (here != status.groups.end()) {
+      if (seen.members.has(status.id)) continue;
+      status.groups.erase(here);  // it was removed, and this node has yet to find out
+    }
+    status.elsewhere.push_back(std::move(seen));
+  }
+  co_return status;
+}
+
+std::vector<cluster::RegionSeen> all_groups(const cluster::NodeStatus& status) {
+  std::vector<cluster::RegionSeen> groups = status.elsewhere;
+  for (const cluster::GroupStatus& here : status.groups) {
+    cluster::RegionSeen& seen = groups.emplace_back();
+    seen.region.group = here.group;
+    seen.leader = here.raft.leader;
+    seen.members = here.raft.configuration;
+  }
+  return groups;
+}
+
+std::map<std::string, ZoneShare> shares_of(const cluster::Zoning& zones,
+                                           const std::vector<cluster::RegionSeen>& groups) {
+  std::map<std::string, ZoneShare> shares;
+  for (const cluster::RegionSeen& seen : groups) {
+    const bool is_pd = seen.region.group == cluster::map_group;
+    for (const cluster::NodeId node : seen.members.everyone()) {
+      ZoneShare& share = shares[zones.zone_of(node)];
+      const auto votes = static_cast<std::size_t>(std::ranges::count(seen.members.voters, node));
+      (is_pd ? share.pd_votes : share.replicas) += votes;
+      if (is_pd) share.nodes.push_back(node);  // every node is a member of that group
+      if (node == seen.leader && is_pd) share.leads_pd = true;
+      if (node == seen.leader && !is_pd) ++share.leaders;
+    }
+  }
+  return shares;
+}
+
+std::string members_text(const raft::Configuration& members, const cluster::Zoning& zones) {
+  std::map<std::string, std::string> by_zone;
+  for (const cluster::NodeId node : members.everyone()) {
+    std::string& nodes = by_zone[zones.zone_of(node)];
+    nodes += nodes.empty() ? ":" : ",";
+    nodes += (members.is_learner(node) ? "+" : "") + raft::to_string(node);
+  }
+  std::string text;
+  for (const auto& [zone, nodes] : by_zone)
+    text.append(text.empty() ? "" : " ").append(zone).append(nodes);
+  return text;
+}
+
+}  // namespace patina::app

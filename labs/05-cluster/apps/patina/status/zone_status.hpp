@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// Where the replicas and leaders of a cluster with zones are, for STATUS, the page and the demo.
+//
+// Interface:
+//   co_await cluster_status(node)    its status. With zones, `elsewhere` has the regions without a
+//                                    replica here, if the placement driver answers within a second
+//   all_groups(status)               the leader and members of each group, here or elsewhere
+//   shares_of(zones, groups)         what each zone holds, by name
+//   members_text(members, zones)     "north:1,4 south:2 west:+3"; + marks a learner
+// Thread rule: cluster_status on the executor's thread; the others are pure functions.
+#pragma once
+
+#include <server/node/node_config.hpp>
+
+#include <cstddef>
+#include <map>
+#include <string>
+#include <vector>
+
+namespace patina::cluster {
+class Node;
+}
+
+namespace patina::app {
+
+struct ZoneShare {
+  std::vector<cluster::NodeId> nodes;
+  std::size_t replicas = 0;  // that vote, of regions
+  std::size_t leaders = 0;   // of regions
+  std::size_t pd_votes = 0;
+  bool leads_pd = false;
+};
+
+Task<cluster::NodeStatus> cluster_status(cluster::Node& node);
+std::vector<cluster::RegionSeen> all_groups(const cluster::NodeStatus& status);
+std::map<std::string, ZoneShare> shares_of(const cluster::Zoning& zones,
+                                           const std::vector<cluster::RegionSeen>& groups);
+std::string members_text(const raft::Configuration& members, const cluster::Zoning& zones);
+
+}  // namespace patina::app
