@@ -33,7 +33,7 @@ std::optional<std::string> Admission::hello(const Words& words) {
   if (is_admitted_) return std::nullopt;
   return error(
       "NOAUTH HELLO must be called with the client already authenticated, otherwise the HELLO "
-      "<proto> AUTH <user> <pass> option can be used to authenticate the client and select the "
+      "AUTH <user> <pass> option can be used to authenticate the client and select the "
       "RESP protocol version at the same time");
 }
 
