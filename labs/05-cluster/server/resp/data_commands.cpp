@@ -60,23 +60,12 @@ struct DataHandler {
 
 // All other data commands are in value_commands.hpp.
 constexpr DataHandler data_handlers[] = {
-    {"DEL", run_del},
-    {"UNLINK", run_del},
-    {"EXISTS", run_exists},
-    {"TOUCH", run_exists},
-    {"MGET", run_mget},
-    {"MSET", run_mset},
-    {"MSETNX", run_mset},
-    {"RENAME", run_rename},
-    {"RENAMENX", run_rename},
-    {"COPY", run_copy},
-    {"SCAN", run_scan},
-    {"RANGE", run_range},
-    {"KEYS", run_keys},
-    {"DBSIZE", run_dbsize},
-    {"RANDOMKEY", run_randomkey},
-    {"FLUSHALL", run_flush},
-    {"FLUSHDB", run_flush},
+    {"DEL", run_del},        {"UNLINK", run_del},    {"EXISTS", run_exists},
+    {"TOUCH", run_exists},   {"MGET", run_mget},     {"MSET", run_mset},
+    {"MSETNX", run_mset},    {"RENAME", run_rename}, {"RENAMENX", run_rename},
+    {"COPY", run_copy},      {"SCAN", run_scan},     {"RANGE", run_range},
+    {"KEYS", run_keys},      {"DBSIZE", run_dbsize}, {"RANDOMKEY", run_randomkey},
+    {"FLUSHALL", run_flush}, {"FLUSHDB", run_flush},
 };
 
 std::optional<std::string> oversized_word(const CommandRow& row, const Words& words) {
