@@ -6,6 +6,7 @@
 #include "faults.hpp"
 #include "large_load.hpp"
 #include "load.hpp"
+#include "mode_load.hpp"
 
 #include <server/http/client.hpp>
 #include <testkit/check/isolation.hpp>
@@ -13,6 +14,7 @@
 #include <future>
 #include <iostream>
 #include <map>
+#include <optional>
 #include <string>
 #include <utility>
 
@@ -39,6 +41,7 @@ class Campaign {
       : cluster_(cluster),
         plan_(plan),
         has_sizes_(plan.kinds.contains("sizes")),
+        has_modes_(plan.kinds.contains("modes")),
         load_(cluster.ports(),
               {plan.clients, plan.kinds.contains("real-time"), plan.kinds.contains("gc")}),
         large_(cluster.ports(), plan.seed),
@@ -84,12 +87,14 @@ class Campaign {
       return !cluster_.is_over() && (Clock::now() < begin + plan_.time || owes_faults);
     };
     while (goes_on()) {
+      if (has_modes_) modes_.emplace(cluster_.ports(), ++mode_pages_, plan_.seed);
       for (const auto page_end = Clock::now() + 20s; Clock::now() < page_end && goes_on();) {
         cluster_.rest(1s);
         if (!cluster_.is_over()) faults_.next();
       }
       report(large_.finding());
       if (!cluster_.is_over()) judge_pages();
+      if (has_modes_ && !cluster_.is_over()) judge_modes();
       std::cerr << (Clock::now() - begin) / 1s << " of " << plan_.time.count() << " s, "
                 << load_.counts().committed << " transactions committed\n";
     }
@@ -106,6 +111,11 @@ class Campaign {
     }
   }
 
+  void judge_modes() {
+    report(modes_->finish());
+    for (const auto& [name, count] : modes_->counts()) mode_counts_[name] += count;
+  }
+
   void check_recovery() {
     cluster_.note("the faults have ended");
     report(large_.finding());
@@ -116,6 +126,7 @@ class Campaign {
       report("The faults have ended, and in a minute fewer than 20 transactions have committed.");
     if (!cluster_.is_over()) judge_pages();
     if (!cluster_.is_over()) report(load_.find_loss());
+    if (has_modes_ && !cluster_.is_over()) report(check_deadlock(cluster_.ports()));
     check_sizes();
     for (const int node : cluster_.members()) audit(node);
   }
@@ -144,15 +155,20 @@ class Campaign {
     if (plan_.kinds.contains("flip-rows"))
       std::cout << "flipped bits that a node found at once: " << faults_.found_flips() << "\n";
     if (has_sizes_) print_counts("sizes", large_.counts());
+    if (has_modes_) print_counts("modes", mode_counts_);
     std::cout << "histories judged: " << histories_ << "\n";
   }
 
   WatchedCluster& cluster_;
   const Plan& plan_;
   const bool has_sizes_;
+  const bool has_modes_;
   Load load_;
   LargeLoad large_;
   Faults faults_;
+  std::optional<ModeLoad> modes_;  // of the current page
+  std::map<std::string, int> mode_counts_;
+  int mode_pages_ = 0;
   int histories_ = 0;
 };
 

@@ -40,10 +40,23 @@ bool Client::is_open() const {
 }
 
 std::optional<Reply> Client::run(const Words& words) {
-  std::string command = "*" + std::to_string(words.size()) + "\r\n";
-  for (const std::string& word : words)
-    command += "$" + std::to_string(word.size()) + "\r\n" + word + "\r\n";
-  if (!is_open() || !send(command)) return lost();
+  if (!submit({&words, 1})) return std::nullopt;
+  return receive();
+}
+
+bool Client::submit(std::span<const Words> commands) {
+  std::string bytes;
+  for (const Words& words : commands) {
+    bytes += "*" + std::to_string(words.size()) + "\r\n";
+    for (const std::string& word : words)
+      bytes += "$" + std::to_string(word.size()) + "\r\n" + word + "\r\n";
+  }
+  if (is_open() && send(bytes)) return true;
+  lost();
+  return false;
+}
+
+std::optional<Reply> Client::receive() {
   Reply reply;
   if (!read(reply)) return lost();
   return reply;

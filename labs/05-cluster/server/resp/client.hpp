@@ -11,6 +11,7 @@
 //   client.trouble()                              why TLS has failed; empty: it has not
 //   client.run({"GET", "k"})                      the reply; nothing: the connection is gone, and
 //                                                 the command may have been done
+//   client.submit(commands), receive()            a pipeline: sends all, then takes each reply
 //   Reply     kind, text, number, list
 // Thread rule: one thread.
 #pragma once
@@ -23,6 +24,7 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -50,6 +52,8 @@ class Client {
   bool is_open() const;
 
   std::optional<Reply> run(const Words& words);
+  [[nodiscard]] bool submit(std::span<const Words> commands);
+  std::optional<Reply> receive();
 
  private:
   bool greet();

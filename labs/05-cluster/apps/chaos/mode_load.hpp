@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// ModeLoad: clients that run a ModeWorkload (testkit/check/isolation_workload.hpp) over sockets:
+// all modes of transactions, pipelines and counters.
+//
+// Interface:
+//   ModeLoad load(ports, page, seed)   begins at once, on keys that no other page has
+//   load.finish()                      ends it. What its replies prove wrong; empty: nothing
+//   load.counts()                      after finish()
+//   check_deadlock(ports)              three clients wait for each other's locks, in three regions.
+//                                      One has to be told, and two to commit. Empty: so it was
+// Thread rule: one thread. Each client has a thread of its own.
+#pragma once
+
+#include "connection.hpp"
+
+#include <testkit/check/isolation_workload.hpp>
+
+#include <atomic>
+#include <cstdint>
+#include <map>
+#include <mutex>
+#include <string>
+#include <thread>
+#include <vector>
+
+namespace patina::chaos {
+
+class ModeLoad {
+ public:
+  ModeLoad(const ClientPorts& ports, int page, std::uint64_t seed);
+  ModeLoad(const ModeLoad&) = delete;
+  ModeLoad& operator=(const ModeLoad&) = delete;
+  ModeLoad(ModeLoad&&) = delete;
+  ModeLoad& operator=(ModeLoad&&) = delete;
+  ~ModeLoad() { stop(); }
+
+  std::string finish();
+  [[nodiscard]] std::map<std::string, int> counts() const { return workload_.counts(); }
+
+ private:
+  using Workload = testkit::isolation::ModeWorkload;
+
+  void work(std::uint32_t client, base::Random random);
+  bool run(resp::Client& connection, Workload::Job& job);
+  void stop();
+
+  const ClientPorts& ports_;
+  std::atomic<bool> is_over_{false};
+  std::mutex mutex_;  // of the workload
+  Workload workload_;
+  std::vector<std::thread> threads_;
+};
+
+std::string check_deadlock(const ClientPorts& ports);
+
+}  // namespace patina::chaos
