@@ -9,9 +9,23 @@ namespace patina::storage {
 constexpr std::size_t layer_row_overhead_bytes = 192;
 constexpr std::size_t layer_small_row_bytes_max = 1024;
 
+Layer::Versions& Layer::versions_of(const Change& change) {
+  constexpr std::size_t hinted_rows_min = 1024, slot_count = 32'768, timestamp_bytes = 8;
+  Rows& rows = rows_[index(change.family)];
+  if (change.family != Family::write || rows.size() < hinted_rows_min) return rows[change.key];
+  hints_.slots.resize(slot_count);
+  std::string_view key = change.key;
+  if (key.size() > timestamp_bytes) key.remove_suffix(timestamp_bytes);
+  const std::size_t hash = std::hash<std::string_view>{}(key);
+  Hints::Hint& hint = hints_.slots[hash % slot_count];
+  const bool is_known = hash != 0 && hint.hash == hash;
+  hint = {hash, rows.try_emplace(is_known ? hint.row : rows.end(), change.key)};
+  return hint.row->second;
+}
+
 void Layer::apply(const Batch& batch, const Notes& notes, std::uint64_t now, std::uint64_t seen) {
   for (const Change& change : batch.changes()) {
-    Versions& versions = rows_[index(change.family)][change.key];
+    Versions& versions = versions_of(change);
     if (seen == 0 && !versions.empty()) versions.erase_after(versions.begin(), versions.end());
     if (!versions.empty() && versions.front().at > seen)
       versions.front() = {now, change.value};

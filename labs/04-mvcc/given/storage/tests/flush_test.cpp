@@ -46,6 +46,21 @@ TEST_CASE("A layer larger than SQLite's cache is whole in a copy of the open fil
   CHECK((*copy)->note("flush").value() == "2");
 }
 
+TEST_CASE("Many versions of few keys stay in order, in whatever order they come", "[engine]") {
+  const MemoryEngine below;
+  LayeredEngine engine(below);
+  MemoryEngine model;
+  patina::base::Random random(1);
+  for (int nth = 0; nth < 5000; ++nth) {
+    const int at = 90'000'000 - nth + static_cast<int>(random.below(200));
+    Batch batch;
+    batch.put(Family::write, std::to_string(random.below(50)) + "/" + std::to_string(at),
+              std::to_string(nth));
+    REQUIRE((engine.write(batch) && model.write(batch)));
+  }
+  CHECK(engine_tests::read_all(*engine.view()) == engine_tests::read_all(*model.view()));
+}
+
 TEST_CASE("A LayeredEngine finds each lock below, also if they are too many to list", "[engine]") {
   for (const int count : {3, 400}) {
     const auto key_of = [](int number) { return std::to_string(number) + std::string(1000, 'k'); };

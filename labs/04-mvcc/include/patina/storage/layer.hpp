@@ -31,6 +31,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace patina::storage {
 
@@ -67,9 +68,25 @@ class Layer {
   std::size_t small_bytes() const { return small_bytes_; }
 
  private:
+  // A key's new record sorts right before its last one. With that row as a hint, the map needs no
+  // search. A copy of a Layer has other rows, and so begins without hints.
+  struct Hints {
+    struct Hint {
+      std::size_t hash = 0;  // of the row's key without its timestamp; 0: there is no row
+      Rows::iterator row;
+    };
+    Hints() = default;
+    Hints(const Hints&) {}
+    Hints& operator=(const Hints&) { return slots.clear(), *this; }
+    std::vector<Hint> slots;
+  };
+
+  Versions& versions_of(const Change& change);
+
   static std::size_t index(Family family) { return static_cast<std::size_t>(family); }
 
   std::array<Rows, std::size(families)> rows_;
+  Hints hints_;
   Notes notes_;
   std::size_t changes_ = 0;
   std::size_t bytes_ = 0;
