@@ -4,7 +4,7 @@
 // One redis-server on loopback, which syncs its log before it answers (appendfsync always). It gets
 // the load of labs/05-cluster/bench from the same client, in the rows with many commands at once.
 #include "../../../labs/03-raft/bench/folder.hpp"
-#include "measure.hpp"
+#include "../../../labs/05-cluster/bench/measure.hpp"
 
 #include <thread>
 
