@@ -90,6 +90,7 @@ stage(cluster-faults    full          env PATINA_WORLDS=1000 sh "${scripts}/own_
 stage(cluster-mutants   full          sh "${scripts}/cluster_mutants.sh")
 stage(chaos             full          sh "${scripts}/chaos.sh")
 stage(chaos-faults      full          sh "${scripts}/chaos_faults.sh")
+stage(redis             full          sh "${scripts}/redis.sh")
 stage(starter-all       full          sh "${scripts}/starter.sh" auto solutions labs)
 stage(solution-asan-all full          "${grader}" run --tree solutions --sanitize asan)
 stage(solution-tsan-all full          "${grader}" run --tree solutions --sanitize tsan)

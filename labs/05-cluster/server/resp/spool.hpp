@@ -5,7 +5,7 @@
 //
 // Many clients send a whole pipeline before they read. If the node stopped reading when it cannot
 // write, both would wait for ever. Redis keeps the replies in memory then; a node keeps the
-// commands on disk, in $TMPDIR or else /var/tmp, and runs them once the client reads.
+// commands on disk, in $TMPDIR or /var/tmp, and runs them once the client reads.
 //
 // Interface:
 //   Spool spool(space)        all spools of a node share the space
