@@ -172,7 +172,8 @@ std::string text_report(const RunResult& run, const Course& course, const Report
       tests_where(clean, [](const TestResult& t) { return t.verdict == Verdict::grader_error; });
   std::string text = receipt_part(teller) + red_part(teller, red);
   text += fault_part(teller, faults);
-  text += todo_part(teller, red.empty() && faults.empty());
+  const bool is_all_there = clean.receipt.missing.empty() && clean.receipt.notes.empty();
+  text += todo_part(teller, red.empty() && faults.empty() && is_all_there);
   if (options.is_plain || options.verbose) text += lines_for(teller, tests_of(clean)) + "\n";
   text += printed_part(teller);
   text += task_table(teller) + "\n";

@@ -116,7 +116,7 @@ TEST_CASE("finding: every file of the reference is recognized by its text alone"
     for (const Starter& starter : derive_starters(PATINA_ROOT, lab))
       files.emplace_back("part" + std::to_string(files.size()) + ".txt", solved(starter.path));
     const Submission submission = found_in(files, lab.id);
-    CHECK(submission.receipt.missing == Names{});
+    CHECK(submission.receipt.missing.empty());
     for (const auto& [place, text] : submission.files) CHECK(text == solved(place));
   }
 }
@@ -159,12 +159,12 @@ TEST_CASE("finding: the whole course folder counts as the learner's files in it"
     files.emplace_back(name, old);
   const Submission submission = found_in(files);
   CHECK(is_clean(submission));
-  CHECK(submission.receipt.left_out == Names{});
+  CHECK(submission.receipt.left_out.empty());
   for (const Lab& lab : real_course().labs) {
     const Submission of_lab = take_submission(real_course(), select(real_course(), {lab.id}, false),
                                               {{"", fs::path(PATINA_ROOT) / "labs" / lab.folder}});
     CHECK(of_lab.refused_tasks.empty());
-    CHECK(of_lab.receipt.missing == Names{});
+    CHECK(of_lab.receipt.missing.empty());
   }
 }
 
@@ -179,7 +179,7 @@ TEST_CASE("finding: a copy that nothing includes is left out, and named if it ho
   for (const char* litter : {"box.hpp~", ".box.hpp.swp", "#box.hpp#", "box.hpp.orig", "$x.hpp"}) {
     const Submission submission = found_in({{box_place, solved(box_place)}, {ours + litter, "x"}});
     CHECK(is_clean(submission));
-    CHECK(submission.receipt.notes == Names{});
+    CHECK(submission.receipt.notes.empty());
   }
 }
 
