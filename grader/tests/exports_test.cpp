@@ -156,14 +156,16 @@ TEST_CASE("Moodle's worksheet is filled in for each member of a group, in any la
   plan.worksheet = (folder / "sheet.csv").string();
   CHECK_THROWS_AS(check_import(plan), UsageError);
   plan.column = "Bewertung";
-  const GradeImport grades =
-      grade_import(plan, {{"a", graded_row("moodle", "Team 1", "7", "90")},
-                          {"b", graded_row("moodle", "Team 3-D", "18", "70")},
-                          {"c", graded_row("moodle", "E", "8", "50")}});
-  const std::vector<CsvRow> lines = read_csv(grades.text);
-  REQUIRE(lines.size() == 4);
+  const GradeImport groups = grade_import(plan, {{"a", graded_row("moodle", "Team 1", "7", "90")},
+                                                 {"b", graded_row("moodle", "Gone", "18", "50")}});
+  std::vector<CsvRow> lines = read_csv(groups.text);
+  REQUIRE(lines.size() == 3);
   CHECK(lines[1] == CsvRow{"Teilnehmer/in5", "A", "Team_1", "90", "a \"b\",\nc"});
   CHECK(lines[2].at(3) == "90");
-  CHECK(lines[3] == CsvRow{"Teilnehmer/in18", "D", "Team 3", "70", ""});
-  CHECK(grades.left_out.size() == 1);
+  CHECK(groups.left_out.size() == 1);
+  lines = read_csv(grade_import(plan, {{"a", graded_row("moodle", "D", "18", "70")},
+                                       {"b", graded_row("moodle", "E", "8", "50")}})
+                       .text);
+  REQUIRE(lines.size() == 2);
+  CHECK(lines[1] == CsvRow{"Teilnehmer/in18", "D", "Team 3", "70", ""});
 }

@@ -50,6 +50,8 @@ std::string remarks_on(const JudgedHandedIn& judged) {
   if (const auto& older = judged.from.superseded; !older.empty())
     remarks.push_back(say("class.superseded", fmt::format("{}", fmt::join(older, ", "))));
   std::erase(remarks, "");
+  for (std::size_t i = 0; i + 1 < remarks.size(); ++i)
+    if (!remarks[i].ends_with('.')) remarks[i] += '.';  // a compiler's words have no full stop
   return one_line(printable(fmt::format("{}", fmt::join(remarks, " "))));
 }
 

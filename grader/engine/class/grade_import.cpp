@@ -63,17 +63,14 @@ class Worksheet {
     grade_ = static_cast<std::size_t>(grade - head.begin());
   }
 
-  [[nodiscard]] std::vector<CsvRow> lines_for(const ClassRow& row) const {
-    std::vector<CsvRow> members;
-    std::vector<CsvRow> participants;
+  [[nodiscard]] std::vector<CsvRow> lines_for(const ClassRow& row, bool is_group) const {
+    std::vector<CsvRow> found;
     for (std::size_t i = 1; i < lines_.size(); ++i) {
-      CsvRow line = lines_[i];
-      const bool is_member = names_group(line, row.name);
-      line[grade_] = row.score;
-      if (is_member) members.push_back(line);
-      if (!row.id.empty() && number_at_end(line.front()) == row.id) participants.push_back(line);
+      const bool is_participant = !row.id.empty() && number_at_end(lines_[i].front()) == row.id;
+      if (is_group ? names_group(lines_[i], row.name) : is_participant)
+        found.emplace_back(lines_[i])[grade_] = row.score;
     }
-    return members.empty() ? participants : members;
+    return found;
   }
 
   [[nodiscard]] const CsvRow& head() const { return lines_.front(); }
@@ -106,11 +103,16 @@ std::string worksheet_line(CsvRow cells) {
   return csv_line(cells);
 }
 
-void fill_worksheet(const ImportPlan& plan, const GradedRows& rows, GradeImport& result) {
+// If one row is a group's, all are: no group's number may be taken for a participant's.
+void fill_worksheet(const ImportPlan& plan, const ClassRows& all, const GradedRows& rows,
+                    GradeImport& result) {
   const Worksheet sheet(plan);
+  const bool has_groups = std::any_of(all.begin(), all.end(), [&](const auto& row) {
+    return !sheet.lines_for(row.second, true).empty();
+  });
   result.text = std::string(utf8_mark) + worksheet_line(sheet.head());
   for (const ClassRow* row : rows) {
-    const std::vector<CsvRow> lines = sheet.lines_for(*row);
+    const std::vector<CsvRow> lines = sheet.lines_for(*row, has_groups);
     if (lines.empty()) result.left_out.push_back(say("class.out-worksheet", row->label()));
     for (const CsvRow& line : lines) result.text += worksheet_line(line);
     result.grades += lines.size();
@@ -152,7 +154,7 @@ GradeImport grade_import(const ImportPlan& plan, const ClassRows& rows) {
       result.left_out.push_back(why);
   }
   if (!plan.worksheet.empty()) {
-    fill_worksheet(plan, graded, result);
+    fill_worksheet(plan, rows, graded, result);
     return result;
   }
   result.grades = graded.size();
