@@ -24,9 +24,11 @@ endif()
 add_compile_options($<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=655360>)
 
 # mold links a test program in a fifth of the time. GCC knows it since 12.1.
+# Without RELRO: where a program's data begins exactly on a page, mold 1.10 lets that segment begin in the unmapped page
+# before it, and the program does not start.
 find_program(PATINA_MOLD mold)
 if(PATINA_MOLD AND (NOT CMAKE_CXX_COMPILER_ID STREQUAL "GNU" OR CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 12.1))
-  set(PATINA_FAST_LINK -fuse-ld=mold -Wl,--no-fork)
+  set(PATINA_FAST_LINK -fuse-ld=mold -Wl,--no-fork -Wl,-z,norelro)
 endif()
 
 # GCC takes a .cpp file in a joined unit for a header, and warns of file-local types in its classes and coroutines.
