@@ -29,9 +29,12 @@ inline void count_vote(State& state, NodeId node, bool is_granted) {
   const Configuration& configuration = state.configuration;
   const Votes& votes = state.votes;
   state.votes.record(node, is_granted);
-  if (votes.has_majority(configuration.voters) && votes.has_majority(configuration.old_voters))
+  const bool is_joint = configuration.is_joint();  // only during a change of members (3f)
+  if (votes.has_majority(configuration.voters) &&
+      (!is_joint || votes.has_majority(configuration.old_voters)))
     return become_leader(state);
-  if (votes.has_lost(configuration.voters) || votes.has_lost(configuration.old_voters))
+  if (votes.has_lost(configuration.voters) ||
+      (is_joint && votes.has_lost(configuration.old_voters)))
     become_follower(state, state.current_term, no_node);
 }
 // END SOLUTION
