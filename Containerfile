@@ -14,6 +14,9 @@ RUN export PATINA_ROOT=/opt/patina && . $PATINA_ROOT/grader/cmake/bootstrap.sh &
     apt-get clean && rm -rf /var/lib/apt/lists/*
 RUN useradd --uid 1000 --create-home learner
 
+# ./grade play 03 live listens where a published port arrives.
+ENV PATINA_LISTEN=0.0.0.0
+
 USER learner
 WORKDIR /course
 CMD ["bash"]

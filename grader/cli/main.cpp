@@ -59,6 +59,10 @@ void add_verbs(Arguments& arguments, Context& context) {
   add_clean(arguments, context);
   add_submit(arguments, context);
   add_update(arguments, context);
+  add_join(arguments, context);
+  add_help_me(arguments, context);
+  add_leave(arguments, context);
+  add_room(arguments, context);
   add_handout(arguments, context);
   add_package(arguments, context);
   add_class(arguments, context);

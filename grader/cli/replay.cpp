@@ -59,6 +59,12 @@ void replay(Context& context, const ReplayOptions& options) {
   const std::string& file = options.file;
   if (!std::filesystem::is_regular_file(file)) throw UsageError(say("replay.no-file", file));
   const Capsule before = read_capsule(read_text(file));
+  if (before.test == live_capsule_test) {
+    os::become({"sh", (course.root / "grade").string(), "play", "03", "live", "--tree", before.tree,
+                "--", options.wants_steps ? "--open" : "--replay", file},
+               std::filesystem::current_path());
+    throw std::runtime_error(say("play.not-started", "sh"));
+  }
   if (options.wants_steps) return walk(context, before);
   Request request = request_for(course, before);
   request.wants_variables = options.wants_debugger;

@@ -73,6 +73,19 @@ set_target_properties(everyday PROPERTIES UNITY_BUILD ${PATINA_WHOLE_ROOMS} PATI
 add_executable(grader "${main}")
 target_link_libraries(grader PRIVATE ${PATINA_PARTS})
 
+# What talks to a network: ./grade room and join. It is built when one of them is first typed.
+file(GLOB sources CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/grader/workshop/*.cpp")
+if(sources)
+  list(APPEND sources "${CMAKE_SOURCE_DIR}/grader/cli/workshop/main.cpp")
+  add_executable(workshop EXCLUDE_FROM_ALL ${sources})
+  target_link_libraries(workshop PRIVATE ${PATINA_PARTS})
+  set_source_files_properties(${sources} PROPERTIES UNITY_GROUP room)
+  list(FILTER sources INCLUDE REGEX "/http_[a-z]*\\.cpp$")
+  set_source_files_properties(${sources} PROPERTIES UNITY_GROUP http)
+  set_target_properties(workshop PROPERTIES UNITY_BUILD ON UNITY_BUILD_MODE GROUP PATINA_IS_SELDOM_RUN ON
+                        RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/bin")
+endif()
+
 # The grader's own tests, and every other stage of ./test. A handout has none of these tests.
 if(NOT EXISTS "${CMAKE_SOURCE_DIR}/grader/tests")
   include(stages)

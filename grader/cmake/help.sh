@@ -17,7 +17,7 @@ patina_sentence() {  # id in the catalogue; its text may stand on the line below
 patina_help() {
   patina_sentence main.about
   printf 'Usage: ./grade [VERB] [WHAT]\n\n'
-  sed -n 's/^  add_\([a-z]*\)(arguments, context);$/\1/p' "$PATINA_ROOT/grader/cli/main.cpp" |
+  sed -n 's/^  add_\([a-z_]*\)(arguments, context);$/\1/p' "$PATINA_ROOT/grader/cli/main.cpp" | tr _ - |
     while read -r verb; do
       about=$(patina_sentence "$verb.about")
       [ -z "$about" ] || printf '  %-10s %s\n' "$verb" "$about"

@@ -82,7 +82,7 @@ patina_missing() {  # column, kinds
 patina_require_asio() {
   patina_needs debian | grep -qx 'wanted header:asio.hpp -' || return 0
   ! echo '#include <asio/cancellation_signal.hpp>' | "${CXX:-g++}" -E -x c++ - >/dev/null 2>&1 || return 0
-  patina_fail 75 "The demo needs asio 1.22, and this release of your system has only an older one." \
+  patina_fail 75 "This command needs asio 1.22, and this release of your system has only an older one." \
                  "Use Debian 12, Ubuntu 24.04 or the container (docs/workshop.md), or put asio's headers" \
                  "into /usr/local/include. The labs and their tests work without asio."
 }

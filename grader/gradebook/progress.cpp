@@ -2,6 +2,7 @@
 // Copyright The Patina Authors
 
 #include <grader/course/catalogue.hpp>
+#include <grader/gradebook/outbox.hpp>
 #include <grader/gradebook/progress.hpp>
 
 #include <algorithm>
@@ -257,6 +258,7 @@ std::string record_run(const std::filesystem::path& root, const RunResult& run,
                        const Fingerprints& files) {
   if (run.tree != "labs") return "";
   try {
+    post_run(root, run);
     LearnerProgress progress(root);
     progress.record(run, seconds_now(), files);
     return progress.notice();

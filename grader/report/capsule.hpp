@@ -57,6 +57,9 @@ struct CapsuleEvent {
   friend bool operator==(const CapsuleEvent&, const CapsuleEvent&) = default;
 };
 
+// Of a run of ./grade play 03 live. Its choices are the script of what the spectator did.
+inline constexpr const char* live_capsule_test = "03-live";
+
 struct Capsule {
   std::string test;
   std::uint64_t seed = 1;

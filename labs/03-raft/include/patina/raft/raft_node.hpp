@@ -40,6 +40,9 @@ class Raft final : public Node {
     return {state_.role,         state_.current_term,  state_.voted_for,  state_.leader,
             state_.commit_index, state_.applied_index, state_.log.base(), state_.log.last_entry()};
   }
+  // For pictures: how long it has waited for a leader, and how long it will wait in all.
+  Ticks election_elapsed_ticks() const { return state_.election_elapsed_ticks; }
+  Ticks election_timeout_ticks() const { return state_.election_timeout_ticks; }
 
  private:
   void dispatch(const Message& message);

@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// ./grade room, join, leave and help-me: builds the program of grader/workshop/, and becomes it.
+#include <grader/cli/arguments.hpp>
+#include <grader/cli/context.hpp>
+#include <grader/cli/progress.hpp>
+#include <grader/course/catalogue.hpp>
+#include <grader/course/machine_error.hpp>
+#include <grader/course/text.hpp>
+#include <grader/engine/os/os.hpp>
+
+#include <sstream>
+
+namespace grader {
+namespace {
+
+// In the grader's own build folder, which the start script keeps up to date.
+std::filesystem::path built_workshop(const Context& context) {
+  const std::filesystem::path folder = context.root / "build" / "grader";
+  if (const Progress progress = progress_line(context)) progress("build", 0, 0, "");
+  os::Command command;
+  command.arguments = {"flock",
+                       folder.string(),
+                       "cmake",
+                       "--build",
+                       folder.string(),
+                       "--target",
+                       "workshop",
+                       "-j",
+                       std::to_string(os::processor_count())};
+  const os::Completed built = os::run_process(command);
+  clear_progress();
+  if (built.status != 0) throw MachineError(built.output + say("workshop.not-built"));
+  return folder / "bin" / "workshop";
+}
+
+void become_workshop(Context& context) {
+  std::vector<std::string> words;
+  std::istringstream typed(read_text("/proc/self/cmdline"));
+  for (std::string word; std::getline(typed, word, '\0');) words.push_back(word);
+  if (words.size() > 2 && words[2] == "--live") {  // from labs/03-raft/apps/live
+    words.erase(words.begin());
+    words[1] = "live";
+  }
+  words.front() = built_workshop(context).string();
+  ::setenv("PATINA_ROOT", context.root.c_str(), 1);
+  os::become(words, std::filesystem::current_path());
+  throw std::runtime_error(say("play.not-started", words.front()));
+}
+
+void add_workshop_verb(Arguments& arguments, Context& context, const char* verb, const char* id) {
+  arguments.verb(verb, say(id)).any_words().action([&context] { become_workshop(context); });
+}
+
+}  // namespace
+
+void add_room(Arguments& arguments, Context& context) {
+  add_workshop_verb(arguments, context, "room", "room.about");
+}
+void add_join(Arguments& arguments, Context& context) {
+  add_workshop_verb(arguments, context, "join", "join.about");
+}
+void add_leave(Arguments& arguments, Context& context) {
+  add_workshop_verb(arguments, context, "leave", "leave.about");
+}
+void add_help_me(Arguments& arguments, Context& context) {
+  add_workshop_verb(arguments, context, "help-me", "help-me.about");
+}
+
+}  // namespace grader

@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// The program `workshop`: what of ./grade talks to a network. It is built when it is first needed,
+// so the grader itself needs no asio and opens no socket.
+#include <grader/cli/arguments.hpp>
+#include <grader/course/catalogue.hpp>
+#include <grader/workshop/commands.hpp>
+#include <grader/workshop/http.hpp>
+
+#include <cstdlib>
+
+namespace grader::workshop {
+namespace {
+
+struct JoinOptions {
+  std::string address, code, name, program;
+  bool is_node = false;
+};
+
+int join(const Course& course, const JoinOptions& options) {
+  if (!options.address.empty() || !options.is_node) {
+    if (options.code.empty() || options.name.empty()) throw UsageError(say("workshop.join-how"));
+    join_room(course, options.address, options.code, options.name);
+  }
+  return options.is_node ? run_guest_node(course, options.program) : 0;
+}
+
+int run_command(int count, char** words) {
+  const char* const given = std::getenv("PATINA_ROOT");
+  const bool is_delivery = count > 1 && words[1] == std::string_view("deliver");
+  const std::filesystem::path root =
+      find_root(given != nullptr && !is_delivery ? given : std::filesystem::current_path());
+  load_catalogue(root);
+  int code = 0;
+  Arguments arguments("./grade", say("main.about"), "");
+  RoomOptions room;
+  arguments.verb("room", say("room.about"))
+      .operand("lab", room.lab, say("room.lab"), "[LAB]")
+      .flag("--new", room.is_new, say("room.new"))
+      .option("--listen", room.listen, say("room.listen"))
+      .option("--port", room.port, say("room.port"), false)
+      .option("--program", room.program, say("join.program"))
+      .option("--tick", room.tick_ms, say("room.tick"))
+      .action([&] { code = host_room(load_course(root), room); });
+  JoinOptions guest;
+  arguments.verb("join", say("join.about"))
+      .operand("address", guest.address, say("join.address"), "[ADDRESS]")
+      .operand("code", guest.code, say("join.code"), "[CODE]")
+      .option("--name", guest.name, say("join.name"))
+      .flag("--node", guest.is_node, say("join.node"))
+      .option("--program", guest.program, say("join.program"))
+      .action([&] { code = join(load_course(root), guest); });
+  arguments.verb("leave", say("leave.about")).action([&] { code = leave_room(root); });
+  bool is_done = false;
+  arguments.verb("help-me", say("help-me.about"))
+      .flag("--done", is_done, say("help-me.done"))
+      .action([&] { code = raise_hand(root, !is_done); });
+  arguments.verb("deliver", "").action([&] { code = deliver(root); });
+  LiveOptions live;
+  arguments.verb("live", say("workshop.live-title"))
+      .option("--program", live.program, say("join.program"))
+      .operand("task", live.task, say("workshop.live-task"), "[TASK]")
+      .option("--seed", live.seed, say("workshop.live-seed"))
+      .option("--port", live.port, say("workshop.live-port"), false)
+      .option("--open", live.open, say("workshop.live-open"))
+      .option("--replay", live.replay, say("workshop.live-replay"))
+      .action([&] { code = serve_live(load_course(root), live); });
+  arguments.parse(count, words);
+  return code;
+}
+
+}  // namespace
+}  // namespace grader::workshop
+
+int main(int count, char** words) {
+  try {
+    return grader::workshop::run_command(count, words);
+  } catch (const grader::UsageError& error) {
+    fmt::print(stderr, "{}\n", error.what());
+    return 2;
+  } catch (const grader::workshop::Refusal& error) {
+    fmt::print(stderr, "{}\n", error.what());
+    return error.status == 503 ? 75 : 1;
+  } catch (const std::exception& error) {
+    fmt::print(stderr, "{}\n", grader::say("main.fault-of-grader", error.what()));
+    return 70;
+  }
+}

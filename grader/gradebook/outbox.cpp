@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <grader/gradebook/outbox.hpp>
+
+#include <fcntl.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <fstream>
+#include <set>
+#include <string>
+
+namespace grader {
+
+std::filesystem::path outbox_file(const std::filesystem::path& root) {
+  return root / ".grader" / "guest" / "outbox";
+}
+
+void post_run(const std::filesystem::path& root, const RunResult& run) {
+  std::set<std::string> path;
+  std::ifstream earlier(outbox_file(root));
+  for (std::string line; std::getline(earlier, line);) path.insert(line.substr(0, line.find(' ')));
+  std::string lines;
+  for (const LabResult& lab : run.labs)
+    for (const TaskResult& task : lab.tasks)
+      for (const TestResult& test : task.tests)
+        if (path.contains(test.id))
+          lines += test.id + " " + std::string(to_string(test.verdict)) + " " +
+                   (test.broken_rule.empty() ? test.rule : test.broken_rule) + "\n";
+  if (lines.empty()) return;
+  std::ofstream(outbox_file(root), std::ios::app) << lines;
+  start_delivery(root);
+}
+
+// It holds none of our descriptors, so whoever reads our output does not wait for it.
+void start_delivery(const std::filesystem::path& root) {
+  const std::string program = (root / "build/grader/bin/workshop").string();
+  const pid_t child = ::fork();
+  if (child == 0) {
+    if (::setsid() < 0 || ::fork() != 0 || ::chdir(root.c_str()) != 0) ::_exit(0);
+    const int nowhere = ::open("/dev/null", O_RDWR);
+    for (const int stream : {STDIN_FILENO, STDOUT_FILENO, STDERR_FILENO}) ::dup2(nowhere, stream);
+    ::closefrom(STDERR_FILENO + 1);
+    ::execl(program.c_str(), program.c_str(), "deliver", nullptr);
+    ::_exit(0);
+  }
+  if (child > 0) ::waitpid(child, nullptr, 0);
+}
+
+}  // namespace grader

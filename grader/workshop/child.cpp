@@ -1,0 +1,100 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <grader/workshop/child.hpp>
+
+#include <grader/course/catalogue.hpp>
+#include <grader/course/manifest.hpp>
+#include <grader/course/text.hpp>
+#include <grader/engine/os/os.hpp>
+
+#include <poll.h>
+#include <sys/prctl.h>
+#include <sys/socket.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <array>
+#include <cerrno>
+#include <csignal>
+#include <cstring>
+#include <system_error>
+#include <utility>
+
+namespace grader::workshop {
+
+Child::Child(std::vector<std::string> command) {
+  std::array<int, 2> ends{};
+  if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) != 0)
+    throw std::system_error(errno, std::generic_category());
+  std::vector<char*> words;
+  for (std::string& word : command) words.push_back(word.data());
+  words.push_back(nullptr);
+  process_ = ::fork();
+  if (process_ == 0) {
+    ::prctl(PR_SET_PDEATHSIG, SIGKILL);
+    ::dup2(ends[1], STDIN_FILENO);  // it answers there too, so a learner's prints disturb nothing
+    ::closefrom(STDERR_FILENO + 1);
+    ::execv(words[0], words.data());
+    ::_exit(127);
+  }
+  ::close(ends[1]);
+  socket_ = ends[0];
+}
+
+std::optional<std::string> Child::ask(const std::string& line) {
+  if (!fate_.empty()) return std::nullopt;
+  const std::string sent = line + "\n";
+  ::send(socket_, sent.data(), sent.size(), MSG_NOSIGNAL);
+  std::array<char, 4096> piece{};
+  while (input_.find('\n') == std::string::npos) {
+    pollfd waited{socket_, POLLIN, 0};
+    const int ready = ::poll(&waited, 1, 5000);
+    if (ready < 0 && errno == EINTR) continue;
+    const ssize_t size = ready > 0 ? ::read(socket_, piece.data(), piece.size()) : -1;
+    if (size <= 0) {
+      const int status = stop();
+      if (ready == 0)
+        fate_ = say("workshop.child-hangs");
+      else if (WIFSIGNALED(status))
+        fate_ = say("workshop.child-crashed", ::strsignal(WTERMSIG(status)));
+      else
+        fate_ = say("workshop.child-ended", WEXITSTATUS(status));
+      return std::nullopt;
+    }
+    input_.append(piece.data(), static_cast<std::size_t>(size));
+  }
+  std::string answer = input_.substr(0, input_.find('\n'));
+  input_.erase(0, answer.size() + 1);
+  return answer;
+}
+
+int Child::stop() {
+  int status = 0;
+  if (process_ > 0) {
+    ::kill(process_, SIGKILL);
+    ::waitpid(std::exchange(process_, -1), &status, 0);
+  }
+  if (socket_ >= 0) ::close(std::exchange(socket_, -1));
+  return status;
+}
+
+// The sentences are those of labs/03-raft/include/patina/raft/invariants.hpp.
+std::string rule_of_assertion(const std::string& sentence) {
+  if (has(sentence, "a vote is given once in a term")) return "raft.one-vote";
+  if (has(sentence, "a leader only appends to its log")) return "raft.leader-append-only";
+  return has(sentence, " never falls") ? "raft.monotonic" : "";
+}
+
+std::string built_app(const std::filesystem::path& root, const std::string& name,
+                      const std::string& tree) {
+  os::Command command;
+  command.arguments = {
+      "sh", (root / "grade").string(), "play", "03", name, "--tree", tree, "--", "--where"};
+  const os::Completed built = os::run_process(command);
+  const std::vector<std::string> lines = lines_of(built.output);
+  if (built.status != 0 || lines.empty()) throw UsageError(built.output);
+  return lines.back();
+}
+
+}  // namespace grader::workshop

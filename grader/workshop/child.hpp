@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// Child: a program of lab 03 that answers each line on its standard input with one line.
+//
+// Interface:
+//   Child child(command)     starts it; the destructor kills it
+//   child.ask(line)          the answer. Nothing: it has ended, or is silent for five seconds
+//   child.fate()             then: a sentence that says which
+//   rule_of_assertion(sentence)   the rule behind an invariant that a node checks itself; or ""
+//   built_app(root, name, tree)   builds a program of lab 03 as ./grade play does; its path
+// Thread rule: one thread.
+#pragma once
+
+#include <filesystem>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace grader::workshop {
+
+class Child {
+ public:
+  explicit Child(std::vector<std::string> command);
+  Child(const Child&) = delete;
+  Child& operator=(const Child&) = delete;
+  ~Child() { stop(); }
+
+  std::optional<std::string> ask(const std::string& line);
+  [[nodiscard]] const std::string& fate() const { return fate_; }
+
+ private:
+  int stop();  // its status
+
+  int process_ = -1, socket_ = -1;
+  std::string input_, fate_;
+};
+
+std::string rule_of_assertion(const std::string& sentence);
+
+std::string built_app(const std::filesystem::path& root, const std::string& name,
+                      const std::string& tree);
+
+}  // namespace grader::workshop

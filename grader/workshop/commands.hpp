@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// The commands of the program `workshop`, which ./grade starts. Each returns its exit code.
+//
+//   host_room                  host.cpp: ./grade room
+//   join_room, leave_room,     guest.cpp: a guest's folder and the room
+//   raise_hand, deliver
+//   run_guest_node             guest_node.cpp: ./grade join --node
+//   serve_live                 live.cpp: ./grade play 03 live
+// Thread rule: the main thread.
+#pragma once
+
+#include <grader/course/manifest.hpp>
+
+#include <cstdint>
+#include <filesystem>
+#include <string>
+
+namespace grader::workshop {
+
+inline constexpr int room_port = 7400;
+inline constexpr int live_port = 7300;
+
+struct RoomOptions {
+  std::string lab;      // empty: that of the room that was open last, or 03
+  std::string program;  // that fills up the clusters; empty: the reference, where there is one
+  std::string listen = "0.0.0.0";
+  int port = room_port;
+  int tick_ms = 300;
+  bool is_new = false;
+};
+int host_room(const Course& course, const RoomOptions& options);
+
+// What a guest's folder knows of the room that it has joined.
+struct Membership {
+  std::string address, token;
+};
+Membership membership_of(const std::filesystem::path& root);  // a UsageError if it has none
+
+int join_room(const Course& course, std::string address, const std::string& code,
+              const std::string& name);
+int leave_room(const std::filesystem::path& root);
+int raise_hand(const std::filesystem::path& root, bool is_up);
+int deliver(const std::filesystem::path& root);
+int run_guest_node(const Course& course, std::string program);
+
+struct LiveOptions {
+  std::string program;
+  std::string task;  // empty: the last one that runs
+  std::uint64_t seed = 1;
+  int port = live_port;
+  std::string open, replay;  // capsules
+};
+int serve_live(const Course& course, LiveOptions options);
+
+}  // namespace grader::workshop

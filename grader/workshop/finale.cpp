@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <grader/workshop/finale.hpp>
+
+#include <grader/course/catalogue.hpp>
+
+#include <utility>
+
+namespace grader::workshop {
+namespace {
+
+constexpr std::chrono::seconds away_after{3};
+
+}  // namespace
+
+std::vector<std::size_t> cluster_sizes(std::size_t guests, bool has_reference) {
+  if (guests < (has_reference ? 1U : 3U)) return {};
+  const std::size_t count = guests <= 7 ? 1 : (guests + 4) / 5;
+  std::vector<std::size_t> sizes(count, guests / count);
+  for (std::size_t i = 0; i < guests % count; ++i) ++sizes[i];
+  return sizes;
+}
+
+Finale::Finale(Roster& roster, FinaleOptions options)
+    : roster_(roster), options_(std::move(options)) {
+  if (!roster_.setting("deal").empty()) seat(parse_object(roster_.setting("deal")));
+  if (roster_.setting("cut") == "yes") cut();
+}
+
+void Finale::deal() {
+  std::vector<std::int64_t> here;
+  for (const auto& [id, remote] : remotes_)
+    if (Clock::now() - remote.asked < away_after && roster_.by_id(id) != nullptr)
+      here.push_back(id);
+  Json clusters = Json::array();
+  auto next = here.begin();
+  for (const std::size_t size : cluster_sizes(here.size(), !options_.reference.empty())) {
+    std::vector<std::int64_t> ids(next, next + static_cast<std::ptrdiff_t>(size));
+    next += static_cast<std::ptrdiff_t>(size);
+    if (!options_.reference.empty()) ids.resize(size <= 5 ? 5 : 7, 0);  // 0: the reference
+    clusters.push_back(ids);
+  }
+  if (clusters.empty()) throw Refusal(409, say("workshop.too-few", here.size()));
+  const Json deal = {{"word", random_word(8)}, {"clusters", clusters}};
+  roster_.set("deal", dump(deal));
+  heal();
+  seat(deal);
+}
+
+void Finale::seat(const Json& deal) {
+  for (auto& [id, remote] : remotes_) {
+    remote.place = {};
+    remote.session.clear();
+  }
+  locals_.clear();
+  relays_.clear();
+  deal_ = text_in(deal, "word");
+  for (const Json& ids : deal.at("clusters")) {
+    std::vector<std::string> names;
+    for (const Json& id : ids) {
+      const Guest* const guest = roster_.by_id(id);
+      names.push_back(id == 0 ? say("workshop.reference") : guest != nullptr ? guest->name : "");
+    }
+    Place place{&relays_.emplace_back(names, options_.tick), 0};
+    for (const Json& id : ids) {
+      ++place.id;
+      if (id != 0) remotes_[id.get<std::int64_t>()].place = place;
+      if (id != 0 || options_.reference.empty()) continue;
+      const auto file = options_.folder / fmt::format("{}-{}.vote", deal_, locals_.size());
+      locals_.push_back(
+          {place, std::make_unique<Child>(std::vector{options_.reference, file.string()})});
+      place.relay->start(place.id);
+    }
+  }
+}
+
+void Finale::poll(const Guest& guest, const Json& body, const Respond& respond) {
+  const std::string session = text_in(body, "session");
+  Remote& remote = remotes_[guest.id];
+  remote.asked = Clock::now();
+  const auto [relay, id] = remote.place;
+  if (relay != nullptr && (session.empty() || session != remote.session || !relay->is_up(id))) {
+    remote.session = random_word(8);
+    relay->start(id);
+  } else if (relay != nullptr) {
+    if (const auto broken = relay->hear(id, body.value("reports", Json()), remote.asked)) {
+      remote.session.clear();
+      return respond({200, dump({{"rule", broken->rule}, {"broken", broken->sentence}})});
+    }
+  }
+  remote.waiting = respond;
+}
+
+void Finale::advance() {
+  const Clock::time_point now = Clock::now();
+  for (Relay& relay : relays_) relay.advance(now);
+  for (Local& local : locals_) run_local(local, now);
+  for (auto& [guest, remote] : remotes_) {
+    if (!remote.waiting) continue;
+    const auto [relay, id] = remote.place;
+    std::vector<std::string> inputs;
+    if (relay != nullptr && !remote.session.empty()) inputs = relay->take_inputs(id);
+    if (inputs.empty() && now - remote.asked < std::chrono::milliseconds(500)) continue;
+    const Json answer = {{"session", remote.session}, {"deal", deal_}, {"inputs", inputs}};
+    std::exchange(remote.waiting, nullptr)({200, dump(answer)});
+  }
+}
+
+void Finale::run_local(Local& local, Clock::time_point now) {
+  const auto [relay, id] = local.place;
+  if (!relay->is_up(id) && local.process->fate().empty()) relay->start(id);  // the host slept
+  Json reports = Json::array();
+  for (const std::string& input : relay->take_inputs(id))
+    reports.push_back(Json::parse(local.process->ask(input).value_or(""), nullptr, false));
+  relay->hear(id, reports, now);
+}
+
+void Finale::cut() {
+  roster_.set("cut", "yes");
+  for (Relay& relay : relays_) relay.cut();
+}
+
+void Finale::heal() {
+  roster_.set("cut", "");
+  for (Relay& relay : relays_) relay.heal();
+}
+
+Json Finale::view() const {
+  const Clock::time_point now = Clock::now();
+  Json clusters = Json::array();
+  for (const Relay& relay : relays_) clusters.push_back(relay.view(now));
+  const auto waiting = std::ranges::count_if(remotes_, [&](const auto& each) {
+    return each.second.place.relay == nullptr && now - each.second.asked < away_after;
+  });
+  return {{"clusters", clusters}, {"waiting", waiting}};
+}
+
+}  // namespace grader::workshop

@@ -1,0 +1,134 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// A guest's side of the board. Runs only append to the outbox (gradebook/outbox.hpp), and deliver()
+// takes it to the room in a process of its own, for as long as that takes.
+#include <grader/course/catalogue.hpp>
+#include <grader/course/text.hpp>
+#include <grader/gradebook/outbox.hpp>
+#include <grader/gradebook/progress.hpp>
+#include <grader/report/printable.hpp>
+#include <grader/workshop/commands.hpp>
+#include <grader/workshop/wire.hpp>
+
+#include <fcntl.h>
+#include <sys/file.h>
+#include <unistd.h>
+
+#include <fstream>
+#include <sstream>
+#include <thread>
+
+namespace grader::workshop {
+namespace {
+
+namespace fs = std::filesystem;
+
+fs::path membership_file(const fs::path& root) { return outbox_file(root).parent_path() / "room"; }
+
+std::optional<Membership> find_membership(const fs::path& root) {
+  Membership membership;
+  std::ifstream file(membership_file(root));
+  if (file >> membership.address >> membership.token) return membership;
+  return std::nullopt;
+}
+
+// What the room says is shown as text: it is somebody else's machine.
+Json ask_room(const Membership& room, const std::string& path, const Json& body) {
+  HttpClient client(room.address);
+  const std::optional<HttpResponse> response = client.post(path, room.token, dump(body));
+  if (!response)
+    throw Refusal(503, say(client.was_turned_away() ? "workshop.no-room" : "workshop.no-route",
+                           room.address));
+  if (response->status != 200)
+    throw Refusal(response->status, one_line(response->body.substr(0, 400)));
+  return parse_object(response->body);
+}
+
+Json read_outbox(const fs::path& root) {
+  Json tests = Json::object();
+  std::ifstream file(outbox_file(root));
+  for (std::string line; std::getline(file, line);) {
+    std::string id, verdict, rule;
+    std::istringstream(line) >> id >> verdict >> rule;
+    tests[id] = {{"verdict", verdict}, {"rule", rule}};
+  }
+  return {{"tests", tests}};
+}
+
+}  // namespace
+
+Membership membership_of(const fs::path& root) {
+  const std::optional<Membership> membership = find_membership(root);
+  if (!membership) throw UsageError(say("workshop.not-joined"));
+  return *membership;
+}
+
+int join_room(const Course& course, std::string address, const std::string& code,
+              const std::string& name) {
+  if (address.starts_with("http://")) address.erase(0, std::string_view("http://").size());
+  address = address.substr(0, address.find_first_of("/ \t\r\n"));
+  if (address.find(':') == std::string::npos) address += ":" + std::to_string(room_port);
+  const std::optional<Membership> old = find_membership(course.root);
+  const Membership asking{address, old && old->address == address ? old->token : ""};
+  const Json answer = ask_room(asking, "/join", {{"code", code}, {"name", name}});
+  const Lab* const lab = course.lab(text_in(answer, "lab"));
+  fs::create_directories(membership_file(course.root).parent_path());
+  fs::permissions(membership_file(course.root).parent_path(), fs::perms::owner_all);
+  write_text(membership_file(course.root),
+             address + " " + one_line(text_in(answer, "token")) + "\n");
+
+  // The outbox takes only the tests that it begins with.
+  const auto done = LearnerProgress(course.root).tests();
+  std::string outbox;
+  for (const std::string& id : lab != nullptr ? lab->workshop : std::vector<std::string>())
+    outbox += fmt::format("{} {}\n", id, done.contains(id) ? to_string(done.at(id).last) : "-");
+  write_text(outbox_file(course.root), outbox);
+  start_delivery(course.root);
+  fmt::print("{}\n", say("workshop.joined", one_line(name), address));
+  if (lab == nullptr)
+    fmt::print("{}\n", say("workshop.other-lab", one_line(text_in(answer, "lab"))));
+  return 0;
+}
+
+int leave_room(const fs::path& root) {
+  const Membership room = membership_of(root);
+  fs::remove_all(outbox_file(root).parent_path());
+  try {
+    ask_room(room, "/leave", Json::object());
+  } catch (const Refusal&) {
+    fmt::print("{}\n", say("workshop.left-unheard"));
+  }
+  fmt::print("{}\n", say("workshop.left"));
+  return 0;
+}
+
+int raise_hand(const fs::path& root, bool is_up) {
+  ask_room(membership_of(root), "/hand", {{"up", is_up ? 1 : 0}});
+  fmt::print("{}\n", say(is_up ? "workshop.hand-up" : "workshop.hand-down"));
+  return 0;
+}
+
+// One process delivers at a time. A run that finds the lock taken relies on its holder, so the
+// holder looks at the outbox once more after it has let go.
+int deliver(const fs::path& root) {
+  const int lock = ::open(outbox_file(root).parent_path().c_str(), O_RDONLY | O_CLOEXEC);
+  const Clock::time_point end = Clock::now() + std::chrono::hours(3);
+  Json sent;
+  while (sent != read_outbox(root) && ::flock(lock, LOCK_EX | LOCK_NB) == 0) {
+    const std::optional<Membership> room = find_membership(root);
+    if (!room || Clock::now() > end) break;
+    try {
+      Json report = read_outbox(root);
+      ask_room(*room, "/report", report);
+      sent = std::move(report);
+    } catch (const Refusal& refusal) {
+      if (refusal.status == 401) break;
+      std::this_thread::sleep_for(std::chrono::seconds(1));
+    }
+    ::flock(lock, LOCK_UN);
+  }
+  return 0;
+}
+
+}  // namespace grader::workshop

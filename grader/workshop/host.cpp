@@ -1,0 +1,211 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// The room's two ports. Guests reach one, with the join code or their token. The other is on
+// loopback, and has the host's controls.
+#include <grader/course/catalogue.hpp>
+#include <grader/course/parts.hpp>
+#include <grader/gradebook/progress.hpp>
+#include <grader/workshop/board.hpp>
+#include <grader/workshop/commands.hpp>
+#include <grader/workshop/finale.hpp>
+
+#include <arpa/inet.h>
+#include <fcntl.h>
+#include <ifaddrs.h>
+#include <net/if.h>
+#include <sys/file.h>
+
+#include <array>
+#include <cctype>
+#include <cstdio>
+
+namespace grader::workshop {
+namespace {
+
+// Loopback only if the machine has no other.
+std::vector<std::string> addresses_of_machine(const std::string& listen, int port) {
+  std::vector<std::string> addresses;
+  ifaddrs* all = nullptr;
+  if (listen == "0.0.0.0" && ::getifaddrs(&all) == 0) {
+    for (const ifaddrs* each = all; each != nullptr; each = each->ifa_next) {
+      if (each->ifa_addr == nullptr || each->ifa_addr->sa_family != AF_INET ||
+          (each->ifa_flags & (IFF_LOOPBACK | IFF_RUNNING)) != IFF_RUNNING)
+        continue;
+      std::array<char, INET_ADDRSTRLEN> text{};
+      const auto* const address = reinterpret_cast<const sockaddr_in*>(each->ifa_addr);
+      addresses.emplace_back(::inet_ntop(AF_INET, &address->sin_addr, text.data(), text.size()));
+    }
+    ::freeifaddrs(all);
+  }
+  if (addresses.empty()) addresses.push_back(listen == "0.0.0.0" ? "127.0.0.1" : listen);
+  if (port != room_port)
+    for (std::string& address : addresses) address += ":" + std::to_string(port);
+  return addresses;
+}
+
+class Room {
+ public:
+  Room(const Course& course, const Lab& lab, Roster& roster, FinaleOptions finale)
+      : pages_(course.root), roster_(roster), board_(course, lab), finale_(roster, finale) {}
+
+  void on_guest(const HttpRequest& request, const Respond& respond) {
+    if (request.method == "GET") return respond(pages_.get(request.path, "board.html"));
+    const Json body = parse_object(request.body);
+    if (request.path == "/join") return respond({200, dump(join(request, body))});
+    if (request.path == "/board") {
+      require_code(request, body);
+      return respond({200, cached_view()});
+    }
+    Guest* const guest = guest_of(request);
+    if (guest == nullptr) throw Refusal(401, say("workshop.unknown-token"));
+    if (!guest->requests.take()) throw Refusal(429, say("workshop.http-too-fast"));
+    if (request.path == "/node") return finale_.poll(*guest, body, respond);
+    if (request.path == "/leave") {
+      roster_.remove(guest->id);
+    } else if (request.path == "/hand") {
+      set_hand(*guest, number_in(body, "up", 0, 1) == 1);
+    } else if (request.path == "/report") {
+      Guest changed = *guest;
+      if (board_.take(body, changed)) roster_.save(changed);
+      *guest = changed;
+    } else {
+      throw Refusal(404, say("workshop.http-unknown"));
+    }
+    respond({200, "{}"});
+  }
+
+  void on_host(const HttpRequest& request, const Respond& respond) {
+    require_own_page(request);
+    if (request.method == "GET") return respond(pages_.get(request.path, "board.html"));
+    const Json body = parse_object(request.body);
+    if (request.path != "/board") control(request.path, body);
+    Json all = view();
+    all["host"] = {{"code", roster_.setting("code")}, {"addresses", addresses}};
+    respond({200, dump(all)});
+  }
+
+  void advance() { finale_.advance(); }
+
+  std::vector<std::string> addresses;
+
+ private:
+  struct Caller {
+    TokenBucket wrong_codes{1.0 / 12, 5}, joins{1.0 / 30, 20};
+  };
+
+  Guest* guest_of(const HttpRequest& request) {
+    const std::string header = request.header("authorization");
+    return header.starts_with("Bearer ") ? roster_.by_token(header.substr(7)) : nullptr;
+  }
+
+  void require_code(const HttpRequest& request, const Json& body) {
+    if (callers_.size() > 65536) callers_.clear();
+    TokenBucket& tries = callers_[request.peer].wrong_codes;
+    if (tries.is_empty()) throw Refusal(429, say("workshop.too-many-codes"));
+    std::string code = text_in(body, "code");
+    for (char& c : code) c = static_cast<char>(std::toupper(static_cast<unsigned char>(c)));
+    if (is_same_secret(roster_.setting("code"), code)) return;
+    tries.take();
+    throw Refusal(403, say("workshop.wrong-code"));
+  }
+
+  // A folder that joins again keeps its place on the board.
+  Json join(const HttpRequest& request, const Json& body) {
+    require_code(request, body);
+    if (!callers_[request.peer].joins.take()) throw Refusal(429, say("workshop.http-too-fast"));
+    Guest* const known = guest_of(request);
+    if (known != nullptr) roster_.rename(*known, text_in(body, "name"));
+    const Guest& guest = known != nullptr ? *known : roster_.join(text_in(body, "name"));
+    return {{"token", guest.token}, {"lab", roster_.setting("lab")}};
+  }
+
+  void set_hand(Guest& guest, bool is_up) {
+    if (is_up == (guest.hand_at_s != 0)) return;
+    guest.hand_at_s = is_up ? seconds_now() : 0;
+    roster_.save(guest);
+  }
+
+  void control(const std::string& path, const Json& body) {
+    if (path == "/clock") return roster_.set("began_s", std::to_string(seconds_now()));
+    if (path == "/deal") return finale_.deal();
+    if (path == "/cut") return finale_.cut();
+    if (path == "/heal") return finale_.heal();
+    if (path != "/lower" && path != "/remove") throw Refusal(404, say("workshop.http-unknown"));
+    Guest* const guest = roster_.by_id(number_in(body, "id", 1, INT64_MAX));
+    if (guest != nullptr && path == "/lower") set_hand(*guest, false);
+    if (guest != nullptr && path == "/remove") roster_.remove(guest->id);
+  }
+
+  [[nodiscard]] Json view() const {
+    Json all = board_.view(roster_);
+    all["finale"] = finale_.view();
+    return all;
+  }
+
+  // Every phone in the room may ask.
+  const std::string& cached_view() {
+    if (Clock::now() - viewed_ > std::chrono::milliseconds(100)) {
+      view_ = dump(view());
+      viewed_ = Clock::now();
+    }
+    return view_;
+  }
+
+  Pages pages_;
+  Roster& roster_;
+  Board board_;
+  Finale finale_;
+  std::map<std::string, Caller> callers_;
+  std::string view_;
+  Clock::time_point viewed_;
+};
+
+// The lock lasts as long as the process.
+std::filesystem::path open_room_folder(const Course& course, bool is_new) {
+  std::filesystem::path folder = course.root / ".grader" / "room";
+  std::filesystem::create_directories(folder);
+  const int lock = ::open(folder.c_str(), O_RDONLY | O_CLOEXEC);
+  if (::flock(lock, LOCK_EX | LOCK_NB) != 0) throw UsageError(say("workshop.open-already"));
+  std::filesystem::permissions(folder, std::filesystem::perms::owner_all);
+  if (is_new)
+    for (const auto& file : std::filesystem::directory_iterator(folder))
+      std::filesystem::remove(file.path());
+  return folder;
+}
+
+}  // namespace
+
+int host_room(const Course& course, const RoomOptions& options) {
+  const std::filesystem::path folder = open_room_folder(course, options.is_new);
+  Roster roster(folder / "state.sqlite3");
+  std::string id = options.lab.empty() ? roster.setting("lab") : options.lab;
+  const Lab* const lab = course.lab(id.empty() ? "03" : id);
+  if (lab == nullptr) throw UsageError(say("workshop.no-lab", id));
+  roster.set("lab", lab->id);
+  FinaleOptions finale{options.program, folder, std::chrono::milliseconds(options.tick_ms)};
+  if (finale.reference.empty() && lab->id == "03" && has_solutions(course, *lab)) {
+    fmt::print("{}\n", say("workshop.building-reference"));
+    std::fflush(stdout);
+    finale.reference = built_app(course.root, "room-node", "solutions");
+  }
+
+  HttpServer server;  // outlives the requests that the room holds
+  Room room(course, *lab, roster, finale);
+  const int port = server.listen(options.listen, options.port, [&](auto& request, auto& respond) {
+    room.on_guest(request, respond);
+  });
+  const int own_port =
+      server.listen("127.0.0.1", options.port == 0 ? 0 : port + 1,
+                    [&](auto& request, auto& respond) { room.on_host(request, respond); });
+  room.addresses = addresses_of_machine(options.listen, port);
+  fmt::print("{}\n", say("workshop.opened", lab->id, own_port, roster.guests().size()));
+  for (const std::string& address : room.addresses)
+    fmt::print("  ./grade join {} {} --name NICK\n", address, roster.setting("code"));
+  std::fflush(stdout);
+  server.every(std::chrono::milliseconds(std::min(options.tick_ms, 20)), [&] { room.advance(); });
+  server.run();
+  return 0;
+}
+
+}  // namespace grader::workshop

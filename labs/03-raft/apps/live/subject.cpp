@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// The nodes are made as in the tests.
+#include "../../tests/subject.cpp"
+#include "../../tests/surroundings.cpp"
+
+#include "stage.hpp"
+
+namespace live {
+
+ElectionTimer election_timer_of(const patina::raft::Node& node) {
+  const auto& raft = dynamic_cast<const patina::raft::Raft&>(node);
+  return {raft.election_elapsed_ticks(), raft.election_timeout_ticks()};
+}
+
+}  // namespace live
