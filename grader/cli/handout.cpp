@@ -39,10 +39,8 @@ void handout(Context& context, const HandoutOptions& options) {
   fmt::print("{}\n", say("handout.made", options.folder, options.through, made.files));
   if (!plan.given.empty())
     fmt::print("{}\n", say("handout.made-given", fmt::format("{}", fmt::join(plan.given, ", "))));
-  const std::string path =
-      plan.workshop == nullptr ? "" : fmt::format("{}", fmt::join(plan.workshop->workshop, " "));
-  fmt::print("{}\n", path.empty() ? say("handout.try", options.folder)
-                                  : say("handout.try-workshop", options.folder, path));
+  const bool is_evening = plan.workshop != nullptr;
+  fmt::print("{}\n", say(is_evening ? "handout.try-workshop" : "handout.try", options.folder));
 }
 
 }  // namespace

@@ -5,8 +5,10 @@
 // and shows that one alone, in full.
 #include <grader/cli/arguments.hpp>
 #include <grader/cli/ask.hpp>
+#include <grader/cli/evening.hpp>
 #include <grader/cli/progress.hpp>
 #include <grader/course/catalogue.hpp>
+#include <grader/course/parts.hpp>
 #include <grader/engine/judge/engine.hpp>
 #include <grader/engine/os/os.hpp>
 #include <grader/gradebook/standing.hpp>
@@ -78,21 +80,28 @@ const Task* task_to_judge(const Course& course, const Words& wanted, const Words
   return next == nullptr ? nullptr : next->task;
 }
 
+// Returns false iff all tests of the run pass.
+bool report_first_open(Context& context, const RunResult& run) {
+  const auto open = open_tests(run);
+  if (open.empty()) return false;
+  const ReportOptions options{context.use_color(), false, context.columns(),
+                              !context.is_terminal()};
+  fmt::print("{}", text_report(only_test(run, open.front()->id), context.course(), options));
+  context.exit_code = run.exit;
+  return true;
+}
+
 void next(Context& context, const Words& words) {
   const Course& course = context.course();
   const Words wanted = tasks_named(course, words);  // an unknown word ends here
   os::become_subreaper();
+  if (const Lab* const lab = evening_lab(course); lab != nullptr && words.empty()) {
+    report_first_open(context, judge_tests(context, evening_tests(course, *lab)));
+    return fmt::print("{}", evening_line(course, *lab));
+  }
   Words done;  // in this call: what passed is not judged again
   while (const Task* task = task_to_judge(course, wanted, done)) {
-    const RunResult run = judge_task(context, *task);
-    const auto open = open_tests(run);
-    if (!open.empty()) {
-      const ReportOptions options{context.use_color(), false, context.columns(),
-                                  !context.is_terminal()};
-      fmt::print("{}", text_report(only_test(run, open.front()->id), course, options));
-      context.exit_code = run.exit;
-      return;
-    }
+    if (report_first_open(context, judge_task(context, *task))) return;
     done.push_back(task->id);
     fmt::print("{}\n", say("next.task-done", task->id, task->title));
     if (has_threads(course, *task)) fmt::print("{}\n", say("report.races", task->id));

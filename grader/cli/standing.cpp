@@ -3,9 +3,11 @@
 
 // ./grade without a verb: where the learner stands, and what to do next.
 #include <grader/cli/context.hpp>
+#include <grader/cli/evening.hpp>
 #include <grader/cli/titles.hpp>
 #include <grader/course/catalogue.hpp>
 #include <grader/course/hints.hpp>
+#include <grader/course/parts.hpp>
 #include <grader/gradebook/standing.hpp>
 
 #include <fmt/format.h>
@@ -61,6 +63,7 @@ void print_next(const Course& course, const TaskStanding& next, LearnerProgress&
 
 void show_standing(Context& context) {
   const Course& course = context.course();
+  if (const Lab* const lab = evening_lab(course)) return show_evening(context, *lab);
   LearnerProgress progress(course.root);
   const auto standings = standing(course, progress.tests());
   const TaskStanding* next = next_task(standings, progress.last_task());

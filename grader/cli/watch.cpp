@@ -9,10 +9,12 @@
 #include <grader/cli/ask.hpp>
 #include <grader/cli/choices.hpp>
 #include <grader/cli/context.hpp>
+#include <grader/cli/evening.hpp>
 #include <grader/cli/progress.hpp>
 #include <grader/cli/raw_terminal.hpp>
 #include <grader/cli/terminal.hpp>
 #include <grader/course/catalogue.hpp>
+#include <grader/course/parts.hpp>
 #include <grader/engine/os/os.hpp>
 #include <grader/engine/tools/watch.hpp>
 #include <grader/gradebook/standing.hpp>
@@ -48,6 +50,13 @@ class WatchScreen {
       : context_(context),
         course_(context.course()),
         watch_(folders_to_watch(course_), options.wants_polling) {
+    evening_ = options.what.empty() ? evening_lab(course_) : nullptr;
+    if (evening_ != nullptr) {
+      tests_ = evening_tests(course_, *evening_);
+      label_ = say("evening.label");
+      task_ = &course_.task_of(*tests_.back());
+      return;
+    }
     if (options.what.empty()) {
       stand_at(first_task());
       return;
@@ -130,11 +139,13 @@ class WatchScreen {
     std::string text = write_report(Format::text, only_test(run_, test.id), course_, options);
     if (test.verdict == Verdict::not_implemented)  // the report speaks of whole tasks then
       text = test.id + "  " + test.title + "\n\n" + text;
+    if (evening_ != nullptr) return text + evening_line(course_, *evening_);
     return text +
            say("watch.open", shown_ + 1, open.size(), label_) + "\n";
   }
 
   std::string done_line() const {
+    if (evening_ != nullptr) return evening_line(course_, *evening_);
     const Task* const after = task_after();
     if (after == nullptr) return say("watch.all-done", label_) + "\n";
     return say("watch.done", label_, after->id, after->title) + "\n";
@@ -156,6 +167,7 @@ class WatchScreen {
 
   // The first task behind the present one that is not done; forward only.
   const Task* task_after() const {
+    if (evening_ != nullptr) return nullptr;
     LearnerProgress progress(course_.root);
     bool is_behind = false;
     for (const TaskStanding& one : standing(course_, progress.tests())) {
@@ -207,6 +219,7 @@ class WatchScreen {
   const Course& course_;
   FileWatch watch_;
   const Task* task_ = nullptr;  // the last that is watched over
+  const Lab* evening_ = nullptr;
   std::string label_;
   std::vector<const Test*> tests_;
   RunResult run_;

@@ -26,4 +26,10 @@ std::set<std::string> tasks_given(const std::filesystem::path& root) {
   return {lines.begin(), lines.end()};
 }
 
+const Lab* evening_lab(const Course& course) {
+  if (!std::filesystem::exists(course.root / evening_file)) return nullptr;
+  const Lab* const lab = course.lab(read_text(course.root / evening_file).substr(0, 2));
+  return lab != nullptr && !lab->workshop.empty() ? lab : nullptr;
+}
+
 }  // namespace grader

@@ -17,7 +17,8 @@ namespace {
 
 constexpr std::string_view handed_folders[] = {
     "docs/",         "grader/cli/",    "grader/cmake/",     "grader/course/", "grader/engine/",
-    "grader/peers/", "grader/report/", "grader/gradebook/", "grader/testkit/"};
+    "grader/peers/", "grader/report/", "grader/gradebook/", "grader/testkit/",
+    "grader/workshop/"};
 constexpr std::string_view kept_folders[] = {"grader/testkit/tests/", "grader/testkit/bench/",
                                              "grader/testkit/mutants/", handout_templates};
 
@@ -106,6 +107,7 @@ std::vector<HandoutFile> contents_of(const Course& course, const HandoutPlan& pl
   }
   if (plan.workshop != nullptr || !plan.given.empty())
     files.push_back({given_tasks_file, given_tasks(course, plan)});
+  if (plan.workshop != nullptr) files.push_back({evening_file, plan.workshop->id + "\n"});
   std::sort(files.begin(), files.end(),
             [](const HandoutFile& a, const HandoutFile& b) { return a.path < b.path; });
   return files;

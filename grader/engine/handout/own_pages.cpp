@@ -3,6 +3,7 @@
 
 #include <grader/course/catalogue.hpp>
 #include <grader/course/pattern.hpp>
+#include <grader/course/sources.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/handout/open_page.hpp>
 #include <grader/engine/handout/own_pages.hpp>
@@ -30,7 +31,30 @@ std::string table_of_labs(const Course& course, const HandoutPlan& plan) {
   return text;
 }
 
+std::string table_of_steps(const Course& course, const Lab& lab) {
+  const SourceTests sources = scan_tests(course.root, {lab});
+  std::string text = say("evening.steps-head") + "\n|---|---|";
+  for (const std::string& id : lab.workshop) {
+    const SourceTest* const test = sources.find(id);
+    text += fmt::format("\n| `{}` | {} |", id, test != nullptr ? test->title : "");
+  }
+  return text;
+}
+
+std::string list_of_parts(const Lab& lab) {
+  std::string text, last_file;
+  for (const std::string& part : lab.workshop_parts) {
+    const std::string file = "labs/" + lab.folder + "/" + part.substr(0, part.find(' '));
+    if (file != last_file)
+      text += fmt::format("{}- [{}]({}):", text.empty() ? "" : "\n", file, file);
+    text += fmt::format("{} `{}`", file == last_file ? "," : "", part.substr(part.find(' ') + 1));
+    last_file = file;
+  }
+  return text;
+}
+
 const Lab& first_open_lab(const Course& course, const HandoutPlan& plan) {
+  if (plan.workshop != nullptr) return *plan.workshop;
   for (const Lab& lab : course.labs)
     if (lab.id < plan.through->id && !plan.is_given(lab)) return lab;
   return *plan.through;
@@ -49,9 +73,15 @@ std::string from_template(const Course& course, const HandoutPlan& plan, const s
                           const fs::path& pattern) {
   static const Pattern section("<!-- section: (.+) -->");
   const Lab& first = first_open_lab(course, plan);
-  const std::map<std::string, std::string> words = {{"@LABS@", table_of_labs(course, plan)},
-                                                    {"@FIRST@", first.tasks.front().id},
-                                                    {"@LAB@", first.id}};
+  std::map<std::string, std::string> words = {{"@LABS@", table_of_labs(course, plan)},
+                                              {"@FIRST@", first.tasks.front().id},
+                                              {"@LAB@", first.id}};
+  if (plan.workshop != nullptr)
+    words.insert({{"@TITLE@", first.title},
+                  {"@PAGE@", "labs/" + first.folder + "/README.md"},
+                  {"@STEPS@", table_of_steps(course, first)},
+                  {"@PARTS@", list_of_parts(first)},
+                  {"@FINALE@", say("evening.finale-" + first.id)}});
   const std::string page = read_text(course.root / path);
   std::string text;
   for (std::string line : lines_of(read_text(pattern))) {
@@ -75,7 +105,8 @@ std::string with_lab_note(std::string page, const std::string& note) {
 
 std::string page_in_handout(const Course& course, const HandoutPlan& plan,
                             const std::string& path) {
-  const fs::path pattern = course.root / handout_templates / path;
+  const bool is_evening = plan.workshop != nullptr && path == "README.md";
+  const fs::path pattern = course.root / handout_templates / (is_evening ? "evening.md" : path);
   if (fs::exists(pattern)) return open_page(from_template(course, plan, path, pattern));
   std::string page = open_page(read_text(course.root / path));
   for (const Lab& lab : course.labs)

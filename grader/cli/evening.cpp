@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <grader/cli/evening.hpp>
+
+#include <grader/cli/progress.hpp>
+#include <grader/course/catalogue.hpp>
+#include <grader/course/sources.hpp>
+#include <grader/course/text.hpp>
+#include <grader/engine/os/os.hpp>
+#include <grader/gradebook/progress.hpp>
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cstdio>
+
+namespace grader {
+namespace {
+
+bool has_passed_last(const std::map<std::string, TestProgress>& tests, const std::string& id) {
+  return tests.contains(id) && tests.at(id).last == Verdict::pass;
+}
+
+// So that nobody waits for a compiler at the meetup. What fails here fails again when it is needed,
+// and says why then.
+void prepare_evening(Context& context, const Lab& lab) {
+  const std::filesystem::path done = context.root / "build" / "evening";
+  if (std::filesystem::exists(done)) return;
+  fmt::print("{}\n\n", say("evening.building"));
+  std::fflush(stdout);
+  os::become_subreaper();
+  Request request;
+  request.tests = evening_tests(context.course(), lab);
+  const Progress progress = progress_line(context);
+  const Fingerprints files = fingerprints(context.course(), request.tests);
+  record_run(context.root, judge(context.course(), request, progress), files);
+  std::vector<std::vector<std::string>> commands = {{"join", "--help"}};
+  if (lab.id == "03") {
+    commands.push_back({"play", "03", "live", "--", "--help"});
+    commands.push_back({"play", "03", "room-node", "--", "--where"});
+  }
+  for (std::size_t i = 0; i < commands.size(); ++i) {
+    if (progress)
+      progress("build", static_cast<int>(i), static_cast<int>(commands.size()), commands[i][0]);
+    os::Command command;
+    command.arguments = {"sh", (context.root / "grade").string()};
+    command.arguments.insert(command.arguments.end(), commands[i].begin(), commands[i].end());
+    os::run_process(command);
+  }
+  clear_progress();
+  write_text(done, "");
+}
+
+}  // namespace
+
+std::vector<const Test*> evening_tests(const Course& course, const Lab& lab) {
+  std::vector<const Test*> tests;
+  for (const std::string& id : lab.workshop) tests.push_back(course.test(id));
+  return tests;
+}
+
+std::string evening_line(const Course& course, const Lab& lab) {
+  const auto tests = LearnerProgress(course.root).tests();
+  const auto passed = std::ranges::count_if(
+      lab.workshop, [&](const std::string& id) { return has_passed_last(tests, id); });
+  const std::string line = say("evening.count", passed, lab.workshop.size()) + "\n";
+  if (passed < std::ssize(lab.workshop)) return line;
+  return line + "\n" + say("evening.finale-" + lab.id) + "\n";
+}
+
+void show_evening(Context& context, const Lab& lab) {
+  prepare_evening(context, lab);
+  const Course& course = context.course();
+  const auto tests = LearnerProgress(course.root).tests();
+  const SourceTests sources = scan_tests(course.root, {lab});
+  fmt::print("{}\n", say("evening.heading", lab.id, lab.title));
+  bool has_next = false;
+  for (const std::string& id : lab.workshop) {
+    const bool is_done = has_passed_last(tests, id);
+    const SourceTest* const test = sources.find(id);
+    fmt::print("{} {}  {:<5} {}\n", is_done || has_next ? " " : ">", id,
+               say(is_done ? "standing.done" : "standing.open"),
+               test != nullptr ? test->title : "");
+    has_next = has_next || !is_done;
+  }
+  fmt::print("\n{}", evening_line(course, lab));
+  if (has_next) fmt::print("{}\n", say("evening.next"));
+}
+
+}  // namespace grader
