@@ -1,0 +1,110 @@
+# SPDX-License-Identifier: Apache-2.0
+# Copyright The Patina Authors
+
+"""A room on loopback, and its guests. workshop.sh builds the programs that these tests start."""
+import http.client
+import itertools
+import json
+import os
+import pathlib
+import re
+import shutil
+import subprocess
+import tempfile
+import time
+import unittest
+
+ROOT = pathlib.Path(os.environ["PATINA_ROOT"])
+WORK = ROOT / "build/workshop-test"
+PROGRAM = ROOT / "build/grader/bin/workshop"
+addresses = (f"127.0.{1 + n // 250}.{1 + n % 250}" for n in itertools.count())
+
+
+def until(condition, seconds=30):
+    end = time.monotonic() + seconds
+    while not (found := condition()):
+        assert time.monotonic() < end, "what the test waits for has not come"
+        time.sleep(0.02)
+    return found
+
+
+class Caller:
+    """One laptop, with an address of its own."""
+
+    def __init__(self, port, token=""):
+        self.port, self.token, self.address = port, token, next(addresses)
+        self.connection, self.used = None, 0
+
+    def send(self, path, body, headers=None):
+        if time.monotonic() - self.used > 5:  # the room closes idle connections
+            self.connection = None
+        self.used = time.monotonic()
+        self.connection = self.connection or http.client.HTTPConnection(
+            "127.0.0.1", self.port, timeout=10, source_address=(self.address, 0))
+        own = {"Content-Type": "application/json", "Authorization": "Bearer " + self.token}
+        self.connection.request("POST", path, body if isinstance(body, bytes) else json.dumps(body),
+                                own | (headers or {}))
+        response = self.connection.getresponse()
+        return response.status, response.read().decode()
+
+    def ask(self, path, **body):
+        status, text = self.send(path, body)
+        assert status == 200, text
+        return json.loads(text)
+
+
+class RoomTest(unittest.TestCase):
+    def folder(self):
+        """A course folder with a .grader of its own."""
+        folder = pathlib.Path(tempfile.mkdtemp(dir=WORK))
+        self.addCleanup(shutil.rmtree, folder, ignore_errors=True)
+        for name in ("grade", "labs", "grader", "build"):
+            (folder / name).symlink_to(ROOT / name)
+        return folder
+
+    def start(self, folder, *words):
+        log = tempfile.NamedTemporaryFile("r", dir=WORK)
+        with open(log.name, "a") as output:
+            process = subprocess.Popen([PROGRAM, *map(str, words)], cwd=folder, stdout=output, stderr=output,
+                                       env=os.environ | {"PATINA_ROOT": str(folder)})
+        process.printed = lambda: pathlib.Path(log.name).read_text()
+        for cleanup in (log.close, process.wait, process.kill):
+            self.addCleanup(cleanup)
+        return process
+
+    def command(self, folder, *words):
+        process = self.start(folder, *words)
+        return process.wait(30), process.printed()
+
+    def open_room(self, *words, port=0):
+        self.home = getattr(self, "home", None) or self.folder()
+        self.room = self.start(self.home, "room", "--listen", "127.0.0.1", "--port", port, *words,
+                               *([] if "--tick" in words else ["--tick", 40]))
+        found = until(lambda: re.search(r"127.0.0.1:(\d+)\n.*\n.* 127.0.0.1:(\d+) (\w+) ", self.room.printed()))
+        self.host, self.port, self.code = Caller(int(found[1])), int(found[2]), found[3]
+
+    def board(self):
+        return self.host.ask("/board")
+
+    def guest(self, name):
+        caller = Caller(self.port)
+        caller.token = caller.ask("/join", code=self.code, name=name)["token"]
+        return caller
+
+    def join(self, folder, name):
+        code, printed = self.command(folder, "join", f"127.0.0.1:{self.port}", self.code.lower(), "--name", name)
+        self.assertEqual(code, 0, printed)
+        self.assertIn("never your code", printed)
+        self.addCleanup(shutil.rmtree, folder / ".grader/guest", ignore_errors=True)  # ends its delivery
+        return folder
+
+
+def page(url, *flags):
+    """The page's DOM, after its scripts have run for a second."""
+    with tempfile.TemporaryDirectory() as profile:
+        return subprocess.run(
+            ["chromium", "--headless", "--no-sandbox", "--disable-gpu", "--no-proxy-server",
+             "--disable-background-networking", "--disable-component-update",
+             "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1", "--user-data-dir=" + profile,
+             "--virtual-time-budget=1000", "--dump-dom", *flags, url],
+            capture_output=True, text=True, timeout=120, check=True).stdout
