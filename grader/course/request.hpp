@@ -41,13 +41,13 @@ struct Request {
   int jobs = 0;       // 0: as many as there are processors
   int timeout_s = 0;  // 0: each test's own
   bool keep_capsules = true;
-  bool wants_trace = false;      // green simulated runs are told too
-  bool wants_shrinking = true;   // failing simulated runs are made smaller, which takes seconds
-  std::string choices;           // of an explored execution that is to be followed first
-  bool wants_variables = false;  // a debugger will run the program
-  bool is_being_edited = true;   // if it is one task: what no edit of it changes is precompiled
-  bool is_untrusted = false;     // judge mode: REQUIRES a pristine copy of the course
-  std::string refusal;           // judge mode: why the submission was not taken in
+  bool wants_trace = false;         // green simulated runs are told too
+  bool wants_shrinking = true;      // failing simulated runs are made smaller, which takes seconds
+  std::string choices;              // of an explored execution that is to be followed first
+  bool wants_variables = false;     // a debugger will run the program
+  bool is_being_edited = true;      // if it is one task: what no edit of it changes is precompiled
+  bool is_untrusted = false;        // judge mode: REQUIRES a pristine copy of the course
+  std::string refusal;              // judge mode: why the submission was not taken in
   std::set<std::string> own_tasks;  // with base solutions: these tasks' files are the learner's
 };
 
