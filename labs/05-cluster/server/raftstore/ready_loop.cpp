@@ -19,10 +19,14 @@ Task<void> ReadyLoop::run() {
 }
 
 // A flush writes each page that it touches, so the more small rows wait, the more share a page.
+// A small store has few pages anyway, and large flushes would only make its files swing.
 bool ReadyLoop::is_flush_due() const {
   const storage::LayeredEngine& rows = context_.rows;
   const MemoryLimits& memory = context_.config.memory;
-  const std::uint64_t extra = std::min<std::uint64_t>(rows.small_bytes(), memory.small_rows_bytes);
+  const std::uint64_t further_regions = std::max<std::size_t>(replicas_.all().size(), 1) - 1;
+  const std::uint64_t extra =
+      std::min<std::uint64_t>({rows.small_bytes(), memory.small_rows_bytes,
+                               further_regions * context_.config.region_bytes / 2});
   return rows.changes() >= context_.config.flush_rows || rows.bytes() >= memory.flush_bytes + extra;
 }
 
