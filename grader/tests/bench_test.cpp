@@ -45,7 +45,8 @@ BenchResult result() {
 // By its whole name, or as a row of a table to which the sides are added.
 bool is_measured(const std::string& sources, const std::string& row, const std::string& side) {
   return has(sources, "\"" + row + "/" + side + "\"") ||
-         (has(sources, "\"" + row + "\"") && has(sources, "\"/" + side + "\""));
+         (has(sources, "\"" + row + "\"") &&
+          (has(sources, "\"/" + side + "\"") || has(sources, "(row, \"" + side + "\")")));
 }
 
 // Does the peer of that side measure the row?
