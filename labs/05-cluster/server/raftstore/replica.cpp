@@ -160,7 +160,10 @@ Trouble Replica::changed() const {
 // Commits, rollbacks and heartbeats always pass: they are small, and they end what is under way.
 bool Replica::is_overloaded(const mvcc::Request& request) const {
   if (is_read(request)) return store_.answer_bytes >= store_.answer_bytes_max;
-  if (!std::holds_alternative<mvcc::Prewrite>(request)) return false;
+  if (!std::holds_alternative<mvcc::Prewrite>(request) &&
+      !std::holds_alternative<mvcc::Hold>(request) &&
+      !std::holds_alternative<mvcc::Collect>(request))
+    return false;
   return is_throttled_ || (store_.is_backlogged && store_.is_backlogged());
 }
 
