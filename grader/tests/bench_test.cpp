@@ -272,7 +272,7 @@ TEST_CASE("Every row of a lab's bench is measured somewhere, and every goal has 
     if (!std::filesystem::exists(folder / "rows.json")) continue;
     std::string sources;
     for (const auto& file : files_under(folder))
-      if (file.extension() == ".cpp") sources += read_text(file);
+      if (file.extension() == ".cpp" || file.extension() == ".hpp") sources += read_text(file);
     const Json plan = Json::parse(read_text(folder / "rows.json"));
     for (const Json& row : plan["rows"]) {
       const std::string id = row["id"];
