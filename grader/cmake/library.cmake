@@ -8,6 +8,7 @@
 #   patina::raft          consensus without threads, clock and network   headers; needs ownership
 #   patina::testkit       the simulator and the checkers of histories
 #   patina::explorer      the schedule explorer; needs Boost.Context
+#   patina::instrumented  the same for any standard of C++ or C: only its C++11 headers
 #
 # They come from solutions/ and from what the labs give. Nothing here sets a flag, a policy or a cache of
 # the parent's. A handout has no solutions: it gives the testkit and the explorer alone.
@@ -41,7 +42,7 @@ function(patina_library name)
   foreach(folder ${given_FOLDERS})
     target_include_directories(${target} ${scope} "$<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}/${folder}>")
     if(PATINA_INSTALL)
-      install(DIRECTORY "${folder}/" DESTINATION "${headers}" FILES_MATCHING PATTERN "*.hpp"
+      install(DIRECTORY "${folder}/" DESTINATION "${headers}" FILES_MATCHING PATTERN "*.hpp" PATTERN "*.h"
               REGEX "testkit/(cluster|machine|mvcc|raft|storage)$|testkit/(catch|signals)\\.hpp$" EXCLUDE)
     endif()
   endforeach()
@@ -74,11 +75,40 @@ set_target_properties(patina_testkit PROPERTIES UNITY_BUILD_MODE GROUP)
 find_library(PATINA_BOOST_CONTEXT boost_context)
 mark_as_advanced(PATINA_BOOST_CONTEXT)
 if(PATINA_BOOST_CONTEXT)
-  file(GLOB sources CONFIGURE_DEPENDS "${testkit}/explore/*.cpp")
+  file(GLOB sources CONFIGURE_DEPENDS "${testkit}/explore/*.cpp" "${testkit}/explore/runtime/*.cpp")
   patina_library(explorer SOURCES ${sources} FOLDERS labs/02-concurrency/include
-                 NEEDS patina_testkit_core "$<BUILD_INTERFACE:${PATINA_BOOST_CONTEXT}>" $<INSTALL_INTERFACE:boost_context>)
+                 NEEDS patina_testkit_core Threads::Threads ${CMAKE_DL_LIBS}
+                       "$<BUILD_INTERFACE:${PATINA_BOOST_CONTEXT}>" $<INSTALL_INTERFACE:boost_context>)
+  patina_library(instrumented FOLDERS grader/testkit/include NEEDS $<LINK_ONLY:patina_explorer>)
   target_compile_definitions(patina_explorer PUBLIC PATINA_EXPLORE)
-  target_compile_options(patina_explorer INTERFACE -fsanitize=thread $<$<NOT:$<CONFIG:Debug,RelWithDebInfo>>:-g1>)
+  target_compile_options(patina_explorer PRIVATE -U_FORTIFY_SOURCE -fno-lto)  # it renames its own calls
+
+  # The calls of the program that go to explore/runtime/, and not those of shared libraries.
+  set(wrapped memcpy memmove memset memcmp strlen strcpy malloc calloc aligned_alloc posix_memalign munmap
+      read recv poll epoll_wait __assert_fail __cxa_atexit __cxa_thread_atexit _ZSt21__glibcxx_assert_failPKciS0_S0_
+      _ZSt29_Rb_tree_insert_and_rebalancebPSt18_Rb_tree_node_baseS0_RS_
+      _ZSt28_Rb_tree_rebalance_for_erasePSt18_Rb_tree_node_baseRS_ _ZNSt8__detail15_List_node_base7_M_hookEPS0_
+      _ZNSt8__detail15_List_node_base9_M_unhookEv _ZNSt8__detail15_List_node_base11_M_transferEPS0_S1_)
+  list(TRANSFORM wrapped PREPEND "LINKER:--wrap=")
+  target_link_options(patina_explorer INTERFACE ${wrapped})
+
+  # GCC would expand memcpy and its kin after it has instrumented the code. With _GLIBCXX_ASSERTIONS, std::string
+  # is compiled with the test under every standard, and not taken from libstdc++.so.
+  set(frameworks testkit/explore/frameworks)
+  foreach(target patina_explorer patina_instrumented)
+    target_compile_options(${target} INTERFACE -fsanitize=thread -U_FORTIFY_SOURCE -fno-lto
+        -fno-builtin-memcpy -fno-builtin-memmove -fno-builtin-memset -fno-builtin-memcmp -fno-builtin-strcpy
+        $<$<COMPILE_LANG_AND_ID:CXX,GNU>:-Wno-tsan> $<$<NOT:$<CONFIG:Debug,RelWithDebInfo>>:-g1>)
+    target_compile_definitions(${target} INTERFACE _GLIBCXX_ASSERTIONS)
+    target_include_directories(${target} BEFORE INTERFACE "$<BUILD_INTERFACE:${testkit}/include/${frameworks}>"
+                               "$<INSTALL_INTERFACE:${headers}/${frameworks}>")
+  endforeach()
+  if(CMAKE_SYSTEM_PROCESSOR MATCHES "^(x86_64|AMD64|amd64)$")
+    target_compile_definitions(patina_explorer INTERFACE PATINA_EXPLORE_STD)
+  else()
+    message(WARNING "On ${CMAKE_SYSTEM_PROCESSOR}, patina::explorer can't run std::thread or thread_local: that needs "
+                    "x86-64. Give your code the types of testkit/model.hpp (docs/library.md, \"Other processors\").")
+  endif()
 else()
   message(STATUS "There is no patina::explorer: it needs Boost.Context (Debian: libboost-context-dev)")
 endif()

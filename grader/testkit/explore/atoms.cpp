@@ -58,6 +58,7 @@ Turn atom_point(const Atom& atom, Access access, Order order, Where where) {
   if (!world.is_running) return {};
   const std::uint32_t index = index_of(atom, where);
   me().reaches = index;
+  note_site(where);
   return choose(operation_on(world.atoms[index], access, order));
 }
 

@@ -51,6 +51,17 @@ bool has_lost_wakeup() {
   return false;
 }
 
+// Does a thread sleep on a futex whose word has changed since? In the labs that is a deadlock.
+bool has_missed_change() {
+  for (int i = 0; runtime != nullptr && i < world.thread_count; ++i) {
+    const Thread& thread = world.threads[i];
+    if (thread.sleep != Sleep::address) continue;
+    const AtomRecord& record = world.atoms[thread.sleeps_object - 1];
+    if (record.stores[record.count - 1].bits != thread.parked_at) return true;
+  }
+  return false;
+}
+
 // One event for each thread that waits, at the end of the story.
 std::vector<std::uint32_t> note_waits() {
   std::vector<std::uint32_t> events;
@@ -93,7 +104,9 @@ void fail_deadlock() {
   const std::vector<std::uint32_t> waits = note_waits();
   const bool is_lost = has_lost_wakeup();
   if (is_lost) text += "; a notification came when nobody was waiting for it";
-  fail(is_lost ? Kind::lost_wakeup : Kind::deadlock, text, where, waits);
+  const bool is_missed = !is_lost && has_missed_change();
+  if (is_missed) text += "; the atomic was changed, and nobody woke the thread";
+  fail(is_lost || is_missed ? Kind::lost_wakeup : Kind::deadlock, text, where, waits);
 }
 
 }  // namespace testkit::explore

@@ -7,6 +7,7 @@
 
 #include "fibers.hpp"
 #include "heap.hpp"
+#include "restore.hpp"
 #include "search.hpp"
 #include "threads.hpp"
 #include "trace.hpp"
@@ -24,7 +25,12 @@ void reset_world() {
   world.enabled = world.yielded = world.timed = world.dreaming = world.alive = 0;
   world.spurious_left = world.options.spurious_max;
   world.steps = world.switches = world.preemptions = world.changes = 0;
-  world.idle_rounds = 0;
+  world.idle_rounds = world.waits = world.vain_spins = 0;
+  world.disturbed = world.endless = world.futile = 0;
+  if (world.spinner >= 0) world.spins_total += world.spins;
+  world.spinner = -1;
+  world.is_lingering = false;
+  world.race_sites[0] = world.race_sites[1] = 0;
   world.now = Nanoseconds(0);
   world.atom_count = world.lock_count = world.condition_count = world.cell_count = 0;
   world.object_count = 0;
@@ -50,7 +56,9 @@ void check_end() {
     return set_failure(Kind::use_after_free, "something was written to block " +
                                                  std::to_string(block) + " after it was freed");
   if (!world.options.finds_leaks || live_count() == 0) return;
+  keep_blocks_of_older_memory();
   const LiveBlocks live = live_blocks();
+  if (live.count == 0) return;
   std::string text = std::to_string(live.count) + (live.count == 1 ? " block was" : " blocks were");
   text += " never freed; the first is block " + std::to_string(live.first) + " (" +
           std::to_string(live.first_size) + " bytes), made by thread " +
@@ -64,13 +72,14 @@ void run_execution(void (*body)(void*), void* argument) {
   reset_world();
   add_thread(world.threads[0], 0, body, argument);
   arena_pauses = 0;
-  world.is_running = true;
+  world.is_running = is_explored_thread = true;
   enter_first();
-  world.is_running = false;
+  world.is_running = is_explored_thread = false;
   const bool has_ended = !world.has_failed && !world.is_pruned && !world.is_undone;
   if (has_ended) end_lives_since(world.lives);
   forget_lives_since(world.lives);
   if (has_ended && !world.has_failed) check_end();
+  if (runtime != nullptr) runtime->end_execution();
 }
 
 }  // namespace testkit::explore

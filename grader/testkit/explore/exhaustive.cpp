@@ -15,8 +15,10 @@ void ExhaustiveSearch::begin() {
 // Threads whose next step was tried before this one and doesn't meet with it: the same two steps
 // the other way round lead to the same place.
 Mask ExhaustiveSearch::asleep_after(const Node& node) const {
+  const Mask waiting = world.is_unfair ? world.yielded : 0;  // to spin on is more than one step
+  if ((waiting & bit(node.chosen)) != 0) return 0;
   Mask still = 0;
-  for (Mask rest = node.asleep | node.done; rest != 0; rest &= rest - 1) {
+  for (Mask rest = (node.asleep | node.done) & ~waiting; rest != 0; rest &= rest - 1) {
     const int other = lowest(rest);
     if (commute(world.threads[other].pending, world.threads[node.chosen].pending))
       still |= bit(other);
@@ -28,6 +30,8 @@ int ExhaustiveSearch::pick(Mask candidates) {
   int chosen = 0;
   if (at_ < path_.size()) {
     chosen = path_[at_].chosen;
+    if (path_[at_].is_branch || ((world.enabled | world.dreaming) & bit(chosen)) == 0)
+      return leave_path();
   } else {
     chosen = pick_anew(candidates);
     if (world.is_pruned) return 0;
@@ -38,6 +42,14 @@ int ExhaustiveSearch::pick(Mask candidates) {
   preemptions_ += is_preemption ? 1 : 0;
   last_ = chosen;
   return chosen;
+}
+
+// The same choices have led elsewhere than before: the test depends on something else.
+int ExhaustiveSearch::leave_path() {
+  note_gap(Gap::nondeterminism);
+  path_.resize(at_);
+  world.is_pruned = true;
+  return 0;
 }
 
 int ExhaustiveSearch::pick_anew(Mask candidates) {
@@ -57,6 +69,7 @@ int ExhaustiveSearch::pick_anew(Mask candidates) {
 
 int ExhaustiveSearch::branch(int count, Branch) {
   if (at_ == path_.size()) path_.push_back({static_cast<Mask>(count), 0, 0, 0, true, 0});
+  if (!path_[at_].is_branch || path_[at_].chosen >= count) return leave_path();
   return path_[at_++].chosen;
 }
 

@@ -5,29 +5,52 @@
 #include <testkit/arena.hpp>
 #include <testkit/channel.hpp>
 
+#include <algorithm>
 #include <memory>
 
+#include "exploration.hpp"
 #include "hooks.hpp"
 #include "report.hpp"
 #include "search.hpp"
 #include "shrink.hpp"
+#include "suppress.hpp"
 
 namespace testkit::explore {
 namespace {
+
+constexpr std::uint64_t spins_a_step = 8;  // in the budget: the search has no part in them
+
+std::vector<std::string> gaps_in_words() {
+  static constexpr const char* words[] = {
+      "a loop that changes something in each round was tried with a few rounds and with all",
+      "an execution was so long that chance chose its last steps",
+      "the test did not do the same again after the same choices",
+      "an atomic was changed by code that is not instrumented, or with another size",
+      "the test made a system call whose effect on other threads is unknown"};
+  std::vector<std::string> found;
+  for (std::size_t i = 0; i < std::size(words); ++i)
+    if ((world.gaps >> i & 1) != 0) found.emplace_back(words[i]);
+  return found;
+}
 
 class Exploration {
  public:
   Exploration(const Options& options, Program program) : options_(options), program_(program) {
     world.options = options;
     world.lives = mark_lives();
-    world.is_undone = false;
+    world.is_undone = world.has_passed_over = false;
     world.misused_bytes.clear();
+    world.accepted_sites.clear();
+    world.endless_keys.clear();
+    world.gaps = 0;
   }
 
-  Result run() {
+  Result run(bool reports) {
     const bool is_weak = options_.memory == Memory::weak;
     if (!follow_choices()) search(is_weak);
-    if (found_) tell();
+    result_.unseen = gaps_in_words();
+    result_.is_exhausted = is_complete_ && result_.unseen.empty();
+    if (found_) tell(reports);
     return std::move(result_);
   }
 
@@ -36,38 +59,66 @@ class Exploration {
   bool follow_choices() {
     std::optional<Finding> before = finding_of(choices());
     if (!before) return false;
-    follow(program_, *before, false);
-    ++result_.executions;
-    result_.steps += world.steps;
-    if (!world.has_failed) return false;
-    found_ = Finding{world.failure, world.trail, before->is_weak, {}};
+    do {
+      follow(program_, *before, false);
+      ++result_.executions;
+      result_.steps += world.steps;
+      if (!world.has_failed) return false;
+    } while (!take_failure());
     is_shrunk_ = true;
     return true;
   }
 
   void search(bool is_weak) {
-    switch (options_.plan) {
-      case Plan::portfolio:
-        portfolio(is_weak);
-        break;
-      case Plan::random:
-        run_random(is_weak, options_.executions_max);
-        break;
-      case Plan::pct:
-        run_pct(is_weak, options_.depth, options_.executions_max);
-        break;
-      case Plan::exhaustive: {
-        ExhaustiveSearch search(options_.preemptions_max);
-        result_.is_exhausted = run_search(search, is_weak, options_.executions_max);
-      }
-    }
+    is_unfair_ = runtime != nullptr;
+    if (options_.plan == Plan::portfolio)
+      return is_unfair_ ? complete_first(is_weak) : portfolio(is_weak);
+    // Until a thread waits, both kinds of scheduling are the same, and the fair one is faster.
+    stops_at_wait_ = !is_unfair_;
+    run_plan(is_weak);
+    if (!std::exchange(stops_at_wait_, false) || !world.has_passed_over) return;
+    is_unfair_ = true;
+    run_plan(is_weak);
   }
 
-  // Everything, if that is little; else what finds most bugs soonest; then ever more.
+  void run_plan(bool is_weak) {
+    const std::uint64_t spent = result_.executions + result_.pruned;
+    const std::uint64_t left = options_.executions_max - std::min(spent, options_.executions_max);
+    if (options_.plan == Plan::random) return run_random(is_weak, left);
+    if (options_.plan == Plan::pct) return run_pct(is_weak, options_.depth, left);
+    ExhaustiveSearch search(options_.preemptions_max);
+    is_complete_ = run_search(search, is_weak, left);
+  }
+
+  // For a project's own tests: all that Plan::exhaustive does, and samples of what it leaves.
+  void complete_first(bool is_weak) {
+    ExhaustiveSearch everything(-1);
+    is_complete_ = run_search(everything, is_weak, options_.executions_max) && world.gaps == 0;
+    steps_limit_ = result_.steps + options_.steps_total_max / 2;
+    sample(is_weak, options_.executions_max / 40);
+  }
+
+  // For the labs, whose tests are many and seldom small enough: everything, if that is little; else
+  // what finds most bugs soonest; then ever more. All this is fair, which keeps executions short.
+  // If fairness has held a thread back, a quarter of the budget is added for spinning on.
   void portfolio(bool is_weak) {
     const std::uint64_t share = options_.executions_max / 20;
     ExhaustiveSearch everything(-1);
-    result_.is_exhausted = run_search(everything, is_weak, share);
+    is_complete_ = run_search(everything, is_weak, share);
+    sample(is_weak, share);
+    if (!is_over()) is_complete_ = run_search(everything, is_weak, 4 * share);
+    if (!world.has_passed_over) return;
+    is_unfair_ = true;
+    is_complete_ = false;
+    steps_limit_ = result_.steps + options_.steps_total_max / 4;
+    run_random(is_weak, share / 4);
+    ExhaustiveSearch unfair(-1);
+    is_complete_ = run_search(unfair, is_weak, share);
+    sample(is_weak, share / 4);
+  }
+
+  // Fifteen shares.
+  void sample(bool is_weak, std::uint64_t share) {
     if (is_over()) return;
     run_random(false, share);
     run_pct(false, 2, share);
@@ -80,7 +131,6 @@ class Exploration {
       ExhaustiveSearch bounded(preemptions);
       run_search(bounded, is_weak, 3 * share);
     }
-    if (!is_over()) result_.is_exhausted = run_search(everything, is_weak, 4 * share);
   }
 
   void run_random(bool is_weak, std::uint64_t executions) {
@@ -96,35 +146,46 @@ class Exploration {
   bool run_search(Search& search, bool is_weak, std::uint64_t executions) {
     if (is_over()) return false;
     world.is_weak = is_weak;
+    world.is_unfair = is_unfair_;
     world.is_weighed = false;
-    use_search(&search);
     for (std::uint64_t i = 0; i < executions; ++i) {
-      if (result_.steps >= options_.steps_total_max) return false;
+      if (result_.steps >= steps_limit_) return false;
+      use_search(&search);
       search.begin();
       run_execution(program_.body, program_.argument);
-      result_.steps += world.steps;
+      result_.steps += world.steps + std::exchange(world.spins_total, 0) / spins_a_step;
       ++(world.is_pruned ? result_.pruned : result_.executions);
-      if (world.has_failed) {
-        found_ = Finding{world.failure, world.trail, is_weak, {}};
-        weigh(program_, *found_);
-      }
-      if (is_over()) return false;
+      if (world.has_failed && !take_failure()) continue;  // the same again, past the accepted race
+      if (found_) weigh(program_, *found_);
+      if (is_over() || (stops_at_wait_ && world.has_passed_over)) return false;
       if (!search.advance()) return true;
     }
     return false;
   }
 
-  bool is_over() const { return found_.has_value() || world.is_undone || result_.is_exhausted; }
+  // Returns false iff the execution has failed with a race that is accepted.
+  bool take_failure() {
+    found_ = Finding{world.failure, world.trail, world.is_weak, {}, world.is_unfair};
+    if (accept_race(program_, *found_)) found_.reset();
+    return found_.has_value();
+  }
+
+  bool is_over() const { return found_.has_value() || world.is_undone || is_complete_; }
   std::uint64_t next_seed() {
     return patina::base::splitmix64(seed() + 0x9e3779b97f4a7c15u * ++streams_);
   }
 
-  void tell() {
-    if (!options_.is_quiet && !is_shrunk_) shrink(program_, *found_);
+  void tell(bool reports) {
+    if (!options_.is_quiet && !is_shrunk_) {
+      const Finding first = *found_;
+      shrink(program_, *found_);
+      follow(program_, *found_, false);
+      if (accept_race(program_, *found_)) found_ = first;  // shrinking has led to another race
+    }
     follow(program_, *found_, true);
     result_.failure = found_->failure;
     result_.choices = choices_of(*found_);
-    if (!options_.is_quiet) report(result_, *found_);
+    if (reports) report(result_, *found_);
   }
 
   const Options& options_;
@@ -132,7 +193,11 @@ class Exploration {
   Result result_;
   std::optional<Finding> found_;
   std::uint64_t streams_ = 0;
+  std::uint64_t steps_limit_ = options_.steps_total_max;
   bool is_shrunk_ = false;
+  bool is_unfair_ = false;
+  bool stops_at_wait_ = false;
+  bool is_complete_ = false;
 };
 
 std::set<std::string>* outcomes = nullptr;
@@ -144,22 +209,27 @@ void outcome(std::string_view text) {
   if (outcomes != nullptr) outcomes->emplace(text);
 }
 
-namespace detail {
-
-Result explore(const Options& options, void (*body)(void*), void* argument, Where where) {
-  if (world.is_running) misused("explore() inside of explore()", where);
+Result run_exploration(const Options& options, const Program& program, bool reports) {
+  if (world.is_running) misused("explore() inside of explore()", program.where);
   std::set<std::string> found;
   outcomes = &found;
   Result result;
   {
     const Hooked hooked;
-    result = Exploration(options, {body, argument, where}).run();
+    result = Exploration(options, program).run(reports);
   }
   outcomes = nullptr;
   result.outcomes = std::move(found);
-  if (result.has_failed() && !options.is_quiet)
-    broke_rule(result.failure.text,
-               result.failure.where.line() != 0 ? result.failure.where : where);
+  return result;
+}
+
+namespace detail {
+
+Result explore(const Options& options, void (*body)(void*), void* argument, Where where) {
+  Result result = run_exploration(options, {body, argument, where}, !options.is_quiet);
+  if (!result.has_failed() || options.is_quiet) return result;
+  broke_rule(result.failure.text, result.failure.where.line() != 0 ? result.failure.where : where);
+  if (runtime != nullptr) result.was_read = fail_unless_read(result.failure, where);
   return result;
 }
 

@@ -4,7 +4,9 @@
 #include "fibers.hpp"
 
 #include <cxxabi.h>
+#include <sys/auxv.h>
 #include <sys/mman.h>
+#include <sys/syscall.h>
 
 #include <cstdlib>
 
@@ -16,6 +18,8 @@ extern "C" {
 
 namespace testkit::explore {
 namespace {
+
+[[maybe_unused]] const unsigned long processor_abilities = ::getauxval(AT_HWCAP2);
 
 // For AddressSanitizer, on the new stack. Only the first thread is entered from home.
 void enter_watched() {
@@ -30,9 +34,8 @@ void enter_watched() {
 
 // One mapping each, its lowest page out of bounds.
 void map_stack(Stack& stack, int number) {
-  void* const memory = ::mmap(nullptr, stack_size, PROT_READ | PROT_WRITE,
-                              MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE | MAP_STACK, -1, 0);
-  if (memory == MAP_FAILED) std::abort();
+  const std::size_t offset = static_cast<std::size_t>(number) * stack_size;
+  void* const memory = map_region(Region::stacks, offset, stack_size);
   ::mprotect(memory, page, PROT_NONE);
   stack.bottom = memory;
   stack.size = stack_size;
@@ -44,6 +47,29 @@ void map_stack(Stack& stack, int number) {
 
 Stack home_stack;
 Exceptions* const exceptions = reinterpret_cast<Exceptions*>(abi::__cxa_get_globals());
+
+void* map_region(Region region, std::size_t offset, std::size_t size) {
+  const std::uintptr_t wish =
+      0x2000'0000'0000 + (static_cast<std::uintptr_t>(region) << 32) + offset;
+  const int kind = MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE;
+  void* const memory = ::mmap(reinterpret_cast<void*>(wish), size, PROT_READ | PROT_WRITE,
+                              region == Region::arena ? kind : kind | MAP_STACK, -1, 0);
+  if (memory == MAP_FAILED) std::abort();
+  return memory;
+}
+
+// Linux allows the instruction since 5.9, and says so (Documentation/arch/x86/x86_64/fsgs.rst).
+[[gnu::noinline]] void set_thread_pointer([[maybe_unused]] void* pointer) {
+#ifdef __x86_64__
+  constexpr unsigned long has_fsgsbase = 2;
+  constexpr long set_fs = 0x1002;
+  long call = SYS_arch_prctl;
+  if ((processor_abilities & has_fsgsbase) != 0)
+    asm volatile("wrfsbase %0" : : "r"(pointer) : "memory");
+  else
+    asm volatile("syscall" : "+a"(call) : "D"(set_fs), "S"(pointer) : "rcx", "r11", "memory");
+#endif
+}
 
 void clean_stacks() {
   if (world.threads[0].stack.bottom == nullptr)
@@ -64,6 +90,7 @@ void clean_stacks() {
 void note_arrival() { __sanitizer_finish_switch_fiber(me().stack.fake_stack, nullptr, nullptr); }
 
 void enter() {
+  if (world.current == 0 && me().thread_pointer != nullptr) set_thread_pointer(me().thread_pointer);
   if (__sanitizer_finish_switch_fiber != nullptr) enter_watched();
   run_thread();
 }
@@ -77,6 +104,7 @@ bool is_on_a_stack(const void* address) {
 }
 
 void go_home() {
+  if (world.home_pointer != nullptr) set_thread_pointer(world.home_pointer);
   if (__sanitizer_start_switch_fiber != nullptr)
     __sanitizer_start_switch_fiber(&me().stack.fake_stack, home_stack.bottom, home_stack.size);
   leave_for(world.home);

@@ -40,6 +40,13 @@ extern Exceptions* const exceptions;  // of this thread of the system
 
 bool is_on_a_stack(const void* address);
 
+// Makes the thread-local storage of another thread of the system that of the caller (x86-64).
+void set_thread_pointer(void* pointer);
+
+// Memory at the same address in every run, if the system agrees: tests may hash addresses.
+enum class Region : std::uintptr_t { arena, stacks, storage };
+void* map_region(Region region, std::size_t offset, std::size_t size);
+
 void clean_stacks();
 [[noreturn]] void enter();
 
@@ -58,6 +65,8 @@ Turn turn_watched(Thread& from, Thread& next);
   *exceptions = next.exceptions;
   world.current = thread;
   world.self = &next;
+  if (next.thread_pointer != nullptr) [[unlikely]]
+    set_thread_pointer(next.thread_pointer);
   if (__sanitizer_start_switch_fiber != nullptr) [[unlikely]]
     return turn_watched(from, next);
   return {&from.place, &next.place};

@@ -5,16 +5,16 @@
 
 #include <testkit/arena.hpp>
 
-#include <sys/mman.h>
-
 #include <cstdlib>
 #include <cstring>
 #include <new>
 
+#include "fibers.hpp"
 #include "memory.hpp"
 #include "trace.hpp"
 
 extern "C" {
+extern const char __executable_start[], etext[];  // the linker defines them
 [[gnu::weak]] void __asan_poison_memory_region(const volatile void* from, std::size_t size);
 [[gnu::weak]] void __asan_unpoison_memory_region(const volatile void* from, std::size_t size);
 }
@@ -25,6 +25,7 @@ namespace {
 constexpr std::size_t arena_size = std::size_t{64} << 20;  // touched pages alone cost memory
 constexpr std::uint32_t in_use = 0xA110CA7E;
 constexpr std::uint32_t freed = 0xDEADF4EE;
+constexpr std::uint32_t reachable = 0x57A71C00;
 constexpr unsigned char freed_byte = 0xDD;
 constexpr std::uint64_t freed_word = freed_byte * (UINT64_MAX / 0xFF);
 
@@ -53,10 +54,7 @@ Header* header_of(const void* block) {
 bool has_asan() { return __asan_poison_memory_region != nullptr; }
 
 void map_arena() {
-  void* const memory = ::mmap(nullptr, arena_size, PROT_READ | PROT_WRITE,
-                              MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
-  if (memory == MAP_FAILED) std::abort();
-  arena = static_cast<char*>(memory);
+  arena = static_cast<char*>(map_region(Region::arena, 0, arena_size));
   arena_end = arena_size;
   if (has_asan()) __asan_poison_memory_region(arena, arena_size);
 }
@@ -110,10 +108,12 @@ bool is_intact(const Header* header) {
        Where());
 }
 
-void release(void* block) {
+// A shared library may have counted the block's owners with atomics that the explorer does not see.
+void release(void* block, const void* caller) {
   Header* const header = header_of(block);
   if (header->state != in_use) fail_free(header);
-  if (is_announced) use_memory(block, header->size, Act::free);
+  if (runtime != nullptr && is_in_program(caller))
+    use_memory(block, header->size, Act::free, caller);
   header->state = freed;
   --live;
   if (has_asan())
@@ -121,8 +121,6 @@ void release(void* block) {
   else
     fill(header);
 }
-
-bool uses_arena() { return world.is_running && arena_pauses == 0; }
 
 }  // namespace
 
@@ -136,6 +134,36 @@ void reset_arena() {
 bool is_in_arena(const void* address) {
   return reinterpret_cast<std::uintptr_t>(address) - reinterpret_cast<std::uintptr_t>(arena) <
          arena_end;
+}
+
+void* arena_allocate(std::size_t size, std::size_t alignment) {
+  if (arena == nullptr) map_arena();
+  return allocate(size, alignment);
+}
+
+void arena_free(void* block, const void* caller) {
+  if (world.is_running && is_explored_thread) release(block, caller);
+}
+
+std::size_t size_of_block(const void* block) { return header_of(block)->size; }
+
+bool is_in_program(const void* code) { return code >= __executable_start && code < etext; }
+
+// Conservative, as LeakSanitizer is: whatever looks like a pointer is one.
+void keep_reachable(std::uintptr_t value) {
+  if (!is_in_arena(reinterpret_cast<const void*>(value))) return;
+  for (PlainVector<std::uintptr_t> open{value}; !open.empty();) {
+    const std::size_t offset = open.back() - reinterpret_cast<std::uintptr_t>(arena);
+    open.pop_back();
+    if (offset >= arena_used) continue;
+    std::size_t at = 0;
+    while (at + header_at(at)->stride <= offset) at += header_at(at)->stride;
+    Header* const header = header_at(at);
+    if (header->state != in_use) continue;
+    header->state = reachable;
+    const auto* const values = reinterpret_cast<const std::uintptr_t*>(header + 1);
+    open.insert(open.end(), values, values + header->size / sizeof value);
+  }
 }
 
 std::uint32_t live_count() { return live; }
@@ -195,7 +223,7 @@ namespace {
 // All but a block of the arena, and the first of those.
 [[gnu::noinline]] void* get_otherwise(std::size_t size, std::size_t alignment) noexcept {
   using namespace testkit::explore;
-  if (uses_arena()) {
+  if (is_watched()) {
     if (arena == nullptr) map_arena();
     void* const block = allocate(size, alignment);
     if (has_asan() && block != nullptr) __asan_unpoison_memory_region(block, size);
@@ -207,7 +235,7 @@ namespace {
 
 [[gnu::always_inline]] inline void* get(std::size_t size, std::size_t alignment) noexcept {
   using namespace testkit::explore;
-  if (uses_arena() && !has_asan())
+  if (is_watched() && !has_asan())
     if (void* const block = allocate(size, alignment)) return block;
   return get_otherwise(size, alignment);
 }
@@ -219,11 +247,12 @@ namespace {
   return block;
 }
 
-void put(void* block) noexcept {
+[[gnu::always_inline]] inline void put(void* block) noexcept {
   using namespace testkit::explore;
   if (block == nullptr) return;
-  if (!is_in_arena(block)) return std::free(block);
-  if (world.is_running) release(block);  // afterwards the arena is gone as a whole
+  // After the execution the arena is gone as a whole, and older memory is as it was (restore.hpp).
+  if (is_in_arena(block)) return arena_free(block, __builtin_return_address(0));
+  if (runtime == nullptr || !is_watched()) std::free(block);
 }
 
 constexpr std::size_t plain = __STDCPP_DEFAULT_NEW_ALIGNMENT__;

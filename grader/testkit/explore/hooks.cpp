@@ -105,7 +105,7 @@ const char* words_of(int signal) {
 }
 
 void on_signal(int signal, siginfo_t*, void*) {
-  if (!world.is_running) {
+  if (!world.is_running || !is_explored_thread) {
     std::signal(signal, SIG_DFL);
     std::raise(signal);
     return;
@@ -125,6 +125,7 @@ void on_death() {
   Finding finding;
   finding.trail = world.trail;
   finding.is_weak = world.is_weak;
+  finding.is_unfair = world.is_unfair;
   send(Record("explored")
            .add("verdict", verdict_of(Kind::use_after_free))
            .add("kind", "sanitizer")
@@ -148,9 +149,11 @@ Hooked::Hooked() {
   action.sa_flags = SA_SIGINFO | SA_ONSTACK | SA_NODEFER;
   for (std::size_t i = 0; i < signals.size(); ++i)
     ::sigaction(signals[i], &action, &old_actions[i]);
+  if (runtime != nullptr) runtime->begin_exploration();
 }
 
 Hooked::~Hooked() {
+  if (runtime != nullptr) runtime->end_exploration();
   for (std::size_t i = 0; i < signals.size(); ++i)
     ::sigaction(signals[i], &old_actions[i], nullptr);
   if ((old_stack.ss_flags & SS_DISABLE) == 0) ::sigaltstack(&old_stack, nullptr);

@@ -21,6 +21,7 @@ namespace {
 
 [[gnu::always_inline]] inline LockRecord& reach(const Lock& lock, Where where) {
   const std::uint32_t index = index_of(lock, where);
+  note_site(where);
   point({world.locks[index].birth.number, 0, Access::write, false, false});
   LockRecord& record = world.locks[index];
   if (!record.birth.is_alive) fail_dead(&lock, "mutex", where);

@@ -3,75 +3,41 @@
 
 // Of each word of eight bytes the last accesses are kept that a later one could race with, each
 // with the bytes it touched: two threads may use neighbours. An access is no scheduling point, as
-// in cells.cpp. A std::atomic that came here is one that the shim did not replace, most often a
-// shared_ptr's counter: it is taken for a release and an acquire, and no other order is tried.
+// in cells.cpp. Atomic operations are kept too, because they race with plain accesses.
 //
 // What the testkit keeps for itself while arena_pauses is set is not looked at.
+#include "memory.hpp"
+
 #include <testkit/arena.hpp>
 #include <testkit/explore/print.hpp>
 
 #include <algorithm>
-#include <cstring>
 
 #include "heap.hpp"
-#include "memory.hpp"
+#include "restore.hpp"
 #include "trace.hpp"
 #include "views.hpp"
 
 namespace testkit::explore {
 namespace {
 
-using Address = std::uintptr_t;
-constexpr int uses_max = 8;
-
 struct Use {
-  std::uint8_t bytes;  // a bit each
+  ByteMask bytes;
   Act act;
   std::int8_t thread;
   Epoch epoch;
   std::uint32_t event;
+  std::uint32_t site;  // a hash of the instruction and its callers; never 0
+  std::uint32_t next;  // of the same word; 0: none
 };
 
-struct Word {
-  Address address;
-  std::uint32_t execution;  // of another one: the place is free
-  ViewId released;          // what an atomic that lies here makes known
-  int count;
-  Use uses[uses_max];
-};
+PlainVector<Use> uses;
+std::uint32_t uses_execution = 0;
 
-PlainVector<Word> words_in_use;  // a hash table; its size is a power of two
-std::size_t word_count = 0;
-std::uint32_t word_execution = 0;
-
-Word& find_word(Address address) {
-  std::size_t at = (address >> 3) * 0x9e3779b97f4a7c15U >> 20;
-  for (;; ++at) {
-    Word& word = words_in_use[at & (words_in_use.size() - 1)];
-    if (word.execution != world.epoch || word.address == address) return word;
-  }
-}
-
-void grow_words() {
-  PlainVector<Word> before(words_in_use.empty() ? 1024 : 2 * words_in_use.size());
-  before.swap(words_in_use);
-  for (const Word& word : before)
-    if (word.execution == world.epoch) find_word(word.address) = word;
-}
-
-Word& word_at(Address address) {
-  if (word_execution != world.epoch) word_count = 0;
-  word_execution = world.epoch;
-  if (2 * (word_count + 1) > words_in_use.size()) grow_words();
-  Word& word = find_word(address);
-  if (word.execution == world.epoch) return word;
-  ++word_count;
-  word.address = address;
-  word.execution = world.epoch;
-  word.released = 0;
-  word.count = 0;
-  return word;
-}
+// For each Act, a bit for each one that it races with.
+constexpr unsigned conflicts[] = {0b10110, 0b11111, 0b11111, 0b00110, 0b00111};
+unsigned conflicts_of(Act act) { return conflicts[static_cast<int>(act)]; }
+bool conflict(Act a, Act b) { return (conflicts_of(a) >> static_cast<int>(b) & 1) != 0; }
 
 unsigned first_of(unsigned bytes) { return static_cast<unsigned>(__builtin_ctz(bytes)); }
 
@@ -82,7 +48,8 @@ std::uint32_t note_use(Address word, const Use& use) {
   for (const Address misused : world.misused_bytes)
     if ((misused & ~Address{7}) == word && (use.bytes >> (misused & 7) & 1) != 0)
       return note([&] {
-        static constexpr const char* names[] = {"read", "write", "free"};
+        static constexpr const char* names[] = {"read", "write", "free", "atomically read",
+                                                "atomically write"};
         const void* const first = reinterpret_cast<const void*>(word + first_of(use.bytes));
         const std::string place = is_in_arena(first) ? print_address(first) : std::string();
         const char* const name = names[static_cast<int>(use.act)];
@@ -91,13 +58,20 @@ std::uint32_t note_use(Address word, const Use& use) {
   return 0;
 }
 
+bool is_accepted(const Use& use) {
+  const PlainVector<std::uint32_t>& sites = world.accepted_sites;
+  return std::find(sites.begin(), sites.end(), use.site) != sites.end();
+}
+
 [[noreturn, gnu::cold, gnu::noinline]] void fail_use(Address word, const Use& before,
                                                      const Use& now) {
-  static constexpr const char* does[] = {" reads", " writes", " frees"};
-  static constexpr const char* did[] = {" read", " wrote", " freed"};
+  static constexpr const char* does[] = {" reads", " writes", " frees", " uses", " changes"};
+  static constexpr const char* did[] = {" read", " wrote", " freed", " used", " changed"};
   const OutsideArena outside;
   const bool is_known = me().clock.knows(before.thread, before.epoch);
   world.misused_bytes.push_back(word + first_of(before.bytes & now.bytes));
+  world.race_sites[0] = before.site;
+  world.race_sites[1] = now.site;
   fail(is_known ? Kind::use_after_free : Kind::race,
        "thread " + std::to_string(world.current) + does[static_cast<int>(now.act)] +
            " what thread " + std::to_string(before.thread) + did[static_cast<int>(before.act)] +
@@ -105,47 +79,56 @@ std::uint32_t note_use(Address word, const Use& use) {
        Where(), {before.event, now.event});
 }
 
-void use_word(Address address, std::uint8_t bytes, Act act) {
+void use_word(Address address, Use now) {
   Word& word = word_at(address);
-  Use now{bytes, act, static_cast<std::int8_t>(world.current), me().clock.at[world.current], 0};
   now.event = note_use(address, now);
-  int kept = 0;
-  for (int i = 0; i < word.count; ++i) {
-    const Use& before = word.uses[i];
+  std::uint32_t spare = 0;
+  for (std::uint32_t* link = &word.uses; *link != 0;) {
+    Use& before = uses[*link];
     const bool is_known = me().clock.knows(before.thread, before.epoch);
-    const bool meets = (before.bytes & bytes) != 0;
-    const bool changes = before.act != Act::read || act != Act::read;
-    if (meets && (before.act == Act::free || (!is_known && changes)))
-      fail_use(address, before, now);
+    if ((before.bytes & now.bytes) != 0 && conflict(before.act, now.act)) {
+      if (is_known ? before.act == Act::free : !is_accepted(before) && !is_accepted(now))
+        fail_use(address, before, now);
+      // Who accepts a race counts on the processor: a value is not seen before its causes.
+      if (!is_known && before.act == Act::write) see_all(me(), world.threads[before.thread]);
+    }
     // Whoever races with an access that this one follows and covers races with this one, too.
-    const bool is_covered = (before.bytes & ~bytes) == 0 && (act != Act::read || !changes);
-    if (!is_known || !is_covered) word.uses[kept++] = before;
+    const bool is_covered = (before.bytes & ~now.bytes) == 0 &&
+                            (conflicts_of(before.act) & ~conflicts_of(now.act)) == 0;
+    if (is_known && is_covered)
+      spare = std::exchange(*link, before.next);
+    else
+      link = &before.next;
   }
-  if (kept == uses_max) std::memmove(word.uses, word.uses + 1, --kept * sizeof(Use));
-  word.uses[kept] = now;
-  word.count = kept + 1;
+  if (spare == 0) spare = static_cast<std::uint32_t>(uses.size()), uses.emplace_back();
+  now.next = std::exchange(word.uses, spare);
+  uses[spare] = now;
+  if (now.act == Act::write) word.rewritten |= now.bytes;
+  if (now.act == Act::write || now.act == Act::atomic_write)
+    save(word, now.bytes, now.act == Act::atomic_write);
 }
 
 }  // namespace
 
-void use_memory(const volatile void* place, std::size_t size, Act act) {
-  if (!world.is_running || arena_pauses != 0 || place == &arena_pauses) return;
-  for (auto at = reinterpret_cast<Address>(place); size > 0;) {
-    const std::size_t offset = at & 7;
-    const std::size_t part = std::min<std::size_t>(size, 8 - offset);
-    use_word(at - offset, static_cast<std::uint8_t>(((1U << part) - 1) << offset), act);
-    at += part;
-    size -= part;
-  }
+void use_memory(const volatile void* place, std::size_t size, Act act, const void* caller) {
+  if (!is_watched() || place == &arena_pauses) return;
+  if (std::exchange(uses_execution, world.epoch) != world.epoch) uses.resize(1);
+  const auto site = (static_cast<std::uint32_t>(reinterpret_cast<Address>(caller)) * 2 + 1) ^
+                    me().context * 2;
+  const auto thread = static_cast<std::int8_t>(world.current);
+  for_words(place, size, [&](Address address, ByteMask bytes) {
+    use_word(address, {bytes, act, thread, me().clock.at[world.current], 0, site, 0});
+  });
 }
 
-// Before the operation itself: one thread runs, and this is no scheduling point.
-void order_atomic(const volatile void* place) {
-  if (!world.is_running || arena_pauses != 0) return;
-  Word& word = word_at(reinterpret_cast<Address>(place) & ~Address{7});
-  learn(me(), word.released);
-  word.released = view_of(me());
-  next_epoch(me(), world.current);
+bool take_rewritten(const volatile void* place, std::size_t size) {
+  bool is_rewritten = false;
+  for_words(place, size, [&](Address address, ByteMask bytes) {
+    Word& word = word_at(address);
+    is_rewritten = is_rewritten || (word.rewritten & bytes) != 0;
+    word.rewritten &= static_cast<ByteMask>(~bytes);
+  });
+  return is_rewritten;
 }
 
 }  // namespace testkit::explore

@@ -5,11 +5,8 @@
 // -fsanitize=thread, and linked without. So a program's own variables need not be rt::cell.
 //
 // Interface:
-//   use_memory(place, size, act)   the current thread does this to it
-//   order_atomic(place)            and this to an atomic that the shim did not replace, such as the
-//                                  counter of a shared_ptr: it is taken for a release and an
-//                                  acquire, and no other order is tried
-//   is_announced                   is there such code in this program?
+//   use_memory(place, size, act, caller)   the current thread does this to it, at that instruction
+//   take_rewritten(place, size)            has a plain write come here since the last question?
 //
 // An access is no scheduling point, as in cells.cpp. What the testkit does for itself while
 // arena_pauses is set is not looked at.
@@ -21,10 +18,9 @@
 
 namespace testkit::explore {
 
-enum class Act : std::uint8_t { read, write, free };
+enum class Act : std::uint8_t { read, write, free, atomic_read, atomic_write };
 
-void use_memory(const volatile void* place, std::size_t size, Act act);
-void order_atomic(const volatile void* place);
-inline bool is_announced = false;
+void use_memory(const volatile void* place, std::size_t size, Act act, const void* caller);
+bool take_rewritten(const volatile void* place, std::size_t size);
 
 }  // namespace testkit::explore

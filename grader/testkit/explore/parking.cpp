@@ -56,6 +56,7 @@ bool park_on(const Atom& word, Bits expected, Nanoseconds deadline, Where where)
   Thread& thread = me();
   thread.sleep = Sleep::address;
   thread.sleeps_on = &word;
+  thread.parked_at = static_cast<std::uint64_t>(expected);
   thread.sleeps_object = index + 1;
   thread.deadline = deadline;
   thread.is_woken = false;

@@ -6,15 +6,19 @@
 //
 // Interface: places_of(callers) returns "file:line" for each stack of testkit/stack.hpp, that of
 // its innermost function which is neither std's nor the testkit's; empty if there is none, if the
-// program was compiled without -g, or without binutils (addr2line).
+// program was compiled without -g, or without binutils (addr2line). frames_of(callers) returns
+// the places of all its functions but the testkit's. is_in_std(file): of the C++ library?
 // Thread rule: outside of an execution.
 #pragma once
 
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace testkit::explore {
 
 std::vector<std::string> places_of(const std::vector<std::string>& callers);
+std::vector<std::vector<std::string>> frames_of(const std::vector<std::string>& callers);
+bool is_in_std(std::string_view file);
 
 }  // namespace testkit::explore

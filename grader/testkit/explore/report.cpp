@@ -16,7 +16,7 @@ namespace testkit::explore {
 namespace {
 
 bool is_own(const Where& where) {
-  return where.line() != 0 && std::strncmp(where.file_name(), "/usr/", 5) != 0;
+  return where.line() != 0 && !is_in_std(where.file_name());
 }
 
 std::string object_of(const Event& event) {
@@ -83,7 +83,7 @@ void send_event(const Event& event, std::size_t number, bool broken) {
   send(record.add("callers", event.callers));
 }
 
-void print_event(const Event& event, std::size_t number, bool broken, const std::string& place) {
+std::string line_of(const Event& event, std::size_t number, bool broken, const std::string& place) {
   std::string line = std::string(event.name) + " " + object_of(event);
   if (!event.value.empty()) line += " = " + event.value;
   if (event.order[0] != '\0') line += std::string(" (") + event.order + ")";
@@ -91,8 +91,10 @@ void print_event(const Event& event, std::size_t number, bool broken, const std:
   if (const std::uint32_t syncs = syncs_of(event); syncs != 0)
     line += ", synchronizes with step " + std::to_string(syncs);
   if (!place.empty()) line += "  " + place;
-  std::fprintf(stderr, "%s %3zu. thread %d  %s\n", broken ? ">>" : "  ", number, event.thread,
-               line.c_str());
+  char lead[64];
+  std::snprintf(lead, sizeof lead, "%s %3zu. thread %d  ", broken ? ">>" : "  ", number,
+                event.thread);
+  return lead + line + "\n";
 }
 
 // Where each event is: "file:line", or empty.
@@ -107,21 +109,23 @@ std::vector<std::string> places_of_trace() {
   return places;
 }
 
-void print(const Result& result, const Failure& failure) {
+}  // namespace
+
+std::string story_of(const Result& result) {
+  const Failure& failure = result.failure;
   const std::vector<std::string> places = places_of_trace();
+  std::string text;
   for (std::size_t i = 0; i < trace().size(); ++i)
-    print_event(trace()[i], i + 1, is_broken(failure, i + 1), places[i]);
-  std::string text = std::string(name_of(failure.kind)) + ": " + failure.text;
+    text += line_of(trace()[i], i + 1, is_broken(failure, i + 1), places[i]);
+  text += std::string(name_of(failure.kind)) + ": " + failure.text;
   const std::string why = missing_order(failure);
   if (!why.empty()) text += "\n  " + why.substr(2);
-  std::fprintf(stderr, "%s\n  again: PATINA_CHOICES='%s'\n", text.c_str(), result.choices.c_str());
+  return text + "\n  again: PATINA_CHOICES='" + result.choices + "'\n";
 }
-
-}  // namespace
 
 void report(const Result& result, const Finding& finding) {
   const Failure& failure = finding.failure;
-  if (!is_connected()) return print(result, failure);
+  if (!is_connected()) return static_cast<void>(std::fputs(story_of(result).c_str(), stderr));
   const std::string text = failure.text + missing_order(failure);
   for (std::size_t i = 0; i < trace().size(); ++i)
     send_event(trace()[i], i + 1, is_broken(failure, i + 1));

@@ -11,5 +11,6 @@
 namespace testkit::explore {
 
 void report(const Result& result, const Finding& finding);
+std::string story_of(const Result& result);  // what report() prints
 
 }  // namespace testkit::explore

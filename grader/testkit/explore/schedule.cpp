@@ -4,6 +4,7 @@
 // Scheduling points, and fairness: a thread that says that it waits (yield, spin_hint, sleep), or
 // that has done thirty-two steps while nothing changed, is passed over until something changes or
 // nobody else can go. Without that, the search would follow a waiting loop for ever.
+// Unfair scheduling (spinning.hpp) finds what this hides.
 #include "schedule.hpp"
 
 #include <testkit/arena.hpp>
@@ -20,6 +21,26 @@ namespace {
 
 constexpr int idle_max = 32;
 constexpr int idle_rounds_max = 500;
+constexpr int waits_max = 64;
+
+// The current thread or the chosen one says that it waits.
+void note_yield(int thread) {
+  world.threads[thread].has_yielded = true;
+  if (world.is_unfair) return;
+  world.yielded |= bit(thread);
+  world.has_passed_over = true;
+}
+
+// An execution is this long if the search starves a thread for which others poll. A real scheduler
+// would run that thread in the end, so from here on chance chooses, and the search does not.
+[[gnu::noinline]] int pick_by_chance() {
+  note_gap(Gap::long_execution);
+  world.has_passed_over = true;
+  const Mask eager = world.enabled & ~world.yielded;
+  const Mask open = eager != 0 ? eager : world.enabled & ~world.endless;
+  const std::uint64_t random = patina::base::splitmix64(world.steps) >> 32;
+  return nth(open, static_cast<int>(random % static_cast<std::uint64_t>(count_of(open))));
+}
 
 [[noreturn, gnu::cold, gnu::noinline]] void fail_livelock(const char* why) {
   const OutsideArena outside;
@@ -32,7 +53,7 @@ constexpr int idle_rounds_max = 500;
   if ((world.dreaming & chosen) != 0 && (world.enabled & chosen) == 0) --world.spurious_left;
   if ((world.timed & chosen) != 0) {
     if (world.threads[thread].deadline > world.now) world.now = world.threads[thread].deadline;
-    world.yielded |= chosen;  // the next time, the others go first
+    note_yield(thread);  // the next time, the others go first
   }
   world.enabled |= chosen;
   world.dreaming &= ~chosen;
@@ -63,15 +84,21 @@ void count_switch(int next) {
 
 int choose_next() {
   if (world.has_failed) go_home();  // by a check, which does not stop in the middle of things
+  if (world.spinner >= 0 && keeps_spinning()) [[unlikely]] {
+    if ((world.timed & bit(world.current)) != 0) wake_chosen(world.current);
+    return world.current;
+  }
   if (++world.steps > world.options.steps_max) [[unlikely]]
     fail_livelock("the execution does not end: no thread seems to make progress");
-  Mask candidates = world.enabled & ~world.yielded;
+  Mask candidates = world.is_unfair ? unfair_candidates() : world.enabled & ~world.yielded;
   if (candidates == 0) candidates = pass_over_nobody();
   if (world.spurious_left > 0) candidates |= world.dreaming;
-  const int next = search_pick(candidates);
+  const bool is_long = world.steps > world.options.steps_max / 2 || world.waits > waits_max;
+  const int next = is_long ? pick_by_chance() : search_pick(candidates);
   if (world.is_pruned) go_home();
   if (world.is_weighed) count_switch(next);
   note_choice(world.trail.schedule, next);
+  if (world.is_unfair && (world.yielded & world.enabled & bit(next)) != 0) begin_spinning(next);
   if ((bit(next) & (world.timed | world.dreaming)) != 0) wake_chosen(next);
   return next;
 }
@@ -89,18 +116,23 @@ void note_change() {
   ++world.changes;
   world.yielded = 0;
   world.idle_rounds = 0;
+  if (!world.is_unfair) return;
+  ++me().own_changes;
+  world.disturbed |= ~bit(world.current);
+  world.endless = 0;
 }
 
 void note_idle(Thread& thread) {
   if (++thread.idle <= idle_max) return;
   thread.idle = 0;
-  world.yielded |= bit(world.current);
+  note_yield(world.current);
 }
 
 void yield(const char* name, Where where) {
   if (!world.is_running) return;
   me().sleep_where = where;
-  world.yielded |= bit(world.current);
+  note_site(where);
+  note_yield(world.current);
   point({});
   note([&] { return Event{0, name, "", 0, "", "", where, 0, 0, ""}; });
 }
@@ -111,7 +143,8 @@ void sleep_until(Nanoseconds deadline, Where where) {
   thread.deadline = deadline;
   thread.sleep_where = where;
   world.timed |= bit(world.current);
-  world.yielded |= bit(world.current);
+  note_site(where);
+  note_yield(world.current);
   point({});
   note([&] { return Event{0, "sleep", "", 0, "", "", where, 0, 0, ""}; });
 }

@@ -15,6 +15,7 @@
 #pragma once
 
 #include "fibers.hpp"
+#include "spinning.hpp"
 #include "trace.hpp"
 
 namespace testkit::explore {
@@ -22,11 +23,15 @@ namespace testkit::explore {
 int choose_next();
 void note_idle(Thread& thread);  // it has done a step, and nothing has changed since the one before
 
+inline void note_site(Where where) {
+  if (world.is_unfair && where.line() != 0) me().site = where.line();
+}
+
 [[gnu::always_inline]] inline Turn choose() {
   Thread& thread = me();
   const bool is_starting = thread.is_starting;
   thread.is_starting = false;
-  if (world.is_tracing) [[unlikely]]
+  if (world.is_tracing && !is_deep_in_spin()) [[unlikely]]
     note_callers();
   const int next = is_starting ? thread.spawner : choose_next();
   return next != world.current ? turn_to(next) : Turn{};
@@ -35,7 +40,9 @@ void note_idle(Thread& thread);  // it has done a step, and nothing has changed 
 [[gnu::always_inline]] inline Turn choose(const Operation& operation) {
   Thread& thread = me();
   thread.pending = operation;
-  if (!thread.is_starting) {
+  if (world.is_unfair) [[unlikely]] {
+    note_step(thread);
+  } else if (!thread.is_starting) {
     if (thread.change_seen == world.changes) {
       note_idle(thread);
     } else {

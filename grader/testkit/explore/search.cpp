@@ -32,6 +32,7 @@ void use_search(Search* search) { the_search = search; }
 int search_pick(Mask candidates) { return the_search->pick(candidates); }
 
 int search_branch(int count, Branch about) {
+  if (world.spinner >= 0) return 0;
   const int chosen = the_search->branch(count, about);
   note_choice(world.trail.branches, chosen);
   return chosen;
@@ -104,9 +105,10 @@ void GuidedSearch::begin() {
 int GuidedSearch::pick(Mask candidates) {
   if (step_ < trail_.schedule.size() && diverged_at_ < 0) {
     const int wanted = trail_.schedule[step_++];
-    if ((candidates & bit(wanted)) != 0) return wanted;
+    if (((candidates | (world.futile & world.enabled)) & bit(wanted)) != 0) return wanted;
     diverged_at_ = static_cast<int>(step_);
   }
+  if (world.is_unfair && (world.enabled & ~world.yielded) != 0) candidates &= ~world.yielded;
   if ((candidates & bit(world.current)) != 0) return world.current;
   const Mask real = candidates & world.enabled;
   return lowest(real != 0 ? real : candidates);

@@ -132,6 +132,7 @@ class ExhaustiveSearch : public Search {
     std::uint8_t preemptions;  // before this node
   };
   int pick_anew(Mask candidates);
+  int leave_path();
   Mask asleep_after(const Node& node) const;
 
   const int preemptions_max_;

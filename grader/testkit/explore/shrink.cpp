@@ -17,6 +17,8 @@ constexpr int searches_max = 3000;  // executions of one search with a bound on 
 constexpr std::uint64_t steps_max = 200'000;  // of the search for the same in plain memory
 constexpr int trials_max = 2000;    // executions in which something was taken away
 
+constexpr std::uint64_t shrinking_spins_max = 5'000'000;
+
 bool is_same(const Failure& a, const Failure& b) {
   if (a.kind != b.kind) return false;
   const bool has_place = a.kind == Kind::check || a.kind == Kind::assertion;
@@ -31,15 +33,17 @@ Cost current_cost() {
 
 // Runs one execution; takes it over if it fails in the same way at less cost.
 bool try_search(const Program& program, Search& search, bool is_weak, Finding& best) {
+  if (world.spins_total > shrinking_spins_max) return false;
   world.is_weak = is_weak;
   world.is_weighed = true;
   use_search(&search);
   search.begin();
   run_execution(program.body, program.argument);
+  if (world.steps > world.options.steps_max) world.spins_total += world.steps;  // a livelock
   if (!world.has_failed || !is_same(world.failure, best.failure)) return false;
   const Cost cost = current_cost();
   if (cost >= best.cost) return false;
-  best = {world.failure, world.trail, is_weak, cost};
+  best = {world.failure, world.trail, is_weak, cost, world.is_unfair};
   return true;
 }
 
@@ -115,6 +119,7 @@ bool take_one_away(const Program& program, Finding& best, int& trials) {
 bool follow(const Program& program, Finding& finding, bool traces) {
   GuidedSearch search(finding.trail);
   world.is_weak = finding.is_weak;
+  world.is_unfair = finding.is_unfair;
   world.is_tracing = traces;
   use_search(&search);
   search.begin();
@@ -132,6 +137,7 @@ void weigh(const Program& program, Finding& finding) {
 }
 
 void shrink(const Program& program, Finding& finding) {
+  world.spins_total = 0;
   if (finding.is_weak) search_sequential(program, finding);
   search_plainer(program, finding);
   int trials = 0;
@@ -148,6 +154,7 @@ void shrink(const Program& program, Finding& finding) {
 
 std::string choices_of(const Finding& finding) {
   std::string text = finding.is_weak ? "weak;" : "sequential;";
+  if (finding.is_unfair && runtime == nullptr) text.insert(0, "unfair ");  // else it always is
   const PlainVector<std::uint8_t>& schedule = finding.trail.schedule;
   for (std::size_t i = 0; i < schedule.size();) {
     std::size_t end = i;
@@ -165,6 +172,8 @@ std::optional<Finding> finding_of(const std::string& choices) {
   std::istringstream words(choices);
   std::string word;
   words >> word;
+  finding.is_unfair = word == "unfair" || runtime != nullptr;
+  if (word == "unfair") words >> word;
   finding.is_weak = word == "weak;";
   if (!finding.is_weak && word != "sequential;") return std::nullopt;
   bool is_schedule = true;

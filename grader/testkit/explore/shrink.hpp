@@ -8,7 +8,8 @@
 //   follow(program, finding, traces)   makes the execution of a finding again
 //   weigh(program, finding)            the same, to find out its cost: a search does not count it
 //   shrink(program, finding)           makes the finding plainer
-//   choices_of(finding)                "weak; 0x3 1x2; 0 1": memory, schedule, branches
+//   choices_of(finding)                "weak; 0x3 1x2; 0 1": memory, schedule, branches;
+//                                      after the word "unfair" if threads may spin on
 // Thread rule: one thread of the system.
 #pragma once
 
@@ -39,6 +40,7 @@ struct Finding {
   Trail trail;
   bool is_weak = false;
   Cost cost;
+  bool is_unfair = false;
 };
 
 bool follow(const Program& program, Finding& finding, bool traces);

@@ -72,6 +72,8 @@ int add_thread(Thread& thread, int number, void (*body)(void*), void* argument) 
   thread.body = body;
   thread.argument = argument;
   thread.locals.clear();
+  thread.visits.clear();
+  if (runtime != nullptr) runtime->begin_thread(number);
   thread.is_starting = number > 0;
   thread.spawner = world.current;
   if (number > 0) {

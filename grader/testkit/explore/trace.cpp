@@ -17,6 +17,14 @@ namespace {
 std::vector<Event> events;
 std::array<std::string, threads_max> callers;
 
+bool is_step(const Event& event) {
+  for (const std::string_view kind : {"atomic", "mutex", "condition"})
+    if (event.kind == kind) return event.name != std::string_view("use");
+  for (const std::string_view name : {"yield", "spin_hint", "sleep", "fence"})
+    if (event.name == name) return true;
+  return false;
+}
+
 }  // namespace
 
 void clear_trace() { events.clear(); }
@@ -24,6 +32,7 @@ const std::vector<Event>& trace() { return events; }
 Event& event_at(std::uint32_t number) { return events[number - 1]; }
 
 std::uint32_t add_event(Event event) {
+  if (is_deep_in_spin() && is_step(event)) return 0;
   event.thread = world.current;
   if (event.callers.empty()) event.callers = addresses_here();
   events.push_back(std::move(event));

@@ -31,6 +31,10 @@ struct Event {
   std::string callers = {};  // testkit/stack.hpp
 };
 
+// Of a thread that spins on, only the first steps are written down.
+inline constexpr std::uint32_t traced_spins_max = 8;
+inline bool is_deep_in_spin() { return world.spinner >= 0 && world.spins > traced_spins_max; }
+
 void clear_trace();
 const std::vector<Event>& trace();
 Event& event_at(std::uint32_t number);

@@ -73,6 +73,10 @@ void learn(Thread& thread, ViewId view) {
 
 void learn_all(Thread& thread, const Thread& other) {
   thread.clock.join(other.clock);
+  see_all(thread, other);
+}
+
+void see_all(Thread& thread, const Thread& other) {
   if (world.is_weak) join_stamps(thread.seen.data(), other.seen.data(), world.atom_count);
 }
 

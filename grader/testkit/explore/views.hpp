@@ -12,6 +12,7 @@
 //   learn(thread, view)         acquires it
 //   keep(thread, view)          remembers it for an acquire fence
 //   learn_all(thread, other)    acquires all that a thread knew at its end
+//   see_all(thread, other)      reads no older store than the other one; orders nothing
 //   learn_kept(thread)          that fence
 // Thread rule: one thread of the system.
 #pragma once
@@ -25,6 +26,7 @@ ViewId view_of(const Thread& thread);
 ViewId join_views(ViewId a, ViewId b);
 void learn(Thread& thread, ViewId view);
 void learn_all(Thread& thread, const Thread& other);
+void see_all(Thread& thread, const Thread& other);
 void keep(Thread& thread, ViewId view);
 void learn_kept(Thread& thread);
 

@@ -133,6 +133,14 @@ struct Local {
   void (*end)(void*);
 };
 
+// A step that a thread has made since another thread last changed something (spinning.hpp).
+struct Visit {
+  std::uint64_t key;
+  std::uint32_t own_changes;  // of the thread, when it last came here
+  std::uint16_t repeats;
+  std::uint16_t idle_repeats;  // those after a round that changed nothing
+};
+
 // All that is zero when a thread begins: one write of a few words.
 struct Beginning {
   VectorClock acquirable{};  // what an acquire fence would teach it
@@ -142,6 +150,11 @@ struct Beginning {
   Mask joiners = 0;               // who waits for its end
   std::uint32_t change_seen = 0;  // fairness: how long it has run without anything changing
   int idle = 0;
+  std::uint32_t own_changes = 0;
+  std::uint32_t site = 0;     // the line or the instruction of its pending operation
+  std::uint32_t context = 0;  // a hash of the calls that it is in, if the compiler announces them
+  std::uint32_t call_depth = 0;
+  bool has_yielded = false;  // or slept, since another thread changed something
   Phase phase = Phase::ready;
   Sleep sleep = Sleep::none;
 };
@@ -166,8 +179,12 @@ struct alignas(512) Thread : Beginning {
   Nanoseconds deadline{};
   bool is_woken = false;
   Where sleep_where;
+  std::uint64_t parked_at = 0;  // the value of the atomic
 
   PlainVector<Local> locals;
+  PlainVector<Visit> visits;
+  std::size_t last_visit = 0;
+  void* thread_pointer = nullptr;  // to its thread-local storage; null: all threads share one
 };
 
 // --- choices -------------------------------------------------------------------------------------
@@ -185,6 +202,21 @@ void grow(Choices& choices);
   if (choices.size() == choices.capacity()) __builtin_unreachable();
   choices.push_back(static_cast<std::uint8_t>(chosen));
 }
+
+// Why an exploration can't claim to have seen everything, however long it runs.
+enum class Gap { busy_loop, long_execution, nondeterminism, foreign_write, system_call };
+
+// What a program that is compiled for the explorer adds to it (runtime/).
+struct Runtime {
+  void (*begin_exploration)();
+  void (*begin_thread)(int thread);
+  void (*end_execution)();
+  void (*end_exploration)();
+};
+inline const Runtime* runtime = nullptr;
+
+// True while an execution runs, except in other threads of the system.
+[[gnu::tls_model("initial-exec")]] inline thread_local bool is_explored_thread = false;
 
 struct World {
   Thread threads[threads_max];  // first: one addition less to find a thread
@@ -212,11 +244,28 @@ struct World {
   int idle_rounds = 0;
   Nanoseconds now{};
 
+  bool is_unfair = false;        // a thread that waits may spin on; the rest is spinning.hpp's
+  bool has_passed_over = false;  // fair scheduling has held a thread back, in this exploration
+  bool is_lingering = false;     // thread 0 waits until no other thread has anything to do
+  bool spinner_repeats = false;  // its pending step is one of its loop
+  int spinner = -1;              // the thread that spins on
+  Mask disturbed = 0;            // another thread has changed something since their last step
+  Mask endless = 0;              // have spun on in vain since the last change
+  Mask futile = 0;               // in a loop that was endless in an earlier execution
+  int waits = 0;
+  int vain_spins = 0;
+  std::uint32_t spins = 0;  // steps of the spinner
+  std::uint64_t spins_total = 0;
+  PlainVector<std::uint64_t> endless_keys;
+  unsigned gaps = 0;  // a bit for each Gap of this exploration
+
   PlainVector<AtomRecord> atoms;
   PlainVector<LockRecord> locks;
   PlainVector<ConditionRecord> conditions;
   PlainVector<CellRecord> cells;
   PlainVector<std::uintptr_t> misused_bytes;  // of plain memory, found in this exploration
+  PlainVector<std::uint32_t> accepted_sites;   // of accesses whose races are ignored
+  std::uint32_t race_sites[2] = {};            // of the race on plain memory that failed
   std::uint32_t atom_count = 0, lock_count = 0, condition_count = 0, cell_count = 0;
   std::uint32_t object_count = 0;
 
@@ -227,10 +276,15 @@ struct World {
   bool is_pruned = false;  // the search has no use for the rest of this execution
   bool is_undone = false;  // a stub was reached
   Place home;
+  void* home_pointer = nullptr;  // the thread pointer of whoever called explore()
 };
 extern World world;
 
 inline Thread& me() { return *world.self; }
+inline void note_gap(Gap gap) { world.gaps |= 1U << static_cast<unsigned>(gap); }
+
+// Is the caller part of the test? If not, it is the testkit, or runs outside of an execution.
+inline bool is_watched() { return is_explored_thread && arena_pauses == 0 && world.is_running; }
 
 // --- the course of an execution ------------------------------------------------------------------
 

@@ -35,13 +35,17 @@ struct PlainAllocator {
   template <class U>
   PlainAllocator(const PlainAllocator<U>&) {}
   T* allocate(std::size_t count) {
+    const OutsideArena outside;  // malloc, too, may be the explorer's
     void* const memory = alignof(T) <= alignof(std::max_align_t)
                              ? std::malloc(count * sizeof(T))
                              : std::aligned_alloc(alignof(T), count * sizeof(T));
     if (memory == nullptr) throw std::bad_alloc();
     return static_cast<T*>(memory);
   }
-  void deallocate(T* memory, std::size_t) { std::free(memory); }
+  void deallocate(T* memory, std::size_t) {
+    const OutsideArena outside;
+    std::free(memory);
+  }
   friend bool operator==(PlainAllocator, PlainAllocator) { return true; }
 };
 

@@ -24,7 +24,8 @@
 // Searches, in this order, until the budget is spent or everything was seen: depth first with sleep
 // sets, random walks, PCT with two and three threads of priority changes, depth first with at most
 // two and three preemptions. Every choice comes from seed() alone. No clock is looked at: the
-// budget counts executions and steps.
+// budget counts executions and steps. A yield or a sleep is no promise that another thread runs:
+// the thread may also spin on, up to its first step that is not part of its loop.
 //
 // What is allocated in body is taken from an arena that is dropped with the execution: what lies
 // outside of body must not grow within it. Use outcome(), or OutsideArena (testkit/arena.hpp).
@@ -33,8 +34,10 @@
 #pragma once
 
 #include <testkit/check.hpp>
+#include <testkit/explore/options.hpp>
 
 #include <cstdint>
+#include <memory>
 #include <set>
 #include <source_location>
 #include <string>
@@ -71,22 +74,6 @@ struct Failure {
   int thread = -1;
 };
 
-enum class Memory { sequential, weak };
-enum class Plan { portfolio, random, pct, exhaustive };
-
-struct Options {
-  Plan plan = Plan::portfolio;
-  Memory memory = Memory::weak;  // the strongest suspicion that the search may have
-  std::uint64_t executions_max = 40'000;
-  std::uint64_t steps_total_max = 4'000'000;
-  std::uint32_t steps_max = 10'000;  // of one execution; then it is a livelock
-  int preemptions_max = -1;          // Plan::exhaustive; -1: no bound
-  int depth = 3;                     // Plan::pct
-  int spurious_max = 1;              // wakeups and failures for no reason, an execution
-  bool finds_leaks = true;
-  bool is_quiet = false;  // the explorer's own tests: report nothing, just return it
-};
-
 struct Result {
   Failure failure;
   std::uint64_t executions = 0;  // those that came to their end
@@ -95,8 +82,14 @@ struct Result {
   bool is_exhausted = false;  // nothing is left to see (within the bound that was set)
   std::set<std::string> outcomes;
   std::string choices;  // of the failing execution, to be followed again
+  std::vector<std::string> unseen = {};  // why some orders were left out, whatever the budget
+  // A failure that nobody has asked for fails the test when its last Result is destroyed.
+  std::shared_ptr<bool> was_read = {};
 
-  bool has_failed() const { return failure.kind != Kind::none; }
+  bool has_failed() const {
+    if (was_read != nullptr) *was_read = true;
+    return failure.kind != Kind::none;
+  }
 };
 
 namespace detail {
@@ -109,11 +102,12 @@ void end_thread();
 template <class Body>
 Result explore(const Options& options, Body&& body,
                std::source_location where = std::source_location::current()) {
-  using Plain = std::remove_reference_t<Body>;
+  auto* pointer = std::addressof(body);  // of an object or of a function
+  using Pointer = decltype(pointer);
   ask_rule();
   return detail::explore(
-      options, [](void* held) { (*static_cast<Plain*>(held))(), end_thread(); },
-      const_cast<std::remove_const_t<Plain>*>(&body), where);
+      options, [](void* held) { (**static_cast<Pointer*>(held))(), end_thread(); }, &pointer,
+      where);
 }
 
 template <class Body>

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The explorer's types under the names of std, for code that is written with std::atomic and
-// std::mutex and is not to be changed.
+// A namespace to take the place of std in code that is not to be changed. On x86-64,
+// patina::explorer sees std's own types (PATINA_EXPLORE_STD), so this is std itself, and no test
+// needs it. Elsewhere it gives the explorer's types the names of std.
 //
 // Interface:
 //   #include <testkit/model.hpp>
@@ -28,10 +29,13 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <thread>
 
 namespace testkit::model {
 
 using namespace ::std;
+
+#ifndef PATINA_EXPLORE_STD
 
 using patina::rt::atomic;
 using patina::rt::atomic_flag;
@@ -100,5 +104,7 @@ void async(Anything&&...) = delete;
 template <class... Anything>
 void call_once(Anything&&...) = delete;
 #endif
+
+#endif  // PATINA_EXPLORE_STD
 
 }  // namespace testkit::model

@@ -10,9 +10,8 @@
 //   rt::spin_hint()                    in the body of a loop that waits for another thread
 //
 // In an ordinary build the types are those of std. With PATINA_EXPLORE a thread is a fiber, its
-// time is virtual, and yield, sleep and spin_hint let every other thread that can run go first: a
-// loop that waits needs one of them in its body, otherwise the explorer takes it for an endless
-// loop.
+// time is virtual, and yield, sleep and spin_hint say that it waits. The explorer lets the other
+// threads go first, and also tries the runs in which they do not: a yield promises nothing.
 // Thread rule: as in std.
 #pragma once
 

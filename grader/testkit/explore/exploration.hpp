@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// What explore() and test() share.
+//
+// Interface:
+//   run_exploration(options, program, reports)   the trace of a failure stays until the next one
+//   fail_unless_read(failure, where)             Result::was_read
+// Thread rule: one exploration at a time.
+#pragma once
+
+#include <memory>
+
+#include "shrink.hpp"
+
+namespace testkit::explore {
+
+Result run_exploration(const Options& options, const Program& program, bool reports);
+std::shared_ptr<bool> fail_unless_read(const Failure& failure, Where where);
+
+}  // namespace testkit::explore

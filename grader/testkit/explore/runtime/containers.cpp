@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// The links of std::map, std::set and std::list are written by functions of libstdc++.so, which is
+// not instrumented. These wrappers announce the writes, so that they race and are undone.
+#include <list>
+#include <map>
+
+#include "../fibers.hpp"
+#include "../heap.hpp"
+#include "../memory.hpp"
+#include "../restore.hpp"
+#include "interpose.hpp"
+
+using namespace testkit::explore;
+using TreeNode = std::_Rb_tree_node_base;
+using ListNode = std::__detail::_List_node_base;
+
+namespace {
+
+// Rebalancing may write to any node. Only those that outlive the execution have to be saved.
+void save_tree(const TreeNode* node) {
+  if (node == nullptr) return;
+  for_words(node, sizeof(TreeNode),
+            [](Address at, ByteMask bytes) { save(word_at(at), bytes, false); });
+  save_tree(node->_M_left);
+  save_tree(node->_M_right);
+}
+
+void announce_tree(TreeNode& header, const void* caller) {
+  if (!is_watched()) return;
+  use_memory(&header, sizeof header, Act::write, caller);
+  if (!is_in_arena(&header) && !is_on_a_stack(&header)) save_tree(header._M_parent);
+}
+
+// The link between `node` and the one before it, in both directions.
+void announce_link(ListNode* node, const void* caller) {
+  use_memory(&node->_M_prev, sizeof(void*), Act::write, caller);
+  use_memory(&node->_M_prev->_M_next, sizeof(void*), Act::write, caller);
+}
+
+}  // namespace
+
+// library.cmake lists the same names.
+#define PATINA_WRAPPED(result, name, symbol, parameters) \
+  result real_##name parameters asm("__real_" symbol);   \
+  result wrap_##name parameters asm("__wrap_" symbol);   \
+  result wrap_##name parameters
+
+namespace testkit::explore {
+
+PATINA_WRAPPED(void, tree_insert,
+               "_ZSt29_Rb_tree_insert_and_rebalancebPSt18_Rb_tree_node_baseS0_RS_",
+               (bool is_left, TreeNode* node, TreeNode* parent, TreeNode& header)) {
+  announce_tree(header, PATINA_CALLER);
+  real_tree_insert(is_left, node, parent, header);
+}
+
+PATINA_WRAPPED(TreeNode*, tree_erase,
+               "_ZSt28_Rb_tree_rebalance_for_erasePSt18_Rb_tree_node_baseRS_",
+               (TreeNode * node, TreeNode& header)) {
+  announce_tree(header, PATINA_CALLER);
+  return real_tree_erase(node, header);
+}
+
+PATINA_WRAPPED(void, list_hook, "_ZNSt8__detail15_List_node_base7_M_hookEPS0_",
+               (ListNode * node, ListNode* position)) {
+  announce_link(position, PATINA_CALLER);
+  real_list_hook(node, position);
+}
+
+PATINA_WRAPPED(void, list_unhook, "_ZNSt8__detail15_List_node_base9_M_unhookEv",
+               (ListNode * node)) {
+  for (ListNode* const end : {node, node->_M_next}) announce_link(end, PATINA_CALLER);
+  real_list_unhook(node);
+}
+
+PATINA_WRAPPED(void, list_transfer, "_ZNSt8__detail15_List_node_base11_M_transferEPS0_S1_",
+               (ListNode * position, ListNode* first, ListNode* last)) {
+  for (ListNode* const end : {position, first, last}) announce_link(end, PATINA_CALLER);
+  real_list_transfer(position, first, last);
+}
+
+}  // namespace testkit::explore

@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// What the runtime does before and after an exploration, an execution and a thread.
+#include <dlfcn.h>
+#include <sys/single_threaded.h>
+
+#include <cstdio>
+#include <cstdlib>
+#include <exception>
+#include <string_view>
+
+#include "../restore.hpp"
+#include "../trace.hpp"
+#include "interpose.hpp"
+#include "statics.hpp"
+#include "storage.hpp"
+
+namespace testkit::explore {
+namespace {
+
+std::terminate_handler old_terminate = nullptr;
+
+[[noreturn]] void fail_here(Kind kind, const char* name, const std::string& text) {
+  const std::uint32_t now = note([=] { return Event{0, name, "", 0, "", "", {}, 0, 0, ""}; });
+  fail(kind, text, Where(), {now});
+}
+
+// The usual handler would print its message in every execution that fails.
+void on_terminate() {
+  if (!is_watched()) return old_terminate();
+  const OutsideArena outside;
+  fail_here(Kind::crash, "terminate",
+            "thread " + std::to_string(world.current) +
+                " called std::terminate: a std::thread was destroyed and not joined, or an "
+                "exception left a noexcept function");
+}
+
+constexpr Runtime the_runtime{.begin_exploration =
+                                  [] {
+                                    note_home_stack();
+                                    prepare_storage();
+                                    old_terminate = std::set_terminate(on_terminate);
+                                  },
+                              .begin_thread = reset_storage,
+                              .end_execution =
+                                  [] {
+                                    restore_older_memory();
+                                    forget_statics();
+                                  },
+                              .end_exploration = [] { std::set_terminate(old_terminate); }};
+
+}  // namespace
+
+void* find_next(const char* name) {
+  // Before glibc 2.36, dlsym gives the condition variables of LinuxThreads (its bug 14932).
+  const bool has_versions = std::string_view(name).starts_with("pthread_cond_");
+  void* found = has_versions ? ::dlvsym(RTLD_NEXT, name, "GLIBC_2.3.2") : nullptr;
+  if (found == nullptr) found = ::dlsym(RTLD_NEXT, name);
+  if (found != nullptr) return found;
+  std::fprintf(stderr, "The explorer can't find %s. Link libc and libstdc++ dynamically.\n", name);
+  std::abort();
+}
+
+}  // namespace testkit::explore
+
+using namespace testkit::explore;
+
+extern "C" {
+
+// Every instrumented file calls this before main.
+void __tsan_init() {
+  runtime = &the_runtime;
+  __libc_single_threaded = 0;  // otherwise a shared_ptr counts without atomics: it sees no threads
+}
+
+[[noreturn]] void __real___assert_fail(const char*, const char*, unsigned, const char*);
+[[noreturn]] void __wrap___assert_fail(const char* condition, const char* file, unsigned line,
+                                       const char* function) {
+  if (!is_watched()) __real___assert_fail(condition, file, line, function);
+  const testkit::OutsideArena outside;
+  fail_here(Kind::assertion, "assert",
+            std::string(file) + ":" + std::to_string(line) + ": assert(" + condition + ")");
+}
+
+// std::__glibcxx_assert_fail, for _GLIBCXX_ASSERTIONS.
+[[noreturn]] void __real__ZSt21__glibcxx_assert_failPKciS0_S0_(const char*, int, const char*,
+                                                               const char*);
+[[noreturn]] void __wrap__ZSt21__glibcxx_assert_failPKciS0_S0_(const char* file, int line,
+                                                               const char* function,
+                                                               const char* condition) {
+  if (!is_watched() || condition == nullptr)
+    __real__ZSt21__glibcxx_assert_failPKciS0_S0_(file, line, function, condition);
+  const testkit::OutsideArena outside;
+  fail_here(Kind::assertion, "assert", std::string("the standard library requires ") + condition);
+}
+
+}  // extern "C"

@@ -1,0 +1,152 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include "spinning.hpp"
+
+#include <algorithm>
+
+#include "schedule.hpp"
+
+namespace testkit::explore {
+namespace {
+
+constexpr std::size_t visits_max = 128;
+constexpr int idle_repeats_max = 3;  // of a loop that neither yields nor changes anything
+constexpr int yielding_repeats_max = 3;
+constexpr int busy_repeats_max = 8;
+constexpr std::uint32_t busy_spins_max = 2000;  // a loop that changes things may also allocate
+constexpr int vain_spins_max = 16;
+constexpr Epoch spinning_epoch_max = 20'000;  // leaves room for Options::steps_max in 16 bits
+
+// The spinner, as it began.
+struct {
+  std::uint64_t key;
+  std::uint32_t own_changes;
+  bool had_alternative;
+} spin_start;
+
+// The depth of the stack tells callers apart where the compiler announces no calls.
+std::uint64_t key_of(const Thread& thread, const void* frame) {
+  std::uint64_t key = reinterpret_cast<std::uintptr_t>(frame);
+  for (const std::uint32_t part : {thread.pending.object, thread.site, thread.context,
+                                   static_cast<std::uint32_t>(thread.pending.access)})
+    key = (key ^ part ^ key >> 29) * 0x9e3779b97f4a7c15U;
+  return key;
+}
+
+// Only the step that the thread has just made has seen the change.
+void forget_visits(Thread& thread) {
+  world.disturbed &= ~bit(world.current);
+  thread.has_yielded = thread.has_yielded && thread.pending.access == Access::none;
+  if (thread.visits.empty()) return;
+  const Visit last = thread.visits[thread.last_visit];
+  thread.visits.clear();
+  thread.visits.push_back({last.key, last.own_changes, 0, 0});
+}
+
+bool is_waiting(const Thread& thread, Visit& visit) {
+  ++visit.repeats;
+  if (visit.own_changes == thread.own_changes)
+    return ++visit.idle_repeats >= (thread.has_yielded ? 1 : idle_repeats_max);
+  visit.own_changes = thread.own_changes;
+  if (visit.repeats < (thread.has_yielded ? yielding_repeats_max : busy_repeats_max)) return false;
+  note_gap(Gap::busy_loop);
+  return true;
+}
+
+bool is_known_endless(std::uint64_t key) {
+  const PlainVector<std::uint64_t>& keys = world.endless_keys;
+  return std::find(keys.begin(), keys.end(), key) != keys.end();
+}
+
+void end_spinning() {
+  world.spinner = -1;
+  world.spins_total += world.spins;
+  if (world.spins <= traced_spins_max) return;
+  note([] {
+    const std::string text = std::to_string(world.spins - traced_spins_max) + " more such steps";
+    return Event{0, "spin on", "", 0, "", "", {}, 0, 0, text};
+  });
+}
+
+void give_up_spinning() {
+  if (!is_known_endless(spin_start.key)) world.endless_keys.push_back(spin_start.key);
+  if (spin_start.had_alternative) {
+    world.is_pruned = true;
+    go_home();
+  }
+  if (++world.vain_spins > vain_spins_max)
+    fail(Kind::livelock, "the execution does not end: no thread seems to make progress",
+         me().sleep_where);
+  world.yielded |= bit(world.current);
+  world.endless |= bit(world.current);
+}
+
+}  // namespace
+
+[[gnu::noinline]] void note_step(Thread& thread) {
+  const Mask own = bit(world.current);
+  if ((world.disturbed & own) != 0) forget_visits(thread);
+  const std::uint64_t key = key_of(thread, __builtin_frame_address(0));
+  PlainVector<Visit>& visits = thread.visits;
+  const auto visit =
+      std::find_if(visits.begin(), visits.end(), [=](const Visit& v) { return v.key == key; });
+  const bool is_new = visit == visits.end();
+  if (is_new && visits.size() == visits_max) visits.clear();
+  thread.last_visit = is_new ? visits.size() : static_cast<std::size_t>(visit - visits.begin());
+  if (is_new) visits.push_back({key, thread.own_changes, 0, 0});
+  if (world.spinner == world.current) {
+    world.spinner_repeats = !is_new || thread.pending.access == Access::none;
+  } else if (!is_new && is_waiting(thread, *visit)) {
+    ++world.waits;
+    world.yielded |= own;
+    world.futile = is_known_endless(key) ? world.futile | own : world.futile & ~own;
+  }
+}
+
+bool keeps_spinning() {
+  const bool goes_on = world.spinner_repeats && (world.enabled & bit(world.current)) != 0;
+  const bool is_busy = me().own_changes != spin_start.own_changes;
+  const bool has_room = world.spins < (is_busy ? busy_spins_max : world.options.spins_max) &&
+                        me().clock.at[world.current] < spinning_epoch_max;
+  if (goes_on && is_busy) note_gap(Gap::busy_loop);
+  if (goes_on && has_room) return ++world.spins, true;
+  end_spinning();
+  if (goes_on) give_up_spinning();
+  return false;
+}
+
+Mask unfair_candidates() {
+  if (world.is_lingering && (world.enabled & ~world.yielded) == 0) {
+    world.is_lingering = false;
+    world.enabled |= bit(0);
+  }
+  if (world.enabled == 0) fail_deadlock();
+  const Mask candidates = world.enabled & ~world.endless;
+  if (candidates == 0)
+    fail(Kind::livelock, "every thread that can run waits for something that nobody will do",
+         me().sleep_where);
+  world.futile &= world.yielded;
+  return (candidates & ~world.futile) != 0 ? candidates & ~world.futile : candidates;
+}
+
+void begin_spinning(int thread) {
+  const Thread& spinner = world.threads[thread];
+  spin_start.key = spinner.visits[spinner.last_visit].key;
+  spin_start.own_changes = spinner.own_changes;
+  spin_start.had_alternative = (world.enabled & ~world.yielded) != 0;
+  world.yielded &= ~bit(thread);
+  world.spinner = thread;
+  world.spinner_repeats = true;
+  world.spins = 0;
+}
+
+void await_quiescence() {
+  if (world.alive == bit(0)) return;
+  world.is_lingering = true;
+  world.enabled &= ~bit(0);
+  me().pending = {};
+  block();
+}
+
+}  // namespace testkit::explore

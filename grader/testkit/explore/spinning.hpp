@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// Unfair scheduling: a yield, a sleep or a long spin is no promise that another thread runs.
+//
+// A thread *waits* when it repeats a step while no other thread has changed anything: at once if it
+// has yielded, else after a few rounds. The search then has two choices. It passes the thread over
+// until something changes, as fair scheduling does. Or it lets the thread *spin on*, alone and
+// without further choices, up to its first step that is not part of the loop: the one by which it
+// falls asleep or gives up. So a spin of any length is one choice. If the loop does not end, the
+// execution shows nothing new and is pruned, and later executions avoid that loop.
+//
+// Interface:
+//   note_step(thread)       its pending operation is new: is it a repetition?
+//   keeps_spinning()        does the spinner make the next step, too?
+//   unfair_candidates()     whom the search may choose
+//   begin_spinning(thread)  it has chosen a thread that waits
+//   await_quiescence()      thread 0 goes on when no other thread has anything to do
+// Invariant: rounds that change nothing are alike, so leaving some out hides no order. If a round
+// changes something, the result says that orders were left out.
+// Thread rule: one thread of the system.
+#pragma once
+
+#include "world.hpp"
+
+namespace testkit::explore {
+
+void note_step(Thread& thread);
+bool keeps_spinning();
+Mask unfair_candidates();
+void begin_spinning(int thread);
+void await_quiescence();
+
+}  // namespace testkit::explore

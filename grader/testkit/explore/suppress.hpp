@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// Races that a project knows and accepts (Options::accepted_races).
+//
+// Interface: accept_race(program, finding), right after the execution that failed. Returns true iff
+// the finding is an accepted race; later executions then ignore the races of that access.
+// Lines are slow to find, so they are looked up once for each access that races, and for no other.
+// Thread rule: outside of an execution.
+#pragma once
+
+#include "shrink.hpp"
+
+namespace testkit::explore {
+
+bool accept_race(const Program& program, Finding finding);
+
+}  // namespace testkit::explore

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// The explorer in a project's own tests. This header is C++11.
+//
+// Interface:
+//   test(body), test(options, body)   explores body, and returns true iff nothing was found. A
+//                                     failure fails the running test once, with its trace. Without
+//                                     a test framework, it is printed, and the program's status is
+//                                     1
+// For the adapter of a framework, such as gtest.hpp and catch2.hpp beside this file:
+//   set_reporter(function)            how to fail the running test
+//   is_exploring()                    is the caller a thread of an explored test?
+//   leave_execution()                 an assertion has failed: what follows is no part of the test
+//   fail_execution(file, line, text)  ends the execution with that assertion
+//   note_in_trace(text)               a line in the trace of a failure
+// Thread rule: one exploration at a time.
+#pragma once
+
+#include <testkit/explore/options.hpp>
+
+#include <string>
+
+namespace testkit {
+namespace explore {
+
+using Reporter = void (*)(const char* file, int line, const std::string& text);
+bool set_reporter(Reporter reporter);  // returns true, to initialise a static
+bool is_exploring() noexcept;
+void leave_execution() noexcept;
+[[noreturn]] void fail_execution(const char* file, int line, const std::string& text);
+void note_in_trace(const std::string& text);
+
+namespace detail {
+bool test(const Options& options, void (*body)(void*), void* argument, const char* file, int line);
+}  // namespace detail
+
+template <class Body>
+bool test(const Options& options, Body body, const char* file = __builtin_FILE(),
+          int line = __builtin_LINE()) {
+  return detail::test(
+      options, [](void* held) { (*static_cast<Body*>(held))(); }, &body, file, line);
+}
+
+template <class Body>
+bool test(Body body, const char* file = __builtin_FILE(), int line = __builtin_LINE()) {
+  return test(Options(), static_cast<Body&&>(body), file, line);
+}
+
+}  // namespace explore
+}  // namespace testkit
