@@ -11,6 +11,7 @@
 set -eu
 cd "$PATINA_ROOT"
 [ -d solutions ] || { echo "There are no solutions here to make libraries of."; exit 77; }
+[ -f /usr/include/gtest/gtest.h ] || { echo "The first example needs GoogleTest (Debian: libgtest-dev)."; exit 77; }
 page=$PATINA_ROOT/docs/library.md
 work=$(mktemp -d "${TMPDIR:-/tmp}/patina-library.XXXXXX")
 trap 'rm -rf "$work"' EXIT
@@ -48,7 +49,8 @@ build() {  # folder, options for cmake
 
 compare() {  # folder, program, name of the block
   # A place is what the compiler wrote down, or ccache: relative, or that of an earlier run.
-  { "$1/build/$2" 2>&1 || :; } 2>/dev/null |
+  { GTEST_PRINT_TIME=0 "$1/build/$2" 2>&1 || :; } 2>/dev/null |
+    sed '/^Running main/d; /^\[[-=]/d; /^\[  [PF]/d; /FAILED TEST/d; /^$/d' |
     sed 's|/[^ ]*/patina-library\.[^/]*/[a-z]*/||g; s|build/\.\./||g; s|\.\./||g; /^Aborted/d' >"$work/printed"
   if [ "$mode" = --show ]; then echo "--- $3"; cat "$work/printed"; return; fi
   blocks "prints: $3" | diff - "$work/printed" && return
