@@ -3,7 +3,9 @@
 
 #include <testkit/channel.hpp>
 #include <testkit/check.hpp>
+#include <testkit/rule.hpp>
 
+#include <array>
 #include <atomic>
 #include <cstdio>
 #include <string>
@@ -18,6 +20,9 @@ std::atomic<int> rules_broken{0};
 // another; both are of the same test.
 std::atomic<const char*> place_file{""};
 std::atomic<unsigned> place_line{0};
+std::atomic<const char*> rule_of_scope{""};
+std::atomic<const char*> rule_of_step{""};
+std::atomic<unsigned> steps_taken{0};  // also those that a watcher takes
 
 void be_at(const char* file, unsigned line) {
   place_file = file;
@@ -29,7 +34,7 @@ void broke_rule_at(std::string_view sentence, const char* file, unsigned line,
   ++rules_broken;
   send(Record("fail")
            .add("kind", "rule")
-           .add("rule", rule)
+           .add("rule", rule.empty() ? detail::current_rule() : rule)
            .add("text", sentence)
            .add("step", steps)
            .add("file", file)
@@ -48,6 +53,7 @@ void begin_story(const char* file, unsigned line) {
   steps = 0;
   asked = 0;
   rules_broken = 0;
+  detail::restore_named_rules({});
   be_at(file, line);
 }
 
@@ -56,11 +62,38 @@ int asked_rules() { return asked; }
 int broken_rules() { return rules_broken; }
 void ask_rule() { ++asked; }
 
-void step(std::string_view text, std::source_location where) {
+detail::NamedRules detail::named_rules() { return {rule_of_scope, rule_of_step}; }
+
+void detail::restore_named_rules(NamedRules rules) {
+  rule_of_scope = rules.of_scope;
+  rule_of_step = rules.of_step;
+}
+
+std::string_view detail::current_rule() {
+  const NamedRules rules = named_rules();
+  return *rules.of_step != '\0' ? rules.of_step : rules.of_scope;
+}
+
+RuleScope::RuleScope(const char* rule)
+    : before_(detail::named_rules()), steps_before_(steps_taken) {
+  detail::restore_named_rules({rule, ""});
+}
+
+RuleScope::~RuleScope() {
+  rule_of_scope = before_.of_scope;
+  if (steps_taken == steps_before_) rule_of_step = before_.of_step;
+}
+
+void step(std::string_view text, std::source_location where) { step_about("", text, where); }
+
+void step_about(const char* rule, std::string_view text, std::source_location where) {
+  rule_of_step = rule;
+  ++steps_taken;
   if (detail::watcher != nullptr) return detail::watcher->step(text, where);
   const int number = ++steps;
   be_at(where.file_name(), where.line());
-  send(Record("step").add("n", number).add("text", text).add("line", where.line()));
+  Record record("step");
+  send(record.add("n", number).add("text", text).add("line", where.line()).add("rule", rule));
   if (!is_connected())
     std::fprintf(stderr, "  %2d. %.*s\n", number, static_cast<int>(text.size()), text.data());
 }
@@ -71,9 +104,15 @@ void check(bool ok, std::string_view sentence, std::source_location where) {
 }
 
 void check(bool ok, std::string_view rule, std::string_view sentence, std::source_location where) {
-  if (detail::watcher != nullptr) return check(ok, sentence, where);
   ask_rule();
-  if (!ok) broke_rule_at(expected(sentence), where.file_name(), where.line(), rule);
+  if (ok) return;
+  if (detail::watcher == nullptr)
+    return broke_rule_at(expected(sentence), where.file_name(), where.line(), rule);
+  // The explorer leaves a failed execution for good, and reuses its memory.
+  static std::array<char, 128> kept;
+  kept[rule.copy(kept.data(), kept.size() - 1)] = '\0';
+  const RuleScope scope(kept.data());
+  broke_rule(expected(sentence), where);
 }
 
 void broke_rule(std::string_view sentence, std::source_location where) {

@@ -11,6 +11,7 @@
 #include <patina/base/hooks.hpp>
 #include <patina/base/not_implemented.hpp>
 #include <testkit/catch.hpp>
+#include <testkit/rule.hpp>
 #include <testkit/stack.hpp>
 
 #include <array>
@@ -88,6 +89,7 @@ void tell_if_failed(const Catch::AssertionResult& result) {
   if (!threw && is_taken(result)) return;
   testkit::Record record("fail");
   record.add("kind", threw ? "exception" : "check");
+  record.add("rule", testkit::detail::current_rule());
   record.add("macro", std::string(result.getTestMacroName()));
   record.add("expression", result.getExpression());
   record.add("expanded", expanded_of(result));

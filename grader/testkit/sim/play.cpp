@@ -4,6 +4,7 @@
 #include "play.hpp"
 
 #include <patina/base/not_implemented.hpp>
+#include <testkit/rule.hpp>
 
 #include <exception>
 
@@ -69,6 +70,7 @@ class Play final : public Run {
   // The state of the actors may be asked for unless one of them is what broke.
   void note(Breach breach, bool may_ask) {
     if (breach_) return;
+    if (breach.rule.empty()) breach.rule = testkit::detail::current_rule();
     breach.is_between = world_.happening() == 0;
     breach.step = world_.events() + (breach.is_between ? 1 : 0);
     breach.at = world_.now();
@@ -96,16 +98,21 @@ class Play final : public Run {
 
 Play* playing = nullptr;
 
-// Makes `play` the one that is going on, and the one before again at its end.
+// Makes `play` the one that is going on, and the one before again at its end. The rules that
+// its steps name end with it.
 class Stage {
  public:
   explicit Stage(Play& play) : before_(playing) { playing = &play; }
-  ~Stage() { playing = before_; }
+  ~Stage() {
+    playing = before_;
+    testkit::detail::restore_named_rules(rules_);
+  }
   Stage(const Stage&) = delete;
   Stage& operator=(const Stage&) = delete;
 
  private:
   Play* const before_;
+  const testkit::detail::NamedRules rules_ = testkit::detail::named_rules();
 };
 
 void note_escaped(Play& play, std::string_view what) {
