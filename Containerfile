@@ -9,13 +9,16 @@
 FROM docker.io/library/debian:trixie-slim
 
 COPY . /opt/patina/grader/cmake
+# The dev container names more packages here (.devcontainer/devcontainer.json).
+ARG MORE_PACKAGES=""
 RUN export PATINA_ROOT=/opt/patina && . $PATINA_ROOT/grader/cmake/bootstrap.sh && \
     patina_examine_room && patina_install && \
+    { [ -z "${MORE_PACKAGES-}" ] || apt-get install -y --no-install-recommends $MORE_PACKAGES; } && \
     apt-get clean && rm -rf /var/lib/apt/lists/*
 RUN useradd --uid 1000 --create-home learner
 
 # ./grade play 03 live listens where a published port arrives.
-ENV PATINA_LISTEN=0.0.0.0
+ENV PATINA_LIVE_LISTEN=0.0.0.0
 
 USER learner
 WORKDIR /course

@@ -31,7 +31,7 @@ take_step() {  # instruction, its words
     RUN) enter "$root" "$user" "$home" "cd $folder && $2" ;;
     USER) look_up "$2" ;;
     WORKDIR) folder=$2; mkdir -p "$root$2" ;;
-    CMD) ;;
+    CMD | ENV | ARG) ;;
     *) echo "This test does not know the Containerfile's $1."; exit 1 ;;
   esac
 }

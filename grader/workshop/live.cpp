@@ -156,7 +156,7 @@ int serve_live(const Course& course, LiveOptions options) {
     respond({200, dump(run->view())});
   };
   // In the container the port is published from another interface.
-  const char* const address = std::getenv("PATINA_LISTEN");
+  const char* const address = std::getenv("PATINA_LIVE_LISTEN");
   HttpServer server;
   const int port = server.listen(address != nullptr ? address : "127.0.0.1", options.port, handle);
   fmt::print("{}\n", say("workshop.live-opened", port));
