@@ -6,8 +6,8 @@
 #include <grader/cli/context.hpp>
 #include <grader/cli/progress.hpp>
 #include <grader/course/catalogue.hpp>
+#include <grader/course/kill_matrix.hpp>
 #include <grader/engine/os/os.hpp>
-#include <grader/engine/prove/matrix.hpp>
 #include <grader/engine/prove/proof_report.hpp>
 #include <grader/engine/prove/prove.hpp>
 
@@ -20,6 +20,7 @@ namespace {
 struct ProveOptions {
   std::vector<std::string> what;
   bool is_full = false;
+  bool is_for_stale = false;
   bool counts_seeds = false;
   std::string sample;
   std::string format = "text";
@@ -61,6 +62,11 @@ void prove_all(Context& context, const ProveOptions& options) {
   keep_named(course, options.what, request.alternates);
   if (request.mutants.empty() && request.alternates.empty())
     throw UsageError(say("prove.nothing", options.what.empty() ? "" : options.what.front()));
+  if (options.is_for_stale) {
+    request.mutants = stale_mutants(course, request.mutants);
+    request.alternates.clear();
+    request.is_full = true;
+  }
   if (!options.sample.empty()) {
     keep_sample(options.sample, sampled_mutants, request.mutants);
     keep_sample(options.sample, sampled_alternates, request.alternates);
@@ -69,7 +75,6 @@ void prove_all(Context& context, const ProveOptions& options) {
   const ProveResult result = prove(course, request, progress_line(context));
   clear_progress();
   deliver(options.format == "json" ? proof_json(result) : proof_text(result), options.out);
-  if (options.is_full && result.is_clean()) write_matrix(course, result);
   context.exit_code = result.is_clean() ? exit_ok : exit_failed;
 }
 
@@ -81,6 +86,7 @@ void add_prove(Arguments& arguments, Context& context) {
   verb.example(say("prove.example"))
       .operand("what", options->what, say("prove.what"), "[WHAT...]")
       .flag("--full", options->is_full, say("prove.full"))
+      .flag("--stale", options->is_for_stale, say("matrix.stale-only"))
       .flag("--campaigns", options->counts_seeds, say("prove.campaigns-too"))
       .option("--sample", options->sample, say("prove.sample"))
       .choice(

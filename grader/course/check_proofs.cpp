@@ -4,6 +4,7 @@
 #include <grader/course/catalogue.hpp>
 #include <grader/course/check.hpp>
 #include <grader/course/git.hpp>
+#include <grader/course/kill_matrix.hpp>
 #include <grader/course/mutant_file.hpp>
 #include <grader/course/text.hpp>
 #include <grader/course/verdict.hpp>
@@ -12,6 +13,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 
 namespace grader {
 
@@ -132,6 +134,17 @@ void check_task(const Task& task, const Counts& counts, CheckReport& report) {
   if (task.is_core && counts.alternates == 0) report.add(task.id, say("check.no-alternate"));
 }
 
+// A note and no finding: a teacher's new test makes rows stale, and a stale row does little harm.
+void note_stale_rows(const Course& course, CheckReport& report) {
+  std::set<std::string> tasks;
+  for (const Mutant& mutant : stale_mutants(course, load_mutants(course)))
+    if (fs::exists(matrix_file(course, course.lab_of(*course.task(mutant.task)))))
+      tasks.insert(mutant.task);
+  std::string words;
+  for (const std::string& task : tasks) words += (words.empty() ? "" : " ") + task;
+  if (!tasks.empty()) report.notes.push_back(say("matrix.stale", words));
+}
+
 }  // namespace
 
 void check_proofs(const Course& course, CheckReport& report) {
@@ -139,6 +152,7 @@ void check_proofs(const Course& course, CheckReport& report) {
     report.notes.push_back(say("check.no-proofs"));
     return;
   }
+  const std::size_t findings_before = report.findings.size();
   for (const Lab& lab : course.labs) {
     std::map<std::string, Counts> counts;
     for (const fs::path& file : mutant_files(course.root / "grader/mutants" / lab.folder))
@@ -157,6 +171,7 @@ void check_proofs(const Course& course, CheckReport& report) {
     report.totals.push_back(
         say("check.total-proofs", lab.id, sum.mutants, sum.killed_by_public, sum.alternates));
   }
+  if (report.findings.size() == findings_before) note_stale_rows(course, report);
 }
 
 }  // namespace grader

@@ -2,7 +2,9 @@
 // Copyright The Patina Authors
 
 // A known mistake is named only to a learner whose tests fail as that mistake's do.
+#include <grader/course/check.hpp>
 #include <grader/engine/judge/misconceptions.hpp>
+#include <grader/engine/prove/matrix.hpp>
 #include <grader/tests/course_fixture.hpp>
 
 #include <catch2/catch.hpp>
@@ -40,4 +42,86 @@ TEST_CASE("misconception: named where the same tests fail at the same checks") {
 
 TEST_CASE("misconception: where nobody knows how the mistake fails, the tests alone decide") {
   CHECK_FALSE(misconception_where("", "anything").empty());
+}
+
+namespace {
+
+// Task 1a has the tests 1a.01 to 1a.08, and `outcomes` has a letter for each: it passes (.), fails
+// (F), or is still to do (t). Every mutant's note names 1a.01, where the check sees 7.
+std::string misconception_of(const std::string& rows, const std::string& outcomes,
+                             const std::string& mode = "none") {
+  const CourseFixture fixture;
+  fixture.folder.write("grader/mutants/01-ownership/matrix.json", R"({"mutants": {)" + rows + "}}");
+  RunResult run;
+  run.sanitize = mode;
+  run.labs.emplace_back().id = "01";
+  TaskResult& task = run.labs[0].tasks.emplace_back();
+  task.id = "1a";
+  for (const char outcome : outcomes) {
+    TestResult& test = task.tests.emplace_back();
+    test.id = "1a.0" + std::to_string(task.tests.size());
+    test.verdict = outcome == '.' ? Verdict::pass : Verdict::wrong;
+    if (outcome == 't') test.verdict = Verdict::not_implemented;
+    test.failure.emplace().actual = "7";
+  }
+  name_misconceptions(fixture.load(), run);
+  return task.tests[outcomes.find('F')].misconception;
+}
+
+const std::string row_of_three = R"("1a-one": {"none": ["1a.01", "1a.02", "1a.03"]})";
+
+}  // namespace
+
+TEST_CASE("misconception: a near match is named with less certainty, and a far one is not") {
+  using Catch::Contains;
+  CHECK_THAT(misconception_of(row_of_three, "FFF....."), Contains("behaves like"));
+  CHECK_THAT(misconception_of(row_of_three, "FFF.....", "asan"), Contains("behaves like"));
+  CHECK_THAT(misconception_of(row_of_three, "FF......"), Contains("may be like it"));
+  CHECK_THAT(misconception_of(row_of_three, "FFFFF..."), Contains("may be like it"));
+  CHECK_THAT(misconception_of(row_of_three, "Ftt....."), Contains("may be like it"));
+  CHECK(misconception_of(row_of_three, "FFFFFF..").empty());
+  CHECK(misconception_of(row_of_three, "F.......").empty());
+  CHECK(misconception_of(row_of_three, ".FF.....").empty());  // the test of its note passes
+}
+
+TEST_CASE("misconception: the nearest is named, two that tie are both named, and three are not") {
+  using Catch::Contains;
+  const std::string two = row_of_three + R"(, "1a-two": {"none": ["1a.01", "1a.02"]})";
+  CHECK_THAT(misconception_of(two, "FF......"), Contains("1a-two") && !Contains("1a-one"));
+  const auto seeing = [](const std::string& id, const std::string& value) {
+    return '"' + id + R"(": {"none": ["1a.01"], "values": {"1a.01": ")" + value + R"("}})";
+  };
+  const std::string tie = seeing("1a-one", "7") + "," + seeing("1a-two", "7") + ",";
+  CHECK_THAT(misconception_of(tie + seeing("1a-three", "8"), "F......."),
+             Contains("1a-one") && Contains("1a-two") && !Contains("1a-three"));
+  CHECK(misconception_of(tie + seeing("1a-three", "7"), "F.......").empty());
+}
+
+TEST_CASE("misconception: a damaged matrix names nothing") {
+  for (const char* rows : {R"("1a-one": 5)", R"("1a-one": {"none": 5, "signs": []})", "]"})
+    CHECK(misconception_of(rows, "F.......").empty());
+}
+
+TEST_CASE("kill matrix: a row is stale once its patch or a test of its task has changed") {
+  const CourseFixture fixture;
+  const Course course = fixture.load();
+  const auto stale = [&] { return stale_mutants(course, load_mutants(course)).size(); };
+  CHECK(stale() == 3);
+  for (const Mutant& mutant : load_mutants(course)) {
+    MutantProof proof;
+    proof.mutant = mutant;
+    proof.outcome = Outcome::killed;
+    write_row(course, proof);
+  }
+  CHECK(stale() == 0);
+  fixture.folder.write("grader/mutants/01-ownership/1a-one/patch.diff", "@@ -3 +3 @@\n context\n");
+  CHECK(stale() == 0);
+  fixture.folder.write("grader/mutants/01-ownership/1a-one/patch.diff", "+leak();\n");
+  CHECK(stale() == 1);
+  fixture.folder.write("labs/01-ownership/tests/1a/more.cpp", "// a new test\n");
+  CHECK(stale() == 3);
+  CheckReport report;
+  check_proofs(course, report);
+  REQUIRE(report.notes.size() == 1);
+  CHECK_THAT(report.notes[0], Catch::Contains("of 1a. Renew it with ./grade prove --stale"));
 }

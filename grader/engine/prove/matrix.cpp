@@ -1,13 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
+#include <grader/course/kill_matrix.hpp>
 #include <grader/course/text.hpp>
-#include <grader/engine/judge/misconceptions.hpp>
 #include <grader/engine/prove/matrix.hpp>
 
 #include <nlohmann/json.hpp>
-
-#include <map>
 
 namespace grader {
 namespace fs = std::filesystem;
@@ -24,17 +22,21 @@ std::string matrix_text(const Json& mutants) {
 
 }  // namespace
 
-void write_matrix(const Course& course, const ProveResult& result) {
-  std::map<fs::path, Json> matrices;
-  for (const MutantProof& proof : result.mutants) {
-    const fs::path file = matrix_file(course, course.lab_of(*course.task(proof.mutant.task)));
-    if (!matrices.contains(file)) matrices[file] = read_matrix(file);
-    Json row;
-    for (const auto& [sanitize, failed] : proof.row) row[std::string(to_string(sanitize))] = failed;
-    row["signs"] = proof.signs;
-    matrices[file][proof.mutant.id] = row;
-  }
-  for (const auto& [file, mutants] : matrices) write_text(file, matrix_text(mutants));
+void write_row(const Course& course, const MutantProof& proof) {
+  if (proof.outcome != Outcome::killed) return;
+  const fs::path file = matrix_file(course, course.lab_of(*course.task(proof.mutant.task)));
+  const Json before = read_matrix(file);
+  Json rows = Json::object();
+  for (const auto& [id, row] : before.items())
+    if (fs::exists(file.parent_path() / (id + ".diff")) || fs::exists(file.parent_path() / id))
+      rows[id] = row;
+  Json row;
+  for (const auto& [sanitize, failed] : proof.row) row[std::string(to_string(sanitize))] = failed;
+  row["signs"] = proof.signs;
+  if (!proof.values.empty()) row["values"] = proof.values;
+  row["digest"] = row_digests(course, {proof.mutant}).at(proof.mutant.id);
+  rows[proof.mutant.id] = row;
+  write_text(file, matrix_text(rows));
 }
 
 }  // namespace grader

@@ -3,8 +3,9 @@
 
 // Writes the kill matrix, which a run reads to name a known mistake (judge/misconceptions.hpp).
 //
-// Interface: write_matrix(course, result) writes a line for each mutant into its lab's matrix.
-// Invariant: the rows of mutants that were not proved this time stay.
+// Interface: write_row(course, proof) writes the line of a killed mutant into its lab's matrix, at
+// once, so that a long proof can be stopped and go on later.
+// Invariant: the other rows stay, except those of mutants that no longer exist.
 // Thread rule: as the file system.
 #pragma once
 
@@ -13,6 +14,6 @@
 
 namespace grader {
 
-void write_matrix(const Course& course, const ProveResult& result);
+void write_row(const Course& course, const MutantProof& proof);
 
 }  // namespace grader

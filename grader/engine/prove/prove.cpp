@@ -6,6 +6,7 @@
 #include <grader/engine/judge/misconceptions.hpp>
 #include <grader/engine/judge/run_program.hpp>
 #include <grader/engine/os/os.hpp>
+#include <grader/engine/prove/matrix.hpp>
 #include <grader/engine/prove/prove.hpp>
 
 #include <algorithm>
@@ -62,7 +63,8 @@ std::map<Sanitize, std::set<const Test*>> tests_needed(const Course& course,
   for (const Mutant& mutant : request.mutants) {
     for (const std::string& id : mutant.killed_by) needed[mode_of(mutant)].insert(course.test(id));
     if (request.is_full)
-      for (const Sanitize sanitize : all_modes) add_task(mutant.task, sanitize);
+      for (const Sanitize sanitize : {Sanitize::none, mode_of(mutant)})
+        add_task(mutant.task, sanitize);
     if (request.counts_seeds)
       for (const Test* test : simulated_for(course, mutant.task))
         needed[Sanitize::none].insert(test);
@@ -158,6 +160,7 @@ void judge_mutant(const std::vector<TestResult>& results, MutantProof& proof) {
     if (result.verdict != Verdict::pass) proof.caught_by.push_back(result.id);
     if (!is_killer(result)) continue;
     if (result.verdict != Verdict::pass) proof.signs[result.id] = sign_of(result);
+    if (!value_of(result).empty()) proof.values[result.id] = value_of(result);
     if (result.verdict == Verdict::build) {
       proof.outcome = Outcome::broken;
       proof.detail = result.message;
@@ -185,21 +188,18 @@ void judge_mutant(const std::vector<TestResult>& results, MutantProof& proof) {
   }
 }
 
-// Every test of the task against the mutant, in every mode: its row of the kill matrix. What did
-// not come to a judgement (no memory for the compiler, say) is no row.
-void fill_row(const Course& course, const TestBuild& source, MutantProof& proof) {
-  for (const Sanitize sanitize : all_modes) {
-    std::vector<std::string>& failed = proof.row[sanitize];
-    for (const TestResult& result :
-         run_variant(course, sanitize, source, tests_for(course, proof.mutant.task, sanitize))) {
-      if (result.verdict == Verdict::build || result.verdict == Verdict::grader_error)
-        throw CourseError(say("prove.not-judged", proof.mutant.id, result.id,
-                              to_string(result.verdict), to_string(sanitize), result.message));
-      if (result.verdict != Verdict::pass) failed.push_back(result.id);
-      note_seeds(result, proof);
-    }
-    std::sort(failed.begin(), failed.end());
+// The tests of the task that fail in one mode: a part of the mutant's row of the kill matrix. What
+// did not come to a judgement (no memory for the compiler, say) is no row.
+void fill_row(const std::vector<TestResult>& results, Sanitize sanitize, MutantProof& proof) {
+  std::vector<std::string>& failed = proof.row[sanitize];
+  for (const TestResult& result : results) {
+    if (result.verdict == Verdict::build || result.verdict == Verdict::grader_error)
+      throw CourseError(say("prove.not-judged", proof.mutant.id, result.id,
+                            to_string(result.verdict), to_string(sanitize), result.message));
+    if (result.verdict != Verdict::pass) failed.push_back(result.id);
+    note_seeds(result, proof);
   }
+  std::sort(failed.begin(), failed.end());
 }
 
 // How many seeds do the task's other simulated tests take to see the mutant?
@@ -209,16 +209,31 @@ void count_seeds(const Course& course, const TestBuild& source, MutantProof& pro
     note_seeds(result, proof);
 }
 
+// The killers stay first: after some timeouts, the tests of a program get less time.
+std::vector<const Test*> with_others(std::vector<const Test*> killers,
+                                     const std::vector<const Test*>& all) {
+  for (const Test* test : all)
+    if (std::find(killers.begin(), killers.end(), test) == killers.end()) killers.push_back(test);
+  return killers;
+}
+
 MutantProof prove_mutant(const Course& course, const Mutant& mutant, const ProveRequest& request) {
   const auto start = Clock::now();
   MutantProof proof;
   proof.mutant = mutant;
   std::vector<const Test*> tests;
   for (const std::string& id : mutant.killed_by) tests.push_back(course.test(id));
+  const Sanitize own = mode_of(mutant);
+  if (request.is_full) tests = with_others(tests, tests_for(course, mutant.task, own));
   try {
     const TestBuild source = variant_of(request, mutant.task, make_mutant_source(course, mutant));
-    judge_mutant(run_variant(course, mode_of(mutant), source, tests), proof);
-    if (request.is_full) fill_row(course, source, proof);
+    const std::vector<TestResult> results = run_variant(course, own, source, tests);
+    judge_mutant(results, proof);
+    if (request.is_full) fill_row(results, own, proof);
+    if (request.is_full && own != Sanitize::none)
+      fill_row(run_variant(course, Sanitize::none, source,
+                           tests_for(course, mutant.task, Sanitize::none)),
+               Sanitize::none, proof);
     if (request.counts_seeds && !request.is_full) count_seeds(course, source, proof);
     std::filesystem::remove_all(course.root / "build" / "prove" / mutant.id);
   } catch (const CourseError& error) {
@@ -285,6 +300,7 @@ ProveResult prove(const Course& course, const ProveRequest& request, const Progr
         result.alternates[other] =
             prove_alternate(course, request.alternates[other], request);
       const std::lock_guard lock(mutex);
+      if (is_mutant && request.is_full) write_row(course, result.mutants[i]);
       progress("prove", ++done, static_cast<int>(total),
                is_mutant ? request.mutants[i].id : request.alternates[other].id);
     }

@@ -34,6 +34,7 @@ struct MutantProof {
   std::vector<std::string> caught_by;                // the tests that failed in its own mode
   std::map<Sanitize, std::vector<std::string>> row;  // all tests that failed, by mode; if asked for
   std::map<std::string, std::string> signs;          // how the tests of its note fail (sign_of)
+  std::map<std::string, std::string> values;         // and what they see (value_of)
   std::optional<std::int64_t> seeds;  // that a campaign ran until it failed; of several, the fewest
   std::string detail;                 // for people: why it is not killed
   std::int64_t duration_ms = 0;
@@ -50,7 +51,7 @@ struct AlternateProof {
 struct ProveRequest {
   std::vector<Mutant> mutants;
   std::vector<Alternate> alternates;
-  bool is_full = false;       // all tests of the task, in all modes
+  bool is_full = false;       // all tests of the task; for an alternate, in all modes
   bool counts_seeds = false;  // its simulated tests too, in the default mode
   int jobs = 0;
 };
