@@ -112,7 +112,8 @@ std::string sign_of(const TestResult& test) {
 
 std::string value_of(const TestResult& test) {
   std::string value = test.failure ? test.failure->actual.substr(0, value_bytes_max) : "";
-  std::replace_if(value.begin(), value.end(), [](char c) { return c < ' ' || c > '~'; }, '?');
+  std::replace_if(
+      value.begin(), value.end(), [](char c) { return c < ' ' || c > '~'; }, '?');
   return value;
 }
 

@@ -4,10 +4,10 @@
 #include <grader/course/catalogue.hpp>
 #include <grader/engine/build/variant.hpp>
 #include <grader/engine/judge/misconceptions.hpp>
-#include <grader/engine/judge/run_program.hpp>
 #include <grader/engine/os/os.hpp>
 #include <grader/engine/prove/matrix.hpp>
 #include <grader/engine/prove/prove.hpp>
+#include <grader/engine/prove/variant_run.hpp>
 
 #include <algorithm>
 #include <array>
@@ -32,19 +32,6 @@ Sanitize mode_of(const Mutant& mutant) {
   if (mutant.mode == "asan") return Sanitize::asan;
   if (mutant.mode == "tsan") return Sanitize::tsan;
   return Sanitize::none;
-}
-
-bool runs_in(const Test& test, Sanitize sanitize) {
-  return test.modes.empty() ||
-         std::find(test.modes.begin(), test.modes.end(), to_string(sanitize)) != test.modes.end();
-}
-
-std::vector<const Test*> tests_for(const Course& course, const std::string& task,
-                                   Sanitize sanitize) {
-  std::vector<const Test*> tests;
-  for (const Test* test : course.tests_of(*course.task(task)))
-    if (runs_in(*test, sanitize)) tests.push_back(test);
-  return tests;
 }
 
 std::vector<const Test*> simulated_for(const Course& course, const std::string& task) {
@@ -106,36 +93,6 @@ TestBuild variant_of(const ProveRequest& request, const std::string& task,
   options.is_repeated = std::count_if(request.mutants.begin(), request.mutants.end(),
                                       [&](const Mutant& one) { return one.task == task; }) >= 3;
   return options;
-}
-
-// Runs `tests` against a variant. A program that does not compile gives BUILD for its tests.
-std::vector<TestResult> run_variant(const Course& course, Sanitize sanitize, TestBuild variant,
-                                    const std::vector<const Test*>& tests) {
-  variant.sanitize = sanitize;
-  std::deque<Program> programs = build_variant(course, variant, tests);
-  Request request;
-  request.tree = Tree::solutions;
-  request.sanitize = sanitize;
-  request.wants_shrinking = false;
-  std::vector<TestResult> results;
-  for (Program& program : programs) {
-    std::deque<TestResult> own(program.tests.size());
-    for (std::size_t i = 0; i < own.size(); ++i) {
-      own[i].id = program.tests[i]->id;
-      own[i].rule = program.tests[i]->rule;
-      program.results.push_back(&own[i]);
-    }
-    if (program.built.is_ok) {
-      run_program(course, request, program, [](const TestResult&) {});
-    } else {
-      for (TestResult& result : own) {
-        result.verdict = Verdict::build;
-        result.message = program.built.output.substr(0, 2000);
-      }
-    }
-    results.insert(results.end(), own.begin(), own.end());
-  }
-  return results;
 }
 
 // The test's own rule, or the one that a simulation found broken.

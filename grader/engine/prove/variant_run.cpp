@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <grader/engine/judge/run_program.hpp>
+#include <grader/engine/prove/variant_run.hpp>
+
+#include <algorithm>
+#include <deque>
+
+namespace grader {
+namespace {
+
+bool runs_in(const Test& test, Sanitize sanitize) {
+  return test.modes.empty() ||
+         std::find(test.modes.begin(), test.modes.end(), to_string(sanitize)) != test.modes.end();
+}
+
+}  // namespace
+
+std::vector<const Test*> tests_for(const Course& course, const std::string& task,
+                                   Sanitize sanitize) {
+  std::vector<const Test*> tests;
+  for (const Test* test : course.tests_of(*course.task(task)))
+    if (runs_in(*test, sanitize)) tests.push_back(test);
+  return tests;
+}
+
+std::vector<TestResult> run_variant(const Course& course, Sanitize sanitize, TestBuild variant,
+                                    const std::vector<const Test*>& tests) {
+  variant.sanitize = sanitize;
+  std::deque<Program> programs = build_variant(course, variant, tests);
+  Request request;
+  request.tree = Tree::solutions;
+  request.sanitize = sanitize;
+  request.wants_shrinking = false;
+  std::vector<TestResult> results;
+  for (Program& program : programs) {
+    std::deque<TestResult> own(program.tests.size());
+    for (std::size_t i = 0; i < own.size(); ++i) {
+      own[i].id = program.tests[i]->id;
+      own[i].rule = program.tests[i]->rule;
+      program.results.push_back(&own[i]);
+    }
+    if (program.built.is_ok) {
+      run_program(course, request, program, [](const TestResult&) {});
+    } else {
+      for (TestResult& result : own) {
+        result.verdict = Verdict::build;
+        result.message = program.built.output.substr(0, 2000);
+      }
+    }
+    results.insert(results.end(), own.begin(), own.end());
+  }
+  return results;
+}
+
+}  // namespace grader

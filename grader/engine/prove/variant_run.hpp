@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// Builds and runs tests against one variant of the solution: a mutant or an alternate.
+//
+// Interface:
+//   tests_for(course, task, sanitize)              the task's tests that run in this mode
+//   run_variant(course, sanitize, variant, tests)  their results
+//
+// Invariant: every test gets a result; a program that does not compile gives BUILD for its tests.
+// Thread rule: variants in different folders may run at once.
+#pragma once
+
+#include <grader/engine/build/variant.hpp>
+#include <grader/report/result.hpp>
+
+namespace grader {
+
+std::vector<const Test*> tests_for(const Course& course, const std::string& task,
+                                   Sanitize sanitize);
+std::vector<TestResult> run_variant(const Course& course, Sanitize sanitize, TestBuild variant,
+                                    const std::vector<const Test*>& tests);
+
+}  // namespace grader
