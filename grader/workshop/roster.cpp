@@ -52,7 +52,10 @@ bool is_same_secret(const std::string& known, const std::string& given) {
 }
 
 Roster::Roster(const std::filesystem::path& file) : database_(file, Access::read_write) {
+  // No sync for each verdict: on a busy disk the whole room would wait. This survives kill -9, and
+  // a power cut loses only the last changes.
   database_.run(
+      "PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL;"
       "CREATE TABLE IF NOT EXISTS settings(name TEXT PRIMARY KEY, value TEXT NOT NULL);"
       "CREATE TABLE IF NOT EXISTS guests(id INTEGER PRIMARY KEY AUTOINCREMENT, token TEXT NOT NULL,"
       "  name TEXT NOT NULL, tests TEXT NOT NULL DEFAULT '{}', hand_at_s INTEGER DEFAULT 0)");
