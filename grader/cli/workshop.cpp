@@ -15,20 +15,17 @@
 namespace grader {
 namespace {
 
-// In the grader's own build folder, which the start script keeps up to date.
+// In the grader's own build folder, which the start script keeps up to date. With an installed
+// grader, nobody has configured that folder yet.
 std::filesystem::path built_workshop(const Context& context) {
   const std::filesystem::path folder = context.root / "build" / "grader";
+  std::filesystem::create_directories(folder);
   if (const Progress progress = progress_line(context)) progress("build", 0, 0, "");
+  const std::string script =
+      R"sh(PATINA_ROOT=$1 && . "$1/grader/cmake/bootstrap.sh" && patina_configure &&
+           cmake --build "$1/build/grader" --target workshop -j "$(patina_jobs)")sh";
   os::Command command;
-  command.arguments = {"flock",
-                       folder.string(),
-                       "cmake",
-                       "--build",
-                       folder.string(),
-                       "--target",
-                       "workshop",
-                       "-j",
-                       std::to_string(os::processor_count())};
+  command.arguments = {"flock", folder.string(), "sh", "-c", script, "sh", context.root.string()};
   const os::Completed built = os::run_process(command);
   clear_progress();
   if (built.status != 0) throw MachineError(built.output + say("workshop.not-built"));
