@@ -9,6 +9,9 @@
 #include <grader/course/text.hpp>
 #include <grader/engine/os/os.hpp>
 #include <grader/gradebook/progress.hpp>
+#include <grader/report/focus.hpp>
+#include <grader/report/text_parts.hpp>
+#include <grader/report/told.hpp>
 
 #include <fmt/format.h>
 
@@ -52,6 +55,24 @@ void prepare_evening(Context& context, const Lab& lab) {
   write_text(done, "");
 }
 
+std::string evening_line(const Course& course, const Lab& lab) {
+  const auto tests = LearnerProgress(course.root).tests();
+  const auto passed = std::ranges::count_if(
+      lab.workshop, [&](const std::string& id) { return has_passed_last(tests, id); });
+  const std::string line = say("evening.count", passed, lab.workshop.size()) + "\n";
+  if (passed < std::ssize(lab.workshop)) return line;
+  return line + "\n" + say("evening.finale-" + lab.id) + "\n";
+}
+
+std::string evening_story(Context& context, const RunResult& run, const TestResult& test) {
+  if (test.verdict == Verdict::not_implemented && is_learners_file(test.stub_file))
+    return say("evening.stub", test.id, test.title, test.message, test.stub_file, test.stub_line);
+  const ReportOptions options{context.use_color(), false, context.columns(), false};
+  if (!is_red(test.verdict)) return text_report(only_test(run, test.id), context.course(), options);
+  const auto columns = static_cast<std::size_t>(std::max(options.columns, 40));
+  return failure_story({run, context.course(), options, Paint(options.color), columns}, test);
+}
+
 }  // namespace
 
 std::vector<const Test*> evening_tests(const Course& course, const Lab& lab) {
@@ -60,13 +81,12 @@ std::vector<const Test*> evening_tests(const Course& course, const Lab& lab) {
   return tests;
 }
 
-std::string evening_line(const Course& course, const Lab& lab) {
-  const auto tests = LearnerProgress(course.root).tests();
-  const auto passed = std::ranges::count_if(
-      lab.workshop, [&](const std::string& id) { return has_passed_last(tests, id); });
-  const std::string line = say("evening.count", passed, lab.workshop.size()) + "\n";
-  if (passed < std::ssize(lab.workshop)) return line;
-  return line + "\n" + say("evening.finale-" + lab.id) + "\n";
+std::string evening_report(Context& context, const Lab& lab, const RunResult& run,
+                           std::size_t shown) {
+  const RunResult clean = told(run);
+  const auto open = open_tests(clean);
+  const std::string line = evening_line(context.course(), lab);
+  return open.empty() ? line : evening_story(context, clean, *open.at(shown)) + "\n" + line;
 }
 
 void show_evening(Context& context, const Lab& lab) {

@@ -4,13 +4,15 @@
 // A workshop's handout has one path of tests. Without words, ./grade, next and watch are about it.
 //
 // Interface:
-//   evening_tests(course, lab)    in the order of the path
-//   evening_line(course, lab)     "3 of 7 ...", by the last verdicts; after the last, the finale
-//   show_evening(context, lab)    ./grade: builds all that the evening needs, and shows the path
+//   evening_tests(course, lab)             in the order of the path
+//   evening_report(context, lab, run, n)   the nth test that does not pass, without points and
+//                                          minutes; then "3 of 7", and after the last the finale
+//   show_evening(context, lab)             ./grade: builds all that is needed, and shows the path
 // Thread rule: the main thread.
 #pragma once
 
 #include <grader/cli/context.hpp>
+#include <grader/report/result.hpp>
 
 #include <string>
 #include <vector>
@@ -18,7 +20,8 @@
 namespace grader {
 
 std::vector<const Test*> evening_tests(const Course& course, const Lab& lab);
-std::string evening_line(const Course& course, const Lab& lab);
+std::string evening_report(Context& context, const Lab& lab, const RunResult& run,
+                           std::size_t shown);
 void show_evening(Context& context, const Lab& lab);
 
 }  // namespace grader

@@ -96,8 +96,9 @@ void next(Context& context, const Words& words) {
   const Words wanted = tasks_named(course, words);  // an unknown word ends here
   os::become_subreaper();
   if (const Lab* const lab = evening_lab(course); lab != nullptr && words.empty()) {
-    report_first_open(context, judge_tests(context, evening_tests(course, *lab)));
-    return fmt::print("{}", evening_line(course, *lab));
+    const RunResult run = judge_tests(context, evening_tests(course, *lab));
+    context.exit_code = run.exit;
+    return fmt::print("{}", evening_report(context, *lab, run, 0));
   }
   Words done;  // in this call: what passed is not judged again
   while (const Task* task = task_to_judge(course, wanted, done)) {

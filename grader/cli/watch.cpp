@@ -132,6 +132,7 @@ class WatchScreen {
   }
 
   std::string story() const {
+    if (evening_ != nullptr) return evening_report(context_, *evening_, run_, shown_);
     const auto open = open_tests(run_);
     const ReportOptions options{context_.use_color(), false, context_.columns(), false};
     if (open.empty()) return write_report(Format::text, run_, course_, options) + done_line();
@@ -139,13 +140,11 @@ class WatchScreen {
     std::string text = write_report(Format::text, only_test(run_, test.id), course_, options);
     if (test.verdict == Verdict::not_implemented)  // the report speaks of whole tasks then
       text = test.id + "  " + test.title + "\n\n" + text;
-    if (evening_ != nullptr) return text + evening_line(course_, *evening_);
     return text +
            say("watch.open", shown_ + 1, open.size(), label_) + "\n";
   }
 
   std::string done_line() const {
-    if (evening_ != nullptr) return evening_line(course_, *evening_);
     const Task* const after = task_after();
     if (after == nullptr) return say("watch.all-done", label_) + "\n";
     return say("watch.done", label_, after->id, after->title) + "\n";
