@@ -34,11 +34,10 @@ function drawPairs() {
     Array.from({ length: columns }, (_, i) => tableOf(pairs.slice(i * rows, (i + 1) * rows))));
 }
 
-// The timetable of docs/workshop.md: the path's steps share the hour from 0:20 to 1:20.
+// The timetable of docs/workshop.md.
 function drawClock() {
   const minutes = Math.floor((view.clock_s ?? 0) / 60);
-  const step = view.steps[Math.floor(((minutes - 20) / 60) * view.steps.length)];
-  const phase = minutes < 10 ? "The story" : minutes < 20 ? "The rules" : step ? `About now: ${step}` : "The finale";
+  const phase = minutes < 10 ? "The story" : minutes < 20 ? "The rules" : minutes < 80 ? `${80 - minutes} min to the finale` : "The finale";
   const time = `${Math.floor(minutes / 60)}:${String(minutes % 60).padStart(2, "0")}`;
   byId("clock").textContent = view.clock_s === null ? "90 minutes" : `${time} of 1:30`;
   byId("phase").textContent = view.clock_s === null ? "Welcome" : phase;
@@ -70,12 +69,12 @@ function drawFinale() {
 
 function drawControls() {
   const { addresses } = view.host;
-  byId("join").textContent = view.finale.clusters.length || view.finale.waiting
-    ? "./grade join --node" : `./grade join ${addresses[0]} ${view.host.code} --name NICK`;
+  byId("join").textContent = `./grade join ${addresses[0]} ${view.host.code} --name NICK`;
+  byId("join-node").hidden = !view.finale.clusters.length && !view.finale.waiting && !(view.lab === "03" && view.clock_s >= 75 * 60);
   byId("addresses").textContent = addresses.join(", ");
   byId("port").textContent = addresses[0].split(":")[1] ?? "7400";
   byId("finale-controls").hidden = view.lab !== "03";
-  byId("ready").textContent = `${view.finale.waiting} nodes wait for a deal`;
+  byId("ready").textContent = `Nodes that wait for a deal: ${view.finale.waiting}`;
   const pairs = view.pairs.map(({ id, name }) => ({ id, name }));
   redraw(byId("pair"), pairs, () => pairs.map(({ id, name }) => html("option", { value: id }, name)));
 }
