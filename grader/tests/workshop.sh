@@ -5,7 +5,7 @@
 # The room of a meetup, its finale, and ./grade play 03 live, all on loopback. The tests are in workshop/.
 #
 #   workshop.sh            the board and what it refuses
-#   workshop.sh all        also the finale, live, and a whole evening in headless Chromium
+#   workshop.sh all        also the finale, live, a whole evening in headless Chromium, and each lab's path
 #   workshop.sh NAME...    these files of workshop/
 set -eu
 cd "$PATINA_ROOT"
@@ -15,7 +15,7 @@ mkdir -p "$work"
 cmake --build build/grader --target grader workshop >"$work/log" 2>&1 || { cat "$work/log"; exit 1; }
 case $* in
   '') set -- test_board ;;
-  all) set -- test_board test_finale test_live evening ;;
+  all) set -- test_board test_finale test_live evening commands ;;
 esac
 
 compile() {  # name, a folder whose files replace the reference's, and the compiler's other words

@@ -2,9 +2,12 @@
 # Copyright The Patina Authors
 
 """./grade play 03 live, without its page."""
+import http.client
+import os
 import re
+from unittest import mock
 
-from rooms import WORK, Caller, RoomTest, until
+from rooms import ROOT, WORK, Caller, RoomTest, until
 
 
 class Live(RoomTest):
@@ -34,6 +37,14 @@ class Live(RoomTest):
         for i in range(100):
             view = self.act(f"kill {1 + i % 5}", "advance 900", f"restart {1 + i * 3 % 5}", "step", "propose 1 x")
         self.assertNotIn("broken", view)
+
+    def test_in_the_container_the_page_listens_where_the_published_port_arrives(self):
+        [name] = re.findall(r"^ENV (\w+)=0.0.0.0$", (ROOT / "Containerfile").read_text(), re.M)
+        with mock.patch.dict(os.environ, {name: "127.0.0.2"}):
+            self.play("live")
+        published = http.client.HTTPConnection("127.0.0.2", self.page.port, timeout=10)
+        published.request("GET", "/", headers={"Host": "127.0.0.1:7300"})
+        self.assertEqual(published.getresponse().status, 200)
 
     def test_only_known_actions_run(self):
         self.play("live")
