@@ -15,7 +15,7 @@ mkdir -p "$work"
 cmake --build build/grader --target grader workshop >"$work/log" 2>&1 || { cat "$work/log"; exit 1; }
 case $* in
   '') set -- test_board ;;
-  all) set -- test_board test_finale test_live evening commands ;;
+  all) set -- test_board test_finale test_live evening commands paths ;;
 esac
 
 compile() {  # name, a folder whose files replace the reference's, and the compiler's other words
