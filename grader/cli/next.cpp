@@ -69,15 +69,20 @@ Words tasks_named(const Course& course, const Words& words) {
   return tasks;
 }
 
-// Among `wanted`; among all where that is empty.
+// Among `wanted`; among all where that is empty. Says so if it is in another lab than the last one.
 const Task* task_to_judge(const Course& course, const Words& wanted, const Words& done) {
   LearnerProgress progress(course.root);
   auto standings = standing(course, progress.tests());
-  std::erase_if(standings, [&](const TaskStanding& one) {
-    return (!wanted.empty() && !is_among(wanted, one.task->id)) || is_among(done, one.task->id);
-  });
-  const TaskStanding* next = next_task(standings, progress.last_task());
-  return next == nullptr ? nullptr : next->task;
+  for (TaskStanding& one : standings)  // they stay in the list: the last task names the lab
+    if ((!wanted.empty() && !is_among(wanted, one.task->id)) || is_among(done, one.task->id))
+      one.is_given = true;
+  const std::string last = done.empty() ? progress.last_task() : done.back();
+  const TaskStanding* next = next_task(standings, last);
+  if (next == nullptr) return nullptr;
+  const Task* const left = course.task(last);
+  if (wanted.empty() && left != nullptr && &course.lab_of(*left) != next->lab)
+    fmt::print("{}\n", say("next.other-lab", course.lab_of(*left).id, next->lab->id));
+  return next->task;
 }
 
 // Returns false iff all tests of the run pass.

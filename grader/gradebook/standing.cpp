@@ -46,6 +46,13 @@ bool is_stale(const Course& course, const Lab& lab, const Task& task,
   return !has_recorded_files && at_s != 0 && was_edited_after(course, lab, task, at_s);
 }
 
+// The lowest comes first. `lab` is where the learner works.
+int rank_as_next(const TaskStanding& one, const Lab* lab, bool is_of_earlier_lab) {
+  if (!one.task->is_core) return one.lab == lab ? 3 : 5;
+  if (!is_of_earlier_lab) return 1;
+  return one.is_begun() ? 2 : 4;
+}
+
 }  // namespace
 
 std::vector<TaskStanding> standing(const Course& course,
@@ -78,22 +85,20 @@ std::vector<TaskStanding> standing(const Course& course,
 
 const TaskStanding* next_task(const std::vector<TaskStanding>& standings,
                               const std::string& last_task) {
+  const Lab* lab = nullptr;  // who began with lab 03 goes on in lab 03
   for (const TaskStanding& one : standings)
-    if (one.task->id == last_task && !one.is_done()) return &one;
-  const Lab* last_lab = nullptr;  // who began with lab 03 goes on in lab 03
-  for (const TaskStanding& one : standings)
-    if (one.task->id == last_task) last_lab = one.lab;
-  const auto first_open = [&](const Lab* lab, bool is_core) -> const TaskStanding* {
-    for (const TaskStanding& one : standings)
-      if ((lab == nullptr || one.lab == lab) && one.task->is_core == is_core && !one.is_done())
-        return &one;
-    return nullptr;
-  };
-  if (last_lab != nullptr)
-    if (const TaskStanding* const open = first_open(last_lab, true)) return open;
-  for (const bool is_core : {true, false})
-    if (const TaskStanding* const open = first_open(nullptr, is_core)) return open;
-  return nullptr;
+    if (one.task->id == last_task) lab = one.lab;
+  const TaskStanding* next = nullptr;
+  int next_rank = 0;
+  bool is_earlier = lab != nullptr;
+  for (const TaskStanding& one : standings) {
+    is_earlier = is_earlier && one.lab != lab;
+    const int rank = one.task->id == last_task ? 0 : rank_as_next(one, lab, is_earlier);
+    if (one.is_done() || (next != nullptr && next_rank <= rank)) continue;
+    next = &one;
+    next_rank = rank;
+  }
+  return next;
 }
 
 bool core_is_done(const std::vector<TaskStanding>& standings, const Lab& lab) {

@@ -39,8 +39,10 @@ struct TaskStanding {
 std::vector<TaskStanding> standing(const Course& course,
                                    const std::map<std::string, TestProgress>& tests);
 
-// Where the learner was last, if that is not done; else the first core task of that lab that is not
-// done, else the first of all, else the first stretch task.
+// The first task that is not done, in this order: `last_task`; the core tasks of its lab, and of
+// later labs; those of earlier labs that are begun; its lab's stretch tasks; the other core tasks;
+// the other stretch tasks. So a learner who has skipped a lab is sent back to it last.
+// REQUIRES: `standings` has the done tasks too, because `last_task` is looked up there.
 const TaskStanding* next_task(const std::vector<TaskStanding>& standings,
                               const std::string& last_task);
 

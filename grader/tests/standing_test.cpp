@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
+#include <grader/course/catalogue.hpp>
 #include <grader/course/parts.hpp>
 #include <grader/course/reset.hpp>
 #include <grader/course/task_files.hpp>
@@ -67,9 +68,26 @@ TEST_CASE("A learner who has done a task goes on in its lab") {
   standings[2].passed = 1;  // 2a
   CHECK(next_task(standings, "2a")->task->id == "2b");
   standings[3].passed = 1;  // the core of the second lab is done
-  CHECK(next_task(standings, "2b")->task->id == "1a");
+  CHECK(next_task(standings, "2b")->task->id == "2c");
+  standings[1].tried = 1;
+  CHECK(next_task(standings, "2b")->task->id == "1b");  // begun, unlike 1a
   standings[0].passed = standings[1].passed = 1;
   CHECK(next_task(standings, "1b")->task->id == "2c");
+}
+
+TEST_CASE("A learner who has done a lab goes on with the later labs, and then with skipped ones") {
+  load_catalogue(PATINA_ROOT);
+  const Course course = load_course(PATINA_ROOT);
+  auto standings = standing(course, {});
+  const auto finish = [&](const std::string& lab) {
+    for (TaskStanding& one : standings)
+      if (one.lab->id == lab) one.passed = one.total;
+  };
+  finish("03");
+  CHECK(next_task(standings, "3a")->task->id == "4a");
+  finish("04");
+  finish("05");
+  CHECK(next_task(standings, "5a")->task->id == "1a");
 }
 
 TEST_CASE("A task that a workshop's handout brought complete is done until a test fails") {
