@@ -18,7 +18,7 @@ namespace {
 constexpr std::string_view handed_folders[] = {
     "docs/",         "grader/cli/",    "grader/cmake/",     "grader/course/", "grader/engine/",
     "grader/peers/", "grader/report/", "grader/gradebook/", "grader/testkit/",
-    "grader/workshop/"};
+    "grader/workshop/", "grader/editors/", ".vscode/", ".devcontainer/"};
 constexpr std::string_view kept_folders[] = {"grader/testkit/tests/", "grader/testkit/bench/",
                                              "grader/testkit/mutants/", handout_templates};
 
