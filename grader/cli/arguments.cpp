@@ -11,6 +11,7 @@
 #include <algorithm>
 #include <charconv>
 #include <set>
+#include <utility>
 
 namespace grader {
 namespace {
@@ -47,6 +48,33 @@ std::string at_least_one(const std::string& word) {
   const auto [rest, error] = std::from_chars(word.data(), end, number);
   const bool is_whole = error == std::errc() && rest == end;
   return is_whole && number > 0 ? std::string() : say("usage.at-least-one", word);
+}
+
+// The verb's options and operands, and then the options that every verb has.
+std::vector<const CLI::Option*> options_of(const CLI::App& app, const CLI::App& verb) {
+  std::vector<const CLI::Option*> options = verb.get_options();
+  if (&verb == &app) return options;
+  for (const CLI::Option* option : app.get_options())
+    if (option != app.get_help_ptr() || verb.get_help_ptr() == nullptr) options.push_back(option);
+  return options;
+}
+
+// The option that this word names, if a value has to follow it.
+const CLI::Option* option_with_value(const CLI::App& app, const CLI::App& verb,
+                                     const std::string& word) {
+  for (const CLI::Option* option : options_of(app, verb))
+    if (word.starts_with('-') && option->check_name(word) && option->get_items_expected_max() > 0)
+      return option;
+  return nullptr;
+}
+
+// The last operand stands for all further ones if it takes many.
+std::string operand_shown(const CLI::App& verb, std::size_t index) {
+  if (verb.get_allow_extras()) return "[WHAT...]";  // another program knows better
+  for (const CLI::Option* option : verb.get_options())
+    if (option->get_positional() && (index-- == 0 || option->get_items_expected_max() > 1))
+      return option->get_option_text();
+  return "";
 }
 
 }  // namespace
@@ -125,6 +153,37 @@ Verb Arguments::verb(const std::string& name, const std::string& about) {
 Verb Arguments::all() { return Verb(app_.get()); }
 
 bool Arguments::has_verb() const { return !app_->get_subcommands().empty(); }
+
+ExpectedWord Arguments::expected(const std::vector<std::string>& words) const {
+  ExpectedWord next;
+  const auto verbs = std::as_const(*app_).get_subcommands({});
+  const CLI::App* verb = app_.get();
+  const CLI::Option* open = nullptr;  // the option whose value is next
+  for (std::size_t i = 0; i + 1 < words.size(); ++i) {
+    const bool is_operand = open == nullptr && !words[i].starts_with('-');
+    open = open == nullptr ? option_with_value(*app_, *verb, words[i]) : nullptr;
+    if (!is_operand) continue;
+    if (!next.verb.empty()) next.operands.push_back(words[i]);
+    if (next.verb.empty()) next.verb = words[i];
+    for (const CLI::App* known : verbs)
+      if (known->get_name() == next.verb) verb = known;
+  }
+  if (open != nullptr) {
+    next.value = open->get_name();
+    if (open->get_option_text().find('|') != std::string::npos)
+      next.words = CLI::detail::split(open->get_option_text(), '|');
+  } else if (words.back().starts_with('-')) {
+    for (const CLI::Option* option : options_of(*app_, *verb))
+      for (const std::string& name : option->get_lnames())
+        next.words.push_back("--" + name + "\t" + option->get_description());
+  } else if (next.verb.empty()) {
+    for (const CLI::App* known : verbs)
+      next.words.push_back(known->get_name() + "\t" + known->get_description());
+  } else {
+    next.value = operand_shown(*verb, next.operands.size());
+  }
+  return next;
+}
 
 bool Arguments::parse(int count, char** words) {
   try {

@@ -13,6 +13,7 @@
 //   verb.example(text), verb.action(f)       f runs inside parse()
 //   arguments.parse(count, words)            true if a verb ran or nothing was asked for; false if
 //                                            help was printed. Bad words are a UsageError.
+//   arguments.expected(words)                what may stand in the place of the last word
 //
 // Thread rule: the main thread.
 #pragma once
@@ -55,6 +56,14 @@ class Verb {
   CLI::App* app_;
 };
 
+// For a shell's completion: fixed words, or the value of an operand or an option.
+struct ExpectedWord {
+  std::vector<std::string> words;  // verbs, options or choices; after a tab, what each one does
+  std::string verb;
+  std::string value;                  // as the help shows it: "[WHAT...]", "--lab"
+  std::vector<std::string> operands;  // those before it
+};
+
 class Arguments {
  public:
   Arguments(const std::string& program, const std::string& about, const std::string& footer);
@@ -64,6 +73,7 @@ class Arguments {
   Verb all();  // options that stand before or after any verb
   bool has_verb() const;  // after parse(): was a verb named?
   bool parse(int count, char** words);
+  ExpectedWord expected(const std::vector<std::string>& words) const;  // one word at least
 
  private:
   std::unique_ptr<CLI::App> app_;

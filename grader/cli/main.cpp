@@ -3,6 +3,7 @@
 
 // The command `grader`, which learners call as ./grade: reads the arguments and calls one verb.
 #include <grader/cli/arguments.hpp>
+#include <grader/cli/completion.hpp>
 #include <grader/cli/context.hpp>
 #include <grader/course/catalogue.hpp>
 #include <grader/course/machine_error.hpp>
@@ -81,6 +82,11 @@ int run(int count, char** words) {
       "--color", {"auto", "always", "never"},
       [&](const std::string& word) { context.color = word; }, say("main.color"));
   add_verbs(arguments, context);
+  if (count == 2 && std::string_view(words[1]).starts_with(completion_option)) {
+    const std::string line = words[1] + completion_option.size();
+    for (const std::string& word : completions(arguments, context, line)) fmt::print("{}\n", word);
+    return exit_ok;
+  }
   if (count > 1 && std::string_view(words[1]) == "play") {
     char** const end = words + count;
     char** const dashes = std::find(words, end, std::string_view("--"));

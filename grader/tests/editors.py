@@ -1,0 +1,148 @@
+# SPDX-License-Identifier: Apache-2.0
+# Copyright The Patina Authors
+
+"""The checks of editors.sh. The current folder is the course; the argument is a copy of it."""
+import json
+import os
+import pty
+import re
+import select
+import shutil
+import subprocess
+import sys
+from pathlib import Path
+
+COPY = Path(sys.argv[1])
+# What is typed behind ./grade before Tab, and what stands there afterwards.
+COMPLETIONS = [
+    ("cour", "course-check"),
+    ("run --sani", "run --sanitize"),
+    ("run --sanitize as", "run --sanitize asan"),
+    ("--color ne", "--color never"),
+    ("--color never hint 5c", "--color never hint 5c"),
+    ("run --tree labs 1a 1b.01", "run --tree labs 1a 1b.01"),
+    ("handout --thr", "handout --through"),
+    ("explain DEADL", "explain DEADLOCK"),
+    ("explain own.destroy-on", "explain own.destroy-once"),
+    ("play 03 raft-d", "play 03 raft-demo"),
+    ("replay my-caps", "replay my-capsule"),
+]
+# A shell, and the line that makes it print `<WORD WORD>` for each command.
+SHELLS = {
+    "bash": (["bash", "--norc", "-i"], "show() { shift; printf '<%s >\\n' \"$*\"; }"),
+    "zsh": (["zsh", "-f", "-i"], "show() { shift; printf '<%s >\\n' \"$*\"; }"),
+}
+
+
+def check(is_right, what):
+    if not is_right:
+        sys.exit(f"FAIL  {what}")
+
+
+def read_json(path):
+    return json.loads(Path(path).read_text())
+
+
+def check_include_paths():
+    flags = Path("grader/editors/compile_flags.txt").read_text().split()
+    folders = [flag.removeprefix("-I../../") for flag in flags if flag.startswith("-I")]
+    for lab in Path("labs").iterdir():
+        check({f"{lab}/src", f"{lab}/include"} <= set(folders), f"compile_flags.txt lacks {lab}")
+    check(all(Path(f).is_dir() and "solutions" not in f for f in folders), "a folder of the flags")
+    microsoft = read_json(".vscode/c_cpp_properties.json")["configurations"][0]
+    check(microsoft["includePath"] == ["${workspaceFolder}/" + folder for folder in folders],
+          "c_cpp_properties.json and compile_flags.txt name different folders")
+    print("ok    both extensions get the learner's folders")
+
+
+def check_problem_matchers():
+    """On the reports of chapter zero, which transcripts.sh compares with the grader's."""
+    lines = Path("docs/00-before-you-start.md").read_text().splitlines()
+    for matcher in read_json(".vscode/tasks.json")["tasks"][0]["problemMatcher"]:
+        patterns = [pattern["regexp"] for pattern in matcher["pattern"]]
+        windows = zip(*(lines[i:] for i in range(len(patterns))))
+        found = [w[0] for w in windows if all(map(re.match, patterns, w))]
+        check(found and Path(re.match(patterns[0], found[0])[1]).is_file(), f"{patterns} is stale")
+    print("ok    the task's problem matchers find a failed check and a compiler's error")
+
+
+def check_dev_container():
+    build = read_json(".devcontainer/devcontainer.json")["build"]
+    steps = Path(".devcontainer", build["dockerfile"]).read_text()
+    check(Path(".devcontainer", build["context"], "bootstrap.sh").is_file(), "the build's context")
+    check(all(f"ARG {name}" in steps for name in build["args"]), "the Containerfile lacks an ARG")
+    print("ok    the dev container is the Containerfile's")
+
+
+def offers(*words):
+    script = COPY / "grader/editors/complete.sh"
+    lines = subprocess.check_output(["sh", script, *words], text=True).splitlines()
+    return [line.split("\t")[0] for line in lines]
+
+
+def check_offers():
+    verbs = offers("")
+    check("next" in verbs and offers("run", "") == [], "before a build, only verbs are offered")
+    (COPY / "build/grader/grader").symlink_to(Path("build/grader/grader").resolve())
+    check(offers("") == verbs, "the grader has other verbs than before its build")
+    check(offers("submit", "") == ["01", "02", "03", "04", "05"], "labs")
+    check(offers("hint", "1")[:2] == ["1a", "1b"] and offers("hint", "1a", "") == [], "tasks")
+    check(offers("run", "1a")[:2] == ["1a", "1a.01"] and "1a.01" not in offers("run", ""), "tests")
+    check(offers("class", "x", "--lab", "03") == ["03"], "an option's lab")
+    check(offers("nonsense", "x") == [] and offers("run", "--jobs", "") == [], "nothing")
+    for verb in ("run", "prove", "class"):
+        text = subprocess.check_output(["build/grader/grader", verb, "--help"], text=True)
+        options = set(re.findall(r"^  (?:-\w,)?(--[a-z-]+)", text, re.MULTILINE))
+        check(options | {"--color"} == set(offers(verb, "--")), f"the options of {verb}")
+    print("ok    verbs, options, labs, tasks and tests are offered")
+
+
+def read_until(terminal, pattern):
+    output = ""
+    while not (found := re.search(pattern, output)):
+        check(select.select([terminal], [], [], 120)[0], f"the shell hangs after: {output}")
+        output += os.read(terminal, 4096).decode(errors="replace")
+    return found
+
+
+def complete_by_keys(shell):
+    """Types each line and Tab on a terminal, then puts `show` before it (Ctrl-A), and runs that."""
+    arguments, definition = SHELLS[shell]
+    child, terminal = pty.fork()
+    if child == 0:
+        os.chdir(COPY)
+        os.execvpe(shell, arguments, {"PATH": os.environ["PATH"], "HOME": COPY, "TERM": "dumb"})
+    os.write(terminal, f". grader/editors/completion.{shell}; {definition}; show 0 ready\n".encode())
+    read_until(terminal, "<ready >")
+    for typed, _ in COMPLETIONS:
+        os.write(terminal, f"./grade {typed}\t\x01show \n".encode())
+        yield read_until(terminal, r"<([^<>%\r\n]+) >\r\n")[1]
+    os.close(terminal)
+    os.waitpid(child, 0)
+
+
+def complete_in_fish():
+    for typed, _ in COMPLETIONS:
+        line = f"source grader/editors/completion.fish; complete -C './grade {typed}'"
+        output = subprocess.check_output(["fish", "--no-config", "-c", line], cwd=COPY, text=True,
+                                         env={"PATH": os.environ["PATH"], "HOME": COPY})
+        yield " ".join(typed.split()[:-1] + [row.split("\t")[0] for row in output.splitlines()])
+
+
+def check_shells():
+    (COPY / "my-capsule").touch()
+    for shell in ("bash", "zsh", "fish"):
+        if not shutil.which(shell):
+            print(f"skipped: completion in {shell}: it is not installed")
+            continue
+        lines = list(complete_in_fish() if shell == "fish" else complete_by_keys(shell))
+        check(lines == [line for _, line in COMPLETIONS], f"{shell} completes to {lines}")
+        check(not (COPY / "started").exists(), f"completion in {shell} has started ./grade")
+        print(f"ok    {shell} completes ./grade")
+
+
+check_include_paths()
+check_problem_matchers()
+check_offers()
+check_shells()
+check_dev_container()
