@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// ./grade update [FROM]: in a handout, the course's fixes; what the learner edited stays.
+// ./grade update [FROM]: a newer course for a handout or a clone; what the learner edited stays.
 #include <grader/cli/arguments.hpp>
 #include <grader/cli/context.hpp>
 #include <grader/course/catalogue.hpp>
+#include <grader/engine/handout/record.hpp>
 #include <grader/engine/handout/update.hpp>
 
 #include <fmt/format.h>
@@ -16,11 +17,15 @@ namespace grader {
 namespace {
 
 void tell_update(const std::filesystem::path& root, const Update& done) {
+  if (done.has_committed_work) fmt::print("{}\n", say("update.committed"));
   if (done.changed + done.added + done.removed + done.conflicts.size() == 0) {
-    fmt::print("{}\n", say("update.nothing"));
+    fmt::print("{}\n",
+               done.source.empty() ? say("update.nothing") : say("update.nothing-at", done.source));
     return;
   }
   fmt::print("{}\n", say("update.done", done.changed, done.added, done.removed));
+  for (const std::string& path : done.merged) fmt::print("{}\n", say("update.merged", path));
+  if (!done.merged.empty()) fmt::print("{}\n", say("update.judge-again"));
   if (std::filesystem::exists(done.backup))
     fmt::print("{}\n", say("update.backup", done.backup.lexically_relative(root).string()));
   for (const BothChanged& both : done.conflicts)
@@ -30,7 +35,10 @@ void tell_update(const std::filesystem::path& root, const Update& done) {
 }
 
 void run_update(Context& context, const std::string& from) {
-  tell_update(context.root, update(context.root, newer_handout(context.root, from)));
+  const std::filesystem::path& root = context.root;
+  const bool is_handout = std::filesystem::exists(root / handout_record_file);
+  tell_update(root,
+              is_handout ? update(root, newer_handout(root, from)) : update_clone(root, from));
 }
 
 }  // namespace

@@ -61,14 +61,15 @@ teach "handout again"
 (cd "$work/mine" && "$grader" update) >"$work/log" 2>&1 || { cat "$work/log"; complain "the update fails"; }
 grep -q my_own_work "$work/mine/$box" || complain "the learner's work is gone"
 grep -q "A better sentence." "$work/mine/docs/student.md" || complain "the fix did not come"
-sed -n 's/.*\(diff -u .*\)/\1/p' "$work/log" >"$work/commands"
-(cd "$work/mine" && sh "$work/commands") | grep -q "A newer contract" ||
-  complain "the printed command does not compare both versions"
+grep -q "A newer contract" "$work/mine/$box" || complain "the newer contract did not come"
 echo "ok    a handout is made, published, cloned and updated"
 
 teach "handout given"
 (cd "$work/mine" && "$grader" update) >"$work/log" 2>&1 || { cat "$work/log"; complain "the update fails"; }
 grep -q my_own_work "$work/mine/$box" || complain "a complete lab has replaced the learner's work"
+sed -n 's/.*\(diff -u .*\)/\1/p' "$work/log" >"$work/commands"
+(cd "$work/mine" && sh "$work/commands") | grep -q '^-.*my_own_work' ||
+  complain "the printed command does not compare both versions"
 grep -q './grade reset 01' "$work/log" || complain "the update does not say how to take the complete lab"
 (cd "$work/mine" && "$grader" reset 01 --yes) >"$work/log" 2>&1 || { cat "$work/log"; complain "the reset fails"; }
 ! grep -rn 'not_implemented("' "$work/mine"/labs/0[123]-*/src || complain "a given lab is not complete"

@@ -264,6 +264,18 @@ TEST_CASE("An update brings the course's fixes and keeps what the learner edited
   CHECK(again.changed + again.added + again.removed + again.conflicts.size() == 0);
 }
 
+TEST_CASE("An update brings a newer contract into the learner's file, also after an older one") {
+  const Teacher teacher;
+  teacher.make("mine");
+  teacher.course.replace(solved, "// A Box.", "// A better Box.");
+  teacher.make("newer");
+  for (int update_number = 1; update_number <= 2; ++update_number) {
+    teacher.desk.write("mine/" + box, "// A Box.\nvoid make() { mine(); }\n");
+    CHECK(update(teacher.desk / "mine", teacher.desk / "newer").conflicts.empty());
+    CHECK(teacher.read("mine/" + box) == "// A better Box.\nvoid make() { mine(); }\n");
+  }
+}
+
 TEST_CASE("An update takes nothing from what is no fresh handout") {
   const Teacher teacher;
   teacher.make("mine");
@@ -274,9 +286,6 @@ TEST_CASE("An update takes nothing from what is no fresh handout") {
   teacher.desk.write("theirs/grader/handout.json",
                      R"({"format": 1, "through": "01", "workshop": "", "files": {"../x": "0"}})");
   CHECK(has(usage_error(take), "not a valid record"));
-  const fs::path course = teacher.course.folder.path();
-  CHECK(has(usage_error([&] { newer_handout(course, ""); }), "git pull"));
-  CHECK(has(usage_error([&] { update(course, teacher.desk / "mine"); }), "git pull"));
   CHECK(has(usage_error([&] { newer_handout(teacher.desk / "mine", ""); }), "./grade update"));
 }
 

@@ -67,6 +67,7 @@ check() {  # name, folder
 git ls-files -co --exclude-standard -z |
   xargs -0 sh -c 'for file; do [ ! -f "$file" ] || printf "%s\0" "$file"; done' sh |
   xargs -0 cp --parents -P -t "$work/course"
+printf '#!/bin/sh\nexec "%s" "$@"\n' "$PATINA_ROOT/build/grader/grader" >"$work/course/grade"  # built already
 git -C "$work/course" init -q
 publish "The course"
 git clone -q "$work/course" "$work/by-git"

@@ -4,18 +4,18 @@
 #include <grader/course/catalogue.hpp>
 #include <grader/course/starter_files.hpp>
 #include <grader/course/text.hpp>
+#include <grader/engine/handout/merge.hpp>
 #include <grader/engine/handout/record.hpp>
 #include <grader/engine/handout/repository.hpp>
 #include <grader/engine/handout/update.hpp>
 #include <grader/report/told.hpp>
 
+#include <algorithm>
 #include <set>
 
 namespace grader {
 namespace fs = std::filesystem;
 namespace {
-
-constexpr const char* newer_folder = ".grader/newer";
 
 HandoutRecord require_record(const fs::path& folder, const char* sentence) {
   auto record = read_record(folder);
@@ -33,7 +33,7 @@ class Updater {
   Updater(const fs::path& root, const fs::path& newer)
       : root_(root),
         newer_(newer),
-        was_(require_record(root, "update.no-handout")),
+        was_(require_record(root, "update.none-there")),
         comes_(require_record(newer, "update.none-there")) {
     result_.backup = new_backup_folder(root);
   }
@@ -45,6 +45,7 @@ class Updater {
     for (const std::string& path : paths) check(path);
     for (const std::string& path : paths) take(path);
     write_record(root_, comes_);
+    fs::remove_all(root_ / update_scratch_folder);
     return std::move(result_);
   }
 
@@ -60,11 +61,54 @@ class Updater {
   void take(const std::string& path) {
     const std::string was = checksum_in(was_, path);
     const std::string comes = checksum_in(comes_, path);
-    if (was == comes) return;
+    if (was == comes && !is_learners_file(path)) return;
     const std::string mine = fs::exists(root_ / path) ? checksum_of(read_text(root_ / path)) : "";
     if (mine == comes) return;
-    if (mine.empty() || mine == was) return replace(path, comes.empty());
+    const bool is_edited = !mine.empty() && mine != was;
+    // Also if the starter is the same: an older grader's update has left the old contracts.
+    if (is_edited && !comes.empty() && is_learners_file(path) && merge(path, was)) return;
+    if (was == comes) return;
+    if (!is_edited) return replace(path, comes.empty());
     keep_both(path, comes.empty());
+  }
+
+  // The starters that this handout has had, and first the one with this checksum; none if that one
+  // is gone. Each update has left the starters that it replaced in its backup.
+  std::vector<std::string> starters_so_far(const std::string& path, const std::string& was) const {
+    std::vector<fs::path> folders = {root_};
+    std::error_code none;
+    for (const auto& backup : fs::directory_iterator(result_.backup.parent_path(), none))
+      folders.push_back(backup.path());
+    std::vector<std::string> starters;
+    for (const fs::path& folder : folders) {
+      const fs::path file = folder / starters_of_handouts / path.substr(path.find('/') + 1);
+      if (fs::is_regular_file(file)) starters.push_back(read_text(file));
+    }
+    const auto base = std::find_if(starters.begin(), starters.end(), [&](const std::string& text) {
+      return checksum_of(text) == was;
+    });
+    if (base == starters.end()) return {};
+    std::iter_swap(starters.begin(), base);
+    return starters;
+  }
+
+  // Returns true iff the learner's file now has all that the course changed. A given lab's file is
+  // no starter, and is not merged.
+  bool merge(const std::string& path, const std::string& was) {
+    for (const std::string& lab : comes_.given)
+      if (path.starts_with("labs/" + lab)) return false;
+    const std::vector<std::string> older = starters_so_far(path, was);
+    if (older.empty()) return false;
+    const std::string mine = read_text(root_ / path);
+    const MergedSource merged =
+        merge_starter(root_ / update_scratch_folder, mine, older, read_text(newer_ / path));
+    if (merged.text != mine) {
+      write_text(result_.backup / path, mine);
+      write_text(root_ / path, merged.text);
+      result_.merged.push_back(path);
+      ++result_.changed;
+    }
+    return merged.is_complete;
   }
 
   void replace(const std::string& path, bool is_gone) {
@@ -82,8 +126,8 @@ class Updater {
   void keep_both(const std::string& path, bool is_gone) {
     if (is_gone) return;  // the learner's own now
     if (is_learners_file(path)) {
-      copy(path, root_ / newer_folder / path);
-      result_.conflicts.push_back({path, std::string(newer_folder) + "/" + path, true});
+      copy(path, root_ / newer_starters_folder / path);
+      result_.conflicts.push_back({path, std::string(newer_starters_folder) + "/" + path, true});
       for (const std::string& lab : comes_.given)
         if (path.starts_with("labs/" + lab)) result_.given_labs.insert(lab);
       return;
@@ -108,7 +152,6 @@ class Updater {
 }  // namespace
 
 fs::path newer_handout(const fs::path& root, const std::string& from) {
-  require_record(root, "update.no-handout");
   if (!from.empty() && fs::exists(fs::path(from) / handout_record_file)) return from;
   const std::string address = from.empty() ? origin_of(root) : from;
   if (address.empty()) throw UsageError(say("update.from-where"));

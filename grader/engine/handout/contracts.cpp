@@ -1,0 +1,226 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <grader/course/catalogue.hpp>
+#include <grader/course/text.hpp>
+#include <grader/engine/handout/contracts.hpp>
+
+#include <algorithm>
+#include <set>
+#include <sstream>
+
+namespace grader {
+namespace {
+
+// One comment of the newer starter, and its past. Texts are as comment_words() makes them.
+struct Contract {
+  const SourceComment* newer = nullptr;
+  std::vector<std::string> lines;  // to be written
+  std::string now;
+  std::optional<std::string> base;          // nothing: the base had no such place
+  std::set<std::string> earlier;            // without `now`
+  bool is_added = false;                    // some earlier starter had no such place
+  const SourceComment* anchored = nullptr;  // the learner's comment at the same place
+  const SourceComment* found = nullptr;     // the learner's comment that is this contract
+};
+
+// Fewer words than these may be equal by chance.
+bool is_distinctive(const std::string& words) {
+  constexpr int words_min = 3;
+  return std::count(words.begin(), words.end(), ' ') > words_min;
+}
+
+const SourceComment* comment_at(const Outline& from, const SourceComment& comment,
+                                const Outline& in) {
+  const auto declaration = counterpart(from, comment.declaration, in);
+  for (const SourceComment& other : in.comments)
+    if (other.declaration == declaration && other.slot == comment.slot &&
+        other.is_trailing == comment.is_trailing)
+      return &other;
+  return nullptr;
+}
+
+// A stub may be a last line in parentheses, which the learner replaces by code.
+std::vector<std::string> without_stub(std::vector<std::string> lines) {
+  if (lines.size() > 1 && lines.back().starts_with("// (") && lines.back().ends_with(')'))
+    lines.pop_back();
+  return lines;
+}
+
+Contract contract_of(const SourceComment& comment, const std::vector<Outline>& older,
+                     const Outline& newer, bool has_stub) {
+  const auto lines_in = [&](const SourceComment& one) {
+    return has_stub ? one.lines : without_stub(one.lines);
+  };
+  Contract contract;
+  contract.newer = &comment;
+  contract.lines = lines_in(comment);
+  contract.now = comment_words(contract.lines);
+  for (const Outline& starter : older) {
+    const SourceComment* const old = comment_at(newer, comment, starter);
+    contract.is_added = contract.is_added || old == nullptr;
+    if (old == nullptr) continue;
+    if (&starter == &older.front()) contract.base = comment_words(lines_in(*old));
+    contract.earlier.insert(comment_words(lines_in(*old)));
+  }
+  contract.earlier.erase(contract.now);
+  return contract;
+}
+
+// The longest version of the contract that the comment holds whole; empty if it holds none.
+std::string version_in(const SourceComment& comment, const Contract& contract) {
+  const std::string words = comment_words(comment.lines);
+  std::string longest = has(words, contract.now) ? contract.now : "";
+  for (const std::string& version : contract.earlier)
+    if (version.size() > longest.size() && has(words, version)) longest = version;
+  return longest;
+}
+
+bool is_of_earlier(const std::string& words, const Contract& contract) {
+  return std::any_of(contract.earlier.begin(), contract.earlier.end(),
+                     [&](const std::string& version) { return has(version, words); });
+}
+
+// For a comment that holds no version whole. If the learner has rewritten or removed a contract,
+// it comes back only when the course changes it.
+bool is_outdated(const SourceComment& comment, const Contract& contract) {
+  if (comment.is_trailing) return false;
+  if (comment.slot == 0 && contract.base != contract.now) return true;
+  if (comment.lines.empty()) return contract.earlier.contains("");
+  return std::any_of(comment.lines.begin(), comment.lines.end(), [&](const std::string& line) {
+    const std::string words = comment_words({line});
+    return is_distinctive(words) && is_of_earlier(words, contract) && !has(contract.now, words);
+  });
+}
+
+// Finds each contract in the learner's file. The surest evidence goes first, and no comment is
+// taken for two contracts.
+class ContractFinder {
+ public:
+  explicit ContractFinder(const Outline& mine) : mine_(mine) {}
+
+  std::vector<Contract> find(const std::vector<Outline>& older, const Outline& newer) {
+    std::vector<Contract> contracts;
+    for (const SourceComment& comment : newer.comments) {
+      Contract contract = contract_of(comment, older, newer, true);
+      if (contract.now.empty() && contract.earlier.empty()) continue;
+      contract.anchored = comment_at(newer, comment, mine_);
+      if (contract.anchored != nullptr && !version_in(*contract.anchored, contract).empty())
+        take(contract, contract.anchored);
+      contracts.push_back(std::move(contract));
+    }
+    for (const bool is_current : {true, false})
+      for (Contract& contract : contracts) take_by_words(contract, is_current);
+    for (Contract& contract : contracts) {
+      if (contract.found != nullptr) continue;
+      Contract solved = contract_of(*contract.newer, older, newer, false);
+      for (const bool is_current : {true, false}) take_by_words(solved, is_current);
+      if (solved.found != nullptr) contract = std::move(solved);
+    }
+    for (Contract& contract : contracts)
+      if (contract.anchored != nullptr && is_outdated(*contract.anchored, contract))
+        take(contract, contract.anchored);
+    return contracts;
+  }
+
+ private:
+  void take(Contract& contract, const SourceComment* comment) {
+    if (contract.found == nullptr && taken_.insert(comment).second) contract.found = comment;
+  }
+
+  void take_by_words(Contract& contract, bool is_current) {
+    for (const SourceComment& comment : mine_.comments) {
+      if (contract.found != nullptr || comment.is_trailing != contract.newer->is_trailing) continue;
+      const std::string version = version_in(comment, contract);
+      if (is_distinctive(version) && (version == contract.now) == is_current)
+        take(contract, &comment);
+    }
+  }
+
+  const Outline& mine_;
+  std::set<const SourceComment*> taken_;
+};
+
+// For a contract that was not found: has it changed, or has an earlier merge dropped its function?
+// What is newer than the base comes with its code (merge.hpp).
+bool is_missed(const Contract& contract, const Outline& newer) {
+  if (!contract.base || contract.now.empty()) return false;
+  const bool is_of_function = contract.newer->slot == 0 &&
+                              newer.declarations[contract.newer->declaration].name.ends_with("()");
+  return contract.base != contract.now ||
+         (is_of_function && contract.is_added && contract.anchored == nullptr);
+}
+
+// The newer contract in the place of the old one's lines, between the learner's own.
+std::vector<std::string> renewed_lines(const Contract& contract) {
+  const SourceComment& comment = *contract.found;
+  const std::string version = version_in(comment, contract);
+  const std::size_t begin = comment_words(comment.lines).find(version);
+  std::vector<std::string> before;
+  std::vector<std::string> behind;
+  std::size_t at = 0;
+  for (const std::string& line : comment.lines) {
+    const std::string words = comment_words({line});
+    const bool is_inside = version.empty() || (at >= begin && at + 1 < begin + version.size());
+    const bool is_known = has(contract.now, words) || is_of_earlier(words, contract);
+    if (!is_known || !(is_inside || is_distinctive(words)))
+      (at < begin ? before : behind).push_back(line);
+    if (!words.empty()) at += words.size() - 1;
+  }
+  if (version.empty() && !behind.empty() && !contract.now.empty() &&
+      !contract.base.value_or("").empty())
+    behind.insert(behind.begin(), "// " + say("update.your-lines"));
+  before.insert(before.end(), contract.lines.begin(), contract.lines.end());
+  before.insert(before.end(), behind.begin(), behind.end());
+  return before;
+}
+
+// Each of `lines` ends in its line break, so that it can become several lines or none.
+void renew_comment(std::vector<std::string>& lines, const Contract& contract) {
+  const SourceComment& comment = *contract.found;
+  const std::string margin = lines[comment.line].substr(0, comment.column);
+  std::string text;
+  for (const std::string& line : renewed_lines(contract))
+    text += (comment.is_trailing && !text.empty() ? " " : margin) + line +
+            (comment.is_trailing ? "" : "\n");
+  if (comment.is_trailing) text += "\n";
+  for (std::size_t i = 0; i < comment.lines.size(); ++i) lines[comment.line + i].clear();
+  lines[comment.line].insert(0, text);
+}
+
+}  // namespace
+
+std::string comment_words(const std::vector<std::string>& lines) {
+  std::string words;
+  for (const std::string& line : lines) {
+    std::istringstream rest(line.substr(std::min(line.find_first_not_of('/'), line.size())));
+    for (std::string word; rest >> word;) words += " " + word;
+  }
+  return words.empty() ? words : words + " ";
+}
+
+MergedSource with_contracts(const std::string& text, const std::vector<Outline>& older,
+                            const Outline& newer) {
+  const Outline mine = outline_of(text);
+  std::vector<Contract> contracts = ContractFinder(mine).find(older, newer);
+  std::vector<std::string> lines = lines_of(text);
+  for (std::string& line : lines) line += "\n";
+  // From the end: a comment may be put before a line whose own comment changes too.
+  std::sort(contracts.begin(), contracts.end(), [](const Contract& a, const Contract& b) {
+    return std::greater<>()(a.found, b.found);
+  });
+  MergedSource merged;
+  for (const Contract& contract : contracts) {
+    if (contract.found == nullptr) {
+      if (is_missed(contract, newer)) merged.is_complete = false;
+    } else if (contract.now.empty() || version_in(*contract.found, contract) != contract.now) {
+      renew_comment(lines, contract);
+    }
+  }
+  for (const std::string& line : lines) merged.text += line;
+  if (!text.ends_with('\n') && merged.text.ends_with('\n')) merged.text.pop_back();
+  if (outline_of(merged.text).tokens != mine.tokens) return {text, false};
+  return merged;
+}
+
+}  // namespace grader

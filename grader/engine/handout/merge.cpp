@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <grader/course/text.hpp>
+#include <grader/engine/handout/merge.hpp>
+#include <grader/engine/os/os.hpp>
+
+#include <algorithm>
+
+namespace grader {
+namespace fs = std::filesystem;
+namespace {
+
+std::string all_comment_words(const Outline& outline) {
+  std::string words;
+  for (const SourceComment& comment : outline.comments) words += comment_words(comment.lines);
+  return words;
+}
+
+bool declares_name(const Outline& outline, const std::string& name) {
+  return std::any_of(outline.declarations.begin(), outline.declarations.end(),
+                     [&](const Declaration& declaration) { return declaration.name == name; });
+}
+
+// Has the course only added code, and under names that the learner has not taken?
+bool is_safe_addition(const Outline& base, const Outline& newer, const Outline& mine) {
+  auto next = base.tokens.begin();
+  for (const std::string& token : newer.tokens)
+    if (next != base.tokens.end() && *next == token) ++next;
+  const auto is_taken = [&](const Declaration& declaration) {
+    return !declares_name(base, declaration.name) && declares_name(mine, declaration.name);
+  };
+  return next == base.tokens.end() &&
+         std::none_of(newer.declarations.begin(), newer.declarations.end(), is_taken);
+}
+
+MergedSource merge_plain_text(const fs::path& scratch, const std::string& mine,
+                              const std::vector<std::string>& older, const std::string& newer) {
+  std::vector<Outline> outlines(older.size());
+  std::transform(older.begin(), older.end(), outlines.begin(), outline_of);
+  const Outline comes = outline_of(newer);
+  MergedSource merged = with_contracts(mine, outlines, comes);
+  // With the same comments in the base, git sees only the changes that are left.
+  const std::string base = with_contracts(older.front(), outlines, comes).text;
+  if (base == newer) return merged;
+  const Outline was = outline_of(base);
+  const auto all = merge_lines(scratch, merged.text, base, newer);
+  if (all && (all == merged.text || is_safe_addition(was, comes, outline_of(mine))))
+    merged.text = *all;
+  else if (was.tokens != comes.tokens || all_comment_words(was) != all_comment_words(comes))
+    merged.is_complete = false;
+  return merged;
+}
+
+}  // namespace
+
+std::string with_lf(const std::string& text) {
+  std::string result;
+  for (const char c : text) {
+    if (c == '\n' && result.ends_with('\r')) result.pop_back();
+    result += c;
+  }
+  return result;
+}
+
+std::optional<std::string> merge_lines(const fs::path& scratch, const std::string& mine,
+                                       const std::string& base, const std::string& newer) {
+  write_text(scratch / "mine", mine);
+  write_text(scratch / "base", base);
+  write_text(scratch / "newer", newer);
+  os::Command command;
+  command.arguments = {"git", "merge-file", "--quiet", "mine", "base", "newer"};
+  command.folder = scratch;
+  if (os::run_process(command).status != 0) return std::nullopt;
+  return read_text(scratch / "mine");
+}
+
+MergedSource merge_starter(const fs::path& scratch, const std::string& mine,
+                           const std::vector<std::string>& older, const std::string& newer) {
+  const std::string byte_order_mark = mine.starts_with("\xEF\xBB\xBF") ? mine.substr(0, 3) : "";
+  const std::string plain = with_lf(mine.substr(byte_order_mark.size()));
+  const MergedSource merged = merge_plain_text(scratch, plain, older, newer);
+  if (merged.text == plain) return {mine, merged.is_complete};
+  const std::string line_end = has(mine, "\r\n") ? "\r\n" : "\n";
+  std::string text = byte_order_mark;
+  for (const char c : merged.text) text += c == '\n' ? line_end : std::string(1, c);
+  return {text, merged.is_complete};
+}
+
+}  // namespace grader
