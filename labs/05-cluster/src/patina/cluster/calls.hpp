@@ -17,7 +17,8 @@
 //
 // Contract of the node that asks:
 //   - The question is sent once, when the Task of call() is first polled. If its deadline has come
-//     by then, it is not sent.
+//     by then, it is not sent. The deadline may be further away than time_left_max: then the
+//     frame says time_left_max, and the call still waits until its deadline.
 //   - At the deadline the call ends with timed_out. The other node may have done the work, may be
 //     at it, or may never have heard of it.
 //   - `refused` says that the other node has no handler for questions, or has closed. Work that was
@@ -29,9 +30,12 @@
 //     of the driver's clock, so that no id of an earlier life is used again.
 // Contract of the node that is asked:
 //   - Each question gets a Task of its own, and they run side by side. Without a handler, or after
-//     close(), the question is refused.
+//     close(), the question is refused. close() affects nothing else: messages still arrive, and
+//     the node's own calls go on.
+//   - Each asker counts its own ids, so two nodes may use the same id at the same time.
 //   - The deadline travels along as the time that is left, so the handler knows how long somebody
-//     waits. At the deadline, or when the asker cancels, the Task is destroyed wherever it waits.
+//     waits. At the deadline, or when the asker cancels, the Task is destroyed wherever it waits,
+//     and nothing is sent back. A question that has ended is forgotten: close() doesn't refuse it.
 //   - The same question may be served twice, because the network repeats frames. If it arrives
 //     again while its handler still works, you may ignore it or serve it again. Work that must not
 //     happen twice needs a mark of its own: a transaction, for example, has its timestamp.

@@ -44,7 +44,9 @@
 // not apply. In all rules, the lowest number counts of nodes that are equal.
 // Look at all regions for rules 1 to 3 first, in the picture's order, and then for the others. What
 // you have said counts at once: the next region sees the new numbers of replicas, learners and led
-// regions.
+// regions. Only a learner that you promote may still count as a learner, and the new half of a
+// split need not count. A node's replicas include its learners. Regions that are left alone count
+// in these numbers too. A replica moves while its region has a learner or too many voters.
 //
 // REQUIRES: the picture has all nodes of which its regions speak.
 // Thread rule: pure functions.

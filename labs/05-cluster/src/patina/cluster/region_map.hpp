@@ -22,7 +22,8 @@
 //   - a region that has split is smaller: its newest report leaves a gap until the new region's own
 //     report comes, or the other way round;
 //   - a report of the same region and epoch may name another leader: the last one counts. If a
-//     report names no leader, the map keeps the leader that it has.
+//     report names no leader, the map keeps the leader that it has for this region, and never takes
+//     that of another group.
 // Thread rule: one thread.
 // See also: PD's region tree, where a stale report once brought back merged regions (tikv #3868).
 #pragma once

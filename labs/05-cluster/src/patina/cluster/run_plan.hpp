@@ -19,9 +19,10 @@
 //     that are equal there stay in the order of their keys. It never has more rows than `limit`;
 //   - with measures, rows that have the same cells in the plan's columns are one group. The result
 //     has a row for each group: these cells, and then a cell for each measure. The groups are
-//     sorted by their cells, until finish() puts them into the plan's order;
-//   - count is the number of cells that are not null, and sum adds up integers. min and max leave
-//     out nulls. sum, min and max of no cells are null;
+//     sorted by their cells, until finish() puts them into the plan's order and applies the limit.
+//     Groups that are equal in this order stay sorted by their cells;
+//   - count is the number of cells that are not null, and sum adds up integers, as add() in
+//     plan.hpp does. min and max leave out nulls. sum, min and max of no cells are null;
 //   - measures without columns make one group of all rows. finish() gives this row even if there
 //     was no row at all;
 //   - it makes no difference to the client how the rows were divided into pages.

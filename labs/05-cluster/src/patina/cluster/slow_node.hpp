@@ -27,10 +27,12 @@
 //   - a node is slow if 99 of 100 events of one of the two took up to 10 ms or more, and at least
 //     ten times as long as at each other node. Nodes without such events do not count, and a node
 //     that is the only one with such events is not slow. Nor is a node that only has much to do;
-//   - if tasks wait, a function is guilty. If only the disk is slow, none is: its name is empty;
+//   - if tasks wait, a function is guilty, even if the node's disk is slow too. If only the disk is
+//     slow, none is: its name is empty;
 //   - a function is judged by its own work, without that of functions that it calls: it stands last
 //     in a stack. Nodes may have been watched for different times, so compare shares of samples.
 //     Guilty is the function whose share is furthest above its mean share at the other nodes.
+//     Each of them counts equally, and one where the function was not seen has a share of 0.
 // Thread rule: pure functions.
 // See also: prometheus.io, rate() and histogram_quantile(); Gregg, "The flame graph", CACM 2016.
 #pragma once

@@ -19,10 +19,12 @@
 //
 // Contract:
 //   - timestamps are even, and each is above all that were given before, by any leader;
-//   - all timestamps are below the end;
+//   - all timestamps are below the end, however large `count` is. A take() that is refused uses up
+//     no timestamps;
 //   - they follow the time of day if it is ahead. If the clock stands still or goes back, they go
 //     on from the last timestamp;
-//   - a new end leaves room for room_ms, and next_end returns one when less than half is left;
+//   - a new end leaves room for room_ms, and next_end returns one when less than half is left (at
+//     exactly half, it may). Room counts from the timestamp that take() would give next;
 //   - the end never moves back, even if an old leader's entry is applied late.
 // Thread rule: one thread.
 // See also: Percolator's timestamp oracle; PD's tso.go, which lost this race in 2022 (pd #4884).

@@ -19,9 +19,10 @@
 //     moment at which the others were ASKED, because they may have heard of it at any time from
 //     then on. The end is not included;
 //   - rounds may overlap. The answer to an older one does not make the lease shorter;
-//   - a lease is for one term;
+//   - a lease is for one term: the one in which the others were asked;
 //   - after give_up(term) there is no lease in this term any more: the other node may be elected at
 //     any moment, whatever nodes have promised. A round that is under way changes nothing of this.
+//     Later terms have leases again.
 //
 // What a lease assumes of clocks: none is faster than another one by more than a seventh, and none
 // stands still while the others go on. A process that was stopped for a while is no danger, because

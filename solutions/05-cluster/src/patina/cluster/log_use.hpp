@@ -9,12 +9,17 @@
 // Interface:
 //   use.note(record, segment)     the record was written to this segment, or read from it
 //   use.first_needed()            all segments before this one may be removed
-//   use.pinned_by(segment)        the groups that still need something in it, or in one before it
+//   use.pinned_by(segment)        the groups that still need something in it, or in one before it;
+//                                 each group once, in ascending order
+// Segments are numbered from 1, and are noted in this order.
 //
 // What a group needs:
 //   - its newest hard state: term and vote. It replaces older ones;
 //   - its newest snapshot;
-//   - each entry after that snapshot.
+//   - each entry after that snapshot. A snapshot without keeps_log frees all earlier entries. An
+//     entry that was only overwritten by another entry may still count as needed.
+// A raft::Restored replaces all earlier records of its group. It counts as a hard state, and as the
+// snapshot and the entries that it holds.
 // An idle group would keep an old segment for ever. So its host writes the group's whole state
 // again, as one raft::Restored at the end of the log. pinned_by names these groups.
 // Invariants: first_needed() never falls.

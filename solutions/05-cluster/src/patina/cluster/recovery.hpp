@@ -18,7 +18,8 @@
 //   - a snapshot replaces the entries up to its index. Later entries stay only if it has keeps_log;
 //   - a raft::Restored is the whole state of the group, and replaces all earlier records;
 //   - a group's first entries may be missing, because their segments were removed. This is right if
-//     a later snapshot in the log replaces them; otherwise the log is damaged;
+//     a later snapshot in the log replaces them; otherwise the log is damaged. In the end a group's
+//     entries follow its snapshot, or begin at index 1, and there is no gap between them;
 //   - groups do not affect each other.
 // Thread rule: one thread.
 #pragma once

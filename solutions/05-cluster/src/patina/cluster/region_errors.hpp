@@ -19,6 +19,10 @@
 //   lost             the command may have happened            pause: the same request again is safe
 //   failed           asking again won't help                  give_up
 //
+// A not_leader without a name also clears the leader of the route. An epoch_changed may name any
+// number of regions, and is news if one of them is; their routes name the node that was asked.
+// Routes of other regions stay as they are.
+//
 // So an old route costs one more question at most, and none to the map group.
 // Invariants: after a trouble without news there is a pause, so that no client asks in a tight
 // loop. A late answer about an old route takes nothing newer out of the map. Only of an

@@ -13,18 +13,22 @@
 //
 // Contract of read_point:
 //   - the reader sees every write that was acknowledged before this call. So the leader may answer
-//     only if it still led after the call;
+//     only if it still led after the call. Otherwise the answer is why_not(), asked after the wait:
+//     only then may the node know the next leader;
 //   - the reader sees the past as it will stay. The leader computes at which moment a transaction
 //     commits (4h): behind all readers that were noted before. So this reader is noted, as if the
 //     leader itself read;
 //   - transactions that were computed before are in entries that may not be committed yet, but will
-//     be. The reader has to see these entries, too.
+//     be. The reader has to see these entries, too. It waits for no entry that is not in the log.
 //
 // Contract of read_here:
 //   - a request that this replica refuses costs the leader nothing;
+//   - the leader is told the request's timestamp (mvcc::timestamp_of). If the leader answers with
+//     a Trouble, this is the answer;
 //   - rows are read once the entry of the leader's answer is applied here, and not before;
 //   - the region may have changed while it waited: a split gives some of its keys to another group,
-//     and their rows may be gone. So the replica asks itself again whether it can answer;
+//     and their rows may be gone. So the replica asks itself again whether it can answer, and any
+//     refusal counts;
 //   - if it does not get there in time, it says `not_ready`. It may be far behind, or no member of
 //     its group any more. The client asks the leader then.
 //

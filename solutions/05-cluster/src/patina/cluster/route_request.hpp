@@ -10,11 +10,15 @@
 //   divide(request, map)     the pieces, one a region that holds some of the keys, in the order of
 //                            the first key of each; or a key whose region isn't known
 //   join(answers)            one answer for all pieces. REQUIRES: at least one, all of one kind
-// A Scan is not divided: its regions are asked one after the other (cluster_service.hpp).
+// A Prewrite is divided by its mutations; a Commit, a Rollback and a Resolve by their keys. "First"
+// means first in the request, and keys keep their order. A Get goes to the region of its key, a
+// CheckStatus and a Heartbeat to that of their primary key. Other requests do not come here. A Scan
+// is not divided: its regions are asked one after the other (cluster_service.hpp).
 //
 // Contract:
 //   - a piece is the request with fewer keys, and nothing else is changed. But a divided
 //     Prewrite is not whole any more, so it can't be committed in one phase;
+//   - the answer of a single piece is the joined answer, unchanged;
 //   - the joined answer of a Prewrite has all blockers, and a conflict if one piece has one. It is
 //     "committed" only if there was a single piece;
 //   - the joined answer of a Commit is "committed" if all pieces are. If one piece was rolled back,

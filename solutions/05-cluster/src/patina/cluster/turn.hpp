@@ -19,12 +19,19 @@
 //                                      that may be sent now
 //
 // Contract, for each group that of raft/ready.hpp:
+//   - a group may have several Readys, and persisted() may give it another one. take() goes on
+//     with a group for as long as it has_ready(), and then turns to the next group;
 //   - a Ready's `now` messages are sent at once. Its after_persist messages speak of data on disk,
 //     so they wait until the data is there;
 //   - a Ready that needs no sync (must_sync is false) still waits if an earlier Ready of its group
-//     does. Otherwise it is done at once, and its messages are sent with this turn;
+//     does, in this turn or in an earlier one. Otherwise it is done at once, and its messages are
+//     sent with this turn;
+//   - the host calls synced() only for turns with must_sync. That must release all that waits;
 //   - for each Ready, write first the snapshot, then the entries, then the hard state. A crash may
 //     cut the log anywhere, and a commit index without its entries would commit older ones;
+//   - the leader's snapshot (is_install) is written without keeps_log, and goes into turn.apply.
+//     The group's own snapshot keeps the log, and is not installed;
+//   - a Ready with nothing to install, apply or read adds nothing to turn.apply;
 //   - copy the entries here, before the group's next input, which may replace them;
 //   - call node.persisted() for each Ready, in order. This makes new work, so call take() again
 //     after synced();
