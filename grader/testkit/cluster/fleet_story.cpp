@@ -3,6 +3,8 @@
 
 #include <testkit/cluster/fleet_story.hpp>
 
+#include <testkit/check.hpp>
+
 namespace testkit::cluster {
 
 patina::cluster::Limits fleet_limits() {
@@ -64,6 +66,15 @@ std::string FleetStory::complaint() {
            " regions, and node " + to_string(fewest->first) + " only " +
            std::to_string(fewest->second);
   return "";
+}
+
+void FleetStory::expect_no_complaint(std::source_location where) {
+  const std::string found = complaint();
+  if (found.starts_with("node "))
+    check(false, "placement.balance", "the leaders are spread evenly, but " + found, where);
+  else
+    check(found.empty(), "placement.replicas",
+          "each region has three voters and all its writes, but " + found, where);
 }
 
 }  // namespace testkit::cluster

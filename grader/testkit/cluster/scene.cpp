@@ -3,6 +3,8 @@
 
 #include <testkit/cluster/scene.hpp>
 
+#include <testkit/check.hpp>
+
 namespace testkit::cluster {
 
 std::vector<NodeId> nodes_of(const std::vector<std::uint64_t>& numbers) {
@@ -62,6 +64,31 @@ std::string Scene::said() const {
   std::string text;
   for (const Instruction& each : instructions()) text += (text.empty() ? "" : "; ") + text_of(each);
   return text.empty() ? "nothing" : text;
+}
+
+// Can only rule 5 or rule 6 have given it?
+bool Scene::is_for_balance(const Instruction& given) const {
+  const Members& members = given.members;
+  if (members.is_joint() || !members.learners.empty() || members.voters.size() != limits.replicas)
+    return false;
+  const bool are_all_well = std::all_of(picture.nodes.begin(), picture.nodes.end(),
+                                        [](const auto& node) { return node.silent.count() == 0; });
+  return given.kind == Instruction::Kind::lead ||
+         (given.kind == Instruction::Kind::add_learner && are_all_well);
+}
+
+void Scene::expect(const std::string& expected, std::source_location where) const {
+  std::string rest;  // without the hand-overs and moves that nobody expects
+  for (const Instruction& each : instructions())
+    if (!is_for_balance(each) || expected.find(text_of(each)) != std::string::npos)
+      rest += (rest.empty() ? "" : "; ") + text_of(each);
+  const std::string actual = said();
+  const std::string sentence =
+      "the instructions are \"" + expected + "\"; actual: \"" + actual + "\"";
+  if ((rest.empty() ? "nothing" : rest) == expected)
+    check(actual == expected, "placement.balance", sentence, where);
+  else
+    check(false, sentence, where);
 }
 
 std::size_t Scene::carry_out() {

@@ -43,12 +43,12 @@ Task<bool> ScriptedLeader::still_leads() {
 
 Trouble ScriptedLeader::why_not() const {
   Trouble trouble;
-  trouble.leader = NodeId{2};
+  trouble.leader = successor;
   return trouble;
 }
 
 std::optional<Trouble> ScriptedFollower::refusal(const AskRegion& question) const {
-  if (question.epoch == epoch) return std::nullopt;
+  if (question.epoch == epoch) return refuses;
   Trouble trouble;
   trouble.kind = Trouble::Kind::epoch_changed;
   return trouble;

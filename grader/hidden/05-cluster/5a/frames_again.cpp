@@ -15,9 +15,11 @@
 using namespace patina::cluster;
 using namespace std::chrono_literals;
 using patina::base::Random;
+using testkit::step;
 
 TEST_CASE("5a.h01 A decoded frame has a kind and a time that exist, whatever bytes arrive",
           "[5a.h01]") {
+  step("decode 50,000 strings of random bytes");
   Random random = Random::stream(5, "bytes");
   int frames = 0;
   for (int i = 0; i < 50'000; ++i) {
@@ -35,6 +37,7 @@ TEST_CASE("5a.h01 A decoded frame has a kind and a time that exist, whatever byt
 }
 
 TEST_CASE("5a.h02 A payload may have any bytes and any length", "[5a.h02]") {
+  step("payloads with zero bytes, and one of a megabyte");
   for (const std::string& payload :
        {std::string(3, '\0'), std::string("a\0b\xff", 4), std::string(1 << 20, 'x')}) {
     const Frame frame{FrameKind::answer, 7, 0us, payload};
@@ -46,6 +49,7 @@ TEST_CASE("5a.h02 A payload may have any bytes and any length", "[5a.h02]") {
 
 TEST_CASE("5a.h06 A question keeps its id and its time, up to the largest id and a whole day",
           "[5a.h06]") {
+  step("ids and times with 1 to 64 bits");
   const auto most = static_cast<std::uint64_t>(time_left_max.count());
   for (int bits = 0; bits < 64; ++bits) {
     const std::uint64_t power = std::uint64_t{1} << bits;

@@ -7,6 +7,7 @@
 #include <testkit/catch.hpp>
 #include <testkit/check.hpp>
 #include <testkit/cluster/print.hpp>
+#include <testkit/rule.hpp>
 
 #include <string>
 #include <utility>
@@ -34,6 +35,7 @@ KeyRange letters(std::size_t begin, std::size_t end) {
 }  // namespace
 
 TEST_CASE("5b.h01 A command of any other epoch changes neither rows nor the region", "[5b.h01]") {
+  step("a region in epoch 7 applies writes and splits of epochs 1, 6, 8 and 300");
   const Region whole{GroupId{3}, {}, Epoch{7}};
   for (const std::uint64_t epoch : {1, 6, 8, 300}) {
     Region region = whole;
@@ -48,6 +50,7 @@ TEST_CASE("5b.h01 A command of any other epoch changes neither rows nor the regi
 }
 
 TEST_CASE("5b.h02 A region splits at any bytes, and the last region has no end then", "[5b.h02]") {
+  step("split the region from f on at keys with zero bytes, and with bytes above 127");
   const Region last{GroupId{3}, {"f", {}}, Epoch{4}};
   const std::vector<std::string> cuts = {std::string("k\0a", 3), std::string("f\0", 2), "\xff\xfe"};
   for (const std::string& at : cuts) {
@@ -59,6 +62,7 @@ TEST_CASE("5b.h02 A region splits at any bytes, and the last region has no end t
 }
 
 TEST_CASE("5b.h03 A region refuses every range that is not wholly its own", "[5b.h03]") {
+  step("ask each region between a and j for each range between a and j");
   for (std::size_t begin = 0; begin < 10; ++begin)
     for (std::size_t end = begin + 1; end <= 10; ++end) {
       const Region region{GroupId{3}, letters(begin, end), Epoch{4}};
@@ -101,8 +105,12 @@ TEST_CASE("5b.h05 A split separates keys to the last byte, and no half serves ke
   const std::vector<std::string> keys = {"",          {"\0", 1}, "k",     {"k\0", 2}, {"k\0\0", 3},
                                          {"k\0a", 3}, "ka",      "k\x7f", "k\x80",    "l"};
   for (std::size_t at = 1; at < keys.size(); ++at) {
+    testkit::step_about("regions.split", "split at key number " + std::to_string(at));
     const auto halves = divide(whole, keys[at], GroupId{9});
     REQUIRE(halves.has_value());
+    REQUIRE(halves->left.keys.end == keys[at]);
+    REQUIRE(halves->right.keys.begin == keys[at]);
+    step("ask both halves for each range of these keys");
     for (std::size_t first = 0; first < keys.size(); ++first)
       for (std::size_t last = first; last < keys.size(); ++last) {
         const KeyRange asked{keys[first], only(keys[last]).end};
@@ -113,6 +121,7 @@ TEST_CASE("5b.h05 A split separates keys to the last byte, and no half serves ke
 }
 
 TEST_CASE("5b.h06 After a split each half refuses to split at keys of the other one", "[5b.h06]") {
+  step("split [f, p) at k; then ask each half to split at a key that it does not have");
   Region left{GroupId{3}, {"f", "p"}, Epoch{4}};
   const Effect split = apply(left, {Epoch{4}, Divide{"k", GroupId{9}}});
   REQUIRE(split.born.has_value());

@@ -7,6 +7,7 @@
 
 #include <testkit/catch.hpp>
 #include <testkit/check.hpp>
+#include <testkit/rule.hpp>
 
 #include <deque>
 #include <memory>
@@ -36,6 +37,8 @@ class LateDisk {
       }
     }
     const Turn turn = turns_.take(nodes);
+    for (const Group& group : groups_)
+      testkit::check(!group.node.has_ready(), "log.all-readys", "a turn leaves no Ready behind");
     turn_ = turn.number;
     if (turn.must_sync) asked_.push_back(turn.number);
     judge(turn.send.size());
@@ -94,7 +97,11 @@ TEST_CASE("5c.h06 A turn hands out all that a group has committed in several ste
   Turns turns;
   std::string applied;
   std::size_t reads = 0;
-  for (const Committed& each : turns.take({{GroupId{1}, &node}}).apply) {
+  testkit::step_about("log.all-readys", "one turn takes four Readys of a group");
+  const Turn turn = turns.take({{GroupId{1}, &node}});
+  REQUIRE_FALSE(node.has_ready());
+  step("they install a snapshot, commit two entries, allow a read, and commit another entry");
+  for (const Committed& each : turn.apply) {
     if (each.install != nullptr) applied += "snapshot " + to_string(each.install->index);
     for (const Entry& entry : each.entries) applied += ", " + to_string(entry.index);
     reads += each.reads.size();
@@ -106,6 +113,7 @@ TEST_CASE("5c.h06 A turn hands out all that a group has committed in several ste
 TEST_CASE("5c.h07 No step is done before its own sync, or before an earlier step of its group",
           "[5c.h07]") {
   for (std::uint64_t seed = 1; seed <= 20; ++seed) {
+    step("three groups have Readys by chance, and syncs end some turns later");
     Random random = Random::stream(seed, "syncs");
     LateDisk disk(seed);
     for (int i = 0; i < 100; ++i) {
@@ -113,6 +121,7 @@ TEST_CASE("5c.h07 No step is done before its own sync, or before an earlier step
       for (std::uint64_t syncs = random.below(3); syncs > 0; --syncs) disk.end_sync();
     }
     while (!disk.is_idle()) disk.end_sync();
+    testkit::step_about("log.no-wait", "all syncs that turns have asked for have ended");
     CHECK(disk.is_all_done());
   }
 }

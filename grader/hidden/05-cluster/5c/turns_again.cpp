@@ -7,6 +7,7 @@
 
 #include <testkit/catch.hpp>
 #include <testkit/check.hpp>
+#include <testkit/rule.hpp>
 
 #include <memory>
 #include <vector>
@@ -15,6 +16,7 @@ using namespace testkit::cluster;
 using testkit::step;
 
 TEST_CASE("5c.h01 A step that needs no sync waits for an earlier turn of its group", "[5c.h01]") {
+  step("turn 1 writes an entry, and turn 2 has a Ready of the same group that needs no sync");
   ScriptedNode node;
   Turns turns;
   node.next({entry(1, 1)});
@@ -29,6 +31,7 @@ TEST_CASE("5c.h01 A step that needs no sync waits for an earlier turn of its gro
 }
 
 TEST_CASE("5c.h02 A gap between a snapshot and the entries behind it is damage", "[5c.h02]") {
+  step("a snapshot up to entry 90 is followed by entry 91, 92 or 200");
   const auto snapshot = std::make_shared<const Snapshot>(Snapshot{Index{90}, Term{3}, {}, {}});
   for (const std::uint64_t next : {91, 92, 200}) {
     Recovery recovery;
@@ -44,6 +47,9 @@ TEST_CASE("5c.h03 A crash within a turn leaves no commit index without its entri
   node.next({entry(3, 2), entry(4, 2)}).hard_state = HardState{Term{2}, {}, Index{4}};
   Turns turns;
   const Turn turn = turns.take({{GroupId{1}, &node}});
+  testkit::step_about("log.all-readys", "one turn takes two Readys with entries and a hard state");
+  REQUIRE_FALSE(node.has_ready());
+  step("a crash cuts the log after any of the six records");
   REQUIRE(turn.write.size() == 6);
   for (std::size_t written = 1; written <= 6; ++written) {
     Recovery recovery;
@@ -56,6 +62,7 @@ TEST_CASE("5c.h03 A crash within a turn leaves no commit index without its entri
 }
 
 TEST_CASE("5c.h04 A restart finds every group, however many share a log that was cut", "[5c.h04]") {
+  step("groups write to a log; recover it from first_needed() on, and from its start");
   for (std::uint64_t seed = 100; seed < 110; ++seed) {
     LogStory story(seed, 1 + seed % 7);
     std::uint64_t first = 1;

@@ -85,6 +85,7 @@ std::uint64_t group_of(const Route* route) {
 
 TEST_CASE("5d.h01 A window refuses any count that is too large, and still has its room",
           "[5d.h01]") {
+  step("there is room for ten timestamps: ask for huge counts, for eleven, and then for ten");
   TimestampWindow window;
   window.applied(make_timestamp(noon));
   window.lead();
@@ -96,6 +97,7 @@ TEST_CASE("5d.h01 A window refuses any count that is too large, and still has it
 }
 
 TEST_CASE("5d.h02 Timestamps ascend over fail-overs, restarts and clocks that jump", "[5d.h02]") {
+  step("three replicas take turns as leaders, restart, and have their clocks set");
   for (std::uint64_t seed = 1; seed <= 10; ++seed) {
     Oracles oracles(seed);
     for (int i = 0; i < 500; ++i) oracles.go_on();
@@ -104,6 +106,7 @@ TEST_CASE("5d.h02 Timestamps ascend over fail-overs, restarts and clocks that ju
 }
 
 TEST_CASE("5d.h03 A map with gaps names no region for the keys in them", "[5d.h03]") {
+  step("the map has the regions [b, f) and [m, p)");
   RegionMap map;
   map.report({{GroupId{1}, {"b", "f"}, Epoch{2}}, {}});
   map.report({{GroupId{2}, {"m", "p"}, Epoch{2}}, {}});
@@ -118,6 +121,7 @@ TEST_CASE("5d.h03 A map with gaps names no region for the keys in them", "[5d.h0
 }
 
 TEST_CASE("5d.h04 A leader that was idle for an hour needs one new end", "[5d.h04]") {
+  step("the clock is an hour past the end");
   TimestampWindow window;
   window.applied(make_timestamp(noon));
   window.lead();

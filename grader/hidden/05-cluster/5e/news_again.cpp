@@ -70,6 +70,7 @@ Regions regions_in(const RegionMap& map) {
 
 TEST_CASE("5e.h05 A prewrite commits a transaction only if a single region has all of its keys",
           "[5e.h05]") {
+  step("the only piece has committed");
   using Answer = mvcc::Prewrite::Answer;
   Answer done, locked;
   done.committed = Timestamp{12};
@@ -81,6 +82,7 @@ TEST_CASE("5e.h05 A prewrite commits a transaction only if a single region has a
 
 TEST_CASE("5e.h06 A key at the border of two regions is asked for in the region that begins there",
           "[5e.h06]") {
+  step("divide a Commit of all letters, in any order, over regions that begin at letters");
   Random random(testkit::seed());
   for (int i = 0; i < 50; ++i) {
     const Regions regions = draw_splits(random).back();
@@ -99,6 +101,7 @@ TEST_CASE("5e.h06 A key at the border of two regions is asked for in the region 
 
 TEST_CASE("5e.h07 Nodes tell of splits in any order, and the client keeps the newest regions",
           "[5e.h07]") {
+  step("answers tell of the regions after each of several splits, in any order");
   Random random(testkit::seed());
   for (int i = 0; i < 50; ++i) {
     const std::vector<Regions> moments = draw_splits(random);
@@ -116,6 +119,7 @@ TEST_CASE("5e.h07 Nodes tell of splits in any order, and the client keeps the ne
 }
 
 TEST_CASE("5e.h08 One answer is enough for a client that has missed many splits", "[5e.h08]") {
+  step("one epoch_changed names all regions after several splits");
   Random random(testkit::seed());
   for (int i = 0; i < 50; ++i) {
     const std::vector<Regions> moments = draw_splits(random);
@@ -130,6 +134,7 @@ TEST_CASE("5e.h08 One answer is enough for a client that has missed many splits"
 
 TEST_CASE("5e.h09 A node that does not lead one region may lead others, and their routes stay",
           "[5e.h09]") {
+  step("node 1 led three regions, and answers not_leader for the one in the middle");
   const Route left{{GroupId{1}, {"", "h"}, Epoch{2}}, raft::NodeId{1}};
   const Route asked{{GroupId{2}, {"h", "p"}, Epoch{3}}, raft::NodeId{1}};
   const Route right{{GroupId{3}, {"p", {}}, Epoch{3}}, raft::NodeId{1}};

@@ -50,6 +50,7 @@ std::uint64_t asked_group(const mvcc::Request& request) {
 
 TEST_CASE("5e.h01 A request of any kind goes to the regions of its keys, with all that it says",
           "[5e.h01]") {
+  step("divide a Rollback, a Resolve and a Commit of a, b and m, over regions that meet at h");
   for (const auto& each : pieces_of(mvcc::Rollback{Timestamp{10}, {"a", "m", "b"}}))
     CHECK(each.start == Timestamp{10});
   for (const auto& each : pieces_of(mvcc::Resolve{Timestamp{10}, Timestamp{12}, {"a", "m", "b"}}))
@@ -66,6 +67,7 @@ TEST_CASE("5e.h01 A request of any kind goes to the regions of its keys, with al
 
 TEST_CASE("5e.h02 The answer to a commit is the same in whatever order the regions answer",
           "[5e.h02]") {
+  step("join one committed, two early and one rolled back piece in each order");
   using Outcome = mvcc::Commit::Outcome;
   std::vector<mvcc::Commit::Answer> answers = {{Outcome::committed, {}},
                                                {Outcome::too_early, Timestamp{20}},
@@ -85,6 +87,7 @@ TEST_CASE("5e.h02 The answer to a commit is the same in whatever order the regio
 
 TEST_CASE("5e.h03 One new region is news, although the client knows better about another",
           "[5e.h03]") {
+  step("an answer names two halves, and the client knows a newer version of the second");
   RegionMap map = two_regions();
   const Route asked = *map.find("m");
   const Region newest{GroupId{9}, {"p", "t"}, Epoch{5}};
@@ -100,6 +103,7 @@ TEST_CASE("5e.h03 One new region is news, although the client knows better about
 }
 
 TEST_CASE("5e.h04 A piece of a prewrite says all that the whole one says", "[5e.h04]") {
+  step("divide an async, pessimistic Prewrite over two regions");
   using mvcc::LockKind;
   mvcc::Prewrite whole{Timestamp{10}, "a", {}, 3000};
   whole.mutations = {

@@ -9,6 +9,7 @@
 #include <testkit/check.hpp>
 #include <testkit/cluster/orders.hpp>
 #include <testkit/cluster/sql.hpp>
+#include <testkit/rule.hpp>
 
 #include <algorithm>
 #include <cstdint>
@@ -72,6 +73,7 @@ TEST_CASE("5f.h01 A comparison orders null, integers and texts as SQLite does", 
 
 TEST_CASE("5f.h02 A measure is exact from the lowest integer to the highest, and a sum wraps there",
           "[5f.h02]") {
+  step("count, sum, min and max of the lowest and the highest integers, in pages of each size");
   constexpr std::int64_t large = std::int64_t{1} << 53;  // a double has no larger odd number
   const std::vector<Row> rows = with_keys({{text("Bern"), highest},
                                            {text("Lima"), highest},
@@ -161,7 +163,9 @@ TEST_CASE("5f.h05 Pages that lie side by side may be joined in any order", "[5f.
         *left = merge(plan, std::move(*left), std::move(*(left + 1)));
         parts.erase(left + 1);
       }
-      step(sql_of(plan));
+      testkit::step_about("plan.sql", "in one page: " + sql_of(plan));
+      REQUIRE(text_of(finish(plan, run(plan, rows))) == text_of(judge.select(plan)));
+      step("the same plan in several pages");
       REQUIRE(text_of(finish(plan, parts.front())) == text_of(judge.select(plan)));
     }
   }

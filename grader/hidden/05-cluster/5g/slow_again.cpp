@@ -7,6 +7,7 @@
 #include <testkit/channel.hpp>
 #include <testkit/check.hpp>
 #include <testkit/cluster/watched.hpp>
+#include <testkit/rule.hpp>
 
 #include <algorithm>
 #include <chrono>
@@ -62,8 +63,12 @@ TEST_CASE("5g.h03 Slow nodes are found in clusters of another seed", "[5g.h03]")
   patina::base::Random random = patina::base::Random::stream(testkit::seed(), "again");
   for (int i = 0; i < 50; ++i) {
     const testkit::cluster::Case drawn = testkit::cluster::draw_case(random);
-    const std::string found = testkit::cluster::text_of(find_slow(drawn.nodes));
+    const auto suspect = find_slow(drawn.nodes);
+    const std::string found = testkit::cluster::text_of(suspect);
     if (found == testkit::cluster::text_of(drawn.slow)) continue;
+    step("cluster " + std::to_string(i + 1) + " of this seed");
+    if (suspect && drawn.slow && suspect->node == drawn.slow->node)
+      testkit::step_about("seeing.function", "the node is the right one: compare its function");
     CHECK(found == testkit::cluster::text_of(drawn.slow));
     return;
   }
@@ -72,6 +77,7 @@ TEST_CASE("5g.h03 Slow nodes are found in clusters of another seed", "[5g.h03]")
 
 TEST_CASE("5g.h04 A bound is high enough if exactly as many new events keep to it as needed",
           "[5g.h04]") {
+  step("40 new events, each exactly at a bound: ask for 25, 50 and 75 % of them");
   using patina::seeing::Histogram;
   patina::base::Random random(testkit::seed());
   for (int i = 0; i < 50; ++i) {
@@ -95,6 +101,7 @@ TEST_CASE("5g.h04 A bound is high enough if exactly as many new events keep to i
 
 TEST_CASE("5g.h05 A slow node takes 10 ms, and ten times as long as each other node that works",
           "[5g.h05]") {
+  step("one node syncs in 10 ms against 1 ms, and then in 5 ms against 0.1 ms");
   CHECK(slow_disk_among({1'000, 10'000, 1'000}) == "node 2: its disk");
   CHECK(slow_disk_among({100, 5'000, 100}) == "nobody");
   step("one of the others is almost as slow");
@@ -105,6 +112,7 @@ TEST_CASE("5g.h05 A slow node takes 10 ms, and ten times as long as each other n
 
 TEST_CASE("5g.h06 If tasks wait at a node, a function is guilty, although syncs are slow too",
           "[5g.h06]") {
+  step("tasks and syncs are both slow at node 2, which spends its time in sort");
   NodeLife usual, slow;
   usual.add(usual.late, 100, microseconds(200));
   usual.add(usual.syncs, 100, microseconds(900));

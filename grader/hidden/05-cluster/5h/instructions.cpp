@@ -64,9 +64,9 @@ TEST_CASE("5h.h07 All nodes with room share the copies of a dead node's regions"
   for (int i = 0; i < 7; ++i) scene.region(1 + i % 2, {1, 2, 3});
   scene.region(4, {2, 4, 5});
   scene.silence(3, 400s);
-  CHECK(scene.said() ==
-        "region 1: learner on 6; region 2: learner on 4; region 3: learner on 5; "
-        "region 4: learner on 6; region 5: learner on 4; region 6: learner on 5");
+  scene.expect(
+      "region 1: learner on 6; region 2: learner on 4; region 3: learner on 5; "
+      "region 4: learner on 6; region 5: learner on 4; region 6: learner on 5");
 }
 
 TEST_CASE("5h.h08 A region is split only while it has a leader that is well, and keeps its members",
@@ -76,16 +76,16 @@ TEST_CASE("5h.h08 A region is split only while it has a leader that is well, and
   region.middle = "1m";
   step("nobody knows its leader");
   region.leader = patina::raft::no_node;
-  CHECK(scene.said() == "nothing");
+  scene.expect("nothing");
   step("node 1 leads it, and has been silent for 10 s");
   region.leader = NodeId{1};
   scene.silence(1, 10s);
-  CHECK(scene.said() == "nothing");
+  scene.expect("nothing");
   step("node 1 is well, and node 4 is taking the place of node 3");
   scene.silence(1, 0s);
   region.members = {nodes_of({1, 2, 4}), nodes_of({1, 2, 3}), {}};
-  CHECK(scene.said() == "nothing");
+  scene.expect("nothing");
   step("node 4 has taken it");
   region.members = {nodes_of({1, 2, 4}), {}, {}};
-  CHECK(scene.said() == "region 1: split at 1m");
+  scene.expect("region 1: split at 1m");
 }

@@ -26,11 +26,11 @@ TEST_CASE("5h.h01 A learner whose node dies makes room for another one", "[5h.h0
   step("node 4 is dead, and node 5, where the learner is, says nothing");
   scene.silence(4, 400s);
   scene.silence(5, 50s);
-  CHECK(scene.said() == "nothing");
+  scene.expect("nothing");
   scene.silence(5, 400s);
-  CHECK(scene.said() == "region 1: remove 5");
+  scene.expect("region 1: remove 5");
   scene.carry_out();
-  CHECK(scene.said() == "region 1: learner on 1");
+  scene.expect("region 1: learner on 1");
 }
 
 TEST_CASE("5h.h02 No other cut divides the requests better", "[5h.h02]") {
@@ -61,6 +61,7 @@ TEST_CASE("5h.h02 No other cut divides the requests better", "[5h.h02]") {
 
 TEST_CASE("5h.h03 A region with five replicas replaces two dead ones, one after the other",
           "[5h.h03]") {
+  step("nodes 2 and 5 are dead: carry out all instructions");
   Scene scene(7);
   scene.limits.replicas = 5;
   scene.region(1, {1, 2, 3, 4, 5});
@@ -94,7 +95,7 @@ TEST_CASE("5h.h04 A region gets one instruction at a time, and few replicas move
     step("cluster " + std::to_string(i) + " with " + std::to_string(replicas) + " replicas");
     CHECK(repeated == 0);
     CHECK(moved <= replicas);
-    CHECK(scene.said() == "nothing");
+    scene.expect("nothing");
     return;
   }
   testkit::check(true, "all of them come to rest soon");
@@ -108,6 +109,6 @@ TEST_CASE("5h.h05 A cluster loses two nodes for good, one after the other, and n
     step("node " + std::to_string(node) + " dies for good, while a client writes");
     story.fleet.silence(NodeId{node});
     story.write_for(100s);
-    CHECK(story.complaint() == "");
+    story.expect_no_complaint();
   }
 }

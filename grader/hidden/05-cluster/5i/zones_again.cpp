@@ -6,6 +6,7 @@
 #include <testkit/catch.hpp>
 #include <testkit/cluster/fleet_story.hpp>
 #include <testkit/cluster/zoned_scene.hpp>
+#include <testkit/rule.hpp>
 
 #include <algorithm>
 #include <map>
@@ -34,6 +35,7 @@ std::size_t crowd(const std::vector<NodeId>& voters, const Sites& sites) {
 
 TEST_CASE("5i.h01 A region of five replicas is spread over three zones, two at most in each",
           "[5i.h01]") {
+  step("place five replicas, one after the other, on nine nodes in three zones");
   const Sites sites = sites_in({"a", "a", "a", "b", "b", "b", "c", "c", "c"});
   std::vector<NodeId> voters;
   for (int i = 0; i < 5; ++i) {
@@ -45,6 +47,7 @@ TEST_CASE("5i.h01 A region of five replicas is spread over three zones, two at m
   step("a sixth comes to the third zone, and then one of the first goes");
   voters.insert(voters.end(), place_for(voters, sites));
   CHECK(voters.back() == NodeId{8});
+  testkit::step_about("zones.removal", "node 1 leads");
   CHECK(goes_first(voters, NodeId{1}, sites) == NodeId{2});
 }
 
@@ -88,7 +91,7 @@ TEST_CASE("5i.h03 A zone that is lost for good is replaced, and gets its part wh
     CHECK_FALSE(region.members.has(NodeId{5}));
     CHECK_FALSE(region.members.has(NodeId{6}));
   }
-  step("it is back");
+  testkit::step_about("zones.moves", "it is back");
   scene.silence(5, 0s);
   scene.silence(6, 0s);
   CHECK(scene.rest(200));
@@ -97,6 +100,7 @@ TEST_CASE("5i.h03 A zone that is lost for good is replaced, and gets its part wh
 
 TEST_CASE("5i.h04 A leader stays in the preferred zone, however many regions its node leads",
           "[5i.h04]") {
+  step("zone b is preferred, and node 1 in zone a leads four regions");
   ZonedScene scene({"a", "b", "c"}, "b");
   for (int i = 0; i < 4; ++i) scene.region(1, {1, 2, 3});
   CHECK(scene.rest(50));

@@ -7,6 +7,7 @@
 #include <patina/cluster/replica_reads.hpp>
 #include <testkit/catch.hpp>
 #include <testkit/cluster/scripted_reads.hpp>
+#include <testkit/rule.hpp>
 
 #include <algorithm>
 #include <string>
@@ -109,13 +110,15 @@ TEST_CASE("5j.h03 A hand-over ends the lease of its own term, and later terms ha
     if ((office.rounds == before) == has_lease) continue;
     step("read " + std::to_string(i) + " in term " + to_string(office.in_term) +
          (hands_over ? ", after a hand-over" : ""));
-    CHECK((office.rounds == before) == has_lease);
+    const bool has_asked_the_others = office.rounds != before;
+    CHECK(has_asked_the_others == !has_lease);
     return;
   }
   CHECK(office.rounds < 900);
 }
 
 TEST_CASE("5j.h04 A leader that has been replaced names the next one, and not itself", "[5j.h04]") {
+  step("the leader learns of node 3 while it asks whether it still leads");
   ReplacedLeader leader;
   CHECK(text_of(Stage().ended(read_point(leader, Timestamp{100}))) == "not leader, but node 3");
   step("later it asks again, and the others are electing somebody");
@@ -128,6 +131,7 @@ TEST_CASE("5j.h05 A scan on a replica is noted by the leader, and waits, as a ge
   Random random = Random::stream(testkit::seed(), "gets and scans");
   ScriptedFollower follower;
   std::vector<Timestamp> moments;
+  testkit::step_about("reads.applied", "200 gets and scans, for which the leader names any entry");
   for (int i = 0; i < 200; ++i) {
     const Timestamp at{1 + random.below(1000)};
     const Index needed{1 + random.below(500)}, has = follower.applied;
@@ -137,6 +141,7 @@ TEST_CASE("5j.h05 A scan on a replica is noted by the leader, and waits, as a ge
     const std::string rows = text_of(Stage().ended(read_here(follower, asked)));
     CHECK(rows == "entry " + to_string(std::max(needed, has)));
   }
+  step("the leader was told the timestamp of each of them");
   CHECK(follower.asked == moments);
 }
 

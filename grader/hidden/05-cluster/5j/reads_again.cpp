@@ -43,7 +43,8 @@ TEST_CASE("5j.h01 A lease lasts as long as the answers prove, in whatever order 
     stage.executor.run_until_stalled();
     if ((office.rounds == before) == has_lease) continue;
     step("read " + std::to_string(i) + (has_lease ? ", during a lease" : ", without a lease"));
-    CHECK((office.rounds == before) == has_lease);
+    const bool has_asked_the_others = office.rounds != before;
+    CHECK(has_asked_the_others == !has_lease);
     return;
   }
   CHECK(office.rounds < 450);
@@ -51,6 +52,7 @@ TEST_CASE("5j.h01 A lease lasts as long as the answers prove, in whatever order 
 
 TEST_CASE("5j.h02 The past of each reader stays as it is, while others read and write",
           "[5j.h02]") {
+  step("500 readers ask the leader, while transactions are proposed and committed");
   Random random = Random::stream(testkit::seed(), "readers");
   ScriptedLeader leader;
   std::vector<std::pair<Timestamp, Index>> readers;

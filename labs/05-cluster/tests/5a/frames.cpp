@@ -38,6 +38,7 @@ TEST_CASE("5a.01 A frame is its kind, its id, the time that is left and its payl
 }
 
 TEST_CASE("5a.02 A decoded frame is the one that was encoded", "[5a.02]") {
+  step("encode and decode a frame of each kind");
   for (const Frame& frame : one_of_each()) {
     const auto decoded = decode(encode(frame));
     REQUIRE(decoded.has_value());
@@ -64,4 +65,25 @@ TEST_CASE("5a.03 Bytes that are no frame are refused", "[5a.03]") {
   CHECK(decode(encode({FrameKind::question, 1, most, ""})).has_value());
   CHECK_FALSE(decode(encode({FrameKind::question, 1, most + 1us, ""})).has_value());
   CHECK_FALSE(decode("\x02\x01\xff\xff\xff\xff\xff\xff\xff\xff\xff\x01\x00"s).has_value());
+}
+
+TEST_CASE("5a.16 A frame keeps a payload of any bytes, and numbers of any size", "[5a.16]") {
+  step("a payload with zero bytes in it");
+  CHECK(encode({FrameKind::answer, 1, 0us, "\0a\0"s}).size() == 7);
+  const auto zeros = decode("\x03\x01\x00\x03\0a\0"s);
+  REQUIRE(zeros.has_value());
+  CHECK(zeros->payload.size() == 3);
+  step("an id that needs 64 bits, and ten hours, whose microseconds need more than 32 bits");
+  const auto large = decode(encode({FrameKind::question, ~std::uint64_t{6}, 10h, ""}));
+  REQUIRE(large.has_value());
+  CHECK(large->id == ~std::uint64_t{6});
+  CHECK(large->left.count() == 36'000'000'000);
+}
+
+TEST_CASE("5a.17 Only the bytes 1 to 5 are kinds of frames", "[5a.17]") {
+  step("decode an empty frame with each of the 256 bytes as its kind");
+  std::vector<int> accepted;
+  for (int kind = 0; kind < 256; ++kind)
+    if (decode(static_cast<char>(kind) + "\0\0\0"s)) accepted.push_back(kind);
+  CHECK(accepted == std::vector<int>{1, 2, 3, 4, 5});
 }

@@ -7,6 +7,7 @@
 #include <testkit/catch.hpp>
 #include <testkit/check.hpp>
 #include <testkit/cluster/print.hpp>
+#include <testkit/rule.hpp>
 
 #include <string>
 #include <vector>
@@ -42,6 +43,7 @@ std::size_t holders(const std::vector<Region>& regions, const std::string& key) 
 }  // namespace
 
 TEST_CASE("5b.01 A region serves a request for its own epoch and its own keys", "[5b.01]") {
+  step("the region has the keys [f, p) in epoch 4");
   CHECK_FALSE(is_refused(middle, Epoch{4}, only("f")));
   CHECK_FALSE(is_refused(middle, Epoch{4}, {"g", "h"}));
   CHECK_FALSE(is_refused(middle, Epoch{4}, {"f", "p"}));
@@ -51,15 +53,18 @@ TEST_CASE("5b.01 A region serves a request for its own epoch and its own keys", 
 
 TEST_CASE("5b.02 A request for an older epoch is refused, and hears what the region is now",
           "[5b.02]") {
+  step("the region is in epoch 4, and the request is for epoch 3");
   CHECK(is_refused(middle, Epoch{3}, only("g")));
 }
 
 TEST_CASE("5b.03 A replica that is behind refuses a request for a newer epoch (tikv #4125)",
           "[5b.03]") {
+  step("the region is in epoch 4, and the request is for epoch 5");
   CHECK(is_refused(middle, Epoch{5}, only("g")));
 }
 
 TEST_CASE("5b.04 A region refuses keys outside of its range, in the right epoch too", "[5b.04]") {
+  step("the region has the keys [f, p), and e is before them");
   CHECK(is_refused(middle, Epoch{4}, only("e")));
   step("its end belongs to the next region");
   CHECK(is_refused(middle, Epoch{4}, only("p")));
@@ -69,6 +74,7 @@ TEST_CASE("5b.04 A region refuses keys outside of its range, in the right epoch 
 }
 
 TEST_CASE("5b.05 A split makes two regions that hold each key once, in the next epoch", "[5b.05]") {
+  step("split [f, p) of group 3 and epoch 4 at k, for the new group 9");
   const auto halves = divide(middle, "k", GroupId{9});
   REQUIRE(halves.has_value());
   step("the left half keeps the group");
@@ -77,6 +83,7 @@ TEST_CASE("5b.05 A split makes two regions that hold each key once, in the next 
 }
 
 TEST_CASE("5b.06 There is no split at the first key, at the end, or outside", "[5b.06]") {
+  step("try to split [f, p) at f, p, a and z");
   for (const char* const key : {"f", "p", "a", "z"})
     CHECK_FALSE(divide(middle, key, GroupId{9}).has_value());
   step("the region that holds all keys has no key before the empty one");
@@ -84,6 +91,7 @@ TEST_CASE("5b.06 There is no split at the first key, at the end, or outside", "[
 }
 
 TEST_CASE("5b.07 A command of the region's epoch changes rows, and not the region", "[5b.07]") {
+  step("a region in epoch 4 applies a write of epoch 4");
   Region region = middle;
   const Effect effect = apply(region, put(Epoch{4}, "g"));
   CHECK_FALSE(effect.is_refused);
@@ -95,10 +103,11 @@ TEST_CASE("5b.07 A command of the region's epoch changes rows, and not the regio
 TEST_CASE("5b.08 A command that was proposed before a split and applied behind it changes nothing",
           "[5b.08]") {
   Region region = middle;
-  step("the leader proposes a split, and a write to the right half behind it");
+  testkit::step_about("regions.split", "the leader proposes a split at k, which is applied");
   const Effect split = apply(region, {Epoch{4}, Divide{"k", GroupId{9}}});
   REQUIRE(split.born.has_value());
   CHECK(*split.born == Region{GroupId{9}, {"k", "p"}, Epoch{5}});
+  step("a write to the right half, proposed in the old epoch, is applied after it");
   const Effect late = apply(region, put(Epoch{4}, "m"));
   CHECK(late.is_refused);
   CHECK(late.batch.is_empty());
@@ -124,10 +133,14 @@ TEST_CASE("5b.09 After any splits the regions hold each key exactly once", "[5b.
 }
 
 TEST_CASE("5b.10 After a split both regions refuse the old route, for every key", "[5b.10]") {
+  testkit::step_about("regions.split", "split [f, p) of epoch 4 at k");
   Region left = middle;
   const Effect split = apply(left, {Epoch{4}, Divide{"k", GroupId{9}}});
   REQUIRE(split.born.has_value());
   const Region right = *split.born;
+  REQUIRE(left == Region{GroupId{3}, {"f", "k"}, Epoch{5}});
+  REQUIRE(right == Region{GroupId{9}, {"k", "p"}, Epoch{5}});
+  step("a client still uses epoch 4");
   CHECK(is_refused(left, Epoch{4}, only("g")));
   CHECK(is_refused(right, Epoch{4}, only("m")));
   step("a client that knows both regions is served, by each for its own keys");
@@ -139,6 +152,7 @@ TEST_CASE("5b.10 After a split both regions refuse the old route, for every key"
 
 TEST_CASE("5b.11 A split that would leave a region without keys is refused when it is applied",
           "[5b.11]") {
+  step("[f, p) applies splits at f, p and z");
   for (const char* const at : {"f", "p", "z"}) {
     Region region = middle;
     const Effect effect = apply(region, {Epoch{4}, Divide{at, GroupId{9}}});

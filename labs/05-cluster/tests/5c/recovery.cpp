@@ -49,8 +49,11 @@ std::string entries(const std::optional<Recovery::Groups>& groups, GroupId group
 
 // After each cut a restart must find what the whole log says.
 void cut_again_and_again(LogStory story) {
+  step("three groups write to a log; recover it from first_needed() on, and from its start");
   for (int i = 0; i < 20; ++i) {
     story.go_on(20);
+    const bool is_whole = story.found_in(1) != "entries are missing";
+    testkit::check(is_whole, "log.recovery", "Recovery accepts the log before it is cut");
     REQUIRE(story.found_in(story.first_needed()) == story.found_in(1));
   }
   step("a long log has lost its beginning");
@@ -62,20 +65,22 @@ using Numbers = std::vector<GroupId>;
 }  // namespace
 
 TEST_CASE("5c.08 Each group finds its own entries and its newest vote again", "[5c.08]") {
+  step("two groups have written entries and votes in turn");
   const auto groups = recover({state(one, 1, 1),
                                {one, entry(1, 1)},
                                {two, entry(1, 4)},
                                state(one, 2, 3),
                                {one, entry(2, 2)},
                                state(two, 4, 2)});
-  CHECK(entries(groups, one) == "1@1 2@2");
-  CHECK(entries(groups, two) == "1@4");
+  REQUIRE(entries(groups, one) == "1@1 2@2");
+  REQUIRE(entries(groups, two) == "1@4");
   CHECK(groups->at(one).hard_state == HardState{Term{2}, patina::raft::NodeId{3}, {}});
   CHECK(groups->at(two).hard_state.vote == patina::raft::NodeId{2});
 }
 
 TEST_CASE("5c.09 An entry takes the place of the one at its index, and all behind that are gone",
           "[5c.09]") {
+  step("the log has entries 1 to 4 of term 1, and then entry 2 of term 2");
   const auto groups = recover({{one, entry(1, 1)},
                                {one, entry(2, 1)},
                                {one, entry(3, 1)},
@@ -86,6 +91,7 @@ TEST_CASE("5c.09 An entry takes the place of the one at its index, and all behin
 
 TEST_CASE("5c.10 A snapshot stands for the entries up to it, and keeps those behind it",
           "[5c.10]") {
+  step("the log has entries 1 to 3, and then the group's own snapshot up to entry 2");
   const std::vector<LogRecord> log = {{one, entry(1, 1)}, {one, entry(2, 1)}, {one, entry(3, 1)}};
   std::vector<LogRecord> own = log, from_leader = log;
   own.push_back(kept(one, 2, 1));
@@ -107,17 +113,19 @@ TEST_CASE("5c.11 Entries of removed segments may be missing where a later snapsh
 }
 
 TEST_CASE("5c.12 A record of a whole group stands for all records before it", "[5c.12]") {
+  step("a vote and an entry, then a Restored with term 5 and two entries, then entry 3");
   Restored whole;
   whole.hard_state.term = Term{5};
   whole.entries = {entry(1, 4), entry(2, 5)};
   const auto groups =
       recover({state(one, 9, 9), {one, entry(1, 1)}, {one, whole}, {one, entry(3, 5)}});
-  CHECK(entries(groups, one) == "1@4 2@5 3@5");
+  REQUIRE(entries(groups, one) == "1@4 2@5 3@5");
   CHECK(groups->at(one).hard_state.term == Term{5});
 }
 
 TEST_CASE("5c.13 A segment may go when no group needs an entry, a vote or a snapshot in it",
           "[5c.13]") {
+  step("segment 1 has a vote and entry 1, and segment 2 has entry 2");
   LogUse use;
   use.note(state(one, 1, 1), 1);
   use.note({one, entry(1, 1)}, 1);
@@ -134,6 +142,7 @@ TEST_CASE("5c.13 A segment may go when no group needs an entry, a vote or a snap
 }
 
 TEST_CASE("5c.14 An idle group keeps an old segment until all of it is written anew", "[5c.14]") {
+  step("group 2 has written only to segment 1, and group 1 to segment 6");
   LogUse use;
   use.note(state(two, 1, 1), 1);
   use.note({two, entry(1, 1)}, 1);
@@ -150,6 +159,7 @@ TEST_CASE("5c.14 An idle group keeps an old segment until all of it is written a
 
 TEST_CASE("5c.17 A segment with a group's newest snapshot stays, until there is a newer one",
           "[5c.17]") {
+  step("segment 1 has a snapshot, and segment 2 a vote and entry 30");
   LogUse use;
   use.note(kept(one, 5, 1), 1);
   use.note(state(one, 1, 1), 2);

@@ -6,6 +6,7 @@
 
 #include <testkit/catch.hpp>
 #include <testkit/check.hpp>
+#include <testkit/rule.hpp>
 
 #include <algorithm>
 #include <memory>
@@ -47,6 +48,7 @@ using Numbers = std::vector<std::uint64_t>;
 }  // namespace
 
 TEST_CASE("5c.01 A turn writes what all groups have ready, in the order of the groups", "[5c.01]") {
+  step("group 1 has entries 5 and 6 ready, and group 2 has entry 1");
   ScriptedNode one, two;
   one.next({entry(5, 2), entry(6, 2)});
   two.next({entry(1, 1)});
@@ -68,6 +70,9 @@ TEST_CASE("5c.02 A message that says something of the disk waits for the sync, o
   ready.after_persist = {message(vote, 3)};
   Turns turns;
   const Turn turn = turns.take({{GroupId{1}, &node}});
+  testkit::step_about("log.no-wait", "a Ready with an entry has a `now` message, which is sent");
+  REQUIRE_FALSE(turn.send.empty());
+  step("its after_persist message waits, and so does persisted()");
   REQUIRE(turn.send.size() == 1);
   CHECK(turn.send[0].message.type == append);
   CHECK(node.on_disk().empty());
@@ -79,6 +84,7 @@ TEST_CASE("5c.02 A message that says something of the disk waits for the sync, o
 }
 
 TEST_CASE("5c.03 A sync counts for the turns before it, and for none that came later", "[5c.03]") {
+  step("group 1 writes in turn 1 and group 2 in turn 2; only turn 1 is synced");
   ScriptedNode one, two;
   Turns turns;
   one.next({entry(1, 1)}).after_persist = {message(vote, 2)};
@@ -98,6 +104,7 @@ TEST_CASE("5c.04 A step that needs no sync is done at once, unless something bef
           "[5c.04]") {
   ScriptedNode node;
   Turns turns;
+  testkit::step_about("log.no-wait", "a Ready has a message, and needs no sync");
   node.next().after_persist = {message(append, 2)};
   const Turn light = turns.take({{GroupId{1}, &node}});
   CHECK(light.send.size() == 1);
@@ -108,11 +115,15 @@ TEST_CASE("5c.04 A step that needs no sync is done at once, unless something bef
   node.next().after_persist = {message(vote, 2)};
   const Turn heavy = turns.take({{GroupId{1}, &node}});
   CHECK(heavy.send.empty());
+  testkit::step_about("log.all-readys", "the turn has taken both Readys");
+  REQUIRE_FALSE(node.has_ready());
+  step("the turn is on disk");
   CHECK(turns.synced(heavy.number).size() == 1);
   CHECK(node.on_disk() == Numbers{1, 2, 3});
 }
 
 TEST_CASE("5c.05 One group that waits for the disk keeps no other waiting", "[5c.05]") {
+  step("group 1 needs a sync, and group 2 has a message that needs none");
   ScriptedNode slow, quick;
   Turns turns;
   slow.next({entry(1, 1)}).after_persist = {message(vote, 2)};
@@ -124,6 +135,7 @@ TEST_CASE("5c.05 One group that waits for the disk keeps no other waiting", "[5c
 
 TEST_CASE("5c.06 The log gets the snapshot first, then the entries, and the hard state last",
           "[5c.06]") {
+  step("one Ready has the group's own snapshot, an entry and a hard state");
   ScriptedNode node;
   Ready& ready = node.next({entry(8, 3)});
   ready.snapshot = std::make_shared<const Snapshot>(Snapshot{Index{7}, Term{3}, {}, {}});
@@ -137,6 +149,7 @@ TEST_CASE("5c.06 The log gets the snapshot first, then the entries, and the hard
   install.is_install = install.must_sync = true;
   const Turn turn = turns.take({{GroupId{1}, &node}});
   CHECK(told(turn.write) == "1 snapshot alone");
+  testkit::step_about("log.hand-out", "the turn hands this snapshot out");
   REQUIRE(turn.apply.size() == 1);
   CHECK(turn.apply[0].install == installed);
 }
@@ -155,6 +168,7 @@ TEST_CASE("5c.07 Committed entries are handed out as they were, whatever the gro
 }
 
 TEST_CASE("5c.15 A vote waits for the disk, although no entry comes with it", "[5c.15]") {
+  step("a Ready has a new hard state, must_sync and a message, but no entry");
   ScriptedNode node;
   Ready& ready = node.next();
   ready.hard_state = HardState{Term{4}, patina::raft::NodeId{2}, {}};
@@ -169,6 +183,7 @@ TEST_CASE("5c.15 A vote waits for the disk, although no entry comes with it", "[
 
 TEST_CASE("5c.16 A turn hands out reads without entries, and no snapshot that the group has made",
           "[5c.16]") {
+  step("a Ready has a read, and nothing else");
   ScriptedNode node;
   const ReadState read{7, Index{3}, false};
   node.next().reads = {read};

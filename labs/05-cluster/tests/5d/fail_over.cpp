@@ -54,6 +54,7 @@ bool has_overlap(const RegionMap& map) {
 }  // namespace
 
 TEST_CASE("5d.12 A node that leads again begins behind those that led meanwhile", "[5d.12]") {
+  step("node 1 leads, and gives a timestamp");
   TimestampWindow one = leader_at_noon();
   REQUIRE(one.take(1, noon).has_value());
   step("node 2 leads, and its entry moves the end for both");
@@ -72,6 +73,7 @@ TEST_CASE("5d.12 A node that leads again begins behind those that led meanwhile"
 }
 
 TEST_CASE("5d.13 A leader whose clock is an hour slow moves the end all the same", "[5d.13]") {
+  step("a new leader begins at noon by its log, and its clock says eleven");
   constexpr std::uint64_t slow = noon - 3'600'000;
   TimestampWindow window;
   window.applied(make_timestamp(noon));
@@ -84,6 +86,7 @@ TEST_CASE("5d.13 A leader whose clock is an hour slow moves the end all the same
 }
 
 TEST_CASE("5d.14 A millisecond has room for any number of clients", "[5d.14]") {
+  step("take 50,000 timestamps ten times in one millisecond");
   TimestampWindow window = leader_at_noon();
   auto last = window.take(1, noon);
   for (int i = 0; i < 10; ++i) {
@@ -95,6 +98,7 @@ TEST_CASE("5d.14 A millisecond has room for any number of clients", "[5d.14]") {
 }
 
 TEST_CASE("5d.15 Old news removes nothing, although it overlaps an older region too", "[5d.15]") {
+  step("a report of epoch 3 overlaps a region of epoch 2, and one of epoch 4");
   RegionMap map;
   map.report(route(1, "", "g", 2));
   map.report(route(2, "g", nullptr, 4));

@@ -6,6 +6,7 @@
 #include <patina/cluster/timestamp_window.hpp>
 #include <testkit/catch.hpp>
 #include <testkit/check.hpp>
+#include <testkit/rule.hpp>
 
 #include <string>
 #include <vector>
@@ -43,8 +44,11 @@ std::uint64_t holder(const RegionMap& map, const char* key) {
 }  // namespace
 
 TEST_CASE("5d.01 A leader gives nothing before its log has moved the end", "[5d.01]") {
+  step("a new leader begins at the end in its log, so it has no room");
   TimestampWindow window = leader_at(noon);
   CHECK_FALSE(window.take(1, noon - 500).has_value());
+  testkit::step_about("time.room",
+                      "it asks where the end should be, while its clock is 500 ms behind");
   const auto end = window.next_end(noon - 500);
   REQUIRE(end.has_value());
   step("the entry is applied");
@@ -55,6 +59,7 @@ TEST_CASE("5d.01 A leader gives nothing before its log has moved the end", "[5d.
 }
 
 TEST_CASE("5d.02 Timestamps are even, ascend, and follow the time of day", "[5d.02]") {
+  step("take two timestamps in one millisecond, and one 10 ms later");
   TimestampWindow window = leader_at(noon);
   window.applied(make_timestamp(noon + 3000));
   const auto first = window.take(1, noon + 10);
@@ -67,6 +72,7 @@ TEST_CASE("5d.02 Timestamps are even, ascend, and follow the time of day", "[5d.
 }
 
 TEST_CASE("5d.03 Timestamps for many clients are given to nobody else", "[5d.03]") {
+  step("take a hundred timestamps, and then one");
   TimestampWindow window = leader_at(noon);
   window.applied(make_timestamp(noon + 3000));
   const auto many = window.take(100, noon);
@@ -76,6 +82,7 @@ TEST_CASE("5d.03 Timestamps for many clients are given to nobody else", "[5d.03]
 }
 
 TEST_CASE("5d.04 A clock that goes back does not take timestamps back", "[5d.04]") {
+  step("take a timestamp, set the clock back by a minute, and take another");
   TimestampWindow window = leader_at(noon);
   window.applied(make_timestamp(noon + 3000));
   const auto before = window.take(1, noon + 1000);
@@ -85,6 +92,7 @@ TEST_CASE("5d.04 A clock that goes back does not take timestamps back", "[5d.04]
 }
 
 TEST_CASE("5d.05 No timestamp is given at or behind the end", "[5d.05]") {
+  step("there is room for five timestamps: ask for six, for five, and for one more");
   TimestampWindow window = leader_at(noon);
   window.applied(make_timestamp(noon) + 10);
   CHECK_FALSE(window.take(6, noon).has_value());
@@ -100,7 +108,7 @@ TEST_CASE("5d.06 A new leader begins behind all that the old one can still give 
   old_leader.applied(make_timestamp(noon + 3000));
   step("the new leader has applied the same entry, and its clock is slow");
   TimestampWindow new_leader = leader_at(noon + 3000);
-  new_leader.applied(*new_leader.next_end(noon));
+  new_leader.applied(make_timestamp(noon + 6000));
   const auto fresh = new_leader.take(1, noon);
   step("the old one does not know yet, and gives all that it has");
   auto last = old_leader.take(1, noon);
@@ -112,6 +120,7 @@ TEST_CASE("5d.06 A new leader begins behind all that the old one can still give 
 TEST_CASE("5d.07 The end is moved before it is reached, and never back", "[5d.07]") {
   TimestampWindow window = leader_at(noon);
   window.applied(make_timestamp(noon + 3000));
+  testkit::step_about("time.room", "2000 ms are left below the end, and then only 1000");
   CHECK_FALSE(window.next_end(noon + 1000).has_value());
   const auto end = window.next_end(noon + 2000);
   REQUIRE(end.has_value());
@@ -122,6 +131,7 @@ TEST_CASE("5d.07 The end is moved before it is reached, and never back", "[5d.07
 }
 
 TEST_CASE("5d.08 The map finds the region that holds a key", "[5d.08]") {
+  step("region 1 has the keys before m, and region 2 the rest");
   RegionMap map;
   map.report(route(1, "", "m", 2));
   map.report(route(2, "m", nullptr, 2));
@@ -140,13 +150,18 @@ TEST_CASE("5d.09 A newer region takes the place of all that it overlaps", "[5d.0
   map.report(route(1, "", nullptr, 1));
   step("region 1 has split at m: its report comes first, and leaves a gap");
   CHECK(map.report(route(1, "", "m", 2)));
+  REQUIRE(map.routes().size() == 1);
+  CHECK(map.routes().front().region.keys.end == "m");
+  testkit::step_about("map.lookup", "look for a key of region 1, and for one in the gap");
   CHECK(holder(map, "a") == 1);
   CHECK(holder(map, "z") == 0);
+  step("the report of the new region closes the gap");
   CHECK(map.report(route(2, "m", nullptr, 2)));
   CHECK(holder(map, "z") == 2);
 }
 
 TEST_CASE("5d.10 A report that comes late changes nothing (tikv #3868)", "[5d.10]") {
+  step("the map has the right half of a split, and then the whole region of epoch 1 is reported");
   RegionMap map;
   map.report(route(2, "m", nullptr, 2));
   CHECK_FALSE(map.report(route(1, "", nullptr, 1)));
@@ -156,13 +171,17 @@ TEST_CASE("5d.10 A report that comes late changes nothing (tikv #3868)", "[5d.10
 
 TEST_CASE("5d.11 The last report says who leads, and one without a leader makes nobody forget",
           "[5d.11]") {
+  step("two reports of the same region name node 3, and then node 2");
   RegionMap map;
   map.report(route(1, "", nullptr, 1, 3));
   map.report(route(1, "", nullptr, 1, 2));
+  REQUIRE(map.find("k") != nullptr);
   CHECK(map.find("k")->leader == NodeId{2});
+  step("a third report names no leader");
   map.report(route(1, "", nullptr, 1));
+  REQUIRE(map.find("k") != nullptr);
   CHECK(map.find("k")->leader == NodeId{2});
-  step("what was wrong is forgotten");
+  testkit::step_about("map.lookup", "what was wrong is forgotten");
   map.forget(GroupId{1});
   CHECK(map.find("k") == nullptr);
 }

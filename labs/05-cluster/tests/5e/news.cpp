@@ -42,6 +42,7 @@ Trouble changed(std::vector<Region> regions) {
 }  // namespace
 
 TEST_CASE("5e.15 After a split the client asks the node that has told it so", "[5e.15]") {
+  step("node 1 answers epoch_changed, with both halves of the region");
   RegionMap map = two_regions();
   const Route asked = *map.find("m");
   CHECK(react(changed({left_half, right_half}), asked, map) == Next::ask_again);
@@ -55,10 +56,12 @@ TEST_CASE("5e.15 After a split the client asks the node that has told it so", "[
 
 TEST_CASE("5e.16 A node that tells what the client knows brings no news, and the client waits",
           "[5e.16]") {
+  step("an epoch_changed names the region as it was asked for, and another one names none");
   RegionMap map = two_regions();
   const Route asked = *map.find("m");
   CHECK(react(changed({middle}), asked, map) == Next::pause);
   CHECK(react(changed({}), asked, map) == Next::pause);
+  REQUIRE(map.find("m") != nullptr);
   CHECK(*map.find("m") == asked);
 }
 
@@ -78,6 +81,7 @@ TEST_CASE("5e.17 A late answer about an old route takes nothing newer out of the
 }
 
 TEST_CASE("5e.18 A piece that is divided again does not become whole", "[5e.18]") {
+  step("divide a whole Prewrite over two regions, and each piece again");
   const RegionMap map = two_regions();
   mvcc::Prewrite request{Timestamp{10}, "a", {}, 3000, true};
   for (const char* const key : {"a", "m"}) request.mutations.push_back({{}, key, "v"});
@@ -89,6 +93,7 @@ TEST_CASE("5e.18 A piece that is divided again does not become whole", "[5e.18]"
 }
 
 TEST_CASE("5e.19 A rollback that came too late for one region came too late for all", "[5e.19]") {
+  step("join the answers of a Rollback, of which one says that it was committed at 12");
   const mvcc::Rollback::Answer gone{}, late{Timestamp{12}};
   for (const std::vector<mvcc::Answer>& answers :
        {std::vector<mvcc::Answer>{gone, late, gone}, std::vector<mvcc::Answer>{late, gone}})

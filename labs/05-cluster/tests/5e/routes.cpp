@@ -59,6 +59,7 @@ Trouble trouble(Trouble::Kind kind) {
 }  // namespace
 
 TEST_CASE("5e.01 Each region is asked for the keys that it holds", "[5e.01]") {
+  step("divide a Prewrite of z, a, k and b over regions that meet at h and p");
   const Division division = divide(prewrite({"z", "a", "k", "b"}), three_regions());
   REQUIRE(division.pieces.size() == 3);
   CHECK(keys_of(division.pieces[0]) == "3:z");
@@ -73,6 +74,7 @@ TEST_CASE("5e.01 Each region is asked for the keys that it holds", "[5e.01]") {
 
 TEST_CASE("5e.02 A request that was divided is not whole, and one that was not still is",
           "[5e.02]") {
+  step("divide a whole Prewrite whose keys are in two regions, and one whose keys are in one");
   for (const Piece& piece : divide(prewrite({"a", "z"}), three_regions()).pieces)
     CHECK_FALSE(std::get<mvcc::Prewrite>(piece.request).is_whole);
   const Division alone = divide(prewrite({"a", "b"}), three_regions());
@@ -81,6 +83,7 @@ TEST_CASE("5e.02 A request that was divided is not whole, and one that was not s
 }
 
 TEST_CASE("5e.03 A key whose region is unknown is named, and nobody is asked", "[5e.03]") {
+  step("the map has a gap from h to p; divide a Commit of a and k");
   RegionMap map = three_regions();
   map.forget(GroupId{2});
   const Division division = divide(mvcc::Commit{Timestamp{1}, Timestamp{3}, {"a", "k"}}, map);
@@ -90,6 +93,7 @@ TEST_CASE("5e.03 A key whose region is unknown is named, and nobody is asked", "
 
 TEST_CASE("5e.04 Locks of all pieces are told, and a conflict in one is a conflict of all",
           "[5e.04]") {
+  step("join four answers of a Prewrite: two have a blocker each, and one has a conflict");
   mvcc::Prewrite::Answer locked, conflicting, clear;
   locked.blockers = {{"a", {}}};
   conflicting.conflict = mvcc::Prewrite::Conflict{"k", Timestamp{12}, Timestamp{14}};
@@ -100,6 +104,7 @@ TEST_CASE("5e.04 Locks of all pieces are told, and a conflict in one is a confli
 }
 
 TEST_CASE("5e.05 A commit counts only where every piece was committed", "[5e.05]") {
+  step("join answers of a Commit that are committed (done), too early, or rolled back (gone)");
   using Outcome = mvcc::Commit::Outcome;
   const mvcc::Commit::Answer done{Outcome::committed, {}}, gone{Outcome::rolled_back, {}};
   const mvcc::Commit::Answer early{Outcome::too_early, Timestamp{20}};
@@ -113,6 +118,7 @@ TEST_CASE("5e.05 A commit counts only where every piece was committed", "[5e.05]
 
 TEST_CASE("5e.06 A node that does not lead names the leader, and that one is asked at once",
           "[5e.06]") {
+  step("node 1 answers not_leader, and names node 2");
   RegionMap map = three_regions();
   Trouble wrong = trouble(Trouble::Kind::not_leader);
   wrong.leader = raft::NodeId{2};
@@ -129,6 +135,7 @@ TEST_CASE("5e.06 A node that does not lead names the leader, and that one is ask
 }
 
 TEST_CASE("5e.07 A client learns of a split from the node that refuses its old route", "[5e.07]") {
+  step("the node answers epoch_changed, with the halves [h, k) and [k, p) in epoch 4");
   RegionMap map = three_regions();
   Trouble split = trouble(Trouble::Kind::epoch_changed);
   split.regions = {{GroupId{2}, {"h", "k"}, Epoch{4}}, {GroupId{9}, {"k", "p"}, Epoch{4}}};
@@ -140,6 +147,7 @@ TEST_CASE("5e.07 A client learns of a split from the node that refuses its old r
 
 TEST_CASE("5e.08 A node that is behind its client teaches it nothing, and the client waits",
           "[5e.08]") {
+  step("the client has asked in epoch 3, and the epoch_changed names a region of epoch 2");
   RegionMap map = three_regions();
   Trouble old = trouble(Trouble::Kind::epoch_changed);
   old.regions = {{GroupId{2}, {"h", {}}, Epoch{2}}};
@@ -147,10 +155,12 @@ TEST_CASE("5e.08 A node that is behind its client teaches it nothing, and the cl
   CHECK(react(old, asked, map) == Next::pause);
   REQUIRE(map.find("m") != nullptr);
   CHECK(map.find("m")->region == asked.region);
+  REQUIRE(map.find("z") != nullptr);
   CHECK(map.find("z")->region.group == GroupId{3});
 }
 
 TEST_CASE("5e.09 A region that is not where the map says is looked up anew", "[5e.09]") {
+  step("the node answers unknown_region for the region of m");
   RegionMap map = three_regions();
   const Route asked = *map.find("m");
   CHECK(react(trouble(Trouble::Kind::unknown_region), asked, map) == Next::pause);
@@ -161,10 +171,13 @@ TEST_CASE("5e.09 A region that is not where the map says is looked up anew", "[5
 TEST_CASE(
     "5e.10 A client waits for a node that is not ready, and gives up where waiting is useless",
     "[5e.10]") {
+  step("the node answers not_ready, overloaded, lost, and failed");
   RegionMap map = three_regions();
   const Route asked = *map.find("m");
   for (const auto kind : {Trouble::Kind::not_ready, Trouble::Kind::overloaded, Trouble::Kind::lost})
     CHECK(react(trouble(kind), asked, map) == Next::pause);
   CHECK(react(trouble(Trouble::Kind::failed), asked, map) == Next::give_up);
+  step("the route stays");
+  REQUIRE(map.find("m") != nullptr);
   CHECK(map.find("m")->leader == raft::NodeId{1});
 }

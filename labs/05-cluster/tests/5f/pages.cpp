@@ -37,6 +37,7 @@ Plan all_keys() {
 
 TEST_CASE("5f.10 A question is for one region in its epoch, and only for keys that it has",
           "[5f.10]") {
+  step("group 4 has the keys [c, m) in epoch 7, and the plan reads at timestamp 30");
   const Region region{GroupId{4}, {"c", "m"}, Epoch{7}};
   const auto keys_asked = [&region](const KeyRange& wanted) {
     const AskPlan asked = PlanPages(all_keys(), wanted, Timestamp{30}).question(region);
@@ -78,6 +79,7 @@ TEST_CASE("5f.12 A region that splits between two pages loses no row, and shows 
 
 TEST_CASE("5f.13 A plan asks for no further page when its result can't change any more",
           "[5f.13]") {
+  step("the limit is 2, the plan has no order, and the first page has two rows");
   Shelf shelf = letters({"d", "g"});
   Plan plan = all_keys();
   plan.limit = 2;
@@ -94,4 +96,52 @@ TEST_CASE("5f.13 A plan asks for no further page when its result can't change an
   plan.limit = 1;
   PlanPages count(plan, {}, Timestamp{30});
   CHECK(rest(count, shelf) == "(8)");
+}
+
+TEST_CASE("5f.22 A page without rows does not end the plan", "[5f.22]") {
+  const Region first{GroupId{1}, {"", "m"}, Epoch{2}}, last{GroupId{2}, {"m", {}}, Epoch{2}};
+  PlanPages pages(all_keys(), {}, Timestamp{30});
+  step("the first page has no row that counts, and says to go on at f");
+  pages.take(pages.question(first), {{}, "f"});
+  REQUIRE_FALSE(pages.is_done());
+  CHECK(pages.next() == "f");
+  step("the rest of the region, up to m, has no rows either");
+  pages.take(pages.question(first), {{}, {}});
+  REQUIRE_FALSE(pages.is_done());
+  CHECK(pages.next() == "m");
+  step("a page of the last region, which has no end, says to go on at t");
+  pages.take(pages.question(last), {{}, "t"});
+  REQUIRE_FALSE(pages.is_done());
+  step("the next question begins there, and has the timestamp of the first one");
+  CHECK(pages.question(last).keys.begin == "t");
+  CHECK(pages.question(last).at.value() == 30);
+}
+
+TEST_CASE("5f.23 A plan is done at the end of its keys, and asks for no key behind them",
+          "[5f.23]") {
+  const Region last{GroupId{2}, {"m", {}}, Epoch{2}};
+  PlanPages pages(all_keys(), {"n", "t"}, Timestamp{30});
+  step("the plan wants the keys up to t, and the region has no end");
+  const AskPlan asked = pages.question(last);
+  CHECK(asked.keys.end == "t");
+  step("the page is full, and says to go on at t");
+  pages.take(asked, {{}, "t"});
+  CHECK(pages.is_done());
+  step("another plan's keys end where the region ends, and its page does not end early");
+  PlanPages exact(all_keys(), {"c", "m"}, Timestamp{30});
+  exact.take(exact.question({GroupId{1}, {"", "m"}, Epoch{2}}), {{}, {}});
+  CHECK(exact.is_done());
+}
+
+TEST_CASE("5f.24 The rows of all pages count towards a limit", "[5f.24]") {
+  const Region region{GroupId{1}, {}, Epoch{1}};
+  Plan plan = all_keys();
+  plan.limit = 3;
+  PlanPages pages(plan, {}, Timestamp{30});
+  step("the limit is 3, and the first page brings two rows");
+  pages.take(pages.question(region), {{Row{std::string("a")}, Row{std::string("b")}}, "c"});
+  REQUIRE_FALSE(pages.is_done());
+  step("the second page brings the third row");
+  pages.take(pages.question(region), {{Row{std::string("c")}}, "d"});
+  CHECK(pages.is_done());
 }

@@ -8,6 +8,7 @@
 #include <testkit/check.hpp>
 #include <testkit/cluster/orders.hpp>
 #include <testkit/cluster/sql.hpp>
+#include <testkit/rule.hpp>
 
 #include <algorithm>
 #include <string>
@@ -89,6 +90,7 @@ TEST_CASE("5f.02 A comparison with null never holds", "[5f.02]") {
 }
 
 TEST_CASE("5f.03 The result has the columns of the plan, in the plan's order", "[5f.03]") {
+  step("columns 2, 0 and 3 of the orders from Lima");
   Plan plan;
   plan.where = {{1, Comparison::equal, std::string("Lima")}};
   plan.columns = {2, 0, 3};
@@ -103,6 +105,7 @@ TEST_CASE("5f.04 A measure leaves out nulls", "[5f.04]") {
 }
 
 TEST_CASE("5f.05 Each group of rows has a row in the result", "[5f.05]") {
+  step("count and sum for each town, with the rows in two pages that are cut anywhere");
   Plan plan;
   plan.columns = {1};
   plan.measures = {{Kind::count, 0}, {Kind::sum, 2}};
@@ -112,6 +115,7 @@ TEST_CASE("5f.05 Each group of rows has a row in the result", "[5f.05]") {
 
 TEST_CASE("5f.06 A limit gives the first rows in the plan's order, and equal ones by their keys",
           "[5f.06]") {
+  step("the three highest prices, with the rows in two pages that are cut anywhere");
   Plan plan;
   plan.columns = {0, 2};
   plan.order = {{1, true}};
@@ -133,6 +137,7 @@ TEST_CASE("5f.07 A limit counts groups when all rows are in them", "[5f.07]") {
 }
 
 TEST_CASE("5f.08 A measure of no rows is null, and their count is 0", "[5f.08]") {
+  step("no order has a price above 100");
   Plan plan;
   plan.where = {{2, Comparison::greater, 100}};
   plan.measures = {{Kind::count, 0}, {Kind::sum, 2}, {Kind::min, 2}, {Kind::max, 2}};
@@ -155,7 +160,10 @@ TEST_CASE("5f.09 Every plan gives what SQLite's SELECT gives, however its rows c
       const std::string expected = text_of(judge.select(plan));
       same += found == expected ? 1 : 0;
       if (found == expected) continue;
-      step(testkit::cluster::sql_of(plan));
+      step("the table has the rows " + text_of(rows));
+      testkit::step_about("plan.sql", "in one page: " + testkit::cluster::sql_of(plan));
+      REQUIRE(text_of(finish(plan, run(plan, rows))) == expected);
+      step("the same plan in several pages, whose results are merged");
       REQUIRE(found == expected);
     }
   }

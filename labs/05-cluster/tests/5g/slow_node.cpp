@@ -7,6 +7,7 @@
 #include <testkit/channel.hpp>
 #include <testkit/check.hpp>
 #include <testkit/cluster/watched.hpp>
+#include <testkit/rule.hpp>
 
 #include <cmath>
 #include <string>
@@ -48,6 +49,7 @@ std::vector<WatchedNode> nodes_with(const std::vector<Times>& all) {
 }  // namespace
 
 TEST_CASE("5g.01 A counter has grown by the difference between two moments", "[5g.01]") {
+  step("a counter goes from 10 to 25, and another one stays at 10");
   CHECK(growth(10, 25) == 15);
   CHECK(growth(10, 10) == 0);
 }
@@ -72,6 +74,7 @@ TEST_CASE("5g.03 The bound of a share is the lowest one that enough events keep 
 }
 
 TEST_CASE("5g.04 Only events between the two moments count", "[5g.04]") {
+  step("all events were before the first moment");
   NodeLife life;
   life.add(life.late, 1000, microseconds(900'000));
   const NodeLife before = life;
@@ -91,6 +94,7 @@ TEST_CASE("5g.05 The slow node is the one whose own work is slow, not one that w
 }
 
 TEST_CASE("5g.06 A node with a slow disk is named, and no function of it", "[5g.06]") {
+  step("syncs take 90 ms at node 3, and 0.9 ms at the others");
   CHECK(text_of(find_slow(nodes_with({{200, 900, 900}, {200, 900, 900}, {200, 90'000, 900}}))) ==
         "node 3: its disk");
 }
@@ -133,12 +137,23 @@ TEST_CASE("5g.10 In every cluster the slow node and its function are found", "[5
   patina::base::Random random(testkit::seed());
   for (int i = 0; i < 50; ++i) {
     const testkit::cluster::Case drawn = testkit::cluster::draw_case(random);
-    const std::string found = text_of(find_slow(drawn.nodes));
+    const auto suspect = find_slow(drawn.nodes);
+    const std::string found = text_of(suspect);
     if (found == text_of(drawn.slow)) continue;
     step("cluster " + std::to_string(i + 1) + " of this seed, with " +
          std::to_string(drawn.nodes.size()) + " nodes");
+    if (suspect && drawn.slow && suspect->node == drawn.slow->node)
+      testkit::step_about("seeing.function", "the node is the right one: compare its function");
     CHECK(found == text_of(drawn.slow));
     return;
   }
   testkit::check(true, "all slow nodes are found");
+}
+
+TEST_CASE("5g.18 Slow commands blame nobody, and neither do tasks that wait everywhere",
+          "[5g.18]") {
+  step("commands take a second at node 1, but no node's own work is slow");
+  CHECK(text_of(find_slow(nodes_with({{200, 900, 1'000'000}, {200, 900, 900}}))) == "nobody");
+  step("tasks wait for 90 ms at node 1, and for 40 ms at node 2");
+  CHECK(text_of(find_slow(nodes_with({{90'000, 900, 900}, {40'000, 900, 900}}))) == "nobody");
 }

@@ -22,7 +22,7 @@ TEST_CASE(
   step("node 2 dies for good, while a client writes");
   story.fleet.silence(NodeId{2});
   story.write_for(120s);
-  CHECK(story.complaint() == "");
+  story.expect_no_complaint();
   for (const RegionSeen& region : story.fleet.picture().regions)
     CHECK_FALSE(region.members.has(NodeId{2}));
 }
@@ -39,7 +39,7 @@ TEST_CASE("5h.15 A node that is only slow for a while is not replaced", "[5h.15]
     story.fleet.wake(NodeId{3});
     story.write_for(20s);
   }
-  CHECK(story.complaint() == "");
+  story.expect_no_complaint();
 }
 
 TEST_CASE("5h.16 A region with too many requests splits, and another node leads the new half",
@@ -50,5 +50,5 @@ TEST_CASE("5h.16 A region with too many requests splits, and another node leads 
   step("one region has all keys, and ten requests a second; seven are allowed");
   story.write_for(60s);
   CHECK(story.fleet.picture().regions.size() > 1);
-  CHECK(story.complaint() == "");
+  story.expect_no_complaint();
 }

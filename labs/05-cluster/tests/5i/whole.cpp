@@ -6,6 +6,7 @@
 #include <testkit/catch.hpp>
 #include <testkit/cluster/fleet_story.hpp>
 #include <testkit/cluster/zoned_scene.hpp>
+#include <testkit/rule.hpp>
 
 #include <string>
 #include <vector>
@@ -25,13 +26,15 @@ const std::vector<std::string> six = {"north", "north", "south", "south", "west"
 TEST_CASE("5i.11 A region never depends on one zone while its replica moves", "[5i.11]") {
   ZonedScene scene(six);
   for (const std::uint64_t leader : {1, 3, 5}) scene.region(leader, {1, 3, 5});
-  step("three regions are on nodes 1, 3 and 5, and the other nodes have no replica");
+  testkit::step_about("zones.moves",
+                      "three regions are on nodes 1, 3 and 5, and the other nodes have no replica");
   CHECK(scene.said() == "region 1: learner on 4");
+  step("carry out the instructions one by one");
   for (int i = 0; i < 20; ++i) {
     scene.carry_out();
     CHECK(scene.outlive() == 3);
   }
-  step("each node has one or two replicas now");
+  testkit::step_about("zones.moves", "each node has one or two replicas now");
   CHECK(scene.replicas_on(NodeId{2}) == 1);
   CHECK(scene.replicas_on(NodeId{6}) == 1);
 }
@@ -46,6 +49,7 @@ TEST_CASE("5i.12 Every cluster with zones comes to rest, and each region outlive
     if (is_at_rest && scene.outlive() == regions) continue;
     step("cluster " + std::to_string(i) + " of " + std::to_string(regions) + " regions");
     CHECK(is_at_rest);
+    testkit::step_about("zones.spread", "count the regions that outlive any zone");
     CHECK(scene.outlive() == regions);
     return;
   }
@@ -68,6 +72,7 @@ TEST_CASE("5i.13 A cluster goes on without a zone, and leads from there again wh
   for (const std::uint64_t node : {1, 2}) story.fleet.wake(NodeId{node});
   story.write_for(20s);
   CHECK(story.lost_write() == "");
+  testkit::step_about("zones.leader", "the north is the preferred zone");
   for (const RegionSeen& region : story.fleet.picture().regions)
     CHECK(planner.zone_of.at(region.leader) == "north");
 }

@@ -44,6 +44,7 @@ bool is_worth(const std::vector<std::uint64_t>& voters, std::uint64_t from, std:
 
 TEST_CASE("5i.01 A region outlives the loss of any zone if no zone has half of its replicas",
           "[5i.01]") {
+  step("nodes 1 and 2 are in the north, 3 and 4 in the south, 5 and 6 in the west");
   Sites sites = six();
   CHECK(survives({1, 3, 5}, sites));
   CHECK_FALSE(survives({1, 2, 3}, sites));
@@ -117,6 +118,7 @@ TEST_CASE("5i.06 A dead replica goes first, and then one of the zone that has mo
 }
 
 TEST_CASE("5i.07 A learner takes the place of a voter in one change", "[5i.07]") {
+  step("the region has the voters 1, 3 and 5, and the learners 4 and 6");
   const Members members = {nodes_of({1, 3, 5}), {}, nodes_of({4, 6})};
   CHECK(text_of(exchange(members, NodeId{4}, NodeId{3})) == "voters 1 4 5, learners 6");
   CHECK(text_of(exchange(members, NodeId{4}, NodeId{1})) == "voters 3 4 5, learners 6");
@@ -136,6 +138,7 @@ TEST_CASE("5i.08 A replica moves to another zone only if its region gets less cr
 
 TEST_CASE("5i.09 A replica moves inside its zone only to a node that has at least two fewer",
           "[5i.09]") {
+  step("node 1 has five replicas; node 2 in the same zone has four, and then three");
   Sites sites = six();
   sites[0].replicas = 5;
   sites[1].replicas = 4;
@@ -145,6 +148,7 @@ TEST_CASE("5i.09 A replica moves inside its zone only to a node that has at leas
 }
 
 TEST_CASE("5i.10 A voter in the preferred zone leads, if one there is well", "[5i.10]") {
+  step("node 1 in the north leads, and the south has voters on nodes 3 and 4");
   Sites sites = six();
   const std::vector<NodeId> voters = nodes_of({1, 3, 4, 5, 6});
   const auto leader = [&](std::uint64_t now, const std::string& preferred) {

@@ -2,7 +2,9 @@
 // Copyright The Patina Authors
 
 // 5a: callers that count alike, wait for days, give up, or have closed.
+#include <testkit/cluster/check_equal.hpp>
 #include <testkit/cluster/peer.hpp>
+#include <testkit/rule.hpp>
 
 using namespace testkit;
 using namespace testkit::cluster;
@@ -22,8 +24,8 @@ TEST_CASE("5a.h03 Nodes that ask under the same ids get each its own answer", "[
     run.world().run_for(200ms);
     for (const std::uint64_t from : {1, 2, 3})
       for (std::size_t call = 0; call < 3; ++call)
-        check(nodes.find(NodeId{from})->outcome(call) == std::to_string(10 * from + call),
-              "a call has its own answer");
+        check_equal(nodes.find(NodeId{from})->outcome(call), std::to_string(10 * from + call),
+                    "a call has its own answer");
   });
 }
 
@@ -31,10 +33,11 @@ TEST_CASE("5a.h04 A call that would wait for days is asked like any other", "[5a
   simulate([](sim::Run& run) {
     Nodes<Server> nodes(run.world());
     const NodeId one = nodes.add(), two = nodes.add();
+    step("node 1 asks with a deadline in 72 hours");
     nodes.act(one, [&](Server& peer) { peer.ask(two, "20 patient", 72h); });
     run.world().run_for(200ms);
     check(nodes.find(two)->rejected().empty(), "the question is a frame");
-    check(nodes.find(one)->outcome(0) == "patient", "the call has its answer");
+    check_equal(nodes.find(one)->outcome(0), "patient", "the call has its answer");
   });
 }
 
@@ -50,8 +53,8 @@ TEST_CASE("5a.h05 A node that has closed still gets the answers to its own calls
       peer.ask(two, "100 late", 1s);
     });
     run.world().run_for(300ms);
-    check(nodes.find(one)->outcome(0) == "early", "the earlier call has its answer");
-    check(nodes.find(one)->outcome(1) == "late", "the later call has its answer");
+    check_equal(nodes.find(one)->outcome(0), "early", "the earlier call has its answer");
+    check_equal(nodes.find(one)->outcome(1), "late", "the later call has its answer");
   });
 }
 
@@ -60,16 +63,18 @@ TEST_CASE("5a.h07 A node that gives up ends no work for another one, whatever th
   simulate([](sim::Run& run) {
     Nodes<Server> nodes(run.world());
     const NodeId one = nodes.add(), two = nodes.add(), three = nodes.add();
-    step("nodes 1 and 2 began at the same moment, and ask node 3 at the same moment");
+    testkit::step_about(
+        "calls.own-answer",
+        "nodes 1 and 2 began at the same moment, and ask node 3 at the same moment");
     nodes.act(one, [&](Server& peer) { peer.ask(three, "500 dropped", 10s); });
     nodes.act(two, [&](Server& peer) { peer.ask(three, "500 kept", 10s); });
     run.world().run_for(100ms);
-    check(nodes.find(three)->busy == 2, "node 3 works on both questions");
+    check_equal(nodes.find(three)->busy, 2, "node 3 works on both questions");
     step("node 1 gives up");
     nodes.act(one, [](Server& peer) { peer.drop(0); });
     run.world().run_for(100ms);
-    check(nodes.find(three)->busy == 1, "node 3 has stopped the work for node 1 only");
+    check_equal(nodes.find(three)->busy, 1, "node 3 has stopped the work for node 1 only");
     run.world().run_for(500ms);
-    check(nodes.find(two)->outcome(0) == "kept", "node 2 has its answer");
+    check_equal(nodes.find(two)->outcome(0), "kept", "node 2 has its answer");
   });
 }

@@ -10,6 +10,7 @@
 //   story.lost_write()                  lets the client rest, and says which write is lost
 //   story.complaint()                   lets the client rest for a while, and says what a cluster
 //                                       should not have then; empty: all is well
+//   story.expect_no_complaint()         checks complaint(), and names the rule that it is about
 // Thread rule: one thread.
 #pragma once
 
@@ -22,6 +23,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <source_location>
 #include <string>
 #include <vector>
 
@@ -42,6 +44,7 @@ class FleetStory {
   int copies() const;
   std::string lost_write();
   std::string complaint();
+  void expect_no_complaint(std::source_location where = std::source_location::current());
 
  private:
   patina::base::Random random_;

@@ -7,6 +7,9 @@
 //   scene.silence(3, 400s);
 //   scene.region(1, {1, 2, 3});   led by node 1, with replicas on 1, 2 and 3
 //   scene.said()                  "region 1: learner on 4"
+//   scene.expect("nothing")       checks said(). If all that is wrong is an additional hand-over or
+//                                 move, the failure names placement.balance, and not the test's
+//                                 rule
 //   scene.carry_out()             does what is said; learners catch up until the next time. Returns
 //                                 how much has changed
 //   scene.rest(100)               carries out until nothing changes; false: not in so many times
@@ -22,6 +25,7 @@
 #include <algorithm>
 #include <chrono>
 #include <cstdint>
+#include <source_location>
 #include <string>
 #include <utility>
 #include <vector>
@@ -54,6 +58,8 @@ class Scene {
 
   std::vector<Instruction> instructions() const;
   std::string said() const;
+  void expect(const std::string& expected,
+              std::source_location where = std::source_location::current()) const;
   std::size_t carry_out();
   bool rest(int times_max);
 
@@ -68,6 +74,7 @@ class Scene {
         std::count_if(picture.regions.begin(), picture.regions.end(), is));
   }
 
+  bool is_for_balance(const Instruction& given) const;
   void carry_out(const Instruction& given);
   void split(RegionSeen& region, const std::string& at);
 };

@@ -41,13 +41,18 @@ class ScriptedNode final : public Node {
   void replace(const Entry& entry) { log_[entry.index] = entry; }
   const std::vector<std::uint64_t>& on_disk() const { return persisted_; }
 
+  bool is_one_at_a_time = false;  // the next Ready comes only after persisted()
+
   void tick() override {}
   void step(const Message&) override {}
   Proposed propose(std::span<const Bytes>) override { return {}; }
   void read_index(std::uint64_t) override {}
   Proposed change(const Configuration&) override { return {}; }
   Proposed transfer(patina::raft::NodeId) override { return {}; }
-  bool has_ready() const override { return !ready_.empty(); }
+  bool has_ready() const override {
+    if (ready_.empty()) return false;
+    return !is_one_at_a_time || ready_.front().number == persisted_.size() + 1;
+  }
   Ready ready() override {
     Ready next = std::move(ready_.front());
     ready_.pop_front();

@@ -69,10 +69,11 @@ class ScriptedOffice final : public patina::cluster::Leadership {
 
   Term term() const override { return in_term; }
   patina::Time now() const override { return stage_.time.now(); }
-  patina::Time::duration lease_length() const override { return 350ms; }
+  patina::Time::duration lease_length() const override { return length; }
   Task<bool> ask_others() override;
 
   Term in_term{3};
+  std::chrono::milliseconds length{350};  // of a lease
   std::chrono::milliseconds answers_after{20};
   bool is_heard = true;  // does a majority answer?
   std::function<void()> meanwhile;
@@ -97,6 +98,7 @@ class ScriptedLeader final : public patina::cluster::LeadingReplica {
   std::vector<Timestamp> log;  // when the transaction of each entry commits
   Timestamp newest_read{10};
   bool is_leading = true;
+  NodeId successor{2};  // whom why_not() names
   std::function<void()> meanwhile;
   int confirmations = 0;
 
@@ -114,7 +116,8 @@ class ScriptedFollower final : public patina::cluster::FollowingReplica {
   Epoch epoch{1};
   Index applied{3};
   Result<Index, Trouble> leader_says = Index{7};
-  bool is_behind = false;  // it does not get there in time
+  std::optional<Trouble> refuses;  // every read, for a reason other than its epoch
+  bool is_behind = false;          // it does not get there in time
   std::function<void()> meanwhile;
   std::vector<Timestamp> asked;  // the moments of which the leader has heard
 };

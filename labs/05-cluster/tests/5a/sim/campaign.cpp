@@ -2,7 +2,9 @@
 // Copyright The Patina Authors
 
 // 5a: a network that loses, doubles and reorders, and nodes that crash.
+#include <testkit/cluster/check_equal.hpp>
 #include <testkit/cluster/peer.hpp>
+#include <testkit/rule.hpp>
 
 using namespace testkit;
 using namespace testkit::cluster;
@@ -21,9 +23,9 @@ TEST_CASE("5a.13 An answer from before a restart is for nobody", "[5a.13]") {
     run.world().run_for(10ms);
     nodes.act(one, [&](Server& peer) { peer.ask(two, "600 new", 10s); });
     run.world().run_for(400ms);
-    check(nodes.find(one)->outcome(0).empty(), "the old answer has come, and is ignored");
+    check_equal(nodes.find(one)->outcome(0), "", "the old answer has come, and is ignored");
     run.world().run_for(1s);
-    check(nodes.find(one)->outcome(0) == "new", "the call gets its own answer");
+    check_equal(nodes.find(one)->outcome(0), "new", "the call gets its own answer");
   });
 }
 
@@ -66,8 +68,10 @@ void judge_answers(sim::Run& run, const Nodes<Server>& nodes, char word, bool is
       if (is_network_bad && has_timed_out(call)) continue;
       const std::string expected =
           quoted(right) + (is_network_bad ? ", or \"timed out\" after 400 ms" : "");
-      run.fail_about("calls.own-answer", story_of(id, call) + ". Right is " + expected,
-                     {right, call.outcome});
+      const bool is_mistimed =
+          call.outcome.empty() || (is_network_bad && call.outcome == "timed out");
+      run.fail_about(is_mistimed ? "calls.deadline" : "calls.own-answer",
+                     story_of(id, call) + ". Right is " + expected, {right, call.outcome});
     }
   }
 }
@@ -90,7 +94,8 @@ TEST_CASE("5a.14 In a bad network a call gets its own answer, or ends at its dea
     run.world().heal();
     ask_around(run, nodes, "b", 50);
     judge_answers(run, nodes, 'b', false);
+    testkit::step_about("calls.cancel", "all calls have ended");
     for (const NodeId id : nodes.ids())
-      check(nodes.find(id)->busy == 0, "no work is left at node " + to_string(id));
+      check_equal(nodes.find(id)->busy, 0, "no work is left at node " + to_string(id));
   });
 }

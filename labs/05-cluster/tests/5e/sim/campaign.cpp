@@ -38,13 +38,14 @@ TEST_CASE("5e.11 Transactions over four regions are isolated, while one of them 
       bool is_split = false;
       nodes.act(NodeId{1}, [&](Member& member) { member.run(split_at(member, key, is_split)); });
       workload.keep_going(2s);
-      testkit::check(is_split, "a region splits within two seconds");
+      testkit::check(is_split, "routes.progress", "a region splits within two seconds");
     }
     notes.is_over = true;
     run.world().run_for(5s);
-    testkit::check(notes.committed > 50, "clients get something done");
+    testkit::check(notes.committed > 50, "routes.progress", "clients get something done");
     for (const NodeId id : nodes.ids())
-      testkit::check(nodes.find(id)->node()->silent().empty(), "every node hears all others");
+      testkit::check(nodes.find(id)->node()->silent().empty(), "routes.progress",
+                     "every node hears all others");
     judge(notes);
   });
 }
@@ -64,18 +65,22 @@ TEST_CASE("5e.12 No fault of nodes, disks and network breaks a transaction", "[5
     for (int i = 0; i < 3; ++i) split(i);
     sim::Nemesis nemesis(run.world(), draw_faults(run), {1, 2, 3});
     Workload workload(nodes, notes);
+    step("faults begin, while clients work and regions split");
     nemesis.begin();
     for (int i = 3; i < 7; ++i) {
       workload.keep_going(2s);
       split(i);  // while clients write to that region
     }
     workload.keep_going(2s);
+    step("all faults end");
     nemesis.heal();
     const std::uint64_t before = notes.committed;
     workload.keep_going(15s);
-    testkit::check(notes.committed > before, "once all is well, clients get something done again");
+    testkit::check(notes.committed > before, "routes.progress",
+                   "once all is well, clients get something done again");
     notes.is_over = true;
     run.world().run_for(5s);
+    step("judge the history of all transactions");
     judge(notes);
   });
 }
@@ -88,15 +93,18 @@ TEST_CASE("5e.13 Money is neither made nor lost, whatever fails", "[5e.13]") {
     bool is_open = false, is_split = false;
     nodes.act(NodeId{1}, [&](Member& member) { member.run(open_bank(member, is_open)); });
     run.world().run_for(3s);
-    testkit::check(is_open, "the bank opens");
+    testkit::check(is_open, "routes.progress", "the bank opens");
     nodes.act(NodeId{1}, [&](Member& member) { member.run(split_at(member, "d", is_split)); });
     sim::Nemesis nemesis(run.world(), draw_faults(run), {1, 2, 3});
     Workload workload(nodes, notes, transfer_client);
+    step("faults begin, while clients transfer money");
     nemesis.begin();
     workload.keep_going(10s);
+    step("all faults end");
     nemesis.heal();
     const std::uint64_t before = notes.committed;
     workload.keep_going(10s);
-    testkit::check(notes.committed > before, "once all is well, money moves again");
+    testkit::check(notes.committed > before, "routes.progress",
+                   "once all is well, money moves again");
   });
 }

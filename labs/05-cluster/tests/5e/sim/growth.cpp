@@ -45,11 +45,11 @@ TEST_CASE("5e.14 A region that has grown too large splits, and every write stays
     std::size_t written = 0, rows = 0;
     nodes.act(NodeId{1}, [&](Member& member) { member.run(fill(member, written)); });
     run.world().run_for(20s);
-    testkit::check(written == 100, "every write is committed");
+    testkit::check(written == 100, "routes.progress", "every write is committed");
     testkit::check(nodes.find(NodeId{1})->node()->status().routes.size() > 1, "the region splits");
     step("the same client, which knew the region before its split, reads all keys");
     nodes.act(NodeId{1}, [&](Member& member) { member.run(count(member, rows)); });
     run.world().run_for(2s);
-    testkit::check(rows == 100, "every key is there");
+    testkit::check(rows == 100, "routes.progress", "every key is there");
   });
 }

@@ -5,6 +5,7 @@
 #include <patina/cluster/calls.hpp>
 #include <server/client/cluster_service.hpp>
 #include <testkit/catch.hpp>
+#include <testkit/cluster/check_equal.hpp>
 #include <testkit/cluster/nodes.hpp>
 #include <testkit/sim/run.hpp>
 
@@ -91,7 +92,8 @@ struct Desks {
     const int before = nodes.find(NodeId{3})->answered;
     nodes.act(NodeId{3}, [&](Desk& desk) { desk.run.spawn(desk.request(request)).detach(); });
     run.world().run_for(5s);
-    check(nodes.find(NodeId{3})->answered == before + 1, "the request has its answer");
+    check(nodes.find(NodeId{3})->answered == before + 1, "routes.progress",
+          "the request has its answer; the nodes were asked: " + truth.asked);
     return truth.asked;
   }
 
@@ -108,10 +110,11 @@ TEST_CASE("5e.20 A request by a known route costs one question, and none to the 
           "[5e.20]") {
   simulate([](sim::Run& run) {
     Desks desks(run);
-    check(desks.cost_of(get("a")) == "find 1:get ", "the first request looks for the region");
-    check(desks.cost_of(get("a")) == "1:get ", "the second request knows the region");
-    check(desks.cost_of(get("z")) == "1:get ",
-          "a request for another key of the region knows it too");
+    step("read a, then a again, and then z, which is in the same region");
+    check_equal(desks.cost_of(get("a")), "find 1:get ", "the first request looks for the region");
+    check_equal(desks.cost_of(get("a")), "1:get ", "the second request knows the region");
+    check_equal(desks.cost_of(get("z")), "1:get ",
+                "a request for another key of the region knows it too");
   });
 }
 
@@ -121,12 +124,12 @@ TEST_CASE("5e.21 An old epoch or an old leader costs one more question", "[5e.21
     desks.cost_of(get("m"));
     step("the region splits");
     desks.truth.regions = {{first_region, {"", "k"}, Epoch{2}}, {GroupId{2}, {"k", {}}, Epoch{2}}};
-    check(desks.cost_of(get("m")) == "1:get 1:get ", "the same node is asked again");
-    check(desks.cost_of(get("a")) == "1:get ", "the client knows both regions now");
+    check_equal(desks.cost_of(get("m")), "1:get 1:get ", "the same node is asked again");
+    check_equal(desks.cost_of(get("a")), "1:get ", "the client knows both regions now");
     step("node 2 leads");
     desks.truth.leader = NodeId{2};
-    check(desks.cost_of(get("m")) == "1:get 2:get ", "the old leader names the new one");
-    check(desks.cost_of(get("m")) == "2:get ", "the client remembers the new leader");
+    check_equal(desks.cost_of(get("m")), "1:get 2:get ", "the old leader names the new one");
+    check_equal(desks.cost_of(get("m")), "2:get ", "the client remembers the new leader");
   });
 }
 
@@ -135,9 +138,10 @@ TEST_CASE("5e.22 A client whose commit may be lost asks again, and learns how it
   simulate([](sim::Run& run) {
     Desks desks(run);
     desks.cost_of(get("m"));
+    step("the node answers `lost` twice");
     desks.truth.losses = 2;
     const mvcc::Commit commit{mvcc::Timestamp{10}, mvcc::Timestamp{12}, {"m"}};
-    check(desks.cost_of(commit) == "1:commit 1:commit 1:commit ",
-          "the client asks until an answer says how the commit ended");
+    check_equal(desks.cost_of(commit), "1:commit 1:commit 1:commit ",
+                "the client asks until an answer says how the commit ended");
   });
 }

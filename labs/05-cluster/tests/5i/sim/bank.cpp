@@ -34,6 +34,7 @@ void lose_each_zone(sim::Run& run, Workload::Client client) {
   run.show([&world = run.world()](sim::ActorId id) { return lane_of(world, id); });
   Notes notes(run);
   for (const auto& site : sites) nodes.add(site.zone + "-" + to_string(site.node));
+  step("six nodes start in three zones");
   bool is_open = client != transfer_client, is_split = false;
   if (!is_open)
     nodes.act(NodeId{1}, [&](Member& member) { member.run(open_bank(member, is_open)); });

@@ -5,6 +5,7 @@
 #include <testkit/cluster/read_hunt.hpp>
 
 #include <testkit/catch.hpp>
+#include <testkit/cluster/check_equal.hpp>
 
 using namespace testkit::cluster;
 using patina::cluster::NodeConfig;
@@ -26,35 +27,37 @@ Task<void> read_often(Member& member, Number& number) {
 }
 
 // What 200 reads on the leader's node cost, without the messages that an idle cluster sends, too.
-std::int64_t messages_for_reads(std::function<void(NodeConfig&)> tune) {
-  std::int64_t cost = 0;
+// The check is part of the run, so that a failure tells its events.
+void expect_cost_of_reads(bool has_leases) {
   simulate([&](sim::Run& run) {
-    Counted counted(run.world(), members(3, tune));
+    Counted counted(run.world(),
+                    members(3, [=](NodeConfig& config) { config.has_leases = has_leases; }));
     for (int i = 0; i < 3; ++i) counted.nodes.add();
     run.world().run_for(3s);
     ReadHunt hunt(run, counted.nodes);
+    step(std::string("200 reads on the leader's node, ") + (has_leases ? "with" : "without") +
+         " leases");
     const sim::Time begun = run.world().now();
     const std::uint64_t before = counted.traffic->messages;
     counted.nodes.act(hunt.leader(),
                       [&](Member& member) { member.run(read_often(member, hunt.number)); });
     run.world().run_until([&] { return hunt.number.is_over; }, 60s);
-    testkit::check(hunt.number.reads == 200, "every read is answered");
+    check_equal(hunt.number.reads, 200, "every read is answered");
     const std::uint64_t after = counted.traffic->messages;
     run.world().run_for(run.world().now() - begun);
     const std::uint64_t idle = counted.traffic->messages - after;
-    cost = static_cast<std::int64_t>(after - before) - static_cast<std::int64_t>(idle);
+    const auto cost = static_cast<std::int64_t>(after - before) - static_cast<std::int64_t>(idle);
+    testkit::check(has_leases ? cost < 100 : cost > 600,
+                   std::string("they cost ") + (has_leases ? "fewer than 100" : "more than 600") +
+                       " messages; actual: " + std::to_string(cost));
   });
-  return cost;
 }
 
 }  // namespace
 
 TEST_CASE("5j.11 With leases, a leader answers hundreds of reads for a few messages", "[5j.11]") {
-  const std::int64_t asked = messages_for_reads({}), leased = messages_for_reads(with_leases);
-  step("200 reads without leases cost " + std::to_string(asked) + " messages, and with leases " +
-       std::to_string(leased));
-  CHECK(asked > 600);
-  CHECK(leased < 100);
+  expect_cost_of_reads(false);
+  expect_cost_of_reads(true);
 }
 
 TEST_CASE("5j.12 A hundred readers on a replica ask its leader a few times", "[5j.12]") {
@@ -72,11 +75,11 @@ TEST_CASE("5j.12 A hundred readers on a replica ask its leader a few times", "[5
       for (int i = 0; i < 100; ++i) member.run(read_once(member, hunt.number));
     });
     run.world().run_for(1s);
-    testkit::check(hunt.number.reads == 100, "every read is answered");
+    check_equal(hunt.number.reads, 100, "every read is answered");
     auto& asked = counted.traffic->questions;
-    testkit::check(asked[leader]["get"] == 0, "the leader answers no read");
+    check_equal(asked[leader]["get"], 0, "the leader answers no read");
     testkit::check(asked[leader]["read-point"] <= 10, "the readers share their questions");
-    testkit::check(asked[other]["get"] == 100, "the replica answers all of them");
+    check_equal(asked[other]["get"], 100, "the replica answers all of them");
   });
 }
 

@@ -133,7 +133,7 @@ class Decisions {
     said_.push_back(
         {kind, seen.region.group, seen.region.epoch, seen.members, node, std::move(at)});
     if (kind == Kind::lead) seen.leader = node;
-    if (kind == Kind::add_learner)
+    if (kind == Kind::add_learner || kind == Kind::remove)
       seen.members = *members_after(said_.back(), seen.region.epoch, seen.members);
   }
 
