@@ -98,7 +98,7 @@ TEST_CASE("5c.10 A snapshot stands for the entries up to it, and keeps those beh
   CHECK(entries(recover(own), one) == "3@1");
   step("one that came from a leader replaces the whole log");
   from_leader.push_back(kept(one, 2, 7, false));
-  CHECK(entries(recover(from_leader), one).empty());
+  CHECK(entries(recover(from_leader), one) == "");
 }
 
 TEST_CASE("5c.11 Entries of removed segments may be missing where a later snapshot stands for them",

@@ -112,7 +112,8 @@ TEST_CASE("5d.06 A new leader begins behind all that the old one can still give 
   const auto fresh = new_leader.take(1, noon);
   step("the old one does not know yet, and gives all that it has");
   auto last = old_leader.take(1, noon);
-  for (auto next = last; next; next = old_leader.take(50'000, noon)) last = next;
+  for (int i = 0; i < 10'000; ++i)  // its room is used up after 7864 of these
+    if (const auto next = old_leader.take(50'000, noon)) last = next;
   REQUIRE((fresh && last));
   CHECK(*fresh > *last);
 }

@@ -50,7 +50,11 @@ class Endpoint final : private patina::cluster::Transport {
   }
   Endpoint(const Endpoint&) = delete;
   Endpoint& operator=(const Endpoint&) = delete;
-  ~Endpoint() override { executor_.reset(); }
+  ~Endpoint() override {
+    asked_.clear();
+    pass(std::chrono::seconds(2));  // until all handlers have ended
+    executor_.reset();
+  }
 
   patina::cluster::Calls& calls() { return *calls_; }
   patina::Time now() { return time_.now(); }

@@ -81,12 +81,17 @@ class Shelf {
 inline void turn(patina::cluster::PlanPages& pages, Shelf& shelf) {
   const patina::cluster::AskPlan asked = pages.question(shelf.region_of(pages.next()));
   std::optional<patina::cluster::PlanPage> page = shelf.answer(asked);
+  if (!page)
+    step("the region refuses a question for the keys from '" + asked.keys.begin + "' up to " +
+         (asked.keys.end ? "'" + *asked.keys.end + "'" : "the last key") + ", in group " +
+         to_string(asked.group) + " and epoch " + to_string(asked.epoch));
   REQUIRE(page.has_value());
   pages.take(asked, std::move(*page));
 }
 
 inline std::string rest(patina::cluster::PlanPages& pages, Shelf& shelf) {
   for (int i = 0; i < 1000 && !pages.is_done(); ++i) turn(pages, shelf);
+  if (!pages.is_done()) step("after 1000 pages the plan still goes on, at '" + pages.next() + "'");
   REQUIRE(pages.is_done());
   return text_of(pages.result());
 }
