@@ -95,7 +95,8 @@ TEST_CASE("5b.07 A command of the region's epoch changes rows, and not the regio
   Region region = middle;
   const Effect effect = apply(region, put(Epoch{4}, "g"));
   CHECK_FALSE(effect.is_refused);
-  CHECK(effect.batch == std::get<WriteRows>(put(Epoch{4}, "g").what).batch);
+  const Command same = put(Epoch{4}, "g");
+  CHECK(effect.batch.changes() == std::get<WriteRows>(same.what).batch.changes());
   CHECK_FALSE(effect.born.has_value());
   CHECK(region == middle);
 }
