@@ -73,7 +73,10 @@ tidy_unit() {
     flags="$flags -I$path"
   done
   [ -f /usr/include/catch2/catch.hpp ] || flags="$flags -Igrader/testkit/catch2_v3"
-  case $folder in */explore) flags="$flags -DPATINA_EXPLORE" ;; esac
+  case $folder in
+    */explore) flags="$flags -DPATINA_EXPLORE" ;;
+    */compile) flags="$flags -DPATINA_TWIN" ;;  # the form of the test that compiles
+  esac
   filter=$(for file; do echo "(^|/)(${folder##*/}|\\.\\.?)/${file##*/}\$"; done | paste -sd '|')
   # shellcheck disable=SC2086  # one flag a word
   "$tool" --quiet --config-file=.clang-tidy --warnings-as-errors='*' --header-filter="$filter" "$unit" -- -std=c++20 -w \
