@@ -3,6 +3,7 @@
 
 // 1b, hidden: the same rules in another order, size and mix.
 #include <testkit/catch.hpp>
+#include <testkit/rule.hpp>
 
 #include <patina/base/random.hpp>
 #include <patina/rc.hpp>
@@ -163,7 +164,7 @@ struct Fragile {
 };
 
 TEST_CASE("1b.h05 A constructor or a copy that throws changes nothing", "[1b.h05]") {
-  step("make an Rc of a type whose constructor throws");
+  step_about("own.destroy-once", "make an Rc of a type whose constructor throws");
   CHECK_THROWS_AS(Rc<Fragile>::make(true), std::runtime_error);
   CHECK(lives().alive == 0);
   auto rc = Rc<Fragile>::make();

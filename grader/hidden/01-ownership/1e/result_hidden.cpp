@@ -3,6 +3,7 @@
 
 // 1e, hidden: the same rules in another order, size and mix.
 #include <testkit/catch.hpp>
+#include <testkit/rule.hpp>
 
 #include <patina/base/random.hpp>
 #include <patina/try.hpp>
@@ -177,7 +178,7 @@ TEST_CASE("1e.h06 A Result that is assigned to itself, or emplaced over, holds t
   result = unexpected(Tracked("error", 2));
   result = same;
   CHECK(result.error().value() == 2);
-  step("emplace a value over the error, and another over that");
+  step_about("own.destroy-once", "emplace a value over the error, and another over that");
   Result<int, Tracked> number = unexpected(Tracked("error", 3));
   number.emplace(4);
   number.emplace(5);

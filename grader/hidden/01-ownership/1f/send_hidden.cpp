@@ -3,6 +3,7 @@
 
 // 1f, hidden: the same rules in another order, size and mix.
 #include <testkit/catch.hpp>
+#include <testkit/rule.hpp>
 
 #include <patina/base/forward.hpp>
 #include <patina/send.hpp>
@@ -23,6 +24,7 @@
 
 using namespace patina;
 using testkit::step;
+using testkit::step_about;
 
 using Number = std::uint32_t;
 using Flag = std::int32_t;
@@ -71,7 +73,7 @@ TEST_CASE("1f.h03 A type that nobody has declared is neither Send nor Sync", "[1
   step("ask of a std::unique_ptr with a deleter that nobody has spoken for");
   using Odd = std::unique_ptr<int, std::function<void(int*)>>;
   CHECK_FALSE(Send<Odd>);
-  step("ask of standard pointers to, and boxes of, cells");
+  step_about("send.cell-not-shared", "ask of standard pointers to, and boxes of, cells");
   CHECK_FALSE(Send<std::shared_ptr<Cell<int>>>);
   CHECK_FALSE(Send<std::weak_ptr<const Cell<int>>>);
   CHECK_FALSE(Sync<Box<RefCell<int, Flag>>>);

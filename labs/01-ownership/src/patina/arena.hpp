@@ -86,17 +86,20 @@ class Arena {
   Arena(Arena&& other) noexcept(false) : Arena() {
     not_implemented("1d", "take the values over, and leave an empty Arena behind");
   }
+  // The same, and the values that this Arena held are destroyed; it no longer accepts their
+  // handles. An Arena that is assigned to itself keeps its values.
   Arena& operator=(Arena other) noexcept {
     not_implemented("1d", "take the values over, and let the old ones die");
   }
 
-  // Puts `value` in. Uses a free slot if there is one, and makes a new slot otherwise.
+  // Moves `value` in. Uses a free slot if there is one, and makes a new slot otherwise.
   HandleType insert(T value) {
     not_implemented("1d", "put a value into a free slot or a new one");
   }
 
-  // Makes a T in place from `arguments`, and puts it in. If its constructor throws, nothing has
-  // changed.
+  // Makes a T in place from `arguments`, and puts it in. The arguments are forwarded to T(...),
+  // with parentheses, not braces. If the constructor throws, no slot is lost (a new slot may stay,
+  // as a free one), and nothing else has changed.
   template <class... Arguments>
     requires std::constructible_from<T, Arguments...>
   HandleType emplace(Arguments&&... arguments) {
@@ -126,7 +129,7 @@ class Arena {
     not_implemented("1d", "tell whether the value of a handle is here");
   }
 
-  // Takes the value out and returns it, or nothing if it was removed before.
+  // Moves the value out and returns it, or nothing if it was removed before.
   // ENSURES: no handle names it any more. REQUIRES: the handle is of this Arena (asserts).
   std::optional<T> remove(HandleType handle,
                           std::source_location where = std::source_location::current()) {

@@ -47,8 +47,9 @@ template <class T, class Count, class Class, class Member>
   not_implemented("1h", "own the whole and show a member");
 }
 
-// Does the same for any part. `part_of` takes a `const T&`, and returns a reference to an object
-// that lives as long as the whole value. Nobody can check that, so the part stays read only.
+// Does the same for any part. `part_of` is called once, takes a `const T&`, and returns a reference
+// to an object that lives as long as the whole value. Nobody can check that, so the part stays read
+// only.
 template <class T, class Count, class F>
   requires std::is_lvalue_reference_v<std::invoke_result_t<F, const T&>> &&
            (!std::is_member_object_pointer_v<std::remove_cvref_t<F>>)

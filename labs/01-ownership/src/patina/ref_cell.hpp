@@ -66,7 +66,7 @@ class Lease {
     not_implemented("1c", "take over the borrow of another guard");
   }
 
-  // Takes over the borrow of `other`; the borrow that this Lease held before ends.
+  // Takes the borrow of `other`, and ends the one held before. Self-assignment changes nothing.
   Lease& operator=(Lease other) noexcept {
     not_implemented("1c", "take over the borrow of another guard, end the present one");
   }
@@ -99,12 +99,12 @@ class [[nodiscard]] Ref {
   const U* operator->() const& {
     not_implemented("1c", "give access to a member of the value that is read");
   }
-  // Deleted for a temporary guard: in `auto& r = *cell.borrow();` the borrow would end with the
-  // line, but r would not. Name the guard, or use with().
+  // Deleted for a temporary guard, const or not: in `auto& r = *cell.borrow();` the borrow would
+  // end with the line, but r would not. Name the guard, or use with().
   // (Forbid it here: both operators.)
 
   // Turns the guard into one of a part of the value: `part_of` takes `const U&`, returns `Part&`.
-  // The whole value stays borrowed. REQUIRES: the guard has not been moved from (asserts).
+  // It runs once. The whole value stays borrowed. REQUIRES: the guard was not moved from (asserts).
   template <class F>
     requires std::is_lvalue_reference_v<std::invoke_result_t<F, const U&>>
   auto map(F&& part_of) && -> Ref<std::remove_cvref_t<std::invoke_result_t<F, const U&>>, Count> {
@@ -143,7 +143,7 @@ class [[nodiscard]] RefMut {
   // (Forbid it here: both operators.)
 
   // Turns the guard into one of a part of the value: `part_of` takes `U&` and returns `Part&`.
-  // The whole value stays borrowed. REQUIRES: the guard has not been moved from (asserts).
+  // It runs once. The whole value stays borrowed. REQUIRES: the guard was not moved from (asserts).
   template <class F>
     requires std::is_lvalue_reference_v<std::invoke_result_t<F, U&>>
   auto map(F&& part_of) && -> RefMut<std::remove_reference_t<std::invoke_result_t<F, U&>>, Count> {
@@ -225,12 +225,12 @@ class RefCell {
     not_implemented("1c", "call f with the value, borrowed to be changed");
   }
 
-  // Puts `value` in and returns the old one. REQUIRES: as borrow_mut().
+  // Moves `value` in, and returns the old value by a move. REQUIRES: as borrow_mut().
   T replace(T value, std::source_location where = std::source_location::current()) const {
     not_implemented("1c", "put a new value in and give the old one back");
   }
 
-  // Gives up the value. REQUIRES: as borrow_mut().
+  // Moves the value out. REQUIRES: as borrow_mut().
   [[nodiscard]] T into_inner(std::source_location where = std::source_location::current()) && {
     not_implemented("1c", "give up the value");
   }

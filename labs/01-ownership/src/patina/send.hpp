@@ -68,16 +68,17 @@ namespace patina {
 //   PATINA_DERIVE_SEND(Account, name, balance);
 // A member that is not Send is a compile error with the sentence
 //   Account opts in to Send, but its member name is not Send
-// A class may hold a Box of its own type: while its members are checked, the class already counts
-// as Send. With PATINA_DERIVE_SEND_IF(Entry, key, value) a member that is not Send is no error;
-// then Entry is not Send either. The opt-in is valid only for this class: a derived class must opt
-// in again.
+// (or the same with Sync). A class without members lists none. A class may hold a Box of its own
+// type: while its members are checked, the class already counts as Send. With
+// PATINA_DERIVE_SEND_IF(Entry, key, value) a member that is not Send is no error; then Entry is not
+// Send either. The opt-in is valid only for this class: a derived class must opt in again.
 //
 // A class that locks or counts its value by itself holds a pointer, so a check of its members does
 // not help. Its author vouches for it, as with `unsafe impl<T: Send + Sync> Send for Arc<T> {}` in
 // Rust:
 //   PATINA_UNSAFE_SEND(Arc, Send<T> && Sync<T>);
-// Only the condition is checked. A search for UNSAFE finds every line that needs a review.
+// Only the condition is checked, and not before somebody asks for the answer: T may still be
+// incomplete when Arc<T> is instantiated. A search for UNSAFE finds every line that needs a review.
 
 // Delete this line when you begin: while it stands, every test of 1f is NOT_IMPLEMENTED.
 PATINA_TODO(1f);

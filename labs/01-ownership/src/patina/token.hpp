@@ -40,9 +40,9 @@ PATINA_TODO(1g);
 template <class Brand>
 class Token;
 
-// Calls `f` with the token of a brand that is f's own type, and returns by value what f returns.
-// The token is destroyed when f ends, by return or by exception. REQUIRES: no token of this brand
-// exists (asserts, and blames the caller's line).
+// Calls `f` once, with the token of a brand that is f's own type, and returns by value what f
+// returns. The token is destroyed when f ends, by return or by exception. REQUIRES: no token of
+// this brand exists in any thread (asserts, and blames the caller's line).
 template <class F>
 auto with_token(F&& f, std::source_location where = std::source_location::current())
     -> std::remove_cvref_t<std::invoke_result_t<F, Token<std::remove_cvref_t<F>>&>> {
@@ -50,7 +50,7 @@ auto with_token(F&& f, std::source_location where = std::source_location::curren
 }
 
 // The permission for all cells of a brand. It is unique: only with_token makes tokens, one at a
-// time for each brand, and a token can't be copied or moved.
+// time for each brand, and a token can't be copied, moved or assigned to.
 template <class Brand>
 class Token {
  public:
@@ -66,14 +66,14 @@ class GhostCell {
   explicit GhostCell(T value) : value_(std::move(value)) {}
   GhostCell(T value, const Token<Brand>&) : value_(std::move(value)) {}
 
-  // A cell can't be copied or moved, because others find it by its address, with a `const
-  // GhostCell*`.
+  // A cell can't be copied, moved or assigned to, because others find it by its address, with a
+  // `const GhostCell*`.
   // (As it stands, cells are copied.)
 
   // borrow: takes the token of this brand, which may be const, and gives `const T&`. borrow_mut:
   // takes the token of this brand, which must not be const, and gives `T&`. Both work on a const
-  // cell, because the token gives the permission. They do not work on a temporary cell, because its
-  // value is destroyed with it, and not with a token of another brand.
+  // cell, because the token gives the permission. They do not work on a temporary cell, const or
+  // not, because its value is destroyed with it, and not with a token of another brand.
   // (As they stand, they take anything. Give them the parameter that the contract asks.)
   template <class Anything>
   const T& borrow(Anything&&) const {
@@ -84,19 +84,21 @@ class GhostCell {
     not_implemented("1g", "let the value be changed by who may change the token");
   }
 
-  // Puts `value` in and returns the old one. Takes the token as borrow_mut does.
+  // Moves `value` in, and returns the old value by a move. Takes the token as borrow_mut does.
   template <class Anything>
   T replace(T, Anything&&) const {
     not_implemented("1g", "put a new value in and give the old one back");
   }
 
-  // Exchanges the values of two cells of one brand. Takes the token as borrow_mut does.
+  // Exchanges the values of two cells of one brand, by moves; a cell may be swapped with itself.
+  // Takes the token as borrow_mut does.
   template <class Anything>
   void swap(const GhostCell&, Anything&&) const {
     not_implemented("1g", "exchange the values of two cells");
   }
 
-  // This needs no token: the caller owns the cell and gives it up, so nobody else can see it.
+  // Moves the value out. This needs no token: the caller owns the cell and gives it up, so nobody
+  // else can see it.
   [[nodiscard]] T into_inner() && {
     not_implemented("1g", "give up the value");
   }

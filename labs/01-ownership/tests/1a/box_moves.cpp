@@ -101,6 +101,7 @@ TEST_CASE("1a.13 A Box can take over the value of a std::unique_ptr, and hand it
 // The forbidden, asked as questions that the compiler answers.
 TEST_CASE("1a.14 A Box is never empty or copied, and the value of a const Box is const",
           "[1a.14]") {
+  step("ask the compiler whether a Box can be empty or copied, and what a const Box gives");
   CHECK_FALSE(std::is_default_constructible_v<Box<int>>);
   CHECK_FALSE(std::is_constructible_v<Box<int>, std::nullptr_t>);
   CHECK_FALSE(std::is_copy_constructible_v<Box<int>>);

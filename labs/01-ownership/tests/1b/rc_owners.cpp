@@ -3,6 +3,7 @@
 
 // 1b: a value with several owners, and how they are counted.
 #include <testkit/catch.hpp>
+#include <testkit/rule.hpp>
 
 #include <patina/rc.hpp>
 
@@ -72,7 +73,7 @@ TEST_CASE("1b.05 Assignment gives up the old value and shares the new one", "[1b
   CHECK(first->value() == 2);
   CHECK(strong_count(second) == 2);
   CHECK(lives().alive == 1);
-  step("assign it to itself");
+  step_about("own.self-move", "assign it to itself");
   const auto& itself = first;
   first = itself;
   CHECK(strong_count(second) == 2);
@@ -103,12 +104,14 @@ struct Fancy : Plain {};  // no virtual destructor
 
 // The forbidden, asked as questions that the compiler answers.
 TEST_CASE("1b.07 An Rc is never empty, and its value can only be read", "[1b.07]") {
+  step("ask the compiler whether an Rc can be empty, and what * and -> give");
   CHECK_FALSE(std::is_default_constructible_v<Rc<int>>);
   CHECK_FALSE(std::is_constructible_v<Rc<int>, std::nullptr_t>);
   CHECK(std::is_same_v<decltype(*std::declval<Rc<int>&>()), const int&>);
   CHECK(std::is_same_v<decltype(std::declval<Rc<int>&>().operator->()), const int*>);
   CHECK(std::is_nothrow_copy_constructible_v<Rc<int>>);
   CHECK(std::is_nothrow_move_constructible_v<Rc<int>>);
+  step("ask which conversions between two kinds of Rc exist");
   CHECK(std::is_convertible_v<Rc<int>, Rc<const int>>);
   CHECK_FALSE(std::is_convertible_v<Rc<const int>, Rc<int>>);
   CHECK(std::is_convertible_v<Rc<Square>, Rc<Shape>>);

@@ -79,11 +79,13 @@ concept Reached = requires(Cell<T>& cell) {
 // The forbidden, asked as questions that the compiler answers.
 TEST_CASE("1c.04 A Cell gives out no reference, and copies only types whose copy runs no code",
           "[1c.04]") {
+  step("ask the compiler for which types get() exists, and whether a reference gets out");
   CHECK(Copied<int>);
   CHECK_FALSE(Copied<Tracked>);
   CHECK_FALSE(Copied<std::string>);
   CHECK_FALSE(Reached<int>);
   CHECK_FALSE(std::is_reference_v<decltype(std::declval<Cell<int>&>().get())>);
+  step("ask whether a Cell can be copied, and how big it is");
   CHECK_FALSE(std::is_copy_constructible_v<Cell<int>>);
   CHECK(sizeof(Cell<int>) == sizeof(int));
   CHECK(Cell<int>(7).get() == 7);

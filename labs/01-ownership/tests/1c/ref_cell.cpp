@@ -141,13 +141,16 @@ concept KeptFromATemporary = requires(Guard (*make)()) {
 TEST_CASE(
     "1c.13 A guard can't be copied, a Ref can't write, and a temporary guard gives no reference",
     "[1c.13]") {
+  step("ask the compiler whether a guard can be copied, and what * of a Ref gives");
   CHECK_FALSE(std::is_copy_constructible_v<Ref<int>>);
   CHECK_FALSE(std::is_copy_constructible_v<RefMut<int>>);
   CHECK_FALSE(std::is_copy_assignable_v<RefMut<int>>);
   CHECK(std::is_nothrow_move_constructible_v<RefMut<int>>);
   CHECK(std::is_same_v<decltype(*std::declval<Ref<int>&>()), const int&>);
+  step("ask whether * or -> compiles on a temporary guard");
   CHECK_FALSE(KeptFromATemporary<Ref<int>>);
   CHECK_FALSE(KeptFromATemporary<RefMut<int>>);
+  step("ask whether a RefCell can be moved");
   CHECK_FALSE(std::is_move_constructible_v<RefCell<int>>);
   const RefCell<int> cell(7);
   const auto reader = cell.borrow();

@@ -3,6 +3,7 @@
 
 // 1d: a Handle names one value of an Arena, and never comes to name another.
 #include <testkit/catch.hpp>
+#include <testkit/rule.hpp>
 
 #include <patina/arena.hpp>
 
@@ -44,7 +45,7 @@ TEST_CASE("1d.09 When a slot is used again, the old Handle does not find the new
   CHECK(arena.slots() == 1);
   CHECK(arena.get(first) == nullptr);
   CHECK_FALSE(arena.remove(first).has_value());
-  CHECK_FALSE(first == second);
+  CHECK_FALSE((first == second));
   CHECK(arena[second] == 2);
 }
 
@@ -123,12 +124,14 @@ concept Indexed = requires(Container& container, Name name) {
 // The forbidden, asked as questions that the compiler answers.
 TEST_CASE("1d.15 A Handle has 16 bytes and is no number, and an Arena can be moved but not copied",
           "[1d.15]") {
+  step("ask the compiler about a Handle, and whether an Arena can be copied");
   CHECK(sizeof(Handle<std::string>) <= 16);
   CHECK(std::is_trivially_copyable_v<Handle<std::string>>);
   CHECK_FALSE(std::is_default_constructible_v<Handle<int>>);
   CHECK_FALSE(Indexed<Arena<int>, int>);
   CHECK_FALSE(Indexed<Arena<int>, Handle<long>>);
   CHECK_FALSE(std::is_copy_constructible_v<Arena<int>>);
+  step_about("own.arena-moves", "move an Arena, and use a Handle with the new one");
   Arena<int> arena;
   const auto handle = arena.insert(7);
   const Arena<int> moved = std::move(arena);
@@ -147,7 +150,7 @@ TEST_CASE("1d.17 If a value's constructor throws, the Arena loses no slot", "[1d
   step("insert ten values whose constructors throw, while one slot is free");
   for (int i = 0; i < 10; ++i) CHECK_THROWS_AS(arena.emplace(true), std::runtime_error);
   CHECK(arena.is_empty());
-  step("insert a value whose constructor does not throw");
+  step_about("own.arena-counts", "insert a value whose constructor does not throw");
   const auto handle = arena.emplace(false);
   CHECK(arena.contains(handle));
   CHECK(arena.slots() == 1);

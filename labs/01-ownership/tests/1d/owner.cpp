@@ -99,10 +99,12 @@ TEST_CASE("1d.06 A new value in old memory is not mistaken for the one that died
 // The forbidden, asked as questions that the compiler answers.
 TEST_CASE("1d.07 An Owner can't be copied, a Borrow is never empty, and const stays const",
           "[1d.07]") {
+  step("ask the compiler how an Owner and a Borrow can be made");
   CHECK_FALSE(std::is_copy_constructible_v<Owner<int>>);
   CHECK_FALSE(std::is_default_constructible_v<Owner<int>>);
   CHECK_FALSE(std::is_default_constructible_v<Borrow<int>>);
   CHECK_FALSE(std::is_constructible_v<Borrow<int>, int*>);
+  step("ask whether const can be added to a Borrow, or taken from it");
   CHECK(std::is_convertible_v<Borrow<int>, Borrow<const int>>);
   CHECK_FALSE(std::is_constructible_v<Borrow<int>, Borrow<const int>>);
   CHECK(std::is_same_v<decltype(*std::declval<const Owner<int>&>()), const int&>);

@@ -3,6 +3,7 @@
 
 // 1e: a Result holds a value or an error, exactly one of both, and says which.
 #include <testkit/catch.hpp>
+#include <testkit/rule.hpp>
 
 #include <patina/result.hpp>
 
@@ -59,8 +60,10 @@ TEST_CASE("1e.04 value_or and error_or give a substitute if the Result holds the
           "[1e.04]") {
   const Result<int, std::string> good = 7;
   const Result<int, std::string> bad = unexpected("no such file");
+  step("call value_or on a value, and on an error");
   CHECK(good.value_or(1) == 7);
   CHECK(bad.value_or(1) == 1);
+  step("call error_or on a value, and on an error");
   CHECK(good.error_or("all is well") == "all is well");
   CHECK(bad.error_or("all is well") == "no such file");
 }
@@ -71,7 +74,7 @@ TEST_CASE("1e.05 A Result destroys the half that it holds, exactly once", "[1e.0
     const Result<Tracked, int> good(std::in_place, "value", 1);
     const Result<int, Tracked> bad = unexpected(Tracked("error", 2));
     CHECK(lives().alive == 2);
-    step("copy the first, move the copy");
+    step_about("result.copy-or-move", "copy the first, move the copy");
     auto copy = good;
     const auto moved = std::move(copy);
     CHECK(moved->value() == 1);
@@ -106,7 +109,8 @@ static Result<void, std::string> save(int number) {
 TEST_CASE("1e.07 A Result<void, E> says that all went well, or holds the error", "[1e.07]") {
   CHECK(save(7).has_value());
   CHECK(save(-7).error() == "cannot save a negative number");
-  step("call transform and and_then on a Result<void, E>, which has no value to pass on");
+  step_about("result.chain",
+             "call transform and and_then on a Result<void, E>, which has no value to pass on");
   CHECK(save(7).transform([] { return 8; }) == 8);
   CHECK(save(7).and_then([] { return save(-8); }).error() == "cannot save a negative number");
   CHECK(death_of([] { save(-7).value(); }).asserted());

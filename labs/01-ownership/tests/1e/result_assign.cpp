@@ -75,9 +75,11 @@ TEST_CASE("1e.11 Two Results are equal only if both hold equal values, or both h
   const Result<int, int> seven = 7;
   const Result<int, int> bad_seven = unexpected(7);
   const Result<int, int> bad_eight = unexpected(8);
+  step("compare two Results");
   CHECK((seven == seven));
   CHECK_FALSE((seven == bad_seven));
   CHECK_FALSE((bad_seven == bad_eight));
+  step("compare a Result with a plain value, and with an unexpected");
   CHECK(seven == 7);
   CHECK_FALSE((bad_seven == 7));
   CHECK((bad_seven == unexpected(7)));

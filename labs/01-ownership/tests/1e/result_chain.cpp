@@ -3,6 +3,7 @@
 
 // 1e: a Result is passed from function to function, and whoever is not concerned is not asked.
 #include <testkit/catch.hpp>
+#include <testkit/rule.hpp>
 
 #include <patina/result.hpp>
 
@@ -58,7 +59,7 @@ TEST_CASE("1e.14 On an rvalue a chain moves the value along, and copies nothing"
   const auto end = Result<Tracked, int>(std::in_place, "a", 7).transform(pass).and_then(fine);
   CHECK(end->value() == 7);
   CHECK(lives().copies == 0);
-  step("send an lvalue, which keeps its value");
+  step_about("result.copy-or-move", "send an lvalue, which keeps its value");
   const Result<Tracked, Tracked> kept(std::in_place, "b", 8);
   CHECK(kept.and_then(wrong).error().value() == 8);
   CHECK(kept->value() == 8);

@@ -46,7 +46,9 @@ static Result<void, Failure> check_digits(const char* text) {
 
 TEST_CASE("1e.16 PATINA_TRY alone is one statement, and converts the error to the caller's type",
           "[1e.16]") {
+  step("check four digits, with PATINA_TRY as the body of a loop");
   CHECK(check_digits("1234").has_value());
+  step("check a text with a letter: the std::string error becomes a Failure");
   CHECK(check_digits("12x4").error().reason == "not a digit: x");
 }
 

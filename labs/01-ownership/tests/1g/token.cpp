@@ -3,6 +3,7 @@
 
 // 1g: who has the token reaches every cell of its brand, and the compiler asks to see it.
 #include <testkit/catch.hpp>
+#include <testkit/rule.hpp>
 
 #include <patina/token.hpp>
 
@@ -116,18 +117,23 @@ concept Replaced = requires(Cell cell, Key key) {
 TEST_CASE("1g.04 A token can't be copied or made freely, and opens only the cells of its own brand",
           "[1g.04]") {
   using Cell = GhostCell<int, Ours>;
+  step_about("own.one-token",
+             "ask the compiler whether a token can be made, copied or moved, or a cell copied");
   CHECK_FALSE(std::is_default_constructible_v<Token<Ours>>);
   CHECK_FALSE(std::is_copy_constructible_v<Token<Ours>>);
   CHECK_FALSE(std::is_move_constructible_v<Token<Ours>>);
   CHECK_FALSE(std::is_copy_constructible_v<Cell>);
+  step("ask which tokens borrow and borrow_mut accept");
   CHECK(Read<const Cell&, const Token<Ours>&>);
   CHECK(Changed<const Cell&, Token<Ours>&>);
   CHECK_FALSE(Changed<const Cell&, const Token<Ours>&>);
   CHECK_FALSE(Read<const Cell&, const Token<Theirs>&>);
   CHECK_FALSE(Changed<const Cell&, Token<Theirs>&>);
   CHECK_FALSE(Read<const Cell&, int>);
+  step("ask whether a temporary cell lends its value");
   CHECK_FALSE(Read<Cell&&, const Token<Ours>&>);
   CHECK_FALSE(Changed<Cell&&, Token<Ours>&>);
+  step("ask whether replace accepts a const token, and what borrow gives");
   CHECK_FALSE(Replaced<const Cell&, const Token<Ours>&>);
   CHECK(std::is_same_v<decltype(std::declval<const Cell&>().borrow(std::declval<Token<Ours>&>())),
                        const int&>);

@@ -44,8 +44,9 @@ class Box {
   Box(std::nullptr_t) = delete;
   Box(const Box&) = delete;
 
-  // Makes a T from `arguments`, in place on the heap: T need be neither copyable nor movable.
-  // If T's constructor throws, nothing is leaked and the exception goes to the caller.
+  // Makes a T from `arguments`, in place on the heap: T need be neither copyable nor movable. The
+  // arguments are forwarded to T(...), with parentheses, not braces. If T's constructor throws,
+  // nothing is leaked and the exception goes to the caller.
   // Cost: one allocation.
   template <class... Arguments>
     requires std::constructible_from<T, Arguments...>
@@ -103,7 +104,8 @@ class Box {
 
   // Takes the value of `other`; the value owned so far is destroyed once the new one is in place. A
   // moved-from Box is live again afterwards. Assigning a Box to itself changes nothing, and is
-  // allowed even for a moved-from Box, because std::swap(box, box) and std::shuffle do it.
+  // allowed even for a moved-from Box, because std::swap(box, box) and std::shuffle do it. Any
+  // other Box must be live (asserts), and is gone afterwards.
   Box& operator=(Box&& other) noexcept {
     // BEGIN SOLUTION(1a)
     // STUB: not_implemented("1a", "take the value of `other`, destroy the one owned so far");
@@ -125,7 +127,8 @@ class Box {
   }
 
   // The value. A const Box gives const access to its value.
-  // REQUIRES: the Box has not been moved from (asserts, and says where it was moved).
+  // REQUIRES: the Box has not been moved from (asserts with a sentence that has the word "moved",
+  // and blames the line of the move).
   T& operator*() {
     // BEGIN SOLUTION(1a)
     // STUB: not_implemented("1a", "give access to the value");

@@ -14,7 +14,7 @@
 // Invariants: no reference to the value ever leaves the cell, so nobody can hold a reference while
 // the value changes. So the cell needs no counts and no checks, and is as small as its value. T's
 // own code (a destructor, a move) may use this same cell at any time, and always finds a live value
-// in it.
+// in it. Only get() copies a value; the other functions move it.
 // Thread rule: one thread at a time, even for what is const (task 1f says so to the compiler).
 // See also: Rust's std::cell::Cell; C++ has `mutable`, which checks nothing.
 #pragma once

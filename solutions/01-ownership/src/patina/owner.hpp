@@ -57,7 +57,8 @@ class Borrow {
   using Shared = Referent<std::remove_const_t<T>>;
 
  public:
-  // There is no empty Borrow. A move is a copy, so a moved-from Borrow stays valid.
+  // There is no empty Borrow. A move is a copy, so a moved-from Borrow stays valid. A copy counts
+  // as taken at the same line as its original, also if a conversion or an assignment made it.
   Borrow(const Borrow& other) noexcept {
     // BEGIN SOLUTION(1d)
     // STUB: not_implemented("1d", "refer to the same value");
@@ -165,8 +166,9 @@ class Owner {
                 "an Owner owns one value that may change");
 
  public:
-  // Makes a T from `arguments` in place: T need be neither copyable nor movable.
-  // If T's constructor throws, nothing is leaked and the exception goes to the caller.
+  // Makes a T from `arguments` in place: T need be neither copyable nor movable. The arguments are
+  // forwarded to T(...), with parentheses, not braces. If T's constructor throws, nothing is leaked
+  // and the exception goes to the caller.
   template <class... Arguments>
     requires std::constructible_from<T, Arguments...>
   [[nodiscard]] static Owner make(Arguments&&... arguments) {
@@ -185,7 +187,8 @@ class Owner {
     // END SOLUTION
   }
 
-  // Takes the value of `other` over; the old value is destroyed once the new one is in place.
+  // Takes the value of `other` over; the old value is destroyed once the new one is in place. An
+  // Owner that is assigned to itself keeps its value.
   Owner& operator=(Owner other) noexcept {
     // BEGIN SOLUTION(1d)
     // STUB: not_implemented("1d", "take the value over, and let the old one die");

@@ -123,7 +123,7 @@ class Rc {
   Rc() = delete;
   Rc(std::nullptr_t) = delete;
 
-  // Makes a T from `arguments`, in place on the heap. If T's constructor throws, nothing is leaked
+  // Makes a T in place on the heap, as T(arguments...) with forwarding. If it throws, nothing leaks
   // and the exception goes to the caller. Cost: one allocation is enough for value and counts.
   template <class... Arguments>
     requires std::constructible_from<Value, Arguments...>
@@ -173,8 +173,8 @@ class Rc {
     // END SOLUTION
   }
 
-  // Takes over the value of `other`. The old value loses an owner once the new one is in place. An
-  // Rc may be assigned to itself, even if it was moved from, as in std::swap(rc, rc).
+  // Takes the value of `other`, as a move does. The old value loses an owner once the new one is in
+  // place. An Rc may be assigned to itself, even if moved from, as in std::swap(rc, rc).
   Rc& operator=(Rc&& other) noexcept {
     // BEGIN SOLUTION(1b)
     // STUB: not_implemented("1b", "own what `other` owns, and let the old value go");
@@ -197,7 +197,7 @@ class Rc {
   }
 
   // The value, read only even if the Rc is not const, because other owners may be reading it.
-  // REQUIRES: the Rc has not been moved from (asserts, and says where it was moved).
+  // REQUIRES, here and below: the Rc is live (asserts with the word "moved", and blames the move).
   const T& operator*() const {
     // BEGIN SOLUTION(1b)
     // STUB: not_implemented("1b", "give read access to the value");
@@ -241,8 +241,8 @@ class Rc {
     // END SOLUTION
   }
 
-  // If this is the only owner, moves the value out and returns it. Then this Rc is gone, and Weaks
-  // no longer upgrade. Otherwise returns nothing, and this Rc lives on.
+  // If this is the only owner, moves the value out and returns it. Then this Rc is gone (moved at
+  // `where`), and Weaks no longer upgrade. Otherwise returns nothing, and this Rc lives on.
   [[nodiscard]] std::optional<Value> try_unwrap(
       std::source_location where = std::source_location::current()) &&
     requires(RcWhole<T> && std::constructible_from<Value, T>)
@@ -257,7 +257,7 @@ class Rc {
     // END SOLUTION
   }
 
-  // A Weak to the value: it does not keep the value alive.
+  // A Weak to the value: it does not keep the value alive. Asserts if the count of Weaks is full.
   [[nodiscard]] Weak<T, Count> downgrade() const noexcept {
     // BEGIN SOLUTION(1b)
     // STUB: not_implemented("1b", "make a Weak");
@@ -347,7 +347,7 @@ class Rc {
 
 // Knows where a value is, or was, but does not own it. To use the value, get an owner from
 // upgrade() first. There is no conversion to a Weak of a base class, because a pointer to a dead
-// value can't be converted: convert the Rc and downgrade the result.
+// value can't be converted: convert the Rc and downgrade the result. Self-assignment is allowed.
 template <class T, class Count>
 class Weak {
  public:
@@ -388,7 +388,7 @@ class Weak {
   }
 
   // One more owner of the value, or nothing if the value has no owner any more. A value that is
-  // dead, or is just being destroyed, never comes back.
+  // dead, or is just being destroyed, never comes back. Asserts if the count of owners is full.
   [[nodiscard]] std::optional<Rc<T, Count>> upgrade() const noexcept {
     // BEGIN SOLUTION(1b)
     // STUB: not_implemented("1b", "become an owner, if there still is one");

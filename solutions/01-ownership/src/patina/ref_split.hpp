@@ -10,7 +10,8 @@
 //   filter_map(std::move(guard), f) a guard of a part that may not exist: f returns a pointer
 //
 // Invariants: each half counts as a borrow of the whole cell. The cell is free again when all
-// halves are destroyed, in whatever order. Two halves that write never reach the same byte.
+// halves are destroyed, in whatever order. Two halves that write never reach the same byte. The
+// function that finds or splits is called once, and the halves keep its order.
 // Thread rule: as for RefCell.
 // See also: Rust's Ref::map_split and RefMut::map_split, where the borrow checker proves that the
 // halves do not overlap. Here their addresses are compared when the program runs.
@@ -112,7 +113,8 @@ auto map_split(Ref<U, Count>&& guard, F&& split,
 }
 
 // Splits a guard that writes. REQUIRES: the halves do not overlap, `guard` has not been moved from,
-// and one more writer can be counted (all assert; the first blames `where`).
+// and one more writer can be counted (all assert; the first blames `where`, with a sentence that
+// has the word "overlap").
 // ENSURES: `guard` is gone, unless `split` throws.
 template <class U, class Count, class F>
   requires TwoReferences<std::invoke_result_t<F, U&>>

@@ -82,7 +82,7 @@ class [[nodiscard]] Result {
   explicit(!std::is_convertible_v<G, E>) Result(unexpected<G>&& error)
       : Result(unexpect, std::move(error).error()) {}
 
-  // Holds a T, or an E, made in place from `arguments`: it need be neither copyable nor movable.
+  // Holds a T or an E made in place, as T(arguments...) with forwarding. It need not be movable.
   template <class... Arguments>
     requires std::constructible_from<Value, Arguments...>
   explicit Result(std::in_place_t, Arguments&&... arguments) {
@@ -121,7 +121,7 @@ class [[nodiscard]] Result {
 
   // ENSURES: if the state changes from value to error, or back, and a constructor throws, this
   // Result keeps its old content (as reinit-expected does, [expected.object.assign]). If the state
-  // does not change, T's or E's own assignment does the work.
+  // does not change, T's or E's own assignment does the work, even on itself.
   Result& operator=(const Result& other)
     requires std::copyable<Value> && std::copyable<E> && changes_safely
   {
@@ -215,7 +215,7 @@ class [[nodiscard]] Result {
     // END SOLUTION
   }
 
-  // The value, or a T made from `substitute` if there is an error.
+  // The value, or a T made from the forwarded `substitute` if there is an error.
   template <class U>
   T value_or(U&& substitute) const&
     requires(!std::is_void_v<T>)
@@ -283,7 +283,7 @@ class [[nodiscard]] Result {
     return transform_error_of(std::move(*this), std::forward<F>(f));
   }
 
-  // Destroys the current content and makes a T in its place, so this constructor must not throw.
+  // Destroys the content, makes a T in its place and returns it. The constructor must not throw.
   template <class... Arguments>
     requires std::is_nothrow_constructible_v<Value, Arguments...>
   Reference emplace(Arguments&&... arguments) noexcept {
@@ -295,8 +295,8 @@ class [[nodiscard]] Result {
     // END SOLUTION
   }
 
-  // Exchanges the content of both. ENSURES: where the states differ and a move throws, both still
-  // hold what they held.
+  // Exchanges the content of both; a Result may be swapped with itself. ENSURES: where the states
+  // differ and a move throws, both still hold what they held.
   void swap(Result& other) noexcept(moves_safely && std::is_nothrow_swappable_v<Value> &&
                                     std::is_nothrow_swappable_v<E>)
     requires std::movable<Value> && std::movable<E> && changes_safely
@@ -343,7 +343,7 @@ class [[nodiscard]] Result {
 
  private:
   // The work of the four chains. std::forward<Self>(self) keeps the caller's value category: the
-  // content of an rvalue is moved out, and the content of an lvalue is copied.
+  // content of an rvalue is moved out, and that of an lvalue is copied. `f` runs at most once.
   template <class Self, class F>
   static auto and_then_of(Self&& self, F&& f)
       -> detail::AnswerTo<F, decltype(*std::forward<Self>(self))> {

@@ -42,9 +42,9 @@ namespace patina {
 template <class Brand>
 class Token;
 
-// Calls `f` with the token of a brand that is f's own type, and returns by value what f returns.
-// The token is destroyed when f ends, by return or by exception. REQUIRES: no token of this brand
-// exists (asserts, and blames the caller's line).
+// Calls `f` once, with the token of a brand that is f's own type, and returns by value what f
+// returns. The token is destroyed when f ends, by return or by exception. REQUIRES: no token of
+// this brand exists in any thread (asserts, and blames the caller's line).
 template <class F>
 auto with_token(F&& f, std::source_location where = std::source_location::current())
     -> std::remove_cvref_t<std::invoke_result_t<F, Token<std::remove_cvref_t<F>>&>> {
@@ -56,7 +56,7 @@ auto with_token(F&& f, std::source_location where = std::source_location::curren
 }
 
 // The permission for all cells of a brand. It is unique: only with_token makes tokens, one at a
-// time for each brand, and a token can't be copied or moved.
+// time for each brand, and a token can't be copied, moved or assigned to.
 template <class Brand>
 class Token {
  public:
@@ -91,8 +91,8 @@ class GhostCell {
   explicit GhostCell(T value) : value_(std::move(value)) {}
   GhostCell(T value, const Token<Brand>&) : value_(std::move(value)) {}
 
-  // A cell can't be copied or moved, because others find it by its address, with a `const
-  // GhostCell*`.
+  // A cell can't be copied, moved or assigned to, because others find it by its address, with a
+  // `const GhostCell*`.
   // BEGIN SOLUTION(1g)
   // STUB: // (As it stands, cells are copied.)
   GhostCell(const GhostCell&) = delete;
@@ -101,8 +101,8 @@ class GhostCell {
 
   // borrow: takes the token of this brand, which may be const, and gives `const T&`. borrow_mut:
   // takes the token of this brand, which must not be const, and gives `T&`. Both work on a const
-  // cell, because the token gives the permission. They do not work on a temporary cell, because its
-  // value is destroyed with it, and not with a token of another brand.
+  // cell, because the token gives the permission. They do not work on a temporary cell, const or
+  // not, because its value is destroyed with it, and not with a token of another brand.
   // BEGIN SOLUTION(1g)
   // STUB: // (As they stand, they take anything. Give them the parameter that the contract asks.)
   // STUB: template <class Anything>
@@ -119,7 +119,7 @@ class GhostCell {
   T& borrow_mut(Token<Brand>&) const&& = delete;
   // END SOLUTION
 
-  // Puts `value` in and returns the old one. Takes the token as borrow_mut does.
+  // Moves `value` in, and returns the old value by a move. Takes the token as borrow_mut does.
   // BEGIN SOLUTION(1g)
   // STUB: template <class Anything>
   // STUB: T replace(T, Anything&&) const {
@@ -130,7 +130,8 @@ class GhostCell {
   }
   // END SOLUTION
 
-  // Exchanges the values of two cells of one brand. Takes the token as borrow_mut does.
+  // Exchanges the values of two cells of one brand, by moves; a cell may be swapped with itself.
+  // Takes the token as borrow_mut does.
   // BEGIN SOLUTION(1g)
   // STUB: template <class Anything>
   // STUB: void swap(const GhostCell&, Anything&&) const {
@@ -141,7 +142,8 @@ class GhostCell {
   }
   // END SOLUTION
 
-  // This needs no token: the caller owns the cell and gives it up, so nobody else can see it.
+  // Moves the value out. This needs no token: the caller owns the cell and gives it up, so nobody
+  // else can see it.
   [[nodiscard]] T into_inner() && {
     // BEGIN SOLUTION(1g)
     // STUB: not_implemented("1g", "give up the value");

@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// Death tests whose checks compare texts, so that a failure shows what happened instead.
+//
+// Interface:
+//   CHECK(ending_of([&] { *moved_from; }) == kAssertion);       the code asserts
+//   CHECK(blame_of([&] { *moved_from; }) == line_of_move);      it asserts, and blames this line
+//   CHECK(excerpt(death_of(...), line_of_borrow) == line_of_borrow);    its message has this text
+//   this_line(), this_line(-1)                                  "box_gone.cpp:12",
+//   "box_gone.cpp:11"
+//
+// Thread rule: as for death_of().
+#pragma once
+
+#include <testkit/death.hpp>
+
+#include <functional>
+#include <source_location>
+#include <string>
+
+namespace testkit {
+
+inline constexpr const char* kAssertion = "it asserts";
+
+namespace detail {
+
+inline std::string file_and_line(const std::string& path, long line) {
+  return path.substr(path.rfind('/') + 1) + ":" + std::to_string(line);
+}
+
+}  // namespace detail
+
+// The caller's line, or the one that is `offset` lines below it.
+inline std::string this_line(int offset = 0,
+                             std::source_location where = std::source_location::current()) {
+  return detail::file_and_line(where.file_name(), static_cast<long>(where.line()) + offset);
+}
+
+// kAssertion, or how `forbidden` ended without an assertion.
+inline std::string ending_of(const std::function<void()>& forbidden) {
+  const Death death = death_of(forbidden);
+  return death.asserted() ? kAssertion : death.describe();
+}
+
+// The line that the assertion blames, or how `forbidden` ended without one.
+inline std::string blame_of(const std::function<void()>& forbidden) {
+  const Death death = death_of(forbidden);
+  return death.asserted() ? detail::file_and_line(death.file, death.line) : death.describe();
+}
+
+// `text`, if the message of the assertion contains it; otherwise all that is known of the death.
+inline std::string excerpt(const Death& death, const std::string& text) {
+  return death.asserted() && death.says(text) ? text : death.describe();
+}
+
+}  // namespace testkit

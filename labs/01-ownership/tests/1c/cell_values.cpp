@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// 1c: what a Cell holds after each of its functions, and while they run.
+#include <testkit/catch.hpp>
+#include <testkit/rule.hpp>
+
+#include <patina/cell.hpp>
+
+#include <vector>
+
+using namespace testkit;
+using patina::Cell;
+
+// A move leaves its number as it is, and its default is not 0.
+struct Dial {
+  int number = 5;
+};
+
+TEST_CASE("1c.18 take leaves a default value in the Cell, not a moved-from one", "[1c.18]") {
+  const Cell<int> count(7);
+  step("take the value of a Cell<int>: 0 stays behind");
+  CHECK(count.take() == 7);
+  CHECK(count.get() == 0);
+  const Cell<Dial> dial(Dial{9});
+  step("take a value whose default is 5");
+  CHECK(dial.take().number == 9);
+  CHECK(dial.get().number == 5);
+}
+
+TEST_CASE("1c.19 A Cell moves its values and never copies them, and may be swapped with itself",
+          "[1c.19]") {
+  const Cell<Tracked> left(Tracked("left", 1));
+  const Cell<Tracked> right(Tracked("right", 2));
+  step("set a value: the old one is destroyed");
+  left.set(Tracked("new", 3));
+  CHECK(lives().alive == 2);
+  step_about("own.move-out", "swap two cells, and replace the value of one");
+  left.swap(right);
+  CHECK(right.replace(Tracked("newer", 4)).value() == 3);
+  CHECK(lives().copies == 0);
+  step_about("own.self-move", "swap a cell with itself");
+  left.swap(left);
+  CHECK(left.replace(Tracked("last", 5)).value() == 2);
+  const Cell<std::vector<int>> list(std::vector<int>{1, 2});
+  list.swap(list);
+  CHECK(list.take() == std::vector<int>{1, 2});
+}
+
+// Counts the destructors that run on the value inside `cell`. Such a destructor, and whatever runs
+// after it, would find no live value if it used the cell.
+struct Resident {
+  static inline const void* cell = nullptr;
+  static inline int destroyed_in_cell = 0;
+
+  ~Resident() { destroyed_in_cell += this == cell ? 1 : 0; }
+};
+
+TEST_CASE("1c.20 A Cell always holds a live value: no function destroys the value inside it",
+          "[1c.20]") {
+  const Cell<Resident> cell(Resident{});
+  const Cell<Resident> other(Resident{});
+  Resident::cell = &cell;
+  step("call set");
+  cell.set(Resident{});
+  REQUIRE(Resident::destroyed_in_cell == 0);
+  step("call replace");
+  static_cast<void>(cell.replace(Resident{}));
+  REQUIRE(Resident::destroyed_in_cell == 0);
+  step("call take");
+  static_cast<void>(cell.take());
+  REQUIRE(Resident::destroyed_in_cell == 0);
+  step("call swap, on each of the two cells");
+  cell.swap(other);
+  other.swap(cell);
+  CHECK(Resident::destroyed_in_cell == 0);
+}

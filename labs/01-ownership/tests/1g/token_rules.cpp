@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// 1g: one token of a brand in the whole program, and every function of a cell asks for it.
+#include <testkit/blame.hpp>
+#include <testkit/catch.hpp>
+#include <testkit/rule.hpp>
+
+#include <patina/token.hpp>
+
+#include <functional>
+#include <source_location>
+#include <string>
+#include <thread>
+#include <type_traits>
+#include <utility>
+
+using namespace testkit;
+using patina::GhostCell;
+using patina::Token;
+using patina::with_token;
+
+// All objects of this type have one brand.
+struct Visit {
+  std::function<void()> inside = [] {};
+  void operator()(auto&) const { inside(); }
+};
+
+TEST_CASE("1g.07 A second token of a brand asserts in any thread, and blames its caller's line",
+          "[1g.07]") {
+  const auto second = [] { with_token(Visit{}); };
+  const std::string line_of_second = this_line(-1);
+  step("ask for a second token while the first exists");
+  CHECK(blame_of([&] { with_token(Visit{second}); }) == line_of_second);
+  step("ask for it from another thread");
+  const Visit in_thread{[&] { std::thread(second).join(); }};
+  CHECK(blame_of([&] { with_token(in_thread); }) == line_of_second);
+  step("ask for it after a token of another brand has come and gone");
+  const Visit after_another{[&] {
+    with_token([](auto&) {});
+    second();
+  }};
+  CHECK(blame_of([&] { with_token(after_another); }) == line_of_second);
+}
+
+struct CountedVisit {
+  int calls = 0;
+  int operator()(auto&) { return ++calls; }
+};
+
+TEST_CASE("1g.08 with_token calls the function itself, once, and returns its result", "[1g.08]") {
+  CountedVisit visit;
+  step("call with_token with a function object that counts its calls");
+  CHECK(with_token(visit) == 1);
+  CHECK(visit.calls == 1);
+}
+
+TEST_CASE("1g.09 swap, replace and into_inner move the values of cells, and never copy them",
+          "[1g.09]") {
+  with_token([](auto& token) {
+    GhostCell left(Tracked("left", 1), token);
+    const GhostCell right(Tracked("right", 2), token);
+    step_about("own.token-opens", "swap two cells");
+    left.swap(right, token);
+    CHECK(left.borrow(token).value() == 2);
+    CHECK(right.borrow(token).value() == 1);
+    step_about("own.self-move", "swap a cell with itself");
+    left.swap(left, token);
+    CHECK(left.borrow(token).value() == 2);
+    step("count the copies that both swaps made");
+    REQUIRE(lives().copies == 0);
+    step("replace the value");
+    CHECK(left.replace(Tracked("new", 3), token).value() == 2);
+    REQUIRE(lives().copies == 0);
+    step("give the value up with into_inner");
+    const Tracked inner = std::move(left).into_inner();
+    CHECK(inner.value() == 3);
+    CHECK(lives().copies == 0);
+  });
+}
+
+struct Red;
+struct Blue;
+using RedCell = GhostCell<int, Red>;
+using BlueCell = GhostCell<int, Blue>;
+
+template <class Other, class Key>
+constexpr bool kSwapCompiles =
+    requires(const RedCell& cell, const Other& other, Key& key) { cell.swap(other, key); };
+template <class Key>
+constexpr bool kReplaceCompiles = requires(const RedCell& cell, Key& key) { cell.replace(8, key); };
+template <class Cell>
+constexpr bool kBorrowCompiles = requires(Token<Red>& key) { std::declval<Cell>().borrow(key); };
+template <class Cell>
+constexpr bool kBorrowMutCompiles =
+    requires(Token<Red>& key) { std::declval<Cell>().borrow_mut(key); };
+
+TEST_CASE("1g.10 swap and replace need the non-const token of the brand, and no temporary lends",
+          "[1g.10]") {
+  step("ask whether swap compiles with the right token, a const one, and one of another brand");
+  CHECK(kSwapCompiles<RedCell, Token<Red>>);
+  CHECK_FALSE(kSwapCompiles<RedCell, const Token<Red>>);
+  CHECK_FALSE(kSwapCompiles<RedCell, Token<Blue>>);
+  step("ask whether swap compiles with a cell of another brand");
+  CHECK_FALSE(kSwapCompiles<BlueCell, Token<Red>>);
+  step("ask whether replace compiles with the right token, and with one of another brand");
+  CHECK(kReplaceCompiles<Token<Red>>);
+  CHECK_FALSE(kReplaceCompiles<Token<Blue>>);
+  step("ask whether borrow and borrow_mut compile on a const temporary cell");
+  CHECK_FALSE(kBorrowCompiles<const RedCell>);
+  CHECK_FALSE(kBorrowMutCompiles<const RedCell>);
+}
+
+TEST_CASE("1g.11 Only with_token makes a token, and no token or cell can be assigned or moved",
+          "[1g.11]") {
+  step_about("own.one-token", "ask whether anybody can make a token, or assign one");
+  CHECK_FALSE(std::is_constructible_v<Token<Red>, std::source_location>);
+  CHECK_FALSE(std::is_copy_assignable_v<Token<Red>>);
+  CHECK_FALSE(std::is_move_assignable_v<Token<Red>>);
+  step("ask whether a cell can be moved or assigned, which would change a value without the token");
+  CHECK_FALSE(std::is_move_constructible_v<RedCell>);
+  CHECK_FALSE(std::is_copy_assignable_v<RedCell>);
+  CHECK_FALSE(std::is_move_assignable_v<RedCell>);
+}

@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// 1h: what new_cyclic and project count, and what they free.
+#include <testkit/catch.hpp>
+#include <testkit/heap_growth.hpp>
+#include <testkit/rule.hpp>
+
+#include <patina/rc_cyclic.hpp>
+
+#include <optional>
+#include <stdexcept>
+#include <utility>
+
+using namespace testkit;
+using patina::new_cyclic;
+using patina::project;
+using patina::Rc;
+using patina::Weak;
+
+TEST_CASE("1h.13 new_cyclic calls its function once, and returns an owner like any other",
+          "[1h.13]") {
+  int calls = 0;
+  {
+    step("make a value with a function that keeps no Weak");
+    const auto rc = new_cyclic<Tracked>([&](const auto&) { return Tracked("a", ++calls); });
+    CHECK(calls == 1);
+    CHECK(lives().made == 1);
+    step_about("own.weak-count", "count its owners and its Weaks");
+    CHECK(strong_count(rc) == 1);
+    CHECK(weak_count(rc) == 0);
+    step_about("own.shared-life", "drop the owner");
+  }
+  CHECK(lives().destroyed == 1);
+}
+
+TEST_CASE(
+    "1h.14 No memory stays allocated after new_cyclic, whether its function returns or throws",
+    "[1h.14]") {
+  step("make a value, and drop it");
+  const auto seven = [](const Weak<int>&) { return 7; };
+  CHECK(bytes_leaked_by([&] { static_cast<void>(new_cyclic<int>(seven)); }) == 0);
+  step("throw from the function");
+  const auto fail = [](const Weak<int>&) -> int { throw std::runtime_error("no value is made"); };
+  const auto attempt = [&] { CHECK_THROWS_AS(new_cyclic<int>(fail), std::runtime_error); };
+  CHECK(bytes_leaked_by(attempt) == 0);
+}
+
+struct Spine {
+  int width = 2;
+};
+struct Cover {
+  int colour = 5;
+};
+struct Book : Spine, Cover {  // its Cover does not begin at its own address
+  Tracked life{"book"};
+  int pages = 300;
+};
+
+TEST_CASE("1h.15 Both kinds of project give one more owner of the whole, and never a copy",
+          "[1h.15]") {
+  {
+    std::optional<Rc<Book>> book = Rc<Book>::make();
+    int calls = 0;
+    step("project the book to its pages, by a function");
+    const auto pages = project(*book, [&](const Book& whole) -> const int& {
+      ++calls;
+      return whole.pages;
+    });
+    CHECK(calls == 1);
+    CHECK(&*pages == &(*book)->pages);
+    CHECK(strong_count(*book) == 2);
+    step("project it to a member of its second base");
+    const auto colour = project(*book, &Cover::colour);
+    CHECK(*colour == 5);
+    CHECK(strong_count(*book) == 3);
+    step("drop the owner of the whole, and then the owners of the parts");
+    book.reset();
+    CHECK(lives().alive == 1);
+  }
+  CHECK(lives().alive == 0);
+}
