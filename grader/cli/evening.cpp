@@ -59,7 +59,7 @@ std::string evening_line(const Course& course, const Lab& lab) {
   const auto tests = LearnerProgress(course.root).tests();
   const auto passed = std::ranges::count_if(
       lab.workshop, [&](const std::string& id) { return has_passed_last(tests, id); });
-  const std::string line = say("evening.count", passed, lab.workshop.size()) + "\n";
+  std::string line = say("evening.count", passed, lab.workshop.size()) + "\n";
   if (passed < std::ssize(lab.workshop)) return line;
   return line + "\n" + say("evening.finale-" + lab.id) + "\n";
 }
