@@ -131,6 +131,7 @@ TEST_CASE("2a.h03 Where a constructor, a copy or a move throws, owners own what 
 TEST_CASE("2a.h04 Every way to touch an Arc that was moved from asserts", "[2a.h04]") {
   auto arc = Arc<int>::make(7);
   const auto thief = std::move(arc);
+  step("use an Arc that was moved from, in every way");
   CHECK(death_of([&] { static_cast<void>(*arc); }).asserted());
   CHECK(death_of([&] { static_cast<void>(arc.clone()); }).asserted());
   CHECK(death_of([&] { static_cast<void>(Arc<int>(std::move(arc))); }).asserted());

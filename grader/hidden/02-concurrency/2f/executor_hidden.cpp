@@ -86,6 +86,7 @@ static Task<> notes(int name, int times, std::vector<int>& log) {
 }
 
 TEST_CASE("2f.h07 Any number of tasks that yield run in the order of a queue", "[2f.h07]") {
+  step("run 150 tasks that yield, and compare their order with a queue");
   Random random = Random::stream(seed(), "2f.h07");
   VirtualTime time;
   Executor executor(time);

@@ -42,6 +42,7 @@ static std::chrono::milliseconds some_delay(Random& random) {
 }
 
 TEST_CASE("2f.h09 Whichever answer comes first within both patiences is the one", "[2f.h09]") {
+  step("let the server answer both questions, each after some delay");
   Random random = Random::stream(seed(), "2f.h09");
   for (int round = 0; round < 30; ++round) {
     Reactor reactor;
@@ -62,6 +63,7 @@ TEST_CASE("2f.h09 Whichever answer comes first within both patiences is the one"
 }
 
 TEST_CASE("2f.h10 Whenever a lookup is cancelled, it calls back before or never", "[2f.h10]") {
+  step("cancel a lookup after some delay, and let time go on");
   Random random = Random::stream(seed(), "2f.h10");
   for (int round = 0; round < 30; ++round) {
     Reactor reactor;

@@ -60,6 +60,7 @@ TEST_CASE("2f.h01 join_all of nothing is ready, of voids gives nothing, and lets
 
 TEST_CASE("2f.h02 However often a receiver changes hands, its last poller is the one woken",
           "[2f.h02]") {
+  step("poll a receiver with several Wakers, then send or drop the sender");
   Random random = Random::stream(seed(), "2f.h02");
   for (int round = 0; round < 50; ++round) {
     std::array<FlagWaker, 4> flags;

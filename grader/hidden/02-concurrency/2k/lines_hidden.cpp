@@ -33,6 +33,7 @@ static bool holds(const Line& line, std::size_t name) {
 
 TEST_CASE("2k.h01 The lock goes down the line, whoever comes, is polled and is dropped",
           "[2k.h01]") {
+  step("let six tasks ask for a lock, poll and leave at random");
   Random random = Random::stream(seed(), "2k.h01");
   for (int round = 0; round < 20; ++round) {
     AsyncMutex<int> mutex(0);
@@ -81,6 +82,7 @@ struct Model {
 
 TEST_CASE("2k.h02 Room is given in turn and order is kept, whoever sends, waits and is dropped",
           "[2k.h02]") {
+  step("let six tasks send, wait and leave at random, while one receives");
   Random random = Random::stream(seed(), "2k.h02");
   for (int round = 0; round < 20; ++round) {
     Model model{1 + random.below(3), {}, {}, {}};

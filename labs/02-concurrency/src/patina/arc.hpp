@@ -53,8 +53,9 @@ class Arc {
   Arc() = delete;
   Arc(std::nullptr_t) = delete;
 
-  // Makes a T from `arguments`, in place on the heap. If T's constructor throws, nothing is leaked
-  // and the exception goes to the caller. Cost: one allocation is enough for value and counts.
+  // Makes T(arguments...) in place on the heap, and forwards the arguments. If T's constructor
+  // throws, nothing is leaked and the exception goes to the caller. Cost: one allocation is enough
+  // for value and counts.
   template <class... Arguments>
     requires std::constructible_from<T, Arguments...>
   [[nodiscard]] static Arc make(Arguments&&... arguments) {
@@ -69,7 +70,8 @@ class Arc {
   [[nodiscard]] Arc clone() const noexcept { return *this; }
 
   // Takes over the ownership of `other`, so the count does not change.
-  // ENSURES: `other` may only be assigned to or destroyed. REQUIRES: `other` is live (asserts).
+  // ENSURES: `other` may only be assigned to or destroyed; any other use of it asserts.
+  // REQUIRES: `other` is live (asserts).
   Arc(Arc&& other, std::source_location where = std::source_location::current()) noexcept
       : block_(other.live()) {
     other.leave(where);
@@ -124,7 +126,8 @@ class Arc {
     not_implemented("2a", "move the value out of its only owner");
   }
 
-  // An ArcWeak to the value: it does not keep the value alive.
+  // An ArcWeak to the value: it does not keep the value alive. REQUIRES: the number of ArcWeaks is
+  // less than half of what fits Count (asserts).
   [[nodiscard]] ArcWeak<T, Count> downgrade() const noexcept {
     not_implemented("2a", "make an ArcWeak");
   }
@@ -204,7 +207,7 @@ class ArcWeak {
   }
 
   // One more owner of the value, or nothing if it has no owner any more. A dead value never comes
-  // back, even if the last owner goes during this call.
+  // back, even if the last owner goes during this call. REQUIRES: as for a clone (asserts).
   [[nodiscard]] std::optional<Arc<T, Count>> upgrade() const noexcept {
     not_implemented("2a", "become an owner, if there still is one");
   }

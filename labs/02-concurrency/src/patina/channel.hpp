@@ -17,6 +17,7 @@
 // last receiver is gone, every send gives its message back, and unread messages are destroyed.
 // Invariants: a channel lives as long as it has an end; each side reports once that its last end is
 // gone; the side that goes second frees the channel.
+// Any use of a moved-from end asserts, except assigning to it and destroying it.
 // Thread rule: one end may be used by several threads at once; both are Send and Sync if T is Send.
 // See also: crossbeam-channel; Go's chan, which the program closes explicitly.
 #pragma once

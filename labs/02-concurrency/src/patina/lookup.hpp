@@ -8,7 +8,7 @@
 //                                          after as long again gives up. An answer to the first
 //                                          question still counts after the second question
 //   done(Result<std::string, NoAnswer>)    is called once, with the answer or NoAnswer{}
-//   ~Lookup()                              cancels the lookup: done is not called any more
+//   ~Lookup()                              cancels the lookup: done is destroyed, and not called
 //
 // Before you write it, find the bug in the old client. Delete the class below for a moment, put
 //   template <class Done>

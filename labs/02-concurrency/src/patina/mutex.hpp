@@ -76,7 +76,8 @@ class Mutex {
     not_implemented("2b", "take the lock if it is free");
   }
 
-  // Calls f(T&) under the lock, and returns its result by value. REQUIRES: not poisoned (asserts).
+  // Calls f(T&) under the lock, and returns its result by value. REQUIRES: not poisoned (asserts at
+  // `where`, with the word "poisoned").
   template <std::invocable<T&> F>
   auto with(F&& f, std::source_location where = std::source_location::current()) const {
     not_implemented("2b", "call f with the value, under the lock");

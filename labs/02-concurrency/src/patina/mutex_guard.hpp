@@ -50,8 +50,8 @@ class [[nodiscard]] MutexGuard {
     not_implemented("2b", "poison if an exception passes, and unlock");
   }
 
-  // The value. REQUIRES: not moved from (asserts). A temporary guard gives no reference, because
-  // the reference would outlive the lock.
+  // The value. REQUIRES: not moved from (asserts, with the word "moved"). A temporary guard gives
+  // no reference, because the reference would outlive the lock.
   T& operator*() & {
     not_implemented("2b", "give access to the value");
   }

@@ -11,7 +11,8 @@
 //   - the result has the same items, sorted. Equal items may change places.
 //   - O(n log n) comparisons, whatever the items are. Runs in the pool of the calling worker, or in
 //     the shared pool. If `less` throws, the exception reaches the caller, and every item is still
-//     there, in some order.
+//     there, in some order. (The sorts and heaps of std do not promise this.)
+//   - a few thousand items may be sorted by one worker; many more are shared by join.
 //   - T is Send; moves of T do not throw.
 //
 // Cost: no allocation. If T is small and plain, the partition and the sort of a few items have no
@@ -93,6 +94,25 @@ T* median(T* a, T* b, T* c, const Less& less) {
 template <class T, class Less>
 void sort_few(Run<T> run, const Less& less) {
   not_implemented("2i", "sort a few items");
+}
+
+// A heap sort that only swaps. Given. std::sort_heap keeps an item in a variable, and loses it if
+// `less` throws.
+template <class T, class Less>
+void sort_by_heap(Run<T> run, const Less& less) {
+  const auto sift_down = [&](std::size_t parent, std::size_t size) {
+    for (std::size_t child = 2 * parent + 1; child < size; child = 2 * parent + 1) {
+      if (child + 1 < size && less(run.first[child], run.first[child + 1])) ++child;
+      if (!less(run.first[parent], run.first[child])) break;
+      std::swap(run.first[parent], run.first[child]);
+      parent = child;
+    }
+  };
+  for (std::size_t parent = run.size() / 2; parent-- > 0;) sift_down(parent, run.size());
+  for (std::size_t size = run.size(); size-- > 1;) {
+    std::swap(run.first[0], run.first[size]);
+    sift_down(0, size);
+  }
 }
 
 // Sorts `run`. If `has_before`, no item of the run is less than run.first[-1]. After `bad_luck`

@@ -174,10 +174,10 @@ class Pool {
 };
 
 // Calls f on this thread, and g on another worker if one is free meanwhile, otherwise here after f.
-// Returns both results as a pair; Unit stands for void. Both have ended when join returns or
-// throws; if both throw, the caller gets the exception of f. Outside of a pool, join runs in
-// Pool::shared(). f, g and their results are Send. Cost: no allocation, no lock but the queue's;
-// joins may be nested as deep as the stack allows.
+// Returns both results as a pair; Unit stands for void. g is called even if f throws. Both have
+// ended when join returns or throws; if both throw, the caller gets the exception of f. Outside of
+// a pool, join runs in Pool::shared(). f, g and their results are Send. Cost: no allocation, no
+// lock but the queue's; joins may be nested as deep as the stack allows.
 template <class F, class G>
 auto join(F f, G g) {
   require_send_call<F>();

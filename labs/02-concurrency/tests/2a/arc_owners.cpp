@@ -3,6 +3,7 @@
 
 // 2a: the owners of a value, in one thread: what Arc keeps of Rc.
 #include <testkit/catch.hpp>
+#include <testkit/rule.hpp>
 
 #include <patina/arc.hpp>
 
@@ -145,7 +146,7 @@ TEST_CASE("2a.07 try_unwrap moves the value out of its last owner only", "[2a.07
   CHECK(value->value() == 7);
   CHECK(lives().alive == 1);
   CHECK_FALSE(weak.upgrade().has_value());
-  step("use the Arc, which is gone");
+  step_about("arc.no-use-after-move", "use the Arc, which is gone");
   CHECK(death_of([&] { static_cast<void>(arc->value()); }).asserted());
   step("try with a value whose move throws");
   auto heavy = Arc<Heavy>::make();
@@ -178,9 +179,11 @@ struct Guarding {
 
 TEST_CASE("2a.21 A value in an Arc must be Send to be shared, because any thread may destroy it",
           "[2a.21]") {
+  step("ask for Send and Sync of an Arc whose value is Sync, but not Send");
   static_cast<void>(Arc<Guarding>::make());
   CHECK(patina::Sync<Guarding>);
   CHECK_FALSE(patina::Send<Arc<Guarding>>);
   CHECK_FALSE(patina::Sync<Arc<Guarding>>);
   CHECK_FALSE(patina::Send<patina::ArcWeak<Guarding>>);
+  CHECK_FALSE(patina::Sync<patina::ArcWeak<Guarding>>);
 }

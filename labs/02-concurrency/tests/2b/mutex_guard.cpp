@@ -3,6 +3,7 @@
 
 // 2b: a Mutex and its guard, in one thread.
 #include <testkit/catch.hpp>
+#include <testkit/rule.hpp>
 
 #include <patina/condvar.hpp>
 #include <patina/mutex.hpp>
@@ -78,6 +79,10 @@ TEST_CASE("2b.05 A guard that is moved takes the lock with it, and unlocks only 
   CHECK(*taken == 2);
   step("use a guard that was moved from");
   CHECK(death_of([&] { static_cast<void>(*other); }).says("moved"));
+  CHECK(death_of([&] { static_cast<void>(*std::as_const(other)); }).asserted());
+  step("wait with it");
+  const patina::Condvar changed;
+  CHECK(death_of([&] { static_cast<void>(changed.wait_until(other, {})); }).asserted());
 }
 
 TEST_CASE("2b.06 with calls a function while it holds the lock, and returns the function's result",
@@ -93,6 +98,9 @@ TEST_CASE("2b.06 with calls a function while it holds the lock, and returns the 
   CHECK(is_free(mutex));
   mutex.with([](std::string& text) { text += "c"; });
   CHECK(mutex.with([](std::string& text) { return text; }) == "abc");
+  step("return a reference to the value: the caller gets a copy");
+  const auto itself = [](std::string& text) -> std::string& { return text; };
+  CHECK_FALSE(std::is_reference_v<decltype(mutex.with(itself))>);
 }
 
 TEST_CASE("2b.07 The only owner of a Mutex needs no lock, but no guard may exist then", "[2b.07]") {
@@ -107,7 +115,7 @@ TEST_CASE("2b.07 The only owner of a Mutex needs no lock, but no guard may exist
     CHECK(death_of([&] { static_cast<void>(std::move(mutex).into_inner()); }).asserted());
   }
   CHECK(std::move(mutex).into_inner().value() == 8);
-  step("let a Mutex die before its guard");
+  step_about("lock.guard-only", "let a Mutex die before its guard");
   CHECK(death_of([] {
           auto* const early = new Mutex<int>(7);
           auto guard = early->lock().value();
@@ -136,9 +144,11 @@ struct Tally {  // Send, but not Sync
 // The forbidden, asked as questions that the compiler answers.
 TEST_CASE("2b.08 A Mutex is Send and Sync where its value is Send; a guard stays in its thread",
           "[2b.08]") {
+  step("ask which of Mutex, MutexGuard and Condvar are Send and Sync");
   const Mutex<int> mutex(7);
   CHECK(mutex.try_lock().has_value());
   CHECK(Send<Mutex<std::string>>);
+  CHECK(Send<Mutex<Tally>>);
   CHECK(Sync<Mutex<Tally>>);
   CHECK_FALSE(Send<Mutex<std::string_view>>);
   CHECK_FALSE(Sync<Mutex<std::string_view>>);

@@ -6,6 +6,7 @@
 
 #include <patina/mutex.hpp>
 
+#include <optional>
 #include <stdexcept>
 #include <utility>
 
@@ -55,9 +56,8 @@ TEST_CASE("2b.10 A thread can get a poisoned value, repair it, and declare it go
   CHECK(ledger->from + ledger->to == 100);
 }
 
-TEST_CASE(
-    "2b.11 with asserts if the value is poisoned, and poisons the value if its function throws",
-    "[2b.11]") {
+TEST_CASE("2b.11 with asserts on a poisoned value, and poisons the value if its function throws",
+          "[2b.11]") {
   const Mutex<Ledger> mutex;
   step("throw out of the function");
   CHECK_THROWS_AS(mutex.with([](Ledger&) { throw std::runtime_error("broken"); }),
@@ -94,4 +94,62 @@ TEST_CASE("2b.12 An exception that was under way before the lock was taken does 
   { const LogsItsEnd at_end{log}; }
   CHECK(log.lock().has_value());
   CHECK(log.with([](int& lines) { return lines; }) == 2);
+}
+
+// Calls `f` from a destructor, while an exception is under way.
+template <class F>
+static void while_unwinding(F f) {
+  struct AtEnd {
+    F& f;
+    ~AtEnd() { f(); }
+  };
+  try {
+    const AtEnd at_end{f};
+    throw std::runtime_error("the first exception");
+  } catch (const std::runtime_error&) {
+  }
+}
+
+TEST_CASE("2b.27 A guard that is assigned remembers which exceptions came before its new lock",
+          "[2b.27]") {
+  const Mutex<int> before(0), during(0);
+  std::optional guard(before.lock().value());
+  step("while an exception is under way, assign a new lock to an older guard, and drop it");
+  while_unwinding([&] {
+    *guard = during.lock().value();
+    guard.reset();
+  });
+  CHECK_FALSE(during.is_poisoned());
+}
+
+TEST_CASE("2b.28 A second exception poisons a lock that was taken while the first was under way",
+          "[2b.28]") {
+  const Mutex<Ledger> mutex;
+  step("while an exception is under way, lock, throw another one, and catch it");
+  while_unwinding([&] {
+    try {
+      transfer_and_break(mutex);
+    } catch (const std::runtime_error&) {
+    }
+  });
+  CHECK(mutex.is_poisoned());
+}
+
+TEST_CASE("2b.29 A poisoned Mutex still locks, and stays poisoned until clear_poison", "[2b.29]") {
+  Mutex<Ledger> mutex;
+  CHECK_THROWS_AS(transfer_and_break(mutex), std::runtime_error);
+  {
+    step("take the guard out of the error of try_lock, and try again while it lives");
+    auto answer = mutex.try_lock();
+    REQUIRE_FALSE(answer.has_value());
+    const auto ledger = std::move(answer).error().into_guard();
+    CHECK(ledger->from == 60);
+    const auto second = mutex.try_lock();
+    REQUIRE_FALSE(second.has_value());
+    CHECK(second.error().is_would_block());
+  }
+  step("use the poisoned value as its only owner");
+  CHECK(mutex.get_mut().from == 60);
+  CHECK(mutex.is_poisoned());
+  CHECK(std::move(mutex).into_inner().from == 60);
 }

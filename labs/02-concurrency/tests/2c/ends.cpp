@@ -3,6 +3,7 @@
 
 // 2c: how a channel ends. Each side has many ends, and is gone with its last one.
 #include <testkit/catch.hpp>
+#include <testkit/rule.hpp>
 
 #include <patina/channel.hpp>
 
@@ -50,7 +51,7 @@ TEST_CASE(
   { const auto gone = std::move(receiver); }
   CHECK(lives().alive == 0);
   CHECK(sender.len() == 0);
-  step("send a letter that nobody can receive");
+  step_about("chan.nothing-lost", "send a letter that nobody can receive");
   const auto refused = sender.send(Letter("third", 3));
   REQUIRE(outcome(refused) == "disconnected");
   CHECK(refused.error().message.value() == 3);
@@ -79,6 +80,7 @@ TEST_CASE("2c.10 A clone of a sender or receiver counts as one more, and a move 
 }
 
 TEST_CASE("2c.11 same_channel tells the ends of one channel from those of another", "[2c.11]") {
+  step("compare ends with their clones, and with the ends of another channel");
   const auto [sender, receiver] = unbounded<int>();
   const auto twin = unbounded<int>();
   CHECK(sender.same_channel(sender.clone()));
@@ -98,6 +100,7 @@ TEST_CASE("2c.12 A buffer without room asserts, and so does using a moved-from s
   CHECK(death_of([&old = sender] { static_cast<void>(old.send(1)); }).says("moved"));
   CHECK(death_of([&old = receiver] { static_cast<void>(old.recv()); }).says("moved"));
   CHECK(death_of([&old = sender] { static_cast<void>(old.clone()); }).says("moved"));
+  CHECK(death_of([&old = receiver] { static_cast<void>(old.clone()); }).asserted());
   CHECK(outcome(new_sender.send(1)) == "done");
 }
 
@@ -108,7 +111,10 @@ TEST_CASE("2c.13 A Sender or Receiver is Send and Sync if its messages are Send"
   CHECK(Send<Receiver<Letter>>);
   CHECK(Sync<Receiver<Letter>>);
   CHECK_FALSE(Send<Sender<Silent>>);
+  CHECK_FALSE(Sync<Sender<Silent>>);
+  CHECK_FALSE(Send<Receiver<Silent>>);
   CHECK_FALSE(Sync<Receiver<Silent>>);
+  CHECK(Sync<Sender<Letter>>);
   CHECK(Send<Sender<Sender<int>>>);
   CHECK_FALSE(std::is_default_constructible_v<Sender<int>>);
   CHECK(std::is_nothrow_move_constructible_v<Sender<int>>);
@@ -117,4 +123,20 @@ TEST_CASE("2c.13 A Sender or Receiver is Send and Sync if its messages are Send"
   const auto channel = bounded<int>(1);
   CHECK(outcome(channel.sender.send(7)) == "done");
   CHECK(channel.receiver.recv().value_or(-1) == 7);
+}
+
+TEST_CASE("2c.29 Unread messages stay while one receiver is left, and all go with the last one",
+          "[2c.29]") {
+  for (const bool has_limit : {true, false}) {
+    auto [sender, receiver] = has_limit ? bounded<Letter>(70) : unbounded<Letter>();
+    for (int i = 0; i < 70; ++i) REQUIRE(outcome(sender.send(Letter("letter", i))) == "done");
+    step(has_limit ? "drop a clone of a bounded receiver" : "drop a clone of an unbounded one");
+    { const auto clone = receiver.clone(); }
+    REQUIRE(receiver.len() == 70);
+    step("assign a receiver of another channel to the last one");
+    const auto other = bounded<Letter>(1);
+    receiver = other.receiver;
+    CHECK(lives().alive == 0);
+    CHECK(outcome(sender.try_send(Letter("late"))) == "disconnected");
+  }
 }

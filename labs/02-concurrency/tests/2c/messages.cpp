@@ -3,6 +3,7 @@
 
 // 2c: what goes into a channel comes out of it. One thread is enough to ask.
 #include <testkit/catch.hpp>
+#include <testkit/rule.hpp>
 
 #include <patina/channel.hpp>
 
@@ -58,7 +59,7 @@ TEST_CASE("2c.04 A full channel hands the next message back, and takes it when t
   auto refused = sender.try_send(Letter("third", 3));
   REQUIRE(outcome(refused) == "full");
   CHECK(refused.error().message.value() == 3);
-  step("make room, and try again");
+  step_about("chan.in-order", "make room, and try again");
   CHECK(receiver.recv()->value() == 1);
   CHECK(outcome(sender.try_send(std::move(refused).error().message)) == "done");
   CHECK(receiver.recv()->value() == 2);
@@ -126,4 +127,39 @@ TEST_CASE("2c.07 A call whose time is up still takes a message that is there, or
   step("be ready to wait for longer than clocks can count");
   CHECK(outcome(sender.send_for(9, std::chrono::hours::max())) == "done");
   CHECK(receiver.recv_for(std::chrono::hours::max()).value_or(-1) == 9);
+}
+
+TEST_CASE(
+    "2c.27 A channel for n messages holds exactly n, also after its buffer has wrapped around",
+    "[2c.27]") {
+  for (const int room : {3, 6}) {
+    const auto [sender, receiver] = bounded<int>(static_cast<std::size_t>(room));
+    CHECK(sender.capacity() == static_cast<std::size_t>(room));
+    step("fill a channel for " + std::to_string(room) + ", then take one and send one, 20 times");
+    for (int i = 0; i < room; ++i) REQUIRE(outcome(sender.try_send(i)) == "done");
+    for (int i = 0; i < 20; ++i) {
+      REQUIRE(outcome(sender.try_send(-1)) == "full");
+      REQUIRE(receiver.len() == static_cast<std::size_t>(room));
+      REQUIRE(receiver.try_recv().value_or(-1) == i);
+      REQUIRE(outcome(sender.try_send(i + room)) == "done");
+    }
+  }
+}
+
+TEST_CASE("2c.28 try_send and a timed send give their message back if no receiver is left",
+          "[2c.28]") {
+  auto [sender, receiver] = bounded<Letter>(1);
+  REQUIRE(outcome(sender.send(Letter("first", 1))) == "done");
+  step("send with a deadline into the full channel");
+  const auto late = sender.send_for(Letter("second", 2), std::chrono::microseconds(1));
+  REQUIRE(outcome(late) == "timeout");
+  CHECK(late.error().message.value() == 2);
+  step("drop the receiver, and send in both ways");
+  { const auto gone = std::move(receiver); }
+  const auto tried = sender.try_send(Letter("third", 3));
+  REQUIRE(outcome(tried) == "disconnected");
+  CHECK(tried.error().message.value() == 3);
+  const auto timed = sender.send_until(Letter("fourth", 4), long_ago);
+  REQUIRE(outcome(timed) == "disconnected");
+  CHECK(timed.error().message.value() == 4);
 }

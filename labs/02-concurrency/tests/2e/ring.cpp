@@ -115,9 +115,16 @@ TEST_CASE("2e.08 A ring with no places, or with more than its positions can numb
   CHECK(Ring<int>(1).push(1).has_value());
   CHECK(death_of([] { Ring<int> ring(0); }).asserted());
   CHECK(death_of([] { Ring<int, std::uint8_t> ring(200); }).asserted());
+  step("with 8 bits, make rings of 63 and of 64 places: 4 times 64 does not fit");
+  CHECK(Ring<int, std::uint8_t>(63).capacity() == 63);
+  const unsigned line = __LINE__ + 1;
+  const Death death = death_of([] { Ring<int, std::uint8_t> ring(64); });
+  CHECK(death.asserted());
+  CHECK(death.line == line);
 }
 
 TEST_CASE("2e.09 A ring is Send and Sync where its values are Send", "[2e.09]") {
+  step("ask for Send and Sync of rings whose values are Send, and of others");
   struct Local {};  // neither Send nor Sync
   Ring<std::unique_ptr<int>> ring(1);
   CHECK(ring.push(std::make_unique<int>(1)).has_value());
@@ -126,4 +133,24 @@ TEST_CASE("2e.09 A ring is Send and Sync where its values are Send", "[2e.09]") 
   CHECK_FALSE(Send<Ring<std::string_view>>);
   CHECK_FALSE(Sync<Ring<std::string_view>>);
   CHECK_FALSE(Sync<Ring<Local>>);
+}
+
+TEST_CASE(
+    "2e.26 A ring destroys the values that are left, however many, also after its positions "
+    "wrapped",
+    "[2e.26]") {
+  for (const int left : {0, 1, 3}) {
+    for (int passed = 186; passed < 194; ++passed) {
+      step("pass " + std::to_string(passed) + " values through 3 places, and leave " +
+           std::to_string(left));
+      {
+        Ring<std::unique_ptr<Tracked>, std::uint8_t> ring(3);
+        for (int i = 0; i < passed; ++i)
+          static_cast<void>(ring.push(nullptr)), static_cast<void>(ring.pop());
+        for (int i = 0; i < left; ++i)
+          REQUIRE(ring.push(std::make_unique<Tracked>("left")).has_value());
+      }
+      REQUIRE(lives().alive == 0);
+    }
+  }
 }

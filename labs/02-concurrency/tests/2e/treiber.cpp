@@ -3,12 +3,16 @@
 
 // 2e: the stack in one thread.
 #include <testkit/catch.hpp>
+#include <testkit/rule.hpp>
 
 #include <patina/treiber.hpp>
 
+#include <algorithm>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string_view>
+#include <vector>
 
 using namespace testkit;
 using patina::Send;
@@ -29,8 +33,10 @@ TEST_CASE("2e.10 A stack gives the newest value back first, and nothing when it 
   CHECK(stack.pop() == 1);
   CHECK_FALSE(stack.pop().has_value());
   CHECK(stack.is_empty());
+  step_about("lockfree.send", "ask for Send and Sync of the stack");
   CHECK(Send<TreiberStack<std::unique_ptr<int>>>);
   CHECK(Sync<TreiberStack<std::unique_ptr<int>>>);
+  CHECK_FALSE(Send<TreiberStack<std::string_view>>);
   CHECK_FALSE(Sync<TreiberStack<std::string_view>>);
 }
 
@@ -55,4 +61,28 @@ TEST_CASE(
   step("drop a stack of 200000 values");
   TreiberStack<int> deep;
   for (int i = 0; i < 200'000; ++i) deep.push(i);
+}
+
+// Notes each address that it is moved to.
+struct Traveller {
+  std::vector<const void*>* addresses;
+  explicit Traveller(std::vector<const void*>& all) : addresses(&all) {}
+  Traveller(Traveller&& other) noexcept : addresses(other.addresses) { addresses->push_back(this); }
+  Traveller& operator=(Traveller&&) = default;
+};
+
+// A sanitizer holds freed memory back, so this test runs without one.
+TEST_CASE("2e.27 A stack frees or reuses popped nodes while it lives, and not only at its end",
+          "[2e.27]") {
+  std::vector<const void*> addresses;
+  addresses.reserve(200'000);
+  TreiberStack<Traveller> stack;
+  step("push and pop one value 20,000 times, and count the addresses that it has had");
+  for (int i = 0; i < 20'000; ++i) {
+    stack.push(Traveller(addresses));
+    static_cast<void>(stack.pop());
+  }
+  std::sort(addresses.begin(), addresses.end(), std::less<>());
+  const auto different = std::unique(addresses.begin(), addresses.end()) - addresses.begin();
+  CHECK(different < 10'000);
 }

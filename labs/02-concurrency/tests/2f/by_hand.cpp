@@ -7,6 +7,7 @@
 #include <patina/async/flag_waker.hpp>
 #include <patina/future.hpp>
 
+#include <stdexcept>
 #include <utility>
 #include <vector>
 
@@ -72,4 +73,20 @@ TEST_CASE("2f.03 join_all does not poll a future again after it has given its va
   CHECK(all.poll(context).is_ready());
   CHECK(polls[0] == 1);
   CHECK(polls[1] == 4);
+}
+
+struct Throws {
+  Poll<int> poll(Context&) { throw std::runtime_error("no value"); }
+};
+
+TEST_CASE(
+    "2f.46 join_all of no futures is ready at once, and an exception of a future reaches the "
+    "caller",
+    "[2f.46]") {
+  FlagWaker flag;
+  Context context(flag.waker());
+  step("poll a join_all of no futures");
+  CHECK(patina::join_all(std::vector<Slow>()).poll(context).is_ready());
+  step("poll a join_all whose future throws");
+  CHECK_THROWS_AS(patina::join_all(std::vector<Throws>(1)).poll(context), std::runtime_error);
 }

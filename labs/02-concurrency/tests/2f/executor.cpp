@@ -3,6 +3,7 @@
 
 // 2f: the executor polls what was spawned or woken, and nothing else.
 #include <testkit/catch.hpp>
+#include <testkit/rule.hpp>
 
 #include <patina/async/driver.hpp>
 #include <patina/executor.hpp>
@@ -41,7 +42,7 @@ TEST_CASE("2f.15 block_on runs a task and all that it spawns; a handle gives the
   VirtualTime time;
   Executor executor(time);
   CHECK(executor.block_on(sum_of_spawned(executor)) == 7);
-  step("spawn a task that throws, and block on its handle");
+  step_about("async.exceptions", "spawn a task that throws, and block on its handle");
   auto handle = executor.spawn(fails());
   CHECK_THROWS_AS(executor.block_on(std::move(handle)), std::runtime_error);
 }
@@ -54,6 +55,7 @@ static Task<> writes(std::string& log, char letter) {
 }
 
 TEST_CASE("2f.16 Tasks that yield take turns, first come first served", "[2f.16]") {
+  step("run three tasks, each of which writes its letter and yields, three times");
   VirtualTime time;
   Executor executor(time);
   std::string log;

@@ -91,3 +91,27 @@ TEST_CASE("2f.30 A lookup that is cancelled after its second question calls nobo
   run_for(executor, 300ms);
   CHECK(log.empty());
 }
+
+TEST_CASE(
+    "2f.52 A lookup asks again and gives up on time, and takes a late answer to its first question",
+    "[2f.52]") {
+  Reactor reactor;
+  Executor executor(reactor);
+  std::vector<std::string> log;
+  step("the server answers the first question after 150 ms");
+  reactor.server_answers(150ms, "late");
+  Lookup<Done> first(executor, reactor, "colour", Done{Tracked("first", 1), &log});
+  run_for(executor, 99ms);
+  CHECK(reactor.questions() == 1);
+  run_for(executor, 2ms);
+  CHECK(reactor.questions() == 2);
+  run_for(executor, 200ms);
+  CHECK(log == std::vector<std::string>{"late"});
+  step("the server is silent: look after 199 ms, and after 201 ms");
+  log.clear();
+  Lookup<Done> second(executor, reactor, "shape", Done{Tracked("second", 2), &log});
+  run_for(executor, 199ms);
+  CHECK(log == std::vector<std::string>{});
+  run_for(executor, 2ms);
+  CHECK(log == std::vector<std::string>{"no answer"});
+}

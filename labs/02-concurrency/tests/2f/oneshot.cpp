@@ -93,3 +93,32 @@ TEST_CASE("2f.08 A value that was sent before close still arrives", "[2f.08]") {
   REQUIRE((*answer).has_value());
   CHECK((*answer)->value() == 7);
 }
+
+TEST_CASE(
+    "2f.47 A poll after close gives Canceled, and a send to a dropped receiver gives the value "
+    "back",
+    "[2f.47]") {
+  FlagWaker flag;
+  Context context(flag.waker());
+  auto [sender, receiver] = oneshot<MoveOnly>();
+  step("poll, close, and poll again while the sender lives");
+  CHECK_FALSE(receiver.poll(context).is_ready());
+  receiver.close();
+  auto answer = receiver.poll(context);
+  REQUIRE(answer.is_ready());
+  CHECK_FALSE((*answer).has_value());
+  step("poll another receiver, drop it, and send");
+  auto other = oneshot<MoveOnly>();
+  CHECK_FALSE(other.receiver.poll(context).is_ready());
+  { const auto gone = std::move(other.receiver); }
+  const auto sent = std::move(other.sender).send(MoveOnly("a", 7));
+  REQUIRE_FALSE(sent.has_value());
+  CHECK(sent.error().value() == 7);
+}
+
+TEST_CASE("2f.48 A sender sends once, and asserts if it is used again", "[2f.48]") {
+  auto channel = oneshot<int>();
+  CHECK(std::move(channel.sender).send(7).has_value());
+  step("send a second time");
+  CHECK(death_of([&] { static_cast<void>(std::move(channel.sender).send(8)); }).asserted());
+}

@@ -3,6 +3,7 @@
 
 // 2f: Task, a coroutine that is a future.
 #include <testkit/catch.hpp>
+#include <testkit/rule.hpp>
 
 #include <patina/async/flag_waker.hpp>
 #include <patina/future.hpp>
@@ -138,6 +139,10 @@ TEST_CASE("2f.13 A Task that has given its value is not polled again", "[2f.13]"
   step("poll it again");
   const Death death = death_of([&] { static_cast<void>(task.poll(context)); });
   CHECK(death.asserted());
+  step_about("async.task-owner", "poll a Task that was moved from");
+  auto old = leaf(3);
+  const auto heir = std::move(old);
+  CHECK(death_of([&] { static_cast<void>(old.poll(context)); }).asserted());
 }
 
 static Task<Tracked> passes_on(Tracked value) {
@@ -186,4 +191,25 @@ TEST_CASE("2f.43 A variable in a coroutine may be aligned to 128 bytes, as a Deq
   step("run twenty coroutines with such a variable, side by side");
   for (auto& task : tasks) CHECK_FALSE(task.poll(context).is_ready());
   for (auto& task : tasks) CHECK(*task.poll(context) == 0);
+}
+
+static Task<> waits_twice(OneshotReceiver<int> first, OneshotReceiver<int>& second) {
+  static_cast<void>(co_await std::move(first));
+  static_cast<void>(co_await second);
+}
+
+TEST_CASE("2f.49 Each co_await of a Task gets the Waker of the current poll", "[2f.49]") {
+  const FlagWaker early, late;
+  Context early_context(early.waker()), late_context(late.waker());
+  auto first = patina::oneshot<int>();
+  auto second = patina::oneshot<int>();
+  auto task = waits_twice(std::move(first.receiver), second.receiver);
+  step("poll it as one task, send the first value, and poll it as another task");
+  CHECK_FALSE(task.poll(early_context).is_ready());
+  CHECK(std::move(first.sender).send(1).has_value());
+  CHECK_FALSE(task.poll(late_context).is_ready());
+  step("send the second value");
+  CHECK(std::move(second.sender).send(2).has_value());
+  CHECK(late.wakes() == 1);
+  CHECK(task.poll(late_context).is_ready());
 }

@@ -35,6 +35,7 @@ static Task<> notes_after(std::chrono::milliseconds delay, patina::Driver& drive
 }
 
 TEST_CASE("2f.23 Sleepers wake in the order of their deadlines, each at its own", "[2f.23]") {
+  step("sleep for 30, 10 and 20 ms in three tasks, and note when each wakes");
   VirtualTime time;
   Executor executor(time);
   std::vector<int> log;
@@ -55,6 +56,7 @@ static Task<> arms_an_earlier_one(Executor& executor, patina::Driver& driver,
 
 TEST_CASE("2f.24 A timer armed later than another but due earlier fires in time (tokio #3190)",
           "[2f.24]") {
+  step("spawn a sleep of 100 ms, and sleep for 10 ms meanwhile");
   VirtualTime time;
   Executor executor(time);
   std::vector<int> log;
@@ -79,8 +81,10 @@ static Task<int> received_in_time(Executor& executor, std::chrono::milliseconds 
 TEST_CASE("2f.25 timeout gives the value if it comes in time, and TimedOut otherwise", "[2f.25]") {
   VirtualTime time;
   Executor executor(time);
+  step("wait for 10 ms, for a value that comes after 5 ms");
   CHECK(executor.block_on(received_in_time(executor, 5ms)) == 7);
   CHECK(milliseconds(time) == 5);
+  step("wait for 10 ms, for a value that comes after 50 ms");
   CHECK(executor.block_on(received_in_time(executor, 50ms)) == 0);
   CHECK(milliseconds(time) == 15);
 }
@@ -142,4 +146,59 @@ TEST_CASE("2f.44 A sleep wakes the task that polled it last", "[2f.44]") {
   time.wait(timers.next_deadline());
   timers.fire();
   CHECK(second.wakes() == 1);
+}
+
+TEST_CASE("2f.50 sleep_for counts from its first poll, and is ready at its deadline and not before",
+          "[2f.50]") {
+  VirtualTime time;
+  patina::TimerQueue timers(time);
+  const patina::FlagWaker flag;
+  patina::Context context(flag.waker(), &timers);
+  auto sleep = patina::sleep_for(10ms);
+  step("poll a sleep of 10 ms for the first time at 5 ms");
+  time.wait(patina::Time(5ms));
+  CHECK_FALSE(sleep.poll(context).is_ready());
+  step("move it, and poll it a nanosecond before 15 ms");
+  auto moved = std::move(sleep);
+  time.wait(patina::Time(15ms - 1ns));
+  CHECK_FALSE(moved.poll(context).is_ready());
+  step("poll it at 15 ms, before the timers fire");
+  time.wait(patina::Time(15ms));
+  CHECK(moved.poll(context).is_ready());
+  step("sleep until now, and until a time that is over");
+  CHECK(patina::sleep_until(time.now()).poll(context).is_ready());
+  CHECK(patina::sleep_until(patina::Time(1ms)).poll(context).is_ready());
+}
+
+struct Alarm final : patina::Wakeable {
+  Alarm(std::string& all, char own) : log(all), letter(own) {}
+  void wake() noexcept override { log += letter; }
+  std::string& log;
+  char letter;
+};
+
+TEST_CASE(
+    "2f.51 fire wakes every timer that is due, once and in order, and cancel removes only its own",
+    "[2f.51]") {
+  VirtualTime time;
+  patina::TimerQueue timers(time);
+  std::string log;
+  const auto add = [&](std::chrono::nanoseconds at, char letter) {
+    return timers.add(patina::Time(at),
+                      patina::Waker(patina::CountedPtr<Alarm>::make(log, letter)));
+  };
+  step("arm b, x and c for 20 ms, a for 10 ms, and d for a nanosecond after 20 ms; cancel x");
+  const auto b = add(20ms, 'b');
+  const auto x = add(20ms, 'x');
+  add(20ms, 'c'), add(10ms, 'a'), add(20ms + 1ns, 'd');
+  timers.cancel(x);
+  step("fire at 20 ms");
+  time.wait(patina::Time(20ms));
+  timers.fire();
+  CHECK(log == "abc");
+  step("cancel b, which has fired, and fire at 30 ms");
+  timers.cancel(b);
+  time.wait(patina::Time(30ms));
+  timers.fire();
+  CHECK(log == "abcd");
 }

@@ -3,6 +3,7 @@
 
 // 2g: circles among locks, found by a single thread that never waits for anybody.
 #include <testkit/catch.hpp>
+#include <testkit/rule.hpp>
 
 #include <patina/lock_order.hpp>
 
@@ -78,9 +79,81 @@ TEST_CASE("2g.17 Locks may be released in any order, but a thread that takes one
   CHECK_FALSE(take_both(order, c, a).has_value());
   step("let go of what is not held");
   CHECK(death_of([&] { order.release(a); }).asserted());
-  step("take a mutex twice");
+  step_about("sync.circle", "take a mutex twice");
   OrderedMutex mutex(order, "mutex");
   mutex.lock();
   CHECK(death_of([&] { mutex.lock(); }).says("mutex is held since"));
   mutex.unlock();
+}
+
+TEST_CASE(
+    "2g.30 A lock that a try got counts as held, even against the order, and the try draws no "
+    "arrow",
+    "[2g.30]") {
+  LockOrder order;
+  const LockId a = order.add("a"), b = order.add("b"), c = order.add("c"), d = order.add("d");
+  CHECK_FALSE(take_both(order, a, b).has_value());
+  step("against the order a, b: hold b, and get a and c by trying");
+  REQUIRE_FALSE(order.acquire(b).has_value());
+  order.acquired_by_trying(a);
+  order.acquired_by_trying(c);
+  step("take d, and release all four");
+  REQUIRE_FALSE(order.acquire(d).has_value());
+  for (const LockId lock : {a, b, c, d}) order.release(lock);
+  step("take c and then b: the try drew no arrow from b to c");
+  CHECK_FALSE(take_both(order, c, b).has_value());
+}
+
+TEST_CASE("2g.31 Every lock that a thread holds counts, and the search follows every arrow",
+          "[2g.31]") {
+  LockOrder order;
+  const LockId a = order.add("a"), b = order.add("b"), c = order.add("c"), d = order.add("d");
+  CHECK_FALSE(take_both(order, a, b).has_value());
+  step("hold a, get c by trying, and take d: this draws arrows from both to d");
+  REQUIRE_FALSE(order.acquire(a).has_value());
+  order.acquired_by_trying(c);
+  REQUIRE_FALSE(order.acquire(d).has_value());
+  for (const LockId lock : {a, c, d}) order.release(lock);
+  step("take d and then a, and d and then c");
+  CHECK(take_both(order, d, a).has_value());
+  CHECK(take_both(order, d, c).has_value());
+  step("hold d, get b by trying, and take c: the circle goes through the older lock");
+  REQUIRE_FALSE(order.acquire(d).has_value());
+  order.acquired_by_trying(b);
+  REQUIRE(order.acquire(c).has_value());
+  order.release(b), order.release(d);
+}
+
+TEST_CASE(
+    "2g.32 An Inversion draws no arrow at all, and names where the opposite arrow was drawn first",
+    "[2g.32]") {
+  LockOrder order;
+  const LockId a = order.add("a"), b = order.add("b"), c = order.add("c");
+  step("take a and then b, here and once more in another place");
+  const auto first = std::source_location::current();
+  REQUIRE_FALSE(order.acquire(a).has_value());
+  REQUIRE_FALSE(order.acquire(b, first).has_value());
+  order.release(a), order.release(b);
+  CHECK_FALSE(take_both(order, a, b).has_value());
+  step("hold c, get b by trying, and want a");
+  REQUIRE_FALSE(order.acquire(c).has_value());
+  order.acquired_by_trying(b);
+  const auto inversion = order.acquire(a);
+  REQUIRE(inversion.has_value());
+  CHECK(inversion->before.wanted_at.line() == first.line());
+  order.release(b), order.release(c);
+  step("take a and then c: the refused call drew no arrow from c to a");
+  CHECK_FALSE(take_both(order, a, c).has_value());
+}
+
+TEST_CASE("2g.33 A lock of one LockOrder does not count as held in another", "[2g.33]") {
+  LockOrder one, other;
+  const LockId mine = one.add("mine"), theirs = other.add("theirs");
+  step("hold the first lock of one order, and take the first lock of the other");
+  REQUIRE_FALSE(one.acquire(mine).has_value());
+  REQUIRE_FALSE(other.acquire(theirs).has_value());
+  step("release the older one, and take it again");
+  one.release(mine);
+  REQUIRE_FALSE(one.acquire(mine).has_value());
+  one.release(mine), other.release(theirs);
 }

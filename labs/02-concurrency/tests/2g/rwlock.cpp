@@ -3,7 +3,9 @@
 
 // 2g: what one thread can see of a RwLock and of a OnceCell.
 #include <testkit/catch.hpp>
+#include <testkit/rule.hpp>
 
+#include <patina/barrier.hpp>
 #include <patina/once.hpp>
 #include <patina/rt/clock.hpp>
 #include <patina/rwlock.hpp>
@@ -65,7 +67,7 @@ TEST_CASE("2g.09 Readers in several threads use one value: RwLock asks more than
   CHECK_FALSE(Send<RwLock<int*>>);
   CHECK_FALSE(Send<ReadGuard<int>>);
   CHECK_FALSE(Send<WriteGuard<int>>);
-  step("ask for the value while a guard is alive");
+  step_about("sync.readers-or-writer", "ask for the value while a guard is alive");
   CHECK(death_of([] {
           RwLock<int> numbers(7);
           const auto guard = numbers.read();
@@ -75,7 +77,7 @@ TEST_CASE("2g.09 Readers in several threads use one value: RwLock asks more than
 
 TEST_CASE("2g.10 The value of a OnceCell is made once, and stays from then on", "[2g.10]") {
   OnceCell<std::string> cell;
-  step("look for it before it is made, and fail to make it");
+  step_about("sync.once-again", "look for it before it is made, and fail to make it");
   CHECK((cell.get() == nullptr));
   CHECK_THROWS_AS(cell.get_or_init([]() -> std::string { throw std::runtime_error("no paper"); }),
                   std::runtime_error);
@@ -86,7 +88,10 @@ TEST_CASE("2g.10 The value of a OnceCell is made once, and stays from then on", 
   step("and try to set another one");
   CHECK(cell.set("third").value() == "third");
   CHECK(*cell.get() == "first");
-  CHECK_FALSE(OnceCell<std::string>().set("only").has_value());
+  step("set the value of an empty cell");
+  const OnceCell<std::string> empty;
+  CHECK_FALSE(empty.set("only").has_value());
+  CHECK(empty.get_or_init([] { return std::string("late"); }) == "only");
 }
 
 // As a guard of a lock is: two threads may look at it, and only its own may change it.
@@ -100,4 +105,39 @@ TEST_CASE("2g.22 A RwLock hands its value to writers in other threads: it must b
   static_cast<void>(lock.get_mut());
   CHECK(Sync<Guarding>);
   CHECK_FALSE(Sync<RwLock<Guarding>>);
+  CHECK_FALSE(Send<RwLock<Guarding>>);
+  step("ask the same of a OnceCell, whose value one thread makes and all threads read");
+  CHECK(Sync<OnceCell<int>>);
+  CHECK(Send<OnceCell<Sendable>>);
+  CHECK_FALSE(Sync<OnceCell<Sendable>>);
+  CHECK_FALSE(Send<OnceCell<Guarding>>);
+  CHECK_FALSE(Sync<OnceCell<Guarding>>);
+}
+
+TEST_CASE(
+    "2g.28 A timed call gives up at its deadline and not before, and leaves the lock as it was",
+    "[2g.28]") {
+  using patina::rt::clock;
+  patina::RawRwLock lock;
+  lock.lock_write();
+  step("wait to read and to write for 2 ms each, while a writer is inside");
+  const auto first = clock::now() + 2ms;
+  REQUIRE_FALSE(lock.lock_read_until(first));
+  check(clock::now() >= first, "lock_read_until gives up only at its deadline");
+  const auto second = clock::now() + 2ms;
+  REQUIRE_FALSE(lock.lock_write_until(second));
+  check(clock::now() >= second, "lock_write_until gives up only at its deadline");
+  step("look at the lock: the writer is still inside");
+  CHECK(lock.is_locked());
+  REQUIRE_FALSE(lock.try_lock_read());
+  step("let the writer leave");
+  lock.unlock_write();
+  CHECK_FALSE(lock.is_locked());
+}
+
+TEST_CASE("2g.29 A barrier for one thread never waits, and this thread leads every round",
+          "[2g.29]") {
+  const patina::Barrier barrier(1);
+  step("arrive three times");
+  for (int round = 0; round < 3; ++round) CHECK(barrier.arrive_and_wait());
 }

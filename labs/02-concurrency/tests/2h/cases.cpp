@@ -122,6 +122,9 @@ TEST_CASE("2h.14 A channel of after() brings one message, one of never() none, a
   REQUIRE(outcome(message) == "done");
   CHECK((message->due >= before && message->due <= rt::clock::now()));
   CHECK(outcome(now.try_recv()) == "empty");
+  step("wait for less than no time, and make a clock without a period");
+  CHECK(outcome(after(std::chrono::seconds(-1)).try_recv()) == "done");
+  CHECK(death_of([] { static_cast<void>(tick(std::chrono::seconds(0))); }).asserted());
   step("ask those whose time has not come");
   CHECK(outcome(after(std::chrono::hours(1)).try_recv()) == "empty");
   CHECK(outcome(after(std::chrono::hours::max()).try_recv()) == "empty");
@@ -134,4 +137,28 @@ TEST_CASE("2h.20 A tick with the longest period never comes", "[2h.20]") {
   step("ask for it at once, by the clock's own longest duration and by hours");
   CHECK(outcome(tick(rt::clock::duration::max()).try_recv()) == "empty");
   CHECK(outcome(tick(std::chrono::hours::max()).try_recv()) == "empty");
+}
+
+TEST_CASE(
+    "2h.22 A timed select, send or receive without a partner gives up at its deadline and not "
+    "before",
+    "[2h.22]") {
+  const auto [sender, receiver] = rendezvous<int>();
+  const auto soon = [] { return rt::clock::now() + std::chrono::milliseconds(2); };
+  step("send for 2 ms, and then receive for 2 ms");
+  auto deadline = soon();
+  CHECK(outcome(sender.send_until(7, deadline)) == "timeout");
+  check(rt::clock::now() >= deadline, "send_until gives up only at its deadline");
+  deadline = soon();
+  CHECK(outcome(receiver.recv_until(deadline)) == "timeout");
+  check(rt::clock::now() >= deadline, "recv_until gives up only at its deadline");
+  step("select to send and to receive on this channel, beside a clock that is due in 4 s");
+  auto sending = on_send(sender, 7, ignore);
+  const auto later = after(std::chrono::seconds(4));
+  deadline = soon();
+  CHECK(select_until(deadline, sending, on_recv(receiver, ignore), on_recv(later, ignore)) ==
+        std::optional<std::size_t>());
+  check(rt::clock::now() >= deadline, "select_until gives up only at its deadline");
+  CHECK(sending.message() == 7);
+  CHECK(outcome(receiver.try_recv()) == "empty");
 }

@@ -23,6 +23,12 @@ TEST_CASE("2i.05 The owner pops the newest, a thief steals the oldest", "[2i.05]
   step("look into the empty deque");
   CHECK((deque.pop() == nullptr));
   CHECK(deque.steal().is_empty());
+  step("pop the empty deque again, and push one item for a thief");
+  CHECK((deque.pop() == nullptr));
+  deque.push(&items[1]);
+  const auto stolen = deque.steal();
+  REQUIRE(stolen.is_success());
+  CHECK(*stolen.item() == 1);
 }
 
 TEST_CASE("2i.06 A deque grows when it is full, and keeps its items in order", "[2i.06]") {

@@ -3,6 +3,7 @@
 
 // 2j: the collector and the queue in one thread.
 #include <testkit/catch.hpp>
+#include <testkit/rule.hpp>
 
 #include <patina/epoch.hpp>
 #include <patina/queue.hpp>
@@ -108,7 +109,62 @@ TEST_CASE("2j.05 A queue gives the oldest value back first, and each value is de
     CHECK(lives().alive == 2);
   }
   CHECK(lives().alive == 0);
+  step_about("lockfree.send", "ask for Send and Sync of the queue");
   CHECK(patina::Send<LinkedQueue<std::unique_ptr<int>>>);
   CHECK(patina::Sync<LinkedQueue<std::unique_ptr<int>>>);
+  CHECK_FALSE(patina::Send<LinkedQueue<std::string_view>>);
   CHECK_FALSE(patina::Sync<LinkedQueue<std::string_view>>);
+}
+
+TEST_CASE("2j.13 Without any flush, fewer than 1000 calls wait while guards come and go",
+          "[2j.13]") {
+  int deferred = 0, made = 0;
+  Collector collector;
+  step("defer three calls under each of 2000 guards, and never flush");
+  for (int i = 0; i < 2000; ++i) {
+    auto guard = collector.pin();
+    for (int call = 0; call < 3; ++call, ++deferred) guard.defer([&made] { ++made; });
+    const int waiting = deferred - made;
+    REQUIRE(waiting < 1000);
+  }
+}
+
+TEST_CASE("2j.14 A deferred call may pin, defer and flush, and each call is still made once",
+          "[2j.14]") {
+  int outer = 0, inner = 0;
+  Collector collector;
+  struct Shared {
+    Collector& collector;
+    int& outer;
+    int& inner;
+  } shared{collector, outer, inner};
+  step("defer three calls, each of which defers another one and flushes");
+  for (int i = 0; i < 3; ++i) {
+    auto guard = collector.pin();
+    guard.defer([&shared] {
+      ++shared.outer;
+      auto nested = shared.collector.pin();
+      nested.defer([&shared] { ++shared.inner; });
+      nested.flush();
+    });
+    guard.flush();
+  }
+  step("let time pass");
+  for (int i = 0; i < 4; ++i) let_time_pass(collector);
+  CHECK(outer == 3);
+  CHECK(inner == 3);
+}
+
+TEST_CASE(
+    "2j.15 A guard holds back the calls that it has deferred itself, however often it flushes",
+    "[2j.15]") {
+  int calls = 0;
+  Collector collector;
+  auto guard = collector.pin();
+  step("defer 200 calls under one guard, and flush after each");
+  for (int i = 0; i < 200; ++i) {
+    guard.defer([&calls] { ++calls; });
+    guard.flush();
+  }
+  CHECK(calls == 0);
 }

@@ -171,3 +171,58 @@ TEST_CASE(
   REQUIRE_FALSE(refused.has_value());
   CHECK(refused.error().is_closed);
 }
+
+TEST_CASE("2k.23 A recv and a waiting send wake the Waker of their latest poll", "[2k.23]") {
+  auto [sender, receiver] = async_bounded<MoveOnly>(1);
+  const FlagWaker first, second, other_task;
+  Context first_context(first.waker()), second_context(second.waker());
+  step("poll a recv as one task and as another, look with try_recv, and send");
+  auto receiving = receiver.recv();
+  CHECK_FALSE(receiving.poll(first_context).is_ready());
+  CHECK_FALSE(receiving.poll(second_context).is_ready());
+  CHECK(next(receiver) == 0);
+  CHECK(Sending(sender, 1).poll() == Sending::sent);
+  CHECK(second.wakes() == 1);
+  step("poll a send into the full channel as one task and as another, and receive");
+  Sending waiting(sender, 2);
+  CHECK(waiting.poll() == Sending::waits);
+  Context other_context(other_task.waker());
+  CHECK_FALSE(waiting.future->poll(other_context).is_ready());
+  CHECK(next(receiver) == 1);
+  CHECK(other_task.wakes() == 1);
+}
+
+TEST_CASE(
+    "2k.24 After close every send fails, even with promised room, and the messages inside come out",
+    "[2k.24]") {
+  auto [sender, receiver] = async_bounded<MoveOnly>(2);
+  for (int i = 1; i <= 2; ++i) CHECK(Sending(sender, i).poll() == Sending::sent);
+  Sending promised(sender, 3), second(sender, 4), third(sender, 5);
+  step("let three sends wait, receive one message, and close");
+  for (Sending* one : {&promised, &second, &third}) CHECK(one->poll() == Sending::waits);
+  CHECK(next(receiver) == 1);
+  receiver.close();
+  CHECK(second.flag.wakes() == 1);
+  CHECK(third.flag.wakes() == 1);
+  step("poll the three sends, of which the first was promised room");
+  for (Sending* one : {&promised, &second, &third}) CHECK(one->poll() == Sending::came_back);
+  step("receive the rest, while the sender lives");
+  CHECK(next(receiver) == 2);
+  CHECK(next(receiver) == -1);
+}
+
+TEST_CASE("2k.25 A send that had to wait wakes the receiver when its message goes in", "[2k.25]") {
+  auto [sender, receiver] = async_bounded<MoveOnly>(1);
+  CHECK(Sending(sender, 1).poll() == Sending::sent);
+  Sending waiting(sender, 2);
+  CHECK(waiting.poll() == Sending::waits);
+  step("empty the channel, and wait for the next message");
+  CHECK(next(receiver) == 1);
+  const FlagWaker flag;
+  Context context(flag.waker());
+  auto receiving = receiver.recv();
+  CHECK_FALSE(receiving.poll(context).is_ready());
+  step("poll the send, which has room now");
+  CHECK(waiting.poll() == Sending::sent);
+  CHECK(flag.wakes() == 1);
+}

@@ -5,6 +5,7 @@
 #include <testkit/catch.hpp>
 
 #include <patina/async/driver.hpp>
+#include <patina/async/flag_waker.hpp>
 #include <patina/executor.hpp>
 #include <patina/future.hpp>
 #include <patina/task.hpp>
@@ -47,6 +48,7 @@ static Task<Log> joins_all(Executor& executor) {
 
 TEST_CASE("2k.10 join waits for every child, also for a child that is spawned meanwhile",
           "[2k.10]") {
+  step("join children that end after 10, 20 and 30 ms; the last spawns one more");
   VirtualTime time;
   Executor executor(time);
   CHECK(executor.block_on(joins_all(executor)) == "abd");
@@ -65,6 +67,7 @@ static Task<> leaves_early(Executor& executor, Log& log) {
 }
 
 TEST_CASE("2k.11 A scope that is left cancels the children that still run, at once", "[2k.11]") {
+  step("leave a scope after 20 ms, whose children end after 10 and 30 ms");
   VirtualTime time;
   Executor executor(time);
   Log log;
@@ -100,7 +103,54 @@ static Task<Log> catches(Executor& executor) {
 
 TEST_CASE("2k.12 A child that fails asks the others to stop; join waits for them, and then throws",
           "[2k.12]") {
+  step("let one child fail after 10 ms, beside one that works until it is stopped");
   VirtualTime time;
   Executor executor(time);
   CHECK(executor.block_on(catches(executor)) == "stopping, tidy, the first failure");
+}
+
+static Task<> fails_second() {
+  co_await patina::sleep_for(20ms);
+  throw std::logic_error("the second failure");
+}
+
+TEST_CASE(
+    "2k.27 Only a failure asks for a stop, and join throws the first one, even if it comes late",
+    "[2k.27]") {
+  VirtualTime time;
+  Executor executor(time);
+  Log log;
+  TaskScope scope(executor);
+  scope.spawn(fails_second());
+  scope.spawn(fails_after(10ms));
+  scope.spawn(writes_after(1ms, 'a', log));
+  step("run for 5 ms, in which one child ends normally");
+  executor.block_on(patina::sleep_for(5ms));
+  CHECK_FALSE(scope.stop_token().stop_requested());
+  step("run until two children have failed, and only then join");
+  executor.block_on(patina::sleep_for(30ms));
+  CHECK_THROWS_AS(executor.block_on(scope.join()), std::runtime_error);
+}
+
+TEST_CASE("2k.28 join and stopped wake the Waker of their latest poll", "[2k.28]") {
+  VirtualTime time;
+  Executor executor(time);
+  TaskScope scope(executor);
+  const patina::FlagWaker first, joiner, watcher;
+  patina::Context early(first.waker()), joining(joiner.waker()), watching(watcher.waker());
+  scope.spawn(patina::yield_now());
+  auto join = scope.join();
+  auto stop = patina::stopped(scope.stop_token());
+  step("poll each of them as one task, and then as another");
+  CHECK_FALSE(join.poll(early).is_ready());
+  CHECK_FALSE(join.poll(joining).is_ready());
+  CHECK_FALSE(stop.poll(early).is_ready());
+  CHECK_FALSE(stop.poll(watching).is_ready());
+  step("run the child to its end, and request a stop");
+  executor.run_until_stalled();
+  scope.request_stop();
+  CHECK(joiner.wakes() == 1);
+  CHECK(watcher.wakes() == 1);
+  step("wait for a stop that was requested before");
+  CHECK(patina::stopped(scope.stop_token()).poll(early).is_ready());
 }

@@ -153,6 +153,7 @@ TEST_CASE(
 
 TEST_CASE("2l.06 Of two polls with different Wakers the later one is woken; directions are apart",
           "[2l.06]") {
+  step("poll for reading with two Wakers, while a writer waits too; then send a byte");
   EpollReactor reactor;
   auto [left, right] = patina::socket_pair();
   IoSource source(reactor, left.get());

@@ -3,6 +3,7 @@
 
 // 2l: the reactor drives the executor of task 2f.
 #include <testkit/catch.hpp>
+#include <testkit/rule.hpp>
 
 #include <patina/async/fd.hpp>
 #include <patina/executor.hpp>
@@ -52,7 +53,7 @@ TEST_CASE("2l.10 Tasks talk over sockets, and a wait with a time limit ends with
   IoSource there(reactor, right.get());
   auto echo = executor.spawn(echoes(there));
   CHECK(executor.block_on(asks(here, "hello, echo")) == "hello, echo");
-  step("wait for bytes that nobody sends");
+  step_about("async.kernel-wait", "wait for bytes that nobody sends");
   std::array<char, 4> room{};
   CHECK_FALSE(executor.block_on(patina::timeout(2ms, here.read(room))).has_value());
   CHECK(executor.block_on(patina::timeout(1h, here.writable())).has_value());

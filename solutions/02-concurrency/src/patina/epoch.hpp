@@ -114,7 +114,7 @@ class Collector {
   Collector(const Collector&) = delete;
   Collector& operator=(const Collector&) = delete;
 
-  // REQUIRES: no guard lives. Makes all deferred calls that are left.
+  // REQUIRES: no guard lives (asserts). Makes all deferred calls that are left.
   ~Collector() {
     // BEGIN SOLUTION(2j)
     // STUB:

@@ -19,7 +19,8 @@
 //   - waking a task that is queued already, or has ended, changes nothing;
 //   - any thread may wake a task, and timers fire. Tasks that yield for ever keep neither of them
 //     from working;
-//   - the frame of a task is destroyed when it ends or is cancelled, by the executor's thread;
+//   - the frame of a task is destroyed as soon as it ends or is cancelled, by the executor's
+//     thread. A task that is cancelled during its own poll ends after this poll;
 //   - destroying the executor cancels every task. Wakers may outlive it.
 //
 // Thread rule: used by one thread; not Send. Wakers may go to any thread.

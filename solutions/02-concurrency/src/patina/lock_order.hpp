@@ -22,8 +22,9 @@
 //   - after an Inversion, the lock does not count as held, and no arrow was drawn;
 //   - wanting a lock that the same thread already has is an Inversion too: the thread would wait
 //     for itself;
-//   - a try_lock never waits, so it closes no circle. But a thread that got a lock by try_lock may
-//     wait for others.
+//   - a try_lock never waits, so it draws no arrow and closes no circle. But a thread that got a
+//     lock by try_lock may wait for others;
+//   - two LockOrders know nothing of each other's locks.
 // Thread rule: any thread may call anything. The thread that acquired a lock releases it, in any
 // order.
 // See also: Linux, Documentation/locking/lockdep-design.rst; WITNESS of FreeBSD; abseil's Mutex;

@@ -92,7 +92,8 @@ class Mutex {
     // END SOLUTION
   }
 
-  // Calls f(T&) under the lock, and returns its result by value. REQUIRES: not poisoned (asserts).
+  // Calls f(T&) under the lock, and returns its result by value. REQUIRES: not poisoned (asserts at
+  // `where`, with the word "poisoned").
   template <std::invocable<T&> F>
   auto with(F&& f, std::source_location where = std::source_location::current()) const {
     // BEGIN SOLUTION(2b)

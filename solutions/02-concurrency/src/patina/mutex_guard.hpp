@@ -63,8 +63,8 @@ class [[nodiscard]] MutexGuard {
     // END SOLUTION
   }
 
-  // The value. REQUIRES: not moved from (asserts). A temporary guard gives no reference, because
-  // the reference would outlive the lock.
+  // The value. REQUIRES: not moved from (asserts, with the word "moved"). A temporary guard gives
+  // no reference, because the reference would outlive the lock.
   T& operator*() & {
     // BEGIN SOLUTION(2b)
     // STUB: not_implemented("2b", "give access to the value");

@@ -125,7 +125,7 @@ class [[nodiscard]] Par {
   }
 
   // All items in a vector, in the order of the source. Each is moved at most twice, however many
-  // pieces there are.
+  // pieces there are; moves by a growing vector of one piece do not count.
   std::vector<Value> collect() const {
     // BEGIN SOLUTION(2d)
     // STUB: not_implemented("2d", "collect the items of each piece, and then the pieces in order");

@@ -11,7 +11,8 @@
 //   - the result has the same items, sorted. Equal items may change places.
 //   - O(n log n) comparisons, whatever the items are. Runs in the pool of the calling worker, or in
 //     the shared pool. If `less` throws, the exception reaches the caller, and every item is still
-//     there, in some order.
+//     there, in some order. (The sorts and heaps of std do not promise this.)
+//   - a few thousand items may be sorted by one worker; many more are shared by join.
 //   - T is Send; moves of T do not throw.
 //
 // Cost: no allocation. If T is small and plain, the partition and the sort of a few items have no
@@ -146,12 +147,32 @@ void sort_few(Run<T> run, const Less& less) {
     return;
   }
   for (T* next = run.first; next != run.last; ++next) {
+    // Compare first, and move afterwards: if `less` throws, no item is outside of the run. (Mutant
+    // 2i-insertion-loses-an-item.)
     T* place = next;
-    T item = std::move(*next);
-    for (; place != run.first && less(item, place[-1]); --place) *place = std::move(place[-1]);
-    *place = std::move(item);
+    while (place != run.first && less(*next, place[-1])) --place;
+    std::rotate(place, next, next + 1);
   }
   // END SOLUTION
+}
+
+// A heap sort that only swaps. Given. std::sort_heap keeps an item in a variable, and loses it if
+// `less` throws.
+template <class T, class Less>
+void sort_by_heap(Run<T> run, const Less& less) {
+  const auto sift_down = [&](std::size_t parent, std::size_t size) {
+    for (std::size_t child = 2 * parent + 1; child < size; child = 2 * parent + 1) {
+      if (child + 1 < size && less(run.first[child], run.first[child + 1])) ++child;
+      if (!less(run.first[parent], run.first[child])) break;
+      std::swap(run.first[parent], run.first[child]);
+      parent = child;
+    }
+  };
+  for (std::size_t parent = run.size() / 2; parent-- > 0;) sift_down(parent, run.size());
+  for (std::size_t size = run.size(); size-- > 1;) {
+    std::swap(run.first[0], run.first[size]);
+    sift_down(0, size);
+  }
 }
 
 // Sorts `run`. If `has_before`, no item of the run is less than run.first[-1]. After `bad_luck`
@@ -162,10 +183,7 @@ void sort_run(Run<T> run, Less less, bool has_before, int bad_luck, std::size_t 
   // BEGIN SOLUTION(2i)
   // STUB: not_implemented("2i", "choose a pivot, part the run, and sort the two parts by join");
   while (run.size() > few_items) {
-    if (bad_luck == 0) {
-      std::make_heap(run.first, run.last, less);
-      return std::sort_heap(run.first, run.last, less);
-    }
+    if (bad_luck == 0) return sort_by_heap(run, less);
     // Moves the median of three items, or of three such medians, to the front.
     T* const middle = run.first + run.size() / 2;
     T* pivot = median(run.first, middle, run.last - 1, less);

@@ -5,7 +5,7 @@
 //
 // Interface:
 //   lock()        returns when this thread holds it
-//   try_lock()    returns true iff it holds it now; never waits
+//   try_lock()    takes it if it is free, and returns true iff it did; never waits
 //   unlock()      REQUIRES: this thread holds it
 //   is_locked()   did a thread hold it a moment ago?
 //

@@ -24,9 +24,9 @@
 //   - an end or an error makes a descriptor readable and writable: the next try tells which. If a
 //     peer only stops sending, the descriptor is readable and hung up, but not writable;
 //   - a destroyed source gets no event, even if the event was already fetched, and a new descriptor
-//     has the same number;
-//   - wait does not return before its deadline unless there is an event. An interrupt from any
-//     thread ends the current wait, otherwise the next one.
+//     has the same number. Its descriptor can be registered again;
+//   - wait does not return before its deadline unless there is an event or a signal. An interrupt
+//     from any thread ends the current wait, otherwise the next wait or look.
 //
 // Make a source after its reactor and its descriptor, and destroy it before them. Each direction of
 // a source can have one future at a time.

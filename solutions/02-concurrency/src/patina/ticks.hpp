@@ -131,7 +131,8 @@ class ClockFlavour final : public ChannelFlavour<T> {
     const Time now = rt::clock::now();
     if (!*due || now < **due) return std::nullopt;
     const Time was_due = **due;
-    *due = period_ ? Due(std::max(was_due, now - *period_) + *period_) : std::nullopt;
+    // (Mutants 2h-repeats-missed-ticks, 2h-ticks-drift.)
+    *due = period_ ? Due((was_due + *period_ <= now ? now : was_due) + *period_) : std::nullopt;
     if constexpr (std::is_same_v<T, Tick>) return Tick{was_due};
     return std::nullopt;
   }

@@ -11,7 +11,8 @@
 //   TimerQueue(driver)                       armed timers; an executor owns one
 //     add, cancel, now                       as TimerService says
 //     next_deadline()                        when will the next timer fire, if any?
-//     fire()                                 wakes all timers that are due, by deadline
+//     fire()                                 wakes all timers that are due, by deadline; those of
+//                                            one deadline in the order in which they were added
 //
 // Thread rule: only the thread of the executor uses it.
 // See also: tokio::time.

@@ -70,3 +70,46 @@ TEST_CASE("2a.19 Either the last owner takes the value out, or an upgrade gets i
     other.join();
   });
 }
+
+TEST_CASE("2a.27 weak_count shows no trace of a get_mut that runs in another thread", "[2a.27]") {
+  step("ask get_mut in one thread, and count the ArcWeaks in the other");
+  explore::explore([] {
+    auto mine = Arc<int>::make(7);
+    auto theirs = mine.clone();
+    thread other([&] { testkit::check(theirs.get_mut() == nullptr, "there are two owners"); });
+    testkit::check(weak_count(mine) == 0, "weak_count is 0 if nobody has made an ArcWeak");
+    other.join();
+  });
+}
+
+TEST_CASE("2a.28 Everything that former owners have read happens before try_unwrap moves the value",
+          "[2a.28]") {
+  step("read and drop in one thread, and try_unwrap in the other");
+  explore::explore([] {
+    auto mine = Arc<Letter>::make();
+    thread reader([own = mine.clone()] { static_cast<void>(own->is_here.get()); });
+    static_cast<void>(std::move(mine).try_unwrap());
+    reader.join();
+  });
+}
+
+struct Draft {
+  patina::rt::cell<int> pages{300};
+  Draft() = default;
+  Draft(const Draft& other) : pages(other.pages.get()) {}
+};
+
+TEST_CASE("2a.29 make_mut never writes to a value that an upgrade in another thread has got",
+          "[2a.29]") {
+  step("upgrade, drop the ArcWeak and read in one thread; write through make_mut in the other");
+  explore::explore([] {
+    auto mine = Arc<Draft>::make();
+    thread other([weak = std::optional(mine.downgrade())]() mutable {
+      const auto found = weak->upgrade();
+      weak.reset();
+      if (found) testkit::check((*found)->pages.get() == 300, "another owner sees no change");
+    });
+    mine.make_mut().pages.set(400);
+    other.join();
+  });
+}

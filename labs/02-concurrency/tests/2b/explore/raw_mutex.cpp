@@ -88,3 +88,21 @@ TEST_CASE("2b.19 try_lock gets a free lock, and then sees everything that the la
     count.lock.unlock();
   });
 }
+
+TEST_CASE(
+    "2b.30 is_locked and a failed try_lock tell the truth and change nothing, even if a thread "
+    "sleeps",
+    "[2b.30]") {
+  step("hold the lock while another thread waits for it, look at it, try it, and unlock");
+  explore::explore([] {
+    Count count;
+    count.lock.lock();
+    thread other([&] { count.add(); });
+    testkit::check(count.lock.is_locked(), "is_locked is true while a thread holds the lock");
+    const bool got_it = count.lock.try_lock();
+    testkit::check(!got_it, "try_lock fails while a thread holds the lock");
+    if (got_it) count.lock.unlock();
+    count.lock.unlock();
+    other.join();
+  });
+}

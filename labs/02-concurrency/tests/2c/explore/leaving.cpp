@@ -8,6 +8,7 @@
 #include <patina/channel.hpp>
 #include <patina/rt/thread.hpp>
 
+#include <chrono>
 #include <memory>
 #include <utility>
 
@@ -59,6 +60,34 @@ TEST_CASE("2c.26 An unread message may hold the last Sender of its own channel",
     }
     rt::thread thread(
         [receiver = std::move(receiver)]() mutable { const auto gone = std::move(receiver); });
+    thread.join();
+  });
+}
+
+TEST_CASE(
+    "2c.30 A timed call times out only at its deadline, and not because the other side leaves",
+    "[2c.30]") {
+  step("receive for a second, while another thread sends, takes its message back, and goes");
+  explore::explore({.executions_max = 3000}, [] {
+    auto [sender, receiver] = bounded<int>(1);
+    const auto deadline = rt::clock::now() + std::chrono::seconds(1);
+    rt::thread thread([&, &mine = receiver] {
+      if (outcome(mine.recv_for(std::chrono::seconds(1))) == "timeout")
+        check(rt::clock::now() >= deadline, "recv_for says timeout only when its time is over");
+    });
+    check(sender.send(1).has_value(), "there is room for one");
+    static_cast<void>(receiver.try_recv());
+    { const auto gone = std::move(sender); }
+    thread.join();
+  });
+  step("send into a full channel until a deadline, while the only receiver goes");
+  explore::explore([] {
+    auto [sender, receiver] = bounded<int>(1);
+    check(sender.send(1).has_value(), "there is room for one");
+    const auto deadline = rt::clock::now() + std::chrono::seconds(1);
+    rt::thread thread([gone = std::move(receiver)] {});
+    if (outcome(sender.send_until(2, deadline)) == "timeout")
+      check(rt::clock::now() >= deadline, "send_until says timeout only when its time is over");
     thread.join();
   });
 }

@@ -127,3 +127,24 @@ TEST_CASE("2c.23 A message that came in time is received, even if the wait ends 
           "a message that came too late is still in the channel");
   });
 }
+
+TEST_CASE("2c.31 Two free places wake two senders, however fast they follow each other",
+          "[2c.31]") {
+  const explore::Options few{.executions_max = 1500};
+  step("let two threads send into a full channel for two, and receive two messages");
+  explore::explore(few, [] {
+    const auto channel = bounded<int>(2);
+    const auto send = [&] {
+      check(channel.sender.send(1).has_value(), "a send that waits succeeds");
+    };
+    send(), send();
+    rt::thread one(send);
+    rt::thread other(send);
+    for (int i = 0; i < 2; ++i) {
+      check(channel.receiver.recv().has_value(), "a message is there");
+    }
+    one.join();
+    other.join();
+    check(channel.receiver.len() == 2, "the channel is full again");
+  });
+}

@@ -7,7 +7,9 @@
 
 #include <patina/lend.hpp>
 #include <patina/pool.hpp>
+#include <patina/rt/atomic.hpp>
 #include <patina/rt/cell.hpp>
+#include <patina/rt/thread.hpp>
 #include <patina/scope.hpp>
 
 #include <stdexcept>
@@ -104,5 +106,26 @@ TEST_CASE("2d.26 join passes an exception on only when no thread refers to the c
     } catch (const std::runtime_error&) {
       check(page.words.get() == 300, "g has ended when join passes the exception on");
     }
+  });
+}
+
+struct Door {
+  mutable patina::rt::atomic<bool> is_open{false};
+  PATINA_UNSAFE_SYNC(Door, true);
+};
+
+static void wait_at(Lent<Door> door) {
+  while (!door->is_open) patina::rt::this_thread::yield();
+}
+
+static void open_door(Lent<Door> door) { door->is_open = true; }
+
+TEST_CASE("2d.37 A thief that loses the race for a queue tries again before it sleeps", "[2d.37]") {
+  step("spawn a job that waits at a door, and install the job that opens it");
+  explore::explore({.steps_total_max = 300'000}, [] {
+    const Door door;
+    Pool pool(2);
+    pool.spawn(wait_at, lend(door));
+    pool.install(call(open_door, lend(door)));
   });
 }

@@ -3,6 +3,7 @@
 
 // 2d: join, two calls that may run at once.
 #include <testkit/catch.hpp>
+#include <testkit/rule.hpp>
 
 #include <patina/lend.hpp>
 #include <patina/pool.hpp>
@@ -118,7 +119,7 @@ TEST_CASE("2d.10 join calls g even if f throws, and also passes on what g throws
   const auto left = [](Lent<Place> p) { join(throw_at_once, call(come, p)); };
   CHECK_THROWS_AS(pool.install(call(left, lend(place))), std::runtime_error);
   CHECK(place.here == 1);
-  step("throw in g");
+  step_about("pool.first-exception", "throw in g");
   const auto right = [](Lent<Place> p) { join(call(come, p), throw_right); };
   CHECK_THROWS_AS(pool.install(call(right, lend(place))), std::logic_error);
   CHECK(place.here == 2);
@@ -147,4 +148,17 @@ TEST_CASE("2d.11 A thief takes the oldest job, which is the largest", "[2d.11]")
   };
   pool.install(call(outer, lend(busy), lend(place)));
   CHECK(place.first == 1);
+}
+
+TEST_CASE(
+    "2d.33 If both sides throw on one worker, the caller gets the exception of f, of any type",
+    "[2d.33]") {
+  Pool pool(1);
+  step("throw in f and in g, with nobody there to steal g");
+  CHECK_THROWS_AS(pool.install([] { join(throw_at_once, throw_right); }), std::runtime_error);
+  step("throw an int in f");
+  const Place place;
+  const auto left = [](Lent<Place> p) { join([] { throw 7; }, call(come, p)); };
+  CHECK_THROWS_AS(pool.install(call(left, lend(place))), int);
+  CHECK(place.here.load() == 1);
 }

@@ -103,6 +103,9 @@ TEST_CASE(
   step("put none together");
   words.clear();
   CHECK(pool.install(call(put_together, lend(words))).empty());
+  step("reduce no items, with an identity that is not zero");
+  const auto none = [] { return par(5, 5).map(nth_line).reduce(line(1, 0), then); };
+  CHECK(pool.install(none) == line(1, 0));
 }
 
 static patina::rt::atomic<int> here{0};
@@ -121,6 +124,7 @@ static bool meet(std::size_t) {
 TEST_CASE("2d.19 Two workers share even two items", "[2d.19]") {
   Pool pool(2);
   step("let the calls for two items wait for each other");
+  here = 0;
   CHECK((pool.install([] { return par(0, 2).map(meet).collect(); }) == std::vector<bool>{1, 1}));
 }
 
@@ -155,4 +159,50 @@ TEST_CASE("2d.28 A loop over the largest indices visits each of them once", "[2d
   int wrong = 0;
   for (const auto& calls : tally.calls) wrong += calls == 1 ? 0 : 1;
   CHECK(wrong == 0);
+}
+
+TEST_CASE("2d.35 parallel_for and reduce share two items between two workers", "[2d.35]") {
+  Pool pool(2);
+  step("let the two calls of a parallel_for wait for each other");
+  here = 0;
+  pool.install([] {
+    parallel_for(0, 2, [](std::size_t i) { check(meet(i), "both calls run at the same time"); });
+  });
+  step("do the same in a pipeline that ends with reduce, and count the calls that met");
+  here = 0;
+  const int met = pool.install([] {
+    const auto one_if_met = [](std::size_t i) { return meet(i) ? 1 : 0; };
+    return par(0, 2).map(one_if_met).reduce(0, [](int a, int b) { return a + b; });
+  });
+  CHECK(met == 2);
+}
+
+static patina::rt::atomic<int> moves{0};
+
+struct Parcel {  // counts its moves, and can't be copied
+  Parcel() = default;
+  Parcel(Parcel&&) noexcept { ++moves; }
+  Parcel& operator=(Parcel&&) noexcept { return ++moves, *this; }
+  PATINA_UNSAFE_SEND(Parcel, true);
+};
+
+TEST_CASE(
+    "2d.36 A range is halved down to the size of a piece, and collect moves each item only a few "
+    "times",
+    "[2d.36]") {
+  Pool pool(8);
+  step("split 8 indices into pieces of at most 2, and count the pieces");
+  const int pieces = pool.install([] {
+    const auto one = [](std::size_t, std::size_t) { return 1; };
+    const auto sum = [](int a, int b) { return a + b; };
+    return patina::split_reduce(0, 8, 2, patina::trust(one), patina::trust(sum));
+  });
+  CHECK(pieces == 4);
+  step("collect 1024 items from 256 pieces");
+  moves = 0;
+  const auto parcels = [] {
+    return par(0, 1024).map([](std::size_t) { return Parcel(); }).collect();
+  };
+  CHECK(pool.install(parcels).size() == 1024);
+  CHECK(moves.load() <= 4 * 1024);
 }

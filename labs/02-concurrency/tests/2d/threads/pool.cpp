@@ -7,6 +7,7 @@
 #include <patina/lend.hpp>
 #include <patina/pool.hpp>
 #include <patina/rt/atomic.hpp>
+#include <patina/rt/clock.hpp>
 #include <patina/rt/thread.hpp>
 
 #include <chrono>
@@ -85,4 +86,83 @@ TEST_CASE("2d.15 A pool without workers asserts, and so does a spawned job that 
           Pool pool(1);
           pool.spawn([] { throw std::runtime_error("lost"); });
         }).asserted());
+}
+
+struct Other {
+  Pool* pool;
+  PATINA_UNSAFE_SEND(Other, true);
+};
+
+static std::size_t size_of_my_pool() { return Pool::current().size(); }
+
+TEST_CASE("2d.29 A worker of one pool that gives a job to another pool does not run it itself",
+          "[2d.29]") {
+  const Board board;
+  {
+    Pool two(2);
+    Pool one(1);
+    step("install into a pool of two, from the worker of a pool of one");
+    const auto install = [](Other other) { return other.pool->install(size_of_my_pool); };
+    CHECK(one.install(call(install, Other{&two})) == 2);
+    step("spawn into it from there");
+    const auto spawn = [](Other other, Lent<Board> b) {
+      other.pool->spawn([](Lent<Board> own) { own->runs = static_cast<int>(size_of_my_pool()); },
+                        b);
+    };
+    one.install(call(spawn, Other{&two}, lend(board)));
+  }
+  const int size_seen_by_the_job = board.runs;
+  CHECK(size_seen_by_the_job == 2);
+}
+
+static bool is_in_shared_pool() { return &Pool::current() == &Pool::shared(); }
+
+TEST_CASE("2d.30 join runs in the pool of its caller, and outside of any pool in the shared one",
+          "[2d.30]") {
+  Pool pool(1);
+  step("join on the worker of a pool");
+  const auto inside =
+      pool.install([] { return patina::join(is_in_shared_pool, is_in_shared_pool); });
+  CHECK_FALSE(inside.first);
+  CHECK_FALSE(inside.second);
+  step("join on a thread that is no worker, and ask which thread runs g");
+  const auto outside = patina::join([] { return 7; }, [] { return Self(); });
+  CHECK(outside.first == 7);
+  check(outside.second.id != Self().id, "a worker of the shared pool runs g");
+}
+
+// Waits until three threads are here together, for at most four seconds.
+static void three_meet(Lent<Board> board) {
+  ++board->runs;
+  const auto end = patina::rt::clock::now() + std::chrono::seconds(4);
+  while (board->runs < 3 && patina::rt::clock::now() < end)
+    patina::rt::this_thread::sleep_for(std::chrono::microseconds(100));
+  check(board->runs >= 3, "the two idle workers take the jobs");
+}
+
+TEST_CASE("2d.31 Every idle worker can take a job from a busy one, whichever worker that is",
+          "[2d.31]") {
+  const Board board;
+  Pool pool(3);
+  step("on one of three workers, spawn two jobs, and wait there until both have begun");
+  const auto spawn_and_wait = [](Lent<Board> b) {
+    for (int i = 0; i < 2; ++i) Pool::current().spawn(three_meet, b);
+    three_meet(b);
+  };
+  pool.install(call(spawn_and_wait, lend(board)));
+}
+
+TEST_CASE("2d.32 A job that the left side of a join spawns runs once, and so does the right side",
+          "[2d.32]") {
+  const Board spawned, right;
+  {
+    Pool pool(1);
+    step("with one worker, spawn a job in f: it lies above g in the queue");
+    const auto both = [](Lent<Board> s, Lent<Board> r) {
+      patina::join(call([](Lent<Board> b) { Pool::current().spawn(come, b); }, s), call(come, r));
+    };
+    pool.install(call(both, lend(spawned), lend(right)));
+  }
+  CHECK(spawned.runs.load() == 1);
+  CHECK(right.runs.load() == 1);
 }

@@ -5,6 +5,7 @@
 #include <testkit/catch.hpp>
 
 #include <patina/rt/atomic.hpp>
+#include <patina/rt/clock.hpp>
 #include <patina/rt/thread.hpp>
 #include <patina/scope.hpp>
 
@@ -91,4 +92,36 @@ TEST_CASE(
                   }),
                   std::runtime_error);
   CHECK(board.ended == 1);
+}
+
+// Returns true iff `condition` comes true within four seconds.
+template <class Condition>
+static bool comes_true(Condition condition) {
+  const auto end = patina::rt::clock::now() + 4s;
+  while (!condition() && patina::rt::clock::now() < end) patina::rt::this_thread::sleep_for(100us);
+  return condition();
+}
+
+// Throws when the body says so, and counts as ended only when its whole thread has ended.
+static void throw_when_told(Lent<Board> board) {
+  struct AtExit {
+    Lent<Board> board;
+    ~AtExit() { ++board->ended; }
+  };
+  check(comes_true([&] { return board->go.load(); }), "spawn returns while its thread runs");
+  thread_local const AtExit at_exit{board};
+  throw 7;
+}
+
+TEST_CASE("2d.34 If a thread throws before the body does, the caller gets the thread's exception",
+          "[2d.34]") {
+  Board board;
+  step("let a thread throw an int and end, and only then throw in the body");
+  const auto body = [&](Scope& s) {
+    s.spawn(throw_when_told, lend(board));
+    board.go = true;
+    comes_true([&] { return board.ended == 1; });
+    throw std::runtime_error("the body's exception, which came second");
+  };
+  CHECK_THROWS_AS(scope(body), int);
 }

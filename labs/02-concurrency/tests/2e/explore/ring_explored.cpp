@@ -109,3 +109,30 @@ TEST_CASE(
     other.join();
   });
 }
+
+TEST_CASE("2e.25 len, is_empty and is_full were true at one moment, while both ends move",
+          "[2e.25]") {
+  step("push and pop one value in one thread, and ask for the length in the other");
+  explore::explore([] {
+    Ring<int> ring(4);
+    thread other([&] { static_cast<void>(ring.push(1)), static_cast<void>(ring.pop()); });
+    testkit::check(ring.len() <= 1, "len is 0 or 1 if the ring never held more");
+    other.join();
+  });
+  step("push a second value and pop the first, and ask is_empty meanwhile");
+  explore::explore([] {
+    Ring<int> ring(2);
+    static_cast<void>(ring.push(1));
+    thread other([&] { static_cast<void>(ring.push(2)), static_cast<void>(ring.pop()); });
+    testkit::check(!ring.is_empty(), "is_empty is false if the ring always held a value");
+    other.join();
+  });
+  step("pop the only value of a ring for two and push another, and ask is_full meanwhile");
+  explore::explore([] {
+    Ring<int> ring(2);
+    static_cast<void>(ring.push(1));
+    thread other([&] { static_cast<void>(ring.pop()), static_cast<void>(ring.push(2)); });
+    testkit::check(!ring.is_full(), "is_full is false if the ring always had room");
+    other.join();
+  });
+}

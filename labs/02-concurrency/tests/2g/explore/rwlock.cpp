@@ -141,3 +141,18 @@ TEST_CASE("2g.07 Once an unlock has let others in, it no longer touches the lock
     other.join();
   });
 }
+
+TEST_CASE("2g.24 Once the last reader has let a writer in, it no longer touches the lock",
+          "[2g.24]") {
+  step("hold a guard to read, and drop it while a writer waits that will free the lock");
+  explore::explore([] {
+    auto* const lock = new RwLock<int>(7);
+    auto reading = std::optional(lock->read());
+    thread writer([lock] {
+      { const auto writing = lock->write(); }
+      delete lock;
+    });
+    reading.reset();
+    writer.join();
+  });
+}

@@ -8,6 +8,7 @@
 #include <patina/rendezvous.hpp>
 #include <patina/rt/thread.hpp>
 #include <patina/select.hpp>
+#include <patina/ticks.hpp>
 
 #include <chrono>
 #include <utility>
@@ -42,7 +43,7 @@ TEST_CASE("2h.03 A send returns when its message is received, and not before", "
   });
 }
 
-TEST_CASE("2h.04 A waiting select learns that the other side of its channel is gone", "[2h.04]") {
+TEST_CASE("2h.04 A waiting thread learns that the other side of its channel is gone", "[2h.04]") {
   step("wait on either side of a channel, and let the other side go");
   explore::explore([] {
     auto [sender, unused] = rendezvous<int>();
@@ -112,5 +113,41 @@ TEST_CASE(
     check(sum == 2, "both messages arrive");
     first.join();
     second.join();
+  });
+}
+
+TEST_CASE("2h.24 A select wakes for the earliest of its clocks, and for room in a full channel",
+          "[2h.24]") {
+  step("select from clocks that are due after 9, 5 and 7 ms");
+  explore::explore([] {
+    using std::chrono::milliseconds;
+    const auto start = rt::clock::now();
+    const auto a = after(milliseconds(9)), b = after(milliseconds(5)), c = after(milliseconds(7));
+    const auto chosen = select(on_recv(a, ignore), on_recv(b, ignore), on_recv(c, ignore));
+    check(chosen == 1 && rt::clock::now() == start + milliseconds(5), "it wakes after 5 ms");
+  });
+  step("select to send into a full channel, while another thread receives");
+  explore::explore({.executions_max = 1500}, [] {
+    const auto channel = bounded<int>(1);
+    check(channel.sender.send(1).has_value(), "there is room for one");
+    rt::thread thread([&] { check(channel.receiver.recv().has_value(), "a message is there"); });
+    select(on_send(channel.sender, 2, ignore));
+    thread.join();
+  });
+}
+
+TEST_CASE("2h.25 When one side is gone, every thread that waits on the other side is told",
+          "[2h.25]") {
+  step("let two threads wait to receive, and drop the only sender");
+  explore::explore({.executions_max = 1000}, [] {
+    auto [sender, receiver] = rendezvous<int>();
+    const auto receive = [&mine = receiver] {
+      check(outcome(mine.recv()) == "disconnected", "nobody is left to send");
+    };
+    rt::thread one(receive);
+    rt::thread other(receive);
+    { const auto gone = std::move(sender); }
+    one.join();
+    other.join();
   });
 }

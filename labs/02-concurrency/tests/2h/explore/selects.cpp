@@ -142,3 +142,23 @@ TEST_CASE("2h.21 A select that sleeps learns that the other side of its channel 
     thread.join();
   });
 }
+
+TEST_CASE(
+    "2h.23 A late receiver gets one tick, and a tick that is taken a little late delays no other",
+    "[2h.23]") {
+  using std::chrono::milliseconds;
+  step("take ticks of 10 ms at 13 ms, on time, at 55 ms, and on time");
+  explore::explore([] {
+    const auto start = rt::clock::now();
+    const auto clock = tick(milliseconds(10));
+    rt::this_thread::sleep_until(start + milliseconds(13));
+    check(clock.recv()->due == start + milliseconds(10), "the first tick was due at 10 ms");
+    check(clock.recv()->due == start + milliseconds(20),
+          "the next is due a period later, at 20 ms");
+    rt::this_thread::sleep_until(start + milliseconds(55));
+    check(clock.recv()->due == start + milliseconds(30), "the late tick was due at 30 ms");
+    check(outcome(clock.try_recv()) == "empty", "missed ticks are not repeated");
+    check(clock.recv()->due == start + milliseconds(65),
+          "the next is due a period from now, at 65 ms");
+  });
+}

@@ -9,11 +9,15 @@
 #include <patina/parallel_sort.hpp>
 #include <patina/pool.hpp>
 #include <patina/rt/atomic.hpp>
+#include <patina/rt/mutex.hpp>
 #include <patina/rt/thread.hpp>
 
 #include <algorithm>
+#include <chrono>
 #include <cstdint>
 #include <memory>
+#include <mutex>
+#include <numeric>
 #include <stdexcept>
 #include <string>
 #include <vector>
@@ -31,6 +35,7 @@ static std::vector<std::uint64_t> random_numbers(std::size_t size, std::uint64_t
 }
 
 TEST_CASE("2i.07 A sorted vector holds what it held, in ascending order", "[2i.07]") {
+  step("sort random numbers, from none to 30,000, with few or many equal ones");
   for (const std::size_t size : {0u, 1u, 2u, 25u, 1000u, 30000u}) {
     for (const std::uint64_t below : {2u, 10u, 1000000u}) {
       auto numbers = random_numbers(size, below);
@@ -67,6 +72,7 @@ static bool counted_less(int a, int b) {
 }
 
 TEST_CASE("2i.09 No order of the items makes the sort quadratic", "[2i.09]") {
+  step("count the comparisons for equal, sorted, organ-pipe and alternating items");
   constexpr int size = 1 << 14;
   for (const int shape : {0, 1, 2, 3}) {
     std::vector<int> items(size);
@@ -132,4 +138,95 @@ TEST_CASE("2i.10 An owner and two thieves together get each item once", "[2i.10]
   two.join();
   const auto is_once = [](const patina::rt::atomic<int>& item) { return item == 1; };
   CHECK(std::all_of(items.begin(), items.end(), is_once));
+}
+
+// McIlroy's adversary. It fixes the value of an item as late as it can, and so makes every pivot
+// one of the smallest items. The items are indices into `values`.
+static struct Adversary {
+  static constexpr int undecided = 1 << 30;
+  patina::rt::mutex mutex;
+  std::vector<int> values;
+  int decided = 0, candidate = 0, calls = 0, throws_at = 0;
+
+  std::vector<int> begin(std::size_t size, int throw_at) {
+    values.assign(size, undecided);
+    decided = candidate = calls = 0;
+    throws_at = throw_at;
+    std::vector<int> items(size);
+    std::iota(items.begin(), items.end(), 0);
+    return items;
+  }
+  int& value(int item) { return values[static_cast<std::size_t>(item)]; }
+} adversary;
+
+static bool hostile_less(int a, int b) {
+  const std::lock_guard lock(adversary.mutex);
+  if (++adversary.calls == adversary.throws_at) throw std::runtime_error("not comparable");
+  int& left = adversary.value(a);
+  int& right = adversary.value(b);
+  if (left == Adversary::undecided && right == Adversary::undecided)
+    (a == adversary.candidate ? left : right) = adversary.decided++;
+  if (left == Adversary::undecided) adversary.candidate = a;
+  if (right == Adversary::undecided) adversary.candidate = b;
+  return left < right;
+}
+
+TEST_CASE("2i.12 Even an order that makes every pivot a bad one takes O(n log n) comparisons",
+          "[2i.12]") {
+  constexpr int size = 1 << 13;
+  step("sort 8192 items against an adversary that answers each comparison in the worst way");
+  auto items = adversary.begin(size, 0);
+  parallel_sort(items, hostile_less);
+  CHECK(adversary.calls < 8 * 13 * size);  // 8 n log n
+  const auto by_value = [](int a, int b) { return adversary.value(a) < adversary.value(b); };
+  check(std::is_sorted(items.begin(), items.end(), by_value), "the items are sorted");
+}
+
+static bool boxed_less(const std::unique_ptr<int>& a, const std::unique_ptr<int>& b) {
+  return hostile_less(*a, *b);
+}
+
+TEST_CASE(
+    "2i.13 A comparison that throws loses no item that can only be moved, in any phase of the sort",
+    "[2i.13]") {
+  for (const std::size_t size : {8U, 150U}) {
+    step("sort " + std::to_string(size) + " unique_ptrs with bad pivots, and throw ever later");
+    bool has_ended = false;
+    for (int at = 1; !has_ended; at += at / 8 + 1) {
+      std::vector<std::unique_ptr<int>> items;
+      for (const int item : adversary.begin(size, at)) items.push_back(std::make_unique<int>(item));
+      try {
+        parallel_sort(items, boxed_less);
+        has_ended = true;
+      } catch (const std::runtime_error&) {
+      }
+      const auto items_lost = std::count(items.begin(), items.end(), nullptr);
+      REQUIRE(items_lost == 0);
+    }
+  }
+}
+
+static patina::rt::atomic<int> comparers{0};
+
+// Pauses now and then, so that a thief gets its turn, and ends the sort once a second thread helps.
+static bool less_until_helped(std::uint64_t a, std::uint64_t b) {
+  thread_local unsigned calls = 0;
+  if (calls++ == 0) ++comparers;
+  if (comparers > 1) throw std::runtime_error("a second thread compares");
+  if (calls % 4096 == 0) patina::rt::this_thread::sleep_for(std::chrono::milliseconds(1));
+  return a < b;
+}
+
+TEST_CASE("2i.14 Two workers share the sort of a large vector", "[2i.14]") {
+  patina::Pool pool(2);
+  comparers = 0;
+  step("sort 100,000 numbers in a pool of two, and count the threads that compare");
+  pool.install([] {
+    auto numbers = random_numbers(100'000, 1'000'000);
+    try {
+      parallel_sort(numbers, less_until_helped);
+    } catch (const std::runtime_error&) {
+    }
+  });
+  CHECK(comparers.load() == 2);
 }

@@ -142,3 +142,15 @@ TEST_CASE("2j.12 With two producers no value is lost, and the values of each arr
     testkit::check(sum == 13, "each value is popped once");
   });
 }
+
+TEST_CASE("2j.16 is_empty reads no node that a pop in another thread has freed", "[2j.16]") {
+  step("pop one of two values in one thread, and ask is_empty in the other");
+  explore::explore({.memory = explore::Memory::sequential, .executions_max = 1000}, [] {
+    LinkedQueue<int, ExactEpochs> queue;
+    queue.push(1);
+    queue.push(2);
+    thread other([&] { static_cast<void>(queue.pop()); });
+    testkit::check(!queue.is_empty(), "a queue that always held a value is not empty");
+    other.join();
+  });
+}

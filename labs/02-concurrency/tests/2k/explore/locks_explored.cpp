@@ -6,8 +6,10 @@
 #include <testkit/explore.hpp>
 
 #include <patina/async/waker.hpp>
+#include <patina/async_channel.hpp>
 #include <patina/async_mutex.hpp>
 
+#include <memory>
 #include <optional>
 #include <utility>
 
@@ -68,5 +70,42 @@ TEST_CASE("2k.21 A Waker that is replaced dies when no lock is held inside", "[2
     const Waker other(patina::CountedPtr<Curious>::make(mutex));
     Context context(other);
     testkit::check(!locking.poll(context).is_ready(), "it still waits");
+  });
+}
+
+// Uses its channel when it is woken.
+struct Meddler final : patina::Wakeable {
+  explicit Meddler(patina::AsyncSender<int> own) : sender(std::move(own)) {}
+  void wake() noexcept override { static_cast<void>(sender.try_send(0)); }
+  patina::AsyncSender<int> sender;
+};
+
+// A message that keeps its own channel open.
+struct Boomerang {
+  std::shared_ptr<void> sender;
+};
+
+TEST_CASE("2k.26 A channel wakes no task, and destroys no message, while it holds its lock",
+          "[2k.26]") {
+  step("wake the receiver by a send, and senders by a receive and a close: each wake sends");
+  explore::explore({.executions_max = 20, .steps_total_max = 100'000}, [] {
+    auto [sender, receiver] = patina::async_bounded<int>(1);
+    const Waker meddler(patina::CountedPtr<Meddler>::make(sender));
+    Context context(meddler);
+    testkit::check(!receiver.recv().poll(context).is_ready(), "the channel is empty");
+    testkit::check(sender.try_send(1).has_value(), "there is room for one");
+    auto first = sender.send(2);
+    auto second = sender.send(3);
+    testkit::check(!first.poll(context).is_ready(), "the channel is full");
+    testkit::check(!second.poll(context).is_ready(), "the channel is full");
+    testkit::check(receiver.try_recv().is_ready(), "a message is there");
+    receiver.close();
+  });
+  step("drop a receiver whose unread message holds the last sender");
+  explore::explore({.executions_max = 20, .steps_total_max = 100'000}, [] {
+    auto channel = patina::async_unbounded<Boomerang>();
+    auto last = std::make_shared<patina::AsyncSender<Boomerang>>(std::move(channel.sender));
+    testkit::check(last->try_send({last}).has_value(), "there is room");
+    last.reset();
   });
 }

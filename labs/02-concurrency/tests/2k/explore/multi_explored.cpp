@@ -127,3 +127,33 @@ TEST_CASE(
     testkit::check(second.poll(second_context).is_ready(), "and has the lock");
   });
 }
+
+// Never ready. Its polls and its destructor write one cell, so an overlap of them is a race.
+class Scribbles {
+ public:
+  explicit Scribbles(rt::cell<int>& page) : page_(&page) {}
+  Scribbles(Scribbles&& other) noexcept : page_(std::exchange(other.page_, nullptr)) {}
+  ~Scribbles() {
+    if (page_ != nullptr) page_->set(-1);
+  }
+  Poll<void> poll(Context&) {
+    page_->set(1);
+    return Pending{};
+  }
+
+ private:
+  rt::cell<int>* page_;
+};
+
+TEST_CASE("2k.30 The future of a cancelled task is destroyed after its poll, and never during it",
+          "[2k.30]") {
+  step("spawn a task that waits, drop its handle at any moment, and destroy the executor");
+  explore::explore({.executions_max = 500}, [] {
+    rt::cell<int> page(0);
+    {
+      MultiExecutor executor(1);
+      const auto dropped = executor.spawn(vouch_send(Scribbles(page)));
+    }
+    testkit::check(page.get() == -1, "the future is destroyed after its last poll");
+  });
+}

@@ -14,6 +14,7 @@
 #include <chrono>
 #include <cstddef>
 #include <functional>
+#include <string>
 #include <thread>
 #include <utility>
 #include <vector>
@@ -118,4 +119,29 @@ TEST_CASE("2k.22 A dropped handle does not destroy the task's future: a worker d
     ended_here += ended_by == this_thread() ? 1 : 0;
   }
   CHECK(ended_here == 0);
+}
+
+// Waits in its poll until the gate is open, and then writes its letter.
+struct Writes {
+  const rt::atomic<bool>* is_open;
+  std::string* log;
+  char letter;
+  Poll<void> poll(Context&) {
+    while (!*is_open) rt::this_thread::yield();
+    *log += letter;
+    return patina::Ready{};
+  }
+};
+
+TEST_CASE("2k.29 A worker takes tasks in the order in which they were spawned", "[2k.29]") {
+  rt::atomic<bool> is_open{false};
+  std::string log;
+  MultiExecutor executor(1);
+  step("spawn four tasks while the only worker is busy with the first");
+  std::vector<MultiHandle<void>> handles;
+  for (const char letter : {'a', 'b', 'c', 'd'})
+    handles.push_back(executor.spawn(vouch_send(Writes{&is_open, &log, letter})));
+  is_open = true;
+  for (auto& handle : handles) MultiExecutor::block_on(std::move(handle));
+  CHECK(log == "abcd");
 }

@@ -7,8 +7,11 @@
 #include <patina/executor.hpp>
 #include <patina/oneshot.hpp>
 #include <patina/reactor.hpp>
+#include <patina/rt/atomic.hpp>
 #include <patina/rt/thread.hpp>
 
+#include <chrono>
+#include <optional>
 #include <utility>
 
 using namespace testkit;
@@ -31,4 +34,26 @@ TEST_CASE("2l.11 A value from another thread ends the wait in the kernel, whenev
     other.join();
   }
   CHECK(sum == 199 * 200 / 2);
+}
+
+TEST_CASE(
+    "2l.15 A wait without a deadline, or with one beyond the range of an int, lasts until an "
+    "interrupt",
+    "[2l.15]") {
+  EpollReactor reactor;
+  reactor.look();
+  for (const bool has_deadline : {false, true}) {
+    step(has_deadline ? "wait for 2^32 + 5 ms, and interrupt after 30 ms"
+                      : "wait without a deadline");
+    rt::atomic<bool> is_interrupted{false};
+    rt::thread other([&] {
+      rt::this_thread::sleep_for(std::chrono::milliseconds(30));
+      is_interrupted = true;
+      reactor.interrupt();
+    });
+    const auto far = reactor.now() + std::chrono::milliseconds((1LL << 32) + 5);
+    reactor.wait(has_deadline ? std::optional(far) : std::nullopt);
+    check(is_interrupted, "wait does not return before the interrupt");
+    other.join();
+  }
 }
