@@ -12,6 +12,7 @@
 //      has log_index and a hint for the leader. If this log is too short, hint_index is its last
 //      index + 1, and hint_term is 0. If the entry at log_index has another term, hint_term is that
 //      term, and hint_index is the first index of that term in this log, but never a committed one.
+//      (You may leave hint_term 0 here too; the leader then sends more entries again.)
 //   2. An entry that is already here stays, with all entries after it. An entry of another term at
 //      the same index is a conflict: remove it and all entries after it. Remove entries only then,
 //      because an old or short message says nothing about entries after its last one.

@@ -7,8 +7,8 @@
 // Interface:
 //   majority_match(state, voters)   the highest index that more than half of `voters` surely
 //                                   have: a peer up to its match_index, this node up to
-//                                   committable_index() of doors.hpp (before 3c its last entry),
-//                                   an unknown node up to 0
+//                                   committable_index() of doors.hpp (before 3c its last entry).
+//                                   Each voter is this node or a peer
 //   advance_commit(state)           for a leader, called whenever one of these has grown: moves
 //                                   commit_index up to that index, if its entry is of current_term
 //

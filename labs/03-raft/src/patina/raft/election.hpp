@@ -23,11 +23,12 @@ namespace patina::raft {
 
 // Helpers of your own go here.
 
-// Stands for election: goes to the next term, votes for itself, restarts its wait, and asks all
-// other voters for their votes, of both configurations if there are two (request_vote, with the
-// last entry of its log). It does not ask learners. The only voter of a cluster wins with its own
-// vote. (A node that was just removed may stand too, see 3f. Then it needs a majority of the
-// others.)
+// Stands for election: becomes a candidate of the next term, in which it knows no leader
+// (state.leader is no_node). It forgets the answers of earlier elections, votes for itself,
+// restarts its wait, and asks all other voters for their votes, of both configurations if there are
+// two (request_vote, with the last entry of its log). It does not ask learners. The only voter of a
+// cluster wins with its own vote. (A node that was just removed may stand too, see 3f. Then it
+// needs a majority of the others.)
 // REQUIRES: not leader.
 inline void start_election(State& state) {
   not_implemented("3a", "stand for leader in the next term, and ask for votes");
@@ -50,17 +51,17 @@ inline void on_vote_response(State& state, const Message& message) {
   not_implemented("3a", "count the answer, and lead if a majority has granted");
 }
 
-// This node now leads the current term. The door leadership_began() does the rest: it sets up the
-// peers, sends the first heartbeats, which stop other elections (5.2), and appends the first entry
-// (3b).
+// This node now leads the current term, and state.leader names it. The door leadership_began() does
+// the rest: it sets up the peers, sends the first heartbeats, which stop other elections (5.2), and
+// appends the first entry (3b).
 // REQUIRES: candidate.
 inline void become_leader(State& state) {
   not_implemented("3a", "be leader, and let leadership_began() tell everybody");
 }
 
 // The message is from the leader of the current term (append_entries or install_snapshot). This
-// node becomes its follower, even if it was a candidate (5.2), restarts its wait, and notes the
-// time (heard_leader_at). Its vote stays.
+// node becomes its follower, even if it was a candidate (5.2), notes the sender in state.leader,
+// and restarts its wait. Its vote stays.
 inline void heard_from_leader(State& state, const Message& message) {
   not_implemented("3a", "follow the leader of the term, and begin a new wait");
 }

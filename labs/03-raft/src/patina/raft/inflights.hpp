@@ -13,8 +13,8 @@
 //
 // flow.hpp knows the limits, and decides whether there is room for another message.
 // Invariants: messages() is 0 if and only if is_empty(), and then bytes() is 0.
-// Cost: constant time a message, whether it is added, freed or counted. No allocation unless there
-// are more messages than ever before. How you store them is up to you. Thread rule: one thread.
+// Cost: amortized constant time a message, whether it is added, freed or counted. How you store
+// them is up to you. Thread rule: one thread.
 // See also: etcd's tracker/inflights.go, a ring that grows.
 #pragma once
 

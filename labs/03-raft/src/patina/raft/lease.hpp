@@ -20,9 +20,9 @@
 //   - each heartbeat begins a new round (state.round). The echo of a majority proves that these
 //     nodes made their promises after the round was SENT. The leader does not know when they
 //     received it. So the lease begins at State::now of the sending, and lasts for
-//     election_ticks_min - clock_drift_ticks_max ticks; the end is not included. In a joint
-//     configuration, majorities of both lists must echo. A leader that is the only voter always has
-//     a lease;
+//     election_ticks_min - clock_drift_ticks_max ticks; the end is not included, and there is no
+//     lease if this is not above 0. In a joint configuration, majorities of both lists must echo. A
+//     leader that is the only voter always has a lease;
 //   - a read is answered at once, with commit_index, iff the lease is valid and was not given up,
 //     an entry of the leader's own term is committed (3e says why), and this node has applied all
 //     entries up to commit_index. Such a read may overtake reads that wait for a round;

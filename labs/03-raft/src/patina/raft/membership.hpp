@@ -21,7 +21,7 @@
 // that of Config: configuration_at() of doors.hpp. Removing other entries must not cost a search.
 //
 // A change. `wanted` has no old_voters. It is refused, or its entry of current_term is appended and
-// sent at once:
+// sent at once, and the result is the place of this entry:
 //   invalid   it names old_voters, or no voters; a list is not strictly ascending, or names
 //             no_node; a node is voter and learner; or nothing changes
 //   busy      a configuration is not committed yet, or the current one is joint; or no entry of

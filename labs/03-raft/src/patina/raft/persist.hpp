@@ -13,12 +13,12 @@
 // Contract:
 //   waits_for_disk(message)   must the message wait? All answers do, and RequestVote; a leader's
 //                             messages only while its term is not durable (a single node wins at
-//                             once). Pre-votes change nothing: they and their answers
-//                             never wait
+//                             once). Pre-votes change nothing, so they never wait. Their answers,
+//                             and timeout_now in a durable term, may wait or not
 //   has_work()                is there work for a Ready?
 //   take_ready()              takes out all of this work:
 //     number       1, 2, ...
-//     hard_state   only if it differs from the last one, or from that at the start of the node
+//     hard_state   iff term, vote or commit differ from the last one, or from that at the start
 //     append       entries from the first one on that is new, or was replaced, since the last Ready
 //     snapshot, is_install      of Persistence (3d)
 //     must_sync    iff term or vote changed, entries are appended or a snapshot is installed. A new

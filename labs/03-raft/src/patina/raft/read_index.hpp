@@ -13,9 +13,9 @@
 //     carries state.round, and the answer echoes it), and waits for the echo of a majority (in a
 //     joint configuration, of both lists). A leader that is the only voter is a majority by itself;
 //   - a read sees everything that was committed when it was requested: its index is the
-//     commit_index of that moment. The commit_index of a new leader may be lower than that of the
-//     previous one. So reads wait until the leader has committed an entry of its own term (etcd
-//     #7331);
+//     commit_index of that moment, or of the moment when its round is sent. The commit_index of a
+//     new leader may be lower than that of the previous one. So reads wait until the leader has
+//     committed an entry of its own term (etcd #7331);
 //   - a read is answered when the entry at its index is applied here: it goes into
 //     state.answered_reads with its index, in the order of the requests;
 //   - a node that does not lead, or no longer leads, refuses reads: is_refused, and no index;

@@ -20,11 +20,13 @@
 //     cuts it off, durably, before it writes in its place. If the record was synced, the damage is
 //     an error that names file and offset. There are two proofs that it was synced: a later
 //     segment, or a later `synced` record in the same segment. sync() writes this record after the
-//     sync, and does not wait for it;
+//     sync, and does not wait for it. So sync() costs one sync of the disk, and none if nothing was
+//     written;
 //   - snapshot and segments change in one step, the rename: until it is durable, the old state
-//     counts;
+//     counts. Then the segments that the snapshot has replaced are removed, so that the store does
+//     not grow. A missing file that still counts is an error;
 //   - after an error the store only returns this error. It never repeats a failed sync: the second
-//     one might succeed although the data is lost.
+//     one might succeed although the data is lost. (If load() fails, nobody calls the store again.)
 // Invariants: all segments except the last are synced. File names are durable before the store
 // relies on them.
 // Thread rule: one thread.

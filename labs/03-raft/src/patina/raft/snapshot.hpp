@@ -16,8 +16,8 @@
 //   send_snapshot(state, peer)        sends the newest one. From then on the leader assumes
 //       that the peer has it, until it refuses a later message. Heartbeats without entries go on,
 //       and show whether it has arrived. If it was lost, the peer refuses them, and 3b calls this
-//       again. Meanwhile no entries are sent. REQUIRES: role is leader; the peer needs compacted
-//       entries
+//       again. Meanwhile no entries are sent (Peer::is_probing). REQUIRES: role is leader; the peer
+//       needs compacted entries
 //   on_install_snapshot(state, message)   how a follower handles one. The term was handled before.
 //       1. If this node has already committed everything in the snapshot, the snapshot is old:
 //          ignore it.
@@ -29,8 +29,8 @@
 //          snapshot's last entry (not current_term). Its entries count as committed, but are not
 //          given out one by one. Use the snapshot's configuration. The next Ready says is_install.
 //       In each case send an append_response that agrees up to commit_index. That is always true,
-//       because every leader has all committed entries. And it is necessary, otherwise the leader
-//       sends the same snapshot again and again.
+//       because every leader has all committed entries. (The snapshot's index will do too.) And it
+//       is necessary, otherwise the leader sends the same snapshot again and again.
 // Put a new snapshot into `state.snapshot`, and into `state.persistence` (snapshot, is_install),
 // where the next Ready takes it out. send() makes answers wait for the disk.
 //

@@ -11,16 +11,18 @@
 //
 // Interface:
 //   Sessions(max)                at most `max` are open at a time; the same number on all nodes
-//   open(index)                  a new session for the entry at `index`; returns its client id.
-//                                If there are `max` already, the least recently used ends: the
-//                                one whose last command, applied or not, has the lowest index
+//   open(index)                  a new session for the entry at `index`; its client id is `index`.
+//                                If there are `max` already, the least recently used ends: the one
+//                                whose last command, applied or not, has the lowest index; the
+//                                opening counts as a command
 //   look_up(client, serial, index)   the answer, without applying it again: the first answer, if
 //                                `serial` is the last one; stale, if it is lower; expired, if there
 //                                is no such session. Nothing: the caller applies it, and then
 //                                records the answer. In all cases the session is used at `index`
 //   record(client, serial, answer)   REQUIRES: look_up has just returned nothing for it
-//   write(writer), read(reader)  to and from a snapshot; read returns false if the data is not
-//                                valid, and then this object must not be used any more
+//   write(writer), read(reader)  to and from a snapshot. read fills a new object; it returns false
+//                                if the data is not valid, and then this object must not be used
+//                                any more
 //
 // Invariants: the sessions depend only on the log. No clock ends a session, because clocks differ,
 // and then the nodes' states would differ too. Equal sessions write equal bytes, however they were

@@ -12,9 +12,9 @@
 //     leader of the current term (state.leader). During this time the node ignores a request_vote
 //     and even its term, unless the leader asked for the election (Raft::dispatch checks this);
 //   - if a leader has not heard from a majority (of each list, if joint) for election_ticks_min
-//     ticks, it becomes a follower without a leader in its own term, at the latest after as many
-//     ticks more. It counts itself, and uses Peer::heard_at. Otherwise it would go on taking
-//     commands that never commit, while others may have elected a new leader.
+//     ticks, it becomes a follower without a leader in its own term, no sooner, and at the latest
+//     after as many ticks more. It counts itself, and uses Peer::heard_at. Otherwise it would go on
+//     taking commands that never commit, while others may have elected a new leader.
 // See also: etcd's CheckQuorum; logcabin's stepDownThread.
 #pragma once
 

@@ -35,13 +35,14 @@
 //     (Each message carries a round, and its answer echoes it. So if a piece begins a round of its
 //     own, ++state.round, its answers can be recognised; copies of the piece have this round or a
 //     later one.) An answer with the same number of bytes as before, or with more bytes than there
-//     are, sends nothing either, and the piece still has no answer;
-//   - an append_response that agrees up to the snapshot's index ends the transfer.
+//     are, sends nothing either, and the piece still has no answer. (A follower that has all bytes
+//     sends an append_response instead);
+//   - an append_response that agrees up to the snapshot's index, or beyond, ends the transfer.
 //
 // The follower:
 //   - it collects the pieces of one snapshot from one term. A snapshot of a newer term, or of the
 //     same term with a higher index, replaces the collected one. The follower ignores pieces of
-//     older snapshots, so pieces never mix;
+//     older snapshots, without an answer, so pieces never mix;
 //   - it accepts a piece only if it begins where the collected bytes end. It answers every piece of
 //     the collected snapshot with a chunk_response: log_index is that of the snapshot, and offset
 //     the number of collected bytes. It does not wait for the disk, because a restarted follower

@@ -39,11 +39,12 @@ inline void count_vote(State& state, NodeId node, bool is_granted) {
 }
 // END SOLUTION
 
-// Stands for election: goes to the next term, votes for itself, restarts its wait, and asks all
-// other voters for their votes, of both configurations if there are two (request_vote, with the
-// last entry of its log). It does not ask learners. The only voter of a cluster wins with its own
-// vote. (A node that was just removed may stand too, see 3f. Then it needs a majority of the
-// others.)
+// Stands for election: becomes a candidate of the next term, in which it knows no leader
+// (state.leader is no_node). It forgets the answers of earlier elections, votes for itself,
+// restarts its wait, and asks all other voters for their votes, of both configurations if there are
+// two (request_vote, with the last entry of its log). It does not ask learners. The only voter of a
+// cluster wins with its own vote. (A node that was just removed may stand too, see 3f. Then it
+// needs a majority of the others.)
 // REQUIRES: not leader.
 inline void start_election(State& state) {
   // BEGIN SOLUTION(3a)
@@ -101,9 +102,9 @@ inline void on_vote_response(State& state, const Message& message) {
   // END SOLUTION
 }
 
-// This node now leads the current term. The door leadership_began() does the rest: it sets up the
-// peers, sends the first heartbeats, which stop other elections (5.2), and appends the first entry
-// (3b).
+// This node now leads the current term, and state.leader names it. The door leadership_began() does
+// the rest: it sets up the peers, sends the first heartbeats, which stop other elections (5.2), and
+// appends the first entry (3b).
 // REQUIRES: candidate.
 inline void become_leader(State& state) {
   // BEGIN SOLUTION(3a)
@@ -116,14 +117,13 @@ inline void become_leader(State& state) {
 }
 
 // The message is from the leader of the current term (append_entries or install_snapshot). This
-// node becomes its follower, even if it was a candidate (5.2), restarts its wait, and notes the
-// time (heard_leader_at). Its vote stays.
+// node becomes its follower, even if it was a candidate (5.2), notes the sender in state.leader,
+// and restarts its wait. Its vote stays.
 inline void heard_from_leader(State& state, const Message& message) {
   // BEGIN SOLUTION(3a)
   // STUB: not_implemented("3a", "follow the leader of the term, and begin a new wait");
   PATINA_ASSERT(state.role != Role::leader, "a term has one leader at most (paper, 5.2)");
   become_follower(state, state.current_term, message.from);
-  state.heard_leader_at = state.now;
   restart_election_timer(state);
   // END SOLUTION
 }

@@ -31,8 +31,8 @@
 // next_index and are filled as in 3b (message_entries_max, message_bytes_max). Into an empty window
 // one message may always go. Otherwise the window, with the new message, may have at most
 // inflight_messages_max messages and inflight_bytes_max bytes of data. Entries without room wait,
-// and are sent later in messages as full as possible, not one by one. A new commit_index is sent as
-// in 3b: at once to a peer without messages in flight, and to others with the next message.
+// and are sent later in messages as full as possible, not one by one. A new commit_index is sent
+// with the next message. Only a peer without messages in flight may get one extra message for it.
 //
 // Answers. An answer that agrees frees the window up to its log_index. If this is next_index - 1 or
 // more, the peer is in replicate. So the answer to a heartbeat frees a window even if all other

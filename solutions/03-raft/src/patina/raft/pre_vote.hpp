@@ -9,15 +9,16 @@
 //   on_pre_vote_response(state, message)  another node answers
 //
 // Contract:
-//   - a pre-candidate changes neither current_term nor voted_for, and has no leader. It asks all
-//     other voters about the term after its own, and counts itself. With a majority (in a joint
-//     configuration, of both lists) it stands for election. A single node does so at once;
+//   - a pre-candidate changes neither current_term nor voted_for, and has no leader. It restarts
+//     its wait, forgets earlier answers, asks all other voters about the term after its own, and
+//     counts itself. With a majority (in a joint configuration, of both lists) it stands for
+//     election. A single node does so at once;
 //   - a node says yes iff the asked term is above its own, the candidate's log is up to date
 //     (5.4.1), and the node has no live leader (has_live_leader, check_quorum.hpp). A yes is no
 //     promise: the node may say yes to several candidates, and its timer goes on;
 //   - a yes carries the term of the question, otherwise the candidate would ignore it as old. A no
 //     carries the node's own term, so a candidate with an older term learns the newer one, and
-//     follows (etcd #8243);
+//     becomes a follower in it, without a leader (etcd #8243);
 //   - a yes counts only if this node is still a pre-candidate, and if the yes is for the term that
 //     it asks about now.
 // So a node that returns from a partition disturbs nobody, because its term has not grown

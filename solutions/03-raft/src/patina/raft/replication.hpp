@@ -5,7 +5,8 @@
 //
 // Interface:
 //   begin_leadership(state)             appends a no-op of current_term (paper, section 8).
-//                                       The peers exist; their next_index is that of this no-op
+//                                       The peers exist; their next_index is that of this no-op.
+//                                       Commits it at once if this node is alone
 //   append_commands(state, commands)    appends and sends an entry of current_term for each,
 //                                       and commits them at once if this node is alone; returns
 //                                       their place
@@ -17,19 +18,21 @@
 // log_index and log_term are those of the entry before. A message has at most message_entries_max
 // entries with at most message_bytes_max bytes of data, but one entry may always go. A heartbeat is
 // always sent, even without entries. Other messages are sent only if there is news: entries, or a
-// commit_index that the peer can use and does not know. If the entry before next_index is compacted
-// away, the peer needs a snapshot: send_snapshot (3d). next_index moves on as soon as entries are
-// sent, so no entry is sent twice unless a message is lost, and the next proposal need not wait for
-// an answer (a pipeline). If a message is lost, the peer refuses the later ones.
+// new commit_index, which may also wait for the next heartbeat. If the entry at next_index is
+// compacted away, the peer needs a snapshot: send_snapshot (3d). next_index moves on as soon as
+// entries are sent, so no entry is sent twice unless a message is lost, and the next proposal need
+// not wait for an answer (a pipeline; to wait for each answer is slower, but right too). If a
+// message is lost, the peer refuses the later ones.
 //
 // Answers. An answer that agrees raises match_index to its log_index, and never lowers it;
-// next_index stays above match_index. Then check what is committed. A refusal moves next_index
-// back, with the hint that message.hpp describes: to the place after the last entry of hint_term if
-// this log has that term, and otherwise to hint_index. Then the leader sends one message from
-// there, next_index stays, and no more entries are sent until the peer has agreed (is_probing).
-// Otherwise each of a hundred refusals would send the rest of the log again. Send everything else
-// with send_append, which may use a window (3g). Answers may come late or twice. Ignore a refusal
-// at or below match_index. While a probe is out, also ignore refusals of every other place.
+// next_index stays above match_index. Then check what is committed, and send the peer at once what
+// it still lacks. A refusal moves next_index back, with the hint that message.hpp describes: to the
+// place after the last entry of hint_term if this log has that term, and otherwise to hint_index
+// (which is right in both cases, only slower). Then the leader sends one message from there,
+// next_index stays, and no more entries are sent until the peer has agreed (is_probing). Otherwise
+// each of a hundred refusals would send the rest of the log again. Send everything else with
+// send_append, which may use a window (3g). Answers may come late or twice. Ignore a refusal at or
+// below match_index. While a probe is out, also ignore refusals of every other place.
 //
 // Invariants for each peer: match_index < next_index <= last + 1; match_index never falls.
 // Cost: only the memory of the messages' entries. A single proposal costs one message and one

@@ -20,12 +20,13 @@ namespace patina::raft {
 // Compares the message's term with this node's. Returns true iff the other rules should handle the
 // message.
 //   newer: true, but first this node becomes a follower of that term, whatever its role. The term
-//          alone does not tell who leads.
+//          alone does not tell who leads, so `leader` is no_node.
 //   same:  true.
 //   older: false. The sender must learn the newer term, so a request (request_vote, append_entries,
 //          install_snapshot) gets a refusal, which carries it. A response gets no answer, otherwise
 //          two nodes would answer each other for ever. Timers and votes do not change.
-// A refused append_entries or install_snapshot is an append_response with the request's log_index.
+// A refused append_entries or install_snapshot is an append_response with the request's log_index,
+// and without a hint.
 // Every message goes through this function, except pre-votes (3e), because they ask about a term
 // that has not begun.
 inline bool observe_term(State& state, const Message& message) {
