@@ -47,6 +47,7 @@ TEST_CASE("3c.h04 Stopped anywhere, with entries larger than a sector and larger
 }
 
 TEST_CASE("3c.h05 Snapshots of both kinds, one on the other, at every operation (7)", "[3c.h05]") {
+  step("write the node's own snapshots and a leader's in turn; cut the power at every operation");
   const auto taken = [](std::uint64_t index, std::uint64_t term) {
     return snapshot({index, term}, voters_up_to(5), std::string(2000, 's'));
   };
@@ -63,6 +64,7 @@ TEST_CASE("3c.h05 Snapshots of both kinds, one on the other, at every operation 
 }
 
 TEST_CASE("3c.h06 A thousand random lives, whatever the size of a segment", "[3c.h06]") {
+  step("a thousand stores with random segment sizes write, crash and load, four times each");
   for (std::uint64_t seed = 1; seed <= 1000 && broken_rules() == 0; ++seed) {
     auto random = patina::base::Random::stream(seed, "3c.h06");
     StoreTrial trial(segments_of(100 + random.below(3000)));
@@ -84,6 +86,7 @@ TEST_CASE("3c.h06 A thousand random lives, whatever the size of a segment", "[3c
 
 TEST_CASE("3c.h07 Two bits that turned, or a sector of zeros, are no answer either (FAST 2018)",
           "[3c.h07]") {
+  step("damage synced data in several places at once, and load the store");
   const auto filled = [] {
     auto trial = std::make_unique<StoreTrial>(segments_of(2000));
     trial->append(fat(1, {1, 1, 1}, 300));
@@ -128,6 +131,7 @@ TEST_CASE("3c.h07 Two bits that turned, or a sector of zeros, are no answer eith
 TEST_CASE(
     "3c.h08 One sync of many fails, anywhere, and nothing is believed that it lost (ATC 2020)",
     "[3c.h08]") {
+  step("one random disk operation fails; call the store again, and then restart it");
   for (std::uint64_t seed = 1; seed <= 150 && broken_rules() == 0; ++seed) {
     auto random = patina::base::Random::stream(seed, "3c.h08");
     StoreTrial trial(segments_of(500));

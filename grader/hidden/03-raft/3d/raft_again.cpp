@@ -19,6 +19,7 @@ static std::vector<Message> snapshots(const std::vector<Message>& messages) {
 
 TEST_CASE("3d.h05 A snapshot replaces an older log, and leaves the rest of a matching one",
           "[3d.h05]") {
+  step("followers with shorter, matching and conflicting logs get a snapshot");
   struct Case {
     std::vector<std::uint64_t> terms;
     std::uint64_t commit;
@@ -84,6 +85,7 @@ TEST_CASE("3d.h06 A snapshot that comes before entries are written leaves nothin
 
 TEST_CASE("3d.h07 Compacted a little at a time and started again each time, nothing is lost",
           "[3d.h07]") {
+  step("a follower gets twenty entries, and compacts and restarts after every third one");
   Solo node = Solo::with(1, 3, features_up_to('d'), 3, {});
   std::vector<Entry> applied;
   for (std::uint64_t i = 1; i <= 20; ++i) {

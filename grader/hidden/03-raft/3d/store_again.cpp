@@ -71,6 +71,7 @@ Answer model(std::map<std::string, std::string>& values, const Command& command)
 
 TEST_CASE("3d.h01 A repeated command among many clients is applied once, with its first answer",
           "[3d.h01]") {
+  step("five clients send random commands, and often repeat their last one");
   Random random = Random::stream(31, "commands");
   KvMachine machine;
   KvLog log(machine);
@@ -129,6 +130,7 @@ TEST_CASE("3d.h02 The session that ends is the one whose last command is oldest,
 
 TEST_CASE("3d.h03 A machine that came out of a snapshot goes on like the one that wrote it",
           "[3d.h03]") {
+  step("two machines apply the same commands, and one restores the snapshots of the other");
   Random random = Random::stream(33, "twins");
   KvMachine one(5);
   KvMachine other(5);
@@ -154,6 +156,7 @@ TEST_CASE("3d.h03 A machine that came out of a snapshot goes on like the one tha
 
 TEST_CASE("3d.h04 Keys and values of any bytes come out of a snapshot as they went in",
           "[3d.h04]") {
+  step("restore a snapshot whose keys and values have zeros, blanks and line ends");
   const std::vector<std::string> odd = {"",          std::string(1, '\0'),  " ",        "\n",
                                         "1:x 2:yz ", std::string(300, ':'), "\xff\xfe", "0",
                                         "done 0 0: "};

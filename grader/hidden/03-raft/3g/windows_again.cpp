@@ -78,6 +78,7 @@ TEST_CASE("3g.h02 No more is under way than the limits say, whatever is proposed
 }
 
 TEST_CASE("3g.h03 Answers in the wrong order make as much room as in the right one", "[3g.h03]") {
+  step("a window holds six messages, and their answers arrive out of order and twice");
   Config config = narrow(6);
   config.message_entries_max = 1;
   Solo node = flowing_leader(config);

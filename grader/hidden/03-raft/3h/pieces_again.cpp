@@ -18,6 +18,7 @@ using namespace testkit::raft;
 
 TEST_CASE("3h.h02 A leader with six Readies out counts what is on disk, also if told by leaps",
           "[3h.h02]") {
+  step("a leader has six Readies out, and its disk confirms several at a time");
   Config config;
   config.id = NodeId{1};
   config.configuration = voters_up_to(5);
@@ -43,6 +44,7 @@ TEST_CASE("3h.h02 A leader with six Readies out counts what is on disk, also if 
 
 TEST_CASE("3h.h03 On a tray that doubles and shuffles, a snapshot of k pieces costs k messages",
           "[3h.h03]") {
+  step("send a snapshot of ten pieces, while answers are duplicated and reordered");
   patina::base::Random random(3);
   const std::string data(97, 'd');
   for (int world = 0; world < 50; ++world) {
@@ -73,6 +75,7 @@ TEST_CASE("3h.h03 On a tray that doubles and shuffles, a snapshot of k pieces co
 }
 
 TEST_CASE("3h.h04 Compacting at every command does not begin a transfer again", "[3h.h04]") {
+  step("the leader compacts its log again after each piece that it sends");
   Solo node = sending_leader(1, "0123456789");
   auto sent = pieces(node.receive(refuse(3, 5, 5, {1, 0})));
   for (std::uint64_t i = 0; i < 9; ++i) {

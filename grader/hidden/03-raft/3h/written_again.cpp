@@ -43,6 +43,9 @@ struct Model {
 TEST_CASE(
     "3h.h01 An entry that counts is on disk and stays there, whatever is replaced and handed out",
     "[3h.h01]") {
+  step(
+      "append, replace, hand out and confirm entries at random; compare written_index with a "
+      "model");
   patina::base::Random random(11);
   for (int world = 0; world < 300; ++world) {
     Config config;

@@ -5,6 +5,7 @@
 #include <testkit/catch.hpp>
 #include <testkit/raft/print.hpp>
 #include <testkit/raft/solo.hpp>
+#include <testkit/rule.hpp>
 
 #include <cstdint>
 #include <string>
@@ -43,7 +44,7 @@ TEST_CASE("3a.23 Half of the votes are not enough to lead, and refusals do not c
       node.receive(id <= count / 2 ? vote(id, 1) : no_vote(id, 1));
     CHECK(node.role() != Role::leader);
     CHECK(node.term() == Term{1});
-    step("its wait ends, and it stands for election again");
+    step_about("raft.waits", "its wait ends, and it stands for election again");
     for (std::uint64_t i = 0; node.term() == Term{1} && i < 19; ++i) node.tick();
     CHECK(node.role() == Role::candidate);
     CHECK(node.term() == Term{2});
@@ -119,7 +120,7 @@ TEST_CASE("3a.27 A new leader sends heartbeats at once, and then regularly (pape
   for (int i = 0; i < 5; ++i) {
     step("the next heartbeat is due in three ticks");
     node.tick(2);
-    CHECK(node.sent().empty());
+    CHECK(node.sent() == std::vector<Message>{});
     node.tick();
     const std::vector<Message> beat = node.sent(MessageType::append_entries);
     CHECK(beat.size() == 2);
@@ -137,8 +138,22 @@ TEST_CASE("3a.28 A leader leads until it hears of a newer term (paper, 5.2)", "[
   node.tick(500);
   CHECK(node.role() == Role::leader);
   CHECK(node.term() == Term{1});
-  step("a node refuses with a newer term");
+  step_about("raft.term-order", "a node refuses with a newer term");
   node.receive(no_vote(2, 2));
   CHECK(node.role() == Role::follower);
   CHECK(node.status().leader == no_node);
+}
+
+TEST_CASE("3a.64 A candidate does not give up while a majority is still possible (paper, 5.2)",
+          "[3a.64]") {
+  for (std::uint64_t count = 3; count <= 7; ++count) {
+    const std::uint64_t refusals = (count - 1) / 2;
+    step("of " + std::to_string(count) + " voters " + std::to_string(refusals) +
+         " refuse, and then all others grant their votes");
+    Solo node(1, count, features_up_to('a'));
+    node.become_candidate();
+    for (std::uint64_t id = 2; id <= count; ++id)
+      node.receive(id - 1 <= refusals ? no_vote(id, 1) : vote(id, 1));
+    CHECK(node.role() == Role::leader);
+  }
 }

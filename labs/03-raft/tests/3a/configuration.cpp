@@ -5,6 +5,7 @@
 #include <testkit/catch.hpp>
 #include <testkit/raft/print.hpp>
 #include <testkit/raft/solo.hpp>
+#include <testkit/rule.hpp>
 
 #include <cstdint>
 #include <string>
@@ -40,15 +41,15 @@ TEST_CASE(
   node.tick_until(Role::candidate);
   const std::vector<Message> asked = node.sent(MessageType::request_vote);
   CHECK(asked.size() == 2);
-  CHECK(for_node(asked, 4).empty());
-  CHECK(for_node(asked, 5).empty());
+  CHECK(for_node(asked, 4) == std::vector<Message>{});
+  CHECK(for_node(asked, 5) == std::vector<Message>{});
   step("votes come from both learners, and from a node that nobody knows");
   for (const std::uint64_t id : {4, 5, 77}) node.receive(vote(id, 1));
   CHECK(node.role() == Role::candidate);
   step("node 3 grants its vote");
   node.receive(vote(3, 1));
   CHECK(node.role() == Role::leader);
-  step("its first heartbeats go to the learners too");
+  step_about("raft.heartbeat", "its first heartbeats go to the learners too");
   const std::vector<Message> beats = node.sent(MessageType::append_entries);
   CHECK(for_node(beats, 2).size() == 1);
   CHECK(for_node(beats, 4).size() == 1);
@@ -88,7 +89,7 @@ TEST_CASE("3a.34 A node that is not a voter never stands for election (thesis, 4
       REQUIRE(node.role() == Role::follower);
     }
     CHECK(node.term() == Term{0});
-    CHECK(node.sent().empty());
+    CHECK(node.sent() == std::vector<Message>{});
   }
 }
 
@@ -98,8 +99,9 @@ TEST_CASE("3a.35 A node that is the only voter elects itself (paper, 5.2)", "[3a
   const std::uint64_t ticks = node.tick_until(Role::leader, 19);
   CHECK(ticks >= 10);
   CHECK(node.term() == Term{1});
-  CHECK(node.sent(MessageType::request_vote).empty());
-  step("the node hears of a newer term, and leads again in a still newer one");
+  CHECK(node.sent(MessageType::request_vote) == std::vector<Message>{});
+  step_about("raft.term-order",
+             "the node hears of a newer term, and leads again in a still newer one");
   node.receive(vote_request(2, 5));
   CHECK(node.role() == Role::follower);
   node.tick_until(Role::leader, 38);
@@ -114,4 +116,32 @@ TEST_CASE(
   Solo node(config_of(3, {nodes({1, 2}), {}, nodes({3})}));
   CHECK(node.answer(vote_request(2, 4, {1, 1})).is_granted);
   CHECK_FALSE(node.answer(vote_request(1, 4, {1, 1})).is_granted);
+}
+
+TEST_CASE(
+    "3a.65 In a joint configuration every old voter is asked and counts, even a future learner "
+    "(paper, 6)",
+    "[3a.65]") {
+  step("the voters change from 1 2 3 to 1 alone, and node 3 is to become a learner; node 1 stands");
+  Solo node(config_of(1, {nodes({1}), nodes({1, 2, 3}), nodes({3})}));
+  for (int i = 0; node.term() == Term{0} && i < 19; ++i) node.tick();
+  REQUIRE(node.role() == Role::candidate);
+  const std::vector<Message> asked = node.sent(MessageType::request_vote);
+  CHECK(for_node(asked, 2).size() == 1);
+  CHECK(for_node(asked, 3).size() == 1);
+  step("node 3 grants its vote");
+  node.receive(vote(3, 1));
+  CHECK(node.role() == Role::leader);
+}
+
+TEST_CASE(
+    "3a.66 A node votes even if its configuration names neither itself nor the candidate (thesis, "
+    "4.1)",
+    "[3a.66]") {
+  step("node 1 of the voters 1 2 3 is asked by node 7, which has a newer configuration");
+  Solo member(config_of(1, {nodes({1, 2, 3}), {}, {}}));
+  CHECK(member.answer(vote_request(7, 1)).is_granted);
+  step("node 4, which is not in its own configuration, is asked by node 2");
+  Solo outsider(config_of(4, {nodes({1, 2, 3}), {}, {}}));
+  CHECK(outsider.answer(vote_request(2, 1)).is_granted);
 }

@@ -5,6 +5,7 @@
 #include <testkit/catch.hpp>
 #include <testkit/raft/print.hpp>
 #include <testkit/raft/solo.hpp>
+#include <testkit/rule.hpp>
 
 #include <cstdint>
 #include <string>
@@ -23,7 +24,7 @@ TEST_CASE("3a.01 A follower that hears nothing stands for election (paper, 5.2)"
   step("no message arrives for nine ticks, and the node's wait is at least ten");
   node.tick(9);
   check(node.role() == Role::follower, "raft.waits-differ", "no wait is shorter than ten ticks");
-  CHECK(node.sent().empty());
+  CHECK(node.sent() == std::vector<Message>{});
   step("ten more ticks pass, and the node's wait is at most nineteen");
   node.tick_until(Role::candidate, 10);
   CHECK(node.term() == Term{1});
@@ -43,7 +44,7 @@ TEST_CASE("3a.02 A node comes up as a follower, whatever it was before (paper, 5
     CHECK(node.term() == Term{5});
     CHECK(node.status().vote == NodeId{vote});
     CHECK(node.status().leader == no_node);
-    CHECK(node.sent().empty());
+    CHECK(node.sent() == std::vector<Message>{});
     step(
         "the node hears nothing, and stands for election in the term after the one that it "
         "remembers");
@@ -67,6 +68,7 @@ TEST_CASE("3a.03 A follower stays a follower as long as it hears from its leader
   step("the leader sends nothing more");
   node.tick_until(Role::candidate, 10);
   CHECK(node.term() == Term{2});
+  step_about("raft.known-leader", "the candidate has no leader in its new term");
   CHECK(node.status().leader == no_node);
 }
 
@@ -81,7 +83,7 @@ TEST_CASE("3a.04 A node that gives its vote restarts its wait (paper, Figure 2, 
     step("nine more ticks pass, and the node still waits for the result");
     node.tick(9);
     CHECK(node.role() == Role::follower);
-    step("no node has won, so the node stands for election itself");
+    step_about("raft.waits", "no node has won, so the node stands for election itself");
     node.tick_until(Role::candidate, 10);
     CHECK(node.term() == Term{2});
   }

@@ -5,6 +5,7 @@
 #include <testkit/catch.hpp>
 #include <testkit/raft/print.hpp>
 #include <testkit/raft/solo.hpp>
+#include <testkit/rule.hpp>
 
 #include <string>
 #include <vector>
@@ -76,7 +77,7 @@ TEST_CASE("3a.13 An answer of an older term is ignored (paper, 5.1)", "[3a.13]")
     node.receive(no_vote(2, 1));
     node.receive(accept(2, 2, 2));
     CHECK(node.glance() == before);
-    CHECK(node.sent().empty());
+    CHECK(node.sent() == std::vector<Message>{});
   }
 }
 
@@ -113,10 +114,46 @@ TEST_CASE(
     node.receive(message);
     node.sent();
     node.tick(5);
-    CHECK(node.sent().empty());
-    step("no more messages arrive, and the node stands for election again");
+    CHECK(node.sent() == std::vector<Message>{});
+    step_about("raft.waits", "no more messages arrive, and the node stands for election again");
     const std::uint64_t ticks = node.tick_until(Role::candidate, 14);
     CHECK(ticks + 5 <= 19);
     CHECK(node.term() == Term{8});
   }
+}
+
+TEST_CASE(
+    "3a.60 The refusal of an older leader has the request's log_index, and no hint (paper, 5.1)",
+    "[3a.60]") {
+  Solo node = node_in(Role::follower);
+  step("a follower of term 3 gets entries after index 7 from the leader of term 2");
+  const Message refusal = node.answer(append(2, 2, {7, 2}, log(8, {2})));
+  CHECK(refusal.log_index == Index{7});
+  CHECK(refusal.hint_index == Index{0});
+}
+
+TEST_CASE("3a.61 No response of an older term is answered, whatever its type (paper, 5.1)",
+          "[3a.61]") {
+  for (const MessageType type :
+       {MessageType::vote_response, MessageType::append_response, MessageType::chunk_response}) {
+    step("a follower of term 3 gets a " + std::string(name_of(type)) + " of term 2");
+    Solo node = node_in(Role::follower);
+    CHECK(node.receive(message(type, 2, 2)) == std::vector<Message>{});
+  }
+}
+
+TEST_CASE(
+    "3a.62 In a newer term a node knows no leader, and a former leader ends its leadership (paper, "
+    "5.1)",
+    "[3a.62]") {
+  step("a follower of leader 2 in term 3 is asked for its vote in term 4");
+  Solo follower = node_in(Role::follower);
+  follower.become_follower_of(2, 3);
+  follower.receive(vote_request(3, 4));
+  CHECK(follower.status().leader == no_node);
+  step_about("raft.gives-up",
+             "a leader of term 3 hears of term 4: leadership_ended() drops its peers");
+  Solo leader = node_in(Role::leader);
+  leader.receive(no_vote(2, 4));
+  CHECK(leader.status().peers.size() == 0U);
 }

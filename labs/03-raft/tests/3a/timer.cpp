@@ -52,6 +52,20 @@ Config config_of(std::uint64_t id, std::uint64_t count, std::uint64_t seed) {
   return config;
 }
 
+// Node 1 of five, whose waits all take ten ticks.
+Solo punctual(const Restored& restored = {}) {
+  Config config = config_of(1, 5, 1);
+  config.election_ticks_min = config.election_ticks_max = 10;
+  return {config, restored};
+}
+
+std::uint64_t ticks_to_next_election(Solo& node) {
+  const Term before = node.term();
+  std::uint64_t ticks = 0;
+  for (; node.term() == before && ticks < 100; ++ticks) node.tick();
+  return ticks;
+}
+
 }  // namespace
 
 TEST_CASE("3a.07 Each wait of a follower is drawn anew between two bounds (paper, 5.2)",
@@ -103,4 +117,81 @@ TEST_CASE("3a.10 The seed decides all waits, so that a run can be repeated", "[3
   Solo other(config_of(1, 3, 8));
   Solo again(config_of(1, 3, 7));
   CHECK(waits_of(other, 50) != waits_of(again, 50));
+}
+
+TEST_CASE(
+    "3a.56 Waits lie between the configured bounds, and all lengths are equally likely (paper, "
+    "5.2)",
+    "[3a.56]") {
+  step("with election_ticks_min 24 and election_ticks_max 27, a candidate waits 400 times");
+  Config config = config_of(1, 2, 3);
+  config.election_ticks_min = 24;
+  config.election_ticks_max = 27;
+  Solo node(config);
+  const std::vector<std::uint64_t> waits = waits_of(node, 400);
+  REQUIRE(*std::min_element(waits.begin(), waits.end()) == 24);
+  REQUIRE(*std::max_element(waits.begin(), waits.end()) == 27);
+  for (std::uint64_t ticks = 24; ticks <= 27; ++ticks) {
+    step("about 100 of the waits take " + std::to_string(ticks) + " ticks");
+    CHECK(std::count(waits.begin(), waits.end(), ticks) >= 60);
+    CHECK(std::count(waits.begin(), waits.end(), ticks) <= 140);
+  }
+}
+
+TEST_CASE(
+    "3a.57 A wait goes on after a refused request, a stale request and a newer term (paper, Figure "
+    "2)",
+    "[3a.57]") {
+  Restored voted;
+  voted.hard_state = {Term{4}, NodeId{2}, Index{0}};
+  for (const Message& message :
+       {vote_request(3, 4), vote_request(2, 3), no_vote(3, 6), vote(3, 4)}) {
+    step("a follower of term 4 that voted for node 2 has waited 6 of 10 ticks, and gets: " +
+         describe(message));
+    Solo node = punctual(voted);
+    node.tick(6);
+    node.receive(message);
+    CHECK(ticks_to_next_election(node) == 4);
+  }
+}
+
+TEST_CASE("3a.58 A candidate's wait goes on, whatever answers it gets (paper, 5.2)", "[3a.58]") {
+  const std::vector<std::vector<Message>> stories = {
+      {vote(2, 1)}, {no_vote(2, 1), no_vote(3, 1), no_vote(4, 1)}, {no_vote(2, 5)}};
+  for (const std::vector<Message>& answers : stories) {
+    step(
+        "a candidate of term 1 among five has waited 6 of 10 ticks, and gets answers up to this "
+        "one: " +
+        describe(answers.back()));
+    Solo node = punctual();
+    node.become_candidate();
+    node.tick(6);
+    for (const Message& each : answers) node.receive(each);
+    CHECK(ticks_to_next_election(node) == 4);
+  }
+}
+
+TEST_CASE(
+    "3a.59 A repeated vote, a leader's snapshot and the loss of leadership each begin a whole new "
+    "wait",
+    "[3a.59]") {
+  Restored voted;
+  voted.hard_state = {Term{4}, NodeId{2}, Index{0}};
+  for (const Message& message :
+       {vote_request(2, 4), install(3, 4, snapshot({1, 1}, voters_up_to(5), "s"))}) {
+    step("a follower of term 4 that voted for node 2 has waited 6 of 10 ticks, and gets: " +
+         describe(message));
+    Solo node = punctual(voted);
+    node.tick(6);
+    node.receive(message);
+    CHECK(ticks_to_next_election(node) == 10);
+  }
+  step("a candidate wins after 6 of 10 ticks, and is deposed by an answer of a newer term");
+  Solo node = punctual();
+  node.become_candidate();
+  node.tick(6);
+  for (const std::uint64_t voter : {2, 3}) node.receive(vote(voter, 1));
+  REQUIRE(node.role() == Role::leader);
+  node.receive(no_vote(4, 2));
+  CHECK(ticks_to_next_election(node) == 10);
 }

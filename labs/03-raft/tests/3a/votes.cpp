@@ -82,3 +82,21 @@ TEST_CASE("3a.31 A new election begins without votes, and an empty list of voter
   CHECK(votes.has_lost({NodeId{1}}));
   CHECK(votes.has_majority({NodeId{2}}));
 }
+
+TEST_CASE(
+    "3a.63 A voter's refusal is final and counts once, and a stranger's refusal does not count",
+    "[3a.63]") {
+  const std::vector<NodeId> three = {NodeId{1}, NodeId{65}, NodeId{129}};
+  Votes votes;
+  step("of the voters 1, 65 and 129, node 65 says no twice, and two strangers say no");
+  for (const NodeId node : {NodeId{65}, NodeId{65}, NodeId{8}, NodeId{9}})
+    votes.record(node, false);
+  CHECK_FALSE(votes.has_lost(three));
+  step("node 1 says yes; so does node 65, but its first answer was no");
+  votes.record(NodeId{1}, true);
+  votes.record(NodeId{65}, true);
+  CHECK_FALSE(votes.has_majority(three));
+  step("node 129 says yes");
+  votes.record(NodeId{129}, true);
+  CHECK(votes.has_majority(three));
+}

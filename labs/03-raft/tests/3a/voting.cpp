@@ -115,3 +115,32 @@ TEST_CASE("3a.21 A candidate votes for itself, and so for no other node (paper, 
     CHECK(node.role() == before);
   }
 }
+
+TEST_CASE(
+    "3a.67 A log without entries ends at its base, as last_entry() says, in elections too (paper, "
+    "5.4.1)",
+    "[3a.67]") {
+  Restored restored;
+  restored.hard_state.term = Term{3};
+  restored.snapshot = snapshot({5, 3}, voters_up_to(3), "state");
+  Solo node(Solo(1, 3, features_up_to('a')).config(), restored);
+  step("a log has no entries, and its base is 5:3; candidates have logs up to 4:3 and 9:2");
+  CHECK_FALSE(node.answer(vote_request(2, 4, {4, 3})).is_granted);
+  CHECK_FALSE(node.answer(vote_request(2, 5, {9, 2})).is_granted);
+  step("the node stands for election itself");
+  node.tick_until(Role::candidate);
+  const std::vector<Message> asked = node.sent(MessageType::request_vote);
+  REQUIRE(asked.size() == 2);
+  CHECK(asked[0].log_index == Index{5});
+  CHECK(asked[0].log_term == Term{3});
+}
+
+TEST_CASE("3a.68 A refused request for a vote changes nothing (paper, Figure 2)", "[3a.68]") {
+  Solo node = Solo::with(1, 3, features_up_to('a'), 3, log(1, {1, 3}), 2);
+  node.become_follower_of(2, 3);
+  const auto before = node.glance();
+  step("a follower of leader 2 has voted for it; the late candidate 3 asks in the same term");
+  CHECK_FALSE(node.answer(vote_request(3, 3, {2, 3})).is_granted);
+  CHECK(node.status().leader == NodeId{2});
+  CHECK(node.glance() == before);
+}

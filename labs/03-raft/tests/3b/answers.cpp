@@ -114,3 +114,20 @@ TEST_CASE("3b.13 A follower takes no entries from a leader of an earlier term (5
   CHECK(node.entries() == log(1, {1, 3}));
   CHECK(node.glance().commit == Index{0});
 }
+
+TEST_CASE(
+    "3b.52 A refusal's hint is the first index of the conflicting term that is not committed (5.3)",
+    "[3b.52]") {
+  Solo node = follower(4, {1, 1, 2, 2, 2, 2, 4});
+  step("a log has the terms 1 1 2 2 2 2 4, and the leader's entry 6 has term 3");
+  CHECK(node.answer(append(1, 5, {6, 3})).hint_index == Index{3});
+  step("the leader's entry 2 has term 3: term 1 begins at index 1");
+  CHECK(node.answer(append(1, 5, {2, 3})).hint_index == Index{1});
+  step("entries up to 4 are committed, and the leader asks about its entry 6 again");
+  node.answer(append(1, 5, {4, 2}, {}, 4));
+  CHECK(node.answer(append(1, 5, {6, 3})).hint_index == Index{5});
+  step("the leader asks about entry 8, the first one that this log lacks");
+  const Message too_short = node.answer(append(1, 5, {8, 5}));
+  CHECK(too_short.hint_index == Index{8});
+  CHECK(too_short.hint_term == Term{0});
+}

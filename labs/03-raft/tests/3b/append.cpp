@@ -100,3 +100,36 @@ TEST_CASE(
   CHECK(node.answer(append(1, 1, {1, 1}, log(2, {1}))).is_granted);
   CHECK(node.entries() == log(1, {1, 1}));
 }
+
+TEST_CASE(
+    "3b.53 A follower that refuses a message changes neither its log nor its commit_index (5.3)",
+    "[3b.53]") {
+  Solo node = follower(2, {1, 1, 2, 2});
+  for (const At previous : {At{3, 3}, At{3, 1}, At{6, 3}}) {
+    const Message message = append(1, 3, previous, log(previous.index + 1, {3}), 3);
+    step("a log of the terms 1 1 2 2 gets: " + describe(message));
+    CHECK_FALSE(node.answer(message).is_granted);
+    CHECK(node.glance().commit == Index{0});
+    CHECK(node.terms() == Terms{1, 1, 2, 2});
+  }
+}
+
+TEST_CASE(
+    "3b.54 Entries up to the log's base are skipped, and the follower agrees at least up to the "
+    "base (7)",
+    "[3b.54]") {
+  Restored restored;
+  restored.hard_state.term = Term{2};
+  restored.snapshot = snapshot({4, 2}, voters_up_to(3), "state");
+  restored.entries = log(5, {2, 2});
+  Solo node(follower(2, {}).config(), restored);
+  step("a log has the base 4:2 and entries 5 and 6; a message ends with entry 2");
+  const Message early = node.answer(append(1, 3, {1, 1}, log(2, {1})));
+  CHECK(early.is_granted);
+  CHECK(early.log_index == Index{4});
+  step("a message brings entries 3 to 6, and its entry 6 conflicts");
+  const Message across = node.answer(append(1, 3, {2, 1}, log(3, {2, 2, 2, 3})));
+  CHECK(across.is_granted);
+  CHECK(across.log_index == Index{6});
+  CHECK(node.entries() == log(5, {2, 3}));
+}

@@ -45,7 +45,7 @@ TEST_CASE("3c.01 A vote is on disk before it is sent (Figure 2)", "[3c.01]") {
   node.receive(vote_request(1, 2, {1, 1}));
   REQUIRE(node->has_ready());
   Said said = begin_to_write(node);
-  CHECK(of_type(said.before, MessageType::vote_response).empty());
+  CHECK(of_type(said.before, MessageType::vote_response) == std::vector<Message>{});
   CHECK(said.ready.must_sync);
   REQUIRE(said.ready.hard_state.has_value());
   CHECK(said.ready.hard_state->term == Term{2});
@@ -63,7 +63,7 @@ TEST_CASE("3c.02 A candidate has its own vote on disk before it asks for others 
   node.tick_until(Role::candidate);
   REQUIRE(node->has_ready());
   Said said = begin_to_write(node);
-  CHECK(of_type(said.before, MessageType::request_vote).empty());
+  CHECK(of_type(said.before, MessageType::request_vote) == std::vector<Message>{});
   CHECK(said.ready.must_sync);
   REQUIRE(said.ready.hard_state.has_value());
   CHECK(*said.ready.hard_state == HardState{Term{5}, NodeId{2}, Index{0}});
@@ -79,7 +79,7 @@ TEST_CASE("3c.03 Entries are on disk before they are acknowledged (5.3; thesis 1
   node.receive(append(1, 1, {4, 1}));
   REQUIRE(node->has_ready());
   Said said = begin_to_write(node);
-  CHECK(of_type(said.before, MessageType::append_response).empty());
+  CHECK(of_type(said.before, MessageType::append_response) == std::vector<Message>{});
   CHECK(said.ready.must_sync);
   CHECK(said.ready.append == IndexRange{Index{2}, Index{4}});
   step("the entries are written, so the node acknowledges them");
@@ -107,7 +107,7 @@ TEST_CASE("3c.04 A leader sends entries while its own disk still writes them (th
     check(is_sent, "the leader sends the entry to node " + std::to_string(peer) + " at once");
   }
   step("the leader's disk has written the entry: no message to a follower had to wait for this");
-  CHECK(of_type(end_writing(node, said), MessageType::append_entries).empty());
+  CHECK(of_type(end_writing(node, said), MessageType::append_entries) == std::vector<Message>{});
 }
 
 TEST_CASE(
@@ -203,6 +203,6 @@ TEST_CASE(
   step("the disk has the first term: no message of the new one may leave");
   node.tick();
   Said second = begin_to_write(node);
-  CHECK(of_type(second.before, MessageType::append_entries).empty());
+  CHECK(of_type(second.before, MessageType::append_entries) == std::vector<Message>{});
   CHECK_FALSE(of_type(end_writing(node, second), MessageType::append_entries).empty());
 }

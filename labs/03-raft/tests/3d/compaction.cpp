@@ -5,6 +5,7 @@
 #include <testkit/catch.hpp>
 #include <testkit/raft/print.hpp>
 #include <testkit/raft/solo.hpp>
+#include <testkit/rule.hpp>
 
 #include <cstdint>
 #include <string_view>
@@ -37,12 +38,13 @@ TEST_CASE("3d.14 Compaction removes the entries up to its index, and no others (
   CHECK(node.entries() == log(5, {3, 3}));
   CHECK(node.status().last == LastEntry{Index{6}, Term{3}});
   CHECK(node.status().commit == Index{5});
-  step("entries that were not applied yet are applied later, once");
+  step_about("raft.applied-once", "entries that were not applied yet are applied later, once");
   node.receive(raft::append(2, 4, {6, 3}, {}, 6));
   CHECK(node.applied == log(1, {1, 1, 2, 2, 3, 3}));
 }
 
 TEST_CASE("3d.15 A snapshot is stored with its index, its term and the configuration", "[3d.15]") {
+  step("a follower of term 4 compacts up to entry 4, whose term is 2");
   Solo node = follower();
   compact(node, 4, "state");
   REQUIRE(node.disk.snapshot != nullptr);
@@ -89,6 +91,7 @@ TEST_CASE(
 }
 
 TEST_CASE("3d.18 A snapshot that is older than the current one changes nothing", "[3d.18]") {
+  step("compact up to entry 4, and then up to entries 2 and 4 with other data");
   Solo node = follower();
   compact(node, 4, "newer");
   for (const std::uint64_t index : {2, 4}) {
@@ -115,4 +118,38 @@ TEST_CASE(
   CHECK(answer.is_granted);
   CHECK(answer.log_index == Index{7});
   CHECK(node.entries() == log(5, {3, 3, 4}));
+}
+
+TEST_CASE(
+    "3d.56 A node's own snapshot has the configuration at its last entry, not an earlier or later "
+    "one",
+    "[3d.56]") {
+  std::vector<Entry> entries = log(1, {1, 1, 1, 1});
+  entries[1] = {Index{2}, Term{1}, voters_up_to(4).encode(),
+                patina::raft::EntryKind::configuration};
+  entries[2] = {Index{3}, Term{1}, voters_up_to(5).encode(),
+                patina::raft::EntryKind::configuration};
+  Solo node = Solo::with(1, 3, features_up_to('d'), 1, entries);
+  node.receive(raft::append(2, 1, {4, 1}, {}, 4));
+  for (const std::uint64_t index : {1, 2, 3}) {
+    step("entries 2 and 3 each add a voter to the first three; compact up to " +
+         std::to_string(index));
+    compact(node, index, "state");
+    REQUIRE(node.disk.snapshot != nullptr);
+    CHECK(node.disk.snapshot->configuration == voters_up_to(2 + index));
+  }
+}
+
+TEST_CASE(
+    "3d.57 After a snapshot that the log already has, only committed entries are acknowledged and "
+    "none is skipped",
+    "[3d.57]") {
+  Solo node = Solo::with(1, 3, features_up_to('d'), 4, log(1, {1, 1, 2, 2, 3, 3}));
+  step("a log has six entries, and a snapshot ends with its entry 4: the leader may lack 5 and 6");
+  const Message message = install(2, 4, snapshot({4, 2}, voters_up_to(3), "state"));
+  CHECK(node.answer(message).log_index == Index{4});
+  step("the state machine gets entries 1 to 4, or the snapshot in their place");
+  if (node.installed == nullptr) CHECK(node.applied == log(1, {1, 1, 2, 2}));
+  step("the same snapshot arrives again, and is old now");
+  CHECK(node.answer(message).log_index == Index{4});
 }

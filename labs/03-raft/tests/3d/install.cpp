@@ -5,6 +5,7 @@
 #include <testkit/catch.hpp>
 #include <testkit/raft/print.hpp>
 #include <testkit/raft/solo.hpp>
+#include <testkit/rule.hpp>
 
 #include <string>
 #include <vector>
@@ -52,7 +53,7 @@ TEST_CASE(
   CHECK(node.status().last == LastEntry{Index{6}, Term{3}});
   CHECK(node.entries().empty());
   REQUIRE(node.installed != nullptr);
-  step("also from the disk");
+  step_about("raft.install-is-durable", "also from the disk");
   Solo again(node.config(), node.disk);
   CHECK(again.status().last == LastEntry{Index{6}, Term{3}});
   CHECK(again.status().commit == Index{6});
@@ -103,6 +104,7 @@ TEST_CASE("3d.23 A snapshot of entries that are committed here changes nothing, 
 }
 
 TEST_CASE("3d.24 A snapshot that arrives twice is installed once, and answered twice", "[3d.24]") {
+  step("a follower installs a snapshot of entry 9, commits entry 10, and gets the snapshot again");
   Solo node = follower({1}, 1);
   const Message message = install(2, 4, snapshot({9, 3}, voters_up_to(3), "state"));
   node.receive(message);
@@ -123,7 +125,7 @@ TEST_CASE("3d.25 The answer to a snapshot waits until it is on disk (paper, Figu
   node.is_written_at_once = false;
   node.receive(install(2, 4, snapshot({9, 3}, voters_up_to(3), "state")));
   Ready ready = node.ready();
-  CHECK(node.sent(MessageType::append_response).empty());
+  CHECK(node.sent(MessageType::append_response) == std::vector<Message>{});
   CHECK(ready.must_sync);
   CHECK(ready.is_install);
   REQUIRE(ready.snapshot != nullptr);
@@ -139,6 +141,7 @@ TEST_CASE("3d.25 The answer to a snapshot waits until it is on disk (paper, Figu
 TEST_CASE(
     "3d.26 A node that installs a snapshot keeps its own term, although the snapshot's is older",
     "[3d.26]") {
+  step("the leader of term 6 sends a snapshot whose last entry has term 2");
   Solo node = follower({1}, 1);
   const Message answer = node.answer(install(3, 6, snapshot({9, 2}, voters_up_to(3), "state")));
   CHECK(node.term() == Term{6});

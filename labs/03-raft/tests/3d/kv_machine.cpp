@@ -33,6 +33,7 @@ TEST_CASE("3d.01 Put, append and erase change a key, and get gives its value", "
 }
 
 TEST_CASE("3d.02 Compare-and-swap writes only if the key has the expected value", "[3d.02]") {
+  step("compare-and-swap a missing key, then with a wrong and with the right expected value");
   KvMachine machine;
   KvLog log(machine);
   const auto client = log.open();
@@ -85,6 +86,7 @@ TEST_CASE("3d.04 A command older than its client's last one is stale, and is not
 }
 
 TEST_CASE("3d.05 Two clients with the same serial are two commands", "[3d.05]") {
+  step("two clients each send a command with serial 7");
   KvMachine machine;
   KvLog log(machine);
   const auto one = log.open();
@@ -113,6 +115,7 @@ TEST_CASE("3d.06 Bytes that are no command change nothing, and the answer says s
 }
 
 TEST_CASE("3d.07 A query changes nothing, and only reads values", "[3d.07]") {
+  step("query a key that exists, one that does not, and a put");
   KvMachine machine;
   KvLog log(machine);
   const auto client = log.open();

@@ -51,9 +51,10 @@ TEST_CASE("3d.28 A peer that needs compacted entries gets the snapshot and the e
 
 TEST_CASE("3d.29 A peer that needs only entries that are still in the log gets no snapshot",
           "[3d.29]") {
+  step("the log's base is entry 4, and node 3 needs the entries from 5 on");
   Solo node = leader(2);
   const auto sent = node.receive(refuse(3, 5, 5, {5, 0}));
-  CHECK(snapshots(sent).empty());
+  CHECK(snapshots(sent) == std::vector<Message>{});
   REQUIRE(sent.size() == 1);
   CHECK(sent[0].log_index == Index{4});
   CHECK(sent[0].log_term == Term{2});
@@ -61,6 +62,7 @@ TEST_CASE("3d.29 A peer that needs only entries that are still in the log gets n
 
 TEST_CASE("3d.30 While a snapshot is on its way to a peer, no other one is sent to this peer",
           "[3d.30]") {
+  step("node 3 is sent a snapshot, and stays silent for forty ticks");
   Solo node = leader();
   REQUIRE(snapshots(node.receive(refuse(3, 5, 5, {1, 0}))).size() == 1);
   node.sent();
@@ -80,6 +82,7 @@ TEST_CASE("3d.30 While a snapshot is on its way to a peer, no other one is sent 
 
 TEST_CASE("3d.31 A leader goes on sending heartbeats to a peer while a snapshot is on its way",
           "[3d.31]") {
+  step("node 3 is sent a snapshot, and stays silent for thirty ticks");
   Solo node = leader();
   node.receive(refuse(3, 5, 5, {1, 0}));
   node.sent();
@@ -138,4 +141,36 @@ TEST_CASE("3d.33 An answer to an older snapshot counts even if there is a newer 
   CHECK(sent[0].log_index == Index{9});
   REQUIRE(sent[0].entries.size() == 1);
   CHECK(sent[0].entries[0].index == Index{10});
+}
+
+TEST_CASE(
+    "3d.58 While a snapshot is on its way, the peer gets heartbeats that follow it, and no entries",
+    "[3d.58]") {
+  Solo node = leader(2);
+  step("the log's base is entry 4, and node 3 needs the entries from 4 on");
+  REQUIRE(snapshots(node.receive(refuse(3, 5, 5, {4, 0}))).size() == 1);
+  node.sent();
+  step("a command comes, and a heartbeat is due");
+  node.propose("x");
+  node.tick(node.config().heartbeat_ticks);
+  const std::vector<Message> sent = node.sent_to(3);
+  REQUIRE_FALSE(sent.empty());
+  for (const Message& each : sent) CHECK(each.entries == std::vector<Entry>{});
+  CHECK(sent.back().log_index == Index{4});
+}
+
+TEST_CASE(
+    "3d.59 A node that has installed a snapshot sends this snapshot when it leads later (paper 7)",
+    "[3d.59]") {
+  Solo node = Solo::with(1, 3, features_up_to('d'), 4, log(1, {1, 1}));
+  node.receive(raft::append(2, 4, {2, 1}, {}, 2));
+  node->compact(Index{2}, Bytes("own"));
+  node.pump();
+  step("a node with its own snapshot of entry 2 installs one of entry 9, and then wins term 5");
+  node.receive(install(2, 4, snapshot({9, 3}, voters_up_to(3), "installed")));
+  node.become_leader();
+  step("node 3 has an empty log");
+  const auto sent = snapshots(node.receive(refuse(3, 5, 9, {1, 0})));
+  REQUIRE(sent.size() == 1);
+  CHECK(sent[0].snapshot->data == Bytes("installed"));
 }

@@ -4,6 +4,7 @@
 // 3d: sessions end by the log alone, and travel in snapshots.
 #include <testkit/catch.hpp>
 #include <testkit/raft/kv_words.hpp>
+#include <testkit/rule.hpp>
 
 #include <patina/kv/kv_machine.hpp>
 
@@ -18,6 +19,7 @@ using patina::kv::KvMachine;
 
 TEST_CASE("3d.08 A command without a session is not applied: it may be a repeated one (thesis 6.3)",
           "[3d.08]") {
+  step("send commands before any session is open, and with ids that no session has");
   KvMachine machine;
   KvLog log(machine);
   CHECK(log(put(1, 1, "x", "a")) == answer(Outcome::expired));
@@ -45,6 +47,7 @@ TEST_CASE("3d.09 The number of sessions is limited, and the least recently used 
 }
 
 TEST_CASE("3d.10 A client that only repeats its last command keeps its session", "[3d.10]") {
+  step("with room for two sessions, one client repeats old commands while others open sessions");
   KvMachine machine(2);
   KvLog log(machine);
   const auto loyal = log.open();
@@ -76,7 +79,8 @@ TEST_CASE("3d.11 A snapshot contains the sessions, so a restored node knows the 
   CHECK(later(append(client, 3, "x", "c")) == done());
   CHECK(later.ask("x") == done("bc"));
   CHECK(later(get(reader, 1, "x")) == done("b"));
-  step("restore a snapshot over other data, which must be gone afterwards");
+  step_about("raft.restore-whole",
+             "restore a snapshot over other data, which must be gone afterwards");
   REQUIRE(restored.restore(KvMachine().snapshot()));
   CHECK(later.ask("x") == answer(Outcome::not_found));
   CHECK(later(append(client, 4, "x", "d")) == answer(Outcome::expired));
@@ -91,6 +95,7 @@ static Command nth_command(std::uint64_t n, std::uint64_t client) {
 
 TEST_CASE("3d.12 Equal states give equal snapshots, whether they were applied or restored",
           "[3d.12]") {
+  step("two machines apply the same commands, and one restores the snapshots of the other");
   KvMachine all(4);
   KvLog log(all);
   KvMachine part(4);
@@ -134,4 +139,35 @@ TEST_CASE("3d.13 A restore is all or nothing", "[3d.13]") {
   if (other.restore(Bytes(whole + "x"))) CHECK((other.snapshot() == Bytes(whole + "x")));
   CHECK(other.restore(Bytes(whole)));
   CHECK((other.snapshot() == Bytes(whole)));
+}
+
+TEST_CASE(
+    "3d.54 A session's id is the index of the entry that opened it, and opening counts as a use",
+    "[3d.54]") {
+  KvMachine machine(2);
+  KvLog log(machine, 40);
+  step("entry 41 opens a session, entry 42 uses it, and entry 43 opens another one");
+  REQUIRE(log.open() == 41);
+  log(put(41, 1, "x", "a"));
+  REQUIRE(log.open() == 43);
+  step("a third session exceeds the limit: session 41 ends, although 43 has sent no command");
+  log.open();
+  CHECK(log(put(43, 1, "x", "b")) == done());
+  CHECK(log(put(41, 2, "x", "c")) == answer(Outcome::expired));
+}
+
+TEST_CASE("3d.55 Sessions::read takes what write wrote, and returns false if the data is cut short",
+          "[3d.55]") {
+  patina::kv::Sessions sessions(4);
+  const ClientId client = sessions.open(Index{1});
+  REQUIRE_FALSE(sessions.look_up(client, Serial{1}, Index{2}).has_value());
+  sessions.record(client, Serial{1}, done("a long answer"));
+  patina::kv::Writer writer;
+  sessions.write(writer);
+  const std::string whole(writer.view());
+  for (const std::size_t size : {whole.size(), whole.size() / 2, std::size_t{0}}) {
+    step("read " + std::to_string(size) + " of the " + std::to_string(whole.size()) + " bytes");
+    patina::kv::Reader reader(std::string_view(whole).substr(0, size));
+    CHECK(patina::kv::Sessions(4).read(reader) == (size == whole.size()));
+  }
 }

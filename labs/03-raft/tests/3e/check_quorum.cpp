@@ -7,6 +7,7 @@
 #include <testkit/raft/print.hpp>
 #include <testkit/raft/reading.hpp>
 #include <testkit/raft/solo.hpp>
+#include <testkit/rule.hpp>
 
 using namespace testkit;
 using namespace testkit::raft;
@@ -51,7 +52,7 @@ TEST_CASE(
   node.receive(vote_request(3, 9, {9, 9}));
   CHECK(node.term() == Term{1});
   CHECK(node.glance().leader == NodeId{2});
-  CHECK(node.sent(MessageType::vote_response).empty());
+  CHECK(node.sent(MessageType::vote_response) == std::vector<Message>{});
 }
 
 TEST_CASE(
@@ -73,7 +74,7 @@ TEST_CASE("3e.25 No candidate deposes a leader, but a newer term in an answer do
   step("node 3 stands in term 8");
   node.receive(vote_request(3, 8, {9, 9}));
   CHECK(node.role() == Role::leader);
-  step("node 3 refuses the leader's message, in term 8");
+  step_about("raft.term-order", "node 3 refuses the leader's message, in term 8");
   node.receive(refuse(3, 8, 0));
   CHECK(node.role() != Role::leader);
   CHECK(node.term() == Term{8});
@@ -90,4 +91,41 @@ TEST_CASE("3e.26 A node that hears a leader supports nobody else, however new it
   step("the leader sends nothing for an election time-out");
   node.tick(node.config().election_ticks_min);
   CHECK(node.answer(pre_vote_request(3, 2, {9, 9})).is_granted);
+}
+
+TEST_CASE(
+    "3e.38 A leader counts as live for exactly election_ticks_min ticks, and only in its own term "
+    "(thesis 4.2.3)",
+    "[3e.38]") {
+  Solo node(1, 3, checking());
+  node.tick(5);
+  node.become_follower_of(2, 1);
+  step("one tick less than election_ticks_min after the leader's message, a candidate asks");
+  node.tick(node.config().election_ticks_min - 1);
+  CHECK(node.receive(vote_request(3, 5)) == std::vector<Message>{});
+  REQUIRE(node.term() == Term{1});
+  step("the leader is heard again; an answer then tells of term 2, whose leader is unknown");
+  node.become_follower_of(2, 1);
+  node.receive(no_vote(3, 2));
+  CHECK(node.answer(vote_request(3, 2)).is_granted);
+}
+
+TEST_CASE(
+    "3e.39 A leader steps down in its own term, after one to two times election_ticks_min of "
+    "silence",
+    "[3e.39]") {
+  Config config = Solo(1, 3, checking()).config();
+  config.election_ticks_max = 50;
+  Solo node(config);
+  node.become_leader();
+  step("election_ticks_min is 10, election_ticks_max 50; node 2 answers after each ninth tick");
+  for (int i = 0; i < 12; ++i) {
+    node.tick(9);
+    REQUIRE(node.role() == Role::leader);
+    node.receive(accept(2, 1, 1));
+  }
+  step("nobody answers for twenty ticks");
+  node.tick(20);
+  CHECK(node.role() == Role::follower);
+  CHECK(node.term() == Term{1});
 }

@@ -117,3 +117,23 @@ TEST_CASE("3e.07 If a read's question to the other nodes is lost, the next heart
   node.receive(accept(3, node.term().value(), last_of(node)));
   CHECK(node.reads.size() == 1);
 }
+
+TEST_CASE(
+    "3e.40 A read that comes while a round is on its way waits for the next round (thesis 6.4)",
+    "[3e.40]") {
+  Solo node = reading_leader(3);
+  step("read 1 comes, and its round is sent; then read 2 comes");
+  node->read_index(1);
+  node.pump();
+  const std::uint64_t first = round_to(node, 2);
+  node->read_index(2);
+  node.pump();
+  step("node 2 echoes the round that was sent before read 2: only read 1 is answered");
+  node.receive(echo(node, 2, first));
+  REQUIRE(node.reads.size() == 1);
+  step("the leader has sent a new round for read 2, and node 2 echoes it");
+  const std::uint64_t second = round_to(node, 2);
+  REQUIRE(second > first);
+  node.receive(echo(node, 2, second));
+  CHECK(node.reads.size() == 2);
+}

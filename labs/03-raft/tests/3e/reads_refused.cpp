@@ -109,3 +109,52 @@ TEST_CASE(
   REQUIRE(node.reads.size() == 1);
   CHECK(node.reads[0].index >= committed.committed.last);
 }
+
+TEST_CASE(
+    "3e.41 A read's index is a commit_index, so the read does not wait for uncommitted entries "
+    "(thesis 6.4)",
+    "[3e.41]") {
+  Solo node = reading_leader(3);
+  step("entry 1 is committed and entry 2 is not; ask for a read");
+  node.propose("x");
+  node->read_index(7);
+  node.pump();
+  step("node 2 echoes the round, but has only entry 1");
+  node.receive(accept(2, 1, 1));
+  CHECK(node.reads == std::vector<patina::raft::ReadState>{{7, Index{1}, false}});
+}
+
+TEST_CASE("3e.42 A candidate refuses reads too, and a refused read has its context and no index",
+          "[3e.42]") {
+  step("ask a candidate with a committed entry for a read");
+  Solo candidate = Solo::with(1, 3, reading(), 1, raft::log(1, {1}));
+  candidate.receive(append(2, 1, {1, 1}, {}, 1));
+  candidate.become_candidate();
+  candidate->read_index(4);
+  candidate.pump();
+  REQUIRE(candidate.reads.size() == 1);
+  CHECK(candidate.reads[0].is_refused);
+  CHECK(candidate.reads[0].index == Index{0});
+  step("a leader has sent the round for read 5, and is deposed");
+  Solo leader = reading_leader(3);
+  leader->read_index(5);
+  leader.receive(no_vote(2, 2));
+  REQUIRE(leader.reads.size() == 1);
+  CHECK(leader.reads[0].context == 5);
+  CHECK(leader.reads[0].index == Index{0});
+}
+
+TEST_CASE(
+    "3e.43 A commit_index of an earlier term is not enough for a new leader's reads (paper, "
+    "section 8)",
+    "[3e.43]") {
+  Solo node = Solo::with(1, 3, reading(), 1, raft::log(1, {1, 1}));
+  node.receive(append(2, 1, {2, 1}, {}, 1));
+  step("a node knows that entry 1 of 2 is committed, wins term 2, and is asked for a read");
+  node.become_leader();
+  node->read_index(1);
+  node.pump();
+  step("node 2 echoes the round, but does not have the leader's own entry");
+  node.receive(accept(2, 2, 2));
+  CHECK(node.reads == std::vector<patina::raft::ReadState>{});
+}

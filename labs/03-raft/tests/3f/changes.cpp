@@ -5,6 +5,7 @@
 #include <testkit/catch.hpp>
 #include <testkit/raft/changing.hpp>
 #include <testkit/raft/print.hpp>
+#include <testkit/rule.hpp>
 
 using namespace testkit;
 using namespace testkit::raft;
@@ -169,7 +170,7 @@ TEST_CASE("3f.08 A voter that becomes a learner still votes until the change is 
   node.receive(accept(2, node.term().value(), entry));
   CHECK(commit_of(node) == entry);
   CHECK(node.status().configuration == with_learners(voters({1, 2}), {3}));
-  step("the change is done; a command that only 3 has is not committed");
+  step_about("raft.learners", "the change is done; a command that only 3 has is not committed");
   agree(node, {2, 3});
   node.propose("x");
   agree(node, {3});

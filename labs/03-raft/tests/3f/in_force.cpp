@@ -5,6 +5,7 @@
 #include <testkit/catch.hpp>
 #include <testkit/raft/changing.hpp>
 #include <testkit/raft/print.hpp>
+#include <testkit/rule.hpp>
 
 using namespace testkit;
 using namespace testkit::raft;
@@ -104,8 +105,8 @@ TEST_CASE("3f.13 A leader begins and stops sending to nodes as soon as the confi
     for (const Entry& each : message.entries) CHECK(each.index < Index{end_of(node)});
   node.propose("x");
   node.tick(2);
-  CHECK(node.sent_to(3).empty());
-  step("earlier acknowledgements of nodes 2 and 4 still count");
+  CHECK(node.sent_to(3) == std::vector<Message>{});
+  step_about("raft.progress", "earlier acknowledgements of nodes 2 and 4 still count");
   agree(node, {4});
   CHECK(commit_of(node) == end_of(node));
 }

@@ -5,6 +5,7 @@
 #include <testkit/catch.hpp>
 #include <testkit/raft/changing.hpp>
 #include <testkit/raft/print.hpp>
+#include <testkit/rule.hpp>
 
 using namespace testkit;
 using namespace testkit::raft;
@@ -58,10 +59,10 @@ TEST_CASE(
     REQUIRE(!sent.empty());
     CHECK(sent.back().commit == Index{entry});
   }
-  step("ten election time-outs pass");
+  step_about("raft.outsiders", "ten election time-outs pass");
   node.tick(10 * node.config().election_ticks_max);
   CHECK(node.role() == Role::follower);
-  CHECK(node.sent().empty());
+  CHECK(node.sent() == std::vector<Message>{});
 }
 
 TEST_CASE(
@@ -79,7 +80,7 @@ TEST_CASE(
   step("a second node votes for it");
   again.receive(vote(4, again.term().value()));
   CHECK(again.role() == Role::leader);
-  step("its entries are committed, so it may step down");
+  step_about("raft.leader-leaves", "its entries are committed, so it may step down");
   agree(again, {2, 4});
   CHECK(again.role() == Role::follower);
   CHECK(commit_of(again) == end_of(again));
@@ -90,7 +91,7 @@ TEST_CASE("3f.17 A spare and a learner take what a leader sends, and never stand
   step("node 4 does not belong to the cluster of 1, 2 and 3, and hears from no node");
   node.tick(10 * node.config().election_ticks_max);
   CHECK(node.role() == Role::follower);
-  CHECK(node.sent().empty());
+  CHECK(node.sent() == std::vector<Message>{});
   step("node 4 gets an old configuration without it, and then becomes a learner");
   CHECK(node.answer(append(1, 1, {}, {configured(1, 1, voters({1, 2})), entry(2, 1, "x")}, 0))
             .is_granted);
@@ -101,8 +102,8 @@ TEST_CASE("3f.17 A spare and a learner take what a leader sends, and never stand
   CHECK(node.applied.size() == 3);
   node.tick(10 * node.config().election_ticks_max);
   CHECK(node.role() == Role::follower);
-  CHECK(node.sent(MessageType::pre_vote).empty());
-  CHECK(node.sent(MessageType::request_vote).empty());
+  CHECK(node.sent(MessageType::pre_vote) == std::vector<Message>{});
+  CHECK(node.sent(MessageType::request_vote) == std::vector<Message>{});
 }
 
 TEST_CASE(
@@ -131,4 +132,44 @@ TEST_CASE(
   REQUIRE(!again.empty());
   CHECK(again.back().log_index == Index{0});
   CHECK(!again.back().entries.empty());
+}
+
+TEST_CASE("3f.39 A leader that becomes a learner steps down when this is committed (thesis 4.2.2)",
+          "[3f.39]") {
+  Solo node = changing_leader(3);
+  step("the leader is to become a learner, and the joint entry is committed");
+  REQUIRE(ask(node, with_learners(voters({2, 3}), {1})).is_taken());
+  agree(node, {2, 3});
+  CHECK(node.role() == Role::leader);
+  step("the second entry is committed");
+  agree(node, {2, 3});
+  CHECK(node.role() == Role::follower);
+}
+
+TEST_CASE(
+    "3f.40 A removed follower stands for election until it knows that its removal is committed "
+    "(thesis 4.2.2)",
+    "[3f.40]") {
+  const std::vector<Entry> entries = {configured(1, 1, joint({1, 2, 3}, {1, 2})),
+                                      configured(2, 1, voters({1, 2})),
+                                      configured(3, 1, with_learners(voters({1, 2}), {4}))};
+  struct Row {
+    std::ptrdiff_t last;
+    std::uint64_t commit;
+    Role role;
+  };
+  for (const Row& row : {Row{1, 1, Role::pre_candidate}, Row{2, 1, Role::pre_candidate},
+                         Row{2, 2, Role::follower}, Row{3, 2, Role::follower}}) {
+    step("entry 1 is joint, 2 removes node 3, and 3 adds a learner; node 3 has " +
+         std::to_string(row.last) + " entries, with commit_index " + std::to_string(row.commit) +
+         ", and its wait ends");
+    Solo node(3, 3, changing());
+    node.receive(append(1, 1, {}, {entries.begin(), entries.begin() + row.last}, row.commit));
+    node.tick(node.config().election_ticks_max);
+    CHECK(node.role() == row.role);
+    step("the same after a restart");
+    Solo again(node.config(), node.disk);
+    again.tick(node.config().election_ticks_max);
+    CHECK(again.role() == row.role);
+  }
 }

@@ -5,6 +5,7 @@
 #include <testkit/catch.hpp>
 #include <testkit/raft/flowing.hpp>
 #include <testkit/raft/print.hpp>
+#include <testkit/rule.hpp>
 
 #include <cstdint>
 #include <string>
@@ -24,6 +25,12 @@ Solo new_leader() {
   return node;
 }
 
+std::vector<std::size_t> entries_of_each(const std::vector<Message>& messages) {
+  std::vector<std::size_t> counts;
+  for (const Message& each : with_entries(messages)) counts.push_back(each.entries.size());
+  return counts;
+}
+
 }  // namespace
 
 TEST_CASE("3g.05 A new leader tries each follower with one message, and waits (etcd "
@@ -37,14 +44,15 @@ TEST_CASE("3g.05 A new leader tries each follower with one message, and waits (e
   }
   step("propose ten commands before any follower has answered");
   for (int i = 0; i < 10; ++i) node.propose("x");
-  CHECK(with_entries(node.sent()).empty());
-  step("node 2 agrees, and is sent all of them; about node 3 nothing has been heard");
+  CHECK(with_entries(node.sent()) == std::vector<Message>{});
+  step_about("raft.pipeline",
+             "node 2 agrees, and is sent all of them; about node 3 nothing has been heard");
   node.receive(accept(2, 1, 1));
   CHECK(entries_in(node.sent_to(2)) == 10);
-  CHECK(with_entries(node.sent_to(3)).empty());
+  CHECK(with_entries(node.sent_to(3)) == std::vector<Message>{});
   node.propose("x");
   CHECK(entries_in(node.sent_to(2)) == 1);
-  CHECK(with_entries(node.sent_to(3)).empty());
+  CHECK(with_entries(node.sent_to(3)) == std::vector<Message>{});
   step("node 3 agrees, too");
   node.receive(accept(3, 1, 1));
   CHECK(entries_in(node.sent_to(3)) == 11);
@@ -67,7 +75,7 @@ TEST_CASE(
   step("one answer to all of them");
   node.receive(accept(2, 1, 101));
   CHECK(node.glance().commit == Index{101});
-  CHECK(with_entries(node.sent_to(2)).empty());
+  CHECK(with_entries(node.sent_to(2)) == std::vector<Message>{});
 }
 
 TEST_CASE(
@@ -78,7 +86,7 @@ TEST_CASE(
   step("the first message to node 2 is lost");
   node.sent();
   node.propose("x");
-  CHECK(with_entries(node.sent()).empty());
+  CHECK(with_entries(node.sent()) == std::vector<Message>{});
   step("heartbeats go on meanwhile, without entries");
   std::vector<Message> beats;
   for (int i = 0; i < 3; ++i) {
@@ -126,9 +134,41 @@ TEST_CASE(
     tried = node.sent_to(2);
   }
   CHECK(two.has == 26);
-  step("from now on each command is sent at once again");
+  step_about("raft.pipeline", "from now on each command is sent at once again");
   for (int i = 0; i < 5; ++i) {
     node.propose("z");
     CHECK(entries_in(node.sent_to(2)) == 1);
+  }
+}
+
+TEST_CASE(
+    "3g.26 Waiting entries fill each message exactly up to message_bytes_max, and a larger one "
+    "goes alone",
+    "[3g.26]") {
+  Config config = narrow(256);
+  config.message_bytes_max = 100;
+  Solo node(config);
+  node.become_leader();
+  step(
+      "with a limit of 100 bytes, commands of 60, 40, 1, 50, 50, 500 and 1 bytes wait for a probe");
+  for (const std::size_t bytes : {60, 40, 1, 50, 50, 500, 1}) node.propose(std::string(bytes, 'x'));
+  step("node 2 agrees to the probe");
+  node.receive(accept(2, 1, 1));
+  CHECK(entries_of_each(node.sent_to(2)) == std::vector<std::size_t>{2, 2, 1, 1, 1});
+}
+
+TEST_CASE(
+    "3g.27 A waiting peer gets a snapshot if and only if the entry at its next_index is compacted "
+    "away",
+    "[3g.27]") {
+  for (const std::uint64_t base : {2, 3}) {
+    Solo node = flowing_leader(narrow(1));
+    for (int i = 0; i < 3; ++i) node.propose("x");
+    for (const std::uint64_t index : {2, 4}) node.receive(accept(3, 1, index));
+    step("node 2 has a full window and next_index 3; the leader compacts up to " +
+         std::to_string(base));
+    node->compact(Index{base}, Bytes("state"));
+    node.tick(node.config().heartbeat_ticks);
+    CHECK(of_type(node.sent_to(2), MessageType::install_snapshot).size() == (base == 3 ? 1U : 0U));
   }
 }

@@ -44,7 +44,7 @@ TEST_CASE(
   node.sent();
   CHECK(ask(node, 40) == Refusal::overloaded);
   CHECK(node.glance().last.index == Index{3});
-  CHECK(node.sent().empty());
+  CHECK(node.sent() == std::vector<Message>{});
   step("a command that fills the limit exactly is taken");
   CHECK(ask(node, 20) == Refusal::none);
   CHECK(ask(node, 1) == Refusal::overloaded);
@@ -143,4 +143,14 @@ TEST_CASE("3g.25 Entries without a command also count as uncommitted, until they
   CHECK(ask(node, 60) == Refusal::none);
   CHECK(ask(node, 40) == Refusal::none);
   CHECK(ask(node, 1) == Refusal::overloaded);
+}
+
+TEST_CASE("3g.32 An empty command in a call does not make room for the other commands of the call",
+          "[3g.32]") {
+  Solo node = flowing_leader(taking(100));
+  REQUIRE(ask(node, 90) == Refusal::none);
+  const Bytes large(std::string(20, 'x'));
+  step("90 of 100 bytes are uncommitted; a call has 20 bytes between two empty commands");
+  const std::vector<Bytes> commands = {Bytes(), large, Bytes()};
+  CHECK(node->propose(commands).refusal == Refusal::overloaded);
 }

@@ -5,6 +5,7 @@
 #include <testkit/catch.hpp>
 #include <testkit/raft/flowing.hpp>
 #include <testkit/raft/print.hpp>
+#include <testkit/rule.hpp>
 
 #include <algorithm>
 #include <cstdint>
@@ -32,7 +33,7 @@ TEST_CASE("3g.09 While the window is full, new entries wait (etcd MsgAppFlowCont
   CHECK(node.glance().commit == Index{11});
   step("three heartbeats bring no entries either");
   node.tick(3 * node.config().heartbeat_ticks);
-  CHECK(with_entries(node.sent_to(2)).empty());
+  CHECK(with_entries(node.sent_to(2)) == std::vector<Message>{});
 }
 
 TEST_CASE("3g.10 Entries that had to wait are sent in full messages, not one by one (10.2.2)",
@@ -73,7 +74,7 @@ TEST_CASE("3g.11 An answer frees the room of the messages that it answers, and o
     step("the same answer arrives again, and older answers");
     for (const std::uint64_t late : {answered, answered - 1, std::uint64_t{1}})
       node.receive(accept(2, 1, late));
-    CHECK(with_entries(node.sent_to(2)).empty());
+    CHECK(with_entries(node.sent_to(2)) == std::vector<Message>{});
   }
 }
 
@@ -89,16 +90,16 @@ TEST_CASE("3g.12 The unanswered bytes stay within their limit, but one message m
   CHECK(with_entries(node.sent_to(2)).size() == 1);
   step("a command of five hundred bytes waits until no other message is unanswered");
   node.propose(std::string(500, 'y'));
-  CHECK(with_entries(node.sent_to(2)).empty());
+  CHECK(with_entries(node.sent_to(2)) == std::vector<Message>{});
   node.receive(accept(2, 1, 3));
-  CHECK(with_entries(node.sent_to(2)).empty());
+  CHECK(with_entries(node.sent_to(2)) == std::vector<Message>{});
   node.receive(accept(2, 1, 4));
   const auto big = with_entries(node.sent_to(2));
   REQUIRE(big.size() == 1);
   CHECK(bytes_of(big[0]) == 500);
   step("no other entry is sent until it is answered");
   node.propose("z");
-  CHECK(with_entries(node.sent_to(2)).empty());
+  CHECK(with_entries(node.sent_to(2)) == std::vector<Message>{});
   node.receive(accept(2, 1, 5));
   CHECK(entries_in(node.sent_to(2)) == 1);
 }
@@ -159,7 +160,7 @@ TEST_CASE("3g.15 An outdated refusal does not change the window (etcd 91ff7cd)",
   step("a refusal arrives that node 2 sent before it had any entries");
   node.receive(refuse(2, 1, 3, {1, 0}));
   node.receive(refuse(2, 1, 1, {1, 0}));
-  CHECK(with_entries(node.sent_to(2)).empty());
+  CHECK(with_entries(node.sent_to(2)) == std::vector<Message>{});
   step("new commands are sent at once, up to the limit");
   std::uint64_t sent = 0;
   for (int i = 0; i < 6; ++i) {
@@ -190,7 +191,7 @@ TEST_CASE("3g.16 A follower whose entries are compacted away while they wait get
     node.tick(node.config().heartbeat_ticks);
     const auto sent = node.sent_to(2);
     snapshots += of_type(sent, MessageType::install_snapshot).size();
-    CHECK(with_entries(sent).empty());
+    CHECK(with_entries(sent) == std::vector<Message>{});
     for (const Message& message : node.sent_to(3)) node.receive(three.answer_to(message));
   }
   CHECK(snapshots == 1);
@@ -200,7 +201,7 @@ TEST_CASE("3g.16 A follower whose entries are compacted away while they wait get
   CHECK(entries_in(node.sent_to(2)) == 5);
   node.receive(accept(2, 1, 16));
   node.sent();
-  step("its window has the same size as before");
+  step_about("raft.window-frees", "its window has the same size as before");
   std::uint64_t sent = 0;
   for (int i = 0; i < 6; ++i) {
     node.propose("z");

@@ -106,7 +106,7 @@ TEST_CASE("3h.25 A piece is answered at once, and the whole snapshot when it is 
   node.receive(piece(2, 4, *ten, 8, 8));
   Said whole = begin_to_write(node);
   CHECK(whole.ready.is_install);
-  CHECK(of_type(whole.before, MessageType::append_response).empty());
+  CHECK(of_type(whole.before, MessageType::append_response) == std::vector<Message>{});
   for (Said* each : {&entries, &answer}) end_writing(node, *each);
   const auto after = of_type(end_writing(node, whole), MessageType::append_response);
   REQUIRE(after.size() == 1);
@@ -114,7 +114,7 @@ TEST_CASE("3h.25 A piece is answered at once, and the whole snapshot when it is 
   step("the answer to a piece waits until the node's term is on disk");
   node.receive(piece(3, 7, *snapshot({20, 6}, voters_up_to(3), "0123456789"), 0, 4));
   Said term = begin_to_write(node);
-  CHECK(of_type(term.before, MessageType::chunk_response).empty());
+  CHECK(of_type(term.before, MessageType::chunk_response) == std::vector<Message>{});
   CHECK(of_type(end_writing(node, term), MessageType::chunk_response).size() == 1);
 }
 
@@ -137,6 +137,7 @@ TEST_CASE("3h.26 A follower that already has the snapshot's entries agrees after
 
 TEST_CASE("3h.27 A receiver that restarts in the middle collects the pieces from the beginning",
           "[3h.27]") {
+  step("a follower has 8 of 10 bytes, restarts, and gets the last piece first");
   Solo node = follower({1, 1}, 2);
   node.receive(piece(2, 4, *ten, 0, 8));
   Solo again(node.config(), node.disk);
@@ -151,6 +152,7 @@ TEST_CASE("3h.27 A receiver that restarts in the middle collects the pieces from
 
 TEST_CASE("3h.28 A snapshot is installed whole or not at all, in whatever order its pieces arrive",
           "[3h.28]") {
+  step("random pieces of four snapshots arrive, some with a wrong offset or without a snapshot");
   patina::base::Random random(7);
   const std::vector<patina::raft::SnapshotPtr> all = {
       ten, snapshot({14, 4}, voters_up_to(3), "abcdefghijklm"),
@@ -172,4 +174,20 @@ TEST_CASE("3h.28 A snapshot is installed whole or not at all, in whatever order 
       CHECK(*node.installed == *all[which]);
     }
   }
+}
+
+TEST_CASE(
+    "3h.47 A follower needs no data for a snapshot before its base, but does for one that "
+    "conflicts with its log",
+    "[3h.47]") {
+  Solo node = follower({1, 1, 2, 2, 2, 2, 2, 2, 2, 2}, 5);
+  node->compact(Index{5}, Bytes("state"));
+  node.pump();
+  step("a log's base is entry 5; a piece from the middle of a snapshot of entry 3 arrives");
+  const Message old =
+      node.answer(piece(2, 4, *snapshot({3, 2}, voters_up_to(3), "0123456789"), 4, 4));
+  CHECK(old.type == MessageType::append_response);
+  step("the log has entry 9 of term 2; the first piece of a snapshot of 9:3 arrives");
+  expect_has(node.answer(piece(2, 4, *ten, 0, 4)), 4);
+  CHECK(node.status().snapshot_index == Index{5});
 }

@@ -6,6 +6,7 @@
 #include <testkit/raft/pieces.hpp>
 #include <testkit/raft/print.hpp>
 #include <testkit/raft/spoken.hpp>
+#include <testkit/rule.hpp>
 
 #include <string>
 #include <utility>
@@ -92,7 +93,7 @@ TEST_CASE("3h.09 An answer waits until its data is on disk, even if it comes in 
   Said third = begin_to_write(node);
   node.receive(vote_request(3, 2, {9, 1}));
   Said vote = begin_to_write(node);
-  CHECK(of_type(vote.before, MessageType::vote_response).empty());
+  CHECK(of_type(vote.before, MessageType::vote_response) == std::vector<Message>{});
   end_writing(node, third);
   CHECK(of_type(end_writing(node, vote), MessageType::vote_response).size() == 1);
 }
@@ -136,7 +137,7 @@ TEST_CASE(
   REQUIRE(third.ready.snapshot != nullptr);
   CHECK_FALSE(third.ready.is_install);
   for (Said* each : {&first, &second, &third}) end_writing(node, *each);
-  step("the node is still leader, and counts itself");
+  step_about("raft.async-written", "the node is still leader, and counts itself");
   node.propose("y");
   Said last = begin_to_write(node);
   end_writing(node, last);
@@ -180,7 +181,7 @@ TEST_CASE("3h.13 A leader's messages wait until its term is on disk", "[3h.13]")
   Said second = begin_to_write(node);
   CHECK(second.before.empty());
   end_writing(node, first);
-  step("now it is");
+  step("the term is on disk, so the leader's next messages leave at once");
   node.propose("y");
   Said third = begin_to_write(node);
   node.tick();

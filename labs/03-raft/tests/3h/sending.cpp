@@ -5,6 +5,7 @@
 #include <testkit/catch.hpp>
 #include <testkit/raft/pieces.hpp>
 #include <testkit/raft/print.hpp>
+#include <testkit/rule.hpp>
 
 #include <string>
 #include <vector>
@@ -47,7 +48,7 @@ TEST_CASE("3h.14 A snapshot is sent in pieces, each after the answer to the last
     if (offset < 8) sent = next_piece(node, has(3, sent, offset + 4));
   }
   CHECK(data == "0123456789");
-  step("the follower has the snapshot, and gets the entries after it");
+  step_about("raft.slow-follower", "the follower has the snapshot, and gets the entries after it");
   node.propose("x");
   const auto next = of_type(node.receive(accept(3, 5, 6)), MessageType::append_entries);
   REQUIRE(next.size() == 1);
@@ -58,6 +59,7 @@ TEST_CASE("3h.14 A snapshot is sent in pieces, each after the answer to the last
 
 TEST_CASE("3h.15 A small or empty snapshot is sent in one piece, which is marked as the last",
           "[3h.15]") {
+  step("with pieces of 4 bytes, send a snapshot of 4 bytes and an empty one");
   for (const std::string data : {"0123", ""}) {
     Solo node = sending_leader(4, data);
     const Message sent = first_piece(node);
@@ -72,12 +74,12 @@ TEST_CASE("3h.16 Duplicate and old answers cause no new piece", "[3h.16]") {
   const Message first = first_piece(node);
   const Message second = next_piece(node, has(3, first, 2));
   step("the same answer arrives twice more");
-  CHECK(pieces(node.receive(has(3, first, 2))).empty());
-  CHECK(pieces(node.receive(has(3, first, 2))).empty());
+  CHECK(pieces(node.receive(has(3, first, 2))) == std::vector<Message>{});
+  CHECK(pieces(node.receive(has(3, first, 2))) == std::vector<Message>{});
   const Message third = next_piece(node, has(3, second, 4));
   step("answers to the first and the second piece arrive after the third was sent");
-  CHECK(pieces(node.receive(has(3, first, 2))).empty());
-  CHECK(pieces(node.receive(has(3, second, 4))).empty());
+  CHECK(pieces(node.receive(has(3, first, 2))) == std::vector<Message>{});
+  CHECK(pieces(node.receive(has(3, second, 4))) == std::vector<Message>{});
   CHECK(next_piece(node, has(3, third, 6)).offset == 6);
 }
 
@@ -88,7 +90,7 @@ TEST_CASE("3h.17 A refusal after two heartbeats repeats a piece, from where the 
   next_piece(node, has(3, first, 4));
   step("the follower refuses heartbeats while the piece is on its way");
   node.tick();
-  CHECK(refused(node).empty());
+  CHECK(refused(node) == std::vector<Message>{});
   node.tick();
   const auto again = refused(node);
   REQUIRE(again.size() == 1);
@@ -96,20 +98,21 @@ TEST_CASE("3h.17 A refusal after two heartbeats repeats a piece, from where the 
   CHECK(again[0].chunk == Bytes("4567"));
   step("that one too, and so on; an answer to any copy is an answer");
   node.tick();
-  CHECK(refused(node).empty());
+  CHECK(refused(node) == std::vector<Message>{});
   node.tick();
   CHECK(refused(node).size() == 1);
   CHECK(next_piece(node, has(3, again[0], 8)).offset == 8);
 }
 
 TEST_CASE("3h.18 A silent peer gets heartbeats, but no piece twice", "[3h.18]") {
+  step("node 3 gets the first piece, and stays silent for forty ticks");
   Solo node = sending_leader(4);
   first_piece(node);
   std::uint64_t silent = 0;
   for (int i = 0; i < 40; ++i) {
     node.tick();
     const auto sent = node.sent_to(3);
-    CHECK(pieces(sent).empty());
+    CHECK(pieces(sent) == std::vector<Message>{});
     silent = sent.empty() ? silent + 1 : 0;
     CHECK(silent < 5);
   }
@@ -171,10 +174,10 @@ TEST_CASE("3h.21 Answers about another snapshot, or about too many bytes, cause 
   const Message first = first_piece(node);
   Message other = has(3, first, 4);
   other.log_index = Index{5};
-  CHECK(pieces(node.receive(other)).empty());
-  CHECK(pieces(node.receive(has(3, first, 11))).empty());
-  CHECK(pieces(node.receive(has(3, first, UINT64_MAX))).empty());
+  CHECK(pieces(node.receive(other)) == std::vector<Message>{});
+  CHECK(pieces(node.receive(has(3, first, 11))) == std::vector<Message>{});
+  CHECK(pieces(node.receive(has(3, first, UINT64_MAX))) == std::vector<Message>{});
   step("an answer from a node that is sent no snapshot");
-  CHECK(pieces(node.receive(has(2, first, 4))).empty());
+  CHECK(pieces(node.receive(has(2, first, 4))) == std::vector<Message>{});
   CHECK(next_piece(node, has(3, first, 4)).offset == 4);
 }

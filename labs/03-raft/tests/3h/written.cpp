@@ -164,6 +164,7 @@ TEST_CASE(
 
 TEST_CASE("3h.07 An entry that is compacted away during its write still counts as written",
           "[3h.07]") {
+  step("entries 1 to 5 are being written when the log is compacted up to entry 4");
   Log log;
   log.replace(1, {1, 1, 1, 1, 1});
   log.state.commit_index = Index{4};
@@ -176,4 +177,30 @@ TEST_CASE("3h.07 An entry that is compacted away during its write still counts a
   CHECK(log.written() == 5);
   log.persist(second);
   CHECK(log.written() == 6);
+}
+
+TEST_CASE(
+    "3h.38 A replacement or an installed snapshot takes entries out of every Ready that is being "
+    "written",
+    "[3h.38]") {
+  for (const bool is_snapshot : {false, true}) {
+    Log log;
+    log.replace(1, {1, 1, 1});
+    const auto first = log.take();
+    log.replace(4, {1, 1});
+    const auto second = log.take();
+    step(std::string("entries 1 to 3 and 4 to 5 are being written; a third Ready ") +
+         (is_snapshot ? "installs a snapshot of 4:2" : "replaces entry 2"));
+    log.state.current_term = Term{2};
+    if (is_snapshot)
+      patina::raft::on_install_snapshot(log.state,
+                                        install(2, 2, snapshot({4, 2}, voters_up_to(3), "state")));
+    if (!is_snapshot) log.replace(2, {2, 2, 2, 2});
+    log.take();
+    step("the first Ready is on disk, and then the second");
+    log.persist(first);
+    CHECK(log.written() == (is_snapshot ? 0U : 1U));
+    log.persist(second);
+    CHECK(log.written() == (is_snapshot ? 0U : 1U));
+  }
 }

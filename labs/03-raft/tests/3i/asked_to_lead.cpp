@@ -85,3 +85,25 @@ TEST_CASE(
   node.become_follower_of(2, 5);
   CHECK(node.answer(request_of_asked(5, raft::log(1, {1, 4}))).is_granted);
 }
+
+TEST_CASE(
+    "3i.29 A candidate and a node outside of the configuration ignore timeout_now; an old voter "
+    "obeys it",
+    "[3i.29]") {
+  step("a candidate gets timeout_now in its own term");
+  Solo candidate(leasing_config(3));
+  candidate.become_candidate();
+  candidate.receive(timeout_now(2, 1));
+  CHECK(candidate.term() == Term{1});
+  Config config = leasing_config(3);
+  config.configuration.voters = voters({2, 3}).voters;
+  for (const bool is_old_voter : {false, true}) {
+    step(is_old_voter ? "a follower that is only among the old voters gets it"
+                      : "a follower outside of the configuration gets it");
+    if (is_old_voter) config.configuration.old_voters = voters_up_to(3).voters;
+    Solo node(config);
+    node.become_follower_of(2, 4);
+    node.receive(timeout_now(2, 4));
+    CHECK(node.role() == (is_old_voter ? Role::candidate : Role::follower));
+  }
+}

@@ -5,6 +5,7 @@
 #include <testkit/catch.hpp>
 #include <testkit/raft/leasing.hpp>
 #include <testkit/raft/print.hpp>
+#include <testkit/rule.hpp>
 
 using namespace testkit;
 using namespace testkit::raft;
@@ -34,10 +35,10 @@ TEST_CASE("3i.02 A successor that lacks entries gets them first, and is then tol
   node.receive(accept(2, term, last_of(node)));
   CHECK(node->transfer(NodeId{3}).is_taken());
   node.tick(2);
-  CHECK(node.sent(MessageType::timeout_now).empty());
+  CHECK(node.sent(MessageType::timeout_now) == std::vector<Message>{});
   step("node 3 acknowledges the first command");
   node.receive(accept(3, term, last_of(node) - 1));
-  CHECK(node.sent(MessageType::timeout_now).empty());
+  CHECK(node.sent(MessageType::timeout_now) == std::vector<Message>{});
   step("node 3 acknowledges the second command, twice, and time goes on");
   node.receive(accept(3, term, last_of(node)));
   node.receive(accept(3, term, last_of(node)));
@@ -53,7 +54,7 @@ TEST_CASE("3i.03 A leader does not hand over to itself, to a learner or to a str
     step("asked to hand over to " + std::to_string(to));
     CHECK(node->transfer(NodeId{to}).refusal == Refusal::invalid);
     node.pump();
-    CHECK(node.sent(MessageType::timeout_now).empty());
+    CHECK(node.sent(MessageType::timeout_now) == std::vector<Message>{});
     CHECK(node.propose("still here").is_taken());
   }
 }
@@ -111,4 +112,41 @@ TEST_CASE("3i.06 A transfer ends with the leadership, so a node that leads again
   step("node 3 never answers, and node 1 wins the next election");
   node.become_leader();
   CHECK(node.propose("x").is_taken());
+}
+
+TEST_CASE(
+    "3i.27 Each transfer sends timeout_now once, however often it is requested, and has its own "
+    "deadline",
+    "[3i.27]") {
+  Solo node = leasing_leader(3);
+  const auto refuses_until_next_tick = [&node] {
+    REQUIRE(node.propose("x").refusal == Refusal::transferring);
+    answer_all(node, 2, 3);
+    node.tick();
+  };
+  for (const std::uint64_t to : {3, 2}) {
+    step("ask twice for a transfer to node " + std::to_string(to) +
+         ", which has the whole log but never stands");
+    for (int i = 0; i < 2; ++i) REQUIRE(node->transfer(NodeId{to}).is_taken());
+    node.pump();
+    CHECK(of_type(node.sent_to(to), MessageType::timeout_now).size() == 1);
+    step_about("raft.transfer-is-bounded",
+               "the transfer lasts for election_ticks_min ticks, and appends no entry");
+    for (patina::raft::Ticks tick = 0; tick < node.config().election_ticks_min; ++tick)
+      refuses_until_next_tick();
+    CHECK(last_of(node) == 1);
+  }
+}
+
+TEST_CASE("3i.28 The successor needs the whole log, not only the committed entries (thesis 3.10)",
+          "[3i.28]") {
+  Solo node = leasing_leader(5);
+  node.propose("x");
+  step("node 3 has all committed entries, and only node 2 has the last one; hand over to node 3");
+  answer_all(node, 2, 2);
+  const patina::raft::Proposed proposed = node->transfer(NodeId{3});
+  CHECK(proposed.is_taken());
+  CHECK(proposed.first == Index{0});
+  node.tick();
+  CHECK(node.sent(MessageType::timeout_now) == std::vector<Message>{});
 }

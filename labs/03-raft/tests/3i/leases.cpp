@@ -16,7 +16,7 @@ TEST_CASE("3i.10 A leader that a majority has just answered answers a read at on
   step("ask node 1, the leader, for a read");
   REQUIRE(reads_at_once(node));
   CHECK(node.reads.back().index == node.glance().commit);
-  CHECK(node.sent().empty());
+  CHECK(node.sent() == std::vector<Message>{});
 }
 
 TEST_CASE(
@@ -124,4 +124,35 @@ TEST_CASE(
   alone.tick_until(Role::leader);
   alone.tick(100);
   CHECK(reads_at_once(alone));
+}
+
+TEST_CASE(
+    "3i.31 In a joint configuration a lease needs the echoes of both majorities, and learners do "
+    "not count",
+    "[3i.31]") {
+  Config config = leasing_config(1);
+  config.configuration.old_voters = voters_up_to(3).voters;
+  config.configuration.learners = voters({4, 5}).voters;
+  Solo node = leasing_leader(config);
+  step("the voters change from 1 2 3 to 1 alone; the lease runs out, and only learners answer");
+  node.tick(lease_of(node));
+  answer_all(node, 4, 5);
+  CHECK(!reads_at_once(node));
+  step("an old voter answers");
+  answer_all(node, 3, 3);
+  CHECK(reads_at_once(node));
+}
+
+TEST_CASE("3i.32 A lease lasts for election_ticks_min - clock_drift_ticks_max, whatever these are",
+          "[3i.32]") {
+  for (const Ticks drift : {0, 5, 12, 13}) {
+    step("election_ticks_min is 12, and clock_drift_ticks_max is " + std::to_string(drift));
+    Config config = leasing_config(3);
+    config.election_ticks_min = 12;
+    config.clock_drift_ticks_max = drift;
+    Solo node = leasing_leader(config);
+    Ticks lease_ticks = 0;
+    for (; lease_ticks < 20 && reads_at_once(node); ++lease_ticks) node.tick();
+    CHECK(lease_ticks == (drift < 12 ? 12 - drift : 0));
+  }
 }

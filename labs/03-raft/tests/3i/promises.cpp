@@ -54,3 +54,60 @@ TEST_CASE(
   step("node 3 was told to lead");
   CHECK(node.answer(wished_vote_request(3, 5, {2, 4})).is_granted);
 }
+
+TEST_CASE(
+    "3i.33 A lease begins with the newest round that a whole majority has reached, and no late "
+    "echo shortens it",
+    "[3i.33]") {
+  Solo node = leasing_leader(5);
+  std::vector<std::uint64_t> rounds;
+  for (int tick = 0; tick < 5; ++tick) {
+    node.tick();
+    rounds.push_back(round_to(node, 2));
+  }
+  step("of five rounds, one a tick, node 2 echoes the fifth, node 3 the third, node 4 the first");
+  node.receive(echo(node, 2, rounds[4]));
+  node.receive(echo(node, 3, rounds[2]));
+  node.receive(echo(node, 4, rounds[0]));
+  step("the lease runs from the third round, which was sent two ticks ago");
+  patina::raft::Ticks ticks_left = 0;
+  for (; ticks_left < 20 && reads_at_once(node); ++ticks_left) node.tick();
+  CHECK(ticks_left == lease_of(node) - 2);
+}
+
+TEST_CASE("3i.34 A read by lease has commit_index as its index, and only a leader answers one",
+          "[3i.34]") {
+  Solo node = leasing_leader(3);
+  step("entry 1 is committed and entry 2 is not; ask for a read");
+  node.propose("x");
+  REQUIRE(reads_at_once(node));
+  CHECK(node.reads.back().index == Index{1});
+  step("ask the only voter of a cluster for a read, before it has elected itself");
+  Solo alone(leasing_config(1));
+  CHECK(!reads_at_once(alone));
+}
+
+TEST_CASE("3i.35 A leader keeps its lease during a transfer until it sends timeout_now",
+          "[3i.35]") {
+  Solo node = leasing_leader(3);
+  node.propose("x");
+  answer_all(node, 2, 2);
+  step("hand over to node 3, which lacks an entry; ask for a read");
+  REQUIRE(node->transfer(NodeId{3}).is_taken());
+  CHECK(reads_at_once(node));
+  step("node 3 has the entry, and is told to stand; ask for a read");
+  answer_all(node, 3, 3);
+  CHECK(!reads_at_once(node));
+}
+
+TEST_CASE("3i.36 A commit_index of an earlier term is not enough for a new leader's reads by lease",
+          "[3i.36]") {
+  Solo node = Solo::with(1, 3, leasing(), 1, raft::log(1, {1, 1}));
+  node.receive(append(2, 1, {2, 1}, {}, 1));
+  step(
+      "a node knows that entry 1 of 2 is committed, and wins term 2; node 2 echoes, but lacks the "
+      "no-op");
+  node.become_leader();
+  node.receive(accept(2, 2, 2));
+  CHECK(!reads_at_once(node));
+}

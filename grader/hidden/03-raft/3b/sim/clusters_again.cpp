@@ -51,6 +51,8 @@ TEST_CASE("3b.h09 A follower far behind catches up in small pieces (5.3)", "[3b.
 
 TEST_CASE("3b.h10 Nothing applied is lost in seven nodes whose leaders are cut off (5.4)",
           "[3b.h10]") {
+  step(
+      "seven nodes get commands on a bad network, while their leaders are cut off again and again");
   simulate(sim::seeds(8), [](sim::Run& run) {
     Cluster cluster(run, pieces(7, 3));
     sim::NetworkOptions network;

@@ -33,6 +33,7 @@ ClusterOptions stored(std::uint32_t nodes) {
 
 TEST_CASE("3c.h09 Seven nodes go down one after the other, each in the middle of a write",
           "[3c.h09]") {
+  step("seven nodes crash in turn, each during a write, and restart");
   simulate(sim::seeds(4), [](sim::Run& run) {
     Cluster cluster(run, stored(7));
     auto random = patina::base::Random::stream(run.seed(), "3c.h09");
@@ -48,6 +49,7 @@ TEST_CASE("3c.h09 Seven nodes go down one after the other, each in the middle of
 }
 
 TEST_CASE("3c.h10 Power goes everywhere at random moments, and comes back one by one", "[3c.h10]") {
+  step("all five nodes lose power at random moments, and restart one by one");
   simulate(sim::seeds(8), [](sim::Run& run) {
     Cluster cluster(run, stored(5));
     auto random = patina::base::Random::stream(run.seed(), "3c.h10");
@@ -69,6 +71,7 @@ TEST_CASE("3c.h10 Power goes everywhere at random moments, and comes back one by
 }
 
 TEST_CASE("3c.h11 Swarms of faults over five nodes with slow disks", "[3c.h11]") {
+  step("five nodes with slow disks run under random faults");
   simulate(sim::seeds(16), [](sim::Run& run) {
     Cluster cluster(run, stored(5));
     sim::SwarmLimits limits;

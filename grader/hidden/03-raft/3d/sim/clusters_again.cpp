@@ -72,6 +72,7 @@ void disturb(Cluster& cluster, Random& random) {
 
 TEST_CASE("3d.h10 Clients of five nodes that come and go on a bad network see one order",
           "[3d.h10]") {
+  step("five clients use five nodes that are disturbed on a bad network");
   simulate(sim::seeds(4), [](sim::Run& run) {
     Cluster cluster(run, five(MachineKind::kv, StoreKind::segments));
     Random random = cluster.world().stream("disturbance");
@@ -86,6 +87,7 @@ TEST_CASE("3d.h10 Clients of five nodes that come and go on a bad network see on
 }
 
 TEST_CASE("3d.h11 One key, many clients, copies everywhere: each word once", "[3d.h11]") {
+  step("six clients append to one key, while messages are lost and duplicated");
   simulate(sim::seeds(4), [](sim::Run& run) {
     Cluster cluster(run, five(MachineKind::kv, StoreKind::memory));
     cluster.world().set_network(unreliable());
@@ -99,6 +101,7 @@ TEST_CASE("3d.h11 One key, many clients, copies everywhere: each word once", "[3
 }
 
 TEST_CASE("3d.h12 A leader that crashes at any sync while it compacts loses nothing", "[3d.h12]") {
+  step("a leader that compacts its log crashes at each of its syncs in turn");
   bool has_crashed = true;
   for (std::uint64_t nth = 1; has_crashed && nth <= 100; ++nth) {
     has_crashed = false;
@@ -123,6 +126,7 @@ TEST_CASE("3d.h12 A leader that crashes at any sync while it compacts loses noth
 
 TEST_CASE("3d.h13 Two of five who were apart, one with a long log of its own, catch up",
           "[3d.h13]") {
+  step("a leader and one follower are cut off while the others compact, and come back");
   simulate(sim::seeds(3), [](sim::Run& run) {
     Cluster cluster(run, five(MachineKind::list, StoreKind::segments));
     cluster.agree("first");

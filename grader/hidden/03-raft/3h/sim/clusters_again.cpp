@@ -19,6 +19,7 @@ using sim::simulate;
 
 TEST_CASE("3h.h06 A node that goes down during a transfer, again and again, is brought up to date",
           "[3h.h06]") {
+  step("a follower crashes again and again while it gets a snapshot in pieces");
   simulate(sim::seeds(6), [](sim::Run& run) {
     ClusterOptions options;
     options.features = features_up_to('h');
@@ -62,6 +63,7 @@ TEST_CASE("3h.h07 Five slow disks, and any faults: no promise is broken", "[3h.h
 
 TEST_CASE("3h.h08 Clients who ask again are served once, through snapshots in pieces and crashes",
           "[3h.h08]") {
+  step("three clients work while nodes crash and catch up by snapshots in pieces");
   simulate(sim::seeds(6), [](sim::Run& run) {
     ClusterOptions options;
     options.features = features_up_to('h');

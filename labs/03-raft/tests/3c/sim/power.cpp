@@ -51,11 +51,13 @@ void crash_at(sim::Run& run, Call what, std::uint64_t nth) {
 }  // namespace
 
 TEST_CASE("3c.42 A node may crash in any of its writes (Figure 2)", "[3c.42]") {
+  step("a node crashes in its first write, in the next run in its second one, and so on");
   for (std::uint64_t nth = 1; nth <= 30; ++nth)
     simulate([&](sim::Run& run) { crash_at(run, Call::write, nth); });
 }
 
 TEST_CASE("3c.43 A node may crash before any of its syncs (Figure 2)", "[3c.43]") {
+  step("a node crashes before its first sync, in the next run before its second one, and so on");
   for (std::uint64_t nth = 1; nth <= 20; ++nth)
     simulate([&](sim::Run& run) { crash_at(run, Call::sync, nth); });
 }
@@ -107,6 +109,7 @@ TEST_CASE(
     "3c.46 No crash, disk fault or lost message breaks a promise of Raft, and work goes on "
     "afterwards",
     "[3c.46]") {
+  step("clusters of three and five nodes run under random faults, which then end");
   simulate(sim::seeds(12), [](sim::Run& run) {
     Cluster cluster(run, stored(run.seed() % 2 == 0 ? 3 : 5));
     sim::SwarmLimits limits;

@@ -153,12 +153,14 @@ TEST_CASE("3c.39 A cut-off leader crashes with entries that nobody has (MIT 3C, 
 
 TEST_CASE("3c.40 Figure 8 with crashes: no node contradicts what another has applied (5.4.2)",
           "[3c.40]") {
+  step("leaders take commands and crash, again and again");
   simulate(sim::seeds(6), [](sim::Run& run) { figure_8(run, 120); });
 }
 
 TEST_CASE(
     "3c.41 The same on a network that loses, doubles and shuffles messages (Figure 8, MIT 3C)",
     "[3c.41]") {
+  step("leaders take commands and crash, on a network that loses and duplicates messages");
   simulate(sim::seeds(4), [](sim::Run& run) {
     sim::NetworkOptions network;
     network.loss_per_million = 100'000;

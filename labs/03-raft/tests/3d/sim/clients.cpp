@@ -51,6 +51,7 @@ void finish(Cluster& cluster, const KvClients& clients) {
 
 TEST_CASE("3d.44 Clients of a healthy cluster get linearizable answers, and replicas are equal",
           "[3d.44]") {
+  step("four clients use three healthy nodes that compact their logs");
   simulate(sim::seeds(3), [](sim::Run& run) {
     Cluster cluster(run, store(3, 20));
     const KvClients clients(cluster, {.clients = 4, .commands = 25});
@@ -85,6 +86,7 @@ TEST_CASE("3d.45 A command that is repeated after a change of leader happens onc
 TEST_CASE(
     "3d.46 Every command happens once, although the network loses, doubles and delays messages",
     "[3d.46]") {
+  step("four clients append to two keys, while messages are lost and duplicated");
   simulate(sim::seeds(5), [](sim::Run& run) {
     Cluster cluster(run, store(3, 15));
     cluster.world().set_network(unreliable());
@@ -98,6 +100,7 @@ TEST_CASE(
 
 TEST_CASE("3d.47 Even if leaders or all nodes crash, every client's command happens exactly once",
           "[3d.47]") {
+  step("three clients work while the leader crashes three times, and all nodes once");
   simulate(sim::seeds(4), [](sim::Run& run) {
     Cluster cluster(run, store(3, 10));
     const KvClients clients(cluster, {.clients = 3, .commands = 30});

@@ -72,20 +72,24 @@ void crash_at_each(bool is_installing, Call what) {
 
 TEST_CASE("3d.40 A crash at any write while a snapshot is taken loses nothing (tikv #12618)",
           "[3d.40]") {
+  step("a node that takes a snapshot crashes in each of its writes in turn");
   crash_at_each(false, Call::write);
 }
 
 TEST_CASE("3d.41 A crash before any sync while a snapshot is taken loses nothing", "[3d.41]") {
+  step("a node that takes a snapshot crashes before each of its syncs in turn");
   crash_at_each(false, Call::sync);
 }
 
 TEST_CASE(
     "3d.42 A crash at any write while a snapshot is installed leaves the old state or the new",
     "[3d.42]") {
+  step("a node that installs a snapshot crashes in each of its writes in turn");
   crash_at_each(true, Call::write);
 }
 
 TEST_CASE("3d.43 A crash before any sync while a snapshot is installed does no harm either",
           "[3d.43]") {
+  step("a node that installs a snapshot crashes before each of its syncs in turn");
   crash_at_each(true, Call::sync);
 }

@@ -57,6 +57,7 @@ void expect_short_logs(const Cluster& cluster) {
 }  // namespace
 
 TEST_CASE("3d.34 Nodes that compact their logs still agree (MIT, SnapshotBasic)", "[3d.34]") {
+  step("nodes that compact their logs agree on 45 commands");
   simulate([](sim::Run& run) {
     Cluster cluster(run, compacting());
     agree_on(cluster, "a", 45);
@@ -94,6 +95,7 @@ TEST_CASE(
 
 TEST_CASE("3d.36 Snapshots that are lost, late and doubled do no harm (SnapshotInstallUnreliable)",
           "[3d.36]") {
+  step("three times a follower is cut off, and catches up over a bad network");
   simulate(sim::seeds(8), [](sim::Run& run) {
     Cluster cluster(run, compacting());
     cluster.world().set_network(unreliable());
@@ -135,6 +137,7 @@ TEST_CASE(
 
 TEST_CASE("3d.38 If all nodes crash, they go on from their snapshots (MIT, SnapshotAllCrash)",
           "[3d.38]") {
+  step("four times all nodes crash after twelve commands, and restart");
   simulate(sim::seeds(3), [](sim::Run& run) {
     Cluster cluster(run, compacting());
     for (int round = 1; round <= 4; ++round) {

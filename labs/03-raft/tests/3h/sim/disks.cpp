@@ -50,6 +50,7 @@ CampaignOptions piecewise_campaign(std::uint64_t seed, std::uint32_t nodes) {
 TEST_CASE(
     "3h.33 One sync covers everything that was written meanwhile: fifty commands need a few syncs",
     "[3h.33]") {
+  step("propose fifty commands within 50 ms, on disks whose syncs take up to 100 ms");
   simulate(sim::seeds(3), [](sim::Run& run) {
     Cluster cluster(run, slow(100ms));
     cluster.agree("first");

@@ -50,6 +50,7 @@ std::uint64_t pieces_of(const Cluster& cluster) {
 
 TEST_CASE("3h.29 A snapshot of k pieces costs about k messages, and each byte is sent once",
           "[3h.29]") {
+  step("a node that was away catches up by a snapshot of more than forty pieces");
   simulate(sim::seeds(3), [](sim::Run& run) {
     Cluster cluster(run, in_pieces());
     away(cluster, 60);
@@ -74,6 +75,7 @@ TEST_CASE("3h.29 A snapshot of k pieces costs about k messages, and each byte is
 
 TEST_CASE("3h.30 If pieces are lost, late or doubled, only the lost ones are sent again",
           "[3h.30]") {
+  step("a node catches up by a snapshot, while pieces are lost, late and duplicated");
   simulate(sim::seeds(8), [](sim::Run& run) {
     Cluster cluster(run, in_pieces());
     away(cluster, 60);
@@ -100,6 +102,7 @@ TEST_CASE("3h.30 If pieces are lost, late or doubled, only the lost ones are sen
 
 TEST_CASE("3h.31 A crash before any sync while a snapshot comes in leaves the old state or the new",
           "[3h.31]") {
+  step("a node that gets a snapshot in pieces crashes before each of its syncs in turn");
   for (const StoreKind store : {StoreKind::memory, StoreKind::segments}) {
     std::uint64_t points = 0;
     for (bool has_crashed = true; has_crashed && points < 60; points += has_crashed ? 1 : 0)

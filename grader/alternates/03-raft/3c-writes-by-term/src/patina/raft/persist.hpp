@@ -63,6 +63,10 @@ inline Ready take_ready(State& state) {
   for (Index i = ready.append.first; i <= ready.append.last; ++i)
     handed[i] = state.log.at(i).term;
   handed.erase(handed.begin(), handed.lower_bound(state.log.base().index));
+  if (ready.append.first <= persistence.durable.index) {  // replaced: known by its index alone now
+    persistence.durable.index = ready.append.first - 1;
+    persistence.has_durable_term = false;
+  }
   state.log.mark_written();
 
   const HardState now = detail::hard_state_now(state);

@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// 3g: a window at its limits.
+#include <testkit/catch.hpp>
+#include <testkit/raft/flowing.hpp>
+#include <testkit/raft/print.hpp>
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+using namespace testkit;
+using namespace testkit::raft;
+
+namespace {
+
+const std::vector<Message> no_messages;
+
+}  // namespace
+
+TEST_CASE(
+    "3g.28 A window may hold exactly inflight_bytes_max bytes, counted over all entries of its "
+    "messages",
+    "[3g.28]") {
+  Config config = narrow(256);
+  config.inflight_bytes_max = 100;
+  Solo node = flowing_leader(config);
+  step("with a limit of 100 bytes, one message has two commands of 30 bytes, and the next one 40");
+  const std::vector<Bytes> two(2, Bytes(std::string(30, 'x')));
+  node->propose(two);
+  node.propose(std::string(40, 'y'));
+  CHECK(entries_in(node.sent_to(2)) == 3);
+  step("one more byte has to wait");
+  node.propose("z");
+  CHECK(entries_in(node.sent_to(2)) == 0);
+}
+
+TEST_CASE("3g.29 One message may go into an empty window even if inflight_messages_max is 0",
+          "[3g.29]") {
+  Solo node = flowing_leader(narrow(0));
+  step("propose two commands");
+  node.propose("x");
+  node.propose("y");
+  CHECK(entries_in(node.sent_to(2)) == 1);
+}
+
+TEST_CASE("3g.30 A refusal at match_index is out of date, and leaves a full window full",
+          "[3g.30]") {
+  Solo node = flowing_leader(narrow(2));
+  for (int i = 0; i < 6; ++i) node.propose("x");
+  node.receive(accept(2, 1, 2));
+  node.sent();
+  step("match_index is 2 and the window is full; a refusal is about entry 2");
+  node.receive(refuse(2, 1, 2, {1, 0}));
+  node.propose("y");
+  CHECK(entries_in(node.sent_to(2)) == 0);
+}
+
+TEST_CASE(
+    "3g.31 A new commit_index costs no message to a peer with messages in flight, and one at most "
+    "to others",
+    "[3g.31]") {
+  Solo node = flowing_leader(narrow(256));
+  node.propose("x");
+  node.sent();
+  step("node 3 acknowledges a command, which commits it; the message to node 2 is still in flight");
+  node.receive(accept(3, 1, 2));
+  REQUIRE(node.glance().commit == Index{2});
+  CHECK(node.sent_to(2) == no_messages);
+  CHECK(node.sent_to(3).size() <= 1);
+  step("the acknowledgement arrives again");
+  CHECK(node.receive(accept(3, 1, 2)) == no_messages);
+}
