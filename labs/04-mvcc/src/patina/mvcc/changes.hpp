@@ -11,7 +11,7 @@
 //   - a key of [begin, end) has changed if a put or an erase was committed behind `since`, and at
 //     or before `at`. It is a row with an empty value, also where the key is gone now;
 //   - a key whose lock is in the way (4b) is a row with its blocker: its transaction may still
-//     commit at or before `at`. A key that has changed for certain needs no blocker;
+//     commit at or before `at`. A key that has changed for certain has no blocker;
 //   - locks and records of the transactions in `passes` do not count;
 //   - the rows come in the order of their keys, and are `limit` at most. `has_more` is true where
 //     there are more, and may be true where there are none.

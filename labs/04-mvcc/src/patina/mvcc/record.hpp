@@ -5,11 +5,14 @@
 //
 // Interface:
 //   encode(lock), encode(record)
-//   decode_lock(bytes), decode_record(bytes)      none if encode() never writes these bytes
+//   decode_lock(bytes), decode_record(bytes)      none if these bytes are no lock, or no record
 //
 // Contract:
 //   - a lock or record is the same after encoding and decoding. An empty short value differs from
-//     no short value, and keys and values may contain zero bytes;
+//     no short value, and keys and values may contain zero bytes. Leave `secondaries` out: task
+//     4h adds it as a later field;
+//   - decoding refuses an empty string, a kind that does not exist, and a later field that is cut
+//     short. A part of the bytes never decodes to the same as all of them;
 //   - later versions of the store add fields. They append each new field to the bytes that
 //     your encode() writes: a byte from 128 to 255, which names the field, and then a text. Your
 //     decode functions skip fields that they do not know, so an older version can read the store.

@@ -8,7 +8,10 @@
 // Contract:
 //   - a key with a lock of the transaction is committed at `commit`, or rolled back if there is
 //     none. The rows afterwards are those that Commit and Rollback leave;
-//   - any other key stays as it is: somebody else has resolved it already.
+//   - any other key stays as it is: somebody else has resolved it already. A key may be named
+//     twice.
+// Work: a few rows for each key, and no old records beyond the first one before `start`. If nothing
+// changes, the batch is empty.
 // Thread rule: a pure function of the view.
 // See also: TiKV's txn/commands/resolve_lock.rs.
 #pragma once

@@ -14,6 +14,8 @@
 //                                          under way, and must be refused when it arrives
 // Locks and records of other transactions stay as they are.
 // A rollback record cannot stand in the row of somebody's commit: docs/decisions/0030.
+// Work: a few rows for each key, and no old records beyond the first one before `start`. If nothing
+// changes, the batch is empty.
 // Thread rule: a pure function of the view.
 // See also: TiKV's txn/actions/cleanup.rs and check_txn_status.rs.
 #pragma once

@@ -11,10 +11,13 @@
 //   - if a lock blocks a key, the key gets a row with its `blocker`, and the scan goes on. Such a
 //     key may have no record yet. At `newest` a lock on a primary key blocks, too, unlike in a Get:
 //     otherwise the rows of one answer could show different moments;
-//   - the scan stops after `limit` rows. `has_more` must be true if the range has another row. It
-//     may also be true if there is none: the next scan begins after the last row, and finds none;
+//   - the scan stops after `limit` rows. `has_more` must be true if the range has another row.
+//     After `limit` rows it may also be true if there is none: the next scan begins after the last
+//     row, and finds none. After fewer rows it is false;
 //   - the work grows with the number of keys, not with the number of their versions: seek past
-//     versions that are too new or too old. Do not read keys after the last row.
+//     versions that are too new or too old. Do not read keys before the range, or after the last
+//     row;
+//   - if the view has failed, the scan still ends, and any answer will do (read.hpp).
 // Thread rule: a pure function of the view.
 // See also: TiKV's mvcc/reader/scanner/forward.rs and backward.rs.
 #pragma once

@@ -18,9 +18,12 @@
 //   nothing of the transaction              unknown
 //   - a reader at `newest` cannot be passed by any commit: for it nothing is raised;
 //   - the age of a lock is counted in milliseconds: those of `now` less those of its start. At
-//     exactly ttl_ms it is still alive.
+//     exactly ttl_ms it is still alive. `now` may be before the start, because the lock may be
+//     newer than the caller's timestamp: then the lock is alive. ttl_ms may be any 64-bit number.
 // Contract of heartbeat: the time to live of the transaction's lock grows to `ttl_ms`, and never
 // shrinks. Somebody else's lock is left alone.
+// Work: a few rows for each key, and no old records beyond the first one before `start`. If nothing
+// changes, the batch is empty.
 // Thread rule: pure functions.
 // See also: TiKV's txn/actions/check_txn_status.rs and txn/commands/txn_heart_beat.rs.
 #pragma once

@@ -15,6 +15,8 @@
 // The first key that is not committed decides the answer. Only if every key is committed anything
 // is written. A lock or record of another transaction is never touched, and proves nothing.
 // Invariant: the commit timestamp of a record is above its start timestamp; min_commit sees to it.
+// Work: a few rows for each key, and no old records beyond the first one before `start`. If nothing
+// changes, the batch is empty. A long value stays in its row, and is not written again.
 // Thread rule: a pure function of the view.
 // See also: TiKV's txn/actions/commit.rs; Percolator, section 2.2, "Transactions".
 #pragma once

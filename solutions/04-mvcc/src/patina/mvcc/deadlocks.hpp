@@ -15,6 +15,9 @@
 //     the last holder is the first waiter. It tells no wait that does not belong to the circle;
 //   - a wait that would close a cycle is not noted: its transaction is told, and does not wait;
 //   - a transaction may wait for several keys: a request may stay in line when its answer was lost.
+//     It may also ask twice for one key; one stop() ends both waits;
+//   - a transaction that would wait for itself closes a cycle of one wait;
+//   - pass_on() may leave a cycle among the noted waits. wait() ends all the same.
 // Thread rule: one thread.
 // See also: TiKV's server/lock_manager/deadlock.rs.
 #pragma once

@@ -18,7 +18,8 @@
 // Contract:
 //   - a key is held by one task at a time; tasks that want other keys are not kept waiting. (Keys
 //     may be hashed to a fixed number of lines, if it is so great that two rarely meet in one);
-//   - who asks first for a key has it first, in the order of the first polls;
+//   - who asks first for a key has it first, in the order of the first polls. A task may ask for
+//     all its keys at once, or for each one when it has those that sort before it;
 //   - no two tasks wait for each other, in whatever order they name their keys. A key that is named
 //     twice counts once;
 //   - a task that is dropped while it waits leaves every line in which it stands, and lets the next

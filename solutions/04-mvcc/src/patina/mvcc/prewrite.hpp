@@ -15,14 +15,18 @@
 //   a lock of somebody else stands         blocker
 //   nothing of all that                    the key may be locked
 // Rollbacks of others are no conflict. The answer names one conflict, or if there is none all
-// blockers, so that the client can ask about all of them at once. With a conflict or a blocker on
-// any key nothing is written. Otherwise each key gets its lock, with `min_commit` one later than
-// `start`. A value of more than short_value_bytes_max bytes goes to a row of its own, at `start`.
+// blockers in the order of the mutations, so that the client can ask about all of them at once.
+// With a conflict or a blocker on any key nothing is written. Otherwise each key gets its lock,
+// with `min_commit` one later than `start` (or two, the next timestamp that a client can get).
+// A value of more than short_value_bytes_max bytes goes to a row of its own, at `start`.
 //
 // One phase: if is_whole, and no key has a lock of this transaction yet, records are written
 // instead of locks, all at computed_after(max(newest_read, start)). So no reader who was here
 // before sees its past change.
+// Nobody commits at exactly `start` (timestamp.hpp), so that case needs no thought.
 // Invariant: a key gets at most one record of a transaction, however often requests arrive.
+// Work: a few rows for each key, and no old records beyond the first one before `start`. If nothing
+// changes, the batch is empty.
 // Thread rule: a pure function of the view.
 // See also: TiKV's txn/actions/prewrite.rs; Percolator, section 2.2, "Transactions".
 #pragma once

@@ -25,7 +25,8 @@
 //     at most one record that is older than `moment`.
 // encode() has written every row. If a row can't be decoded, this is a bug, so assert it. But a
 // view that has failed gives no more rows (engine.hpp). This is not a bug: any answer will do then,
-// because no client gets it.
+// because no client gets it. If the row of a long value is missing in a view that has not failed,
+// this is a bug too: assert it.
 // Thread rule: pure functions of the view.
 // See also: TiKV's mvcc/reader/point_getter.rs; Percolator, section 2.2, "Transactions".
 #pragma once

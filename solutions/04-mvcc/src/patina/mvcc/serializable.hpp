@@ -27,8 +27,11 @@
 //     it ends with its last row;
 //   - a Prewrite of a transaction that has read something is not whole: in one phase nobody could
 //     ask before the commit;
-//   - where a lock is in the way of the question, the transaction waits for a younger one, and
-//     gives way to an older one (as in 4e);
+//   - a lock in the way of the question is settled as for a reader at the commit timestamp (4e), so
+//     a live transaction is made to commit later. If the lock stays in the way, the transaction
+//     waits for a younger one, and gives way to an older one (as in 4e);
+//   - if the rollback comes too late, the answer is committed; if it gets no answer, Unreachable.
+//     While a question has no answer, the Commit is not sent on;
 //   - a transaction that writes nothing reads from one snapshot, and needs no question.
 // REQUIRES: one transaction at a time. Every client that writes uses this service: the others can
 // still miss each other's writes.

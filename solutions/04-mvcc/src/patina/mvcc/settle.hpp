@@ -22,7 +22,11 @@
 //   - a lock is removed only after its primary key has told the fate of the transaction;
 //   - a transaction whose time to live is over is asked about with is_overdue set: nobody waits for
 //     a dead client longer than that;
-//   - Unreachable: some locks may be removed already, the others are as they were. Ask again.
+//   - Unreachable: some locks may be removed already, the others are as they were. Ask again;
+//   - `wait` is the time_left() of the transaction in `live`, or of another one in the way if that
+//     is shorter. The lock on the primary key counts if there is one: heartbeats prolong no other;
+//   - one call may deal with the oldest transaction alone, if all callers ask again until no lock
+//     is in their way.
 // Thread rule: the executor's thread.
 // See also: TiKV's client, LockResolver.
 #pragma once

@@ -21,7 +21,9 @@ namespace patina::mvcc {
 // Runs `body`, a function Task<Result<void, Unreachable>>(Transaction&), and commits. After a
 // conflict it begins anew with a fresh timestamp, so `body` must not mind to run more than once.
 // Never after `undetermined`: what was committed would be done twice.
-// Unreachable: nothing has happened.
+// Between two tries it backs off (Patience), and after `options.patience` it gives the last
+// conflict. Each transaction gets `options`.
+// Unreachable, also if `body` gives it: nothing has happened.
 template <class Body>
 Task<Result<TransactionOutcome, Unreachable>> transact(Service& service, Body body,
                                                        TransactionOptions options = {}) {

@@ -29,11 +29,16 @@
 //     did not help;
 //   - no lock stays for ever: the client removes its own as far as anybody answers, and others
 //     settle the rest. While the client is alive and at work, heartbeats keep its locks from
-//     expiring;
+//     expiring: each Prewrite and Heartbeat carries ttl_now(), and three heartbeats are sent in
+//     each `options.ttl`, so that one may get lost;
 //   - a transaction that meets the lock of a younger one waits; one that meets the lock of an older
 //     one gives way, with a conflict. So no two wait for each other. (Locks of the dead are
 //     settled.)
-//   - every request may be sent more than once.
+//   - every request may be sent more than once. One that gets no answer is sent again for
+//     `options.patience`, a read too; after that, get() and scan() give Unreachable;
+//   - the number of requests does not grow with the number of keys. If nothing is lost or in the
+//     way, get() takes one request, scan() one for page_rows_max rows, and commit() one timestamp
+//     and four requests at most. A read is repeated once for all locks of a dead transaction.
 // REQUIRES: a Transaction stays where it is, and alive, while one of its tasks runs; one at a time.
 // To drop the task of commit() leaves the outcome undetermined.
 // Thread rule: the executor's thread.
