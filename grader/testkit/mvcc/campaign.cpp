@@ -12,8 +12,10 @@ patina::Task<> audit(Client& client, Ledger& ledger) {
   const patina::mvcc::Range everything;
   const auto rows = co_await begun->scan(everything);
   std::map<std::string, std::string> values;
-  if (rows.has_value())
-    for (const patina::mvcc::Pair& row : *rows) values[row.key] = row.value;
+  if (!rows.has_value())
+    co_return ledger.broken("client.progress",
+                            "a client that was alone could not read: " + rows.error().why);
+  for (const patina::mvcc::Pair& row : *rows) values[row.key] = row.value;
   for (std::uint64_t i = 0; i < lists; ++i) {
     const std::string key = key_of("list", i);
     told.read(key, numbers_of(values[key]));
@@ -32,7 +34,7 @@ patina::Task<> audit(Client& client, Ledger& ledger) {
   told.commit(ledger.now());
   for (const auto& [key, value] : values) begun->put(key, value);
   const auto outcome = co_await begun->commit();
-  ledger.expect(outcome.kind == Ledger::Outcome::committed, "client.atomic",
+  ledger.expect(outcome.kind == Ledger::Outcome::committed, "client.progress",
                 "a client that was alone could not write every key");
 }
 
@@ -53,7 +55,7 @@ void campaign(sim::Run& run, OpenStore open, const CampaignOptions& options) {
   ClientWorld world(run, std::move(open), draw_clients(run, options.world));
   const sim::ActorId auditor = world.add_client();
   testkit::check(world.does(auditor, [&](Client& client) { return open_bank(client, ledger); }),
-                 "the bank opens");
+                 "client.progress", "the first transaction comes to its end");
   sim::Actors actors{world.store()};
   for (int i = 0; i < options.clients; ++i) actors.push_back(world.add_client(lives.life()));
 
@@ -78,15 +80,15 @@ void campaign(sim::Run& run, OpenStore open, const CampaignOptions& options) {
   const std::uint64_t since = run.world().events();
   run.world().run_for(options.calm);
   if (ledger.committed == before)
-    run.fail_in_vain("client.atomic",
+    run.fail_in_vain("client.progress",
                      "expected: clients finish transactions again once there are no more faults",
                      since);
   ledger.is_over = true;
   run.world().run_for(10s);
   testkit::check(world.does(auditor, [&](Client& client) { return audit(client, ledger); }),
-                 "no lock is left that nobody can resolve");
+                 "client.progress", "no lock is left that nobody can resolve");
   ledger.judge();
-  testkit::check(world.locks() == 0, "no lock is left");
+  testkit::check(world.locks() == 0, "client.progress", "no lock is left");
 }
 
 }  // namespace testkit::mvcc

@@ -24,7 +24,7 @@ std::uint64_t remove_old(Table& table, std::uint64_t safepoint, std::uint64_t li
     if (!answer.next) return removed;
     page.begin = *answer.next;
   }
-  FAIL("the step does not come to its end");
+  check(false, "mvcc.collect-pages", "the step comes to its end, page by page");
   return removed;
 }
 

@@ -43,9 +43,9 @@ bool CrashPoint::play(CrashAt at, std::uint64_t nth) {
 void CrashPoint::judge() {
   const sim::ActorId auditor = world_.add_client();
   testkit::check(world_.does(auditor, [&](Client& client) { return audit(client, ledger_); }),
-                 "no lock is left that nobody can resolve");
+                 "client.progress", "no lock is left that nobody can resolve");
   ledger_.judge();
-  testkit::check(world_.locks() == 0, "no lock is left");
+  testkit::check(world_.locks() == 0, "client.progress", "no lock is left");
 }
 
 ClientWorldOptions CrashPoint::options_for(Victim victim) {

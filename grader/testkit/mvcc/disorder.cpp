@@ -4,8 +4,25 @@
 #include <testkit/mvcc/disorder.hpp>
 
 #include <patina/mvcc/read.hpp>
+#include <testkit/mvcc/spoken.hpp>
 
 namespace testkit::mvcc {
+namespace {
+
+// "locked", "committed @1200", "rolled back" or "nothing"; more than one where a rule is broken.
+std::string state_on_key(const patina::storage::View& view, const std::string& key,
+                         Timestamp start) {
+  const std::optional<Lock> lock = patina::mvcc::lock_on(view, key);
+  std::string text = lock && lock->start == start ? " and locked" : "";
+  for (const auto& [at, record] : patina::mvcc::versions_since(view, key, start)) {
+    if (record.start != start) continue;
+    text += record.kind == RecordKind::rollback ? " and rolled back"
+                                                : " and committed " + moment_of(at);
+  }
+  return text.empty() ? "nothing" : text.substr(std::string_view(" and ").size());
+}
+
+}  // namespace
 
 Disorder::Disorder(patina::base::Random& random, Shape shape)
     : random_(random), shape_(std::move(shape)) {
@@ -28,7 +45,6 @@ void Disorder::run(int steps) {
 }
 
 void Disorder::judge() const {
-  check(locks() == 0, "every lock can be resolved");
   for (const Client& client : clients_) {
     std::set<patina::mvcc::Timestamp> moments;
     std::size_t records = 0;
@@ -38,12 +54,15 @@ void Disorder::judge() const {
         moments.insert(at);
         ++records;
       }
-    const std::string name = "transaction " + to_string(client.start);
-    check(records == 0 || records == client.keys.size(),
-          name + " is committed on all of its keys or on none");
-    check(moments.size() <= 1, name + " has one commit timestamp");
-    check(!client.has_heard_commit || records > 0, name + " is committed, as its client was told");
-    check(!client.has_heard_end || records == 0, name + " is rolled back, as its client was told");
+    for (const std::string& key : client.keys) {
+      const std::optional<Lock> lock = patina::mvcc::lock_on(*table_.view(), key);
+      expect(!lock || lock->start != client.start, client, "leaves no lock that can't be resolved");
+    }
+    expect(records == 0 || records == client.keys.size(), client,
+           "is committed on all of its keys or on none");
+    expect(moments.size() <= 1, client, "has one commit timestamp");
+    expect(!client.has_heard_commit || records > 0, client, "is committed, as its client was told");
+    expect(!client.has_heard_end || records == 0, client, "is rolled back, as its client was told");
   }
 }
 
@@ -68,6 +87,7 @@ patina::mvcc::Timestamp Disorder::fresh(std::uint64_t milliseconds) {
 }
 
 patina::mvcc::Answer Disorder::deliver(const patina::mvcc::Request& request) {
+  delivered_.push_back(request);
   return table_.apply(execute(*table_.view(), request, patina::mvcc::Timestamp{}));
 }
 
@@ -87,7 +107,7 @@ void Disorder::prewrite(Client& client, const std::string& key) {
   const auto answer =
       ask(patina::mvcc::Prewrite{client.start, client.keys[0], {mutation}, shape_.ttl_ms, false});
   if (!answer || !answer->blockers.empty()) return;
-  check(!answer->committed, "a transaction is committed only after its client has asked for it");
+  expect(!answer->committed, client, "is committed only after its client has asked for it");
   if (!answer->conflict) client.locked.insert(key);
   if (answer->conflict) give_up(client);
 }
@@ -105,7 +125,7 @@ void Disorder::commit(Client& client) {
 void Disorder::give_up(Client& client) {
   const auto answer = ask(patina::mvcc::Rollback{client.start, {client.keys[0]}});
   if (!answer) return;
-  check(!answer->committed, "a transaction that met a conflict is not committed");
+  expect(!answer->committed, client, "is not committed, because it met a conflict");
   client.has_heard_end = true;
 }
 
@@ -130,6 +150,41 @@ void Disorder::settle_all() {
     now_ = fresh(100 * shape_.ttl_ms);
     for (std::size_t i = 0; i < shape_.keys.size(); ++i) meet(i, true);
   }
+}
+
+void Disorder::expect(bool is_true, const Client& client, const std::string& sentence) const {
+  if (!is_true && broken_rules() == 0) tell(client);
+  check(is_true, "transaction " + moment_of(client.start) + " " + sentence);
+}
+
+// The rules are pure functions, so the same requests have the same effects once more.
+void Disorder::tell(const Client& client) const {
+  step("transaction " + moment_of(client.start) + " writes" + list_of(client.keys) +
+       "; the first is its primary key. These requests about it arrive (repeats that change "
+       "nothing are left out)");
+  Table table;
+  const auto states = [&] {
+    std::string text;
+    for (const std::string& key : client.keys)
+      text +=
+          (text.empty() ? "" : ", ") + key + ": " + state_on_key(*table.view(), key, client.start);
+    return text;
+  };
+  std::set<std::string> told;
+  std::string before = states();
+  for (const patina::mvcc::Request& request : delivered_) {
+    const auto answer = table.apply(execute(*table.view(), request, patina::mvcc::Timestamp{}));
+    const std::string after = states();
+    const bool is_new = transaction_of(request) == client.start &&
+                        told.insert(words_of(request) + words_of(answer)).second;
+    const std::string text = details_of(request) + ": " + details_of(answer);
+    if (after != before)
+      step(text + ". Now " + after);
+    else if (is_new)
+      step(text);
+    before = after;
+  }
+  step("in the end, " + before);
 }
 
 int Disorder::locks() const {

@@ -3,6 +3,11 @@
 
 #include <testkit/mvcc/mvcc_world.hpp>
 
+#include <testkit/check.hpp>
+#include <testkit/mvcc/spoken.hpp>
+#include <testkit/mvcc/words.hpp>
+#include <testkit/rule.hpp>
+
 namespace testkit {
 
 Wire::Wire(patina::mvcc::DirectStore& store) : store_(store) {}
@@ -23,6 +28,7 @@ patina::Task<Wire::Served<Wire::Answer>> Wire::call(Request request) {
   if (fate == arrive_twice) static_cast<void>(arrive(request));
   Served<Answer> answer = silence();
   if (fate == arrives || fate == lose_answer || fate == arrive_twice) answer = arrive(request);
+  if (is_traced) trace(request, fate, answer);
   if (delay.count() > 0) co_await patina::sleep_for(delay);
   if (fate == lose_answer) co_return silence();
   co_return answer;
@@ -36,9 +42,37 @@ Wire::Served<Wire::Answer> Wire::silence() {
   return patina::unexpected(Unreachable{"no answer came"});
 }
 
+void Wire::trace(const Request& request, Fate fate, const Served<Answer>& answer) {
+  static constexpr std::size_t lines_max = 14, request_bytes_max = 120;
+  static constexpr const char* fates[] = {"",
+                                          "the request is lost",
+                                          ", but the answer is lost",
+                                          "the request is delayed",
+                                          " (it arrived twice)",
+                                          "only its first key arrives"};
+  if (current_step() != traced_step_) traced_.clear();
+  if (traced_.size() > lines_max) return;
+  std::string text = mvcc::printable(mvcc::details_of(request));
+  if (text.size() > request_bytes_max) text = text.substr(0, request_bytes_max) + " ...";
+  text = "the client sends " + text + ": ";
+  if (answer.has_value()) text += mvcc::details_of(*answer);
+  text += fate == arrives && !answer.has_value() ? answer.error().why : fates[fate];
+  if (std::find(traced_.begin(), traced_.end(), text) != traced_.end()) return;
+  traced_.push_back(text);
+  step_about(detail::named_rules().of_step,
+             traced_.size() > lines_max ? "the client sends more requests" : text);
+  traced_step_ = current_step();
+}
+
+Wire::Served<Wire::Answer> Wire::execute(const Request& request) {
+  Served<Answer> answer = store_.execute_now(request);
+  if (on_arrival && answer.has_value()) on_arrival(request, *answer);
+  return answer;
+}
+
 Wire::Served<Wire::Answer> Wire::arrive(const Request& request, std::size_t keys_max) {
   const auto* const prewrite = std::get_if<patina::mvcc::Prewrite>(&request);
-  if (prewrite == nullptr || !is_divided) return store_.execute_now(request);
+  if (prewrite == nullptr || !is_divided) return execute(request);
   patina::mvcc::Prewrite::Answer all;
   all.min_commit = patina::mvcc::Timestamp();
   for (const patina::mvcc::Mutation& mutation : prewrite->mutations) {
@@ -46,7 +80,7 @@ Wire::Served<Wire::Answer> Wire::arrive(const Request& request, std::size_t keys
     patina::mvcc::Prewrite part = *prewrite;
     part.is_whole = false;
     part.mutations = {mutation};
-    const Served<Answer> served = store_.execute_now(Request(std::move(part)));
+    const Served<Answer> served = execute(Request(std::move(part)));
     const auto& answer = std::get<patina::mvcc::Prewrite::Answer>(*served);
     all.blockers.insert(all.blockers.end(), answer.blockers.begin(), answer.blockers.end());
     if (answer.conflict) all.conflict = answer.conflict;

@@ -3,6 +3,11 @@
 
 #include <testkit/mvcc/rivals.hpp>
 
+#include <testkit/mvcc/spoken.hpp>
+#include <testkit/mvcc/words.hpp>
+
+#include <set>
+
 namespace testkit {
 
 void Rivals::run() {
@@ -17,16 +22,40 @@ void Rivals::run() {
   line.is_reliable = true;
   world_.run(append(line, clients + 1, lists));
   world_.run(patina::sleep_for(std::chrono::minutes(1)));
-  check(world_.locks() == 0, "no lock is left");
   const auto violation = isolation::check_isolation(history_, level_);
+  if (violation) tell(violation->transactions);
   check(!violation,
         violation ? "no anomaly, but there is one: " + isolation::text_of(*violation) : "");
+  if (world_.locks() != 0) tell({static_cast<std::uint32_t>(lines_.size())});
+  check(world_.locks() == 0, "client.progress",
+        "no lock is left after the last client, which was alone, has written every key");
+}
+
+void Rivals::tell(const std::vector<std::uint32_t>& numbers) const {
+  if (broken_rules() != 0) return;
+  std::set<std::string> told;
+  for (const Arrival& arrival : arrivals_) {
+    const auto is_concerned = [&](std::uint32_t number) {
+      return number == arrival.transaction ||
+             lines_.at(number - 1)->start == mvcc::transaction_of(arrival.request);
+    };
+    if (std::none_of(numbers.begin(), numbers.end(), is_concerned)) continue;
+    const std::string text = "T" + std::to_string(arrival.transaction) + " sends " +
+                             mvcc::printable(mvcc::details_of(arrival.request)) + ": " +
+                             mvcc::details_of(arrival.answer);
+    if (told.insert(text).second) step(text);
+  }
 }
 
 Rivals::Line& Rivals::new_line() {
   Line& line = *lines_.emplace_back(std::make_unique<Line>(world_, between_));
   line.wire.on_request = [this, &line](const patina::mvcc::Request& request, int) {
     return fate_of(request, line);
+  };
+  line.wire.on_arrival = [this, number = static_cast<std::uint32_t>(lines_.size())](
+                             const patina::mvcc::Request& request,
+                             const patina::mvcc::Answer& answer) {
+    arrivals_.push_back({number, request, answer});
   };
   return line;
 }
@@ -71,6 +100,7 @@ patina::Task<> Rivals::live(std::uint32_t client) {
 patina::Task<> Rivals::append(Line& line, std::uint32_t client, std::uint64_t count) {
   isolation::Transaction told = history_.begin(client, ++ticks_);
   auto begun = co_await subject::Transaction::begin(*line.service);
+  line.start = begun->start();
   const std::uint64_t first = random_.below(lists);
   const std::uint64_t stride = count < lists ? 1 + random_.below(lists - 1) : 1;
   for (std::uint64_t i = 0; i < count; ++i) {

@@ -3,6 +3,8 @@
 
 #include <testkit/mvcc/schedule.hpp>
 
+#include <testkit/rule.hpp>
+
 namespace testkit::mvcc {
 
 Schedule::Schedule(sim::Run& run, OpenStore open, Interruption interruption)
@@ -19,7 +21,11 @@ void Schedule::play(const std::vector<Step>& steps) {
     testkit::step("transaction " + std::to_string(step.transaction) + ": " + step.does);
     const std::string told = take(step);
     const bool is_exact = interruption_.who <= Interruption::store && !step.told.empty();
-    if (is_exact) CHECK(told == step.told);
+    if (!is_exact) continue;
+    const RuleScope scope(step.told == "committed"  ? "client.progress"
+                          : step.told == "conflict" ? "client.no-lost-update"
+                                                    : "client.snapshot");
+    CHECK(told == step.told);
   }
 }
 
@@ -49,7 +55,7 @@ std::string Schedule::take(const Step& step) {
   std::string told;
   const bool has_ended = world_.does(
       session.client, [&](Client& client) { return take_in(client, session, step.does, told); });
-  testkit::check(has_ended, "a step of a transaction comes to its end");
+  testkit::check(has_ended, "client.progress", "a step of a transaction comes to its end");
   return told;
 }
 

@@ -130,4 +130,61 @@ std::string words_of(const patina::mvcc::Answer& answer) {
   return std::visit(AnswerWords(), answer);
 }
 
+std::string details_of(const patina::mvcc::Request& request) {
+  std::string text = words_of(request);
+  if (const auto* const scan = std::get_if<patina::mvcc::Scan>(&request)) {
+    if (scan->end) text += ", end \"" + *scan->end + "\"";
+    if (scan->is_backward) text += ", backward";
+    text += scan->since ? ", since " + moment_of(*scan->since)
+                        : ", limit " + std::to_string(scan->limit);
+  }
+  if (const auto* const status = std::get_if<patina::mvcc::CheckStatus>(&request)) {
+    if (status->reader != patina::mvcc::Timestamp())
+      text += ", reader " + moment_of(status->reader);
+    if (status->is_two_phase) text += ", is_two_phase";
+  }
+  std::visit(
+      [&](const auto& asked) {
+        if constexpr (requires { asked.ttl_ms; })
+          text += ", ttl_ms " + std::to_string(asked.ttl_ms);
+        if constexpr (requires { asked.is_whole; }) text += asked.is_whole ? ", is_whole" : "";
+        if constexpr (requires { asked.secondaries; }) text += asked.secondaries ? ", async" : "";
+        if constexpr (requires { asked.is_overdue; })
+          text += asked.is_overdue ? ", is_overdue" : "";
+      },
+      request);
+  return text;
+}
+
+std::string details_of(const patina::mvcc::Answer& answer) {
+  const patina::mvcc::Timestamp none;
+  std::string text = words_of(answer);
+  std::visit(
+      [&](const auto& told) {
+        if constexpr (requires { told.commit; })
+          text += told.commit == none ? "" : " " + moment_of(told.commit);
+        if constexpr (requires { told.min_commit; }) {
+          const patina::mvcc::Timestamp at = std::optional(told.min_commit).value_or(none);
+          if (at != none) text += ", min_commit " + moment_of(at);
+        }
+      },
+      answer);
+  return text;
+}
+
+patina::mvcc::Timestamp transaction_of(const patina::mvcc::Request& request) {
+  return std::visit(
+      [](const auto& asked) {
+        if constexpr (requires { asked.start; })
+          return asked.start;
+        else if constexpr (requires { asked.since; })
+          return asked.since.value_or(asked.at);
+        else if constexpr (requires { asked.at; })
+          return asked.at;
+        else
+          return patina::mvcc::Timestamp();
+      },
+      request);
+}
+
 }  // namespace testkit::mvcc

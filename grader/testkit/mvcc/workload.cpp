@@ -70,7 +70,7 @@ patina::Task<Held> read_accounts(Client& client, Ledger& ledger,
     sum += held.emplace_back(std::stoll(row.value));
     text += " " + row.key + "=" + row.value;
   }
-  ledger.expect(sum == money && held.size() == accounts, "client.atomic",
+  ledger.expect(sum == money && held.size() == accounts, "client.constant-sum",
                 "client " + std::to_string(client.number()) + " reads " + std::to_string(sum) +
                     " in all accounts, in its transaction of " + moment_of(transaction.start()) +
                     ":" + text);
@@ -94,7 +94,7 @@ patina::Task<> open_bank(Client& client, Ledger& ledger) {
   auto begun = co_await subject::Transaction::begin(client.service, client.options);
   for (std::uint64_t i = 0; i < accounts; ++i) begun->put(key_of("account", i), "100");
   const auto outcome = co_await begun->commit();
-  ledger.expect(outcome.kind == Ledger::Outcome::committed, "client.atomic",
+  ledger.expect(outcome.kind == Ledger::Outcome::committed, "client.progress",
                 "the bank could not be opened");
 }
 

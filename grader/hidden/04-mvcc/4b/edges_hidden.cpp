@@ -3,6 +3,7 @@
 
 // 4b: work that is bounded, values around the limit, and a disk that fails.
 #include <testkit/catch.hpp>
+#include <testkit/mvcc/checks.hpp>
 #include <testkit/mvcc/counting_view.hpp>
 #include <testkit/mvcc/table.hpp>
 
@@ -42,7 +43,7 @@ TEST_CASE("4b.h04 A scan over many keys takes a few moves for each", "[4b.h04]")
     for (const std::uint64_t at : {4, 14, 30, 20000}) {
       step("scan at " + std::to_string(at) + (is_backward ? ", backwards" : ""));
       const CountingView counted(*view);
-      CHECK(read(counted, scan_at(at, is_backward)).rows.size() == 200);
+      CHECK_ABOUT("mvcc.scan", read(counted, scan_at(at, is_backward)).rows.size() == 200);
       CHECK(counted.moves() <= 3000);
     }
 }
@@ -62,13 +63,14 @@ TEST_CASE("4b.h05 A page out of the middle costs what its rows cost", "[4b.h05]"
       scan.limit = limit;
       const CountingView counted(*view);
       const Scan::Answer answer = read(counted, scan);
-      CHECK(answer.rows.size() == limit);
-      CHECK(answer.has_more);
+      CHECK_ABOUT("mvcc.scan", answer.rows.size() == limit);
+      CHECK_ABOUT("mvcc.scan", answer.has_more);
       CHECK(counted.moves() <= static_cast<int>(15 * limit) + 20);
     }
   step("read a key behind which many others stand");
   const CountingView counted(*view);
-  CHECK(read(counted, Get{name(3) + "x", Timestamp{10}, {}}) == Get::Answer{});
+  CHECK_ABOUT("mvcc.snapshot-read",
+              read(counted, Get{name(3) + "x", Timestamp{10}, {}}) == Get::Answer{});
   CHECK(counted.moves() <= 10);
 }
 

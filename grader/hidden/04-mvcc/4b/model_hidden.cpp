@@ -3,6 +3,7 @@
 
 // 4b: random rows with locks among them, read at random moments. A std::map says what is right.
 #include <testkit/catch.hpp>
+#include <testkit/mvcc/checks.hpp>
 #include <testkit/mvcc/table.hpp>
 
 #include <patina/base/random.hpp>
@@ -20,7 +21,6 @@
 using namespace patina::mvcc;
 using patina::base::Random;
 using patina::storage::Family;
-using testkit::check;
 using testkit::step;
 using testkit::mvcc::Table;
 
@@ -140,7 +140,7 @@ TEST_CASE("4b.h01 Reads among random locks agree with a model", "[4b.h01]") {
       const bool is_undecided = get.at == newest && lock != nullptr && lock->primary == key;
       const auto blocker = is_undecided ? std::nullopt : world.blocker(key, get.at, get.passes);
       const Get::Answer answer = read(*view, get);
-      REQUIRE(answer.blocker == blocker);
+      REQUIRE_ABOUT("mvcc.lock-in-the-way", answer.blocker == blocker);
       if (!blocker) REQUIRE(answer.value == world.value(key, get.at));
     }
   }
@@ -154,7 +154,7 @@ TEST_CASE("4b.h02 Scans among random locks agree with a model, in both direction
     const auto view = world.table.view();
     for (int i = 0; i < 60; ++i) {
       const Scan scan = draw_scan(random);
-      check(read(*view, scan).rows == world.rows(scan), "a scan gives the rows of the model");
+      REQUIRE(read(*view, scan).rows == world.rows(scan));
     }
   }
   Scan all;

@@ -4,6 +4,7 @@
 // 4c: requests of transaction 1000 on random rows. The tables of the contracts, in a few lines, say
 // what is right.
 #include <testkit/catch.hpp>
+#include <testkit/mvcc/checks.hpp>
 #include <testkit/mvcc/drawn_key.hpp>
 #include <testkit/mvcc/table.hpp>
 
@@ -66,14 +67,16 @@ TEST_CASE("4c.h01 On random rows a prewrite of one key does what its table says"
     const std::string before = table.text();
     step("prewrite a, where there are these rows: " + before);
     const auto answer = table.apply(prewrite(*table.view(), request_for(keys), {}));
-    CHECK(answer.committed.has_value() == is_committed(keys[0]));
-    if (answer.committed) CHECK(answer.committed == drawn_commit);
+    CHECK_ABOUT("mvcc.late-prewrite", answer.committed.has_value() == is_committed(keys[0]));
+    if (answer.committed) CHECK_ABOUT("mvcc.late-prewrite", answer.committed == drawn_commit);
     CHECK(answer.conflict.has_value() == is_conflict(keys[0]));
-    if (keys[0].fate == DrawnKey::rolled_back) CHECK(answer.conflict->with == drawn_start);
+    if (keys[0].fate == DrawnKey::rolled_back)
+      CHECK_ABOUT("mvcc.late-prewrite", answer.conflict->with == drawn_start);
     if (!answer.conflict) CHECK(answer.blockers.size() == (is_blocked(keys[0]) ? 1 : 0));
     const bool is_locked_now = answer == Prewrite::Answer{} && keys[0].fate == DrawnKey::nothing;
-    CHECK((table.text() == before) == !is_locked_now);
-    if (is_locked_now) CHECK(lock_on(*table.view(), "a")->start == drawn_start);
+    CHECK_ABOUT("mvcc.prewrite", (table.text() == before) == !is_locked_now);
+    if (is_locked_now)
+      CHECK_ABOUT("mvcc.prewrite", lock_on(*table.view(), "a")->start == drawn_start);
   }
 }
 
@@ -92,11 +95,12 @@ TEST_CASE("4c.h02 On random rows a prewrite of many keys locks all of them or no
     step("prewrite " + std::to_string(keys.size()) +
          " keys, where there are these rows: " + before);
     const auto answer = table.apply(prewrite(*table.view(), request_for(keys), {}));
-    CHECK(answer.committed.has_value() == any(keys, is_committed));
+    CHECK_ABOUT("mvcc.late-prewrite", answer.committed.has_value() == any(keys, is_committed));
     if (answer.committed) continue;
-    CHECK(answer.conflict.has_value() == any(keys, is_conflict));
+    CHECK_ABOUT("mvcc.conflict", answer.conflict.has_value() == any(keys, is_conflict));
     const auto blocked = std::count_if(keys.begin(), keys.end(), is_blocked);
-    if (!answer.conflict) CHECK(answer.blockers.size() == static_cast<std::size_t>(blocked));
+    if (!answer.conflict)
+      CHECK_ABOUT("mvcc.conflict", answer.blockers.size() == static_cast<std::size_t>(blocked));
     if (answer.conflict || blocked > 0) {
       CHECK(table.text() == before);
       continue;

@@ -3,6 +3,7 @@
 
 // 4c: both phases and one phase, in longer stories.
 #include <testkit/catch.hpp>
+#include <testkit/mvcc/checks.hpp>
 #include <testkit/mvcc/counting_view.hpp>
 #include <testkit/mvcc/table.hpp>
 
@@ -145,7 +146,7 @@ TEST_CASE("4c.h07 Sixty-four keys cost sixty-four times what one key costs", "[4
   const auto committed = commit(counted_again, {start, start + 4, keys});
   CHECK(counted_again.moves() <= 640);
   CHECK(committed.batch.changes().size() <= 128);
-  CHECK(committed.answer.outcome == Commit::Outcome::committed);
+  CHECK_ABOUT("mvcc.commit", committed.answer.outcome == Commit::Outcome::committed);
 }
 
 TEST_CASE("4c.h08 A prewrite that is very late still learns the outcome", "[4c.h08]") {

@@ -4,6 +4,7 @@
 // 4d: questions about transaction 1000 on random rows. The tables of the contracts, in a few lines,
 // say what is right.
 #include <testkit/catch.hpp>
+#include <testkit/mvcc/checks.hpp>
 #include <testkit/mvcc/drawn_key.hpp>
 #include <testkit/mvcc/table.hpp>
 
@@ -55,7 +56,8 @@ TEST_CASE("4d.h01 On random rows a primary key tells what its table says", "[4d.
         table.apply(check_status(*table.view(), {"a", drawn_start, {}, now, is_overdue})).state;
     if (key.fate == DrawnKey::committed) CHECK(state == State::committed);
     if (key.fate == DrawnKey::rolled_back) CHECK(state == State::rolled_back);
-    if (key.fate == DrawnKey::locked) CHECK(state == (is_late ? State::rolled_back : State::live));
+    if (key.fate == DrawnKey::locked)
+      CHECK_ABOUT("mvcc.time-to-live", state == (is_late ? State::rolled_back : State::live));
     if (key.fate == DrawnKey::nothing)
       CHECK(state == (is_overdue ? State::rolled_back : State::unknown));
     const std::optional<Version> record = record_on(table, "a");
@@ -90,8 +92,9 @@ TEST_CASE(
     if (is_committed) CHECK(table.text() == before);
     if (is_committed) continue;
     for (const std::string& name : names) {
-      CHECK_FALSE(is_locked(table, name));
-      CHECK(record_on(table, name).value().record.kind == RecordKind::rollback);
+      CHECK_ABOUT("mvcc.rollback", !is_locked(table, name));
+      CHECK_ABOUT("mvcc.rollback",
+                  record_on(table, name).value().record.kind == RecordKind::rollback);
     }
   }
   CHECK(too_late > 50);

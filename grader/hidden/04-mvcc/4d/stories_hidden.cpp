@@ -3,6 +3,7 @@
 
 // 4d: clients that die, readers that pass and requests out of order, in longer stories.
 #include <testkit/catch.hpp>
+#include <testkit/mvcc/checks.hpp>
 #include <testkit/mvcc/disorder.hpp>
 
 #include <patina/mvcc/commit.hpp>
@@ -40,7 +41,7 @@ TEST_CASE(
       committed += disorder.committed();
     }
   }
-  CHECK(committed > 20);  // most are in the way of each other
+  CHECK_ABOUT("mvcc.time-to-live", committed > 20);  // most are in the way of each other
 }
 
 TEST_CASE("4d.h06 A client may die after any message, in any order of its keys", "[4d.h06]") {
@@ -60,7 +61,7 @@ TEST_CASE("4d.h06 A client may die after any message, in any order of its keys",
       const auto status = table.apply(
           check_status(*table.view(), {"a", Timestamp{20}, {}, make_timestamp(5000), true}));
       const bool is_committed = status.state == CheckStatus::State::committed;
-      CHECK(is_committed == (sent > 3));
+      CHECK_ABOUT("mvcc.status", is_committed == (sent > 3));
       const auto at = is_committed ? std::optional(status.commit) : std::nullopt;
       table.apply(resolve(*table.view(), {Timestamp{20}, at, order}));
       for (const std::string& key : order) {

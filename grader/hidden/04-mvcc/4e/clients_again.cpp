@@ -6,6 +6,7 @@
 
 #include <patina/base/random.hpp>
 #include <patina/future.hpp>
+#include <testkit/mvcc/checks.hpp>
 #include <testkit/mvcc/mvcc_world.hpp>
 #include <testkit/mvcc/subject.hpp>
 #include <testkit/mvcc/transactions.hpp>
@@ -60,6 +61,9 @@ TEST_CASE("4e.h01 A scan with any own writes gives what a map would", "[4e.h01]"
       }
       const auto end = random.chance(1, 2) ? std::optional(key()) : std::nullopt;
       const Range range(key(), end, 1 + random.below(30), random.chance(1, 2));
+      step("scan [" + range.begin + ", " + end.value_or("the end") + ") with limit " +
+           std::to_string(range.limit) + (range.is_backward ? ", backwards," : "") + " after " +
+           std::to_string(i + 1) + " own writes");
       const auto pairs = world.run(second.scan(range));
       REQUIRE(text_of(*pairs) == expected(rows, range));
     }
@@ -78,13 +82,16 @@ TEST_CASE(
       if (random.below(10) >= losses) return Wire::arrives;
       return random.chance(1, 2) ? Wire::lose_answer : Wire::lose_request;
     };
+    step("write four keys in " + std::string(world.wire.is_divided ? "two phases" : "one phase") +
+         "; " + std::to_string(losses) + " of 10 requests or answers are lost");
     const auto outcome = world.run(put_all(world.wire, {"a", "b", "c", "d"}, "1"));
     world.wire.on_request = {};
     world.run(patina::sleep_for(1min));
     const std::string seen = world.run(read_all(world.store, {"a", "b", "c", "d"}));
     if (outcome.kind == TransactionOutcome::committed) REQUIRE(seen == "1 1 1 1");
-    if (outcome.kind == TransactionOutcome::conflict) REQUIRE(seen == "- - - -");
-    REQUIRE((seen == "1 1 1 1" || seen == "- - - -"));
+    if (outcome.kind == TransactionOutcome::conflict)
+      REQUIRE_ABOUT("client.undetermined", seen == "- - - -");
+    REQUIRE_ABOUT("client.atomic", (seen == "1 1 1 1" || seen == "- - - -"));
   }
 }
 
@@ -103,13 +110,14 @@ TEST_CASE("4e.h03 One scan that meets the locks of five transactions asks about 
   }
   world.run(patina::sleep_for(1min));
   subject::Transaction reader = *world.run(subject::Transaction::begin(world.wire));
-  CHECK(world.run(reader.scan(Range()))->size() == 40);
+  CHECK_ABOUT("client.atomic", world.run(reader.scan(Range()))->size() == 40);
   CHECK(world.wire.count<CheckStatus>() == 5);
-  CHECK(world.locks() == 0);
+  CHECK_ABOUT("client.atomic", world.locks() == 0);
 }
 
 TEST_CASE("4e.h04 In a ring of transactions, each of which holds what the next one wants, all end",
           "[4e.h04]") {
+  step("each of five transactions has locked a key, and wants that of the next");
   MvccWorld world;
   std::vector<subject::Transaction> ring;
   for (int i = 0; i < 5; ++i) ring.push_back(*world.run(subject::Transaction::begin(world.wire)));
@@ -127,5 +135,5 @@ TEST_CASE("4e.h04 In a ring of transactions, each of which holds what the next o
     committed += outcome.kind == TransactionOutcome::committed;
   CHECK(committed >= 1);
   CHECK(world.now() < 5s);
-  CHECK(world.locks() == 0);
+  CHECK_ABOUT("client.cleans-up", world.locks() == 0);
 }

@@ -7,6 +7,7 @@
 
 #include <patina/base/random.hpp>
 #include <patina/future.hpp>
+#include <testkit/mvcc/checks.hpp>
 #include <testkit/mvcc/latch_world.hpp>
 #include <testkit/mvcc/slow_store.hpp>
 #include <testkit/mvcc/transactions.hpp>
@@ -31,6 +32,7 @@ using Keys = std::vector<std::string>;
 TEST_CASE("4f.h01 Tasks come, go and are dropped: no two hold a key, and at last nobody waits",
           "[4f.h01]") {
   for (std::uint64_t seed = 1; seed <= 40; ++seed) {
+    step("120 tasks ask for up to 4 of 8 keys, and some are dropped; seed " + std::to_string(seed));
     Random random(seed);
     LatchWorld world;
     std::vector<std::pair<Keys, std::unique_ptr<Holder>>> tasks;
@@ -49,11 +51,12 @@ TEST_CASE("4f.h01 Tasks come, go and are dropped: no two hold a key, and at last
         for (const std::string& key : std::set<std::string>(wanted.begin(), wanted.end()))
           if (task->holds()) REQUIRE(held.insert(key).second);
     }
+    step("drop one holder after the other: some task always holds its keys");
     // Some task always holds all its keys; which one it is depends on how the latches queue.
     while (!tasks.empty()) {
       const auto holder = std::find_if(tasks.begin(), tasks.end(),
                                        [](const auto& task) { return task.second->holds(); });
-      REQUIRE(holder != tasks.end());
+      REQUIRE_ABOUT("store.dropped-waiter", (holder != tasks.end()));
       holder->second->drop();
       tasks.erase(holder);
     }
@@ -71,6 +74,8 @@ static Task<> write(GroupCommit& group, std::string key, std::string value, int&
 TEST_CASE("4f.h02 However batches are grouped, the rows are those of one after the other",
           "[4f.h02]") {
   for (std::uint64_t seed = 1; seed <= 40; ++seed) {
+    step("100 batches write 10 rows, and the disk finishes at random; seed " +
+         std::to_string(seed));
     Random random(seed);
     patina::VirtualTime time;
     CountedEngine engine;
@@ -89,8 +94,8 @@ TEST_CASE("4f.h02 However batches are grouped, the rows are those of one after t
     while (disk.size() > 0) disk.run_one();
     executor.run_until_stalled();
     for (const auto& [key, value] : rows) REQUIRE(engine.value(key) == value);
-    REQUIRE(failed == 0);
-    REQUIRE(engine.writes < 60);
+    REQUIRE_ABOUT("store.own-outcome", failed == 0);
+    REQUIRE_ABOUT("store.one-sync", engine.writes < 60);
   }
 }
 
@@ -109,11 +114,13 @@ TEST_CASE("4f.h03 After an error every later write learns of it, and nobody wait
 
 TEST_CASE("4f.h04 A hundred clients count on ten counters, and share most of their writes",
           "[4f.h04]") {
+  step("100 clients add 1 to one of 10 counters");
   StoreWorld world;
   std::vector<Task<TransactionOutcome>> clients;
   for (int i = 0; i < 100; ++i) clients.push_back(add_one(world.store, std::to_string(i % 10)));
   for (const TransactionOutcome& outcome : world.run(patina::join_all(std::move(clients))))
-    CHECK(outcome.kind == TransactionOutcome::committed);
-  for (int i = 0; i < 10; ++i) CHECK(world.run(read_all(world.store, {std::to_string(i)})) == "10");
+    CHECK_ABOUT("store.isolated", outcome.kind == TransactionOutcome::committed);
+  for (int i = 0; i < 10; ++i)
+    CHECK_ABOUT("store.isolated", world.run(read_all(world.store, {std::to_string(i)})) == "10");
   CHECK(world.engine.writes <= 80);
 }

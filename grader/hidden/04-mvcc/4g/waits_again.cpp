@@ -55,6 +55,11 @@ TEST_CASE("4g.h01 A circle is found exactly where there is one, in waits out of 
       const Wait wait{Timestamp{random.below(12)}, Timestamp{random.below(12)},
                       "k" + std::to_string(100 * round + i)};
       if (wait.waiter == wait.holder) continue;
+      std::string graph;
+      for (const Wait& each : waits)
+        graph += " " + to_string(each.waiter) + "->" + to_string(each.holder);
+      testkit::step(to_string(wait.waiter) + " waits for " + to_string(wait.holder) +
+                    ", after these waits:" + graph);
       const std::vector<Wait> cycle = deadlocks.wait(wait);
       check(cycle.empty() == !leads(waits, wait.holder, wait.waiter),
             cycle.empty() ? "the circle is found" : "no circle is found, because there is none");
@@ -71,6 +76,7 @@ TEST_CASE("4g.h01 A circle is found exactly where there is one, in waits out of 
 
 TEST_CASE("4g.h06 Places in a long line come to be first in their order, whoever leaves",
           "[4g.h06]") {
+  step("50 places enter a line, and leave it in random order");
   patina::base::Random random(testkit::seed());
   WaitQueue queue;
   std::vector<std::pair<int, WaitPlace>> line;

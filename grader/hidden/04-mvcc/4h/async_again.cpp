@@ -5,6 +5,7 @@
 #include <patina/mvcc/async_commit.hpp>
 #include <testkit/catch.hpp>
 
+#include <testkit/mvcc/checks.hpp>
 #include <testkit/mvcc/mvcc_world.hpp>
 #include <testkit/mvcc/subject.hpp>
 #include <testkit/mvcc/subject_async.hpp>
@@ -55,6 +56,7 @@ Prewrite part_of(Timestamp start, const std::string& key) {
 }  // namespace
 
 TEST_CASE("4h.h01 Long values and erased keys are locked by async commit, too", "[4h.h01]") {
+  step("prewrite a long value and an erase; the primary key is the second one");
   Table table("k erase 2@4; m put 2@4 x*300");
   const Prewrite request{Timestamp{20},
                          "m",
@@ -65,10 +67,11 @@ TEST_CASE("4h.h01 Long values and erased keys are locked by async commit, too", 
                          Timestamp{900}};
   const auto answer = table.apply(prewrite_async(*table.view(), request, Timestamp{70}));
   CHECK(answer.min_commit > Timestamp{70});
-  CHECK(table.text() ==
-        "k lock put 20 y*400 of m; k erase 2@4; m lock erase 20 of m; m put 2@4 x*300");
-  CHECK(async_lock_on(*table.view(), "m")->secondaries == Keys{"k"});
-  CHECK(async_lock_on(*table.view(), "k")->secondaries == Keys{});
+  CHECK_ABOUT("mvcc.prewrite",
+              table.text() ==
+                  "k lock put 20 y*400 of m; k erase 2@4; m lock erase 20 of m; m put 2@4 x*300");
+  CHECK_ABOUT("async.status", async_lock_on(*table.view(), "m")->secondaries == Keys{"k"});
+  CHECK_ABOUT("async.status", async_lock_on(*table.view(), "k")->secondaries == Keys{});
   CHECK(async_lock_on(*table.view(), "k")->min_commit > Timestamp{70});
 }
 
@@ -94,6 +97,7 @@ TEST_CASE("4h.h02 If only the last key was locked, nothing is committed, and not
 
 TEST_CASE("4h.h03 Scans in both directions see an async commit before its locks are records",
           "[4h.h03]") {
+  step("commit four keys whose locks stay; then another client scans them");
   for (const bool is_backward : {false, true}) {
     MvccWorld world;
     Wire clean(world.store);
@@ -146,6 +150,8 @@ TEST_CASE("4h.h04 A reader that dies while it settles a dead client leaves the r
   int committed = 0, rolled_back = 0;
   for (int order = 0; order < 3 * 3 * 3 * 3 * 5; ++order) {
     const std::array<int, 4> before = {order % 3, order / 3 % 3, order / 9 % 3, order / 27 % 3};
+    step("four prewrites arrive in order " + std::to_string(order % 81) +
+         ", and the first reader dies before its request " + std::to_string(order / 81));
     const std::string last = settled_by_two(before, order / 81);
     testkit::check(last.empty() || last == "2222",
                    "others see all new values or none, but they see " + last);

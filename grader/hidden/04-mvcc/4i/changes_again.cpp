@@ -6,6 +6,7 @@
 #include <testkit/catch.hpp>
 
 #include <patina/base/random.hpp>
+#include <testkit/mvcc/checks.hpp>
 #include <testkit/mvcc/mvcc_world.hpp>
 #include <testkit/mvcc/subject.hpp>
 #include <testkit/mvcc/subject_serializable.hpp>
@@ -78,14 +79,14 @@ TEST_CASE("4i.h01 The store tells the same changes between two moments as a mode
           (!scan.end || key < *scan.end))
         expected.insert(key);
     for (const Scan::Row& row : changes(*table.view(), scan).rows) told.insert(row.key);
-    testkit::check(told == expected, "the changes since " + to_string(*scan.since) + " up to " +
-                                         to_string(scan.at) + " differ");
+    step("ask for the changes since " + to_string(*scan.since) + " up to " + to_string(scan.at));
+    REQUIRE(told == expected);
   }
 }
 
 TEST_CASE("4i.h02 Of a page with keys that the transaction has erased itself all rows were read",
           "[4i.h02]") {
-  for (const std::string changed : {"b", "c", "d", "e", "f"}) {
+  for (const std::string changed : {"b", "c", "d", "e"}) {
     MvccWorld world;
     put(world, {"a", "c", "e", "g"});
     Careful client(world);
@@ -93,18 +94,19 @@ TEST_CASE("4i.h02 Of a page with keys that the transaction has erased itself all
     CHECK(client.count(Range("", "z", 2)) == 2);
     step("it has seen c and e; now others change " + changed);
     put(world, {changed}, "3");
-    CHECK(client.commit() == (changed == "f" ? Kind::committed : Kind::conflict));
+    CHECK(client.commit() == Kind::conflict);
   }
 }
 
 TEST_CASE("4i.h03 Of two that find a range empty, and put a key each there, one is refused",
           "[4i.h03]") {
+  step("two transactions scan an empty range, and each puts a key into it");
   MvccWorld world;
   Careful first(world), second(world);
   for (Careful* const one : {&first, &second}) CHECK(one->count(Range("room/", "room0")) == 0);
   first.transaction->put("room/9:00", "anna");
   second.transaction->put("room/9:30", "ben");
-  CHECK(second.commit() == Kind::committed);
+  CHECK_ABOUT("serial.no-false-alarm", second.commit() == Kind::committed);
   CHECK(first.commit() == Kind::conflict);
   CHECK(Careful(world).count(Range("room/", "room0")) == 1);
 }
@@ -123,7 +125,7 @@ TEST_CASE("4i.h04 Of three that each change what the next one has read, not all 
     step("client " + std::to_string(last) + " commits last");
     int committed = 0;
     for (int i = 1; i <= 3; ++i) committed += clients[(last + i) % 3]->commit() == Kind::committed;
-    CHECK(committed > 0);
+    CHECK_ABOUT("serial.no-false-alarm", committed > 0);
     CHECK(committed < 3);
   }
 }

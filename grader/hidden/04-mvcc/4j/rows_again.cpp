@@ -3,6 +3,7 @@
 
 // 4j, hidden: histories out of a seed, long ones, and dead clients in numbers.
 #include <testkit/catch.hpp>
+#include <testkit/mvcc/checks.hpp>
 #include <testkit/mvcc/collecting.hpp>
 
 #include <patina/base/random.hpp>
@@ -50,9 +51,9 @@ TEST_CASE("4j.h01 Reads at or after the safepoint notice no collection, in rando
     remove_old(table, safepoint, 1 + random.below(4));
     REQUIRE(all_reads(table, safepoint, 95) == before);
     remove_old(whole, safepoint);
-    REQUIRE(table.text() == whole.text());
-    REQUIRE(table.text().find("long") == std::string::npos);
-    REQUIRE(remove_old(table, safepoint) == 0);
+    REQUIRE_ABOUT("mvcc.collect-removes", table.text() == whole.text());
+    REQUIRE_ABOUT("mvcc.collect-removes", table.text().find("long") == std::string::npos);
+    REQUIRE_ABOUT("mvcc.collect-removes", remove_old(table, safepoint) == 0);
   }
 }
 
@@ -96,6 +97,7 @@ TEST_CASE("4j.h03 The locks of many dead clients get the outcomes of their trans
 }
 
 TEST_CASE("4j.h04 A reader may read at the safepoint itself, at any safepoint", "[4j.h04]") {
+  step("ask about reads and writes at the safepoint, and next to it");
   for (const std::uint64_t at : {2, 30, 1'000'000}) {
     const Timestamp safepoint{at};
     CHECK_FALSE(is_too_late(Scan{"", "x", safepoint, 10, true, {}}, safepoint));
@@ -114,7 +116,9 @@ TEST_CASE("4j.h05 A page that is full in the middle of a key goes on there", "[4
     Table table("a put 2@4 x; " + rows + "c put 2@4 x");
     step("150 versions, " + std::to_string(limit) + " rows a page");
     Collect page = page_of(Collect::Step::remove, 5000, limit);
+    int pages = 0;
     for (bool has_ended = false; !has_ended;) {
+      REQUIRE_ABOUT("mvcc.collect-pages", ++pages < 1000);
       const auto answer = table.apply(collect(*table.view(), page));
       REQUIRE(answer.removed <= 2 * limit);
       has_ended = !answer.next;

@@ -85,3 +85,17 @@ TEST_CASE("4a.04 decode_key refuses bytes that are not an encoded key", "[4a.04]
     check(!key || encode_key(*key) == bytes, "each key has only one encoding");
   }
 }
+
+TEST_CASE("4a.14 A key may be of any length", "[4a.14]") {
+  for (const std::size_t size : {63u, 64u, 255u, 256u, 257u, 70000u}) {
+    step("encode and decode a key of " + std::to_string(size) + " bytes, alone and as a version");
+    const std::string key(size, 'k');
+    CHECK(testkit::mvcc::short_text(decode_key(encode_key(key)).value_or("refused")) ==
+          "k*" + std::to_string(size));
+    const std::optional<VersionKey> version = decode_version(encode_version(key, Timestamp{7}));
+    REQUIRE(version.has_value());
+    CHECK(version->key.size() == size);
+    check(encode_key(key + 'a') < encode_key(key + 'b'), "mvcc.key-order",
+          "two keys that differ in their last byte sort by this byte");
+  }
+}

@@ -9,6 +9,7 @@
 #include <patina/mvcc/record.hpp>
 #include <patina/storage/bytes_io.hpp>
 
+#include <algorithm>
 #include <optional>
 #include <string>
 #include <utility>
@@ -122,4 +123,58 @@ TEST_CASE(
             "a decoded record is the same after encoding and decoding");
     }
   }
+}
+
+TEST_CASE("4a.15 A primary key may be long, and may contain zero bytes", "[4a.15]") {
+  for (const std::string& primary :
+       {std::string("a\0b", 3), std::string(1, '\0'), std::string(300, 'p')}) {
+    step("encode and decode a lock whose primary key is " + testkit::mvcc::short_text(primary));
+    const Lock lock{LockKind::put, primary, Timestamp{300}, 3000, Timestamp{301}, "x"};
+    CHECK(decode_lock(encode(lock)) == lock);
+  }
+}
+
+TEST_CASE("4a.16 A later field that is cut short is refused, in a lock and in a record",
+          "[4a.16]") {
+  const auto cut = [](const auto& written, const auto& decode) {
+    const std::string bytes = encode(written);
+    for (std::size_t size = 0; size < bytes.size(); ++size)
+      check(decode(bytes.substr(0, size)) != written,
+            "the first " + std::to_string(size) + " bytes do not decode to the same as all");
+    patina::storage::ByteWriter writer;
+    writer.byte(200);
+    writer.text("later");
+    const std::string field = std::move(writer).take();
+    for (std::size_t size = 1; size < field.size(); ++size)
+      check(!decode(bytes + field.substr(0, size)),
+            "a later field that ends after " + std::to_string(size) + " bytes is refused");
+  };
+  step("cut the bytes of a lock short, and then a later field after them");
+  cut(Lock{LockKind::put, "a", Timestamp{300}, 3000, Timestamp{301}, "value"},
+      [](const std::string& part) { return decode_lock(part); });
+  step("do the same with a record");
+  cut(Record{RecordKind::put, Timestamp{300}, "value"},
+      [](const std::string& part) { return decode_record(part); });
+}
+
+TEST_CASE("4a.17 Decoding refuses a kind that does not exist", "[4a.17]") {
+  const auto highest_kind = [](const std::string& whole, const auto& decode) {
+    int highest = 0;
+    for (std::size_t i = 0; i < whole.size(); ++i)
+      for (int byte = 0; byte < 256; ++byte) {
+        std::string bytes = whole;
+        bytes[i] = static_cast<char>(byte);
+        if (const auto decoded = decode(bytes))
+          highest = std::max(highest, static_cast<int>(decoded->kind));
+      }
+    return highest;
+  };
+  step("set each byte of a lock to each value, and note the highest kind that is decoded");
+  const std::string lock = encode(Lock{LockKind::erase, "a", Timestamp{2}, 3, Timestamp{3}, {}});
+  CHECK(highest_kind(lock, [](const std::string& bytes) { return decode_lock(bytes); }) ==
+        static_cast<int>(LockKind::erase));
+  step("do the same with a record");
+  const std::string record = encode(Record{RecordKind::rollback, Timestamp{2}, {}});
+  CHECK(highest_kind(record, [](const std::string& bytes) { return decode_record(bytes); }) ==
+        static_cast<int>(RecordKind::rollback));
 }

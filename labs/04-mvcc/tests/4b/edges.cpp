@@ -3,6 +3,7 @@
 
 // 4b: pages backwards, limits, work that is not done, and a disk that fails.
 #include <testkit/catch.hpp>
+#include <testkit/mvcc/checks.hpp>
 #include <testkit/mvcc/counting_view.hpp>
 #include <testkit/mvcc/table.hpp>
 
@@ -88,7 +89,8 @@ TEST_CASE("4b.21 versions_since does not read the older records of the key", "[4
   for (const std::size_t count : {0u, 1u, 5u, 100u}) {
     step("ask for the last " + std::to_string(count));
     const CountingView counted(*view);
-    CHECK(versions_since(counted, "a", Timestamp{4003 - 4 * count}).size() == count);
+    CHECK_ABOUT("mvcc.snapshot-read",
+                versions_since(counted, "a", Timestamp{4003 - 4 * count}).size() == count);
     CHECK(counted.moves() <= static_cast<int>(count) + 4);
   }
 }
@@ -102,8 +104,8 @@ TEST_CASE("4b.24 The work of a page does not grow with the number of keys after 
     step(is_backward ? "read the last 5" : "read the first 5");
     const CountingView counted(*view);
     const Scan::Answer answer = read(counted, scan_at(10, 5, is_backward));
-    CHECK(answer.rows.size() == 5);
-    CHECK(answer.has_more);
+    CHECK_ABOUT("mvcc.scan", answer.rows.size() == 5);
+    CHECK_ABOUT("mvcc.scan", answer.has_more);
     CHECK(counted.moves() <= 100);
   }
 }
@@ -129,5 +131,26 @@ TEST_CASE("4b.26 If the row of a long value is missing, a read stops the program
   const testkit::Death death = testkit::death_of([&] {
     static_cast<void>(read(*table.view(), Get{"a", Timestamp{30}, {}}));
   });
-  CHECK(death.how != testkit::Death::How::returned);
+  CHECK(death.describe() != "returned");
+}
+
+TEST_CASE("4b.32 A read does not look at keys outside its range", "[4b.32]") {
+  step("write 300 keys, and lock each of them");
+  std::string rows;
+  for (int i = 100; i < 400; ++i)
+    rows += "k" + std::to_string(i) + " put 2@4 x; k" + std::to_string(i) + " lock put 20 y;";
+  const Table table(rows);
+  const auto view = table.view();
+  for (const bool is_backward : {false, true}) {
+    step(is_backward ? "scan [k250, k253) backwards" : "scan [k250, k253)");
+    const CountingView counted(*view);
+    const Scan scan{"k250", "k253", Timestamp{10}, 256, is_backward, {}};
+    CHECK_ABOUT("mvcc.scan", read(counted, scan).rows.size() == 3);
+    CHECK(counted.moves() <= 100);
+  }
+  step("read a key that is not there, and ask for its versions");
+  const CountingView counted(*view);
+  CHECK_ABOUT("mvcc.snapshot-read", read(counted, Get{"k1", Timestamp{10}, {}}) == Get::Answer{});
+  CHECK_ABOUT("mvcc.snapshot-read", versions_since(counted, "k1", Timestamp{}).empty());
+  CHECK(counted.moves() <= 20);
 }

@@ -3,6 +3,7 @@
 
 // 4b: the value of one key at a moment. The notation of the rows is that of testkit/mvcc/table.hpp.
 #include <testkit/catch.hpp>
+#include <testkit/mvcc/checks.hpp>
 #include <testkit/mvcc/counting_view.hpp>
 #include <testkit/mvcc/table.hpp>
 
@@ -76,7 +77,7 @@ TEST_CASE("4b.06 The work of a read does not grow with the number of versions", 
   for (const std::uint64_t at : {3, 2000, 5000}) {
     step("read at " + std::to_string(at) + ", and count the moves of cursors");
     const testkit::mvcc::CountingView counted(*view);
-    CHECK(read(counted, Get{"a", Timestamp{at}, {}}).value.has_value());
+    CHECK_ABOUT("mvcc.snapshot-read", read(counted, Get{"a", Timestamp{at}, {}}).value.has_value());
     CHECK(counted.moves() <= 10);
   }
 }
@@ -97,4 +98,22 @@ TEST_CASE("4b.07 versions_since finds all records at or after a timestamp, the n
   CHECK(moments_since(20) == Moments{Timestamp{30}, Timestamp{24}, Timestamp{20}});
   CHECK(moments_since(21) == Moments{Timestamp{30}, Timestamp{24}});
   CHECK(moments_since(31).empty());
+}
+
+TEST_CASE("4b.27 seek_version finds puts and erases, and leaves the cursor on the version",
+          "[4b.27]") {
+  const Table table("a rollback 34; a erase 24@30; a put 10@20 x; a put 2@4 old; b put 2@4 y");
+  const auto view = table.view();
+  const auto cursor = view->cursor(patina::storage::Family::write);
+  const auto found = [&](std::uint64_t at) {
+    step("seek the version of a at " + std::to_string(at));
+    const std::optional<Version> version = seek_version(*cursor, "a", Timestamp{at});
+    if (!version) return std::string("none");
+    testkit::check(cursor->is_valid() && cursor->key() == encode_version("a", version->at),
+                   "the cursor ends on the row of the version that seek_version returns");
+    return testkit::mvcc::describe(version->record) + " at " + to_string(version->at);
+  };
+  CHECK(found(29) == "put 10 x at 20");
+  CHECK(found(40) == "erase 24 at 30");
+  CHECK(found(3) == "none");
 }

@@ -3,6 +3,7 @@
 
 // 4b: which locks are in the way of a read.
 #include <testkit/catch.hpp>
+#include <testkit/mvcc/checks.hpp>
 #include <testkit/mvcc/table.hpp>
 
 #include <patina/mvcc/read.hpp>
@@ -36,7 +37,7 @@ TEST_CASE(
     const Get::Answer answer = read(*table.view(), Get{"b", Timestamp{row.at}, {}});
     CHECK(answer.blocker.has_value() == row.is_blocked);
     if (row.is_blocked) CHECK(answer.blocker == Blocker{"b", lock});
-    if (!row.is_blocked) CHECK(answer.value == "old");
+    if (!row.is_blocked) CHECK_ABOUT("mvcc.snapshot-read", answer.value == "old");
   }
 }
 
@@ -83,5 +84,32 @@ TEST_CASE("4b.22 A lock also blocks reads of a key that has no value yet", "[4b.
     CHECK(read(*table.view(), Get{key, Timestamp{20}, {}}).blocker.has_value());
     step("read at a timestamp before the lock's start");
     CHECK(read(*table.view(), Get{key, Timestamp{9}, {}}) == Get::Answer{});
+  }
+}
+
+TEST_CASE("4b.31 A transaction in `passes` is ignored wherever it is in the list, also at `newest`",
+          "[4b.31]") {
+  const Table table("b put 2@4 old; b lock put 10 x");
+  const std::vector<Timestamp> passes = {Timestamp{14}, Timestamp{10}, Timestamp{12}, Timestamp{8}};
+  for (const Timestamp at : {Timestamp{20}, newest}) {
+    step("b is locked by 10; read at " + testkit::mvcc::in_full(at) +
+         ", and pass 14, 10, 12 and 8");
+    CHECK(read(*table.view(), Get{"b", at, passes}) == Get::Answer{"old", {}});
+  }
+}
+
+TEST_CASE("4b.33 A lock or record that can't be decoded stops the program", "[4b.33]") {
+  using patina::storage::Family;
+  for (const bool is_lock : {true, false}) {
+    Table table("a put 2@4 old");
+    const Get get{"a", Timestamp{10}, {}};
+    REQUIRE_ABOUT("mvcc.snapshot-read", read(*table.view(), get).value == "old");
+    patina::storage::Batch batch;
+    batch.put(is_lock ? Family::lock : Family::write,
+              is_lock ? encode_key("a") : encode_version("a", Timestamp{8}), "");
+    table.write(batch);
+    step(is_lock ? "get a, whose lock has no bytes" : "get a, whose newest record has no bytes");
+    const auto death = testkit::death_of([&] { static_cast<void>(read(*table.view(), get)); });
+    CHECK(death.describe() != "returned");
   }
 }

@@ -3,6 +3,7 @@
 
 // 4b: random histories, read back at every moment. A std::map of maps says what is right.
 #include <testkit/catch.hpp>
+#include <testkit/mvcc/checks.hpp>
 #include <testkit/mvcc/table.hpp>
 
 #include <patina/base/random.hpp>
@@ -12,12 +13,13 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <sstream>
 #include <string>
 #include <vector>
 
 using namespace patina::mvcc;
-using testkit::check;
 using testkit::step;
+using testkit::mvcc::short_text;
 using testkit::mvcc::Table;
 
 namespace {
@@ -67,23 +69,36 @@ TEST_CASE("4b.17 Reads and scans at any timestamp give the same as a simple mode
     step("60 random transactions, one after the other");
     const History history(random);
     const auto view = history.table.view();
+    // Only a read that differs from the model is told, with the rows of its key.
+    const auto compare = [&](const std::string& key, std::uint64_t at, const std::string& how,
+                             const std::optional<std::string>& value, const Values& model) {
+      const auto found = model.find(key);
+      const auto expected = found == model.end() ? std::nullopt : std::optional(found->second);
+      if (value == expected) return;
+      std::istringstream rows(history.table.text());
+      for (std::string row; std::getline(rows >> std::ws, row, ';');)
+        if (row.starts_with(key + " ")) step("there is this row: " + row);
+      step("look for \"" + key + "\" at " + std::to_string(at) + " with " + how);
+      REQUIRE(short_text(value.value_or("none")) == short_text(expected.value_or("none")));
+    };
     for (std::uint64_t at = 0; at < history.at.size(); ++at) {
       const Values& values = history.at[at];
-      for (const std::string& key : keys) {
-        const auto found = values.find(key);
-        const auto expected = found == values.end() ? std::nullopt : std::optional(found->second);
-        check(read(*view, Get{key, Timestamp{at}, {}}).value == expected,
-              "the value of \"" + key + "\" at " + std::to_string(at) + " is that of the model");
-      }
+      for (const std::string& key : keys)
+        compare(key, at, "a Get", read(*view, Get{key, Timestamp{at}, {}}).value, values);
       Scan scan;
       scan.at = Timestamp{at};
       scan.is_backward = random.chance(1, 2);
       scan.begin = keys[random.below(keys.size())];
       if (random.chance(1, 2)) scan.end = keys[random.below(keys.size())];
+      const testkit::RuleScope scope("mvcc.scan");
+      const std::string how = std::string(scan.is_backward ? "a backward" : "a forward") +
+                              " scan of [" + scan.begin + ", " + scan.end.value_or("the end") + ")";
       Values rows;
       for (Scan::Row& row : read(*view, scan).rows) rows.emplace(row.key, row.value);
-      check(rows == expected_in(values, scan),
-            "a scan at " + std::to_string(at) + " gives the rows of the model");
+      const Values expected = expected_in(values, scan);
+      for (const auto& [key, value] : rows) compare(key, at, how, value, expected);
+      for (const auto& [key, value] : expected)
+        if (!rows.contains(key)) compare(key, at, how, std::nullopt, expected);
     }
   }
   CHECK(read(*Table("a put 2@4 x").view(), Get{"a", newest, {}}).value == "x");

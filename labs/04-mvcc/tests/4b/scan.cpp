@@ -3,6 +3,7 @@
 
 // 4b: ranges of keys at a moment.
 #include <testkit/catch.hpp>
+#include <testkit/mvcc/checks.hpp>
 #include <testkit/mvcc/counting_view.hpp>
 #include <testkit/mvcc/table.hpp>
 
@@ -75,6 +76,7 @@ TEST_CASE("4b.13 A scan backwards gives the same rows in the opposite order", "[
         const std::string text = scan(table, range(begin, end, Timestamp{at}, false));
         std::vector<Scan::Row> rows =
             read(*table.view(), range(begin, end, Timestamp{at}, true)).rows;
+        step("scan the same range backwards, and reverse its rows");
         std::reverse(rows.begin(), rows.end());
         CHECK(text_of(rows) == text);
       }
@@ -95,7 +97,7 @@ TEST_CASE("4b.14 If a lock blocks a key, the scan says so in its row, and goes o
     CHECK(text_of(read(*table.view(), range("", std::nullopt, Timestamp{8}, is_backward)).rows) ==
           (is_backward ? "d=4 b=2 a=1" : "a=1 b=2 d=4"));
   }
-  step("scan at `newest`: it ignores the lock on the primary key a, and no other lock");
+  step("scan at `newest`: unlike a Get, a scan is blocked by the lock on the primary key a, too");
   const Table locked("a put 2@4 1; a lock put 10 x; b put 2@4 2; b lock put 10 x");
   CHECK(text_of(read(*locked.view(), range("", std::nullopt, newest, false)).rows) == "a? b?");
 }
@@ -134,7 +136,57 @@ TEST_CASE("4b.16 The work of a scan grows with the number of keys, not with thei
     for (const std::uint64_t at : {6, 600, 5000}) {
       step("scan at " + std::to_string(at) + (is_backward ? ", backwards" : ""));
       const testkit::mvcc::CountingView counted(*view);
-      CHECK(read(counted, range("", std::nullopt, Timestamp{at}, is_backward)).rows.size() == 10);
+      CHECK_ABOUT(
+          "mvcc.scan",
+          read(counted, range("", std::nullopt, Timestamp{at}, is_backward)).rows.size() == 10);
       CHECK(counted.moves() <= 150);
+    }
+}
+
+TEST_CASE("4b.28 An empty value is a value, and an empty key is a key", "[4b.28]") {
+  Table table("a put 2@4 x*0");
+  patina::storage::Batch batch;
+  batch.put(patina::storage::Family::write, encode_version("", Timestamp{4}),
+            encode(Record{RecordKind::put, Timestamp{2}, "1"}));
+  table.write(batch);
+  step("read a, whose value is empty, and the empty key");
+  CHECK(read(*table.view(), Get{"a", Timestamp{10}, {}}) == Get::Answer{"", {}});
+  CHECK(read(*table.view(), Get{"", Timestamp{10}, {}}) == Get::Answer{"1", {}});
+  table.add(std::string("a\0", 2) + " put 2@4 2");
+  const auto rows = [&](bool is_backward) {
+    return testkit::mvcc::printable(scan(table, range("", {}, Timestamp{10}, is_backward)));
+  };
+  CHECK_ABOUT("mvcc.scan", rows(false) == "=1 a= a\\00=2");
+  CHECK_ABOUT("mvcc.scan", rows(true) == "a\\00=2 a= =1");
+}
+
+TEST_CASE(
+    "4b.29 A scan is blocked from a lock's min_commit on, and its row holds the key and the lock",
+    "[4b.29]") {
+  Table table("b put 2@4 old");
+  const Lock lock{LockKind::erase, "a", Timestamp{10}, 700, Timestamp{31}, {}};
+  table.add_lock("b", lock);
+  for (const bool is_backward : {false, true}) {
+    step("transaction 10 has locked b, and commits at 31 or later");
+    CHECK(scan(table, range("", {}, Timestamp{30}, is_backward)) == "b=old");
+    step("scan at 31");
+    const auto rows = read(*table.view(), range("", {}, Timestamp{31}, is_backward)).rows;
+    REQUIRE(rows.size() == 1);
+    CHECK(rows[0].blocker == Blocker{"b", lock});
+  }
+}
+
+TEST_CASE("4b.30 A full page has more, also if the next row is a lock, or the limit is 0",
+          "[4b.30]") {
+  const Table table("a lock put 6 x; b put 2@4 1; c lock put 6 x");
+  for (const bool is_backward : {false, true})
+    for (const std::uint64_t limit : {0, 1, 2}) {
+      step("ask for " + std::to_string(limit) + " of three rows; the first and the last are locks" +
+           (is_backward ? "; backwards" : ""));
+      Scan page = range("", {}, Timestamp{10}, is_backward);
+      page.limit = limit;
+      const Scan::Answer answer = read(*table.view(), page);
+      CHECK(answer.rows.size() == limit);
+      CHECK(answer.has_more);
     }
 }

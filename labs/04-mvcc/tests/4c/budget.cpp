@@ -3,6 +3,7 @@
 
 // 4c: how many rows both phases read and write. The bounds leave room for other ways.
 #include <testkit/catch.hpp>
+#include <testkit/mvcc/checks.hpp>
 #include <testkit/mvcc/counting_view.hpp>
 #include <testkit/mvcc/table.hpp>
 
@@ -43,7 +44,8 @@ TEST_CASE("4c.21 The work of both phases does not grow with the older versions o
     step("prewrite the keys" + std::string(is_whole ? ", and commit them at once" : ""));
     const auto view = table.view();
     const CountingView counted(*view);
-    CHECK_FALSE(table.apply(prewrite(counted, request(start, "x", is_whole), {})).conflict);
+    CHECK_ABOUT("mvcc.conflict",
+                !table.apply(prewrite(counted, request(start, "x", is_whole), {})).conflict);
     CHECK(counted.moves() <= 40);
   }
   for (const std::string times : {"once", "twice"}) {
@@ -51,7 +53,7 @@ TEST_CASE("4c.21 The work of both phases does not grow with the older versions o
     const auto view = table.view();
     const CountingView counted(*view);
     const auto answer = table.apply(commit(counted, {Timestamp{4000}, Timestamp{4010}, keys}));
-    CHECK(answer.outcome == Commit::Outcome::committed);
+    CHECK_ABOUT("mvcc.commit", answer.outcome == Commit::Outcome::committed);
     CHECK(counted.moves() <= 40);
   }
 }

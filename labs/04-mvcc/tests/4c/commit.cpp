@@ -3,6 +3,7 @@
 
 // 4c: the second phase. Transaction 20 commits a and b at 30.
 #include <testkit/catch.hpp>
+#include <testkit/mvcc/checks.hpp>
 #include <testkit/mvcc/table.hpp>
 
 #include <patina/mvcc/commit.hpp>
@@ -61,7 +62,7 @@ TEST_CASE("4c.12 A repeated commit succeeds, and changes nothing", "[4c.12]") {
     CHECK(commit(table, {"a", "b"}).outcome == Outcome::committed);
     CHECK(table.text() == rows);
   }
-  step("commit again while one of the keys is still locked");
+  testkit::step_about("mvcc.commit", "commit again while one of the keys is still locked");
   Table table("a put 20@30 x; b lock put 20 x");
   CHECK(commit(table, {"a", "b"}).outcome == Outcome::committed);
   CHECK(table.text() == "a put 20@30 x; b put 20@30 x");
@@ -99,4 +100,28 @@ TEST_CASE("4c.24 If a commit fails on several keys, the first of them decides th
   CHECK(commit(table, {"b", "a", "c"}).outcome == Outcome::too_early);
   CHECK(commit(table, {"b", "c", "a"}).outcome == Outcome::rolled_back);
   CHECK(table.text() == rows);
+}
+
+TEST_CASE(
+    "4c.32 A commit keeps an empty value, and takes no other transaction's record for its own",
+    "[4c.32]") {
+  Table table("a lock put 20 x*0; b put 22@30 y");
+  step("commit b at 30, where transaction 22 was committed at 30");
+  CHECK(commit(table, {"b"}).outcome == Outcome::rolled_back);
+  step("commit a, whose value is empty");
+  CHECK(commit(table, {"a"}).outcome == Outcome::committed);
+  CHECK(table.text() == "a put 20@30 ; b put 22@30 y");
+}
+
+TEST_CASE(
+    "4c.33 A commit that is too early is told the min_commit of the first such key, also of an "
+    "erase",
+    "[4c.33]") {
+  Table table;
+  table.add_lock("a", {LockKind::erase, "a", Timestamp{20}, 1000, Timestamp{41}, {}});
+  table.add_lock("b", {LockKind::put, "a", Timestamp{20}, 1000, Timestamp{51}, "x"});
+  step("a commits at 41 or later, and b at 51 or later; commit both at 30");
+  CHECK(commit(table, {"a", "b"}).min_commit == Timestamp{41});
+  step("name b first");
+  CHECK(commit(table, {"b", "a"}).min_commit == Timestamp{51});
 }

@@ -3,6 +3,7 @@
 
 // 4c: prewrites that come again, and those that come too late.
 #include <testkit/catch.hpp>
+#include <testkit/mvcc/checks.hpp>
 #include <testkit/mvcc/table.hpp>
 
 #include <patina/mvcc/prewrite.hpp>
@@ -92,4 +93,21 @@ TEST_CASE("4c.09 A prewrite that arrives after the rollback is refused", "[4c.09
       CHECK(table.text() == rows);
     }
   }
+}
+
+TEST_CASE("4c.30 Of the cases that fit a key, the first one in the contract decides", "[4c.30]") {
+  const auto answer_on = [](const std::string& rows) {
+    Table table(rows);
+    step("transaction 20 prewrites a and b, where there are these rows: " + rows);
+    return prewrite(table);
+  };
+  const Prewrite::Conflict newer{"b", Timestamp{22}, Timestamp{24}};
+  CHECK(answer_on("b lock put 40 y; b put 22@24 y").conflict == newer);
+  CHECK(answer_on("a lock put 10 y; b put 22@24 y").conflict == newer);
+  CHECK(answer_on("a put 22@24 y; b lock put 10 y").conflict.has_value());
+  const testkit::RuleScope scope("mvcc.late-prewrite");
+  const Prewrite::Conflict itself{"b", Timestamp{20}, Timestamp{20}};
+  CHECK(answer_on("b put 22@24 y; b rollback 20").conflict == itself);
+  CHECK(answer_on("a lock put 20 new; a put 22@24 y") == Prewrite::Answer{});
+  CHECK(answer_on("a lock put 40 y; b put 20@24 new") == Prewrite::Answer{{}, {}, Timestamp{24}});
 }

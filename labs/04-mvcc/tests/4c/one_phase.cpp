@@ -3,10 +3,12 @@
 
 // 4c: a prewrite that holds all keys of its transaction, and commits them at once.
 #include <testkit/catch.hpp>
+#include <testkit/mvcc/checks.hpp>
 #include <testkit/mvcc/table.hpp>
 
 #include <patina/mvcc/prewrite.hpp>
 
+#include <algorithm>
 #include <string>
 #include <vector>
 
@@ -36,6 +38,7 @@ TEST_CASE("4c.14 A one-phase commit gets a timestamp after every earlier read", 
     CHECK(table.text() == "a put 20@" + at + " x; a put 2@4 old; b erase 20@" + at);
     step("the commit timestamp is odd, because clients get only even timestamps");
     CHECK(answer.committed->value() % 2 == 1);
+    CHECK(*answer.committed == computed_after(std::max(Timestamp{newest_read}, Timestamp{20})));
   }
 }
 
@@ -55,7 +58,7 @@ TEST_CASE("4c.16 A one-phase commit that meets a lock, a conflict or its rollbac
     step("prewrite in one phase, where there is this row: " + rows);
     const Prewrite::Answer answer = prewrite(table, Timestamp{30});
     CHECK_FALSE(answer.committed.has_value());
-    CHECK((answer.conflict || !answer.blockers.empty()));
+    CHECK_ABOUT("mvcc.conflict", (answer.conflict || !answer.blockers.empty()));
     CHECK(table.text() == rows);
   }
 }
@@ -80,4 +83,27 @@ TEST_CASE("4c.26 A one-phase commit can write values of any size", "[4c.26]") {
     step("a read at 50 gives the same as before the commit");
     CHECK(read(*table.view(), Get{"a", Timestamp{50}, {}}).value == "old");
   }
+}
+
+TEST_CASE(
+    "4c.31 A prewrite in two phases takes its locks' fields from the request, whoever has read",
+    "[4c.31]") {
+  Table table("c lock put 20 x of z");
+  step(
+      "prewrite a, b and c with is_whole, primary key z and ttl_ms 777; c is locked already, and "
+      "the newest read was at 100");
+  const Prewrite request{
+      Timestamp{20},
+      "z",
+      {{LockKind::put, "a", ""}, {LockKind::erase, "b", ""}, {LockKind::put, "c", "x"}},
+      777,
+      true};
+  const auto answer = table.apply(patina::mvcc::prewrite(*table.view(), request, Timestamp{100}));
+  REQUIRE_ABOUT("mvcc.one-phase", answer == Prewrite::Answer{});
+  const std::optional<Lock> put = lock_on(*table.view(), "a");
+  REQUIRE(put.has_value());
+  CHECK(put->min_commit <= Timestamp{22});
+  CHECK(put == Lock{LockKind::put, "z", Timestamp{20}, 777, put->min_commit, ""});
+  CHECK(lock_on(*table.view(), "b") ==
+        Lock{LockKind::erase, "z", Timestamp{20}, 777, put->min_commit, {}});
 }

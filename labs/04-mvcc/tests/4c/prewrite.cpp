@@ -3,6 +3,7 @@
 
 // 4c: the first phase. The notation of the rows is that of testkit/mvcc/table.hpp.
 #include <testkit/catch.hpp>
+#include <testkit/mvcc/checks.hpp>
 #include <testkit/mvcc/table.hpp>
 
 #include <patina/mvcc/prewrite.hpp>
@@ -27,10 +28,6 @@ Prewrite::Answer prewrite(Table& table, const Prewrite& request) {
   return table.apply(patina::mvcc::prewrite(*table.view(), request, Timestamp{}));
 }
 
-bool is_done(const Prewrite::Answer& answer) {
-  return answer.blockers.empty() && !answer.conflict && !answer.committed;
-}
-
 }  // namespace
 
 TEST_CASE("4c.01 A prewrite locks its keys, and stores the new values with the locks", "[4c.01]") {
@@ -38,7 +35,7 @@ TEST_CASE("4c.01 A prewrite locks its keys, and stores the new values with the l
   step("transaction 20 puts a and c, and erases b");
   Prewrite asked = request({"a", "c"});
   asked.mutations.push_back({LockKind::erase, "b", ""});
-  CHECK(is_done(prewrite(table, asked)));
+  CHECK(prewrite(table, asked) == Prewrite::Answer{});
   CHECK(table.text() ==
         "a lock put 20 new; a put 2@4 old; b lock erase 20; b put 2@4 old; c lock put 20 new");
   step("look at the lock: primary key, time to live, and a min_commit after the start");
@@ -56,7 +53,7 @@ TEST_CASE("4c.02 A long value is stored in a row of its own", "[4c.02]") {
     Prewrite asked = request({"a"});
     asked.mutations[0].value = std::string(size, 'x');
     step("prewrite a value of " + std::to_string(size) + " bytes");
-    CHECK(is_done(prewrite(table, asked)));
+    CHECK(prewrite(table, asked) == Prewrite::Answer{});
     const auto row =
         table.view()->get(testkit::mvcc::Family::data, encode_version("a", Timestamp{20}));
     CHECK(row.has_value() == (size > short_value_bytes_max));
@@ -101,7 +98,7 @@ TEST_CASE("4c.05 Earlier commits of others, and their rollbacks, are no conflict
                                  "a rollback 30; a rollback 22; a put 10@12 y"}) {
     Table table(rows);
     step("the key has these rows: " + rows);
-    CHECK(is_done(prewrite(table, request({"a"}))));
+    CHECK(prewrite(table, request({"a"})) == Prewrite::Answer{});
     CHECK(table.text() == "a lock put 20 new; " + rows);
   }
 }
@@ -112,7 +109,7 @@ TEST_CASE("4c.06 If a prewrite can't lock one key, it locks none", "[4c.06]") {
     Table table(rows);
     step("prewrite a, b, c and d, where there are these rows: " + rows);
     const Prewrite::Answer answer = prewrite(table, request({"a", "b", "c", "d"}));
-    CHECK((answer.conflict || !answer.blockers.empty()));
+    CHECK_ABOUT("mvcc.conflict", (answer.conflict || !answer.blockers.empty()));
     CHECK(table.text() == rows);
   }
 }
@@ -131,7 +128,7 @@ TEST_CASE("4c.29 Every lock names the transaction's primary key, whichever reque
           "[4c.29]") {
   Table table;
   step("one request locks c and b, and another one locks the primary key");
-  CHECK(is_done(prewrite(table, request({"c", "b"}))));
-  CHECK(is_done(prewrite(table, request({"a"}))));
+  CHECK(prewrite(table, request({"c", "b"})) == Prewrite::Answer{});
+  CHECK(prewrite(table, request({"a"})) == Prewrite::Answer{});
   for (const std::string key : {"a", "b", "c"}) CHECK(lock_on(*table.view(), key)->primary == "a");
 }

@@ -3,6 +3,7 @@
 
 // 4d: what a question about a transaction costs, and what it must leave as it is.
 #include <testkit/catch.hpp>
+#include <testkit/mvcc/checks.hpp>
 #include <testkit/mvcc/counting_view.hpp>
 #include <testkit/mvcc/table.hpp>
 
@@ -38,7 +39,7 @@ TEST_CASE(
     Table table(text);
     step("another client has met an overdue lock; the primary key has these rows: " + text);
     const CheckStatus request{"a", Timestamp{20}, {}, soon, true};
-    CHECK(table.apply(check_status(*table.view(), request)).state == state);
+    CHECK_ABOUT("mvcc.status", table.apply(check_status(*table.view(), request)).state == state);
     CHECK(table.text() == text);
   }
 }
@@ -47,7 +48,7 @@ TEST_CASE("4d.17 A reader changes only a lock's min_commit, and a heartbeat only
           "[4d.17]") {
   Table table;
   table.add_lock("a", {LockKind::put, "a", Timestamp{20}, 3000, Timestamp{21}, "new"});
-  step("a reader at 50 moves min_commit");
+  testkit::step_about("mvcc.min-commit", "a reader at 50 moves min_commit");
   const CheckStatus request{"a", Timestamp{20}, Timestamp{50}, soon, false};
   const Timestamp min_commit = table.apply(check_status(*table.view(), request)).min_commit;
   CHECK(lock_on(*table.view(), "a") ==

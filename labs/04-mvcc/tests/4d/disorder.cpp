@@ -3,6 +3,7 @@
 
 // 4d: requests of several clients and of those who meet their locks, lost, repeated and delayed.
 #include <testkit/catch.hpp>
+#include <testkit/mvcc/checks.hpp>
 #include <testkit/mvcc/disorder.hpp>
 
 #include <patina/base/random.hpp>
@@ -28,5 +29,6 @@ TEST_CASE(
       committed += disorder.committed();
     }
   }
-  CHECK(committed > 50);
+  step("count the transactions that were committed: living ones are not rolled back");
+  CHECK_ABOUT("mvcc.time-to-live", committed > 50);
 }

@@ -95,3 +95,10 @@ TEST_CASE("4d.15 After whichever message a client dies, readers see all of its w
       CHECK(read_through(table, "a") == expected);
     }
 }
+
+TEST_CASE("4d.33 Resolve changes only the keys that it names, and not their primary key",
+          "[4d.33]") {
+  Table table("a lock put 20 x; b lock put 20 y; c lock put 20 z");
+  resolve(table, std::nullopt, {"b"});
+  CHECK(table.text() == "a lock put 20 x; b rollback 20; c lock put 20 z");
+}

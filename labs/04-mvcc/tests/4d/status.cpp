@@ -3,6 +3,7 @@
 
 // 4d: what a primary key tells about transaction 20, whose locks live 1000 ms.
 #include <testkit/catch.hpp>
+#include <testkit/mvcc/checks.hpp>
 #include <testkit/mvcc/table.hpp>
 
 #include <patina/mvcc/commit.hpp>
@@ -140,4 +141,31 @@ TEST_CASE("4d.11 A heartbeat can prolong the life of a lock, but never shorten i
   CHECK(beat("c", 3000) == std::nullopt);
   CHECK(lock_on(*table.view(), "b")->ttl_ms == 1000);
   CHECK(table.text() == "a lock put 20 x; b lock put 30 x; c rollback 20");
+}
+
+TEST_CASE("4d.29 A reader at exactly min_commit raises it, and every live answer tells it",
+          "[4d.29]") {
+  Table table;
+  table.add_lock("a", {LockKind::put, "a", Timestamp{20}, 3000, Timestamp{50}, "x"});
+  for (const std::uint64_t reader : {0, 49}) {
+    step("min_commit is 50; ask with reader " + std::to_string(reader));
+    CHECK(ask(table, {"a", Timestamp{20}, Timestamp{reader}, soon, false}).min_commit ==
+          Timestamp{50});
+  }
+  step("a reader at 50 asks");
+  const CheckStatus::Answer answer = ask(table, {"a", Timestamp{20}, Timestamp{50}, soon, false});
+  CHECK(answer.min_commit > Timestamp{50});
+  CHECK(lock_on(*table.view(), "a")->min_commit == answer.min_commit);
+  CHECK_ABOUT("mvcc.status", answer.ttl_ms == 3000);
+}
+
+TEST_CASE("4d.30 The age of a lock depends only on its start and on `now`, not on any reader",
+          "[4d.30]") {
+  Table table("a lock put 20 x*300; b lock put 20 y");
+  step("the lock began at 0 ms and lives 1000 ms; at 10 ms a reader at 5000 ms asks");
+  CHECK(ask(table, {"a", Timestamp{20}, late, soon, false}).state == State::live);
+  step("the same reader asks at 1001 ms, when min_commit is far ahead");
+  CHECK(ask(table, {"a", Timestamp{20}, late, make_timestamp(1001), false}).state ==
+        State::rolled_back);
+  CHECK_ABOUT("mvcc.rollback", table.text() == "a rollback 20; b lock put 20 y");
 }

@@ -4,6 +4,7 @@
 // 4e: what a transaction costs, counted in requests and timestamps. Each is a round trip.
 #include <testkit/catch.hpp>
 
+#include <testkit/mvcc/checks.hpp>
 #include <testkit/mvcc/mvcc_world.hpp>
 #include <testkit/mvcc/subject.hpp>
 #include <testkit/mvcc/subject_transact.hpp>
@@ -30,27 +31,29 @@ TEST_CASE("4e.34 A commit takes four requests and two timestamps, however many k
           "[4e.34]") {
   for (const int keys : {2, 200}) {
     step(std::to_string(keys) + " keys, each in a place of its own");
-    MvccWorld world;
-    CHECK(world.run(put_many(world.wire, keys, nullptr)).kind == TransactionOutcome::committed);
+    TracedWorld world;
+    CHECK_ABOUT("client.progress", world.run(put_many(world.wire, keys, nullptr)).kind ==
+                                       TransactionOutcome::committed);
     CHECK(world.wire.requests().size() <= 4);
     CHECK(world.wire.timestamps() <= 2);
-    CHECK(world.locks() == 0);
+    CHECK_ABOUT("client.cleans-up", world.locks() == 0);
   }
 }
 
 TEST_CASE("4e.35 A transaction that only reads costs its reads, and nothing to commit", "[4e.35]") {
-  MvccWorld world;
+  step("read one key");
+  TracedWorld world;
   world.run(put_many(world.store, 1000, nullptr));
   subject::Transaction reader = *world.run(subject::Transaction::begin(world.wire));
-  CHECK(world.run(reader.get("k7")) == "1");
+  CHECK_ABOUT("client.snapshot", world.run(reader.get("k7")).value() == "1");
   CHECK(world.wire.requests().size() == 1);
   step("a thousand rows");
-  CHECK(world.run(reader.scan(Range()))->size() == 1000);
+  CHECK_ABOUT("client.snapshot", world.run(reader.scan(Range()))->size() == 1000);
   CHECK(world.wire.requests().size() <= 6);
   const auto asked = world.wire.requests().size();
   step("the client thinks for an hour, and commits");
   world.run(patina::sleep_for(1h));
-  CHECK(world.run(reader.commit()).kind == TransactionOutcome::committed);
+  CHECK_ABOUT("client.progress", world.run(reader.commit()).kind == TransactionOutcome::committed);
   CHECK(world.wire.requests().size() == asked);
   CHECK(world.wire.timestamps() == 1);
 }
@@ -58,19 +61,19 @@ TEST_CASE("4e.35 A transaction that only reads costs its reads, and nothing to c
 TEST_CASE(
     "4e.36 If a commit can finish in the background, the client has its outcome after two requests",
     "[4e.36]") {
-  MvccWorld world;
+  TracedWorld world;
   world.wire.delay = 10ms;
   const auto outcome = world.run(put_many(world.wire, 10, &world.executor));
-  CHECK(outcome.kind == TransactionOutcome::committed);
+  CHECK_ABOUT("client.progress", outcome.kind == TransactionOutcome::committed);
   CHECK(world.now() < 30ms);
   step("let the background go on");
   world.run(patina::sleep_for(1s));
-  CHECK(world.locks() == 0);
+  CHECK_ABOUT("client.cleans-up", world.locks() == 0);
 }
 
 TEST_CASE("4e.37 transact gives up if no answer comes, and if there is always a conflict",
           "[4e.37]") {
-  MvccWorld world;
+  TracedWorld world;
   int runs = 0;
   const auto body = [&](subject::Transaction& transaction) -> Task<Result<void, Unreachable>> {
     ++runs;
@@ -89,4 +92,70 @@ TEST_CASE("4e.37 transact gives up if no answer comes, and if there is always a 
   world.wire.is_cut = true;
   CHECK_FALSE(world.run(subject::transact(world.wire, body)).has_value());
   CHECK(runs == 0);
+}
+
+TEST_CASE("4e.54 transact commits nothing if its body gives Unreachable", "[4e.54]") {
+  TracedWorld world;
+  const auto body = [](subject::Transaction& transaction) -> Task<Result<void, Unreachable>> {
+    transaction.put("x", "half");
+    const Unreachable silence{"the body got no answer"};
+    co_return patina::unexpected(silence);
+  };
+  step("the body writes x, and then gives Unreachable");
+  CHECK_FALSE(world.run(subject::transact(world.wire, body)).has_value());
+  CHECK(world.wire.count<Prewrite>() == 0);
+}
+
+TEST_CASE("4e.55 A transaction of transact waits for an answer as long as its options say",
+          "[4e.55]") {
+  const auto body = [](subject::Transaction& transaction) -> Task<Result<void, Unreachable>> {
+    transaction.put("x", "1");
+    co_return Result<void, Unreachable>();
+  };
+  for (const std::chrono::seconds patience : {2s, 30s}) {
+    step("the patience is " + std::to_string(patience.count()) + " s; commits are lost for " +
+         (patience == 2s ? "8 s" : "20 s"));
+    TracedWorld world;
+    world.wire.on_request = [&](const Request& request, int) {
+      const bool is_cut = world.now() < (patience == 2s ? 8s : 20s);
+      return is_cut && std::holds_alternative<Commit>(request) ? Wire::lose_request : Wire::arrives;
+    };
+    TransactionOptions options;
+    options.patience = patience;
+    const auto outcome = world.run(subject::transact(world.wire, body, options)).value();
+    CHECK(outcome.kind ==
+          (patience == 2s ? TransactionOutcome::undetermined : TransactionOutcome::committed));
+  }
+}
+
+TEST_CASE("4e.58 A commit takes a new timestamp each time that it is too early", "[4e.58]") {
+  TracedWorld world;
+  Timestamp reader;
+  world.wire.on_request = [&, reads = 0](const Request& request, int) mutable {
+    const auto* const commit = std::get_if<Commit>(&request);
+    if (commit == nullptr || ++reads > 5) return Wire::arrives;
+    reader = world.store.timestamp_now();
+    static_cast<void>(
+        world.store.execute_now(CheckStatus{"k0", commit->start, reader, reader, false}));
+    return Wire::arrives;
+  };
+  step("just before each of the first five commits, a new reader passes the lock");
+  const TransactionOutcome outcome = world.run(put_many(world.wire, 1, nullptr));
+  REQUIRE(outcome.kind == TransactionOutcome::committed);
+  CHECK_ABOUT("client.readers-pass", outcome.at > reader);
+}
+
+TEST_CASE("4e.59 A client that can't find out about a lock neither reads past it nor commits",
+          "[4e.59]") {
+  TracedWorld world;
+  const Prewrite theirs{world.store.timestamp_now(), "k1", {{LockKind::put, "k1", "x"}}, 0, false};
+  static_cast<void>(world.store.execute_now(theirs));
+  world.wire.on_request = [](const Request& request, int) {
+    return std::holds_alternative<CheckStatus>(request) ? Wire::lose_request : Wire::arrives;
+  };
+  step("another client has locked k1, and every CheckStatus is lost; write k0 and k1");
+  CHECK(world.run(put_many(world.wire, 2, nullptr)).kind != TransactionOutcome::committed);
+  step_about("client.unreachable", "read k1");
+  subject::Transaction reader = *world.run(subject::Transaction::begin(world.wire));
+  CHECK_FALSE(world.run(reader.get("k1")).has_value());
 }

@@ -4,6 +4,7 @@
 // 4e: what a client may say when answers are lost, and what it leaves behind when it dies.
 #include <testkit/catch.hpp>
 
+#include <testkit/mvcc/checks.hpp>
 #include <testkit/mvcc/mvcc_world.hpp>
 #include <testkit/mvcc/subject.hpp>
 
@@ -41,7 +42,8 @@ TEST_CASE(
     "4e.06 If the answer to the commit is lost, the client asks again, and the transaction is "
     "committed once",
     "[4e.06]") {
-  MvccWorld world;
+  step("write a, b and c; the first three answers to the commit are lost");
+  TracedWorld world;
   int lost = 0;
   world.wire.on_request = [&](const Request& request, int) {
     return decides(request) && lost++ < 3 ? Wire::lose_answer : Wire::arrives;
@@ -49,7 +51,7 @@ TEST_CASE(
   const TransactionOutcome outcome = world.run(put_all(world.wire, "1"));
   CHECK(outcome.kind == TransactionOutcome::committed);
   CHECK(lost > 3);
-  CHECK(world.run(read_all(world.store)) == "1 1 1");
+  CHECK_ABOUT("client.atomic", world.run(read_all(world.store)) == "1 1 1");
   CHECK(world.rows(patina::storage::Family::write) == 3);
 }
 
@@ -59,7 +61,7 @@ TEST_CASE(
     "[4e.07]") {
   for (const Wire::Fate fate : {Wire::lose_answer, Wire::lose_request}) {
     step(fate == Wire::lose_answer ? "lose every answer" : "lose every request");
-    MvccWorld world;
+    TracedWorld world;
     bool is_cut = false;
     world.wire.on_request = [&](const Request& request, int) {
       is_cut = is_cut || decides(request);
@@ -69,20 +71,21 @@ TEST_CASE(
     CHECK(outcome.kind == TransactionOutcome::undetermined);
     world.run(patina::sleep_for(std::chrono::minutes(1)));
     const std::string seen = world.run(read_all(world.store));
-    CHECK(seen == (fate == Wire::lose_answer ? "1 1 1" : "- - -"));
+    CHECK_ABOUT("client.atomic", seen == (fate == Wire::lose_answer ? "1 1 1" : "- - -"));
   }
 }
 
 TEST_CASE("4e.08 If the answer to a one-phase commit is lost, the outcome is undetermined, too",
           "[4e.08]") {
-  MvccWorld world;
+  TracedWorld world;
   world.wire.is_divided = false;
   step("commit without faults: that takes one request");
   CHECK(world.run(put_all(world.wire, "1")).kind == TransactionOutcome::committed);
   CHECK(world.wire.requests().size() == 1);
   step("lose every answer");
   world.wire.on_request = [](const Request&, int) { return Wire::lose_answer; };
-  CHECK(world.run(put_all(world.wire, "2")).kind == TransactionOutcome::undetermined);
+  CHECK_ABOUT("client.undetermined",
+              world.run(put_all(world.wire, "2")).kind == TransactionOutcome::undetermined);
 }
 
 // Lets a client die before its request `number`. returns false if it had sent all by then.
@@ -103,7 +106,7 @@ static int committed_by_the_dead(std::chrono::seconds later) {
   bool has_died = true;
   int committed = 0;
   for (int number = 0; has_died; ++number) {
-    MvccWorld world;
+    TracedWorld world;
     world.run(put_all(world.store, "1"));
     step("a client dies before its request " + std::to_string(number));
     has_died = dies_before(world, number);
@@ -131,7 +134,7 @@ TEST_CASE(
 }
 
 TEST_CASE("4e.10 Requests that arrive twice or late do no harm", "[4e.10]") {
-  MvccWorld world;
+  TracedWorld world;
   step("every request arrives twice");
   world.wire.on_request = [](const Request&, int) { return Wire::arrive_twice; };
   CHECK(world.run(put_all(world.wire, "1")).kind == TransactionOutcome::committed);
@@ -145,4 +148,56 @@ TEST_CASE("4e.10 Requests that arrive twice or late do no harm", "[4e.10]") {
   world.wire.deliver_late();
   CHECK(world.run(read_all(world.store)) == "3 3 3");
   CHECK(world.locks() == 0);
+}
+
+TEST_CASE(
+    "4e.51 A client whose prewrites get no answer reports a conflict only if they can never commit",
+    "[4e.51]") {
+  for (const Wire::Fate fate : {Wire::lose_answer, Wire::hold_back}) {
+    TracedWorld world;
+    world.wire.is_divided = false;
+    world.wire.on_request = [fate](const Request& request, int) {
+      return std::holds_alternative<Prewrite>(request) ? fate : Wire::arrives;
+    };
+    const bool has_arrived = fate == Wire::lose_answer;
+    step(has_arrived ? "a one-phase commit arrives, but every answer to it is lost"
+                     : "a one-phase commit is delayed, until after the client has given up");
+    const TransactionOutcome outcome = world.run(put_all(world.wire, "1"));
+    CHECK(outcome.kind !=
+          (has_arrived ? TransactionOutcome::conflict : TransactionOutcome::committed));
+    step("all prewrites have arrived; read the keys");
+    world.wire.deliver_late();
+    const bool is_refused = outcome.kind == TransactionOutcome::conflict;
+    if (is_refused) CHECK(world.run(read_all(world.store)) == "- - -");
+  }
+}
+
+TEST_CASE("4e.52 A client that gets no commit timestamp reports a conflict, and removes its locks",
+          "[4e.52]") {
+  TracedWorld world;
+  world.wire.on_request = [&](const Request&, int) {
+    world.wire.is_cut = true;
+    return Wire::arrives;
+  };
+  step("write a, b and c; from the first request on, nobody gives timestamps");
+  CHECK(world.run(put_all(world.wire, "1")).kind == TransactionOutcome::conflict);
+  CHECK(world.locks() == 0);
+}
+
+TEST_CASE(
+    "4e.53 A read is sent again if its answer is lost, and gives Unreachable if none ever comes",
+    "[4e.53]") {
+  TracedWorld world;
+  world.run(put_all(world.store, "1"));
+  subject::Transaction reader = *world.run(subject::Transaction::begin(world.wire));
+  step_about("client.lost-answers", "get and scan, while every other answer is lost");
+  world.wire.on_request = [](const Request&, int number) {
+    return number % 2 == 0 ? Wire::lose_answer : Wire::arrives;
+  };
+  CHECK(world.run(reader.get("a")).has_value());
+  CHECK(world.run(reader.scan(Range())).has_value());
+  step("get and scan, while every request is lost");
+  world.wire.on_request = [](const Request&, int) { return Wire::lose_request; };
+  CHECK_FALSE(world.run(reader.get("b")).has_value());
+  CHECK_FALSE(world.run(reader.scan(Range("b"))).has_value());
 }

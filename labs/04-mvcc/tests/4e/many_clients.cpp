@@ -5,11 +5,13 @@
 #include <testkit/catch.hpp>
 
 #include <patina/future.hpp>
+#include <testkit/mvcc/checks.hpp>
 #include <testkit/mvcc/mvcc_world.hpp>
 #include <testkit/mvcc/subject.hpp>
 #include <testkit/mvcc/subject_transact.hpp>
 
 #include <chrono>
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <utility>
@@ -39,7 +41,7 @@ static Task<std::string> read(Service& service, std::string key) {
 }
 
 TEST_CASE("4e.11 As long as its client works, a transaction does not count as dead", "[4e.11]") {
-  MvccWorld world;
+  TracedWorld world;
   step("a client thinks for a minute; then its commit gets lost five times, a second each");
   world.wire.delay = 1s;
   world.wire.on_request = [lost = 0](const Request& request, int) mutable {
@@ -57,7 +59,8 @@ TEST_CASE("4e.11 As long as its client works, a transaction does not count as de
 }
 
 TEST_CASE("4e.12 A reader does not wait for the lock of a living transaction", "[4e.12]") {
-  MvccWorld world;
+  step("a slow client locks x; meanwhile another one reads x");
+  TracedWorld world;
   world.run(put(world.store, "x", "old"));
   world.wire.delay = 1s;
   auto slow = world.executor.spawn(put(world.wire, "x", "new"));
@@ -66,13 +69,13 @@ TEST_CASE("4e.12 A reader does not wait for the lock of a living transaction", "
   CHECK(world.run(read(world.store, "x")) == "old");
   CHECK(world.now() < 600ms);
   CHECK(world.run(std::move(slow)).kind == TransactionOutcome::committed);
-  CHECK(world.run(read(world.store, "x")) == "new");
+  CHECK_ABOUT("client.snapshot", world.run(read(world.store, "x")) == "new");
 }
 
 TEST_CASE(
     "4e.13 A read at a timestamp always gives the same value: nobody commits before it afterwards",
     "[4e.13]") {
-  MvccWorld world;
+  TracedWorld world;
   world.run(put(world.store, "x", "old"));
   Get reading{"x", {}, {}};
   const auto value = [&] {
@@ -86,14 +89,15 @@ TEST_CASE(
     }
     return Wire::arrives;
   };
-  CHECK(world.run(put(world.wire, "x", "new")).kind == TransactionOutcome::committed);
+  CHECK_ABOUT("client.progress",
+              world.run(put(world.wire, "x", "new")).kind == TransactionOutcome::committed);
   step("read again at the same timestamp");
   CHECK(value() == "old");
 }
 
 TEST_CASE("4e.14 Two transactions that each hold a key that the other wants do not both wait",
           "[4e.14]") {
-  MvccWorld world;
+  TracedWorld world;
   step("two live transactions hold a lock each, and then each wants the other's key");
   auto first = world.run(subject::Transaction::begin(world.wire));
   auto second = world.run(subject::Transaction::begin(world.wire));
@@ -131,6 +135,7 @@ TEST_CASE(
     "4e.15 If many clients move money at once, each transfer happens once, and the sum stays the "
     "same",
     "[4e.15]") {
+  step("12 clients move money between 4 accounts; every seventh answer is lost");
   MvccWorld world;
   world.wire.delay = 1ms;
   world.wire.on_request = [](const Request&, int number) {
@@ -139,16 +144,17 @@ TEST_CASE(
   std::vector<Task<TransactionOutcome>> clients;
   for (int i = 0; i < 12; ++i) clients.push_back(moves(world.wire, i % 4, (i + 1 + i / 4) % 4));
   for (const TransactionOutcome& outcome : world.run(patina::join_all(std::move(clients))))
-    CHECK(outcome.kind == TransactionOutcome::committed);
+    CHECK_ABOUT("client.progress", outcome.kind == TransactionOutcome::committed);
   int sum = 0;
   for (int i = 0; i < 4; ++i)
     sum += std::stoi(world.run(read(world.store, "account" + std::to_string(i))));
   CHECK(sum == 400);
-  CHECK(world.locks() == 0);
+  CHECK_ABOUT("client.cleans-up", world.locks() == 0);
 }
 
 TEST_CASE("4e.16 transact never repeats a transaction that may be committed", "[4e.16]") {
-  MvccWorld world;
+  step("transact writes x; every answer from the commit on is lost");
+  TracedWorld world;
   bool is_cut = false;
   world.wire.on_request = [&](const Request& request, int) {
     is_cut = is_cut || std::holds_alternative<Commit>(request);
@@ -163,4 +169,61 @@ TEST_CASE("4e.16 transact never repeats a transaction that may be committed", "[
   const auto outcome = world.run(subject::transact(world.wire, body));
   CHECK(outcome->kind == TransactionOutcome::undetermined);
   CHECK(runs == 1);
+}
+
+// A client locks its primary key, and is never heard of again.
+static void lock_alone(MvccWorld& world, const std::string& key, std::uint64_t ttl_ms) {
+  const Prewrite request{
+      world.store.timestamp_now(), key, {{LockKind::put, key, "left"}}, ttl_ms, false};
+  static_cast<void>(world.store.execute_now(request));
+}
+
+TEST_CASE(
+    "4e.56 A lock does not expire after a long wait, nor with a short ttl, nor if a heartbeat is "
+    "lost",
+    "[4e.56]") {
+  TracedWorld world;
+  TransactionOptions options;
+  options.ttl = 300ms;
+  auto transaction = *world.run(subject::Transaction::begin(world.wire, options));
+  transaction.put("a", "1");
+  step(
+      "a client with a ttl of 300 ms waits 1 s for the lock of a younger one; then its commits are "
+      "lost until 3 s, and so is the first heartbeat after 2 s");
+  lock_alone(world, "a", 1000);
+  bool is_lost = false;
+  world.wire.on_request = [&](const Request& request, int) {
+    const bool is_beat = std::holds_alternative<Heartbeat>(request);
+    if (is_beat && world.now() > 2s && !std::exchange(is_lost, true)) return Wire::lose_request;
+    return std::holds_alternative<Commit>(request) && world.now() < 3s ? Wire::lose_request
+                                                                       : Wire::arrives;
+  };
+  auto committing = world.executor.spawn(transaction.commit());
+  while (world.now() < 3s) {
+    world.run(patina::sleep_for(10ms));
+    const CheckStatus question{"a", transaction.start(), {}, world.store.timestamp_now(), false};
+    const bool is_expired =
+        world.run(ask(world.store, question))->state == CheckStatus::State::rolled_back;
+    check(!is_expired, "the lock is alive at " + std::to_string(world.now().count()) + " ms");
+    if (is_expired) break;
+  }
+  CHECK(world.run(std::move(committing)).kind == TransactionOutcome::committed);
+}
+
+TEST_CASE(
+    "4e.57 A writer gives way to an older transaction only while that one is alive, and names its "
+    "key",
+    "[4e.57]") {
+  TracedWorld world;
+  lock_alone(world, "b", 1000);
+  auto transaction = *world.run(subject::Transaction::begin(world.wire));
+  lock_alone(world, "a", 1000);
+  for (const char* const key : {"0", "a", "b"}) transaction.put(key, "1");
+  step("write 0, a and b; a younger transaction has locked a, and an older one b");
+  const TransactionOutcome outcome = world.run(transaction.commit());
+  REQUIRE(outcome.kind == TransactionOutcome::conflict);
+  CHECK(outcome.key == "b");
+  step_about("client.dead", "both locks expire; a new transaction writes b");
+  world.run(patina::sleep_for(2s));
+  CHECK(world.run(put(world.wire, "b", "2")).kind == TransactionOutcome::committed);
 }

@@ -4,6 +4,7 @@
 // 4f: one write for many batches. The disk is a memory whose writes are counted.
 #include <patina/mvcc/group_commit.hpp>
 #include <testkit/catch.hpp>
+#include <testkit/mvcc/checks.hpp>
 #include <testkit/mvcc/counted_engine.hpp>
 
 #include <optional>
@@ -57,8 +58,9 @@ TEST_CASE(
   WriteWorld world;
   step("write a batch; the disk has not finished yet");
   auto first = world.put("a", "1");
-  REQUIRE(world.disk.size() == 1);
+  REQUIRE_ABOUT("store.one-sync", world.disk.size() == 1);
   CHECK_FALSE(first.is_finished());
+  CHECK(world.engine.writes == 0);  // only the offload writes
   step("the disk finishes the write");
   world.finish_write();
   CHECK(first.is_finished());
@@ -75,7 +77,7 @@ TEST_CASE("4f.09 All batches that arrive during a write are written together by 
   CHECK(world.disk.size() == 1);
   world.finish_write();
   CHECK(tasks[0].is_finished());
-  CHECK_FALSE(tasks[1].is_finished());
+  CHECK_ABOUT("store.durable-first", !tasks[1].is_finished());
   world.finish_write();
   for (const auto& task : tasks) CHECK(task.is_finished());
   CHECK(world.engine.writes == 2);
@@ -83,6 +85,7 @@ TEST_CASE("4f.09 All batches that arrive during a write are written together by 
 }
 
 TEST_CASE("4f.10 If two batches write the same row, the later batch wins", "[4f.10]") {
+  step("three batches write 1, 2 and 3 to one row; the last two share a write");
   WriteWorld world;
   std::vector<JoinHandle<std::string>> tasks;
   for (const char* const value : {"1", "2", "3"}) tasks.push_back(world.put("a", value));
@@ -93,6 +96,7 @@ TEST_CASE("4f.10 If two batches write the same row, the later batch wins", "[4f.
 }
 
 TEST_CASE("4f.11 Each task learns whether the write with its batch has succeeded", "[4f.11]") {
+  step("one batch is being written, and two more arrive");
   WriteWorld world;
   auto first = world.put("a", "1");
   auto second = world.put("b", "1");
@@ -117,17 +121,65 @@ TEST_CASE("4f.12 If a task is dropped, its batch and all others are still writte
   while (world.disk.size() > 0) world.finish_write();
   CHECK(world.outcome(third) == "written");
   for (const char* const key : {"a", "b", "c"}) CHECK(world.engine.value(key) == "1");
+  step("during another write, drop the only task that waits");
+  auto fourth = world.put("d", "1");
+  std::optional alone(world.put("e", "1"));
+  alone.reset();
+  while (world.disk.size() > 0) world.finish_write();
+  CHECK(world.engine.value("e") == "1");
 }
 
 TEST_CASE("4f.13 When the store is closed, the current write ends, and no other begins",
           "[4f.13]") {
+  step("one batch is being written, and another one waits; then destroy the GroupCommit");
   WriteWorld world;
   auto first = world.put("a", "1");
   auto second = world.put("b", "1");
   world.writes.reset();
   while (world.disk.size() > 0) world.finish_write();
   CHECK(world.outcome(first) == "written");
+  REQUIRE(second.is_finished());
   CHECK(world.outcome(second) != "written");
   CHECK(world.engine.writes == 1);
   CHECK(world.engine.value("b") == "none");
+}
+
+TEST_CASE("4f.27 One write is in progress at a time, and each batch is in exactly one", "[4f.27]") {
+  WriteWorld world;
+  auto first = world.put("a", "1");
+  auto second = world.put("b", "1");
+  world.finish_write();
+  step("a third batch arrives during the second write");
+  auto third = world.put("c", "1");
+  REQUIRE(world.disk.size() == 1);
+  world.finish_write();
+  REQUIRE(world.disk.size() == 1);
+  world.finish_write();
+  step("all is written; erase b directly in the engine, and write a fourth batch");
+  Batch erase;
+  erase.erase(Family::data, "b");
+  REQUIRE(world.engine.write(erase).has_value());
+  auto fourth = world.put("d", "1");
+  REQUIRE(world.disk.size() == 1);
+  world.finish_write();
+  CHECK(world.engine.value("b") == "none");
+}
+
+TEST_CASE(
+    "4f.28 Every task gets an answer, also after a write that has failed, and for an empty batch",
+    "[4f.28]") {
+  for (const bool is_full : {false, true}) {
+    WriteWorld world;
+    world.engine.is_full = is_full;
+    step(is_full ? "a write will fail; meanwhile another batch arrives"
+                 : "during a write an empty batch arrives");
+    auto first = world.put("a", "1");
+    Batch batch;
+    if (is_full) batch.put(Family::data, "b", "1");
+    auto second = world.executor.spawn(world.writes->write(batch));
+    world.executor.run_until_stalled();
+    while (world.disk.size() > 0) world.finish_write();
+    REQUIRE(second.is_finished());
+    CHECK(world.executor.block_on(std::move(second)).has_value() == !is_full);
+  }
 }

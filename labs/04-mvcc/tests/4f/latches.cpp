@@ -5,6 +5,7 @@
 #include <testkit/catch.hpp>
 
 #include <patina/future.hpp>
+#include <testkit/mvcc/checks.hpp>
 #include <testkit/mvcc/latch_world.hpp>
 
 #include <algorithm>
@@ -23,6 +24,7 @@ using Keys = std::vector<std::string>;
 
 TEST_CASE("4f.01 One task at a time holds a key, and tasks that want other keys do not wait",
           "[4f.01]") {
+  step("tasks ask for {a, b}, {b, c} and {x, y}; then the first lets go");
   LatchWorld world;
   Holder first(world.executor, world.latches, {"a", "b"});
   Holder second(world.executor, world.latches, {"b", "c"});
@@ -38,11 +40,12 @@ TEST_CASE("4f.01 One task at a time holds a key, and tasks that want other keys 
 }
 
 TEST_CASE("4f.02 Tasks get a key in the order in which they asked for it", "[4f.02]") {
+  step("three tasks ask for a, one after the other, and later a fourth; each lets go in turn");
   LatchWorld world;
   Holder first(world.executor, world.latches, {"a"});
   Holder second(world.executor, world.latches, {"a"});
   Holder third(world.executor, world.latches, {"a"});
-  CHECK(first.holds());
+  CHECK_ABOUT("store.latches", first.holds());
   first.let_go();
   CHECK(second.holds());
   CHECK_FALSE(third.holds());
@@ -55,6 +58,7 @@ TEST_CASE("4f.02 Tasks get a key in the order in which they asked for it", "[4f.
 }
 
 TEST_CASE("4f.15 A task that wants two keys waits until it has both", "[4f.15]") {
+  step("one task holds a, one holds b, and a third asks for both");
   LatchWorld world;
   Holder first(world.executor, world.latches, {"a"});
   Holder second(world.executor, world.latches, {"b"});
@@ -70,7 +74,7 @@ TEST_CASE("4f.15 A task that wants two keys waits until it has both", "[4f.15]")
 
 static Task<> works(Latches& latches, Keys keys, int& inside, int& done) {
   const Latched latched = co_await latches.acquire(std::move(keys));
-  testkit::check(++inside == 1, "no two tasks hold the same key");
+  testkit::check(++inside == 1, "store.latches", "no two tasks hold the same key");
   co_await patina::yield_now();
   --inside;
   ++done;
@@ -95,6 +99,7 @@ TEST_CASE(
     "4f.04 In a ring of tasks that each want their own key and the next one's, every task gets its "
     "turn",
     "[4f.04]") {
+  step("15 tasks each want two neighbouring keys of a ring of five");
   for (const bool is_reversed : {false, true}) {
     LatchWorld world;
     std::vector<int> inside(5);
@@ -120,7 +125,7 @@ TEST_CASE("4f.05 A task that is dropped while it waits lets the next one in", "[
   step("drop the task that waits for a, and perhaps keeps b");
   dropped.drop();
   CHECK(next.holds());
-  CHECK_FALSE(last.holds());
+  CHECK_ABOUT("store.latches", !last.holds());
   first.let_go();
   CHECK(last.holds());
 }
@@ -142,6 +147,7 @@ TEST_CASE(
 }
 
 TEST_CASE("4f.07 A key that is named twice counts once", "[4f.07]") {
+  step("one task asks for {a, b, a}, and the next for {b, b}; then the first lets go");
   LatchWorld world;
   Holder first(world.executor, world.latches, {"a", "b", "a"});
   REQUIRE(first.holds());
@@ -152,6 +158,7 @@ TEST_CASE("4f.07 A key that is named twice counts once", "[4f.07]") {
 }
 
 TEST_CASE("4f.16 A hundred tasks with different keys hardly ever wait", "[4f.16]") {
+  step("100 tasks ask for two keys each, and no key is asked for twice");
   LatchWorld world;
   std::vector<std::unique_ptr<Holder>> holders;
   for (int i = 0; i < 100; ++i)
@@ -160,4 +167,33 @@ TEST_CASE("4f.16 A hundred tasks with different keys hardly ever wait", "[4f.16]
   const auto count = std::count_if(holders.begin(), holders.end(),
                                    [](const auto& holder) { return holder->holds(); });
   CHECK(count >= 90);
+}
+
+TEST_CASE("4f.25 A task that leaves from the back of a line gives nobody a key", "[4f.25]") {
+  LatchWorld world;
+  step("one task holds a, the next asks for {a, b}, and a third for {a, b} too");
+  Holder first(world.executor, world.latches, {"a"});
+  Holder both(world.executor, world.latches, {"a", "b"});
+  Holder dropped(world.executor, world.latches, {"a", "b"});
+  step("drop the third task: the first still holds a");
+  dropped.drop();
+  REQUIRE_FALSE(both.holds());
+  step_about("store.dropped-waiter", "the first task lets go");
+  first.let_go();
+  CHECK(both.holds());
+}
+
+TEST_CASE("4f.26 A task waits only for its own keys, in its own Latches", "[4f.26]") {
+  LatchWorld world;
+  Latches others;
+  Holder all(world.executor, world.latches, {"a", "b"});
+  step("a task holds a and b; one asks for no key, and one for a of other Latches");
+  CHECK(Holder(world.executor, world.latches, {}).holds());
+  CHECK(Holder(world.executor, others, {"a"}).holds());
+  step("one task asks for a, and one for b; then the holder lets go of both");
+  Holder wants_a(world.executor, world.latches, {"a"});
+  Holder wants_b(world.executor, world.latches, {"b"});
+  all.let_go();
+  CHECK(wants_a.holds());
+  CHECK(wants_b.holds());
 }

@@ -5,6 +5,7 @@
 #include <testkit/catch.hpp>
 
 #include <patina/future.hpp>
+#include <testkit/mvcc/checks.hpp>
 #include <testkit/mvcc/slow_store.hpp>
 #include <testkit/mvcc/subject.hpp>
 #include <testkit/mvcc/transactions.hpp>
@@ -27,11 +28,11 @@ TEST_CASE(
   for (int i = 0; i < 64; ++i)
     clients.push_back(add_one(world.store, "k" + std::to_string(i % 16)));
   for (const TransactionOutcome& outcome : world.run(patina::join_all(std::move(clients))))
-    CHECK(outcome.kind == TransactionOutcome::committed);
+    CHECK_ABOUT("store.isolated", outcome.kind == TransactionOutcome::committed);
   subject::Transaction reader = *world.run(subject::Transaction::begin(world.store));
   const auto counters = world.run(reader.scan(Range()));
-  CHECK(counters->size() == 16);
-  for (const Pair& counter : *counters) CHECK(counter.value == "4");
+  CHECK_ABOUT("store.isolated", counters->size() == 16);
+  for (const Pair& counter : *counters) CHECK_ABOUT("store.isolated", counter.value == "4");
   CHECK(world.engine.writes <= 16);
 }
 
@@ -46,6 +47,7 @@ static Task<bool> locks(Store& store, std::vector<std::string> keys) {
 
 TEST_CASE("4f.17 If many requests want to lock a key at the same time, exactly one succeeds",
           "[4f.17]") {
+  step("8 transactions send a prewrite for a at the same time");
   StoreWorld world;
   std::vector<Task<bool>> tasks;
   for (int i = 0; i < 8; ++i) tasks.push_back(locks(world.store, {"a", "b" + std::to_string(i)}));
@@ -56,6 +58,7 @@ TEST_CASE("4f.17 If many requests want to lock a key at the same time, exactly o
 
 TEST_CASE("4f.18 Requests for different keys share a write, so there is not one latch for all keys",
           "[4f.18]") {
+  step("64 transactions each lock another key at the same time");
   StoreWorld world;
   std::vector<Task<bool>> tasks;
   for (int i = 0; i < 64; ++i) tasks.push_back(locks(world.store, {"k" + std::to_string(i)}));
@@ -65,6 +68,7 @@ TEST_CASE("4f.18 Requests for different keys share a write, so there is not one 
 
 TEST_CASE("4f.19 A store writes nothing for a read, and once for a transaction in one request",
           "[4f.19]") {
+  step("a client adds 1 to a counter");
   StoreWorld world;
   CHECK(world.run(add_one(world.store, "a")).kind == TransactionOutcome::committed);
   CHECK(world.engine.writes == 1);
@@ -76,6 +80,7 @@ TEST_CASE("4f.19 A store writes nothing for a read, and once for a transaction i
 
 TEST_CASE("4f.20 A request whose caller is gone is still finished, and blocks no other request",
           "[4f.20]") {
+  step("a task sends a prewrite for a, and is dropped; then others lock {a, b} and {b}");
   StoreWorld world;
   auto dropped = std::make_optional(world.executor.spawn(locks(world.store, {"a"})));
   world.executor.run_until_stalled();

@@ -5,6 +5,7 @@
 #include <testkit/catch.hpp>
 
 #include <patina/future.hpp>
+#include <testkit/mvcc/checks.hpp>
 #include <testkit/mvcc/hold_world.hpp>
 
 #include <chrono>
@@ -64,9 +65,9 @@ TEST_CASE("4g.19 The client that would close a deadlock learns of it, and the ot
         "other waits for one on a, one waits for other on b");
   CHECK(world.now() < 200ms);
   world.run(other.rollback());
-  CHECK(world.run(std::move(waits)).has_value());
-  CHECK(world.run(one.commit()).kind == TransactionOutcome::committed);
-  CHECK(world.read("a") + world.read("b") == "101101");
+  CHECK_ABOUT("client.takes-turns", world.run(std::move(waits)).has_value());
+  CHECK_ABOUT("client.takes-turns", world.run(one.commit()).kind == TransactionOutcome::committed);
+  CHECK_ABOUT("client.takes-turns", world.read("a") + world.read("b") == "101101");
 }
 
 TEST_CASE("4g.20 In a bank that locks accounts no transfer meets a conflict", "[4g.20]") {

@@ -79,3 +79,40 @@ TEST_CASE("4g.17 When a key gets a new holder, the waiting transactions wait for
   CHECK(wait(deadlocks, 30, 10, "a") ==
         Cycle{{Timestamp{30}, Timestamp{10}, "a"}, {Timestamp{10}, Timestamp{30}, "b"}});
 }
+
+TEST_CASE(
+    "4g.28 A cycle is found behind any wait of a transaction, and names no wait that leads "
+    "elsewhere",
+    "[4g.28]") {
+  Deadlocks deadlocks;
+  CHECK(wait(deadlocks, 10, 20, "b").empty());
+  CHECK(wait(deadlocks, 20, 50, "e").empty());
+  CHECK(wait(deadlocks, 10, 30, "c").empty());
+  CHECK(wait(deadlocks, 10, 40, "d").empty());
+  CHECK(wait(deadlocks, 30, 10, "a") ==
+        Cycle{{Timestamp{30}, Timestamp{10}, "a"}, {Timestamp{10}, Timestamp{30}, "c"}});
+  CHECK(wait(deadlocks, 60, 60, "f") == Cycle{{Timestamp{60}, Timestamp{60}, "f"}});
+}
+
+TEST_CASE("4g.29 pass_on and stop change all waits that they name, and no others", "[4g.29]") {
+  Deadlocks deadlocks;
+  for (const std::uint64_t waiter : {10, 10, 30}) CHECK(wait(deadlocks, waiter, 20, "b").empty());
+  CHECK(wait(deadlocks, 50, 20, "c").empty());
+  step("40 has b now, and 20 still has c");
+  deadlocks.pass_on("b", Timestamp{40});
+  CHECK(wait(deadlocks, 40, 30, "x").size() == 2);
+  CHECK(wait(deadlocks, 20, 50, "y").size() == 2);
+  step("10, which has asked twice, does not wait for b any more");
+  deadlocks.stop(Timestamp{10}, "b");
+  CHECK(wait(deadlocks, 40, 10, "z").empty());
+}
+
+TEST_CASE("4g.30 A wait for a transaction that is in a cycle of others closes no cycle",
+          "[4g.30]") {
+  Deadlocks deadlocks;
+  CHECK(wait(deadlocks, 10, 20, "b").empty());
+  CHECK(wait(deadlocks, 30, 10, "a").empty());
+  step("30 has b now, so 10 and 30 wait for each other");
+  deadlocks.pass_on("b", Timestamp{30});
+  CHECK(wait(deadlocks, 40, 10, "a").empty());
+}

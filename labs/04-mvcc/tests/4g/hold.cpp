@@ -3,6 +3,7 @@
 
 // 4g: transaction 20 locks a key before it writes. The notation is that of testkit/mvcc/table.hpp.
 #include <testkit/catch.hpp>
+#include <testkit/mvcc/checks.hpp>
 #include <testkit/mvcc/table.hpp>
 
 #include <patina/mvcc/hold.hpp>
@@ -62,7 +63,7 @@ TEST_CASE("4g.03 A repeated lock request gets the same value, and never shortens
   const auto ttl = [&] { return lock_on(*table.view(), "a")->ttl_ms; };
   step("it locks the key 5000 ms after its start, for 1000 ms");
   CHECK(hold(table, "a", make_timestamp(5000)).value == "old");
-  CHECK(ttl() == 6000);
+  CHECK_ABOUT("mvcc.hold", ttl() == 6000);
   CHECK(hold(table, "a", make_timestamp(7000)).value == "old");
   CHECK(ttl() == 8000);
   step("a late copy of the first request arrives");
@@ -95,4 +96,32 @@ TEST_CASE(
     table.apply(release(*table.view(), {Timestamp{20}, keys}));
     CHECK(table.text() == "a put 2@4 old; b lock put 20 x*300; " + others);
   }
+}
+
+TEST_CASE("4g.22 Only a put or an erase after for_update is a change", "[4g.22]") {
+  const auto answer_on = [](const std::string& rows) {
+    Table table(rows);
+    step("there are these rows: " + rows);
+    return hold(table, "a");
+  };
+  CHECK(answer_on("a put 40@50 x").outcome == Outcome::held);
+  CHECK(answer_on("a rollback 60; a put 2@4 x").outcome == Outcome::held);
+  CHECK(answer_on("a rollback 40; a put 2@4 x").value == "x");
+  CHECK(answer_on("a erase 40@51").outcome == Outcome::changed);
+  CHECK(answer_on("a rollback 60; a put 40@52 y; a put 22@24 x").committed == Timestamp{52});
+  CHECK_ABOUT("mvcc.late-hold", answer_on("a lock held 20; a put 40@52 y").value == "y");
+}
+
+TEST_CASE("4g.23 A held lock is an erase, and its time to live counts from its transaction's start",
+          "[4g.23]") {
+  Table table;
+  const Timestamp start = make_timestamp(2000, 3);
+  step("a transaction that began at 2000 ms locks a and b at 5000 ms, for 700 ms");
+  for (const std::string key : {"a", "b"}) {
+    table.apply(patina::mvcc::hold(*table.view(), {start, key, make_timestamp(5000), 700}));
+    CHECK(lock_on(*table.view(), key) == Lock{LockKind::erase, key, start, 3700, newest, {}});
+  }
+  testkit::step_about("mvcc.release", "it releases c, which has no lock, and a and b");
+  table.apply(release(*table.view(), {start, {"c", "a", "b"}}));
+  CHECK(table.text() == std::string());
 }

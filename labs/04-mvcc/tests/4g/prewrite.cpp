@@ -4,6 +4,7 @@
 // 4g: transaction 20 holds keys, and now writes to them.
 #include <patina/mvcc/scan.hpp>
 #include <testkit/catch.hpp>
+#include <testkit/mvcc/checks.hpp>
 #include <testkit/mvcc/table.hpp>
 
 #include <patina/mvcc/commit.hpp>
@@ -42,7 +43,7 @@ TEST_CASE(
   step("the transaction is committed");
   const auto answer =
       table.apply(commit(*table.view(), {Timestamp{20}, Timestamp{60}, {"a", "b"}}));
-  CHECK(answer.outcome == Commit::Outcome::committed);
+  CHECK_ABOUT("mvcc.commit", answer.outcome == Commit::Outcome::committed);
   CHECK(table.text() == "a put 20@60 new; a put 40@42 seen; b put 20@60 new");
 }
 
@@ -94,7 +95,32 @@ TEST_CASE("4g.10 A held lock blocks other writers, but no readers", "[4g.10]") {
   }
   const Scan scan{"", std::nullopt, Timestamp{90}, 10, false, {}};
   CHECK(read(*table.view(), scan).rows.front().value == "old");
-  step("transaction 60 wants to write to it");
+  testkit::step_about("mvcc.hold", "transaction 60 wants to write to it");
   const Prewrite other{Timestamp{60}, "a", {{LockKind::put, "a", "y"}}, 1000, true};
   CHECK(table.apply(patina::mvcc::prewrite(*table.view(), other, {})).blockers.size() == 1);
+}
+
+TEST_CASE("4g.24 The new lock has the request's time to live, and a value of up to 255 bytes",
+          "[4g.24]") {
+  for (const std::size_t size : {0u, 255u, 256u}) {
+    step("prewrite " + std::to_string(size) + " bytes to the held key b, with ttl_ms 5000");
+    Table table("b lock held 20");
+    const std::string value(size, 'x');
+    Prewrite request{Timestamp{20}, "a", {{LockKind::put, "b", value}}, 5000, false};
+    request.for_update = Timestamp{50};
+    table.apply(prewrite_held(*table.view(), request, {}));
+    const Lock lock = lock_on(*table.view(), "b").value();
+    const auto kept = size <= short_value_bytes_max ? std::optional(value) : std::nullopt;
+    CHECK(lock == Lock{LockKind::put, "a", Timestamp{20}, 5000, lock.min_commit, kept});
+  }
+}
+
+TEST_CASE("4g.25 A repeated prewrite leaves a lock as it is, although the key was held before",
+          "[4g.25]") {
+  Table table;
+  const Lock lock{LockKind::put, "a", Timestamp{20}, 9000, Timestamp{91}, "new"};
+  table.add_lock("a", lock);
+  step("a is prewritten; a reader has raised min_commit to 91, and a heartbeat the ttl to 9000");
+  CHECK(prewrite(table, {"a"}) == Prewrite::Answer{});
+  CHECK(lock_on(*table.view(), "a") == lock);
 }

@@ -3,6 +3,7 @@
 
 // 4g: transactions that stand in line for a key.
 #include <testkit/catch.hpp>
+#include <testkit/mvcc/print.hpp>
 
 #include <patina/executor.hpp>
 #include <patina/mvcc/wait_queue.hpp>
@@ -114,4 +115,33 @@ TEST_CASE("4g.13 A transaction that leaves the line, wherever it stands, delays 
   last.leave();
   CHECK(world.queue.is_empty());
   world.call("a");
+}
+
+TEST_CASE("4g.26 A call belongs to one place: it is kept for that place, and for no later one",
+          "[4g.26]") {
+  QueueWorld world;
+  world.call("a");
+  step("transaction 10 enters the empty line, and once more, busy");
+  Client first(world, "a", 10), again(world, "a", 10, true);
+  CHECK(first.turns == 0);
+  step("its first place goes; later the second asks for its turn");
+  first.leave();
+  REQUIRE(world.queue.first("a") == Timestamp{10});
+  again.wait();
+  CHECK(again.turns == 1);
+}
+
+TEST_CASE("4g.27 A call is kept for a place whose earlier turn() was dropped", "[4g.27]") {
+  QueueWorld world;
+  const WaitPlace place = world.queue.enter("a", Timestamp{10});
+  step("a task waits for the place's turn, and is dropped");
+  std::optional dropped(world.executor.spawn(place.turn()));
+  world.executor.run_until_stalled();
+  dropped.reset();
+  world.executor.run_until_stalled();
+  world.call("a");
+  step("another task asks for the place's turn");
+  const auto again = world.executor.spawn(place.turn());
+  world.executor.run_until_stalled();
+  CHECK(again.is_finished());
 }

@@ -4,6 +4,7 @@
 // 4h: clients whose transactions are committed in one round.
 #include <testkit/catch.hpp>
 
+#include <testkit/mvcc/checks.hpp>
 #include <testkit/mvcc/mvcc_world.hpp>
 #include <testkit/mvcc/subject.hpp>
 #include <testkit/mvcc/subject_async.hpp>
@@ -44,7 +45,7 @@ Task<std::string> read_all(Service& service) {
 }
 
 // One client's wire to the store; everybody else has another one.
-struct AsyncWorld : MvccWorld {
+struct AsyncWorld : TracedWorld {
   subject::AsyncCommits client{wire, executor};
   Wire clean{store};
   subject::AsyncCommits others{clean, executor};
@@ -60,6 +61,7 @@ struct AsyncWorld : MvccWorld {
 }  // namespace
 
 TEST_CASE("4h.13 The client knows after one round of requests that it has committed", "[4h.13]") {
+  step("commit a, b and c; each request takes a second");
   AsyncWorld world;
   world.wire.delay = 1s;
   const TransactionOutcome outcome = world.run(put_all(world.client, "1"));
@@ -69,7 +71,7 @@ TEST_CASE("4h.13 The client knows after one round of requests that it has commit
   step("its locks become records in the background");
   world.run(patina::sleep_for(1500ms));
   CHECK(world.locks() == 0);
-  CHECK(world.run(read_all(world.clean)) == "1 1 1");
+  CHECK_ABOUT("async.atomic", world.run(read_all(world.clean)) == "1 1 1");
 }
 
 TEST_CASE(
@@ -79,8 +81,8 @@ TEST_CASE(
   world.run(put_all(world.others, "1"));
   world.keep_locks();
   const TransactionOutcome outcome = world.run(put_all(world.client, "2"));
-  CHECK(outcome.kind == Kind::committed);
-  CHECK(world.locks() == 3);
+  CHECK_ABOUT("async.one-round", outcome.kind == Kind::committed);
+  CHECK_ABOUT("async.one-round", world.locks() == 3);
   step("read while the client is still alive");
   CHECK(world.run(read_all(world.others)) == "2 2 2");
   CHECK(world.now() < 3s);
@@ -163,6 +165,7 @@ TEST_CASE("4h.17 A client that gets no answer finds out whether it has committed
 
 TEST_CASE("4h.18 A transaction that has too many keys, or would commit too late, takes two phases",
           "[4h.18]") {
+  step("commit one key more than keys_max: that takes a Commit");
   AsyncWorld world;
   std::vector<std::string> keys = three;
   while (keys.size() <= subject::AsyncCommits::keys_max)
@@ -170,6 +173,7 @@ TEST_CASE("4h.18 A transaction that has too many keys, or would commit too late,
   CHECK(world.run(put_all(world.client, "1", keys)).kind == Kind::committed);
   CHECK(world.wire.count<Commit>() == 1);
   keys.pop_back();
+  step_about("async.one-round", "commit exactly keys_max keys: that takes no Commit");
   CHECK(world.run(put_all(world.client, "2", keys)).kind == Kind::committed);
   CHECK(world.wire.count<Commit>() == 1);
   step("somebody reads a at a moment that is a minute ahead");
@@ -177,5 +181,5 @@ TEST_CASE("4h.18 A transaction that has too many keys, or would commit too late,
   static_cast<void>(world.store.execute_now(Get{"a", ahead, {}}));
   CHECK(world.run(put_all(world.client, "3")).kind == Kind::committed);
   CHECK(world.wire.count<Commit>() == 2);
-  CHECK(world.run(read_all(world.others)) == "3 3 3");
+  CHECK_ABOUT("async.atomic", world.run(read_all(world.others)) == "3 3 3");
 }

@@ -3,10 +3,12 @@
 
 // 4h: prewrites whose locks say when their transaction commits.
 #include <testkit/catch.hpp>
+#include <testkit/mvcc/checks.hpp>
 #include <testkit/mvcc/table.hpp>
 
 #include <patina/mvcc/async_commit.hpp>
 
+#include <algorithm>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -45,7 +47,7 @@ TEST_CASE("4h.01 Each lock of an async commit names a commit timestamp after eve
     step("the newest read was at " + std::to_string(newest_read));
     Table table("b put 2@4 old");
     const Prewrite::Answer answer = prewrite(table, {"a", "b"}, newest_read);
-    CHECK(table.text() == "a lock put 20 x; b lock put 20 x; b put 2@4 old");
+    CHECK_ABOUT("mvcc.prewrite", table.text() == "a lock put 20 x; b lock put 20 x; b put 2@4 old");
     REQUIRE(answer.min_commit.has_value());
     CHECK_FALSE(answer.committed.has_value());
     for (const char* const key : {"a", "b"}) {
@@ -55,11 +57,13 @@ TEST_CASE("4h.01 Each lock of an async commit names a commit timestamp after eve
     }
     step("the commit timestamp is odd, because clients get only even timestamps");
     CHECK(answer.min_commit->value() % 2 == 1);
+    CHECK(*answer.min_commit == computed_after(std::max(Timestamp{newest_read}, Timestamp{20})));
   }
 }
 
 TEST_CASE("4h.02 The lock on the primary key names all other keys, and the others name none",
           "[4h.02]") {
+  step("prewrite the primary key a together with b");
   Table table;
   prewrite(table, {"a", "b"}, 30);
   CHECK(lock_at(table, "a").secondaries == Keys{"b", "c"});
@@ -76,7 +80,8 @@ TEST_CASE("4h.03 A repeated prewrite promises the same commit timestamp", "[4h.0
   step("others read at 90, and then the same request arrives again");
   CHECK(prewrite(table, {"a", "b"}, 90) == first);
   CHECK(lock_at(table, "a") == lock);
-  step("prewrite one more key: the latest of the timestamps counts");
+  testkit::step_about("async.all-locks",
+                      "prewrite one more key: the latest of the timestamps counts");
   const Prewrite::Answer more = prewrite(table, {"a", "b", "c"}, 90);
   CHECK(more.min_commit > Timestamp{90});
   CHECK(lock_at(table, "a") == lock);
@@ -110,4 +115,37 @@ TEST_CASE("4h.05 A prewrite that meets a lock or a conflict locks nothing and pr
   step("a prewrite that comes after the commit learns when that was");
   Table table("a put 20@33 x; b put 20@33 x");
   CHECK(prewrite(table, {"a", "b"}, 60).committed == Timestamp{33});
+}
+
+TEST_CASE("4h.22 Locks that are there already count as they are, wherever they are in the request",
+          "[4h.22]") {
+  Table table;
+  step("lock b after a read at 90");
+  prewrite(table, {"b"}, 90);
+  step("a request for b and c arrives, where the newest read was at 30");
+  CHECK(prewrite(table, {"b", "c"}, 30).min_commit == Timestamp{91});
+  step("it arrives again after a read at 2000, too late for new locks");
+  CHECK(prewrite(table, {"b", "c"}, 2000).min_commit == Timestamp{91});
+  testkit::step_about("async.two-phases", "a request for a and b arrives, too late for a");
+  CHECK(prewrite(table, {"a", "b"}, 2000) == Prewrite::Answer{});
+  CHECK(lock_at(table, "a").min_commit <= Timestamp{22});
+}
+
+TEST_CASE(
+    "4h.23 An async prewrite stores long values and erases, and commits in one phase, as in 4c",
+    "[4h.23]") {
+  Prewrite request = request_for({"b", "a"});
+  request.mutations[0].value = std::string(300, 'y');
+  request.mutations.push_back({LockKind::erase, "c", ""});
+  step("prewrite a long value to b, then the primary key a, and an erase of c");
+  Table table;
+  table.apply(prewrite_async(*table.view(), request, Timestamp{30}));
+  CHECK(table.text() == "a lock put 20 x; b lock put 20 y*300; c lock erase 20");
+  CHECK_ABOUT("async.status", lock_at(table, "a").secondaries == Keys{"b", "c"});
+  testkit::step_about("mvcc.one-phase", "the same request with is_whole, on an empty table");
+  request.is_whole = true;
+  Table whole;
+  CHECK(whole.apply(prewrite_async(*whole.view(), request, Timestamp{30})).committed ==
+        Timestamp{31});
+  CHECK(whole.text() == "a put 20@31 x; b put 20@31 y*300; c erase 20@31");
 }

@@ -6,6 +6,7 @@
 
 #include <patina/async/offload.hpp>
 #include <patina/mvcc/store.hpp>
+#include <testkit/mvcc/checks.hpp>
 #include <testkit/mvcc/mvcc_world.hpp>
 #include <testkit/mvcc/subject.hpp>
 #include <testkit/mvcc/subject_async.hpp>
@@ -78,6 +79,9 @@ TEST_CASE(
   int committed = 0;
   for (int order = 0; order < 2 * 6 * 6 * 6; ++order) {
     const std::array<int, 3> before = {order / 2 % 6, order / 12 % 6, order / 72};
+    step("the prewrites of a, b and c arrive before the reader's requests " +
+         std::to_string(before[0]) + ", " + std::to_string(before[1]) + " and " +
+         std::to_string(before[2]) + (order % 2 == 1 ? ", after their time to live" : ""));
     const auto [seen, later] = meet(before, order % 2 == 1);
     const bool is_whole = (seen == "---" || seen == "222") && (later == "---" || later == "222");
     const bool is_gone = seen == "222" && later != "222";

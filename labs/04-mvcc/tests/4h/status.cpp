@@ -5,6 +5,7 @@
 #include <patina/mvcc/async_commit.hpp>
 #include <patina/mvcc/execute.hpp>
 #include <testkit/catch.hpp>
+#include <testkit/mvcc/checks.hpp>
 #include <testkit/mvcc/table.hpp>
 
 #include <cstdint>
@@ -75,6 +76,7 @@ TEST_CASE(
 TEST_CASE(
     "4h.07 If all locks are written, the latest timestamp that they name is the commit timestamp",
     "[4h.07]") {
+  step("b is locked with min_commit 41, and c with 33; ask both, and c alone");
   Table table;
   lock(table, "b", 41, Keys{});
   lock(table, "c", 33, Keys{});
@@ -104,6 +106,7 @@ TEST_CASE("4h.08 A key that was never locked is rolled back once the client coun
 
 TEST_CASE("4h.09 A key whose lock has become a record tells what became of the transaction",
           "[4h.09]") {
+  step("b is locked, and c has a record of the transaction: a put at 33, and then a rollback");
   const std::string others = "c lock put 40 y; c put 30@36 y; ";
   Table committed(others + "c put 20@33 x");
   lock(committed, "b", 31, Keys{});
@@ -128,6 +131,7 @@ TEST_CASE("4h.10 An ordinary lock of the transaction says that it takes two phas
 }
 
 TEST_CASE("4h.11 A heartbeat leaves the names of the other keys in the lock", "[4h.11]") {
+  step("lock the primary key of an async commit, and send a heartbeat");
   Table table;
   prewrite(table, {"b", "c"});
   CHECK(serve(table, Heartbeat{"a", Timestamp{20}, 5000}).ttl_ms == 5000);
@@ -145,4 +149,20 @@ TEST_CASE("4h.12 A read of what is newest does not pass the lock of an async com
   step("an ordinary lock on a primary key is passed");
   lock(table, "a", 21, std::nullopt);
   CHECK(serve(table, Get{"a", newest, {}}).value == "old");
+}
+
+TEST_CASE("4h.24 check_secondaries looks at every key, and only at the transaction's own locks",
+          "[4h.24]") {
+  Table table("e erase 20@45");
+  lock(table, "b", 33, Keys{});
+  lock(table, "c", 41, Keys{});
+  step("b has min_commit 33, and c 41");
+  CHECK(ask(table, {"b", "c"}) == CheckSecondaries::Answer{State::locked, Timestamp{41}});
+  testkit::step_about("async.status", "d has nothing, and e an erase of the transaction at 45");
+  CHECK(ask(table, {"d", "e"}) == CheckSecondaries::Answer{State::committed, Timestamp{45}});
+  testkit::step_about("async.missing", "ask about transaction 22, which is overdue, on b and d");
+  CHECK(table.apply(check_secondaries(*table.view(), {Timestamp{22}, {"b", "d"}, true})).state ==
+        State::rolled_back);
+  CHECK(table.text() ==
+        "b lock put 20 x; b rollback 22; c lock put 20 x; d rollback 22; e erase 20@45");
 }

@@ -108,3 +108,30 @@ TEST_CASE(
   }
   CHECK(pages == std::vector<std::string>{"a b?", "c d"});
 }
+
+TEST_CASE("4i.17 A lock counts if it is in the range and may commit in time, however old it is",
+          "[4i.17]") {
+  Scan scan = question(20, 40);
+  scan.begin = "b";
+  scan.end = "d";
+  step("ask for the changes in [b, d) since 20 up to 40");
+  CHECK(told("a lock put 30 x; b lock put 10 x; c lock put 30 x; d lock put 30 x", scan) ==
+        "b? c?");
+  step("transaction 30 has locked b, but commits at 41 or later");
+  Table table;
+  table.add_lock("b", {LockKind::put, "a", Timestamp{30}, 1000, Timestamp{41}, "x"});
+  CHECK(told(changes(*table.view(), scan)) == std::string());
+}
+
+TEST_CASE("4i.18 Only changed keys count towards the limit, and their rows have no value",
+          "[4i.18]") {
+  for (const std::string last : {"d put 22@30 x", "d lock put 30 x"}) {
+    const Table table("a put 2@4 x; b put 2@4 x; c put 22@30 x; " + last);
+    step("ask for one row since 20, where there are these rows: " + table.text());
+    Scan scan = question(20, 40);
+    scan.limit = 1;
+    const Scan::Answer answer = changes(*table.view(), scan);
+    CHECK(answer.rows == std::vector<Scan::Row>{{"c", "", {}}});
+    CHECK(answer.has_more);
+  }
+}

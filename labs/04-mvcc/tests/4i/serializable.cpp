@@ -4,6 +4,7 @@
 // 4i: transactions that do not commit if something that they have read was changed.
 #include <testkit/catch.hpp>
 
+#include <testkit/mvcc/checks.hpp>
 #include <testkit/mvcc/mvcc_world.hpp>
 #include <testkit/mvcc/subject.hpp>
 #include <testkit/mvcc/subject_serializable.hpp>
@@ -59,7 +60,7 @@ TEST_CASE(
     "4i.07 If two transactions read the same two keys, and each changes one, one of them is "
     "refused",
     "[4i.07]") {
-  MvccWorld world;
+  TracedWorld world;
   put(world, {"anna", "ben"}, "on call");
   Careful first(world), second(world);
   step("each sees that the other one is on call, and leaves");
@@ -67,14 +68,14 @@ TEST_CASE(
     for (const char* const key : {"anna", "ben"}) CHECK(one->get(key) == "on call");
   first.transaction->put("anna", "off");
   second.transaction->put("ben", "off");
-  CHECK(first.commit() == Kind::committed);
+  CHECK_ABOUT("serial.no-false-alarm", first.commit() == Kind::committed);
   CHECK(second.commit() == Kind::conflict);
-  CHECK(Careful(world).get("ben") == "on call");
-  CHECK(world.locks() == 0);
+  CHECK_ABOUT("serial.final", Careful(world).get("ben") == "on call");
+  CHECK_ABOUT("serial.final", world.locks() == 0);
 }
 
 TEST_CASE("4i.08 A transaction commits if nobody has changed what it has read", "[4i.08]") {
-  MvccWorld world;
+  TracedWorld world;
   put(world, {"a", "b", "c"}, "1");
   Careful client(world);
   CHECK(client.get("a") + client.get("nothing") == "1none");
@@ -97,7 +98,7 @@ TEST_CASE(
   const std::vector<std::pair<std::string, std::string>> changes = {
       {"b", "new"}, {"cc", "new"}, {"c", ""}};
   for (const auto& [key, value] : changes) {
-    MvccWorld world;
+    TracedWorld world;
     put(world, {"a", "c"}, "1");
     Careful client(world);
     CHECK(client.scan(Range("b", "d")) == "c");
@@ -111,28 +112,31 @@ TEST_CASE(
 TEST_CASE(
     "4i.10 After a scan with a limit, only the part of the range that was shown counts as read",
     "[4i.10]") {
-  const auto outcome = [](const Range& range, const std::string& changed) {
-    MvccWorld world;
+  const auto outcome = [](bool is_backward, const std::string& changed) {
+    TracedWorld world;
     put(world, {"a", "c", "e", "g"}, "1");
     Careful client(world);
-    CHECK(client.scan(range).size() == 2);
+    step(is_backward ? "read a page of two rows backwards: g and e"
+                     : "read a page of two: a and c");
+    const Scan page{"", "z", client.transaction->start(), 2, is_backward, {}};
+    REQUIRE(world.run(ask(client.service, page))->rows.size() == 2);
     client.transaction->put("sum", "1");
-    step("change " + changed);
+    step("another client changes " + changed + "; then commit");
     put(world, {changed}, "2");
     return client.commit();
   };
-  step("the first two keys: a and c");
-  CHECK(outcome(Range("", "z", 2), "b") == Kind::conflict);
-  CHECK(outcome(Range("", "z", 2), "c") == Kind::conflict);
-  CHECK(outcome(Range("", "z", 2), "d") == Kind::committed);
-  step("the last two keys: g and e");
-  CHECK(outcome(Range("", "z", 2, true), "f") == Kind::conflict);
-  CHECK(outcome(Range("", "z", 2, true), "e") == Kind::conflict);
-  CHECK(outcome(Range("", "z", 2, true), "d") == Kind::committed);
+  CHECK_ABOUT("serial.no-phantoms", outcome(false, "b") == Kind::conflict);
+  CHECK_ABOUT("serial.no-skew", outcome(false, "c") == Kind::conflict);
+  CHECK_ABOUT("serial.no-phantoms", outcome(true, "h") == Kind::conflict);
+  CHECK_ABOUT("serial.no-phantoms", outcome(true, "f") == Kind::conflict);
+  CHECK_ABOUT("serial.no-skew", outcome(true, "e") == Kind::conflict);
+  CHECK(outcome(false, "d") == Kind::committed);
+  CHECK(outcome(true, "d") == Kind::committed);
 }
 
 TEST_CASE("4i.11 A transaction that writes nothing is not refused, whatever others do", "[4i.11]") {
-  MvccWorld world;
+  step("read a; others change a and b; read b, and commit");
+  TracedWorld world;
   put(world, {"a", "b"}, "1");
   Careful client(world);
   CHECK(client.get("a") == "1");
@@ -143,7 +147,7 @@ TEST_CASE("4i.11 A transaction that writes nothing is not refused, whatever othe
 
 TEST_CASE("4i.12 A transaction stays committed when its client asks for the commit again",
           "[4i.12]") {
-  MvccWorld world;
+  TracedWorld world;
   put(world, {"a", "b"}, "1");
   Careful client(world);
   CHECK(client.get("a") + client.get("b") == "11");
@@ -158,21 +162,22 @@ TEST_CASE("4i.12 A transaction stays committed when its client asks for the comm
 }
 
 TEST_CASE("4i.13 A transaction that is refused leaves nothing behind", "[4i.13]") {
-  MvccWorld world;
+  step("read a, and write x and y; others change a; every request of the commit arrives twice");
+  TracedWorld world;
   put(world, {"a"}, "1");
   Careful client(world);
   CHECK(client.get("a") == "1");
   for (const char* const key : {"x", "y"}) client.transaction->put(key, "2");
   put(world, {"a"}, "3");
   world.wire.on_request = [](const Request&, int) { return Wire::arrive_twice; };
-  CHECK(client.commit() == Kind::conflict);
+  CHECK_ABOUT("serial.no-skew", client.commit() == Kind::conflict);
   CHECK(world.locks() == 0);
   CHECK(Careful(world).get("x") + Careful(world).get("y") == "nonenone");
 }
 
 TEST_CASE("4i.14 A transaction does not wait for a write in progress, but makes it commit later",
           "[4i.14]") {
-  MvccWorld world;
+  TracedWorld world;
   put(world, {"a", "b"}, "1");
   Careful client(world);
   CHECK(client.get("a") == "1");

@@ -5,7 +5,9 @@
 #include <testkit/catch.hpp>
 
 #include <patina/future.hpp>
+#include <testkit/mvcc/checks.hpp>
 #include <testkit/mvcc/mvcc_world.hpp>
+#include <testkit/mvcc/spoken.hpp>
 #include <testkit/mvcc/subject.hpp>
 #include <testkit/mvcc/subject_collector.hpp>
 #include <testkit/mvcc/subject_transact.hpp>
@@ -62,7 +64,7 @@ TEST_CASE(
   const auto removed =
       world.run(subject::collect_garbage(world.store, world.store.timestamp_now()));
   REQUIRE(removed.has_value());
-  CHECK(*removed == 4);
+  CHECK_ABOUT("mvcc.collect-removes", *removed == 4);
   CHECK(world.run(read(world.store, "a")) == "none");
   CHECK(world.run(read(world.store, "z")) == "new");
   CHECK(world.locks() == 0);
@@ -87,7 +89,8 @@ TEST_CASE("4j.14 As long as an old transaction is alive, no version is removed",
 }
 
 TEST_CASE("4j.15 A collector whose answers are lost asks again, and finishes", "[4j.15]") {
-  MvccWorld world;
+  step("of three requests of the collector, one loses its answer, and one arrives twice");
+  TracedWorld world;
   for (const char* const value : {"1", "2", "3"}) world.run(put(world.store, {"a", "b"}, value));
   die_half_way(world);
   world.wire.on_request = [](const Request&, int number) {
@@ -115,4 +118,85 @@ TEST_CASE("4j.16 A transaction that began before the safepoint learns at once th
   CHECK(world.run(slow->commit()).kind != TransactionOutcome::committed);
   CHECK(world.now() == before);
   CHECK(world.run(read(world.store, "b")) == "none");
+}
+
+namespace {
+
+// A store that answers with pages of two rows, and closes its keys in two parts, as a cluster does.
+struct SmallPages final : Service {
+  explicit SmallPages(Wire& below) : wire(below) { wire.is_traced = true; }
+  Task<Result<Timestamp, Unreachable>> timestamp() override { return wire.timestamp(); }
+  Task<Result<Answer, Unreachable>> call(Request request) override {
+    Collect* const page = std::get_if<Collect>(&request);
+    if (page != nullptr) page->limit = 2;
+    const bool is_close = page != nullptr && page->step == Collect::Step::close;
+    auto answer = co_await wire.call(request);
+    if (answer.has_value() && is_close && page->begin.empty())
+      std::get<Collect::Answer>(*answer).next = "m";
+    co_return answer;
+  }
+  Wire& wire;
+};
+
+void lose_all(Wire& wire, const std::string& word) {
+  wire.on_request = [word](const Request& request, int) {
+    const bool is_lost = testkit::mvcc::words_of(request).find(word) != std::string::npos;
+    return is_lost ? Wire::lose_request : Wire::arrives;
+  };
+}
+
+}  // namespace
+
+TEST_CASE("4j.20 The collector settles the locks of every page before it removes a version",
+          "[4j.20]") {
+  MvccWorld world;
+  const std::vector<Mutation> young = {
+      {LockKind::put, "b", "x"}, {LockKind::put, "c", "x"}, {LockKind::put, "d", "x"}};
+  die_half_way(world);
+  step("another client overwrites a; after the safepoint a third one locks b, c and d");
+  world.run(put(world.store, {"a"}, "newer"));
+  const Timestamp safepoint = world.store.timestamp_now();
+  static_cast<void>(
+      world.store.execute_now(Prewrite{world.store.timestamp_now(), "b", young, 60'000, false}));
+  step("collect; a page has two rows, so the lock on z is on the second one");
+  SmallPages service(world.wire);
+  REQUIRE(world.run(subject::collect_garbage(service, safepoint)).has_value());
+  CHECK(world.locks() == 3);
+  CHECK(world.run(read(world.store, "z")) == "new");
+}
+
+TEST_CASE(
+    "4j.21 The collector goes through all pages of each step in turn, and adds up what they remove",
+    "[4j.21]") {
+  MvccWorld world;
+  for (const char* const value : {"1", "2", "3"})
+    world.run(put(world.store, {"a", "b", "z"}, value));
+  step("collect three keys of three versions each; `close` has two pages, and `remove` many");
+  SmallPages service(world.wire);
+  CHECK(world.run(subject::collect_garbage(service, world.store.timestamp_now())).value() == 6);
+  std::string pages;
+  for (const Request& request : world.wire.requests()) {
+    const auto* const page = std::get_if<Collect>(&request);
+    if (page == nullptr || page->step == Collect::Step::remove) break;
+    const std::string name =
+        (page->step == Collect::Step::close ? "close(" : "locks(") + page->begin + ") ";
+    if (!pages.ends_with(name)) pages += name;
+  }
+  CHECK_ABOUT("mvcc.safepoint", pages == "close() close(m) locks() ");
+}
+
+TEST_CASE(
+    "4j.22 If a request gets no answer for `patience`, the collector gives up, and removes nothing",
+    "[4j.22]") {
+  for (const std::string lost : {"close", "locks", "CheckStatus", "Resolve"}) {
+    TracedWorld world;
+    world.run(put(world.store, {"a", "z"}, "old"));
+    die_half_way(world);
+    step("collect with a patience of 2 s; every request `" + lost + "` is lost");
+    lose_all(world.wire, lost);
+    CHECK_FALSE(world.run(subject::collect_garbage(world.wire, world.store.timestamp_now(), 2s))
+                    .has_value());
+    CHECK(world.rows(Family::write) == 3);
+    CHECK_ABOUT("client.patience", world.now().count() < 8000);
+  }
 }

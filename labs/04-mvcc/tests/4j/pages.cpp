@@ -3,6 +3,7 @@
 
 // 4j: how much one request does, and where the next one goes on.
 #include <testkit/catch.hpp>
+#include <testkit/mvcc/checks.hpp>
 #include <testkit/mvcc/collecting.hpp>
 #include <testkit/mvcc/counting_view.hpp>
 
@@ -37,7 +38,9 @@ TEST_CASE(
     step(std::to_string(keys) + " keys have " + std::to_string(versions) + " versions each");
     Collect page = page_of(Collect::Step::remove, 5000, 10);
     int removed = 0;
+    int pages = 0;
     for (bool has_ended = false; !has_ended;) {
+      REQUIRE_ABOUT("mvcc.collect-pages", ++pages < 1000);
       const auto view = table.view();
       const CountingView counting(*view);
       const auto answer = table.apply(collect(counting, page));
@@ -76,17 +79,55 @@ TEST_CASE(
     step("ask for the locks, " + std::to_string(limit) + " rows a page");
     Collect page = page_of(Collect::Step::locks, 30, limit);
     std::string keys;
+    int pages = 0;
     for (bool has_ended = false; !has_ended;) {
+      REQUIRE_ABOUT("mvcc.collect-pages", ++pages < 1000);
       const auto answer = table.apply(collect(*table.view(), page));
       for (const Blocker& lock : answer.locks) {
         keys += lock.key;
         CHECK(lock.lock == lock_on(*table.view(), lock.key));
       }
-      REQUIRE(answer.locks.size() <= limit);
+      REQUIRE_ABOUT("mvcc.collect-pages", answer.locks.size() <= limit);
       has_ended = !answer.next;
       page.begin = answer.next.value_or("");
     }
     CHECK(keys == "ace");
     CHECK(table.text() == rows);
   }
+}
+
+TEST_CASE("4j.17 The step `locks` keeps to its range, and goes by the start of a lock", "[4j.17]") {
+  Table table("a lock put 10 x; b lock held 10; d lock put 10 x");
+  table.add_lock("c", {LockKind::put, "a", Timestamp{20}, 1000, Timestamp{91}, "x"});
+  step("ask for the locks in [b, d) at safepoint 30; b is held, and c has min_commit 91");
+  Collect page = page_of(Collect::Step::locks, 30);
+  page.begin = "b";
+  page.end = "d";
+  const auto answer = table.apply(collect(*table.view(), page));
+  std::string keys;
+  for (const Blocker& lock : answer.locks) keys += lock.key;
+  CHECK(keys == "bc");
+  CHECK(answer.next == std::nullopt);
+}
+
+TEST_CASE("4j.18 Rows that stay count towards the limit of a page, and so do rollbacks",
+          "[4j.18]") {
+  std::string young, rollbacks;
+  for (int i = 100; i < 300; ++i) {
+    young += "k" + std::to_string(i) + " lock put 600 x; k" + std::to_string(i) + " put 500@502 x;";
+    rollbacks += "a rollback " + std::to_string(i) + ";";
+  }
+  const auto moves = [](const std::string& rows, Collect::Step what) {
+    const Table table(rows);
+    const auto view = table.view();
+    const CountingView counting(*view);
+    CHECK(collect(counting, page_of(what, 400, 10)).answer.next.has_value());
+    return counting.moves();
+  };
+  step("ask for 10 rows of `locks`, where 200 locks are newer than the safepoint");
+  CHECK(moves(young, Collect::Step::locks) <= 60);
+  step("ask for 10 rows of `remove`, where 200 keys have only a version after the safepoint");
+  CHECK(moves(young, Collect::Step::remove) <= 60);
+  step("ask for 10 rows of `remove`, where one key has 200 rollbacks");
+  CHECK(moves(rollbacks, Collect::Step::remove) <= 60);
 }

@@ -3,8 +3,10 @@
 
 // 4j: what comes too late once the past is closed.
 #include <testkit/catch.hpp>
+#include <testkit/mvcc/checks.hpp>
 #include <testkit/mvcc/collecting.hpp>
 #include <testkit/mvcc/mvcc_world.hpp>
+#include <testkit/mvcc/spoken.hpp>
 
 #include <string>
 #include <utility>
@@ -54,8 +56,11 @@ TEST_CASE("4j.10 The requests that commit or roll back an old lock are never too
   for (const Request& request : std::vector<Request>{
            CheckStatus{"a", old, {}, Timestamp{40}, false}, Resolve{old, std::nullopt, {"a"}},
            Resolve{old, Timestamp{12}, {"a"}}, Heartbeat{"a", old, 1000},
-           page_of(Collect::Step::locks, 20), page_of(Collect::Step::remove, 20)})
+           CheckSecondaries{old, {"a"}, true}, Release{old, {"a"}},
+           page_of(Collect::Step::locks, 20), page_of(Collect::Step::remove, 20)}) {
+    step("the safepoint is 30; this request arrives: " + testkit::mvcc::words_of(request));
     CHECK_FALSE(is_too_late(request, safepoint));
+  }
 }
 
 TEST_CASE("4j.11 The safepoint survives a restart, and never goes back", "[4j.11]") {
@@ -82,7 +87,7 @@ TEST_CASE("4j.12 A prewrite is refused even if the record of its rollback is alr
   const Timestamp safepoint = world.store.timestamp_now();
   close_past(world.store, safepoint);
   REQUIRE(world.store.execute_now(page_of(Collect::Step::remove, safepoint.value())).has_value());
-  CHECK(world.rows(patina::storage::Family::write) == 0);
+  CHECK_ABOUT("mvcc.collect-removes", world.rows(patina::storage::Family::write) == 0);
   step("now its prewrite arrives");
   CHECK_FALSE(world.store.execute_now(Prewrite{start, "a", writes, 1000, true}).has_value());
   CHECK(world.locks() == 0);

@@ -37,6 +37,7 @@ TEST_CASE("4e.h06 Two transactions that change the same rows by what they have f
 TEST_CASE(
     "4e.h07 A crash of the store at any write of its disk takes nothing that was acknowledged",
     "[4e.h07]") {
+  step("the store crashes in each write in turn");
   CHECK(crash_everywhere(direct_store(), Victim::store, CrashAt::write) > 10);
 }
 

@@ -11,6 +11,7 @@ using namespace testkit;
 using namespace testkit::mvcc;
 
 TEST_CASE("4f.h05 A crash between any two events takes nothing that was acknowledged", "[4f.h05]") {
+  step("a client, and then the store, crashes after each event in turn");
   for (const Victim victim : {Victim::first_client, Victim::store})
     CHECK(crash_everywhere(latched_store(), victim, CrashAt::event) > 20);
 }

@@ -9,7 +9,8 @@
 //   Disorder disorder(random, shape)
 //   disorder.run(steps)      that many random events, and then everything that is left is settled
 //   disorder.judge()         the test fails where a transaction is not atomic, or its client was
-//                            told something else
+//                            told something else. Its steps are then the requests about this
+//                            transaction, each with its answer and its effect
 //   disorder.committed()     how many transactions were committed
 //
 // A client sends a prewrite for each of its keys, commits its primary key when all are locked, and
@@ -91,6 +92,9 @@ class Disorder {
   void settle_all();
 
   int locks() const;
+  // The first check that fails tells the events of the client's transaction.
+  void expect(bool is_true, const Client& client, const std::string& sentence) const;
+  void tell(const Client& client) const;
 
   patina::base::Random& random_;
   Shape shape_;
@@ -98,6 +102,7 @@ class Disorder {
   patina::mvcc::Timestamp now_ = patina::mvcc::make_timestamp(1000);
   std::vector<Client> clients_;
   std::vector<patina::mvcc::Request> sent_;
+  std::vector<patina::mvcc::Request> delivered_;  // in the order of their arrival
 };
 
 }  // namespace testkit::mvcc

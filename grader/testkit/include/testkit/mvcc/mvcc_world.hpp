@@ -13,6 +13,8 @@
 //                                        coroutines are destroyed on the way
 //   MvccWorld                            a store in memory, its Wire, and an executor in virtual
 //                                        time
+//   TracedWorld                          the same, and the requests on its Wire are steps of the
+//                                        test, so that a report shows what the client has sent
 //
 // Thread rule: one thread.
 #pragma once
@@ -61,6 +63,8 @@ class Wire final : public patina::mvcc::Service {
   bool is_divided = true;
   std::chrono::milliseconds delay{0};  // from the request to its answer
   bool is_cut = false;                 // nobody gives timestamps
+  bool is_traced = false;              // requests and their answers become steps of the test
+  std::function<void(const Request&, const Answer&)> on_arrival;  // also of a late request
 
   patina::Task<Served<patina::mvcc::Timestamp>> timestamp() override;
 
@@ -79,6 +83,9 @@ class Wire final : public patina::mvcc::Service {
 
  private:
   static Served<Answer> silence();
+  // After each of the test's own steps: the first requests that differ from each other.
+  void trace(const Request& request, Fate fate, const Served<Answer>& answer);
+  Served<Answer> execute(const Request& request);
 
   Served<Answer> arrive(const Request& request, std::size_t keys_max = SIZE_MAX);
 
@@ -86,6 +93,8 @@ class Wire final : public patina::mvcc::Service {
   std::vector<Request> requests_;  // all that were sent
   int timestamps_ = 0;
   std::vector<Request> held_back_;
+  std::vector<std::string> traced_;  // since the test's last step
+  int traced_step_ = 0;              // the number of the last step that trace() took
 };
 
 struct MvccWorld {
@@ -107,6 +116,10 @@ struct MvccWorld {
   std::chrono::milliseconds now();
   int locks() const { return rows(patina::storage::Family::lock); }
   int rows(patina::storage::Family family) const;
+};
+
+struct TracedWorld : MvccWorld {
+  TracedWorld() { wire.is_traced = true; }
 };
 
 }  // namespace testkit

@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// How a failed CHECK prints what lab 04 is about: "@20", "lock put 10 x", "blocked at a by lock put
-// 10 x".
+// How a failed CHECK prints what lab 04 is about: "@20", "put 10 x", "blocked at a by lock put 10
+// ...".
 //
 // The words are those of words.hpp.
 // Thread rule: pure functions.
 #pragma once
 
+#include <patina/mvcc/client.hpp>
 #include <patina/mvcc/requests.hpp>
 #include <testkit/catch.hpp>
 #include <testkit/mvcc/words.hpp>
@@ -22,15 +23,21 @@ namespace Catch {
     static std::string convert(const type& value) { return std::string(expression); } \
   }
 
-TESTKIT_MVCC_PRINTS(patina::mvcc::Timestamp, "@" + patina::mvcc::to_string(value));
-TESTKIT_MVCC_PRINTS(patina::mvcc::Lock, testkit::mvcc::describe(value));
-TESTKIT_MVCC_PRINTS(patina::mvcc::Record, testkit::mvcc::describe(value));
-TESTKIT_MVCC_PRINTS(patina::mvcc::Blocker,
-                    "blocked at " + value.key + " by " + testkit::mvcc::describe(value.lock));
-TESTKIT_MVCC_PRINTS(patina::mvcc::Prewrite::Conflict, "conflict at " + value.key + " with " +
-                                                          to_string(value.with) + ", committed @" +
-                                                          to_string(value.committed));
-
+TESTKIT_MVCC_PRINTS(patina::mvcc::Timestamp, testkit::mvcc::in_full(value));
+TESTKIT_MVCC_PRINTS(patina::mvcc::Lock, testkit::mvcc::in_full(value));
+TESTKIT_MVCC_PRINTS(patina::mvcc::Blocker, testkit::mvcc::in_full(value));
+TESTKIT_MVCC_PRINTS(patina::mvcc::Get::Answer, testkit::mvcc::in_full(value));
+TESTKIT_MVCC_PRINTS(patina::mvcc::Scan::Row, testkit::mvcc::in_full(value));
+TESTKIT_MVCC_PRINTS(patina::mvcc::Prewrite::Conflict, testkit::mvcc::in_full(value));
+TESTKIT_MVCC_PRINTS(patina::mvcc::Prewrite::Answer, testkit::mvcc::in_full(value));
+TESTKIT_MVCC_PRINTS(patina::mvcc::CheckSecondaries::State, testkit::mvcc::in_full(value));
+TESTKIT_MVCC_PRINTS(patina::mvcc::CheckSecondaries::Answer,
+                    testkit::mvcc::in_full(value.state) + " " +
+                        testkit::mvcc::in_full(value.commit));
+TESTKIT_MVCC_PRINTS(patina::mvcc::Record, testkit::mvcc::describe(value) +
+                                              (value.short_value ? "" : " (no short value)"));
+TESTKIT_MVCC_PRINTS(patina::mvcc::LockKind, name_of(value));
+TESTKIT_MVCC_PRINTS(patina::mvcc::RecordKind, name_of(value));
 #undef TESTKIT_MVCC_PRINTS
 
 template <>
@@ -61,6 +68,14 @@ struct StringMaker<patina::mvcc::CheckStatus::State> {
   static std::string convert(patina::mvcc::CheckStatus::State state) {
     static constexpr const char* names[] = {"live", "committed", "rolled_back", "unknown"};
     return names[static_cast<int>(state)];
+  }
+};
+
+template <>
+struct StringMaker<patina::mvcc::TransactionOutcome::Kind> {
+  static std::string convert(patina::mvcc::TransactionOutcome::Kind kind) {
+    static constexpr const char* names[] = {"committed", "conflict", "undetermined"};
+    return names[kind];
   }
 };
 

@@ -11,7 +11,8 @@
 //   Rivals rivals(seed, level, between)   `between` makes the service that a client uses, over its
 //                                         own wire to the store
 //   rivals.run()         lets them work. Then one client alone reads and writes every list, and no
-//                        lock may be left. Fails the test if the level forbids what was seen
+//                        lock may be left. Fails the test if the level forbids what was seen;
+//                        its steps are then the requests of the transactions that disagree
 //   rivals.committed()   how many transactions, as far as clients know
 //
 // Is compiled only into test programs. Thread rule: one thread.
@@ -58,10 +59,20 @@ class Rivals {
         : wire(world.store), service(between(wire, world.executor)) {}
     Wire wire;
     std::unique_ptr<Service> service;
+    patina::mvcc::Timestamp start;  // of its transaction
     bool is_dead = false;
     bool is_reliable = false;
   };
 
+  // A request that has reached the store. Transaction n of the history uses the nth line.
+  struct Arrival {
+    std::uint32_t transaction;
+    patina::mvcc::Request request;
+    patina::mvcc::Answer answer;
+  };
+
+  // Takes a step for each request that these transactions have sent, or that is about them.
+  void tell(const std::vector<std::uint32_t>& numbers) const;
   Line& new_line();
 
   Wire::Fate fate_of(const patina::mvcc::Request& request, Line& line);
@@ -78,6 +89,7 @@ class Rivals {
   const Between between_;
   std::vector<std::unique_ptr<Line>> lines_;
   isolation::IsolationHistory history_;
+  std::vector<Arrival> arrivals_;
   std::uint64_t ticks_ = 0;
   isolation::Value last_value_ = 0;
   int committed_ = 0;

@@ -3,7 +3,7 @@
 
 // How requests, answers and moments read in a trace: "Prewrite a b of @12+1", "is committed @14".
 //
-// Interface: moment_of(timestamp), words_of(request), words_of(answer).
+// Interface: moment_of(timestamp), words_of(), details_of(), transaction_of(request).
 // Timestamps of a simulated world count from its beginning: milliseconds, and which of that one.
 // Thread rule: pure functions.
 #pragma once
@@ -26,5 +26,12 @@ std::string list_of(const std::vector<std::string>& keys);
 std::string words_of(const patina::mvcc::Request& request);
 
 std::string words_of(const patina::mvcc::Answer& answer);
+
+// The same with the fields that a trace leaves out, for the steps of a failed test.
+std::string details_of(const patina::mvcc::Request& request);
+std::string details_of(const patina::mvcc::Answer& answer);
+
+// The start of the transaction that a request is about, or reads for.
+patina::mvcc::Timestamp transaction_of(const patina::mvcc::Request& request);
 
 }  // namespace testkit::mvcc

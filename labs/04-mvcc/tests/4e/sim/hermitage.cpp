@@ -121,8 +121,8 @@ static void expect_write_skew(const std::vector<Step>& steps) {
     Schedule schedule(run, direct_store());
     schedule.play(steps);
     const auto skew = check_isolation(schedule.history(), isolation::Level::serializable);
-    REQUIRE(skew);
-    CHECK(skew->anomaly == isolation::Anomaly::write_skew);
+    REQUIRE(skew.has_value());
+    CHECK(skew->rule() == rule_of(isolation::Anomaly::write_skew));
   });
 }
 

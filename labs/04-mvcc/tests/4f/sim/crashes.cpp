@@ -15,11 +15,13 @@ TEST_CASE(
     "4f.21 A store that crashes in the middle of any write keeps everything that it has "
     "acknowledged",
     "[4f.21]") {
+  step("the store crashes in each write in turn");
   CHECK(crash_everywhere(latched_store(), Victim::store, CrashAt::write) > 10);
 }
 
 TEST_CASE("4f.22 A store that crashes before any sync keeps everything that it has acknowledged",
           "[4f.22]") {
+  step("the store crashes before each sync in turn");
   CHECK(crash_everywhere(latched_store(), Victim::store, CrashAt::sync) > 5);
 }
 

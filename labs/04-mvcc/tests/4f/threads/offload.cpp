@@ -33,6 +33,7 @@ static Task<int> writes(GroupCommit& group, const patina::storage::Engine& engin
 }
 
 TEST_CASE("4f.24 While one thread writes a group, another one collects the next", "[4f.24]") {
+  step("16 tasks write 50 rows each, and read each row back");
   patina::RealTime time;
   patina::storage::MemoryEngine engine;
   patina::Executor executor(time);

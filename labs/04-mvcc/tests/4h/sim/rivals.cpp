@@ -4,6 +4,7 @@
 // 4h: clients that commit in one round, while requests get lost and clients die.
 #include <testkit/catch.hpp>
 
+#include <testkit/mvcc/checks.hpp>
 #include <testkit/mvcc/rivals.hpp>
 #include <testkit/mvcc/subject_async.hpp>
 
@@ -24,5 +25,5 @@ TEST_CASE("4h.21 Clients that commit in one round see no anomaly, whatever gets 
     rivals.run();
     committed += rivals.committed();
   }
-  CHECK(committed > 40);
+  CHECK_ABOUT("client.progress", committed > 40);
 }

@@ -5,6 +5,7 @@
 #include <testkit/catch.hpp>
 
 #include <testkit/check/isolation.hpp>
+#include <testkit/mvcc/checks.hpp>
 #include <testkit/mvcc/mvcc_world.hpp>
 #include <testkit/mvcc/rivals.hpp>
 #include <testkit/mvcc/subject.hpp>
@@ -19,6 +20,11 @@ using namespace testkit;
 using isolation::IsolationHistory;
 using isolation::Level;
 using patina::mvcc::Service;
+
+static std::string anomaly_in(const IsolationHistory& history, Level level) {
+  const auto violation = isolation::check_isolation(history, level);
+  return violation ? isolation::text_of(*violation) : "none";
+}
 
 // Two transactions read x and y, and each writes one of them. returns what they were told.
 static IsolationHistory skew(Service& first, Service& second, MvccWorld& world) {
@@ -52,14 +58,14 @@ TEST_CASE(
   MvccWorld world, other;
   step("two transactions under snapshot isolation read two keys, and write one each");
   const IsolationHistory snapshot = skew(world.wire, world.wire, world);
-  CHECK(isolation::check_isolation(snapshot, Level::strict_snapshot) == std::nullopt);
+  CHECK_ABOUT("client.isolated", anomaly_in(snapshot, Level::strict_snapshot) == "none");
   const auto violation = isolation::check_isolation(snapshot, Level::serializable);
   REQUIRE(violation.has_value());
-  CHECK(violation->anomaly == isolation::Anomaly::write_skew);
+  CHECK(violation->rule() == rule_of(isolation::Anomaly::write_skew));
   step("two serializable ones do the same");
   subject::Serializable first(other.wire), second(other.wire);
   const IsolationHistory serial = skew(first, second, other);
-  CHECK(isolation::check_isolation(serial, Level::strict_serializable) == std::nullopt);
+  CHECK(anomaly_in(serial, Level::strict_serializable) == "none");
 }
 
 TEST_CASE("4i.16 Clients see transactions as if one ran after the other, whatever gets lost",
@@ -74,5 +80,5 @@ TEST_CASE("4i.16 Clients see transactions as if one ran after the other, whateve
     rivals.run();
     committed += rivals.committed();
   }
-  CHECK(committed > 40);
+  CHECK_ABOUT("serial.no-false-alarm", committed > 40);
 }

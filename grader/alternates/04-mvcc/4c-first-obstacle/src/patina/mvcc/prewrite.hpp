@@ -65,6 +65,8 @@ inline std::optional<Prewrite::Conflict> conflict_with(const storage::View& view
                                                        const Prewrite& request) {
   const auto cursor = view.cursor(storage::Family::write);
   for (const Mutation& mutation : request.mutations) {
+    const std::optional<Lock> lock = lock_on(view, mutation.key);
+    if (lock && lock->start == request.start) continue;
     const std::optional<Version> last = seek_version(*cursor, mutation.key, newest);
     if (last && last->at > request.start)
       return Prewrite::Conflict{mutation.key, last->record.start, last->at};

@@ -1,0 +1,155 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// 4e: what settle() asks, and what it tells its caller. The time is 5000 ms.
+#include <testkit/catch.hpp>
+#include <testkit/mvcc/checks.hpp>
+
+#include <patina/executor.hpp>
+#include <patina/mvcc/settle.hpp>
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <utility>
+#include <variant>
+#include <vector>
+
+using namespace patina::mvcc;
+using testkit::step;
+
+namespace {
+
+using State = CheckStatus::State;
+
+// The lock of a transaction that began at `start_ms`. All have the primary key p.
+Blocker lock_of(std::string key, std::uint64_t start_ms, std::uint64_t ttl_ms) {
+  const Timestamp start = make_timestamp(start_ms);
+  return {std::move(key), {LockKind::put, "p", start, ttl_ms, start + 1, "x"}};
+}
+
+// Answers what the test has set, and notes what it was asked.
+struct ScriptedService final : Service {
+  template <class T>
+  using Served = patina::Result<T, Unreachable>;
+
+  patina::Task<Served<Timestamp>> timestamp() override {
+    if (silent == "timestamp") co_return patina::unexpected(silence);
+    co_return make_timestamp(5000);
+  }
+  patina::Task<Served<Answer>> call(Request request) override { co_return answer(request); }
+
+  Served<Answer> answer(const Request& request) {
+    if (const auto* const question = std::get_if<CheckStatus>(&request)) {
+      if (silent == "CheckStatus") return patina::unexpected(silence);
+      questions.push_back(*question);
+      return Answer(statuses[milliseconds_of(question->start)]);
+    }
+    if (silent == "Resolve") return patina::unexpected(silence);
+    const auto& resolve = std::get<Resolve>(request);
+    for (const std::string& key : resolve.keys)
+      resolved[key] = std::to_string(milliseconds_of(resolve.start)) +
+                      (resolve.commit ? " committed " + testkit::mvcc::in_full(*resolve.commit)
+                                      : " rolled back");
+    return Answer(Resolve::Answer{});
+  }
+
+  Served<Settled> settles(std::vector<Blocker> blockers, Timestamp reader = {}) {
+    return executor.block_on(settle(*this, std::move(blockers), reader));
+  }
+
+  std::map<std::uint64_t, CheckStatus::Answer> statuses;  // by the milliseconds of the start
+  std::string silent;                                     // what gets no answer
+  std::vector<CheckStatus> questions;
+  std::map<std::string, std::string> resolved;  // by key
+  const Unreachable silence{"no answer came"};
+  patina::VirtualTime time;
+  patina::Executor executor{time};
+};
+
+}  // namespace
+
+TEST_CASE(
+    "4e.43 settle names the oldest live transaction, and how long its primary lock still lives",
+    "[4e.43]") {
+  ScriptedService service;
+  service.statuses[1000] = {State::live, {}, 6000, make_timestamp(1000) + 1};
+  service.statuses[2000] = {State::live, {}, 9000, make_timestamp(2000) + 1};
+  step(
+      "a writer meets y, locked at 2000 ms, and o, locked at 1000 ms; heartbeats have prolonged "
+      "the primary locks to 9000 ms and 6000 ms");
+  const Settled settled =
+      service.settles({lock_of("y", 2000, 100), lock_of("o", 1000, 100)}).value();
+  REQUIRE(settled.live.has_value());
+  CHECK(settled.live->key == "o");
+  CHECK(settled.passes.empty());
+  CHECK_ABOUT("client.dead", settled.wait.count() <= 2001);
+  CHECK_ABOUT("client.alive", settled.wait.count() >= 2000);
+}
+
+TEST_CASE("4e.44 settle lets a reader pass only a transaction that commits after the read",
+          "[4e.44]") {
+  const Timestamp reader = make_timestamp(4000);
+  const auto passes = [&](State state, Timestamp min_commit) {
+    ScriptedService service;
+    service.statuses[1000] = {state, {}, state == State::live ? 6000u : 0u, min_commit};
+    const Settled settled = service.settles({lock_of("a", 1000, 6000)}, reader).value();
+    CHECK(service.questions.at(0).reader == reader);
+    CHECK(settled.live.has_value() == settled.passes.empty());
+    if (settled.live) CHECK_ABOUT("client.alive", settled.wait.count() >= 2000);
+    return settled.passes;
+  };
+  step("the transaction is live, with a min_commit after the reader");
+  CHECK(passes(State::live, reader + 1) == std::vector{make_timestamp(1000)});
+  step("the transaction is live, and its min_commit is the reader's timestamp");
+  CHECK_ABOUT("client.snapshot", passes(State::live, reader).empty());
+  step("the transaction is unknown: it has not locked its primary key yet");
+  CHECK_ABOUT("client.snapshot", passes(State::unknown, {}).empty());
+}
+
+TEST_CASE("4e.45 settle calls a transaction overdue when its time to live is over, and not before",
+          "[4e.45]") {
+  const auto question = [](std::uint64_t ttl_ms) {
+    step("at 5000 ms settle a lock that began at 1000 ms, and lives " + std::to_string(ttl_ms) +
+         " ms");
+    ScriptedService service;
+    service.statuses[1000].state = State::unknown;
+    static_cast<void>(service.settles({lock_of("a", 1000, ttl_ms)}, make_timestamp(1500)));
+    return service.questions.at(0);
+  };
+  CHECK_ABOUT("client.alive", !question(4000).is_overdue);
+  CHECK(question(3999).is_overdue);
+  CHECK(question(3999).now == make_timestamp(5000));
+}
+
+TEST_CASE(
+    "4e.46 settle resolves each lock as its own transaction has ended, at that one's timestamp",
+    "[4e.46]") {
+  ScriptedService service;
+  service.statuses[1000] = {State::committed, make_timestamp(1200), 0, {}};
+  service.statuses[2000].state = State::rolled_back;
+  step(
+      "a and c belong to a transaction that was committed at 1200 ms, and b to one that was rolled "
+      "back; both have the same primary key");
+  std::vector<Blocker> locks = {lock_of("a", 1000, 9000), lock_of("b", 2000, 9000),
+                                lock_of("c", 1000, 9000)};
+  for (int calls = 0; calls < 2 && !locks.empty(); ++calls) {
+    CHECK_FALSE(service.settles(locks).value().live.has_value());
+    std::erase_if(locks, [&](const Blocker& lock) { return service.resolved.contains(lock.key); });
+  }
+  CHECK(service.resolved["a"] == "1000 committed @1200+0");
+  CHECK(service.resolved["b"] == "2000 rolled back");
+  CHECK(service.resolved["c"] == "1000 committed @1200+0");
+  CHECK_ABOUT("client.few-requests", service.questions.size() == 2);
+}
+
+TEST_CASE("4e.47 settle gives Unreachable if one of its requests gets no answer", "[4e.47]") {
+  for (const std::string silent : {"timestamp", "CheckStatus", "Resolve"}) {
+    step("settle the lock of a committed transaction; the " + silent + " gets no answer");
+    ScriptedService service;
+    service.statuses[1000] = {State::committed, make_timestamp(1200), 0, {}};
+    service.silent = silent;
+    CHECK_FALSE(service.settles({lock_of("a", 1000, 100)}).has_value());
+    CHECK_ABOUT("client.atomic", service.resolved.empty());
+  }
+}

@@ -1,0 +1,160 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// 4h: single requests to AsyncCommits, about a transaction whose primary key is a.
+#include <testkit/catch.hpp>
+#include <testkit/mvcc/checks.hpp>
+#include <testkit/mvcc/mvcc_world.hpp>
+#include <testkit/mvcc/subject_async.hpp>
+
+#include <chrono>
+#include <optional>
+#include <string>
+#include <variant>
+#include <vector>
+
+using namespace testkit;
+using namespace patina::mvcc;
+using namespace std::chrono_literals;
+
+namespace {
+
+using State = CheckStatus::State;
+using Keys = std::vector<std::string>;
+
+struct RecoveryWorld : TracedWorld {
+  subject::AsyncCommits client{wire, executor};
+  const Timestamp start = store.timestamp_now();
+  Keys secondaries = {"b", "c"};
+
+  // Locks for 1000 ms. Returns the lock's min_commit, which is later than that of all before it.
+  Timestamp lock(const std::string& key, bool is_async = true) {
+    step("the transaction locks " + key + (is_async ? "" : " with an ordinary lock"));
+    static_cast<void>(store.execute_now(Get{key, store.timestamp_now(), {}}));
+    const Prewrite part{start, "a",         {{LockKind::put, key, "1"}}, 1000,
+                        false, secondaries, is_async ? newest : start};
+    return run(ask(store, part)).value().min_commit.value_or(start);
+  }
+
+  CheckStatus question(Timestamp reader = {}, bool is_overdue = false) {
+    return {"a", start, reader, store.timestamp_now(), is_overdue};
+  }
+
+  CheckStatus::Answer status(Timestamp reader = {}, bool is_overdue = false) {
+    return run(ask(client, question(reader, is_overdue))).value();
+  }
+
+  // As the rows of the primary key say.
+  CheckStatus::Answer stored() { return run(ask(store, question())).value(); }
+
+  Prewrite::Answer prewrite(bool is_whole) {
+    const Prewrite request{
+        start, "a", {{LockKind::put, "a", "1"}, {LockKind::put, "b", "1"}}, 1000, is_whole};
+    return run(ask(client, request)).value();
+  }
+};
+
+}  // namespace
+
+TEST_CASE(
+    "4h.25 Others commit a transaction at the latest min_commit of all its locks, that of the "
+    "primary key too",
+    "[4h.25]") {
+  for (const Keys& order : {Keys{"a", "c", "b"}, Keys{"b", "c", "a"}, Keys{"a"}}) {
+    RecoveryWorld world;
+    if (order.size() == 1) world.secondaries.clear();
+    Timestamp latest;
+    for (const std::string& key : order) latest = world.lock(key);
+    step("a reader at exactly the latest min_commit asks for the status");
+    const CheckStatus::Answer answer = world.status(latest);
+    REQUIRE(answer.state == State::committed);
+    CHECK(answer.commit == latest);
+    step("look at the primary key: it is committed at the same timestamp");
+    CHECK(world.stored().commit == latest);
+  }
+}
+
+TEST_CASE(
+    "4h.26 A missing key is rolled back when the lock on the primary key has expired, and not "
+    "before",
+    "[4h.26]") {
+  RecoveryWorld world;
+  world.lock("a");
+  world.lock("b");
+  step(
+      "c is missing; a heartbeat prolongs the primary lock to 5000 ms; ask at 5000 ms, as a client "
+      "that has met an overdue lock");
+  static_cast<void>(world.store.execute_now(Heartbeat{"a", world.start, 5000}));
+  world.run(patina::sleep_for(5000ms));
+  REQUIRE(world.status({}, true).state == State::live);
+  step("ask at 5001 ms");
+  world.run(patina::sleep_for(1ms));
+  CHECK(world.status().state == State::rolled_back);
+  step("look at the primary key");
+  CHECK(world.stored().state == State::rolled_back);
+}
+
+TEST_CASE("4h.27 If one lock is an ordinary one, the primary key decides as in two phases",
+          "[4h.27]") {
+  RecoveryWorld world;
+  world.lock("a");
+  world.lock("b", false);
+  world.lock("c");
+  step("a reader asks for the status: the transaction is live, and must commit after the read");
+  const Timestamp reader = world.store.timestamp_now();
+  const CheckStatus::Answer answer = world.status(reader);
+  REQUIRE(answer.state == State::live);
+  CHECK(answer.min_commit > reader);
+  step("its client gives up");
+  CHECK(world.run(ask(world.client, Rollback{world.start, {"a"}})).value().committed ==
+        std::nullopt);
+  CHECK(world.stored().state == State::rolled_back);
+}
+
+TEST_CASE(
+    "4h.28 A Rollback after the last lock learns the commit timestamp, but only from all keys",
+    "[4h.28]") {
+  RecoveryWorld world;
+  world.lock("a");
+  world.lock("c");
+  const Timestamp latest = world.lock("b");
+  const Rollback rollback{world.start, {"a"}};
+  step_about("client.unreachable",
+             "ask for the status, and roll back; the other keys give no answer");
+  world.wire.on_request = [](const Request& request, int) {
+    return std::holds_alternative<CheckSecondaries>(request) ? Wire::lose_request : Wire::arrives;
+  };
+  CHECK_FALSE(world.run(ask(world.client, world.question())).has_value());
+  CHECK_FALSE(world.run(ask(world.client, rollback)).has_value());
+  step("roll back again; now they answer");
+  world.wire.on_request = nullptr;
+  CHECK(world.run(ask(world.client, rollback)).value().committed == latest);
+}
+
+TEST_CASE(
+    "4h.29 Only a whole Prewrite asks for an async commit, and only within its locks' time to live",
+    "[4h.29]") {
+  RecoveryWorld part;
+  step("send a Prewrite that is not whole");
+  CHECK(part.prewrite(false) == Prewrite::Answer{});
+  RecoveryWorld late;
+  step("somebody has read 1001 ms after the start; send a whole Prewrite with ttl_ms 1000");
+  static_cast<void>(
+      late.store.execute_now(Get{"b", make_timestamp(milliseconds_of(late.start) + 1001), {}}));
+  CHECK(late.prewrite(true) == Prewrite::Answer{});
+}
+
+TEST_CASE(
+    "4h.30 The primary lock names the other keys, and the records get the timestamp that the "
+    "client was told",
+    "[4h.30]") {
+  RecoveryWorld world;
+  step("send a whole Prewrite of a and b");
+  const std::optional<Timestamp> committed = world.prewrite(true).committed;
+  REQUIRE(committed.has_value());
+  CHECK_ABOUT("async.status",
+              std::get<Prewrite>(world.wire.requests().at(0)).secondaries == Keys{"b"});
+  step("let the background go on, and look at the primary key");
+  world.run(patina::sleep_for(500ms));
+  CHECK(world.stored().commit == *committed);
+}
