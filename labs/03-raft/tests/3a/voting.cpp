@@ -28,6 +28,9 @@ TEST_CASE("3a.16 A node votes once in a term, for the candidate that asks first 
     CHECK_FALSE(node.answer(vote_request(4, term)).is_granted);
     CHECK(node.status().vote == NodeId{3});
   }
+  step("node 3 has won term 9 and sends a heartbeat: the node still remembers its vote");
+  node.receive(append(3, 9));
+  CHECK(node.status().vote == NodeId{3});
 }
 
 TEST_CASE(
