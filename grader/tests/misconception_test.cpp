@@ -125,3 +125,12 @@ TEST_CASE("kill matrix: a row is stale once its patch or a test of its task has 
   REQUIRE(report.notes.size() == 1);
   CHECK_THAT(report.notes[0], Catch::Contains("of 1a. Renew it with ./grade prove --stale"));
 }
+
+TEST_CASE("known mistakes: a learner at home can find each of ours by a public test") {
+  const Course course = load_course(PATINA_ROOT);
+  for (const Mutant& mutant : load_mutants(course)) {
+    INFO(mutant.id);
+    CHECK(std::any_of(mutant.killed_by.begin(), mutant.killed_by.end(),
+                      [&](const std::string& id) { return !course.test(id)->is_hidden; }));
+  }
+}
