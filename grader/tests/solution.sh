@@ -16,3 +16,17 @@ if [ -d build/plain/unjoined ]; then
   exit 1
 fi
 echo "ok    the reference passes all tests, in joined units"
+
+# Only the compiler knows the types in a check. It leaves a function for each type that has no printer.
+unprintable=$(for link in build/plain/bin/patina_*_solutions_on_solutions_*_public_* \
+  build/plain/bin/patina_*_solutions_on_solutions_*_hidden_*; do readlink -e "$link" || true; done | sort -u |
+  while read -r program; do
+    nm "$program" | grep -o '_ZN7testkit6detail12cannot_print.*' | c++filt |
+      sed "s|.*cannot_print<\(.*\)>().*|  \1 in ${program##*/}|"
+  done)
+if [ -n "$unprintable" ]; then
+  echo "$unprintable"
+  echo "A check has a value of each of these types, and could not print it. Compare its parts, or add a Catch::StringMaker."
+  exit 1
+fi
+echo "ok    every value in a check can be printed"
