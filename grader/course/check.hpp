@@ -7,6 +7,7 @@
 //   check_course(course)    every check below; the findings in order of place
 //   check_manifest          the keys of lab.json, points, weights, rules
 //   check_tests             lab.json against the test sources, both ways
+//   check_named_rules       the rules that tests name in their code against lab.json
 //   check_starters          starters against solutions; the sizes of regions; stray files
 //   check_proofs            mutants and alternates
 //   check_pages             hints, lab pages, chapters
@@ -49,6 +50,7 @@ CheckReport check_course(const Course& course);
 
 void check_manifest(const Course& course, CheckReport& report);
 void check_tests(const Course& course, CheckReport& report);
+void check_named_rules(const Course& course, CheckReport& report);
 void check_starters(const Course& course, CheckReport& report);
 void check_proofs(const Course& course, CheckReport& report);
 void check_pages(const Course& course, CheckReport& report);

@@ -132,6 +132,8 @@ Capsule make_capsule(const TestResult& result, const CapsuleOrigin& origin) {
   capsule.options = result.options;
   capsule.choices = one_line(result.choices);
   capsule.events = merge(result);
+  for (const StateChange& change : result.timeline)
+    capsule.timeline.push_back({change.at_us, one_line(change.actor), one_line(change.state)});
   mark_parts(capsule.events);
   const int last_step = capsule.events.empty() ? 0 : capsule.events.back().step;
   if (is_red(result.verdict)) capsule.events.push_back(event_of(result, last_step));

@@ -75,6 +75,7 @@ struct Capsule {
   std::string message;
   std::map<std::string, std::string> options;  // drawn from the seed
   std::vector<CapsuleEvent> events;
+  std::vector<StateChange> timeline;  // of a simulated run; older capsules have none
   std::string choices;  // of the explorer: memory; thread x steps ...; branches ...; of a
                         // simulation: sim; call; seed; only; decisions ...
 };

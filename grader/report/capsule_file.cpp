@@ -140,11 +140,26 @@ CapsuleEvent read_event(const Json& json) {
   return event;
 }
 
+std::string timeline_line(const std::vector<StateChange>& timeline) {
+  Json changes = Json::array();
+  for (const StateChange& change : timeline)
+    changes.push_back({{"at_us", change.at_us}, {"object", change.actor}, {"state", change.state}});
+  return timeline.empty() ? "" : Line().add("timeline", changes).end();
+}
+
+void read_timeline(const Json& changes, Capsule& capsule) {
+  for (const Json& change : changes)
+    if (change.is_object())
+      capsule.timeline.push_back({field<std::int64_t>(change, "at_us", 0),
+                                  line_field(change, "object"), line_field(change, "state")});
+}
+
 }  // namespace
 
 std::string write_capsule(const Capsule& capsule) {
   std::string text = header_of(capsule) + Line().add("options", capsule.options).end();
   for (const CapsuleEvent& event : capsule.events) text += line_of(event);
+  text += timeline_line(capsule.timeline);
   return text + Line().add("choices", capsule.choices).end();
 }
 
@@ -164,6 +179,8 @@ Capsule read_capsule(std::string_view text) {
       capsule.events.push_back(read_event(json));
     } else if (json.contains("options")) {
       capsule.options = field(json, "options", capsule.options);
+    } else if (json.contains("timeline")) {
+      read_timeline(json["timeline"], capsule);
     } else if (json.contains("choices")) {
       capsule.choices = field(json, "choices", capsule.choices);
     }

@@ -79,6 +79,16 @@ struct Moment {
   bool is_broken = false;
 };
 
+// Of a whole simulated run, also of the events that are not told: an actor has another role or
+// term, goes down or comes up, or other links are cut.
+struct StateChange {
+  std::int64_t at_us = 0;
+  std::string actor;  // empty: the network
+  std::string state;  // "role=leader; term=3", "down"; of the network, as Moment::cuts
+
+  friend bool operator==(const StateChange&, const StateChange&) = default;
+};
+
 // One event in the life of a tracked object (testkit/life.hpp).
 struct LifeEvent {
   int step = 0;
@@ -129,6 +139,7 @@ struct TestResult {
   std::vector<LifeEvent> life;                 // the life log, green runs too
   std::vector<ThreadEvent> threads;            // the execution that the explorer found
   std::vector<Moment> moments;                 // of a simulated run
+  std::vector<StateChange> timeline;           // of the same run
   std::optional<Campaign> campaign;            // of many simulated runs
   std::string broken_rule;                     // id; empty: the test's own, or none
   std::map<std::string, std::string> options;  // what was drawn from the seed

@@ -10,6 +10,7 @@
 #include <grader/report/show.hpp>
 #include <grader/report/show_style.hpp>
 #include <grader/report/sim_drawing.hpp>
+#include <grader/report/sim_overview.hpp>
 #include <grader/report/sim_page.hpp>
 
 #include <fmt/format.h>
@@ -165,7 +166,7 @@ std::string show_page(const Capsule& capsule, const Course& course) {
   text += "<title>" + markup_of(title_of(capsule)) + "</title>\n<style>\n";
   text += show_style;
   const bool is_run = is_simulated(capsule);
-  if (is_run) text += sim_style;
+  if (is_run) text.append(sim_style).append(overview_style);
   text += "</style>\n</head>\n<body>\n";
   if (has_broken)
     text += "<a class=\"skip\" href=\"#broken\">" + markup_of(say("show.skip")) + "</a>\n";
@@ -176,6 +177,7 @@ std::string show_page(const Capsule& capsule, const Course& course) {
   if (!capsule.message.empty())
     text += "<p class=\"message\">" + markup_of(capsule.message) + "</p>\n";
   const std::string facts = facts_section(capsule, course);
+  if (is_run) text += overview_section(capsule);
   text += is_run ? run_section(capsule) + facts : facts + drawing_section(capsule);
   text += words_section(capsule);
   text += "</main>\n<script>\n";

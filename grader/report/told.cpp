@@ -93,13 +93,28 @@ std::string without_hidden_places(const std::string& sentence) {
   return text;
 }
 
+// An explored or simulated run has numbered events in place of steps, and the test's own steps
+// stand between them with the number 0. What the test found at the end quotes its check.
+std::vector<Step> last_steps(const TestResult& test) {
+  const Failure& failure = *test.failure;
+  const bool is_quoted = std::any_of(test.moments.begin(), test.moments.end(),
+                                     [](const Moment& moment) { return moment.kind == "found"; });
+  std::vector<Step> told;
+  for (const Step& step : failure.steps) {
+    if (step.number == 0) told = {{0, step.text, 0}};
+    if (step.number == 0 || step.number != failure.failing_step) continue;
+    if (!is_quoted) told.push_back({step.number, without_hidden_places(step.text), 0});
+    break;
+  }
+  return told;
+}
+
 // The words of the last step are a sentence of the specification, and values are what the learner's
 // code made; the checks that were written around them are the test's own.
-void redact(Failure& failure, const std::string& sentence) {
+void redact(Failure& failure, const std::string& sentence, std::vector<Step> steps) {
   Failure told;
   told.sentence = sentence;
-  for (const Step& step : failure.steps)
-    if (step.number == failure.failing_step) told.steps = {{step.number, step.text, 0}};
+  told.steps = std::move(steps);
   told.failing_step = failure.failing_step;
   const bool has_values = failure.actual != "false" && failure.actual != "true";
   if (has_values) {  // alone, a truth value says nothing
@@ -119,11 +134,12 @@ void redact(TestResult& test) {
   test.output.clear();
   test.steps.clear();
   test.life.clear();
-  test.moments.clear();
+  test.timeline.clear();
   const std::string check = test.failure ? test.failure->expression : "";
   const bool quotes_check = !check.empty() && test.message.find(check) != std::string::npos;
   test.message = quotes_check ? say("report.hidden-check") : without_hidden_places(test.message);
-  if (test.failure) redact(*test.failure, test.message);
+  if (test.failure) redact(*test.failure, test.message, last_steps(test));
+  test.moments.clear();
 }
 
 // What judge mode leaves of a hidden test. A refusal and a stub are about the learner's own text.

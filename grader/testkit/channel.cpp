@@ -5,6 +5,7 @@
 
 #include <unistd.h>
 
+#include <algorithm>
 #include <array>
 #include <atomic>
 #include <cerrno>
@@ -22,6 +23,8 @@ std::atomic<bool> was_asked_for_seed{false};  // by any thread
 bool is_traced = false;
 bool is_autopsy = false;
 bool is_shrunk = true;
+constexpr std::uint64_t run_limit_s_max = 10;
+std::uint64_t asked_run_limit_s = run_limit_s_max;
 std::string current_choices;
 
 // The size of the UTF-8 character that `text` begins with; 0: it begins with none.
@@ -118,6 +121,9 @@ bool is_seeded() { return was_asked_for_seed.load(std::memory_order_relaxed); }
 std::uint64_t asked_seeds() { return current_seeds; }
 bool wants_trace() { return is_traced; }
 bool wants_autopsy() { return is_autopsy; }
+std::uint64_t run_limit_s() {
+  return std::clamp<std::uint64_t>(asked_run_limit_s, 1, run_limit_s_max);
+}
 bool wants_shrinking() { return is_shrunk; }
 // Without a supervisor, under a debugger, the schedule to follow comes from the environment.
 const std::string& choices() {
@@ -143,6 +149,7 @@ bool connect(std::string_view argument, Assignment& assignment) {
     if (word == "seeds") words >> assignment.seeds;
     if (word == "trace") assignment.wants_trace = true;
     if (word == "autopsy") assignment.wants_autopsy = true;
+    if (word == "run-limit") words >> asked_run_limit_s;
     if (word == "unshrunk") assignment.wants_shrinking = false;
     if (word == "follow") std::getline(words >> std::ws, assignment.choices);
   }

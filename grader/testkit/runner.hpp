@@ -44,6 +44,7 @@ void tell_todo_line(const patina::base::Todo& todo) {
 void tell_assertion(std::string_view sentence, const std::source_location& where) {
   testkit::send(testkit::Record("assert")
                     .add("text", sentence)
+                    .add("rule", testkit::detail::current_rule())
                     .add("step", testkit::current_step())
                     .add("file", where.file_name())
                     .add("line", where.line()));
@@ -101,6 +102,7 @@ void tell_if_failed(const Catch::AssertionResult& result) {
 }
 
 void tell_end(const Catch::Counts& counts) {
+  testkit::detail::restore_named_rules({});  // a leak is not about the last step
   testkit::end_lives();
   testkit::send(
       testkit::Record("end")

@@ -10,6 +10,7 @@
 #include <unwind.h>
 
 #include <array>
+#include <cerrno>
 #include <cstddef>
 #include <cstdint>
 #include <string_view>
@@ -20,6 +21,7 @@ namespace {
 constexpr int frames_max = 64;
 constexpr std::array deaths = {SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGABRT};
 constexpr int question = SIGUSR2;  // the supervisor's, before it ends the process
+constexpr int sampling = SIGURG;   // the supervisor's too, many times, at the time limit
 
 alignas(16) char signal_stack[64 * 1024];  // a stack that has overflowed has no room for a handler
 
@@ -75,12 +77,13 @@ _Unwind_Reason_Code take_frame(_Unwind_Context* context, void* data) {
   return addresses.count < frames_max ? _URC_NO_REASON : _URC_END_OF_STACK;
 }
 
-void tell_stack() {
+void tell_stack(bool is_sample = false) {
   Addresses addresses;
   _Unwind_Backtrace(take_frame, &addresses);
   constexpr std::string_view begin = R"({"t":"stack","callers":")";
-  constexpr std::string_view end = "\"}\n";
-  std::array<char, begin.size() + addresses.text.size() + end.size()> line{};
+  constexpr std::string_view sample_end = "\",\"sample\":1}\n";
+  const std::string_view end = is_sample ? sample_end : "\"}\n";
+  std::array<char, begin.size() + addresses.text.size() + sample_end.size()> line{};
   std::size_t size = begin.copy(line.data(), begin.size());
   size += std::string_view(addresses.text.data(), addresses.size).copy(&line[size], addresses.size);
   size += end.copy(&line[size], end.size());
@@ -91,6 +94,12 @@ void on_death(int signal, siginfo_t*, void*) {
   tell_stack();
   ::signal(signal, SIG_DFL);
   ::raise(signal);
+}
+
+void on_sampling(int, siginfo_t*, void*) {
+  const int error = errno;
+  tell_stack(true);
+  errno = error;
 }
 
 void on_question(int, siginfo_t*, void*) {
@@ -112,7 +121,9 @@ void answer_signals() {
   const stack_t stack{signal_stack, 0, sizeof signal_stack};
   ::sigaltstack(&stack, nullptr);
   struct sigaction action {};
-  action.sa_flags = SA_SIGINFO | SA_ONSTACK;
+  action.sa_flags = SA_SIGINFO | SA_ONSTACK | SA_RESTART;
+  action.sa_sigaction = on_sampling;
+  ::sigaction(sampling, &action, nullptr);
   action.sa_sigaction = on_question;
   ::sigaction(question, &action, nullptr);
   action.sa_sigaction = on_death;

@@ -5,6 +5,7 @@
 #include <grader/course/text.hpp>
 #include <grader/engine/judge/judge.hpp>
 #include <grader/engine/run/sanitizer_log.hpp>
+#include <grader/report/stack_frames.hpp>
 #include <grader/report/stacks.hpp>
 #include <grader/report/told.hpp>
 
@@ -95,6 +96,20 @@ void blame_own_line(const std::string& stacks, Failure& failure) {
   failure.line = place->line;
 }
 
+// Of a program that was ended at its time limit: gdb's stacks, or those that it told itself.
+std::string stacks_at_limit(const Evidence& evidence) {
+  const std::string seen = tidy_stacks(evidence.ended.stacks, evidence.course.root);
+  return plain_stacks(seen.empty() ? evidence.story.stack : seen);
+}
+
+// The rule that the test named for what it did when it failed; empty: its own.
+std::string named_rule(const Story& story, Verdict verdict) {
+  if (story.explored) return story.explored->rule;
+  if (verdict == Verdict::wrong && story.assertion) return story.assertion->rule;
+  if (verdict == Verdict::wrong && !story.failures.empty()) return story.failures.front().rule;
+  return is_red(verdict) && !story.ended ? story.step_rule : "";
+}
+
 Failure failure_from(const Evidence& evidence, Verdict verdict) {
   const Story& story = evidence.story;
   Failure failure;
@@ -113,9 +128,8 @@ Failure failure_from(const Evidence& evidence, Verdict verdict) {
       verdict == Verdict::memory)
     failure.detail = tidy_stacks(evidence.sanitizer_log, evidence.course.root);
   if (verdict == Verdict::timeout || verdict == Verdict::deadlock)
-    failure.detail = tidy_stacks(evidence.ended.stacks, evidence.course.root);
-  if (verdict == Verdict::crash || (verdict == Verdict::memory && failure.detail.empty()) ||
-      (verdict == Verdict::timeout && failure.detail.empty()))
+    failure.detail = stacks_at_limit(evidence);
+  if (verdict == Verdict::crash || (verdict == Verdict::memory && failure.detail.empty()))
     failure.detail = story.stack;
   if (failure.file.starts_with("grader/testkit/")) {  // nothing there is to be fixed
     failure.file.clear();
@@ -132,6 +146,11 @@ std::string crash_sentence(const os::Ended& ended) {
     return say("judge.crash-exception");
   if (ended.signal == SIGSEGV) return say("judge.crash-segv");
   return say("judge.crash", ended.signal, ::strsignal(ended.signal));
+}
+
+std::string where_sentence(const Evidence& evidence, const char* id) {
+  const auto frame = own_frame(stacks_at_limit(evidence));
+  return frame ? say(id, frame->function, frame->place) : "";
 }
 
 std::string todo_sentence(const Evidence& evidence) {
@@ -173,9 +192,9 @@ std::string sentence_for(const Evidence& evidence, Verdict verdict) {
     case Verdict::leak:
       return sanitizer_sentence(evidence.sanitizer_log);
     case Verdict::deadlock:
-      return say("judge.deadlock") + place;
+      return say("judge.deadlock") + where_sentence(evidence, "judge.deadlock-in") + place;
     case Verdict::timeout:
-      return say("judge.timeout") + place;
+      return say("judge.timeout") + where_sentence(evidence, "judge.timeout-in") + place;
     case Verdict::crash:
       return crash_sentence(ended) + place;
     case Verdict::wrong:
@@ -203,13 +222,11 @@ void judge_evidence(const Evidence& evidence, TestResult& result) {
   result.moments = evidence.story.moments;
   result.options = evidence.story.drawn;
   result.campaign = evidence.story.campaign;
+  result.timeline = evidence.story.timeline;
+  result.broken_rule = named_rule(evidence.story, verdict);
   if (evidence.story.explored) {
-    result.broken_rule = evidence.story.explored->rule;
     result.options = evidence.story.explored->options;
     result.choices = evidence.story.explored->choices;
-  } else if (verdict == Verdict::wrong && !evidence.story.assertion &&
-             !evidence.story.failures.empty()) {
-    result.broken_rule = evidence.story.failures.front().rule;
   }
   result.output = evidence.ended.output;
   result.duration_ms = evidence.ended.wall_ms;

@@ -4,6 +4,7 @@
 #include <grader/engine/judge/compile_fail.hpp>
 #include <grader/engine/judge/judge.hpp>
 #include <grader/engine/judge/run_program.hpp>
+#include <grader/engine/judge/run_before.hpp>
 #include <grader/engine/run/callers.hpp>
 #include <grader/engine/run/sandbox.hpp>
 
@@ -34,6 +35,8 @@ class ProgramRun {
   }
 
  private:
+  enum class Purpose { verdict, autopsy, trace };
+
   void run_seeds(const Test& test, TestResult& result) {
     // A simulated test takes all seeds in one process.
     const int runs = test.flavour == Flavour::sim ? 1 : std::max(1, request_.seeds);
@@ -49,7 +52,7 @@ class ProgramRun {
   bool run_once(const Test& test, std::uint64_t seed, TestResult& result) {
     const Place place(scratch_folder(course_.root));
     const Proof proof = make_proof();
-    const os::Ended ended = os::supervise(job_for(test, seed, place, proof, false));
+    const os::Ended ended = os::supervise(job_for(test, seed, place, proof, Purpose::verdict));
     Story story = parse_records(ended.records, test.id, course_.root);
     name_callers(story, program_.built.program, course_.root, program_.sandbox);
     const Evidence evidence{course_, test, ended, proof, std::move(story), place.sanitizer_log()};
@@ -57,6 +60,8 @@ class ProgramRun {
     judge_evidence(evidence, result);
     if (ended_before_main(evidence)) note_early_death(result);
     if (test.flavour == Flavour::sim && died_untold(result)) tell_death(test, seed, result);
+    if (test.flavour == Flavour::sim && failed_after_runs(result))
+      tell_last_run(test, seed, result);
     if (result.verdict == Verdict::timeout || result.verdict == Verdict::deadlock) ++slow_tests_;
     if (result.verdict == Verdict::pass && test.flavour == Flavour::compile)
       judge_faulty_twin(course_, request_.sanitize, program_, test, result);
@@ -65,14 +70,16 @@ class ProgramRun {
   }
 
   os::Job job_for(const Test& test, std::uint64_t seed, const Place& place, const Proof& proof,
-                  bool is_autopsy) const {
+                  Purpose purpose) const {
     os::Job job = make_job(program_.built.program, test, place, proof, request_.sanitize, seed,
                            timeout_s(test));
     if (request_.is_untrusted) enclose(job, place);
     if (test.flavour == Flavour::sim && request_.seeds > 0)
       job.assignment += fmt::format("seeds {}\n", request_.seeds);
-    if (request_.wants_trace && !is_autopsy) job.assignment += "trace\n";
-    if (is_autopsy) job.assignment += "autopsy\n";
+    if (purpose == Purpose::autopsy)  // a run that never ends must leave the time to tell it
+      job.assignment += fmt::format("autopsy\nrun-limit {}\n", job.limits.cpu_ms / 2000);
+    else if (purpose == Purpose::trace || request_.wants_trace)
+      job.assignment += "trace\n";
     if (!request_.wants_shrinking) job.assignment += "unshrunk\n";
     if (!request_.choices.empty()) job.assignment += "follow " + request_.choices + "\n";
     return job;
@@ -96,16 +103,31 @@ class ProgramRun {
   void tell_death(const Test& test, std::uint64_t seed, TestResult& result) const {
     const Place place(scratch_folder(course_.root));
     const Proof proof = make_proof();
-    const os::Ended ended = os::supervise(job_for(test, seed, place, proof, true));
+    const os::Ended ended = os::supervise(job_for(test, seed, place, proof, Purpose::autopsy));
     const Story story = parse_records(ended.records, test.id, course_.root);
     if (!story.explored || story.moments.empty() || !story.tampering.empty()) return;
     result.moments = story.moments;
+    result.timeline = story.timeline;
     result.steps = story.steps;
     result.options = story.explored->options;
     result.choices = story.explored->choices;
     if (!result.failure) return;
     result.failure->steps = story.steps;
     result.failure->failing_step = story.explored->failure.failing_step;
+  }
+
+  // A check outside of simulate() failed. No run broke a rule, so none was told.
+  bool failed_after_runs(const TestResult& result) const {
+    return result.verdict == Verdict::wrong && result.failure && result.choices.empty() &&
+           request_.wants_shrinking;
+  }
+
+  // The same again, to tell the first run of the last simulation before that check.
+  void tell_last_run(const Test& test, std::uint64_t seed, TestResult& result) const {
+    const Place place(scratch_folder(course_.root));
+    const Proof proof = make_proof();
+    const os::Ended ended = os::supervise(job_for(test, seed, place, proof, Purpose::trace));
+    tell_run_before_failure(ended.records, test.id, course_.root, result);
   }
 
   int timeout_s(const Test& test) const {

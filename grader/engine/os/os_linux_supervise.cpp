@@ -31,6 +31,7 @@ using Clock = std::chrono::steady_clock;
 constexpr std::size_t records_bytes_max = std::size_t{16} << 20;
 constexpr int sample_ms = 20;
 constexpr int answer_ms = 500;            // a process has to say where it is
+constexpr int stack_samples = 250;        // a millisecond apart
 constexpr std::int64_t asleep_ms = 1000;  // this long without CPU time counts as asleep
 constexpr std::int64_t patience = 5;      // so many times its limit, however busy the machine is
 
@@ -195,7 +196,8 @@ class Supervision {
     ended_.cut = cut;
     // A debugger reads what the program has made of itself, so it is for programs that we trust.
     const bool is_slow = cut == Cut::wall || cut == Cut::cpu;
-    if (is_slow && job_.sandbox.empty()) ended_.stacks = stacks_of(judged_);
+    const bool is_busy = is_slow && !ended_.all_asleep && sample_stacks();
+    if (is_slow && !is_busy && job_.sandbox.empty()) ended_.stacks = stacks_of(judged_);
     if ((is_slow || cut == Cut::memory) && ended_.stacks.empty()) ask_where_it_is();
     ::kill(warden_, SIGTERM);
   }
@@ -206,6 +208,20 @@ class Supervision {
     const std::vector<pid_t> first = children(judged_);
     const std::vector<pid_t> second = first.empty() ? first : children(first.front());
     return second.empty() ? judged_ : second.front();
+  }
+
+  // One look would seldom find a coroutine that loops: most of the time it is suspended, and on no
+  // stack. Returns whether the program answered (testkit/stack.hpp).
+  bool sample_stacks() {
+    const std::size_t said = ended_.records.size();
+    if (said == 0) return false;
+    for (int i = 0; i < stack_samples && records_open_; ++i) {
+      signal_running_threads(program(), SIGURG);
+      ::poll(nullptr, 0, 1);
+      pollfd answer{channels_.records.read, POLLIN, 0};
+      if (::poll(&answer, 1, 0) > 0) records_open_ = read_records();
+    }
+    return ended_.records.find("\"sample\":1}", said) != std::string::npos;
   }
 
   // A program that has greeted answers by a record, and goes no further (testkit/stack.hpp).

@@ -126,6 +126,14 @@ void signal_threads(pid_t process, int signal) {
                  [&](pid_t thread) { ::syscall(SYS_tgkill, process, thread, signal); });
 }
 
+void signal_running_threads(pid_t process, int signal) {
+  const std::string tasks = "/proc/" + std::to_string(process) + "/task";
+  each_number_in(tasks, [&](pid_t thread) {
+    if (read_stat(tasks + "/" + std::to_string(thread) + "/stat").state == 'R')
+      ::syscall(SYS_tgkill, process, thread, signal);
+  });
+}
+
 int end_descendants() {
   int ended = 0;
   // A process that forks while we walk is found on the next round; a dead one cannot fork.

@@ -37,6 +37,7 @@ std::vector<pid_t> children(pid_t process);
 std::vector<pid_t> descendants(pid_t root);
 TreeUse measure(pid_t root);
 void signal_threads(pid_t process, int signal);
+void signal_running_threads(pid_t process, int signal);
 int end_descendants();
 
 // What each thread of a process is doing, as gdb tells it; empty where there is no gdb.

@@ -4,11 +4,13 @@
 #include <grader/course/text.hpp>
 #include <grader/engine/os/os.hpp>
 #include <grader/engine/run/callers.hpp>
+#include <grader/report/stack_frames.hpp>
 #include <grader/report/stacks.hpp>
 #include <grader/report/told.hpp>
 
 #include <iterator>
 #include <map>
+#include <set>
 #include <sstream>
 
 namespace grader {
@@ -43,7 +45,7 @@ void take_line(std::string line, std::string& address, Frames& frames) {
   frames[address].push_back(line.substr(0, at) + " " + place);
 }
 
-Frames frames_at(const std::vector<std::string>& addresses, const fs::path& program,
+Frames frames_at(const std::set<std::string>& addresses, const fs::path& program,
                  const std::vector<std::string>& sandbox) {
   Frames frames;
   if (addresses.empty()) return frames;
@@ -70,6 +72,21 @@ std::string stack_of(const std::string& callers, const Frames& frames) {
   return text;
 }
 
+std::vector<std::vector<StackFrame>> samples_of(const Story& story, const Frames& frames,
+                                                const fs::path& root) {
+  std::map<std::string, std::vector<StackFrame>> tidy;  // by address: most are in every sample
+  for (const auto& [address, lines] : frames)
+    if (!story.samples.empty())
+      tidy[address] = course_frames(tidy_stacks(stack_of(address, frames), root));
+  std::vector<std::vector<StackFrame>> samples;
+  for (const std::string& callers : story.samples) {
+    std::vector<StackFrame>& sample = samples.emplace_back();
+    for (const std::string& address : addresses_of(callers))
+      sample.insert(sample.end(), tidy[address].begin(), tidy[address].end());
+  }
+  return samples;
+}
+
 // Moves the end of a step's words, too: "thread 1: lock mutex 1  solutions/..:8".
 void move_event(ThreadEvent& event, const OwnPlace& own, std::vector<Step>& steps) {
   const std::string before = event.file + ":" + std::to_string(event.line);
@@ -87,18 +104,21 @@ void move_event(ThreadEvent& event, const OwnPlace& own, std::vector<Step>& step
 
 void name_callers(Story& story, const fs::path& program, const fs::path& root,
                   const std::vector<std::string>& sandbox) {
-  std::vector<std::string> addresses;
+  std::set<std::string> addresses;
   const auto add = [&](const std::string& callers) {
-    for (std::string& address : addresses_of(callers)) addresses.push_back(std::move(address));
+    for (std::string& address : addresses_of(callers)) addresses.insert(std::move(address));
   };
   const auto is_given = [&](std::size_t i) {
     return !story.threads[i].file.empty() && !is_learners_file(story.threads[i].file);
   };
   for (const std::string& callers : story.stacks) add(callers);
+  for (const std::string& callers : story.samples) add(callers);
   for (std::size_t i = 0; i < story.threads.size(); ++i)
     if (is_given(i)) add(story.threads[i].callers);
   const Frames frames = frames_at(addresses, program, sandbox);
-  for (std::size_t i = 0; i < story.stacks.size(); ++i) {
+  story.stack = busiest_stack(samples_of(story, frames, root));
+  const bool is_told = !story.stack.empty() && story.stacks.size() == 1;
+  for (std::size_t i = 0; i < story.stacks.size() && !is_told; ++i) {
     if (story.stacks.size() > 1) story.stack += "Thread " + std::to_string(i + 1) + ":\n";
     story.stack += tidy_stacks(stack_of(story.stacks[i], frames), root);
   }

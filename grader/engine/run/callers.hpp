@@ -5,7 +5,8 @@
 //
 // Interface: name_callers(story, program, root) takes the addresses from the story and
 //   - moves what the explorer tells of a given file to the learner's line that called it
-//   - puts the stack of a process that died, or was ended, into story.stack, as gdb writes one
+//   - puts the stack of a process that died, or was ended, into story.stack, as gdb writes one. Of
+//     the samples at a time limit, it puts the busiest function and its callers first
 // `sandbox`: where addr2line reads a program that nobody trusts (os/bubblewrap.hpp).
 // Without addr2line, which comes with every compiler, the story stays as it is.
 // Thread rule: several stories may be named at once.

@@ -115,6 +115,7 @@ void read_explored(const Json& record, const fs::path& root, Story& story) {
                       {"memory", record.value("memory", "")},
                       {"executions", std::to_string(record.value("executions", 0))}};
   explored.kind = record.value("kind", "");
+  explored.rule = record.value("rule", "");
   explored.choices = record.value("choices", "");
   story.explored = std::move(explored);
 }
@@ -128,6 +129,7 @@ void read_record(const Json& record, const std::string& test, const fs::path& ro
     story.began = true;
     story.title = record.value("title", "");
   } else if (type == "step") {
+    story.step_rule = record.value("rule", "");
     if (!story.explored || story.threads.empty())
       story.steps.push_back(
           {record.value("n", 0), record.value("text", ""), record.value("line", 0U)});
@@ -142,7 +144,8 @@ void read_record(const Json& record, const std::string& test, const fs::path& ro
   } else if (type == "assert") {
     story.assertion = read_failure(record, "assert", root);
   } else if (type == "stack") {
-    story.stacks.push_back(record.value("callers", ""));
+    auto& stacks = record.contains("sample") ? story.samples : story.stacks;
+    stacks.push_back(record.value("callers", ""));
   } else if (type == "fail") {
     story.failures.push_back(read_failure(record, record.value("kind", "check"), root));
   } else if (type == "event") {

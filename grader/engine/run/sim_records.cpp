@@ -2,8 +2,11 @@
 // Copyright The Patina Authors
 
 #include <grader/course/catalogue.hpp>
+#include <grader/course/text.hpp>
 #include <grader/engine/run/sim_records.hpp>
 #include <grader/report/moment_words.hpp>
+
+#include <cstdlib>
 
 namespace grader {
 namespace fs = std::filesystem;
@@ -25,16 +28,33 @@ std::map<std::string, std::string> options_of(const Json& record) {
   return options;
 }
 
+// A line for each change: the time, the actor and the state, with tabs between them.
+std::vector<StateChange> timeline_in(const Json& record) {
+  std::vector<StateChange> timeline;
+  for (const std::string& line : lines_of(record.value("timeline", ""))) {
+    const std::size_t first = line.find('\t');
+    const std::size_t last = line.rfind('\t');
+    if (first == last) continue;
+    timeline.push_back({std::strtoll(line.c_str(), nullptr, 10),
+                        line.substr(first + 1, last - first - 1), line.substr(last + 1)});
+  }
+  return timeline;
+}
+
 }  // namespace
 
 // Told as a step of the story too. Steps of the test before the simulation make room for it; what
-// was told of an earlier simulation does too.
+// was told of an earlier simulation does too. The last such step stays if the run begins with none.
 void read_moment(const Json& record, Story& story) {
   const int call = record.value("call", 1);
   if (story.told_call != call) {
+    const bool stays =
+        story.steps.size() > story.moments.size() && record.value("kind", "") != "step";
+    const std::string heading = stays ? story.steps.back().text : "";
     story.steps.clear();
     story.moments.clear();
     story.told_call = call;
+    if (stays) read_moment({{"call", call}, {"kind", "step"}, {"words", heading}}, story);
   }
   Moment moment;
   moment.step = record.value("step", 0);
@@ -66,6 +86,7 @@ void read_simulated(const Json& record, const fs::path& root, Story& story) {
     return;
   }
   for (const auto& [name, value] : options_of(record)) story.drawn[name] = value;
+  story.timeline = timeline_in(record);
   if (*verdict == Verdict::pass) return;
   Explored found;
   found.verdict = *verdict;

@@ -4,7 +4,9 @@
 // One execution from its first step to its last, and what has to hold when it has ended.
 #include <testkit/arena.hpp>
 #include <testkit/life.hpp>
+#include <testkit/rule.hpp>
 
+#include "exploration.hpp"
 #include "fibers.hpp"
 #include "heap.hpp"
 #include "restore.hpp"
@@ -70,11 +72,14 @@ void check_end() {
 
 void run_execution(void (*body)(void*), void* argument) {
   reset_world();
+  const testkit::detail::NamedRules rules = testkit::detail::named_rules();
   add_thread(world.threads[0], 0, body, argument);
   arena_pauses = 0;
   world.is_running = is_explored_thread = true;
   enter_first();
   world.is_running = is_explored_thread = false;
+  rule_at_end = testkit::detail::current_rule();
+  testkit::detail::restore_named_rules(rules);  // fibers that are left behind end no scope
   const bool has_ended = !world.has_failed && !world.is_pruned && !world.is_undone;
   if (has_ended) end_lives_since(world.lives);
   forget_lives_since(world.lives);

@@ -10,10 +10,13 @@
 #pragma once
 
 #include <memory>
+#include <string_view>
 
 #include "shrink.hpp"
 
 namespace testkit::explore {
+
+inline std::string_view rule_at_end;  // of the last execution (testkit/rule.hpp)
 
 Result run_exploration(const Options& options, const Program& program, bool reports);
 std::shared_ptr<bool> fail_unless_read(const Failure& failure, Where where);

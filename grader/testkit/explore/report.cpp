@@ -9,6 +9,7 @@
 #include <cstdio>
 #include <cstring>
 
+#include "exploration.hpp"
 #include "places.hpp"
 #include "trace.hpp"
 
@@ -131,7 +132,7 @@ void report(const Result& result, const Finding& finding) {
     send_event(trace()[i], i + 1, is_broken(failure, i + 1));
   Record record("explored");
   record.add("verdict", verdict_of(failure.kind)).add("kind", name_of(failure.kind));
-  record.add("text", text).add("thread", failure.thread);
+  record.add("text", text).add("thread", failure.thread).add("rule", rule_at_end);
   record.add("step", static_cast<std::int64_t>(trace().size()));
   record.add("executions", static_cast<std::int64_t>(result.executions + result.pruned));
   record.add("memory", finding.is_weak ? "weak" : "sequential").add("choices", result.choices);

@@ -8,7 +8,7 @@
 // different: a vote that was given, and counted without a trace, is what makes a leader. Of what
 // never came the end says little: then the first attempts are told, from where it was waited for.
 // If a check fails after the run and names no event, the past of the faults may be short. Then the
-// last events fill the room.
+// last events fill the room. No message is told as lost to a cut or a crash before that fault is.
 #include "tell.hpp"
 
 #include <algorithm>
@@ -62,15 +62,29 @@ bool says_any(std::string_view text, const std::vector<std::string>& words) {
 class Chooser {
  public:
   Chooser(const Recorder& recorder, const Breach* breach, std::size_t most)
-      : moments_(recorder.moments()), breach_(breach), most_(most), is_told_(moments_.size()) {}
+      : recorder_(recorder), moments_(recorder.moments()), breach_(breach), most_(most) {}
 
   std::vector<std::size_t> choose() {
     link();
     std::vector<std::size_t> chosen;
     for (std::size_t i = 0; i < moments_.size(); ++i)
       if (!says_nothing(i)) chosen.push_back(i);
-    if (chosen.size() <= most_) return chosen;
-    chosen.clear();
+    if (chosen.size() <= most_) chosen = with_causes(recorder_, chosen);
+    for (const std::size_t room = most_; chosen.size() > room;) {
+      chosen = with_causes(recorder_, choose_some());
+      if (chosen.size() > room) most_ -= std::min(most_, (chosen.size() - room + 1) / 2);
+    }
+    return chosen;
+  }
+
+ private:
+  static constexpr std::size_t none = static_cast<std::size_t>(-1);
+
+  std::vector<std::size_t> choose_some() {
+    is_told_.assign(moments_.size(), false);
+    queue_ = {};
+    count_ = 0;
+    std::vector<std::size_t> chosen;
     if (breach_ != nullptr && breach_->since) {
       tell_attempts(*breach_->since);
     } else {
@@ -82,9 +96,6 @@ class Chooser {
       if (is_told_[i]) chosen.push_back(i);
     return chosen;
   }
-
- private:
-  static constexpr std::size_t none = static_cast<std::size_t>(-1);
 
   // For each moment, what it comes from: its cause, what was sent, its actor's last change.
   void link() {
@@ -238,9 +249,10 @@ class Chooser {
     }
   }
 
+  const Recorder& recorder_;
   const std::vector<Moment>& moments_;
   const Breach* const breach_;
-  const std::size_t most_;
+  std::size_t most_;
   std::vector<bool> is_told_;
   std::vector<bool> is_telling_;
   std::vector<std::size_t> sent_;

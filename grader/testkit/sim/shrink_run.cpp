@@ -64,8 +64,6 @@ std::string read_all(int end) {
   }
 }
 
-constexpr rlim_t trial_cpu_s = 10;  // of a run that may never come to its end
-
 // Where both processes see it, the number of the event that is handled.
 class Noted final : public Observer {
  public:
@@ -103,7 +101,7 @@ std::optional<std::uint64_t> find_death(const Plan& plan, const Body& body) {
   if (child == 0) {
     answer_end = ::open("/dev/null", O_WRONLY);
     searched = &none;
-    const rlimit limit{trial_cpu_s, trial_cpu_s};
+    const rlimit limit{run_limit_s(), run_limit_s()};
     ::setrlimit(RLIMIT_CPU, &limit);
     be_trial(plan, [&](Run& run) {
       noted.watch(run.world());

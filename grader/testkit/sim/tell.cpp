@@ -48,6 +48,11 @@ class Teller {
     const std::vector<std::size_t> chosen = choose(recorder_, breach ? &*breach : nullptr,
                                                    breach ? told_of_red_max : told_of_green_max);
     left_out_ = recorder_.total() - chosen.size();
+    for (const std::size_t i : chosen) {  // a loss that is told needs no word at the sending
+      const Moment& moment = recorder_.moments()[i];
+      const bool is_by_fault = moment.kind == EventKind::lose && moment.fate != "lost";
+      if (is_by_fault && fates_[moment.message] == moment.fate) fates_[moment.message].clear();
+    }
     auto step = recorder_.steps().begin();
     const auto tell_steps = [&](std::uint64_t before) {
       for (; step != recorder_.steps().end() && step->after < before; ++step) tell_step(*step);
@@ -129,7 +134,7 @@ class Teller {
 
   const Telling& telling_;
   const Recorder& recorder_;
-  const std::unordered_map<std::uint64_t, std::string> fates_;
+  std::unordered_map<std::uint64_t, std::string> fates_;
   std::uint64_t left_out_ = 0;
 };
 
@@ -146,6 +151,7 @@ void send_end(const Telling& telling, std::uint64_t left_out) {
   record.add("decisions", static_cast<std::int64_t>(outcome.taken.size()));
   record.add("trials", telling.trials);
   record.add("choices", choices_of(telling.call, telling.plan));
+  if (telling.recorder != nullptr) record.add("timeline", timeline_of(*telling.recorder));
   if (outcome.breach) {
     const Breach& breach = *outcome.breach;
     record.add("kind", breach.kind).add("rule", breach.rule).add("text", breach.sentence);

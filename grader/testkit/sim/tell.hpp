@@ -5,7 +5,9 @@
 //
 // Interface:
 //   choose(recorder, breach, most)   which moments to tell: what led to the breach
+//   with_causes(recorder, chosen)    and the faults without which these would mislead
 //   find_events(recorder, breach)    adds the events that say one of its words
+//   timeline_of(recorder)            a line for each change of a role, a term or the cut links
 //   tell_run(telling)                as records to the supervisor, or as lines on stderr
 //   announce(telling)                its last record alone, in case there is no time for more
 //   choices_of(..), plan_of(..)      "sim; call 1; seed 7; only; net/1-2 loss: 3 5"
@@ -23,7 +25,12 @@ namespace testkit::sim {
 // Ascending indices of moments.
 std::vector<std::size_t> choose(const Recorder& recorder, const Breach* breach, std::size_t most);
 
+std::vector<std::size_t> with_causes(const Recorder& recorder,
+                                     const std::vector<std::size_t>& chosen);
+
 void find_events(const Recorder& recorder, Breach& breach);
+
+std::string timeline_of(const Recorder& recorder);
 
 struct Telling {
   int call = 1;  // of simulate() in this test

@@ -10,8 +10,9 @@
 //
 // A step's rule ends with the next step(), also with one that a helper takes. Of a step's rule and
 // a scope's, the one that was named last counts. Both apply to CHECK, REQUIRE, check() and
-// broke_rule(), also in a simulated or explored run, unless the call names a rule itself. A rule is
-// the id in a lab.json, as a string literal: course-check looks it up.
+// broke_rule(), also in a simulated or explored run, unless the call names a rule itself. A failed
+// assertion names them too, and a crash or a timeout names the rule of its step. A rule is the id
+// in a lab.json, as a string literal: course-check looks it up.
 //
 // Thread rule: one thread names the rules; they apply to the checks of all threads.
 #pragma once

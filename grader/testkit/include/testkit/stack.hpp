@@ -7,8 +7,8 @@
 // Interface:
 //   addresses_here()     of the callers of this function, innermost first, as text: "1a2b 3c4d"
 //   answer_signals()     from now on a crash is preceded by a record "stack", and so is the end
-//   that
-//                        the supervisor announces by a signal; without a supervisor nothing changes
+//                        that the supervisor announces by a signal. At the time limit it asks for
+//                        samples of the stack first. Without a supervisor nothing changes
 //   die_in_silence()     for a forked child whose death is what a test asks for
 //
 // A signal that a sanitizer has taken stays with it. What runs in a handler allocates nothing.

@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// What has to be told with the moments that were chosen: the cut or the crash to which a message is
+// lost; the loss itself, if the message was on its way by then; and the end of a cut that is told.
+#include <set>
+#include <unordered_map>
+
+#include "tell.hpp"
+
+namespace testkit::sim {
+namespace {
+
+bool changes_links(const Moment& moment) {
+  return moment.kind == EventKind::cut || moment.kind == EventKind::heal;
+}
+
+void add_faults(const std::vector<Moment>& moments, std::set<std::size_t>& told) {
+  std::unordered_map<std::uint64_t, std::size_t> sendings;  // of those that are told
+  std::unordered_map<ActorId, std::size_t> faults;          // the last crash; of 0, the last cut
+  for (std::size_t i = 0; i < moments.size(); ++i) {
+    const Moment& moment = moments[i];
+    if (changes_links(moment) || moment.kind == EventKind::crash) faults[moment.actor] = i;
+    if (moment.kind == EventKind::send && told.contains(i)) sendings[moment.message] = i;
+    if (moment.kind != EventKind::lose || moment.fate == "lost") continue;
+    const auto sending = sendings.find(moment.message);
+    const auto fault = faults.find(moment.fate == "cut" ? 0 : moment.other);
+    if (fault == faults.end() || (sending == sendings.end() && !told.contains(i))) continue;
+    told.insert(fault->second);
+    if (sending != sendings.end() && sending->second < fault->second) told.insert(i);
+  }
+}
+
+void add_ends_of_cuts(const std::vector<Moment>& moments, std::set<std::size_t>& told) {
+  std::string cuts_told;
+  std::size_t in_force = 0;
+  for (std::size_t i = 0; i < moments.size(); ++i) {
+    if (changes_links(moments[i])) in_force = i;
+    if (!told.contains(i) || (cuts_told.empty() && in_force != i)) continue;
+    if (moments[in_force].cuts != cuts_told) told.insert(in_force);
+    cuts_told = moments[in_force].cuts;
+  }
+}
+
+}  // namespace
+
+std::vector<std::size_t> with_causes(const Recorder& recorder,
+                                     const std::vector<std::size_t>& chosen) {
+  std::set<std::size_t> told(chosen.begin(), chosen.end());
+  add_faults(recorder.moments(), told);
+  add_ends_of_cuts(recorder.moments(), told);
+  return {told.begin(), told.end()};
+}
+
+}  // namespace testkit::sim

@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// Which rule, events and step a failure tells.
+#include <grader/course/catalogue.hpp>
+#include <grader/course/text.hpp>
+#include <grader/engine/judge/judge.hpp>
+#include <grader/engine/judge/run_before.hpp>
+#include <grader/report/told.hpp>
+
+#include <catch2/catch.hpp>
+
+#include <csignal>
+
+using namespace grader;
+
+namespace {
+
+const std::string greeting = R"({"t":"hello","nonce":"n"}
+{"t":"begin","id":"3a.01","title":"3a.01 One leader a term"}
+)";
+const std::string green_run = R"({"t":"moment","step":0,"at":0,"kind":"step","words":"elect"}
+{"t":"moment","step":7,"at":5,"kind":"note","name":"n1","words":"becomes leader"}
+{"t":"simulated","verdict":"PASS","timeline":"5\tn1\trole=leader; term=1\n"}
+)";
+const std::string late_check = R"({"t":"step","n":1,"text":"count the leaders"}
+{"t":"fail","kind":"check","expression":"secret == 2","expanded":"1 == 2","step":1}
+)";
+
+TestResult result_of_records(const std::string& records, int signal = 0) {
+  load_catalogue(PATINA_ROOT);
+  Course course;
+  Lab& lab = course.labs.emplace_back();
+  lab.tasks.emplace_back().id = "3a";
+  Test& test = lab.tests.emplace_back();
+  test.task = "3a";
+  os::Ended ended;
+  ended.was_started = true;
+  ended.signal = signal;
+  TestResult result;
+  const Proof proof{"n", 81};
+  judge_evidence({course, test, ended, proof, parse_records(greeting + records, "3a.01", "/c"), ""},
+                 result);
+  return result;
+}
+
+std::string steps_if_hidden(TestResult result) {
+  result.visibility = Visibility::hidden;
+  RunResult run;
+  run.labs.emplace_back().tasks.emplace_back().tests = {result};
+  const Failure failure = told(run).labs[0].tasks[0].tests[0].failure.value_or(Failure());
+  std::string text;
+  for (const Step& step : failure.steps) text += step.text + "; ";
+  return text;
+}
+
+}  // namespace
+
+TEST_CASE("named rule: a check, an assertion, an exploration and a crash name it") {
+  const auto rule = [](const std::string& record, int signal = 0) {
+    return result_of_records(record + "\n", signal).broken_rule;
+  };
+  CHECK(rule(R"({"t":"fail","kind":"check","rule":"a.b"})") == "a.b");
+  CHECK(rule(R"({"t":"assert","rule":"a.b"})", SIGABRT) == "a.b");
+  CHECK(rule(R"({"t":"explored","verdict":"RACE","rule":"a.b"})") == "a.b");
+  CHECK(rule(R"({"t":"step","n":1,"rule":"a.b"})", SIGSEGV) == "a.b");
+}
+
+TEST_CASE("simulated: a check after the runs is told with the run before it") {
+  TestResult result = result_of_records(late_check);
+  tell_run_before_failure(greeting + green_run + late_check + green_run, "3a.01", "/c", result);
+  REQUIRE(result.steps.size() == 4);
+  CHECK(has(result.steps[1].text, "n1: becomes leader"));
+  CHECK(result.steps[2].text == "count the leaders");
+  CHECK(result.steps[3].number == result.failure.value_or(Failure()).failing_step);
+  CHECK(result.timeline == std::vector<StateChange>{{5, "n1", "role=leader; term=1"}});
+  CHECK(steps_if_hidden(result) == "count the leaders; ");
+}
+
+TEST_CASE("hidden: a simulated or explored test tells its own step, and none of its lines") {
+  const std::string broken = R"({"t":"simulated","verdict":"WRONG","kind":"rule","step":7}
+)";
+  CHECK(steps_if_hidden(result_of_records(green_run + broken)) ==
+        "elect;  0.005 ms  n1: becomes leader; ");
+  const std::string explored = R"({"t":"step","n":1,"text":"lock in every order"}
+{"t":"event","step":1,"name":"read","file":"grader/hidden/02/a.cpp","line":3}
+{"t":"explored","verdict":"RACE","step":1}
+)";
+  CHECK(steps_if_hidden(result_of_records(explored)) ==
+        "lock in every order; thread 0: read  a line of the hidden test; ");
+  const std::string stepless = green_run.substr(green_run.find('\n') + 1) + broken;
+  CHECK(steps_if_hidden(result_of_records(R"({"t":"step","n":1,"text":"set up"})"
+                                          "\n" +
+                                          stepless))
+            .starts_with("set up; "));
+  CHECK(steps_if_hidden(result_of_records(late_check)) == "count the leaders; ");
+}
