@@ -3,6 +3,7 @@
 
 // Sizes are in units of the picture, which is as wide as the window: on a projector, about pixels.
 #include <grader/course/catalogue.hpp>
+#include <grader/course/text.hpp>
 #include <grader/report/layout.hpp>
 #include <grader/report/moment_words.hpp>
 #include <grader/report/printable.hpp>
@@ -31,7 +32,7 @@ class OverviewPainter {
         width, bottom_ + axis_height);
     for (const OverviewRow& row : overview_.rows)
       for (const OverviewSpan& span : row.spans)
-        if (span.kind == OverviewSpan::Kind::cut) text += box("band", span, top, bottom_ - top);
+        if (span.kind == OverviewSpan::Kind::cut) text += band(span);
     text += axis();
     int y = top;
     for (const OverviewRow& row : overview_.rows) {
@@ -89,6 +90,20 @@ class OverviewPainter {
         "height=\"{}\"><title>{}</title></rect>\n",
         kind, x_[span.begin], y, std::max(x_[span.end] - x_[span.begin], 2), height,
         markup_of(time_words(overview_.times[span.begin]) + "  " + span.words));
+  }
+
+  // Across the rows that a partition cuts off from its largest side, or else across all.
+  [[nodiscard]] std::string band(const OverviewSpan& cut) const {
+    const std::size_t largest = cut.words.rfind('|');
+    if (largest == std::string::npos) return box("band", cut, top, bottom_ - top);
+    const std::string cut_off = " " + cut.words.substr(0, largest);
+    std::string text;
+    int y = top;
+    for (const OverviewRow& row : overview_.rows) {
+      if (has(cut_off, " " + row.name + " ")) text += box("band", cut, y, row_height);
+      y += row_height;
+    }
+    return text;
   }
 
   // With the longest label that fits: all words, the term with its name, the term alone.

@@ -40,6 +40,7 @@ std::string plain_function(std::string_view signature) {
     } else if (c == '>' || c == ')' || c == ']' || c == '}') {
       --depth;
     } else if (depth == 0 && c == ' ') {
+      if (name == "decltype" && rest.starts_with(" (")) continue;
       const bool are_arguments = rest.starts_with(" (") && !rest.starts_with(" (anonymous");
       if (are_arguments || rest.starts_with(" <") || rest.starts_with(" [")) break;
       name.clear();  // it was the type of the result
@@ -73,8 +74,13 @@ std::optional<StackFrame> course_frame(std::string_view line) {
   return StackFrame{plain_function(function), std::string(place)};
 }
 
-bool lies_in(const StackFrame& frame, std::string_view tree) {
-  return has(frame.place, tree) && has(frame.place, "/src/");
+// The higher, the likelier the mistake is there; 0: not judged code. The task's files come first:
+// every coroutine runs through lab 02's Task, which is the learner's too.
+int suspicion(const StackFrame& frame, const std::vector<std::string>& task_files) {
+  if (!has(frame.place, "/src/")) return 0;
+  for (const std::string& file : task_files)
+    if (has(frame.place, "/" + file + ":")) return 3;
+  return has(frame.place, "labs/") ? 2 : 1;
 }
 
 std::string frame_line(const StackFrame& frame, std::size_t number) {
@@ -83,33 +89,22 @@ std::string frame_line(const StackFrame& frame, std::size_t number) {
 
 using Sample = std::vector<StackFrame>;
 
-std::string busiest_in(const std::vector<Sample>& samples, std::string_view tree) {
+struct SampleCounts {
   std::map<std::string, int> by_function;
   std::map<std::string, int> by_place;
+};
+
+SampleCounts count_samples(const std::vector<Sample>& samples) {
+  SampleCounts counts;
   for (const Sample& sample : samples) {
     std::set<std::string> seen;
     for (const StackFrame& frame : sample) {
-      if (!lies_in(frame, tree) || !seen.insert(frame.function).second) continue;
-      ++by_function[frame.function];
-      ++by_place[frame.place];
+      if (!seen.insert(frame.function).second) continue;
+      ++counts.by_function[frame.function];
+      ++counts.by_place[frame.place];
     }
   }
-  int most = 0;
-  for (const auto& [function, count] : by_function) most = std::max(most, count);
-  std::string stack;
-  int best = 0;
-  for (const Sample& sample : samples) {
-    const auto top = std::find_if(sample.begin(), sample.end(), [&](const StackFrame& frame) {
-      return lies_in(frame, tree) && by_function[frame.function] == most;
-    });
-    if (top == sample.end() || by_place[top->place] <= best) continue;
-    best = by_place[top->place];
-    stack.clear();
-    std::set<std::string> told;  // a recursion says the same again and again
-    for (auto frame = top; frame != sample.end(); ++frame)
-      if (told.insert(frame->place).second) stack += frame_line(*frame, told.size() - 1);
-  }
-  return stack;
+  return counts;
 }
 
 }  // namespace
@@ -136,17 +131,43 @@ std::string plain_stacks(std::string_view tidy_text) {
   return text.empty() ? std::string(tidy_text) : text;
 }
 
-std::optional<StackFrame> own_frame(std::string_view tidy_text) {
-  const std::vector<StackFrame> frames = course_frames(tidy_text);
-  for (const std::string_view tree : {"labs/", "solutions/"})
-    for (const StackFrame& frame : frames)
-      if (lies_in(frame, tree)) return frame;
-  return std::nullopt;
+std::optional<StackFrame> own_frame(std::string_view tidy_text,
+                                    const std::vector<std::string>& task_files) {
+  std::optional<StackFrame> own;
+  for (const StackFrame& frame : course_frames(tidy_text))
+    if (suspicion(frame, task_files) > (own ? suspicion(*own, task_files) : 0)) own = frame;
+  return own;
 }
 
-std::string busiest_stack(const std::vector<std::vector<StackFrame>>& samples) {
-  const std::string learners = busiest_in(samples, "labs/");
-  return learners.empty() ? busiest_in(samples, "solutions/") : learners;
+std::string busiest_stack(const std::vector<std::vector<StackFrame>>& samples,
+                          const std::vector<std::string>& task_files) {
+  SampleCounts counts = count_samples(samples);
+  const auto weight = [&](const StackFrame& frame) {
+    return std::pair(suspicion(frame, task_files), counts.by_function[frame.function]);
+  };
+  const auto is_lighter = [&](const StackFrame& a, const StackFrame& b) {
+    return weight(a) < weight(b);
+  };
+  const Sample* chosen = nullptr;
+  const StackFrame* top = nullptr;
+  for (const Sample& sample : samples) {
+    const auto frame = std::max_element(sample.begin(), sample.end(), is_lighter);
+    if (frame == sample.end() || weight(*frame).first == 0) continue;
+    if (top != nullptr && std::pair(weight(*frame), counts.by_place[frame->place]) <=
+                              std::pair(weight(*top), counts.by_place[top->place]))
+      continue;
+    chosen = &sample;
+    top = &*frame;
+  }
+  if (top == nullptr) return "";
+  std::string stack;
+  std::set<std::string> told;  // a recursion says the same again and again
+  for (const StackFrame& frame : *chosen) {
+    const bool is_by_chance = &frame < top && weight(frame).second < weight(*top).second;
+    if (!is_by_chance && told.insert(frame.place).second)
+      stack += frame_line(frame, told.size() - 1);
+  }
+  return stack;
 }
 
 }  // namespace grader

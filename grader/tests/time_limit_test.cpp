@@ -30,6 +30,7 @@ TEST_CASE("time limit: a function is named without its types and arguments") {
   CHECK(function_in("patina::Rc<int>::operator bool() const") == "Rc::operator bool");
   CHECK(function_in("decltype(auto) patina::apply<F>(F&&)") == "apply");
   CHECK(function_in("patina::Mutex::lock (this=...) at") == "Mutex::lock");
+  CHECK(function_in("decltype (f()) patina::apply<F>(F&&)") == "apply");
   CHECK(function_in("the test") == "the test");
 }
 
@@ -40,7 +41,8 @@ TEST_CASE("time limit: of the stacks of all threads, only the course's frames ar
         "Thread 2:\n#0 stuck at labs/01-ownership/src/patina/box.hpp:14\n"
         "Thread 1:\n#0 stuck at labs/01-ownership/src/patina/box.hpp:16\n"
         "#1 main at labs/01-ownership/tests/1a/box.cpp:10\n");
-  CHECK(own_frame(text).value_or(StackFrame()).place == "labs/01-ownership/src/patina/box.hpp:15");
+  CHECK(own_frame(text, {}).value_or(StackFrame()).place ==
+        "labs/01-ownership/src/patina/box.hpp:15");
   CHECK(plain_stacks("#0 poll at poll.c:3\n") == "#0 poll at poll.c:3\n");
 }
 
@@ -52,10 +54,18 @@ TEST_CASE("time limit: the function that loops is named, though most samples mis
   const StackFrame loop_top{"settle", "labs/04/src/a.hpp:20"};
   const StackFrame loop_end{"settle", "labs/04/src/a.hpp:25"};
   std::vector<std::vector<StackFrame>> samples(50, {executor, test});
-  CHECK(busiest_stack(samples).starts_with("#0 Executor::run at"));
+  CHECK(busiest_stack(samples, {}).starts_with("#0 Executor::run at"));
   samples.push_back({loop_top, caller, executor, test});
   samples.push_back({helper, loop_end, caller, executor, test});
   samples.push_back({loop_end, caller, executor, test});
-  CHECK(busiest_stack(samples).starts_with("#0 settle at labs/04/src/a.hpp:25\n#1 commit at"));
-  CHECK(busiest_stack({{test}}).empty());
+  CHECK(busiest_stack(samples, {}).starts_with("#0 settle at labs/04/src/a.hpp:25\n#1 commit at"));
+  CHECK(busiest_stack({{test}}, {}).empty());
+}
+
+TEST_CASE("time limit: a function of the task is named before one that it calls") {
+  const StackFrame poll{"Task::poll", "labs/02/src/task.hpp:5"};
+  const StackFrame settle{"settle", "labs/04/src/a.hpp:20"};
+  const std::string stack = busiest_stack({{poll}, {poll, settle}}, {"src/a.hpp"});
+  CHECK(stack == "#0 Task::poll at labs/02/src/task.hpp:5\n#1 settle at labs/04/src/a.hpp:20\n");
+  CHECK(own_frame(stack, {"src/a.hpp"}).value_or(StackFrame()).function == "settle");
 }

@@ -102,6 +102,10 @@ std::string stacks_at_limit(const Evidence& evidence) {
   return plain_stacks(seen.empty() ? evidence.story.stack : seen);
 }
 
+std::optional<StackFrame> frame_at_limit(const Evidence& evidence) {
+  return own_frame(stacks_at_limit(evidence), evidence.course.task_of(evidence.test).files);
+}
+
 // The rule that the test named for what it did when it failed; empty: its own.
 std::string named_rule(const Story& story, Verdict verdict) {
   if (story.explored) return story.explored->rule;
@@ -127,8 +131,10 @@ Failure failure_from(const Evidence& evidence, Verdict verdict) {
   if (verdict == Verdict::race || verdict == Verdict::ub || verdict == Verdict::leak ||
       verdict == Verdict::memory)
     failure.detail = tidy_stacks(evidence.sanitizer_log, evidence.course.root);
-  if (verdict == Verdict::timeout || verdict == Verdict::deadlock)
+  if (verdict == Verdict::timeout || verdict == Verdict::deadlock) {
     failure.detail = stacks_at_limit(evidence);
+    if (const auto frame = frame_at_limit(evidence)) blame_own_line(frame->place, failure);
+  }
   if (verdict == Verdict::crash || (verdict == Verdict::memory && failure.detail.empty()))
     failure.detail = story.stack;
   if (failure.file.starts_with("grader/testkit/")) {  // nothing there is to be fixed
@@ -149,7 +155,7 @@ std::string crash_sentence(const os::Ended& ended) {
 }
 
 std::string where_sentence(const Evidence& evidence, const char* id) {
-  const auto frame = own_frame(stacks_at_limit(evidence));
+  const auto frame = frame_at_limit(evidence);
   return frame ? say(id, frame->function, frame->place) : "";
 }
 

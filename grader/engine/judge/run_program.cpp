@@ -54,7 +54,8 @@ class ProgramRun {
     const Proof proof = make_proof();
     const os::Ended ended = os::supervise(job_for(test, seed, place, proof, Purpose::verdict));
     Story story = parse_records(ended.records, test.id, course_.root);
-    name_callers(story, program_.built.program, course_.root, program_.sandbox);
+    name_callers(story, program_.built.program, course_.root, program_.sandbox,
+                 course_.task_of(test).files);
     const Evidence evidence{course_, test, ended, proof, std::move(story), place.sanitizer_log()};
     result.seed = seed;
     judge_evidence(evidence, result);

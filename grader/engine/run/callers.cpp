@@ -103,7 +103,8 @@ void move_event(ThreadEvent& event, const OwnPlace& own, std::vector<Step>& step
 }  // namespace
 
 void name_callers(Story& story, const fs::path& program, const fs::path& root,
-                  const std::vector<std::string>& sandbox) {
+                  const std::vector<std::string>& sandbox,
+                  const std::vector<std::string>& task_files) {
   std::set<std::string> addresses;
   const auto add = [&](const std::string& callers) {
     for (std::string& address : addresses_of(callers)) addresses.insert(std::move(address));
@@ -116,7 +117,7 @@ void name_callers(Story& story, const fs::path& program, const fs::path& root,
   for (std::size_t i = 0; i < story.threads.size(); ++i)
     if (is_given(i)) add(story.threads[i].callers);
   const Frames frames = frames_at(addresses, program, sandbox);
-  story.stack = busiest_stack(samples_of(story, frames, root));
+  story.stack = busiest_stack(samples_of(story, frames, root), task_files);
   const bool is_told = !story.stack.empty() && story.stacks.size() == 1;
   for (std::size_t i = 0; i < story.stacks.size() && !is_told; ++i) {
     if (story.stacks.size() > 1) story.stack += "Thread " + std::to_string(i + 1) + ":\n";
