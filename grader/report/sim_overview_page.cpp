@@ -33,15 +33,16 @@ class OverviewPainter {
     for (const OverviewRow& row : overview_.rows)
       for (const OverviewSpan& span : row.spans)
         if (span.kind == OverviewSpan::Kind::cut) text += band(span);
-    text += axis();
+    text += axis() + failure();
     int y = top;
     for (const OverviewRow& row : overview_.rows) {
       text += words("name", left - 14, y + baseline, shorten(row.name, name_columns));
       for (const OverviewSpan& span : row.spans) text += bar(span, y);
-      for (const std::size_t mark : row.marks) text += cross(x_[mark], y + row_height / 2);
+      for (const std::size_t mark : row.marks)
+        text += cross(mark + 2 == x_.size() ? right : x_[mark], y + row_height / 2);
       y += row_height;
     }
-    return text + failure() + "</svg>\n";
+    return text + "</svg>\n";
   }
 
  private:
@@ -92,7 +93,7 @@ class OverviewPainter {
         markup_of(time_words(overview_.times[span.begin]) + "  " + span.words));
   }
 
-  // Across the rows that a partition cuts off from its largest side, or else across all.
+  // Across the rows that a partition cuts off from its largest side; otherwise across all.
   [[nodiscard]] std::string band(const OverviewSpan& cut) const {
     const std::size_t largest = cut.words.rfind('|');
     if (largest == std::string::npos) return box("band", cut, top, bottom_ - top);
@@ -188,7 +189,7 @@ const std::string_view overview_style = R"css(
 .overview text.name { font-weight: bold; text-anchor: end; }
 .overview text.time { font-size: 22px; }
 .overview text.leader { fill: var(--paper); font-weight: bold; }
-.overview text.cut { font-weight: bold; }
+.overview text.cut { font-size: 21px; }
 .overview text.failure { fill: var(--bad); font-weight: bold; text-anchor: end; }
 .overview rect { fill: var(--box); stroke: var(--rule); stroke-width: 1.5; }
 .overview rect.candidate { fill: var(--mark); stroke: var(--ink); }

@@ -9,6 +9,7 @@
 #include <atomic>
 #include <cstdio>
 #include <string>
+#include <utility>
 
 namespace testkit {
 namespace {
@@ -44,6 +45,13 @@ void broke_rule_at(std::string_view sentence, const char* file, unsigned line,
                  static_cast<int>(sentence.size()), sentence.data());
 }
 
+const char* watched_rule = nullptr;  // a watcher runs all threads in one
+
+void tell_watcher(std::string_view sentence, std::source_location where, detail::Rule kind) {
+  if (watched_rule == nullptr) watched_rule = detail::current_rule().data();
+  detail::watcher->broken(sentence, where, kind);
+}
+
 // Without the first word, a report would state as a fact what has not come true.
 std::string expected(std::string_view sentence) { return "expected: " + std::string(sentence); }
 
@@ -73,6 +81,8 @@ std::string_view detail::current_rule() {
   const NamedRules rules = named_rules();
   return *rules.of_step != '\0' ? rules.of_step : rules.of_scope;
 }
+
+const char* detail::take_watched_rule() { return std::exchange(watched_rule, nullptr); }
 
 RuleScope::RuleScope(const char* rule)
     : before_(detail::named_rules()), steps_before_(steps_taken) {
@@ -108,7 +118,7 @@ void check(bool ok, std::string_view rule, std::string_view sentence, std::sourc
   if (ok) return;
   if (detail::watcher == nullptr)
     return broke_rule_at(expected(sentence), where.file_name(), where.line(), rule);
-  // The explorer leaves a failed execution for good, and reuses its memory.
+  // The explorer reads it after the execution, whose memory is gone by then.
   static std::array<char, 128> kept;
   kept[rule.copy(kept.data(), kept.size() - 1)] = '\0';
   const RuleScope scope(kept.data());
@@ -117,18 +127,18 @@ void check(bool ok, std::string_view rule, std::string_view sentence, std::sourc
 
 void broke_rule(std::string_view sentence, std::source_location where) {
   if (detail::watcher != nullptr)
-    return detail::watcher->broken(sentence, where, detail::Rule::check);
+    return tell_watcher(sentence, where, detail::Rule::check);
   broke_rule_at(sentence, where.file_name(), where.line());
 }
 
 void detail::broke_history(std::string_view sentence, std::source_location where) {
-  if (watcher != nullptr) return watcher->broken(sentence, where, Rule::history);
+  if (watcher != nullptr) return tell_watcher(sentence, where, Rule::history);
   broke_rule_at(sentence, where.file_name(), where.line());
 }
 
 void broke_rule_in_step(std::string_view sentence) {
   if (detail::watcher != nullptr)
-    return detail::watcher->broken(sentence, std::source_location(), detail::Rule::check);
+    return tell_watcher(sentence, std::source_location(), detail::Rule::check);
   broke_rule_at(sentence, place_file, place_line);
 }
 

@@ -73,12 +73,14 @@ void check_end() {
 void run_execution(void (*body)(void*), void* argument) {
   reset_world();
   const testkit::detail::NamedRules rules = testkit::detail::named_rules();
+  testkit::detail::take_watched_rule();
   add_thread(world.threads[0], 0, body, argument);
   arena_pauses = 0;
   world.is_running = is_explored_thread = true;
   enter_first();
   world.is_running = is_explored_thread = false;
-  rule_at_end = testkit::detail::current_rule();
+  const char* const checked = testkit::detail::take_watched_rule();  // the body goes on after it
+  rule_at_end = checked != nullptr ? checked : testkit::detail::current_rule();
   testkit::detail::restore_named_rules(rules);  // fibers that are left behind end no scope
   const bool has_ended = !world.has_failed && !world.is_pruned && !world.is_undone;
   if (has_ended) end_lives_since(world.lives);

@@ -99,7 +99,7 @@ union Unmade {
   T value;
 };
 template <class T>
-inline constexpr Unmade<T> unmade{};
+inline Unmade<T> unmade;  // not constexpr: clang would ask that of T's destructor
 
 // Before version 18, clang takes the address of a field as a template's argument only in a struct.
 struct FieldAddress {

@@ -39,6 +39,9 @@ void restore_named_rules(NamedRules rules);
 
 std::string_view current_rule();  // that a check would name now; empty: the test's own
 
+// The rule of the first check that failed under a Watcher since the last call; null if none did.
+const char* take_watched_rule();
+
 }  // namespace detail
 
 class [[nodiscard]] RuleScope {
