@@ -54,6 +54,7 @@ void campaign(sim::Run& run, OpenStore open, const CampaignOptions& options) {
   Lives lives(run, ledger);
   ClientWorld world(run, std::move(open), draw_clients(run, options.world));
   const sim::ActorId auditor = world.add_client();
+  testkit::step("one client opens the bank");
   testkit::check(world.does(auditor, [&](Client& client) { return open_bank(client, ledger); }),
                  "client.progress", "the first transaction comes to its end");
   sim::Actors actors{world.store()};
@@ -72,8 +73,10 @@ void campaign(sim::Run& run, OpenStore open, const CampaignOptions& options) {
     run.tell("slow by", "40ms");
   }
   sim::Nemesis nemesis(run.world(), swarm, actors);
+  testkit::step("clients run transactions while faults happen");
   nemesis.begin();
   run.world().run_for(options.safety);
+  testkit::step("the faults end; the clients go on, and the bank is audited");
   nemesis.heal();
 
   const std::uint64_t before = ledger.committed;
