@@ -134,7 +134,8 @@ void judge_mutant(const std::vector<TestResult>& results, MutantProof& proof) {
     if (is_same) is_named_reason = true;
     if (is_same) note_seeds(result, proof);
     if (!is_same && !is_named_reason)
-      proof.detail = say("prove.other-reason", result.id, to_string(result.verdict), result.rule,
+      proof.detail = say("prove.other-reason", result.id, to_string(result.verdict),
+                         result.broken_rule.empty() ? result.rule : result.broken_rule,
                          mutant.verdict, mutant.rule);
   }
   if (is_survivor) {
