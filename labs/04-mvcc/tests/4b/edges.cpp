@@ -131,7 +131,7 @@ TEST_CASE("4b.26 If the row of a long value is missing, a read stops the program
   const testkit::Death death = testkit::death_of([&] {
     static_cast<void>(read(*table.view(), Get{"a", Timestamp{30}, {}}));
   });
-  CHECK(death.describe() != "returned");
+  CHECK(death.how != testkit::Death::How::returned);
 }
 
 TEST_CASE("4b.32 A read does not look at keys outside its range", "[4b.32]") {

@@ -110,6 +110,6 @@ TEST_CASE("4b.33 A lock or record that can't be decoded stops the program", "[4b
     table.write(batch);
     step(is_lock ? "get a, whose lock has no bytes" : "get a, whose newest record has no bytes");
     const auto death = testkit::death_of([&] { static_cast<void>(read(*table.view(), get)); });
-    CHECK(death.describe() != "returned");
+    CHECK(death.how != testkit::Death::How::returned);
   }
 }
