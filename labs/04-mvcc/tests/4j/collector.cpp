@@ -200,3 +200,20 @@ TEST_CASE(
     CHECK_ABOUT("client.patience", world.now().count() < 8000);
   }
 }
+
+TEST_CASE("4j.23 The locks of several dead clients on one page are all settled before versions go",
+          "[4j.23]") {
+  MvccWorld world;
+  step("a client locks m and dies");
+  const std::vector<Mutation> writes = {{LockKind::put, "m", "x"}};
+  static_cast<void>(
+      world.store.execute_now(Prewrite{world.store.timestamp_now(), "m", writes, 1000, false}));
+  die_half_way(world);
+  step("another client overwrites a; a minute later the old versions are collected");
+  world.run(put(world.store, {"a"}, "newer"));
+  world.run(patina::sleep_for(1min));
+  const Timestamp safepoint = world.store.timestamp_now();
+  REQUIRE(world.run(subject::collect_garbage(world.store, safepoint)).has_value());
+  CHECK(world.locks() == 0);
+  CHECK(world.run(read(world.store, "z")) == "new");
+}

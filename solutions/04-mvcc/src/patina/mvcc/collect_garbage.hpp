@@ -37,16 +37,16 @@ namespace patina::mvcc {
 // Helpers of your own go here.
 // BEGIN SOLUTION(4j)
 // STUB:
-// True: the locks are gone. False: a live one is left, and the page has to be asked for again.
-inline Task<Result<bool, Unreachable>> settle_old(Service& service, Patience& patience,
+// Settles some of the locks, and pauses if a live one is in the way.
+inline Task<Result<void, Unreachable>> settle_old(Service& service, Patience& patience,
                                                   std::vector<Blocker> locks) {
   const auto settled =
       co_await insist(patience, [&] { return settle(service, locks, Timestamp()); });
   if (!settled.has_value()) co_return unexpected(settled.error());
-  if (!settled->live) co_return true;
+  if (!settled->live) co_return {};
   const bool is_patient = co_await patience.pause(settled->wait);
   if (!is_patient) co_return unexpected(Unreachable{settled->live->key + " stays locked"});
-  co_return false;
+  co_return {};
 }
 // END SOLUTION
 
@@ -70,9 +70,9 @@ inline Task<Result<std::uint64_t, Unreachable>> collect_garbage(
       if (!answer.has_value()) co_return unexpected(answer.error());
       removed += answer->removed;
       if (!answer->locks.empty()) {
-        const auto is_settled = co_await settle_old(service, patience, answer->locks);
-        if (!is_settled.has_value()) co_return unexpected(is_settled.error());
-        if (!*is_settled) continue;
+        const auto settled = co_await settle_old(service, patience, answer->locks);
+        if (!settled.has_value()) co_return unexpected(settled.error());
+        continue;  // only an empty page shows that settle() has left no lock
       }
       has_ended = !answer->next;
       if (answer->next) page.begin = *answer->next;

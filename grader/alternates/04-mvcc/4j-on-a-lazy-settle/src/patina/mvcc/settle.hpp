@@ -1,0 +1,1 @@
+../../../../4e-one-transaction-at-a-time/src/patina/mvcc/settle.hpp
