@@ -142,3 +142,26 @@ TEST_CASE("2b.24 A thread that waits for the lock learns that an exception ended
     testkit::check(stock.is_poisoned(), "a holder that leaves by an exception poisons the value");
   });
 }
+
+TEST_CASE("2b.31 A notification ends a timed wait, which says that its time ran out only if it did",
+          "[2b.31]") {
+  using patina::rt::clock;
+  step("wait for a second, while another thread sets the value and notifies");
+  explore::explore({.steps_total_max = 100'000}, [] {
+    const Mutex<bool> is_set(false);
+    const Condvar changed;
+    thread other([&] {
+      is_set.with([](bool& value) { value = true; });
+      changed.notify_one();
+    });
+    {
+      auto guard = is_set.lock().value();
+      const auto deadline = clock::now() + std::chrono::seconds(1);
+      bool has_run_out = false;
+      while (!*guard && !has_run_out) has_run_out = changed.wait_until(guard, deadline);
+      check(!has_run_out || clock::now() >= deadline,
+            "wait_until returns true only when the deadline has passed");
+    }
+    other.join();
+  });
+}

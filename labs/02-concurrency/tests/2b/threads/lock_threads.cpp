@@ -6,10 +6,8 @@
 
 #include <patina/condvar.hpp>
 #include <patina/mutex.hpp>
-#include <patina/rt/clock.hpp>
 #include <patina/rt/thread.hpp>
 
-#include <chrono>
 #include <deque>
 #include <utility>
 #include <vector>
@@ -55,26 +53,4 @@ TEST_CASE("2b.14 Two threads that wait for each other's turn take turns", "[2b.1
   const auto served = table.with([](Table& seen) { return std::move(seen.served); });
   REQUIRE(served.size() == 600);
   for (std::size_t i = 0; i < 600; ++i) REQUIRE(served[i] == static_cast<int>(i % 2));
-}
-
-TEST_CASE("2b.31 A notification ends a timed wait, which says that its time ran out only if it did",
-          "[2b.31]") {
-  using patina::rt::clock;
-  const Mutex<bool> is_set(false);
-  const Condvar changed;
-  auto guard = is_set.lock().value();
-  step("wait for two milliseconds, with nobody there to notify");
-  const auto soon = clock::now() + std::chrono::milliseconds(2);
-  while (!changed.wait_until(guard, soon)) continue;
-  check(clock::now() >= soon, "wait_until returns true only when the deadline has passed");
-  step("wait for four seconds, while another thread sets the value and notifies at once");
-  patina::rt::thread other([&] {
-    is_set.with([](bool& value) { value = true; });
-    changed.notify_one();
-  });
-  const auto late = clock::now() + std::chrono::seconds(4);
-  bool has_run_out = false;
-  while (!*guard) has_run_out = changed.wait_until(guard, late);
-  other.join();
-  check(!has_run_out, "a notification ends wait_until, which then returns false");
 }

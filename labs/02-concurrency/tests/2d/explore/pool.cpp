@@ -129,3 +129,57 @@ TEST_CASE("2d.37 A thief that loses the race for a queue tries again before it s
     pool.install(call(open_door, lend(door)));
   });
 }
+
+struct Count {
+  mutable patina::rt::atomic<int> threads{0};
+  PATINA_UNSAFE_SYNC(Count, true);
+};
+
+static void three_meet(Lent<Count> here) {
+  ++here->threads;
+  while (here->threads < 3) patina::rt::this_thread::yield();
+}
+
+static void spawn_two_and_meet(Lent<Count> here) {
+  for (int i = 0; i < 2; ++i) Pool::current().spawn(three_meet, here);
+  three_meet(here);
+}
+
+TEST_CASE("2d.31 Every idle worker can take a job from a busy one, whichever worker that is",
+          "[2d.31]") {
+  step("on one of three workers, spawn two jobs, and wait there until both have begun");
+  explore::explore({.steps_total_max = 100'000}, [] {
+    const Count here;
+    Pool pool(3);
+    pool.install(call(spawn_two_and_meet, lend(here)));
+  });
+}
+
+// Opens the door only when its whole thread ends.
+static void throw_and_open(Lent<Door> door) {
+  struct AtExit {
+    Lent<Door> door;
+    ~AtExit() { open_door(door); }
+  };
+  thread_local const AtExit at_exit{door};
+  throw 7;
+}
+
+TEST_CASE("2d.34 If a thread throws before the body does, the caller gets the thread's exception",
+          "[2d.34]") {
+  step("let a thread throw an int and end, and only then throw in the body");
+  explore::explore([] {
+    const Door door;
+    try {
+      patina::scope([&](Scope& s) {
+        s.spawn(throw_and_open, lend(door));
+        wait_at(lend(door));
+        throw std::runtime_error("second");
+      });
+    } catch (int) {
+      return;
+    } catch (const std::runtime_error&) {
+    }
+    check(false, "scope passes on the thread's exception, which came first");
+  });
+}

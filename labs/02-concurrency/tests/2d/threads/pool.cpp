@@ -7,7 +7,6 @@
 #include <patina/lend.hpp>
 #include <patina/pool.hpp>
 #include <patina/rt/atomic.hpp>
-#include <patina/rt/clock.hpp>
 #include <patina/rt/thread.hpp>
 
 #include <chrono>
@@ -129,27 +128,6 @@ TEST_CASE("2d.30 join runs in the pool of its caller, and outside of any pool in
   const auto outside = patina::join([] { return 7; }, [] { return Self(); });
   CHECK(outside.first == 7);
   check(outside.second.id != Self().id, "a worker of the shared pool runs g");
-}
-
-// Waits until three threads are here together, for at most four seconds.
-static void three_meet(Lent<Board> board) {
-  ++board->runs;
-  const auto end = patina::rt::clock::now() + std::chrono::seconds(4);
-  while (board->runs < 3 && patina::rt::clock::now() < end)
-    patina::rt::this_thread::sleep_for(std::chrono::microseconds(100));
-  check(board->runs >= 3, "the two idle workers take the jobs");
-}
-
-TEST_CASE("2d.31 Every idle worker can take a job from a busy one, whichever worker that is",
-          "[2d.31]") {
-  const Board board;
-  Pool pool(3);
-  step("on one of three workers, spawn two jobs, and wait there until both have begun");
-  const auto spawn_and_wait = [](Lent<Board> b) {
-    for (int i = 0; i < 2; ++i) Pool::current().spawn(three_meet, b);
-    three_meet(b);
-  };
-  pool.install(call(spawn_and_wait, lend(board)));
 }
 
 TEST_CASE("2d.32 A job that the left side of a join spawns runs once, and so does the right side",

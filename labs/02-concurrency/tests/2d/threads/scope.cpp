@@ -5,7 +5,6 @@
 #include <testkit/catch.hpp>
 
 #include <patina/rt/atomic.hpp>
-#include <patina/rt/clock.hpp>
 #include <patina/rt/thread.hpp>
 #include <patina/scope.hpp>
 
@@ -27,7 +26,6 @@ using namespace std::chrono_literals;
 // What several threads write on: its members guard themselves.
 struct Board {
   mutable patina::rt::atomic<int> ended{0};
-  mutable patina::rt::atomic<bool> go{false};
   PATINA_UNSAFE_SYNC(Board, true);
 
   void end_late() const {
@@ -92,36 +90,4 @@ TEST_CASE(
                   }),
                   std::runtime_error);
   CHECK(board.ended == 1);
-}
-
-// Returns true iff `condition` comes true within four seconds.
-template <class Condition>
-static bool comes_true(Condition condition) {
-  const auto end = patina::rt::clock::now() + 4s;
-  while (!condition() && patina::rt::clock::now() < end) patina::rt::this_thread::sleep_for(100us);
-  return condition();
-}
-
-// Throws when the body says so, and counts as ended only when its whole thread has ended.
-static void throw_when_told(Lent<Board> board) {
-  struct AtExit {
-    Lent<Board> board;
-    ~AtExit() { ++board->ended; }
-  };
-  check(comes_true([&] { return board->go.load(); }), "spawn returns while its thread runs");
-  thread_local const AtExit at_exit{board};
-  throw 7;
-}
-
-TEST_CASE("2d.34 If a thread throws before the body does, the caller gets the thread's exception",
-          "[2d.34]") {
-  Board board;
-  step("let a thread throw an int and end, and only then throw in the body");
-  const auto body = [&](Scope& s) {
-    s.spawn(throw_when_told, lend(board));
-    board.go = true;
-    comes_true([&] { return board.ended == 1; });
-    throw std::runtime_error("the body's exception, which came second");
-  };
-  CHECK_THROWS_AS(scope(body), int);
 }

@@ -10,7 +10,9 @@
 #include <patina/rt/cell.hpp>
 #include <patina/rt/thread.hpp>
 
+#include <chrono>
 #include <stdexcept>
+#include <vector>
 
 using namespace testkit;
 using patina::Barrier;
@@ -102,5 +104,29 @@ TEST_CASE("2g.14 A barrier for three lets three go on", "[2g.14]") {
     work(0);
     second.join();
     third.join();
+  });
+}
+
+TEST_CASE(
+    "2g.27 While one thread makes the value, get finds none, and set and all other callers wait "
+    "for it",
+    "[2g.27]") {
+  step("start three callers from inside of the function, and give them time to fall asleep");
+  explore::explore({.steps_total_max = 60'000}, [] {
+    const patina::OnceCell<int> made;
+    std::vector<thread> callers;
+    made.get_or_init([&] {
+      callers.emplace_back([&] {
+        check(made.set(2) == 2, "set gives its value back");
+        check(made.get() != nullptr, "set has waited for the first value");
+      });
+      for (int i = 0; i < 2; ++i)
+        callers.emplace_back(
+            [&] { check(made.get_or_init([] { return 3; }) == 1, "the first value stays"); });
+      thread([&] { check(made.get() == nullptr, "get finds no value before it is made"); }).join();
+      patina::rt::this_thread::sleep_for(std::chrono::seconds(1));
+      return 1;
+    });
+    for (thread& caller : callers) caller.join();
   });
 }

@@ -4,6 +4,7 @@
 // 2g under the explorer: readers, writers, and those that give up.
 #include <testkit/catch.hpp>
 #include <testkit/explore.hpp>
+#include <testkit/rule.hpp>
 
 #include <patina/rt/atomic.hpp>
 #include <patina/rt/cell.hpp>
@@ -153,6 +154,81 @@ TEST_CASE("2g.24 Once the last reader has let a writer in, it no longer touches 
       delete lock;
     });
     reading.reset();
+    writer.join();
+  });
+}
+
+static const explore::Options a_few_orders{.steps_total_max = 60'000};
+
+TEST_CASE("2g.21 A thread that waits with the longest duration waits, and gets the lock",
+          "[2g.21]") {
+  using patina::rt::clock;
+  step("try to read and to write for the longest time that there is, while somebody writes");
+  explore::explore(a_few_orders, [] {
+    const RwLock<int> lock(7);
+    auto writing = std::optional(lock.write());
+    // The explorer may let any timeout expire, but then the clock shows it.
+    const auto tomorrow = clock::now() + 24h;
+    thread reader([&] {
+      const auto guard = lock.try_read_for(std::chrono::hours::max());
+      check(guard.has_value() || clock::now() > tomorrow, "the reader does not give up early");
+    });
+    thread writer([&] {
+      const auto guard = lock.try_write_for(clock::duration::max());
+      check(guard.has_value() || clock::now() > tomorrow, "the writer does not give up early");
+    });
+    writing.reset();
+    reader.join();
+    writer.join();
+  });
+}
+
+TEST_CASE("2g.25 A waiting writer keeps out readers that wait, with a deadline or without",
+          "[2g.25]") {
+  for (const bool has_deadline : {false, true}) {
+    step(has_deadline ? "hold a guard to read until a writer waits, then call try_read_for"
+                      : "hold a guard to read until a writer waits, then call read");
+    explore::explore(a_few_orders, [&] {
+      const RwLock<int> lock(7);
+      patina::rt::atomic<bool> is_held{true};
+      auto first = std::optional(lock.read());
+      thread writer([&] { const auto writing = lock.write(); });
+      while (lock.try_read().has_value()) patina::rt::this_thread::yield();
+      thread reader([&] {
+        const auto reading = has_deadline ? lock.try_read_for(1h) : std::optional(lock.read());
+        check(!reading || !is_held, "the new reader does not pass the writer that waits");
+      });
+      patina::rt::this_thread::sleep_for(1s);
+      is_held = false;
+      first.reset();
+      writer.join();
+      reader.join();
+    });
+  }
+}
+
+TEST_CASE("2g.26 A downgrade, and a writer that gives up, let all sleeping readers in", "[2g.26]") {
+  step("let two readers wait for a writer, which then downgrades");
+  explore::explore(a_few_orders, [] {
+    const RwLock<int> lock(7);
+    const auto read = [&] { const auto reading = lock.read(); };
+    auto writing = lock.write();
+    thread one(read), two(read);
+    patina::rt::this_thread::sleep_for(1s);
+    const auto reading = std::move(writing).downgrade();
+    one.join();
+    two.join();
+  });
+  step_about("sync.gives-up", "let two readers wait behind a writer that gives up");
+  explore::explore(a_few_orders, [] {
+    const RwLock<int> lock(7);
+    const auto read = [&] { const auto reading = lock.read(); };
+    const auto first = lock.read();
+    thread writer([&] { check(!lock.try_write_for(2s).has_value(), "a reader is inside"); });
+    patina::rt::this_thread::sleep_for(1s);
+    thread one(read), two(read);
+    one.join();
+    two.join();
     writer.join();
   });
 }

@@ -151,3 +151,23 @@ TEST_CASE("2h.25 When one side is gone, every thread that waits on the other sid
     other.join();
   });
 }
+
+TEST_CASE("2h.26 try_send meets a receiver that waits, and try_recv a sender that waits",
+          "[2h.26]") {
+  const explore::Options a_few_orders{.steps_total_max = 60'000};
+  step("wait in recv in one thread, and call try_send in the other until it succeeds");
+  explore::explore(a_few_orders, [] {
+    const auto channel = rendezvous<int>();
+    check(outcome(channel.sender.try_send(0)) == "full", "nobody waits to receive");
+    rt::thread other([&] { check(channel.receiver.recv().value_or(-1) == 7, "7 is received"); });
+    while (!channel.sender.try_send(7)) rt::this_thread::yield();
+    other.join();
+  });
+  step("wait in send in one thread, and call try_recv in the other until it gets the message");
+  explore::explore(a_few_orders, [] {
+    const auto channel = rendezvous<int>();
+    rt::thread other([&] { check(channel.sender.send(8).has_value(), "there is a receiver"); });
+    while (channel.receiver.try_recv().value_or(-1) != 8) rt::this_thread::yield();
+    other.join();
+  });
+}

@@ -8,7 +8,6 @@
 #include <patina/rt/thread.hpp>
 #include <patina/select.hpp>
 
-#include <chrono>
 #include <utility>
 
 using namespace testkit;
@@ -49,27 +48,4 @@ TEST_CASE("2h.17 A select gathers what two threads send, with a buffer and witho
   other.join();
   CHECK(is_in_order);
   CHECK(sum == long{messages_each} * (messages_each + 1));
-}
-
-TEST_CASE("2h.26 try_send meets a receiver that waits, and try_recv a sender that waits",
-          "[2h.26]") {
-  const auto channel = rendezvous<int>();
-  CHECK(outcome(channel.sender.try_send(0)) == "full");
-  const auto end = rt::clock::now() + std::chrono::seconds(4);
-  const auto again = [&] {
-    rt::this_thread::sleep_for(std::chrono::microseconds(100));
-    return rt::clock::now() < end;
-  };
-  int received = 0;
-  rt::thread partner([&] {
-    received = channel.receiver.recv_until(end).value_or(-1);
-    static_cast<void>(channel.sender.send_until(8, end));
-  });
-  step("try to send until the other thread waits to receive, and then the other way round");
-  while (!channel.sender.try_send(7) && again()) continue;
-  int answer = -1;
-  while (answer == -1 && again()) answer = channel.receiver.try_recv().value_or(-1);
-  partner.join();
-  CHECK(received == 7);
-  CHECK(answer == 8);
 }
