@@ -84,12 +84,14 @@ void read_report(std::string_view text, Death& death) {
 
 }  // namespace
 
-bool Death::says(std::string_view text) const {
+Death::Answer Death::asserted() const { return {how == How::asserted, describe()}; }
+
+Death::Answer Death::says(std::string_view text) const {
   const auto same = [](unsigned char a, unsigned char b) {
     return std::tolower(a) == std::tolower(b);
   };
-  return std::search(sentence.begin(), sentence.end(), text.begin(), text.end(), same) !=
-         sentence.end();
+  const auto found = std::search(sentence.begin(), sentence.end(), text.begin(), text.end(), same);
+  return {found != sentence.end(), describe()};
 }
 
 std::string Death::describe() const {

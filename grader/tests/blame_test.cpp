@@ -124,6 +124,14 @@ TEST_CASE("A check of a truth value says which one it expected, also if it is ne
   CHECK(failure.expected == "false");
 }
 
+TEST_CASE("A check for an assertion says what happened instead") {
+  Failure failure;
+  failure.expression = "death_of([&] { return a == b; }).asserted()";
+  split_comparison(failure, "it threw: a == b");
+  CHECK(failure.expected == "it asserts");
+  CHECK(failure.actual == "it threw: a == b");
+}
+
 TEST_CASE("A sentence of the learner's that names a line names it from the course's folder") {
   const nlohmann::json record = {{"text", "borrowed since ../../labs/01-ownership/a.cpp:24"}};
   const StoryFailure failure = read_failure(record, "assert", "/course");

@@ -179,6 +179,11 @@ void split_comparison(Failure& failure, const std::string& expanded) {
       failure.expression = check.substr(2, check.size() - 3) + " == false";
     return;
   }
+  if (failure.expression.ends_with(".asserted()")) {
+    failure.expected = "it asserts";
+    failure.actual = expanded;
+    return;
+  }
   static constexpr std::array<const char*, 6> operators = {
       " == ", " != ", " <= ", " >= ", " < ", " > "};
   for (const char* const sign : operators) {

@@ -27,10 +27,17 @@ struct Death {
   unsigned line = 0;
   int status = 0;  // killed: the signal; exited: the exit code
 
-  bool asserted() const { return how == How::asserted; }
-  // returns true iff the sentence contains `text`, without regard to case
-  bool says(std::string_view text) const;
-  std::string describe() const;  // "asserted: ...", "returned", "killed by signal 11"
+  // A truth value that a failed CHECK prints as what happened instead.
+  struct Answer {
+    bool holds = false;
+    std::string happened;
+    operator bool() const { return holds; }  // NOLINT(google-explicit-constructor)
+  };
+
+  Answer asserted() const;
+  // holds iff the sentence contains `text`, without regard to case
+  Answer says(std::string_view text) const;
+  std::string describe() const;  // "it asserted: ...", "it died of signal 11 (Segmentation fault)"
 };
 
 Death death_of(const std::function<void()>& forbidden);
