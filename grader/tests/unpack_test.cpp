@@ -84,6 +84,7 @@ TEST_CASE("An archive that is damaged, cut off, locked or none is refused, and t
   std::string bytes = read_text(pack(desk, "a.zip", {"--options", "zip:compression=store"}));
   desk.write("cut.zip", bytes.substr(0, 200));
   CHECK(has(refusal(desk / "cut.zip"), "runcated"));
+  CHECK_FALSE(has(refusal(desk / "cut.zip"), "multibyte"));
   bytes[bytes.find("int x50")] = 'X';
   desk.write("changed.zip", bytes);
   CHECK(has(refusal(desk / "changed.zip"), "mine/x.hpp: ZIP bad CRC"));

@@ -29,7 +29,9 @@ constexpr int status_killed = 128 + 9;
 // "bsdtar: Error opening archive: truncated gzip input", "labs/x.hpp: ZIP bad CRC: .. -1"
 std::string reason_in(const std::string& output) {
   std::string line = output.substr(0, output.find('\n'));
-  for (const std::string_view noise : {"bsdtar: ", ": Unknown error -1"})
+  // libarchive reports a bad format as EILSEQ, whose text is about characters.
+  for (const std::string_view noise :
+       {"bsdtar: ", ": Unknown error -1", ": Invalid or incomplete multibyte or wide character"})
     if (const std::size_t at = line.find(noise); at != std::string::npos)
       line.erase(at, noise.size());
   return line;
