@@ -71,9 +71,14 @@ void check_functions(const std::string& path, const std::vector<std::string>& li
   for (std::size_t i = 0; i < lines.size(); ++i) {
     const auto found = opens.match(lines[i]);
     if (!found || type.matches(lines[i])) continue;
-    const std::string closing = (*found)[1] + "}";
+    // The brace of a wrapped header closes further left than the header's last line begins.
+    const std::size_t indent = (*found)[1].size();
+    const auto closes = [&](const std::string& line) {
+      const std::size_t first = line.find_first_not_of(' ');
+      return first <= indent && line[first] == '}';
+    };
     std::size_t end = i + 1;
-    while (end < lines.size() && lines[end].rfind(closing, 0) != 0) ++end;
+    while (end < lines.size() && !closes(lines[end])) ++end;
     if (end < lines.size() && end - i - 1 > function_lines_max) {
       report.add(path + ":" + std::to_string(i + 1),
                  say("check.function", end - i - 1, function_lines_max));
