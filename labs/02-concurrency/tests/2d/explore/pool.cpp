@@ -9,6 +9,7 @@
 #include <patina/pool.hpp>
 #include <patina/rt/atomic.hpp>
 #include <patina/rt/cell.hpp>
+#include <patina/rt/fiber_local.hpp>
 #include <patina/rt/thread.hpp>
 #include <patina/scope.hpp>
 
@@ -158,10 +159,10 @@ TEST_CASE("2d.31 Every idle worker can take a job from a busy one, whichever wor
 // Opens the door only when its whole thread ends.
 static void throw_and_open(Lent<Door> door) {
   struct AtExit {
-    Lent<Door> door;
-    ~AtExit() { open_door(door); }
+    const Door* opened = nullptr;
+    ~AtExit() { opened->is_open = true; }
   };
-  thread_local const AtExit at_exit{door};
+  patina::rt::fiber_local<AtExit, AtExit>::get().opened = &*door;
   throw 7;
 }
 

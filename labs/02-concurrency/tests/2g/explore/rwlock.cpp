@@ -167,6 +167,7 @@ TEST_CASE("2g.21 A thread that waits with the longest duration waits, and gets t
   explore::explore(a_few_orders, [] {
     const RwLock<int> lock(7);
     auto writing = std::optional(lock.write());
+    patina::rt::this_thread::sleep_for(1s);  // the virtual clock starts at 0
     // The explorer may let any timeout expire, but then the clock shows it.
     const auto tomorrow = clock::now() + 24h;
     thread reader([&] {
