@@ -157,3 +157,14 @@ TEST_CASE("2g.33 A lock of one LockOrder does not count as held in another", "[2
   REQUIRE_FALSE(one.acquire(mine).has_value());
   one.release(mine), other.release(theirs);
 }
+
+TEST_CASE("2g.34 A lock of one LockOrder draws no arrow in another", "[2g.34]") {
+  LockOrder one, other;
+  const LockId mine = one.add("mine"), a = other.add("a"), b = other.add("b");
+  step("hold the first lock of one order, and take b, the second lock of the other");
+  REQUIRE_FALSE(one.acquire(mine).has_value());
+  REQUIRE_FALSE(other.acquire(b).has_value());
+  one.release(mine), other.release(b);
+  step("take b and then a: a was never held before b");
+  CHECK_FALSE(take_both(other, b, a).has_value());
+}
