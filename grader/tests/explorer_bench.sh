@@ -9,6 +9,7 @@ root=$(cd "$(dirname "$0")/../.." && pwd)
 build=$root/build/grader
 
 [ -f "$build/build.ninja" ] || cmake --preset grader -S "$root" -G Ninja > /dev/null
+cmake "$build" > /dev/null  # looks for relacy again
 cmake --build "$build" --target explorer_bench > /dev/null
 echo "Patina"
 "$build/explorer_bench"
