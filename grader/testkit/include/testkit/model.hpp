@@ -31,6 +31,14 @@
 #include <cstdint>
 #include <thread>
 
+#ifdef PATINA_EXPLORE_STD  // the names that are declared below in other builds
+#include <barrier>
+#include <condition_variable>
+#include <future>
+#include <latch>
+#include <semaphore>
+#endif
+
 namespace testkit::model {
 
 using namespace ::std;
