@@ -63,6 +63,22 @@ std::string block(const Teller& teller, std::size_t count, const std::set<std::s
   return text;
 }
 
+// If the steps end in a long spin: its first two rounds and what led to them, which say more than
+// its last rounds. Nothing otherwise.
+std::set<std::size_t> start_of_spin(const std::vector<Step>& steps) {
+  constexpr std::size_t period_max = 8;
+  for (std::size_t period = 1; period <= period_max; ++period) {
+    std::size_t second = steps.size();  // where the second round begins
+    while (second > period && steps[second - 1].text == steps[second - 1 - period].text) --second;
+    if (steps.size() - second < lines_max) continue;
+    std::set<std::size_t> lines;
+    for (std::size_t i = second + period; i-- > 0 && lines.size() < lines_max - opening_lines - 1;)
+      lines.insert(i);
+    return lines;
+  }
+  return {};
+}
+
 // Events of the objects that the broken ones came from or went to.
 std::set<std::size_t> related(const std::vector<LifeEvent>& life) {
   std::set<std::string> objects;
@@ -145,7 +161,9 @@ std::string steps_block(const Teller& teller, const TestResult& test) {
     return step_line(teller, steps[i], width, wanted.contains(i), is_failing(i));
   };
   const std::size_t most = test.moments.empty() ? lines_max : moments_max;
-  return heading + block(teller, steps.size(), wanted, line_of, most) + events_left_out(test);
+  std::set<std::size_t> shown = wanted;
+  if (wanted == std::set{steps.size() - 1}) shown.merge(start_of_spin(steps));
+  return heading + block(teller, steps.size(), shown, line_of, most) + events_left_out(test);
 }
 
 std::string life_block(const Teller& teller, const TestResult& test) {

@@ -199,6 +199,19 @@ TEST_CASE("text: long stories keep their beginning and what matters, and say wha
   CHECK(std::count(text.begin(), text.end(), '\n') < 130);
 }
 
+TEST_CASE("text: of a story that ends in a long spin, the steps that led into it are shown") {
+  RunResult run = failing_run();
+  Failure& failure = *run.labs[0].tasks[0].tests[1].failure;
+  for (int i = 4; i <= 100; ++i) failure.steps.push_back({i, "work " + std::to_string(i), 0});
+  for (int i = 101; i <= 900; ++i) failure.steps.push_back({i, i % 2 == 0 ? "yield" : "load", 0});
+  failure.failing_step = 900;
+  const std::string text = tell(run, terminal());
+  CHECK(has(text, "100. work 100"));
+  CHECK(has(text, "104. yield"));
+  CHECK(has(text, "795 lines left out"));
+  CHECK(has(text, ">> 900. yield"));
+}
+
 TEST_CASE("text: no line is a command to GitHub's runner") {
   for (const int columns : {60, 61, 62, 63, 64, 65, 66, 67, 68, 69, 70}) {
     std::istringstream lines(tell(hostile_run(), terminal(columns)));

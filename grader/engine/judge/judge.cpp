@@ -136,7 +136,7 @@ Failure failure_from(const Evidence& evidence, Verdict verdict) {
     if (const auto frame = frame_at_limit(evidence)) blame_own_line(frame->place, failure);
   }
   if (verdict == Verdict::crash || (verdict == Verdict::memory && failure.detail.empty()))
-    failure.detail = story.stack;
+    failure.detail = plain_stacks(story.stack);
   if (failure.file.starts_with("grader/testkit/")) {  // nothing there is to be fixed
     failure.file.clear();
     failure.line = 0;
