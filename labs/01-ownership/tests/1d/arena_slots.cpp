@@ -65,10 +65,11 @@ TEST_CASE("1d.30 A Handle of another Arena asserts, whatever the slot of its num
 
 // `source` had two values and one free slot; `kept` is the Handle of its value 3.
 static void check_has_moved(Arena<int>& source, Arena<int>& target, Handle<int> kept) {
-  step("look at the new Arena: it has the values, their Handles and the free slot");
+  step("look at the new Arena: it has the values and their Handles");
   CHECK(target.size() == 2);
   REQUIRE(target.contains(kept));
   CHECK(target[kept] == 3);
+  step("insert a value into the new Arena: it takes the free slot");
   target.insert(4);
   CHECK(target.slots() == 3);
   step("look at the old Arena: it is empty");

@@ -242,10 +242,11 @@ TEST_CASE("2l.09 Level-triggered events are never lost, and come only if somebod
   reactor.look();
   CHECK(writer.wakes() == 1);
   CHECK(flag.wakes() == 0);
-  step("write to the other end, read a part, and wait again");
+  step("the writer was woken, and the reader still waits; write to the other end");
   put(right, "abcdef");
   reactor.look();
   CHECK(flag.wakes() == 1);
+  step("read a part, and wait again");
   CHECK(take(source, 2, flag) == "ab");
   CHECK_FALSE(is_ready(source.readable(), flag));
   reactor.look();

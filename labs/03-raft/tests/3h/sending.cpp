@@ -96,11 +96,12 @@ TEST_CASE("3h.17 A refusal after two heartbeats repeats a piece, from where the 
   REQUIRE(again.size() == 1);
   CHECK(again[0].offset == 4);
   CHECK(again[0].chunk == Bytes("4567"));
-  step("that one too, and so on; an answer to any copy is an answer");
+  step("it refuses two more heartbeats: the piece is sent a third time");
   node.tick();
   CHECK(refused(node) == std::vector<Message>{});
   node.tick();
   CHECK(refused(node).size() == 1);
+  step("it answers an earlier copy of the piece, with that copy's round: the next piece follows");
   CHECK(next_piece(node, has(3, again[0], 8)).offset == 8);
 }
 

@@ -104,7 +104,7 @@ TEST_CASE("5j.05 No transaction commits before a reader of which the leader has 
   ScriptedLeader leader;
   leader.write();
   leader.commit();
-  step("a replica wants to read at 100; meanwhile a transaction is written");
+  step("a replica wants to read at 100; a transaction is written during still_leads()");
   leader.meanwhile = [&] { leader.write(); };
   const Index index = point_for(leader, Timestamp{100});
   CHECK(leader.missed(Timestamp{100}, index) == "");
