@@ -6,6 +6,7 @@
 #include <testkit/channel.hpp>
 
 #include <algorithm>
+#include <cstdio>
 #include <memory>
 
 #include "exploration.hpp"
@@ -19,19 +20,6 @@ namespace testkit::explore {
 namespace {
 
 constexpr std::uint64_t spins_a_step = 8;  // in the budget: the search has no part in them
-
-std::vector<std::string> gaps_in_words() {
-  static constexpr const char* words[] = {
-      "a loop that changes something in each round was tried with a few rounds and with all",
-      "an execution was so long that chance chose its last steps",
-      "the test did not do the same again after the same choices",
-      "an atomic was changed by code that is not instrumented, or with another size",
-      "the test made a system call whose effect on other threads is unknown"};
-  std::vector<std::string> found;
-  for (std::size_t i = 0; i < std::size(words); ++i)
-    if ((world.gaps >> i & 1) != 0) found.emplace_back(words[i]);
-  return found;
-}
 
 class Exploration {
  public:
@@ -47,8 +35,13 @@ class Exploration {
 
   Result run(bool reports) {
     const bool is_weak = options_.memory == Memory::weak;
-    if (!follow_choices()) search(is_weak);
-    result_.unseen = gaps_in_words();
+    if (!follow_choices()) {
+      if (runtime != nullptr && !choices().empty())
+        std::fputs("PATINA_CHOICES names no failing run of this test, so it is explored.\n",
+                   stderr);
+      search(is_weak);
+    }
+    result_.unseen = words_of(world.gaps);
     result_.is_exhausted = is_complete_ && result_.unseen.empty();
     if (found_) tell(reports);
     return std::move(result_);
@@ -93,7 +86,8 @@ class Exploration {
   // For a project's own tests: all that Plan::exhaustive does, and samples of what it leaves.
   void complete_first(bool is_weak) {
     ExhaustiveSearch everything(-1);
-    is_complete_ = run_search(everything, is_weak, options_.executions_max) && world.gaps == 0;
+    is_complete_ =
+        run_search(everything, is_weak, options_.executions_max) && !can_sampling_help(world.gaps);
     steps_limit_ = result_.steps + options_.steps_total_max / 2;
     sample(is_weak, options_.executions_max / 40);
   }

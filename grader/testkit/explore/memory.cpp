@@ -45,6 +45,11 @@ unsigned first_of(unsigned bytes) { return static_cast<unsigned>(__builtin_ctz(b
 // time.
 std::uint32_t note_use(Address word, const Use& use) {
   if (!world.is_tracing) return 0;
+  // A loop on plain memory makes one event, and not one in each round.
+  for (std::uint32_t i = word_at(word).uses; i != 0; i = uses[i].next)
+    if (const Use& before = uses[i]; before.event == trace().size() && before.event != 0 &&
+                                     before.site == use.site && before.thread == use.thread)
+      return before.event;
   for (const Address misused : world.misused_bytes)
     if ((misused & ~Address{7}) == word && (use.bytes >> (misused & 7) & 1) != 0)
       return note([&] {
@@ -113,8 +118,8 @@ void use_word(Address address, Use now) {
 void use_memory(const volatile void* place, std::size_t size, Act act, const void* caller) {
   if (!is_watched() || place == &arena_pauses) return;
   if (std::exchange(uses_execution, world.epoch) != world.epoch) uses.resize(1);
-  const auto site = (static_cast<std::uint32_t>(reinterpret_cast<Address>(caller)) * 2 + 1) ^
-                    me().context * 2;
+  const auto site =
+      (static_cast<std::uint32_t>(reinterpret_cast<Address>(caller)) * 2 + 1) ^ me().context * 2;
   const auto thread = static_cast<std::int8_t>(world.current);
   for_words(place, size, [&](Address address, ByteMask bytes) {
     use_word(address, {bytes, act, thread, me().clock.at[world.current], 0, site, 0});

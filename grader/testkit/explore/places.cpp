@@ -19,9 +19,15 @@ namespace {
 using Places = std::map<std::string, std::vector<std::string>>;  // by address
 
 bool is_somebodys(std::string_view file) {
-  constexpr std::array others = {
-      "??",          "/testkit/explore/",  "/testkit/history.hpp", "/testkit/stack.cpp",
-      "/patina/rt/", "/testkit/check.cpp", "/testkit/explore.hpp"};
+  constexpr std::array others = {"??",
+                                 "/testkit/explore/",
+                                 "/testkit/history.hpp",
+                                 "/testkit/stack.cpp",
+                                 "/patina/rt/",
+                                 "/testkit/check.cpp",
+                                 "/testkit/explore.hpp",
+                                 "/include/gtest/",
+                                 "/include/catch2/"};
   for (const std::string_view other : others)
     if (file.find(other) != std::string_view::npos) return false;
   return true;

@@ -16,9 +16,7 @@
 namespace testkit::explore {
 namespace {
 
-bool is_own(const Where& where) {
-  return where.line() != 0 && !is_in_std(where.file_name());
-}
+bool is_own(const Where& where) { return where.line() != 0 && !is_in_std(where.file_name()); }
 
 std::string object_of(const Event& event) {
   if (event.kind[0] == '\0') return "";
@@ -110,18 +108,43 @@ std::vector<std::string> places_of_trace() {
   return places;
 }
 
+// Causes that lie in the way the test is set up, and not in the code under test.
+std::string advice_on(const Failure& failure, const std::vector<std::string>& places) {
+  std::string text;
+  if (failure.kind == Kind::livelock && world.steps > world.options.steps_max)
+    text += "\n  if the test is only long, raise Options::steps_max";
+  else if ((failure.kind == Kind::livelock || failure.kind == Kind::deadlock) &&
+           world.thread_count == 1)
+    text += "\n  the body started no thread, and threads from outside of it take no part";
+  for (std::size_t i = trace().size(); failure.kind == Kind::check && i-- > 0;) {
+    if (std::strcmp(trace()[i].name, "time out") != 0) continue;
+    text += "\n  step " + std::to_string(i + 1) + " timed out: any timeout may, however long it is";
+    break;
+  }
+  const auto lacks_line = [](const std::string& place) { return place.ends_with(":?"); };
+  if (std::any_of(places.begin(), places.end(), lacks_line))
+    text += "\n  a file without lines (:?) may not be compiled with patina::instrumented";
+  return text;
+}
+
 }  // namespace
 
 std::string story_of(const Result& result) {
   const Failure& failure = result.failure;
   const std::vector<std::string> places = places_of_trace();
   std::string text;
-  for (std::size_t i = 0; i < trace().size(); ++i)
-    text += line_of(trace()[i], i + 1, is_broken(failure, i + 1), places[i]);
+  constexpr std::size_t end_lines = 200;  // of a longer trace: its two ends, and the marked steps
+  bool was_shown = true;
+  for (std::size_t i = 0; i < trace().size(); ++i) {
+    const bool is_marked = is_broken(failure, i + 1);
+    const bool is_shown = is_marked || i < end_lines || i + end_lines >= trace().size();
+    if (is_shown) text += line_of(trace()[i], i + 1, is_marked, places[i]);
+    if (std::exchange(was_shown, is_shown) && !is_shown) text += "   ...\n";
+  }
   text += std::string(name_of(failure.kind)) + ": " + failure.text;
   const std::string why = missing_order(failure);
   if (!why.empty()) text += "\n  " + why.substr(2);
-  return text + "\n  again: PATINA_CHOICES='" + result.choices + "'\n";
+  return text + advice_on(failure, places) + "\n  again: PATINA_CHOICES='" + result.choices + "'\n";
 }
 
 void report(const Result& result, const Finding& finding) {

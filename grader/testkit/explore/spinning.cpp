@@ -17,13 +17,36 @@ constexpr int busy_repeats_max = 8;
 constexpr std::uint32_t busy_spins_max = 2000;  // a loop that changes things may also allocate
 constexpr int vain_spins_max = 16;
 constexpr Epoch spinning_epoch_max = 20'000;  // leaves room for Options::steps_max in 16 bits
+constexpr std::uint32_t plain_accesses_max = 500'000;  // between two steps: some milliseconds
+constexpr std::uint32_t compared_spins = 256;          // a loop has this many to come to rest
+
+// The current thread's accesses to plain memory.
+struct {
+  std::uint64_t since;  // the execution and the step
+  std::uint32_t count;
+  std::uint32_t writes;  // outside of its stack
+  Mask interrupted;      // another thread makes the next step
+} plain;
 
 // The spinner, as it began.
 struct {
   std::uint64_t key;
   std::uint32_t own_changes;
   bool had_alternative;
+  std::uint64_t state;  // in its last round
+  bool is_stuck;        // two rounds began in the same state, so all later ones do
 } spin_start;
+
+// A hash of the thread's registers and stack, and of the number of its other writes. What the
+// explorer's own frames leave there can only make equal states differ.
+[[gnu::noinline, gnu::no_sanitize_address]] std::uint64_t state_of(const Thread& thread) {
+  __builtin_unwind_init();  // saves all registers in this frame
+  std::uint64_t hash = plain.writes;
+  const auto* word = static_cast<const std::uint64_t*>(__builtin_alloca(sizeof hash)) + 1;
+  for (; static_cast<const void*>(word) < thread.stack.top; ++word)
+    hash = (hash ^ *word ^ hash >> 29) * 0x9e3779b97f4a7c15U;
+  return hash;
+}
 
 // The depth of the stack tells callers apart where the compiler announces no calls.
 std::uint64_t key_of(const Thread& thread, const void* frame) {
@@ -70,6 +93,8 @@ void end_spinning() {
 }
 
 void give_up_spinning() {
+  const bool is_idle = me().own_changes == spin_start.own_changes;  // a busy loop has its own gap
+  if (runtime != nullptr && is_idle && !spin_start.is_stuck) note_gap(Gap::long_spin);
   if (!is_known_endless(spin_start.key)) world.endless_keys.push_back(spin_start.key);
   if (spin_start.had_alternative) {
     world.is_pruned = true;
@@ -97,6 +122,11 @@ void give_up_spinning() {
   if (is_new) visits.push_back({key, thread.own_changes, 0, 0});
   if (world.spinner == world.current) {
     world.spinner_repeats = !is_new || thread.pending.access == Access::none;
+    if (runtime != nullptr && key == spin_start.key && !spin_start.is_stuck &&
+        world.spins < compared_spins) {
+      const std::uint64_t state = state_of(thread);
+      spin_start.is_stuck = std::exchange(spin_start.state, state) == state;
+    }
   } else if (!is_new && is_waiting(thread, *visit)) {
     ++world.waits;
     world.yielded |= own;
@@ -122,7 +152,7 @@ Mask unfair_candidates() {
     world.enabled |= bit(0);
   }
   if (world.enabled == 0) fail_deadlock();
-  const Mask candidates = world.enabled & ~world.endless;
+  const Mask candidates = world.enabled & ~world.endless & ~std::exchange(plain.interrupted, 0);
   if (candidates == 0)
     fail(Kind::livelock, "every thread that can run waits for something that nobody will do",
          me().sleep_where);
@@ -134,6 +164,8 @@ void begin_spinning(int thread) {
   const Thread& spinner = world.threads[thread];
   spin_start.key = spinner.visits[spinner.last_visit].key;
   spin_start.own_changes = spinner.own_changes;
+  spin_start.state = 0;
+  spin_start.is_stuck = false;
   spin_start.had_alternative = (world.enabled & ~world.yielded) != 0;
   world.yielded &= ~bit(thread);
   world.spinner = thread;
@@ -145,6 +177,26 @@ void await_quiescence() {
   if (world.alive == bit(0)) return;
   world.is_lingering = true;
   world.enabled &= ~bit(0);
+  me().pending = {};
+  block();
+}
+
+void note_plain_access(const void* place, bool is_write) {
+  if (!is_watched()) return;
+  const Stack& stack = me().stack;
+  if (is_write && (place >= stack.top || place < stack.top - stack.room)) ++plain.writes;
+  const std::uint64_t now = std::uint64_t{world.epoch} << 32 | (world.steps + world.spins);
+  if (std::exchange(plain.since, now) != now) plain.count = 0;
+  if (++plain.count < plain_accesses_max) return;
+  plain.count = 0;
+  world.spins_total += plain_accesses_max / 4;  // in the budget, four count as one spin
+  const Mask own = bit(world.current);
+  if (!me().is_starting) {  // a thread that starts goes back to its maker
+    if ((world.enabled & ~world.endless & ~own) == 0) return;
+    note_gap(Gap::long_computation);
+    plain.interrupted = own;
+    world.spinner_repeats = false;
+  }
   me().pending = {};
   block();
 }

@@ -8,7 +8,8 @@
 // until something changes, as fair scheduling does. Or it lets the thread *spin on*, alone and
 // without further choices, up to its first step that is not part of the loop: the one by which it
 // falls asleep or gives up. So a spin of any length is one choice. If the loop does not end, the
-// execution shows nothing new and is pruned, and later executions avoid that loop.
+// execution shows nothing new and is pruned, and later executions avoid that loop. In a project's
+// tests the result is then complete only if a round leaves the thread's state as it was.
 //
 // Interface:
 //   note_step(thread)       its pending operation is new: is it a repetition?
@@ -16,6 +17,7 @@
 //   unfair_candidates()     whom the search may choose
 //   begin_spinning(thread)  it has chosen a thread that waits
 //   await_quiescence()      thread 0 goes on when no other thread has anything to do
+//   note_plain_access(..)   a loop on plain memory makes no steps, so at times it is interrupted
 // Invariant: rounds that change nothing are alike, so leaving some out hides no order. If a round
 // changes something, the result says that orders were left out.
 // Thread rule: one thread of the system.
@@ -30,5 +32,6 @@ bool keeps_spinning();
 Mask unfair_candidates();
 void begin_spinning(int thread);
 void await_quiescence();
+void note_plain_access(const void* place, bool is_write);
 
 }  // namespace testkit::explore

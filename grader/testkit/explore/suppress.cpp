@@ -25,9 +25,11 @@ bool is_suppressed(const std::vector<std::string>& frames) {
   if (!frames.empty() && matches(frames.front(), "/bits/shared_ptr_atomic.h")) return true;
   const auto place = std::find_if_not(frames.begin(), frames.end(), is_in_std);
   const std::vector<std::string>& patterns = world.options.accepted_races;
-  return place != frames.end() &&
-         std::any_of(patterns.begin(), patterns.end(),
-                     [&](const std::string& pattern) { return matches(*place, pattern); });
+  const auto is_named = [&](const std::string& pattern) { return matches(*place, pattern); };
+  if (place == frames.end() || std::none_of(patterns.begin(), patterns.end(), is_named))
+    return false;
+  note_gap(Gap::accepted_race);
+  return true;
 }
 
 }  // namespace

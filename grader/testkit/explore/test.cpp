@@ -28,11 +28,12 @@ Reporter the_reporter = report_without_framework;
 
 // A test that passes without having seen everything says so.
 void tell_limits(const Result& result, const char* file, int line) {
+  const char* const budget = "the budget is spent (Options::executions_max, steps_total_max)";
   std::string why;
   for (const std::string& gap : result.unseen) why += (why.empty() ? "" : "; ") + gap;
   std::fprintf(stderr, "%s:%d: nothing was found in %llu runs, but not every order was tried: %s\n",
                file, line, static_cast<unsigned long long>(result.executions),
-               why.empty() ? "the budget is spent" : why.c_str());
+               why.empty() ? budget : why.c_str());
 }
 
 }  // namespace

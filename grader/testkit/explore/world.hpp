@@ -24,6 +24,7 @@
 #include <cstddef>
 
 #include "clocks.hpp"
+#include "gaps.hpp"
 #include "jump.hpp"
 
 namespace testkit::explore {
@@ -202,9 +203,6 @@ void grow(Choices& choices);
   if (choices.size() == choices.capacity()) __builtin_unreachable();
   choices.push_back(static_cast<std::uint8_t>(chosen));
 }
-
-// Why an exploration can't claim to have seen everything, however long it runs.
-enum class Gap { busy_loop, long_execution, nondeterminism, foreign_write, system_call };
 
 // What a program that is compiled for the explorer adds to it (runtime/).
 struct Runtime {

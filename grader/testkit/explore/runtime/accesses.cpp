@@ -7,6 +7,7 @@
 #include <cstring>
 
 #include "../memory.hpp"
+#include "../spinning.hpp"
 #include "interpose.hpp"
 
 using namespace testkit::explore;
@@ -23,8 +24,11 @@ void announce_copy(void* target, const void* source, std::size_t size, const voi
 
 }  // namespace
 
-#define PATINA_ACCESS(name, size, act) \
-  void __tsan_##name##size(void* at) { use_memory(at, size, Act::act, PATINA_CALLER); }
+#define PATINA_ACCESS(name, size, act)             \
+  void __tsan_##name##size(void* at) {             \
+    note_plain_access(at, Act::act == Act::write); \
+    use_memory(at, size, Act::act, PATINA_CALLER); \
+  }
 #define PATINA_ACCESSES(size)               \
   PATINA_ACCESS(read, size, read)           \
   PATINA_ACCESS(write, size, write)         \

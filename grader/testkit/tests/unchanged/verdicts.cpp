@@ -6,6 +6,7 @@
 #include <cassert>
 #include <condition_variable>
 #include <mutex>
+#include <vector>
 
 #include "expect.hpp"
 
@@ -58,6 +59,46 @@ void test_waiting() {
   expect_true(!polled.is_exhausted && !polled.unseen.empty(), "has more orders than were tried");
 }
 
+void test_loops_without_an_end() {
+  const Result cut =
+      expect(Kind::none, "behind 40,000 spins", spin_and_sleep<40'000, false, false>);
+  expect_true(!cut.is_exhausted && cut.unseen.size() == 1 &&
+                  cut.unseen[0].find("spins_max") != std::string::npos,
+              "a spin that was cut off is told of");
+  const Result stuck = expect(Kind::none, "a spin that never gives up", [] {
+    std::atomic<bool> is_done = false;
+    const std::jthread other([&] { is_done = true; });
+    while (!is_done) std::this_thread::yield();
+  });
+  expect_true(stuck.is_exhausted, "is explored completely");
+  expect(Kind::race, "a new thread spins on a plain flag", [] {
+    volatile bool stops = false;
+    const std::jthread worker([&] {
+      while (!stops) continue;
+    });
+    stops = true;
+  });
+  expect(Kind::race, "a running thread works until a plain flag is set", [] {
+    std::atomic<int> steps = 0;
+    volatile bool stops = false;
+    long work = 0;
+    const std::jthread worker([&] {
+      for (++steps; !stops;) ++work;
+    });
+    ++steps, ++steps;
+    stops = true;
+  });
+  const auto compute_beside = [] {
+    const std::jthread worker([] {
+      std::vector<int> numbers(1);
+      for (int i = 0; i < 300'000; ++i) numbers[0] += 1;
+    });
+  };
+  Options brief = quiet();
+  brief.steps_total_max = 200'000;
+  expect(Kind::none, "a long computation is no endless loop", compute_beside, brief);
+}
+
 constexpr int racy_line = __LINE__ + 1;
 void write_racily(int& value) { value = 1; }
 
@@ -75,6 +116,12 @@ void test_suppressions() {
   expect(Kind::race, "another place suppresses nothing", race_and_then_fail, options);
   options.accepted_races = {"verdicts.cpp:" + std::to_string(racy_line)};
   expect(Kind::check, "the search goes on behind an accepted race", race_and_then_fail, options);
+  const auto race = [] {
+    int value = 0;
+    together([&] { write_racily(value); }, [&] { write_racily(value); });
+  };
+  expect_true(!expect(Kind::none, "an accepted race", race, options).is_exhausted,
+              "leaves the result incomplete");
 }
 
 void count_to_nine() {
@@ -101,6 +148,7 @@ void test_plans() {
 
 void test_verdicts() {
   test_waiting();
+  test_loops_without_an_end();
   test_suppressions();
   test_plans();
   expect(Kind::assertion, "assert", [] { assert(std::thread::hardware_concurrency() != 2); });

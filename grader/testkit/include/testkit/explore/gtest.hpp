@@ -28,8 +28,10 @@ struct Outcome {
   void operator=(const ::testing::Message& message) const {  // NOLINT: GoogleTest's own form
     using Part = ::testing::TestPartResult;
     if (!is_exploring()) return ::testing::internal::AssertHelper(type, file, line, text) = message;
-    if (type != Part::kFatalFailure && type != Part::kNonFatalFailure) return;
+    if (type == Part::kSuccess) return;
     leave_execution();
+    if (type != Part::kFatalFailure && type != Part::kNonFatalFailure)
+      fail_execution(file, line, "an explored body can't skip: do it before explore::test()");
     const std::string added = message.GetString();
     fail_execution(file != nullptr ? file : "", line, added.empty() ? text : text + ("\n" + added));
   }
