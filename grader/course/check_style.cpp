@@ -69,10 +69,9 @@ void check_functions(const std::string& path, const std::vector<std::string>& li
       R"(^(\s*)(?!namespace|class|struct|enum|union|extern|\}).*[^=,]\s*\{$)");
   static const Pattern type(R"(^\s*((template.*\s)?(class|struct|enum|union|namespace)\b|:).*)");
   for (std::size_t i = 0; i < lines.size(); ++i) {
-    const auto found = opens.match(lines[i]);
-    if (!found || type.matches(lines[i])) continue;
+    if (!opens.matches(lines[i]) || type.matches(lines[i])) continue;
     // The brace of a wrapped header closes further left than the header's last line begins.
-    const std::size_t indent = (*found)[1].size();
+    const std::size_t indent = lines[i].find_first_not_of(' ');
     const auto closes = [&](const std::string& line) {
       const std::size_t first = line.find_first_not_of(' ');
       return first <= indent && line[first] == '}';
