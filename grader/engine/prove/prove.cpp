@@ -2,6 +2,7 @@
 // Copyright The Patina Authors
 
 #include <grader/course/catalogue.hpp>
+#include <grader/course/text.hpp>
 #include <grader/engine/build/variant.hpp>
 #include <grader/engine/judge/misconceptions.hpp>
 #include <grader/engine/os/os.hpp>
@@ -151,7 +152,8 @@ void judge_mutant(const std::vector<TestResult>& results, MutantProof& proof) {
 void fill_row(const std::vector<TestResult>& results, Sanitize sanitize, MutantProof& proof) {
   std::vector<std::string>& failed = proof.row[sanitize];
   for (const TestResult& result : results) {
-    if (result.verdict == Verdict::build || result.verdict == Verdict::grader_error)
+    const bool is_cut_short = result.verdict == Verdict::build && !has(result.message, ": error: ");
+    if (is_cut_short || result.verdict == Verdict::grader_error)
       throw CourseError(say("prove.not-judged", proof.mutant.id, result.id,
                             to_string(result.verdict), to_string(sanitize), result.message));
     if (result.verdict != Verdict::pass) failed.push_back(result.id);
