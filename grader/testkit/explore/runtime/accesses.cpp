@@ -17,18 +17,20 @@ namespace {
 constexpr std::uint32_t call_depth_max = 256;  // deeper calls share their context
 std::uint32_t outer_contexts[threads_max][call_depth_max];
 
+void announce(const void* place, std::size_t size, Act act, const void* caller) {
+  note_plain_access(place, act == Act::write);
+  use_memory(place, size, act, caller);
+}
+
 void announce_copy(void* target, const void* source, std::size_t size, const void* caller) {
-  use_memory(source, size, Act::read, caller);
-  use_memory(target, size, Act::write, caller);
+  announce(source, size, Act::read, caller);
+  announce(target, size, Act::write, caller);
 }
 
 }  // namespace
 
-#define PATINA_ACCESS(name, size, act)             \
-  void __tsan_##name##size(void* at) {             \
-    note_plain_access(at, Act::act == Act::write); \
-    use_memory(at, size, Act::act, PATINA_CALLER); \
-  }
+#define PATINA_ACCESS(name, size, act) \
+  void __tsan_##name##size(void* at) { announce(at, size, Act::act, PATINA_CALLER); }
 #define PATINA_ACCESSES(size)               \
   PATINA_ACCESS(read, size, read)           \
   PATINA_ACCESS(write, size, write)         \
@@ -48,15 +50,13 @@ PATINA_ACCESSES(4)
 PATINA_ACCESSES(8)
 PATINA_ACCESSES(16)
 
-void __tsan_read_range(void* at, std::size_t size) {
-  use_memory(at, size, Act::read, PATINA_CALLER);
-}
+void __tsan_read_range(void* at, std::size_t size) { announce(at, size, Act::read, PATINA_CALLER); }
 void __tsan_write_range(void* at, std::size_t size) {
-  use_memory(at, size, Act::write, PATINA_CALLER);
+  announce(at, size, Act::write, PATINA_CALLER);
 }
-void __tsan_vptr_read(void** at) { use_memory(at, sizeof *at, Act::read, PATINA_CALLER); }
+void __tsan_vptr_read(void** at) { announce(at, sizeof *at, Act::read, PATINA_CALLER); }
 void __tsan_vptr_update(void** at, void* value) {  // a destructor writes what is there already
-  use_memory(at, sizeof *at, *at != value ? Act::write : Act::read, PATINA_CALLER);
+  announce(at, sizeof *at, *at != value ? Act::write : Act::read, PATINA_CALLER);
 }
 
 void __tsan_func_entry(void* caller) {
@@ -82,17 +82,17 @@ void* __wrap_memmove(void* target, const void* source, std::size_t size) {
   return std::memmove(target, source, size);
 }
 void* __wrap_memset(void* target, int value, std::size_t size) {
-  use_memory(target, size, Act::write, PATINA_CALLER);
+  announce(target, size, Act::write, PATINA_CALLER);
   return std::memset(target, value, size);
 }
 int __wrap_memcmp(const void* a, const void* b, std::size_t size) {
-  use_memory(a, size, Act::read, PATINA_CALLER);
-  use_memory(b, size, Act::read, PATINA_CALLER);
+  announce(a, size, Act::read, PATINA_CALLER);
+  announce(b, size, Act::read, PATINA_CALLER);
   return std::memcmp(a, b, size);
 }
 std::size_t __wrap_strlen(const char* text) {
   const std::size_t size = std::strlen(text);
-  use_memory(text, size + 1, Act::read, PATINA_CALLER);
+  announce(text, size + 1, Act::read, PATINA_CALLER);
   return size;
 }
 char* __wrap_strcpy(char* target, const char* source) {

@@ -5,6 +5,7 @@
 #include <atomic>
 #include <cassert>
 #include <condition_variable>
+#include <cstring>
 #include <mutex>
 #include <vector>
 
@@ -77,6 +78,13 @@ void test_loops_without_an_end() {
       while (!stops) continue;
     });
     stops = true;
+  });
+  expect(Kind::race, "a loop reads through libc alone", [] {
+    static char word[] = "no";
+    const std::jthread worker([] {
+      while (std::strlen(word) == 2) continue;
+    });
+    word[0] = '\0';
   });
   expect(Kind::race, "a running thread works until a plain flag is set", [] {
     std::atomic<int> steps = 0;
