@@ -14,7 +14,7 @@ find_package(CLI11 REQUIRED)
 set(PATINA_SELDOM
     "cli/(bench|class|course_check|debug|debugger|demo|doctor|handout|lint|package|play|prove|starter|update)"
     "cli/(program_code|submit)"
-    "course/(check.*|page.*|snippets)"
+    "course/(check.*|lexemes|page.*|snippets)"
     "engine/(bench|class|handout|package|prove|submission)/.*"
     "engine/(build/variant|judge/judge_submission|tools/(debug|doctor|lint|own_program|play|practice))"
     "engine/judge/submission_build"

@@ -2,13 +2,31 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# The mutants and alternates that ./test proves, chosen by the commit: two mutants of each lab that need no
-# sanitizer, one alternate of lab 01 or 02, and at most four of those whose files or tasks the last commit or the
-# working tree changed. ./test --full proves every one.
+# The mutants and alternates that ./test proves, chosen by the commit: of each lab, three mutants of one task that
+# need no sanitizer, so that they share a build; one alternate of lab 01 or 02; and at most four of those whose files or
+# tasks the last commit or the working tree changed.
+#
+#   prove.sh LAB   all of a lab, with all tests of their tasks, for ./test --full. The kill matrix stays as it is
 set -eu
 cd "$PATINA_ROOT"
 # shellcheck source=grader/tests/common.sh
 . grader/tests/common.sh
+
+prove() {
+  said=$(build/grader/grader prove "$@") || { echo "$said"; exit 1; }
+  echo "$said"
+  case $said in *'built one by one'*) exit 1 ;; esac
+}
+
+if [ $# = 1 ]; then
+  matrix=$(echo grader/mutants/"$1"-*/matrix.json)
+  cp -p "$matrix" build/matrix.json
+  trap 'cp -p build/matrix.json "$matrix"' EXIT
+  trap 'exit 1' INT TERM
+  prove --full "$1"
+  echo "ok    lab $1; rows that differ from the kill matrix: $(diff build/matrix.json "$matrix" | grep -c '^>')"
+  exit
+fi
 
 ids() { cut -d/ -f4 | sed 's/\.diff$//' | grep '^[0-9][a-z]-' | sort -u; }  # of the paths on stdin
 mutants_in() { grep -rlE '^mode: (plain|explore)$' "$1" | ids; }
@@ -26,11 +44,14 @@ touched() {
 }
 
 sample=$({
-  for lab in grader/mutants/*/; do mutants_in "${lab%/}" | pick 2; done
+  for lab in grader/mutants/*/; do
+    task=$(mutants_in "${lab%/}" | pick 1 | cut -d- -f1)
+    mutants_in "${lab%/}" | grep "^$task-" | pick 3
+  done
   find grader/alternates/0[12]-* -mindepth 1 | ids | pick 1
   touched | pick 4
 } | sort -u | paste -sd ' ')
-[ "$(echo "$sample" | wc -w)" -gt 10 ] || { echo "The sample lacks the mutants of some lab: $sample"; exit 1; }
+[ "$(echo "$sample" | wc -w)" -gt 15 ] || { echo "The sample lacks the mutants of some lab: $sample"; exit 1; }
 # shellcheck disable=SC2086  # one name a word
-build/grader/grader prove $sample
+prove $sample
 echo "ok    $sample"

@@ -25,6 +25,7 @@ struct Program {
   std::vector<const Test*> tests;
   std::vector<TestResult*> results;  // parallel to tests; owned by the caller
   Sandbox sandbox;                   // of its compiler and other tools, when judging strangers
+  std::vector<std::string> environment = {};  // of its tests, beyond what every test gets
 };
 
 // Gives each program what build_tests() has said of its tests. A program whose tests have fared

@@ -57,15 +57,25 @@ fs::path make_alternate_source(const Course& course, const Alternate& alternate)
   return keep_changed_files(course, lab, folder);
 }
 
-std::deque<Program> build_variant(const Course& course, const TestBuild& options,
-                                  const std::vector<const Test*>& tests) {
-  std::deque<Program> programs;
-  for (const Test* test : tests) {
-    if (programs.empty()) programs.emplace_back().code = Code::solutions_on_solutions;
-    programs.back().tests.push_back(test);
-  }
-  take_built(build_tests(course, wanted_by(programs), options, [](auto&&...) {}), programs);
-  return programs;
+fs::path make_source(const Course& course, const Lab& lab, const std::string& id,
+                     const std::map<fs::path, std::string>& texts) {
+  const fs::path folder = fresh_copy(course, lab, id);
+  for (const auto& [file, text] : texts)
+    write_text(folder / "solutions" / lab.folder / "src" / file, text);
+  return keep_changed_files(course, lab, folder);
+}
+
+void remove_variant(const Course& course, const std::string& id) {
+  std::error_code ignored;  // the next proof removes what is left
+  fs::remove_all(course.root / "build" / "prove" / id, ignored);
+}
+
+BuildResult build_variant(const Course& course, Sanitize sanitize, TestBuild options,
+                          const std::vector<const Test*>& tests) {
+  options.sanitize = sanitize;
+  std::vector<WantedTest> wanted;
+  for (const Test* test : tests) wanted.push_back({test, Code::solutions_on_solutions});
+  return build_tests(course, wanted, options, [](auto&&...) {});
 }
 
 }  // namespace grader

@@ -7,7 +7,9 @@
 // Interface:
 //   make_mutant_source(course, mutant)         a src/ folder with the patched files
 //   make_alternate_source(course, alternate)   one with the alternate's files
-//   build_variant(course, options, tests)      programs of just the units that hold `tests`
+//   make_source(course, lab, id, texts)        one with these files, by their paths below src/
+//   remove_variant(course, id)                 the folder, and all that was built in it
+//   build_variant(course, mode, .., tests)     programs of just the units that hold `tests`
 //
 // A variant is built as a learner's edit is: all that includes a changed file is compiled again,
 // given code too. REQUIRES: the solution's program of the same tests has been built.
@@ -18,18 +20,21 @@
 #include <grader/engine/build/build.hpp>
 #include <grader/engine/build/program.hpp>
 
-#include <deque>
 #include <filesystem>
+#include <map>
 #include <vector>
 
 namespace grader {
 
-// Both return the folder of the variant's src/. A patch that does not fit is a CourseError.
+// All return the folder of the variant's src/. A patch that does not fit is a CourseError.
 std::filesystem::path make_mutant_source(const Course& course, const Mutant& mutant);
 std::filesystem::path make_alternate_source(const Course& course, const Alternate& alternate);
+std::filesystem::path make_source(const Course& course, const Lab& lab, const std::string& id,
+                                  const std::map<std::filesystem::path, std::string>& texts);
+void remove_variant(const Course& course, const std::string& id);
 
 // The programs that hold `tests`, which belong to one task.
-std::deque<Program> build_variant(const Course& course, const TestBuild& options,
-                                  const std::vector<const Test*>& tests);
+BuildResult build_variant(const Course& course, Sanitize sanitize, TestBuild options,
+                          const std::vector<const Test*>& tests);
 
 }  // namespace grader

@@ -74,6 +74,7 @@ class ProgramRun {
                   Purpose purpose) const {
     os::Job job = make_job(program_.built.program, test, place, proof, request_.sanitize, seed,
                            timeout_s(test));
+    for (const std::string& setting : program_.environment) job.environment.push_back(setting);
     if (request_.is_untrusted) enclose(job, place);
     if (test.flavour == Flavour::sim && request_.seeds > 0)
       job.assignment += fmt::format("seeds {}\n", request_.seeds);

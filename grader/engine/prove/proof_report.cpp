@@ -53,6 +53,7 @@ std::string proof_text(const ProveResult& result) {
   std::string text;
   for (const std::string& failure : result.solution_failures)
     text += say("prove.solution-fails", failure) + "\n";
+  for (const std::string& note : result.notes) text += note + "\n";
   std::size_t width = 10;
   for (const MutantProof& proof : result.mutants) width = std::max(width, proof.mutant.id.size());
   for (const AlternateProof& proof : result.alternates)

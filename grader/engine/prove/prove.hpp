@@ -60,6 +60,7 @@ struct ProveResult {
   std::vector<MutantProof> mutants;
   std::vector<AlternateProof> alternates;
   std::vector<std::string> solution_failures;  // tests that the solution itself fails
+  std::vector<std::string> notes;              // why the proof took longer than it need have
   int killed() const;
   bool is_clean() const;
 };

@@ -27,8 +27,18 @@ std::vector<const Test*> tests_for(const Course& course, const std::string& task
 
 std::vector<TestResult> run_variant(const Course& course, Sanitize sanitize, TestBuild variant,
                                     const std::vector<const Test*>& tests) {
-  variant.sanitize = sanitize;
-  std::deque<Program> programs = build_variant(course, variant, tests);
+  return run_built(course, sanitize, build_variant(course, sanitize, std::move(variant), tests),
+                   tests);
+}
+
+std::vector<TestResult> run_built(const Course& course, Sanitize sanitize, const BuildResult& built,
+                                  const std::vector<const Test*>& tests,
+                                  const std::vector<std::string>& environment) {
+  std::deque<Program> programs(1);
+  programs.front().code = Code::solutions_on_solutions;
+  programs.front().tests = tests;
+  programs.front().environment = environment;
+  take_built(built, programs);
   Request request;
   request.tree = Tree::solutions;
   request.sanitize = sanitize;

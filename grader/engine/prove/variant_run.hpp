@@ -6,6 +6,7 @@
 // Interface:
 //   tests_for(course, task, sanitize)              the task's tests that run in this mode
 //   run_variant(course, sanitize, variant, tests)  their results
+//   run_built(course, sanitize, built, tests, ..)  the same for programs that are there
 //
 // Invariant: every test gets a result; a program that does not compile gives BUILD for its tests.
 // Thread rule: variants in different folders may run at once.
@@ -20,5 +21,8 @@ std::vector<const Test*> tests_for(const Course& course, const std::string& task
                                    Sanitize sanitize);
 std::vector<TestResult> run_variant(const Course& course, Sanitize sanitize, TestBuild variant,
                                     const std::vector<const Test*>& tests);
+std::vector<TestResult> run_built(const Course& course, Sanitize sanitize, const BuildResult& built,
+                                  const std::vector<const Test*>& tests,
+                                  const std::vector<std::string>& environment = {});
 
 }  // namespace grader

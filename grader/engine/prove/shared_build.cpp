@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <grader/course/catalogue.hpp>
+#include <grader/course/text.hpp>
+#include <grader/engine/prove/schema.hpp>
+#include <grader/engine/prove/shared_build.hpp>
+
+#include <algorithm>
+
+namespace grader {
+namespace fs = std::filesystem;
+namespace {
+
+using TextsByFile = std::map<fs::path, std::string>;  // by the path below src/
+
+// Nothing if the mutant needs a build of its own, which also tells why a patch does not fit.
+TextsByFile texts_for_schema(const Course& course, const Mutant& mutant, const fs::path& original) {
+  TextsByFile texts;
+  try {
+    const fs::path source = make_mutant_source(course, mutant);
+    for (const fs::path& file : files_under(source))
+      texts[file.lexically_relative(source)] = read_text(file);
+    const bool fits = std::ranges::all_of(texts, [&](const auto& entry) {
+      return fits_schema(read_text(original / entry.first), entry.second);
+    });
+    if (!fits) texts.clear();
+  } catch (const CourseError&) {
+    texts.clear();
+  }
+  remove_variant(course, mutant.id);
+  return texts;
+}
+
+}  // namespace
+
+SharedBuild::SharedBuild(const Course& course, const std::vector<Mutant>& mutants,
+                         const TestsByMode& needed, int jobs)
+    : course_(course), task_(mutants.front().task) {
+  if (mutants.size() < shared_mutants_min) return;
+  const Lab& lab = course.lab_of(*course.task(task_));
+  const fs::path original = course.root / "solutions" / lab.folder / "src";
+  std::map<fs::path, std::map<int, std::string>> by_file;
+  for (const Mutant& mutant : mutants) {
+    const int number = static_cast<int>(numbers_.size()) + 1;
+    for (const auto& [file, text] : texts_for_schema(course, mutant, original)) {
+      numbers_[mutant.id] = number;
+      by_file[file][number] = text;
+    }
+  }
+  if (numbers_.size() < shared_mutants_min) {
+    numbers_.clear();
+    return;
+  }
+  TextsByFile schemata;
+  for (const auto& [file, texts] : by_file)
+    schemata[file] = schema_of(read_text(original / file), texts);
+  options_.variant = make_source(course, lab, task_, schemata);
+  options_.jobs = jobs;
+  for (const auto& [sanitize, tests] : needed)
+    for (const Test* test : tests)
+      if (test->task == task_ && test->flavour != Flavour::compile)
+        modes_[sanitize].tests.push_back(test);
+}
+
+SharedBuild::~SharedBuild() {
+  if (!numbers_.empty()) remove_variant(course_, task_);
+}
+
+void SharedBuild::build(Sanitize sanitize, Mode& mode) const {
+  mode.built = build_variant(course_, sanitize, options_, mode.tests);
+  for (const TestResult& result : run_built(course_, sanitize, mode.built, mode.tests)) {
+    if (result.verdict == Verdict::pass) continue;
+    mode.trouble = say("prove.one-by-one", task_, result.id, to_string(result.verdict),
+                       to_string(sanitize), result.message);
+    return;
+  }
+}
+
+std::optional<std::vector<TestResult>> SharedBuild::run(const Mutant& mutant, Sanitize sanitize,
+                                                        const std::vector<const Test*>& tests) {
+  const auto found = modes_.find(sanitize);
+  if (!holds(mutant) || found == modes_.end()) return std::nullopt;
+  Mode& mode = found->second;
+  std::call_once(mode.once, [&] { build(sanitize, mode); });
+  if (!mode.trouble.empty()) return std::nullopt;
+  return run_built(course_, sanitize, mode.built, tests, {selecting(numbers_.at(mutant.id))});
+}
+
+std::vector<std::string> SharedBuild::troubles() const {
+  std::vector<std::string> all;
+  for (const auto& [sanitize, mode] : modes_)
+    if (!mode.trouble.empty()) all.push_back(mode.trouble);
+  return all;
+}
+
+}  // namespace grader
