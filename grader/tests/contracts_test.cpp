@@ -145,6 +145,20 @@ TEST_CASE("contracts: a learner's own lines of a comment stay") {
   check_follows(edited, "a stack.", "a bounded stack.");
 }
 
+TEST_CASE("contracts: a note behind a contract's last word stays, and the old line goes") {
+  const std::string noted = with(solved(old_starter), "room for it.", "room for it.  <-- mind");
+  CHECK(has(merge(noted, {old_starter}, renewed(old_starter)).text,
+            "top() == value.\n  // <-- mind\n  void push"));
+}
+
+TEST_CASE("contracts: an old contract with a learner's line in its middle is repaired") {
+  const std::string newer = with(old_starter, "on top.\n", "on top.\n  // It never throws.\n");
+  const std::string noted = with(solved(old_starter), "  // REQ", "  // my note\n  // REQ");
+  const std::string text = merge(noted, {newer, old_starter}, newer).text;
+  CHECK(has(text, "on top.\n  // It never throws.\n  // REQUIRES: there is room for it.\n"));
+  CHECK(has(text, "  // my note\n"));
+}
+
 TEST_CASE("contracts: text that is older than the base is repaired") {
   const std::string newer = renewed(old_starter);
   const std::string mine = solved(old_starter);

@@ -164,6 +164,26 @@ TEST_CASE("update: a merge or a rebase in progress is left as it is") {
   desk.check_updated();
 }
 
+TEST_CASE("update: work is not committed where no branch would keep it") {
+  const Desk desk;
+  desk.work();
+  desk.in_mine("git checkout -q --detach");
+  CHECK(has(desk.refusal(), "git switch main"));
+  desk.in_mine("git switch -q main");
+  desk.update();
+  desk.check_updated();
+}
+
+TEST_CASE("update: conflict markers that were committed are named") {
+  const Desk desk;
+  desk.work();
+  desk.in_mine("git commit -qam mine; git pull -q --no-rebase || git commit -qam markers");
+  CHECK(has(desk.refusal(), task_file + " has conflict markers"));
+  desk.work();
+  desk.update();
+  desk.check_updated();
+}
+
 TEST_CASE("update: an update that was stopped is finished by the next one") {
   const Desk desk;
   desk.work();

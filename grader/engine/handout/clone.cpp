@@ -38,6 +38,9 @@ Clone::Clone(fs::path root, fs::path scratch)
         std::pair("REVERT_HEAD", "revert")})
     if (fs::exists(own / sign)) throw UsageError(say("update.in-progress", operation));
   if (!run({"ls-files", "--unmerged"}).empty()) throw UsageError(say("update.unmerged"));
+  if (!ask({"symbolic-ref", "--quiet", "HEAD"}) &&
+      !run({"status", "--porcelain", "--untracked-files=no"}).empty())
+    throw UsageError(say("update.detached"));
 }
 
 // What git says on stderr goes into a file: a warning must not become part of a learner's text.

@@ -4,7 +4,8 @@
 // A learner's git clone of the whole course, as `update` needs it.
 //
 // Interface:
-//   Clone(root, scratch)       a UsageError if this is no clone, or git is in the middle of a merge
+//   Clone(root, scratch)       a UsageError if this is no clone, git is in the middle of a merge,
+//                              or edits would be committed to no branch
 //   fetch(from)                from this address; without one from the remote `upstream`, otherwise
 //                              from `origin`. Changes no file, and no branch of the learner's
 //   changed_paths(a, b)        the files that differ between two commits

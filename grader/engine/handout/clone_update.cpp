@@ -3,6 +3,8 @@
 
 // update_clone() of update.hpp. It decides on every file aside, and then renames the files into
 // their places: wherever it is stopped, each file is whole, and either old or new.
+#include <grader/course/catalogue.hpp>
+#include <grader/course/manifest.hpp>
 #include <grader/course/starter_files.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/handout/clone.hpp>
@@ -88,6 +90,8 @@ class CloneUpdater {
 
   void merge_learners(const std::string& path, const std::string& mine,
                       const std::optional<std::string>& was, const std::string& comes) {
+    if (has("\n" + mine, "\n<<<<<<< ") && has(mine, "\n>>>>>>> "))
+      throw UsageError(say("update.markers", path));
     MergedSource merged{mine, false};  // without a base, the learner has added a file of this name
     if (was) {
       std::vector<std::string> older = {*was};

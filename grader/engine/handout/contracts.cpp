@@ -81,12 +81,23 @@ bool is_of_earlier(const std::string& words, const Contract& contract) {
                      [&](const std::string& version) { return has(version, words); });
 }
 
+// Is it an earlier version, with lines of the learner's own in between?
+bool is_interrupted_earlier(const SourceComment& comment, const Contract& contract) {
+  std::vector<std::string> known = comment.lines;
+  std::erase_if(known, [&](const std::string& line) {
+    const std::string words = comment_words({line});
+    return !is_of_earlier(words, contract) && !has(contract.now, words);
+  });
+  return !known.empty() && contract.earlier.contains(comment_words(known));
+}
+
 // For a comment that holds no version whole. If the learner has rewritten or removed a contract,
 // it comes back only when the course changes it.
 bool is_outdated(const SourceComment& comment, const Contract& contract) {
   if (comment.is_trailing) return false;
   if (comment.slot == 0 && contract.base != contract.now) return true;
   if (comment.lines.empty()) return contract.earlier.contains("");
+  if (is_interrupted_earlier(comment, contract)) return true;
   return std::any_of(comment.lines.begin(), comment.lines.end(), [&](const std::string& line) {
     const std::string words = comment_words({line});
     return is_distinctive(words) && is_of_earlier(words, contract) && !has(contract.now, words);
@@ -163,7 +174,10 @@ std::vector<std::string> renewed_lines(const Contract& contract) {
     const std::string words = comment_words({line});
     const bool is_inside = version.empty() || (at >= begin && at + 1 < begin + version.size());
     const bool is_known = has(contract.now, words) || is_of_earlier(words, contract);
-    if (!is_known || !(is_inside || is_distinctive(words)))
+    const std::size_t inside = begin + version.size() - at;
+    if (!version.empty() && is_inside && inside < words.size())  // a note behind its last word
+      behind.push_back("// " + words.substr(inside, words.size() - inside - 1));
+    else if (!is_known || !(is_inside || is_distinctive(words)))
       (at < begin ? before : behind).push_back(line);
     if (!words.empty()) at += words.size() - 1;
   }
