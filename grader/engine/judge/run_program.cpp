@@ -7,6 +7,7 @@
 #include <grader/engine/judge/run_before.hpp>
 #include <grader/engine/run/callers.hpp>
 #include <grader/engine/run/sandbox.hpp>
+#include <grader/engine/run/sanitizer_log.hpp>
 
 #include <fmt/format.h>
 
@@ -56,7 +57,9 @@ class ProgramRun {
     Story story = parse_records(ended.records, test.id, course_.root);
     name_callers(story, program_.built.program, course_.root, program_.sandbox,
                  course_.task_of(test).files);
-    const Evidence evidence{course_, test, ended, proof, std::move(story), place.sanitizer_log()};
+    std::string log = place.sanitizer_log();
+    if (request_.sanitize == Sanitize::asan) log += ubsan_report_in(ended.output, ended.exit_code);
+    const Evidence evidence{course_, test, ended, proof, std::move(story), std::move(log)};
     result.seed = seed;
     judge_evidence(evidence, result);
     if (ended_before_main(evidence)) note_early_death(result);

@@ -48,6 +48,13 @@ bool is_memory_exhaustion(const std::string& log) {
          has(log, "failed to allocate");
 }
 
+std::string ubsan_report_in(const std::string& output, int exit_code) {
+  const std::size_t at = output.rfind(": runtime error: ");
+  if (exit_code != 1 || at == std::string::npos) return "";
+  const std::size_t line_end = output.rfind('\n', at);
+  return output.substr(line_end == std::string::npos ? 0 : line_end + 1);
+}
+
 std::string sanitizer_trouble(const std::string& log, const std::string& output) {
   for (const std::string* const text : {&log, &output})
     if (has(*text, "ThreadSanitizer: unexpected memory mapping") ||
