@@ -11,7 +11,7 @@
 #   patina_given_headers(target kind name) lets `target` find <server/...>, and moved headers by their released paths
 #
 # A room compiles as one unit, so that its templates are instantiated once: a name means one thing in a room.
-# Test programs do not link these libraries: the grader compiles the sources that each one needs.
+# A task's test programs do not link these libraries: the grader compiles the sources that each one needs.
 # The sources that need asio or OpenSSL are left out where these are absent: the rest still builds.
 
 # asio has this header since 1.22. The build looks again each time, and so notices what was installed meanwhile.

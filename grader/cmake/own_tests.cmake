@@ -41,10 +41,25 @@ function(patina_reference_testkit room)
   endif()
   add_library(reference_testkit_${room} STATIC EXCLUDE_FROM_ALL ${sources})
   target_link_libraries(reference_testkit_${room} PUBLIC ${ARGN})
-  set_target_properties(reference_testkit_${room} PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)
+  set_target_properties(reference_testkit_${room} PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0 PATINA_IS_SIMULATED ON)
 endfunction()
 patina_reference_testkit(mvcc patina_04_solutions_on_solutions_given testkit_03_nodes testkit_isolation)
 patina_reference_testkit(cluster patina_05_solutions_on_solutions_given reference_testkit_mvcc)
+
+# The reference's programs of a whole lab link the same libraries, so that ./test compiles them once
+# (engine/build/recipe.hpp).
+function(patina_share_given id)
+  set(lines "")
+  foreach(library ${ARGN})
+    string(APPEND lines "target ${library}\nlink $<TARGET_FILE:${library}>\n")
+  endforeach()
+  file(GENERATE OUTPUT "${CMAKE_BINARY_DIR}/recipes/patina_${id}_given" CONTENT "${lines}")
+endfunction()
+if(PATINA_MODE STREQUAL "plain")
+  patina_share_given(04 reference_testkit_mvcc patina_04_solutions_on_solutions_given)
+  patina_share_given(05 reference_testkit_cluster reference_testkit_mvcc
+                     patina_05_solutions_on_solutions_given patina_04_solutions_on_solutions_given)
+endif()
 
 set(labs "${CMAKE_SOURCE_DIR}/labs")
 file(GLOB untaken CONFIGURE_DEPENDS "${labs}/*/given/*/tests/*.cpp" "${labs}/*/server/*/tests/*.cpp"

@@ -7,16 +7,10 @@
 #include <grader/engine/build/recipe.hpp>
 
 namespace grader {
+namespace {
 
-Recipe read_recipe(const std::filesystem::path& root, Sanitize sanitize, const Lab& lab, Tree tree,
-                   Flavour flavour) {
-  const std::string name = "patina_" + lab.id + "_" + std::string(to_string(tree)) + "_" +
-                           std::string(to_string(flavour));
-  Recipe recipe;
-  recipe.compile = compile_command(root, sanitize, name, root / "grader/testkit/pch.cpp");
-  if (recipe.compile.arguments.empty()) throw CourseError(say("variant.no-command", name));
-  for (const std::string& line :
-       lines_of(read_text(build_folder(root, sanitize) / "recipes" / name))) {
+void read_words(const std::filesystem::path& file, Recipe& recipe) {
+  for (const std::string& line : lines_of(read_text(file))) {
     const std::size_t blank = line.find(' ');
     if (blank == std::string::npos || blank + 1 == line.size()) continue;
     const std::string kind = line.substr(0, blank);
@@ -27,7 +21,30 @@ Recipe read_recipe(const std::filesystem::path& root, Sanitize sanitize, const L
     if (kind == "link") recipe.link.push_back(word);
     if (kind == "fast-link") recipe.fast_link.push_back(word);
   }
+}
+
+}  // namespace
+
+Recipe read_recipe(const std::filesystem::path& root, Sanitize sanitize, const Lab& lab, Tree tree,
+                   Flavour flavour) {
+  const std::string name = "patina_" + lab.id + "_" + std::string(to_string(tree)) + "_" +
+                           std::string(to_string(flavour));
+  Recipe recipe;
+  recipe.compile = compile_command(root, sanitize, name, root / "grader/testkit/pch.cpp");
+  if (recipe.compile.arguments.empty()) throw CourseError(say("variant.no-command", name));
+  read_words(build_folder(root, sanitize) / "recipes" / name, recipe);
   return recipe;
+}
+
+void use_given_libraries(const std::filesystem::path& root, Sanitize sanitize, const Lab& lab,
+                         Recipe& recipe) {
+  const auto file = build_folder(root, sanitize) / "recipes" / ("patina_" + lab.id + "_given");
+  if (!std::filesystem::exists(file)) return;
+  Recipe given;
+  read_words(file, given);
+  recipe.targets.insert(recipe.targets.end(), given.targets.begin(), given.targets.end());
+  recipe.link.insert(recipe.link.begin(), given.link.begin(), given.link.end());
+  recipe.has_given = true;
 }
 
 }  // namespace grader

@@ -5,6 +5,7 @@
 // (grader/cmake/lab_tests.cmake), and the grader follows.
 //
 // Interface: read_recipe(root, sanitize, lab, tree, flavour); a CourseError if there is none.
+// use_given_libraries() changes one of the reference, where CMake has such libraries.
 // REQUIRES: the build folder is configured.
 // Thread rule: reads only.
 #pragma once
@@ -24,9 +25,12 @@ struct Recipe {
   std::vector<std::string> targets;     // of CMake, which have to be built before linking
   std::vector<std::string> link;        // the words behind the objects
   std::vector<std::string> fast_link;   // the words that choose a faster linker, if there is one
+  bool has_given = false;               // is the compiled given code among those of `link`?
 };
 
 Recipe read_recipe(const std::filesystem::path& root, Sanitize sanitize, const Lab& lab, Tree tree,
                    Flavour flavour);
+void use_given_libraries(const std::filesystem::path& root, Sanitize sanitize, const Lab& lab,
+                         Recipe& recipe);
 
 }  // namespace grader

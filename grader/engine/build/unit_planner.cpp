@@ -95,6 +95,7 @@ Toolchain& UnitPlanner::toolchain(Flavour flavour, bool has_overlay) {
   const std::pair key(flavour, has_overlay);
   if (const auto found = toolchains_.find(key); found != toolchains_.end()) return found->second;
   Recipe recipe = read_recipe(course_.root, options_.sanitize, lab_, tree_of_code(code_), flavour);
+  if (task_ == nullptr) use_given_libraries(course_.root, options_.sanitize, lab_, recipe);
   std::vector<std::string>& words = recipe.compile.arguments;
   if (has_overlay && code_ == Code::labs_on_auto) {
     const fs::path overlay = recipe.compile.folder / "overlay" / lab_.folder / task_->id;
@@ -144,6 +145,7 @@ SourceList UnitPlanner::given_for(Flavour flavour, const SourceList& tests,
 // few tests.
 SourceList UnitPlanner::shared_given_for(Flavour flavour, const SourceList& tests) {
   SourceList wanted;
+  if (toolchain(flavour).recipe.has_given) return wanted;
   if (task_ == nullptr) {
     for (SourceList needed = given_for(flavour, tests); needed.size() != wanted.size();) {
       std::set<std::string> rooms;
