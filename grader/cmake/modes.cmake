@@ -27,6 +27,8 @@ if(PATINA_MODE STREQUAL "grader")
 elseif(PATINA_MODE STREQUAL "plain")
   # What is simulated goes through a thousand worlds: it compiles a third longer and takes half the time or less.
   target_compile_options(patina_mode INTERFACE -O$<IF:$<BOOL:$<TARGET_PROPERTY:PATINA_IS_SIMULATED>>,g,0> ${PATINA_DEBUG})
+  # Without a trap, a function that lacks its return statement often returns the right value by chance.
+  target_compile_options(patina_mode INTERFACE -fsanitize=return -fsanitize-undefined-trap-on-error)
 elseif(PATINA_MODE STREQUAL "asan")
   target_compile_options(patina_mode INTERFACE
       -O0 ${PATINA_DEBUG} -fno-omit-frame-pointer -fsanitize=address,undefined -fno-sanitize-recover=all

@@ -151,6 +151,7 @@ std::string crash_sentence(const os::Ended& ended) {
   if (ended.signal == SIGABRT && has(ended.output, "terminate called"))
     return say("judge.crash-exception");
   if (ended.signal == SIGSEGV) return say("judge.crash-segv");
+  if (ended.signal == SIGILL) return say("judge.crash-trap");
   return say("judge.crash", ended.signal, ::strsignal(ended.signal));
 }
 

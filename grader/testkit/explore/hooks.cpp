@@ -98,7 +98,7 @@ const char* words_of(int signal) {
     case SIGFPE:
       return "a division by zero";
     case SIGILL:
-      return "a trap: the compiler held this place for unreachable";
+      return "a trap: a function has ended without its return statement?";
     default:
       return "memory that is not the program's was used: a null or freed pointer?";
   }
