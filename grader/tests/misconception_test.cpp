@@ -134,3 +134,11 @@ TEST_CASE("known mistakes: a learner at home can find each of ours by a public t
                       [&](const std::string& id) { return !course.test(id)->is_hidden; }));
   }
 }
+
+TEST_CASE("known mistakes: each of ours has a current row in the kill matrix") {
+  const Course course = load_course(PATINA_ROOT);
+  std::string stale;
+  for (const Mutant& mutant : stale_mutants(course, load_mutants(course))) stale += mutant.id + " ";
+  INFO("./grade prove --stale renews the rows");
+  CHECK(stale == std::string());
+}
