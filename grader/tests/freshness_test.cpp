@@ -108,6 +108,26 @@ TEST_CASE("A file that was away comes back, and one that hides another is seen")
   CHECK(project.build_and_run() == 31);
 }
 
+TEST_CASE("A new file of an overlay hides another for a learner's programs alone") {
+  const Project project;
+  const std::string learners = "app_labs_on_auto";
+  project.folder.write("CMakeLists.txt", project.folder.read("CMakeLists.txt") + R"(
+add_executable(app_labs_on_auto labs/01/tests/main.cpp)
+target_include_directories(app_labs_on_auto PRIVATE ${CMAKE_BINARY_DIR}/overlay/01/app
+                           labs/01/src labs/01/include)
+target_compile_definitions(app_labs_on_auto PRIVATE MORE=0)
+)");
+  const auto run_learners = [&] {
+    build_in(project.folder.path(), "plain", {learners, "program"}, 1, [](auto&&...) {});
+    return os::run_process({{(project.folder / "build/plain" / learners).string()}, {}, {}, {}});
+  };
+  REQUIRE(run_learners().status == 1);
+  const auto built = fs::last_write_time(project.program());
+  project.put_older("build/plain/overlay/01/app/value.hpp", value(2));
+  CHECK(run_learners().status == 2);
+  CHECK(fs::last_write_time(project.program()) == built);
+}
+
 TEST_CASE("A file that is saved while it compiles is built the next time") {
   const Project project;
   // This launcher saves the file once the compiler has read it, and before the object is done.

@@ -35,17 +35,19 @@ class Stale {
       names_.insert(file.filename().string());
     }
     for (const fs::path& file : changes.added) {
-      endings_.push_back("/" + included_name(folder, file));
+      const bool is_overlay = *file.lexically_relative(folder / "overlay").begin() != "..";
+      (is_overlay ? overlay_endings_ : endings_).push_back("/" + included_name(folder, file));
       names_.insert(file.filename().string());
     }
   }
 
   // Is it one of the files, or one that is included by the same name as one that is new?
-  bool holds(std::string_view file) const {
+  bool holds(std::string_view file, std::string_view object) const {
     if (!names_.contains(file.substr(file.rfind('/') + 1))) return false;  // of most files
-    if (std::any_of(endings_.begin(), endings_.end(),
-                    [&](const std::string& ending) { return file.ends_with(ending); }))
-      return true;
+    const auto is_hidden = [&](const std::string& ending) { return file.ends_with(ending); };
+    if (std::ranges::any_of(endings_, is_hidden)) return true;
+    const bool is_of_reference = object.find("_labs_on_") == std::string_view::npos;
+    if (!is_of_reference && std::ranges::any_of(overlay_endings_, is_hidden)) return true;
     return files_.contains((folder_ / file).lexically_normal().string());
   }
 
@@ -54,6 +56,7 @@ class Stale {
   std::set<std::string> files_;
   std::set<std::string, std::less<>> names_;
   std::vector<std::string> endings_;
+  std::vector<std::string> overlay_endings_;  // only a learner's programs have an overlay
 };
 
 // ninja keeps in a log what each object was made of: a line with the object, then its files, each
@@ -69,7 +72,7 @@ void remove_by_ninja(const fs::path& folder, const Stale& stale) {
     rest.remove_prefix(std::min(rest.size(), line.size() + 1));
     if (!line.starts_with("    "))
       object = line.substr(0, line.rfind(": #deps"));
-    else if (!object.empty() && stale.holds(line.substr(4)))
+    else if (!object.empty() && stale.holds(line.substr(4), object))
       fs::remove(folder / std::exchange(object, {}));
   }
 }
@@ -87,7 +90,7 @@ void remove_by_lists(const fs::path& folder, const Stale& stale) {
       } else if (text[i] != ' ' && text[i] != '\n' && text[i] != '\\') {
         name += text[i];
       } else {
-        is_stale |= !name.empty() && stale.holds(name);
+        is_stale |= !name.empty() && stale.holds(name, list.native());
         name.clear();
       }
     }
