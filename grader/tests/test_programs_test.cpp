@@ -119,10 +119,10 @@ TEST_CASE("One test compiles its own file, and an edit compiles only what includ
   CHECK(course.run({"1a.01"}) == 1);
   CHECK(course.compiled == 2);  // with the given source that no edit will touch
   CHECK(course.run({"1a.01", "1a.02", "1a.03"}) == 13);
-  CHECK(course.compiled == 3);  // the other two tests; the other given source, and its includes
+  CHECK(course.compiled == 2);  // the other two tests; the other given source
   course.folder.write(learners_file, value_header("2"));
   CHECK(course.run({"1a.01", "1a.02", "1a.03"}) == 16);
-  CHECK(course.compiled == 3);
+  CHECK(course.compiled == 2);
   CHECK(course.run({"1a.03"}) == 16);  // the whole task's program is there
   CHECK(course.compiled == 0);
 }
@@ -174,6 +174,13 @@ TEST_CASE("A learner's function that lacks inline is found in its own task") {
     CHECK(has(course.result.programs.at(id).output, "multiple definition of"));
   }
   CHECK(course.run({"1a.03", "1a.01", "1a.02"}) == 10);  // it includes no such header
+}
+
+TEST_CASE("A learner's variable that lacks inline is found where only given code includes it") {
+  LittleCourse course;
+  course.folder.write(learners_file, value_header("1") + "int calls = 0;\n");
+  CHECK(course.run({"1a.02"}) == not_built);
+  CHECK(has(course.result.programs.at("1a.02").output, "multiple definition of"));
 }
 
 TEST_CASE("A learner's own source sees the same earlier tasks as the tests do") {

@@ -78,7 +78,7 @@ void Drafter::widen_to_what_is_built(Draft& draft, const WantedTest& first) {
       if (!is_listed(wider.files, file)) return false;
     plan(wider);
     for (const Unit& unit : wider.units)
-      if (!store_.has(unit)) return false;
+      if (unit.kind != UnitKind::includes && !store_.has(unit)) return false;
     draft = wider;
     return true;
   };

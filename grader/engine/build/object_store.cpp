@@ -225,8 +225,9 @@ Artifact ObjectStore::compile(const Unit& unit) const {
   const std::string source = unit.is_one_file() ? unit.files.front()->path : bench / "joined.cpp";
   if (!unit.is_one_file()) write_text(source, text_of(unit));
   std::vector<std::string> words = command_for(unit).arguments;
-  words.insert(words.end(),
-               {"-MMD", "-MT", "unit", "-MF", bench / "read", "-c", source, "-o", bench / "made"});
+  // With -pipe the assembler works beside the compiler, and not after it.
+  words.insert(words.end(), {"-pipe", "-MMD", "-MT", "unit", "-MF", bench / "read", "-c", source,
+                             "-o", bench / "made"});
   const auto start = std::chrono::steady_clock::now();
   const os::Completed done = run(words);
   note_time(shared_ / "times.log", unit, std::chrono::steady_clock::now() - start);
@@ -267,8 +268,9 @@ Artifact ObjectStore::link(const std::string& name, const Recipe& recipe,
   return {true, entry, ""};
 }
 
-bool ObjectStore::defines_strong_symbol(const fs::path& object) const {
-  return lists_strong_symbol(run({"nm", "--extern-only", "--defined-only", object}).output);
+bool ObjectStore::has_strong_symbol_of_header(const Unit& unit, const fs::path& object) const {
+  return grader::has_strong_symbol_of_header(unit, object,
+                                             [this](const auto& words) { return run(words); });
 }
 
 // A proof that runs beside this grader holds no lock, but it is never in a sandbox.

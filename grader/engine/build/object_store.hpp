@@ -46,7 +46,7 @@ class ObjectStore {
                 const std::vector<std::string>& objects,
                 const std::vector<std::string>& archived) const;
   CompileCommand command_for(const Unit& unit) const;
-  bool defines_strong_symbol(const std::filesystem::path& object) const;
+  bool has_strong_symbol_of_header(const Unit& unit, const std::filesystem::path& object) const;
   void forget_unfinished() const;  // what a build left that was stopped; needs the folder's lock
   void trim() const;
 

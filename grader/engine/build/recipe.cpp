@@ -15,6 +15,7 @@ void read_words(const std::filesystem::path& file, Recipe& recipe) {
     if (blank == std::string::npos || blank + 1 == line.size()) continue;
     const std::string kind = line.substr(0, blank);
     const std::string word = line.substr(blank + 1);
+    if (kind == "compile") recipe.compile.arguments.push_back(word);
     if (kind == "prelude") recipe.prelude.push_back(word);
     if (kind == "precompile") recipe.precompile.push_back(word);
     if (kind == "target") recipe.targets.push_back(word);

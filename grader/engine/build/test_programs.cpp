@@ -47,6 +47,7 @@ class TestPrograms {
   void compile_all();
   void add_precompiling(const std::vector<const Unit*>& units, std::vector<BuildJob>& jobs);
   bool sort_out_failures(Draft& draft);
+  std::vector<Unit> second_units(const Draft& draft) const;
   void link(Draft& draft);
   void conclude(Draft& draft, std::list<Draft>& again);
   void fail(const SourceFile* file, const std::string& output);
@@ -91,7 +92,7 @@ void TestPrograms::compile_all() {
     const Recipe& recipe = draft.planner->toolchain(draft.flavour).recipe;
     targets.insert(recipe.targets.begin(), recipe.targets.end());
     for (const Unit& unit : draft.units) {
-      if (!objects_.try_emplace(unit.key).second) continue;
+      if (!objects_.try_emplace(unit.key).second || unit.kind == UnitKind::includes) continue;
       if (store_.has(unit))
         objects_[unit.key] = store_.compile(unit);
       else
@@ -153,24 +154,36 @@ bool TestPrograms::sort_out_failures(Draft& draft) {
 }
 
 // A function in a learner's header that lacks `inline` links as long as one unit has it, and breaks
-// a later task. With a second unit the linker says so now.
+// a later task. With a second unit the linker says so now. That unit is not free: at -O0, GCC emits
+// every coroutine of a header, used or not. So it is made only if there is such a function.
+std::vector<Unit> TestPrograms::second_units(const Draft& draft) const {
+  const auto is_suspect = [&](const Unit* unit) {
+    return store_.has_strong_symbol_of_header(*unit, objects_.at(unit->key).file);
+  };
+  std::map<UnitKind, std::vector<const Unit*>> edited;
+  for (const Unit& unit : draft.units)
+    if (unit.sees_task) edited[unit.kind].push_back(&unit);
+  std::vector<Unit> seconds;
+  for (const Unit* of_given : edited[UnitKind::includes])
+    if (std::ranges::any_of(edited[UnitKind::given], is_suspect)) seconds.push_back(*of_given);
+  const std::vector<const Unit*>& tests = edited[UnitKind::tests];
+  if (draft.is_learners && draft.has_several_files && tests.size() == 1 && is_suspect(tests[0])) {
+    Unit& second = seconds.emplace_back(*tests[0]);
+    second.kind = UnitKind::includes;
+    second.key += "-includes";
+  }
+  return seconds;
+}
+
 void TestPrograms::link(Draft& draft) {
   std::vector<std::string> objects;
   std::vector<std::string> archived;
-  std::vector<const Unit*> edited;
-  for (const Unit& unit : draft.units) {
-    if (!objects_.at(unit.key).is_ok) continue;  // the includes alone, which nobody needs
-    (unit.kind == UnitKind::added ? archived : objects).push_back(objects_.at(unit.key).file);
-    if (unit.sees_task && unit.kind == UnitKind::tests) edited.push_back(&unit);
-  }
-  if (draft.is_learners && draft.has_several_files && edited.size() == 1 &&
-      store_.defines_strong_symbol(objects_.at(edited.front()->key).file)) {
-    Unit second = *edited.front();
-    second.kind = UnitKind::includes;
-    second.key += "-includes";
+  for (const Unit& unit : draft.units)
+    if (unit.kind != UnitKind::includes)
+      (unit.kind == UnitKind::added ? archived : objects).push_back(objects_.at(unit.key).file);
+  for (const Unit& second : second_units(draft))
     if (const Artifact object = store_.compile(second); object.is_ok)
       objects.push_back(object.file);
-  }
   draft.program = store_.link(draft.name, draft.units.front().toolchain->recipe, objects, archived);
 }
 

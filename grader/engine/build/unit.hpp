@@ -43,7 +43,7 @@ enum class UnitKind : std::uint8_t {
   tests,     // joined, each file gets a namespace of its own
   given,     // joined as they are: a name means one thing in a room
   added,     // a learner's own .cpp file, which is never joined
-  includes,  // the #include lines of its files and nothing else
+  includes,  // the #include lines of its files and nothing else; compiled only on suspicion
 };
 
 struct Unit {

@@ -105,6 +105,8 @@ Toolchain& UnitPlanner::toolchain(Flavour flavour, bool has_overlay) {
     words.insert(words.begin() + 1, "-I" + options_.variant.string());
     words.emplace_back("-Wno-error");  // as for a submission: an optimiser sees some mutants
   }
+  // With DWARF 5, addr2line 2.40 takes the first header with code in it for the unit's own file.
+  words.emplace_back("-gdwarf-4");
   words.emplace_back(options_.wants_variables ? "-g2" : "-g1");
   return toolchains_.try_emplace(key, std::move(recipe), files_).first->second;
 }
