@@ -61,8 +61,9 @@ def check_problem_matchers():
     for matcher in read_json(".vscode/tasks.json")["tasks"][0]["problemMatcher"]:
         patterns = [pattern["regexp"] for pattern in matcher["pattern"]]
         windows = zip(*(lines[i:] for i in range(len(patterns))))
-        found = [w[0] for w in windows if all(map(re.match, patterns, w))]
-        check(found and Path(re.match(patterns[0], found[0])[1]).is_file(), f"{patterns} is stale")
+        at = ["file" in pattern for pattern in matcher["pattern"]].index(True)
+        found = [w[at] for w in windows if all(map(re.match, patterns, w))]
+        check(found and Path(re.match(patterns[at], found[0])[1]).is_file(), f"{patterns} is stale")
     print("ok    the task's problem matchers find a failed check and a compiler's error")
 
 
