@@ -113,7 +113,10 @@ std::string file_to_edit(const Teller& teller, const TaskResult& task, const Tas
 // "todo  1b  Rc and Weak: 12 of 12 tests wait; about 60 to 150 min; edit labs/.../rc.hpp"
 std::string todo_line(const Teller& teller, const TaskResult& task, std::size_t waiting) {
   const Task* entry = teller.course.task(task.id);
-  std::string line = say("report.todo-task", task.id, task.title, waiting, task.tests.size());
+  std::string line =
+      task.tests.size() == 1  // as under ./grade next: "1 of 1" would pass for the whole task
+          ? say("report.todo-test", task.id, task.title, task.tests.front().id)
+          : say("report.todo-task", task.id, task.title, waiting, task.tests.size());
   for (const TestResult& test : task.tests)
     if (test.verdict == Verdict::not_implemented && !test.needs.empty())
       return line + say("report.todo-needs", test.needs);
@@ -153,8 +156,7 @@ std::string todo_part(const Teller& teller, bool is_nothing_red) {
 std::string printed_part(const Teller& teller) {
   const Tests green =
       tests_where(teller.run, [](const TestResult& t) { return t.verdict == Verdict::pass; });
-  if (!teller.options.verbose && tests_of(teller.run).size() != 1)
-    return "";
+  if (!teller.options.verbose && tests_of(teller.run).size() != 1) return "";
   std::string text;
   for (const TestResult* test : green) text += printed_by(teller, *test);
   return text.empty() ? "" : text.substr(1) + "\n";  // an empty line stands before it already
