@@ -10,8 +10,8 @@ set_property(CACHE PATINA_MODE PROPERTY STRINGS grader plain asan tsan release)
 # sees them in a std::optional that is empty.
 set(PATINA_UNINITIALIZED $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)
 # With optimisation GCC 12 sees overlapping copies (its bug 105651), and copies past the end, in its own
-# std::string where there are none.
-set(PATINA_OPTIMISED "$<$<CXX_COMPILER_ID:GNU>:-Wno-restrict;-Wno-array-bounds;-Wno-stringop-overflow>")
+# std::string where there are none. And it takes any use of a shared count, after a release, for a use after free.
+set(PATINA_OPTIMISED "$<$<CXX_COMPILER_ID:GNU>:-Wno-restrict;-Wno-array-bounds;-Wno-stringop-overflow;-Wno-use-after-free>")
 
 # What a debugger is to know. Variables take a tenth to a third of the compiler's time, and whoever only
 # judges, as CI does, needs functions and lines alone: then PATINA_DEBUG_LEVEL is 1.
