@@ -24,7 +24,9 @@ if [ $# = 1 ]; then
   trap 'cp -p build/matrix.json "$matrix"' EXIT
   trap 'exit 1' INT TERM
   prove --full "$1"
-  echo "ok    lab $1; rows that differ from the kill matrix: $(diff build/matrix.json "$matrix" | grep -c '^>')"
+  cp "$matrix" "build/matrix-$1.json"
+  differing=$(diff build/matrix.json "$matrix" | sed -n 's/^> *"\([^"]*\)".*/\1/p' | paste -sd ' ')
+  echo "ok    lab $1; rows of build/matrix-$1.json that differ from the kill matrix: ${differing:-none}"
   exit
 fi
 
