@@ -97,6 +97,17 @@ TEST_CASE("misconception: the nearest is named, two that tie are both named, and
   CHECK(misconception_of(tie + seeing("1a-three", "7"), "F.......").empty());
 }
 
+TEST_CASE("misconception: any two addresses are the same value, and no other two are") {
+  const auto recorded = [](const std::string& actual) {
+    TestResult test;
+    test.failure.emplace().actual = actual;
+    return value_of(test);
+  };
+  CHECK(recorded("0x00005584a3267790") == recorded("0x00007ffd76710790"));
+  CHECK(recorded("0x00005584a3267790") != recorded("nullptr"));
+  CHECK(recorded("300 (0x12c)") != recorded("301 (0x12d)"));
+}
+
 TEST_CASE("misconception: a damaged matrix names nothing") {
   for (const char* rows : {R"("1a-one": 5)", R"("1a-one": {"none": 5, "signs": []})", "]"})
     CHECK(misconception_of(rows, "F.......").empty());

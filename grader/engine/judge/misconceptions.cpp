@@ -112,6 +112,8 @@ std::string sign_of(const TestResult& test) {
 
 std::string value_of(const TestResult& test) {
   std::string value = test.failure ? test.failure->actual.substr(0, value_bytes_max) : "";
+  // Catch2 prints a pointer so, and an address differs from run to run.
+  if (value.starts_with("0x0000") && value.size() == 2 + 2 * sizeof(void*)) return "an address";
   std::replace_if(
       value.begin(), value.end(), [](char c) { return c < ' ' || c > '~'; }, '?');
   return value;
