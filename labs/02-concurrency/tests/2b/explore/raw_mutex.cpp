@@ -8,6 +8,7 @@
 #include <patina/raw_mutex.hpp>
 #include <patina/rt/cell.hpp>
 #include <patina/rt/thread.hpp>
+#include <patina/rt/thread_safety.hpp>
 
 #include <memory>
 
@@ -75,7 +76,7 @@ TEST_CASE("2b.18 Once a lock is free, the unlock that freed it no longer touches
 TEST_CASE("2b.19 try_lock gets a free lock, and then sees everything that the last holder wrote",
           "[2b.19]") {
   step("try to lock in one thread while the other is inside");
-  explore::explore([] {
+  explore::explore([]() PATINA_UNCHECKED_LOCKING {
     Count count;
     thread other([&] { count.add(); });
     if (count.lock.try_lock()) {
@@ -94,7 +95,7 @@ TEST_CASE(
     "sleeps",
     "[2b.30]") {
   step("hold the lock while another thread waits for it, look at it, try it, and unlock");
-  explore::explore([] {
+  explore::explore([]() PATINA_UNCHECKED_LOCKING {
     Count count;
     count.lock.lock();
     thread other([&] { count.add(); });
