@@ -39,10 +39,13 @@ target_compile_options(patina_warnings INTERFACE
 
 # Warnings are errors in what we wrote. A learner's warnings are advice (`grade lint`). What clang says of
 # locks is no error, because test 2b.25 forgets one on purpose; grader/tests/clang.sh finds any other.
+# Only with the two compilers that build everything in ./test --full: another one's new warning must not stop a learner.
 add_library(patina_strict INTERFACE)
 target_link_libraries(patina_strict INTERFACE patina_warnings)
-target_compile_options(patina_strict INTERFACE
-    -Werror $<$<CXX_COMPILER_ID:Clang>:-Wno-error=thread-safety-analysis>)
+if("${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX_COMPILER_VERSION}" MATCHES "^(GNU 12|Clang 16)\\.")
+  target_compile_options(patina_strict INTERFACE
+      -Werror $<$<CXX_COMPILER_ID:Clang>:-Wno-error=thread-safety-analysis>)
+endif()
 
 # A starter's stubs use none of their parameters.
 add_library(patina_lenient INTERFACE)

@@ -152,7 +152,7 @@ WaitsResult result_on_this_machine() {
 }
 
 // A usage error where this copy of the course lacks the lab, or its solutions.
-const Lab& solved_lab(const Course& course, const std::string& id) {
+const Lab& solved_lab(const Course& course, std::string_view id) {
   const Lab* const lab = course.lab(id);
   if (lab == nullptr) throw UsageError(say("waits.no-lab", id));
   if (!has_solutions(course, *lab)) throw UsageError(say("waits.no-solutions", id));
