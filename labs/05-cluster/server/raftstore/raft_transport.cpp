@@ -77,7 +77,7 @@ void RaftTransport::receive(NodeId from, const std::string& batch) {
     if (!message.entries.empty() && group != map_group && context_.store.is_backlogged()) continue;
     if (context_.groups.find(group) != nullptr) {
       context_.groups.step(group, message);
-    } else if (is_from_leader) {
+    } else if (is_from_leader || lacks_replica_to_vote(group, message)) {
       ByteWriter answer;
       answer.byte(detail::no_such_group);
       answer.number(group.value());
@@ -87,14 +87,23 @@ void RaftTransport::receive(NodeId from, const std::string& batch) {
   context_.work.set();
 }
 
+// Is this node asked for its vote in a region that it has never had? If it had one that left, two
+// removed replicas could bring each other back for ever.
+bool RaftTransport::lacks_replica_to_vote(GroupId group, const raft::Message& message) const {
+  return message.type == raft::MessageType::pre_vote && !context_.groups.left().contains(group);
+}
+
 void RaftTransport::on_missing_group(NodeId from, GroupId group) {
   const raft::Node* const node = context_.groups.find(group);
-  if (node == nullptr || node->glance().role != raft::Role::leader) return;
+  if (node == nullptr) return;
+  const raft::Glance seen = node->glance();
+  const bool is_leader = seen.role == raft::Role::leader;
+  if (!is_leader && seen.leader != raft::no_node) return;
   raft::Message install;
   install.type = raft::MessageType::install_snapshot;
   install.from = context_.config.id;
   install.to = from;
-  install.term = node->glance().term;
+  install.term = is_leader ? seen.term : raft::Term{};
   snapshots_.send(group, from, std::move(install));
 }
 

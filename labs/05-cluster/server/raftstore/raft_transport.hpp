@@ -5,15 +5,18 @@
 // alive.
 //
 // Interface:
-//   transport.send(messages)         batches them by receiver; a region's snapshot starts a
-//   transfer transport.receive(from, batch)   steps each message into its group
+//   transport.send(messages)         batches them by receiver; a snapshot starts a transfer
+//   transport.receive(from, batch)   steps each message into its group
 //   transport.ping_all()             an empty batch to each node, since two followers never talk
 //   transport.last_heard()           when each other node last sent a batch
 //   transport.silent()               the nodes that have sent none for two election timeouts
 //
 // A batch is a sequence of items. An item is a byte (raft_message or no_such_group), the group, and
-// then the message if there is one. A leader answers no_such_group with a snapshot. A boot_stamp,
-// the sender's boot id and log position, may come first (peer_gate.hpp).
+// then the message if there is one. A boot_stamp, the sender's boot id and log position, may come
+// first (peer_gate.hpp).
+//
+// A leader answers no_such_group with a snapshot. So does a replica that knows of no leader, with
+// term 0: a voter that has missed the region's split has no replica, and cannot vote without one.
 // Invariants: a message never creates a group; only a snapshot or a split does. A node whose
 // flushes lag drops new entries, which slows down their leaders.
 // Thread rule: the executor's thread.
@@ -57,6 +60,7 @@ class RaftTransport {
   bool is_alive(NodeId node) const;  // this one, or not silent
 
  private:
+  bool lacks_replica_to_vote(GroupId group, const raft::Message& message) const;
   void on_missing_group(NodeId from, GroupId group);
 
   const StoreContext& context_;

@@ -8,6 +8,12 @@
 
 namespace patina::cluster {
 
+namespace {
+
+bool is_from_leader(const raft::Message& install) { return install.term != raft::Term{}; }
+
+}  // namespace
+
 Task<Reply> SnapshotReceiver::receive(NodeId from, TakePage page) {
   static constexpr std::size_t transfers_max = 4;
   const GroupId group = page.region.group;
@@ -70,6 +76,7 @@ Task<Reply> SnapshotReceiver::install(TakePage last, std::shared_ptr<StagedPages
   Replica* const here = replicas_.find(group);
   if (here == nullptr && !context_.groups.may_begin(group, note.applied))
     co_return trouble_of(Trouble::Kind::not_ready);
+  if (here != nullptr && !is_from_leader(message)) co_return Noted{};
   if (here != nullptr && here->applied().index >= note.applied.index) {
     context_.groups.step(group, message);
     context_.work.set();
@@ -123,7 +130,7 @@ void SnapshotReceiver::finish(const ReplicaNote& note, const raft::Message& mess
   } else {
     replicas_.create(note);
   }
-  context_.groups.step(group, message);
+  if (is_from_leader(message)) context_.groups.step(group, message);
   context_.work.set();
 }
 

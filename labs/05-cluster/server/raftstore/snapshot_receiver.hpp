@@ -12,6 +12,7 @@
 // Invariants:
 //   - Raft learns of a snapshot only after its rows are durable. Until then, a node that had no
 //     replica casts no vote in the group, and an existing replica is paused;
+//   - a candidate's snapshot (raft_transport.hpp) only creates a replica, and names no leader;
 //   - an install that has begun ends, whatever becomes of the RPC that brought the last page;
 //   - a new replica overlaps neither another replica on this node nor a snapshot being installed;
 //   - a replica that returns accepts no state older than what it had acknowledged (membership.hpp).
