@@ -2,7 +2,7 @@
 // Copyright The Patina Authors
 
 // 1h: splitting uses the guard up: a whole beside its halves would be an alias of both.
-// EXPECT: no matching function for call to '?‘?.*map_split|cannot bind rvalue reference
+// EXPECT: no matching function for call to .*map_split|cannot bind rvalue reference
 #include <testkit/catch.hpp>
 
 #include <patina/ref_cell.hpp>
