@@ -131,4 +131,4 @@ stage(handout-alone     full          sh "${scripts}/handout_alone.sh")
 
 # Every mutant against every test of its task: hours on two cores.
 set_tests_properties(prove-full PROPERTIES TIMEOUT 21600)
-set_tests_properties(old-solutions prove-02 prove-03 prove-04 PROPERTIES TIMEOUT 7200)
+set_tests_properties(seeds-all starter-all old-solutions prove-02 prove-03 prove-04 PROPERTIES TIMEOUT 7200)
