@@ -91,13 +91,16 @@ TEST_CASE("5j.13 If a clock is slower than leases allow, a read can be stale, an
     run.world().run_for(3s);
     ReadHunt hunt(run, counted.nodes);
     hunt.begin();
-    const NodeId leader = hunt.leader();
-    step(
-        "the leader gets a new lease, and then its clock goes at a twentieth of the others' speed");
-    hunt.begin_lease();
-    run.world().set_drift(actor(leader), -950'000);
-    step("it is cut off");
-    hunt.cut_off(leader, 5s);
+    // A stale read is possible, but not certain: it depends on the timing of leases and elections.
+    for (int tries = 0; tries < 5 && hunt.stale().empty(); ++tries) {
+      const NodeId leader = hunt.leader();
+      step("the leader gets a lease, and then its clock goes at a twentieth of the others' speed");
+      hunt.begin_lease();
+      run.world().set_drift(actor(leader), -950'000);
+      step("it is cut off");
+      hunt.cut_off(leader, 5s);
+      run.world().set_drift(actor(leader), 0);
+    }
     testkit::check(!hunt.stale().empty(), "its clients read an old number");
   });
 }
