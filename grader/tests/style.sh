@@ -23,6 +23,8 @@ complain() { sed "s|\$|: $1|" >>"$complaints"; }
 sources -name '*.[ch]pp' | xargs grep -nHE '[[:space:]]+$' | cut -d: -f1,2 |
   complain 'ends in blanks (take them away)'
 sources -name '*.[ch]pp' | xargs grep -nHP '\t' | cut -d: -f1,2 | complain 'holds a tab (two spaces)'
+sources -path '*/compile/*.cpp' | LC_ALL=C xargs grep -nH '^// EXPECT: .*[^ -~]' | cut -d: -f1,2 |
+  complain 'expects a character outside ASCII (patterns match bytes: write .* for it)'
 sources -name '*.json' | while read -r file; do
     [ -z "$(tail -c 1 "$file")" ] || echo "$file"
   done | complain 'ends without a newline'
