@@ -13,6 +13,9 @@
 //                                    Until there is something, it does not answer
 //   stage.questions                  how often node 1 has asked that
 //   stage.heard                      Raft messages of node 1
+//   stage.missing                    the groups for which node 1 has answered no_such_group
+//   stage.say_missing(group, from)   another node answers so
+//   stage.pages                      how many pages of snapshots node 1 has sent
 //   stage.follows = true             the others vote for node 1, and answer its messages
 //   stage.restart()                  node 1 crashes, loses what was not synced, and is back
 //   stage.has(group), last_of(group), row(key)     what node 1 has
@@ -71,6 +74,8 @@ class Stage {
   std::optional<raft::Configuration> members;
   int questions = 0;
   std::vector<raft::Message> heard;
+  std::vector<GroupId> missing;
+  int pages = 0;
   std::optional<Directive> advice;  // for a region that node 1 leads, once
   bool follows = false;
   raft::Index follows_to{1000};  // but has no later entries
@@ -113,6 +118,14 @@ class Stage {
     item.number(group.value());
     put(item, message);
     nodes_.act(message.from, [&](Actor& actor) { actor.calls->tell(one, std::move(item).take()); });
+    run_.world().run_for(100ms);
+  }
+
+  void say_missing(GroupId group, NodeId from) {
+    ByteWriter item;
+    item.byte(patina::cluster::detail::no_such_group);
+    item.number(group.value());
+    nodes_.act(from, [&](Actor& actor) { actor.calls->tell(one, std::move(item).take()); });
     run_.world().run_for(100ms);
   }
 
@@ -210,6 +223,8 @@ class Stage {
       reply = patina::mvcc::Timestamp{1000};
     } else if (std::holds_alternative<DescribeRegion>(question)) {
       reply = Advice{std::exchange(advice, {})};
+    } else if (std::holds_alternative<TakePage>(question)) {
+      ++pages;
     }
     co_return to_bytes(reply);
   }
@@ -217,9 +232,10 @@ class Stage {
   void take(NodeId id, Calls& calls, const std::string& bytes) {
     ByteReader reader(bytes);
     while (!reader.is_at_end()) {
-      const bool is_raft = reader.byte() == patina::cluster::detail::raft_message;
+      const std::uint8_t kind = reader.byte();
       const GroupId group{reader.number()};
-      if (!is_raft) continue;
+      if (kind == patina::cluster::detail::no_such_group) missing.push_back(group);
+      if (kind != patina::cluster::detail::raft_message) continue;
       heard.push_back(get_message(reader));
       if (follows) follow(id, calls, group, heard.back());
     }

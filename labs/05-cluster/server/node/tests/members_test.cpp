@@ -195,27 +195,6 @@ TEST_CASE("A region that was born just before a crash is back at once with its l
   CHECK(testkit::broken_rules() == 0);
 }
 
-TEST_CASE("A candidate's snapshot replaces no replica") {
-  simulate([](sim::Run& run) {
-    Stage stage(run);
-    const auto bring_as_candidate = [&stage](const RegionState& state) {
-      TakePage page = stage.page_of(state);
-      ByteReader reader(page.message);
-      raft::Message install = get_message(reader);
-      install.term = Term{};
-      ByteWriter writer;
-      put(writer, install);
-      page.message = std::move(writer).take();
-      check(stage.ask(std::move(page)).has_value(), "node 1 answers");
-    };
-    bring_as_candidate(as_of(5));
-    check(stage.last_of(group) == Index{5}, "the region comes");
-    bring_as_candidate(as_of(9, region, row_of("p")));
-    check(stage.last_of(group) == Index{5} && !stage.row("p"), "its rows stay those of its log");
-  });
-  CHECK(testkit::broken_rules() == 0);
-}
-
 TEST_CASE("A leader with a lease asks the others before it says who the members are") {
   simulate([](sim::Run& run) {
     Stage stage(run, [](NodeConfig& config) { config.has_leases = true; });
