@@ -28,11 +28,16 @@ Finale::Finale(Roster& roster, FinaleOptions options)
   if (roster_.setting("cut") == "yes") cut();
 }
 
-void Finale::deal() {
+std::vector<std::int64_t> Finale::guests_here() const {
   std::vector<std::int64_t> here;
   for (const auto& [id, remote] : remotes_)
     if (Clock::now() - remote.asked < away_after && roster_.by_id(id) != nullptr)
       here.push_back(id);
+  return here;
+}
+
+void Finale::deal() {
+  const std::vector<std::int64_t> here = guests_here();
   Json clusters = Json::array();
   auto next = here.begin();
   for (const std::size_t size : cluster_sizes(here.size(), !options_.reference.empty())) {
@@ -130,9 +135,8 @@ Json Finale::view() const {
   const Clock::time_point now = Clock::now();
   Json clusters = Json::array();
   for (const Relay& relay : relays_) clusters.push_back(relay.view(now));
-  const auto waiting = std::ranges::count_if(remotes_, [&](const auto& each) {
-    return each.second.place.relay == nullptr && now - each.second.asked < away_after;
-  });
+  const auto waiting = std::ranges::count_if(
+      guests_here(), [&](std::int64_t id) { return remotes_.at(id).place.relay == nullptr; });
   return {{"clusters", clusters}, {"waiting", waiting}};
 }
 

@@ -64,6 +64,8 @@ class Finale {
     std::unique_ptr<Child> process;
   };
 
+  // Those who have not left the room, and whose node has asked lately.
+  [[nodiscard]] std::vector<std::int64_t> guests_here() const;
   void seat(const Json& deal);
   void run_local(Local& local, Clock::time_point now);
 

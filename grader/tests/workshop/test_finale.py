@@ -93,6 +93,14 @@ class Finale(RoomTest):
                   for cluster in self.board()["finale"]["clusters"]]
         self.assertEqual(guests, [4, 4, 3])
 
+    def test_a_guest_who_has_left_waits_for_no_deal(self):
+        self.open_room("--program", REFERENCE)
+        guest = self.guest("first")
+        until(lambda: guest.ask("/node", session="") and self.board()["finale"]["waiting"] == 1)
+        guest.ask("/leave")
+        self.assertEqual(self.board()["finale"]["waiting"], 0)
+        self.assertEqual(self.host.send("/deal", {})[0], 409)
+
     def test_a_mutant_that_votes_twice_is_told_so_and_nobody_else(self):
         self.open_room()
         mutant = self.node("mutant", WORK / "mutant")
