@@ -125,17 +125,17 @@ class Finale(RoomTest):
 
     def test_a_node_that_breaks_a_rule_or_sends_nonsense_is_dropped_and_disturbs_nobody(self):
         self.open_room("--program", REFERENCE)
-        for name, rule, report in (
-                ("miscount", "raft.majority", {"role": "leader"}),
-                ("heartbeat", "raft.election-safety", {"sent": to_all(2, 0)}),
-                ("leap", "raft.term-order", {"term": 1 << 40}),
-                ("haste", "raft.waits", {"role": "candidate", "term": 1}),
-                ("stranger", "", {"sent": to_all(0, 0, 6)}),
-                ("type", "", {"sent": to_all(4, 0)}),
-                ("role", "", {"role": "<b>"})):
+        for name, rule, script in (  # a node may hear of a term before its first tick
+                ("miscount", "raft.majority", lambda *_: {"role": "leader"}),
+                ("heartbeat", "raft.election-safety", lambda _, term: {"sent": to_all(2, term)}),
+                ("leap", "raft.term-order", lambda *_: {"term": 1 << 40}),
+                ("haste", "raft.waits", lambda _, term: {"role": "candidate", "term": term + 1}),
+                ("stranger", "", lambda _, term: {"sent": to_all(0, term, 6)}),
+                ("type", "", lambda _, term: {"sent": to_all(4, term)}),
+                ("role", "", lambda *_: {"role": "<b>"})):
             with self.subTest(name):
                 guest = self.guest(name)
-                node = ScriptedNode(guest, lambda *_, report=report: report)
+                node = ScriptedNode(guest, script)
                 self.deal(1)
                 self.assertEqual(until(lambda: node.verdict)["rule"], rule)
                 self.assertLess(until(self.leader)["term"], 20)
