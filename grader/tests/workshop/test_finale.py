@@ -93,13 +93,19 @@ class Finale(RoomTest):
                   for cluster in self.board()["finale"]["clusters"]]
         self.assertEqual(guests, [4, 4, 3])
 
-    def test_a_guest_who_has_left_waits_for_no_deal(self):
+    def test_a_guest_who_is_gone_waits_for_no_deal(self):
+        def waiting():
+            return self.board()["finale"]["waiting"]
         self.open_room("--program", REFERENCE)
-        guest = self.guest("first")
-        until(lambda: guest.ask("/node", session="") and self.board()["finale"]["waiting"] == 1)
-        guest.ask("/leave")
-        self.assertEqual(self.board()["finale"]["waiting"], 0)
-        self.assertEqual(self.host.send("/deal", {})[0], 409)
+        for name, go in (("leaves", lambda guest: guest.ask("/leave")),
+                         ("removed", lambda _: self.host.ask("/remove", id=self.board()["pairs"][0]["id"])),
+                         ("silent", lambda _: until(lambda: waiting() == 0))):
+            with self.subTest(name):
+                guest = self.guest(name)
+                until(lambda: guest.ask("/node", session="") and waiting() == 1)
+                go(guest)
+                self.assertEqual(waiting(), 0)
+                self.assertEqual(self.host.send("/deal", {})[0], 409)
 
     def test_a_mutant_that_votes_twice_is_told_so_and_nobody_else(self):
         self.open_room()
