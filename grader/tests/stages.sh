@@ -55,7 +55,7 @@ says() { grep -qE -- "$1" build/out || complain "$2"; echo "ok    $2"; }
 runs() { [ "$(wc -l <build/runs)" = "$1" ] || complain "$2"; echo "ok    $2"; }
 
 run 0
-says 'at most 15 minutes' "./test says how long it takes"
+says 'takes .* minutes on two cores' "./test says how long it takes"
 says 'checks \.* +Passed +[0-9.]+ sec' "a stage that reports a check passes, with its time"
 says 'silent \.*\*+Skipped' "a script that reports none is skipped"
 says '^  no-tool: There is no tool' "a skipped stage is listed with its reason"
