@@ -147,7 +147,8 @@ class Exploration {
       use_search(&search);
       search.begin();
       run_execution(program_.body, program_.argument);
-      result_.steps += world.steps + std::exchange(world.spins_total, 0) / spins_a_step;
+      result_.steps += world.steps + world.overtime_steps;
+      result_.steps += std::exchange(world.spins_total, 0) / spins_a_step;
       ++(world.is_pruned ? result_.pruned : result_.executions);
       if (world.has_failed && !take_failure()) continue;  // the same again, past the accepted race
       if (found_) weigh(program_, *found_);

@@ -9,6 +9,7 @@
 
 #include <testkit/arena.hpp>
 
+#include "livelock.hpp"
 #include "search.hpp"
 #include "trace.hpp"
 #include "views.hpp"
@@ -38,13 +39,7 @@ void note_yield(int thread) {
   world.has_passed_over = true;
   const Mask eager = world.enabled & ~world.yielded;
   const Mask open = eager != 0 ? eager : world.enabled & ~world.endless;
-  const std::uint64_t random = patina::base::splitmix64(world.steps) >> 32;
-  return nth(open, static_cast<int>(random % static_cast<std::uint64_t>(count_of(open))));
-}
-
-[[noreturn, gnu::cold, gnu::noinline]] void fail_livelock(const char* why) {
-  const OutsideArena outside;
-  fail(Kind::livelock, why, me().sleep_where);
+  return draw_from(open, world.steps);
 }
 
 // Wakes the chosen one, if it slept and nobody else did.
@@ -65,8 +60,26 @@ void note_yield(int thread) {
   if (world.enabled == 0) fail_deadlock();
   world.yielded = 0;
   if (++world.idle_rounds > idle_rounds_max)
-    fail_livelock("every thread that can run waits for something that nobody will do");
+    suspect_livelock("every thread that can run waits for something that nobody will do");
   return world.enabled;
+}
+
+// Counts a step, and returns who may make it. In overtime the result has no meaning.
+Mask next_candidates() {
+  if (is_in_overtime()) return 0;
+  if (++world.steps > world.options.steps_max) [[unlikely]] {
+    suspect_livelock("the execution does not end: no thread seems to make progress");
+    return 0;
+  }
+  if (world.is_unfair) return unfair_candidates();
+  const Mask eager = world.enabled & ~world.yielded;
+  return eager != 0 ? eager : pass_over_nobody();
+}
+
+[[gnu::noinline]] int choose_in_overtime() {
+  const int next = pick_in_overtime();
+  if ((world.timed & bit(next)) != 0) wake_chosen(next);
+  return next;
 }
 
 void count_switch(int next) {
@@ -88,10 +101,9 @@ int choose_next() {
     if ((world.timed & bit(world.current)) != 0) wake_chosen(world.current);
     return world.current;
   }
-  if (++world.steps > world.options.steps_max) [[unlikely]]
-    fail_livelock("the execution does not end: no thread seems to make progress");
-  Mask candidates = world.is_unfair ? unfair_candidates() : world.enabled & ~world.yielded;
-  if (candidates == 0) candidates = pass_over_nobody();
+  Mask candidates = next_candidates();
+  if (is_in_overtime()) [[unlikely]]
+    return choose_in_overtime();
   if (world.spurious_left > 0) candidates |= world.dreaming;
   const bool is_long = world.steps > world.options.steps_max / 2 || world.waits > waits_max;
   const int next = is_long ? pick_by_chance() : search_pick(candidates);

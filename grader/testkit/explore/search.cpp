@@ -5,6 +5,8 @@
 
 #include <algorithm>
 
+#include "livelock.hpp"
+
 namespace testkit::explore {
 namespace {
 
@@ -32,7 +34,9 @@ void use_search(Search* search) { the_search = search; }
 int search_pick(Mask candidates) { return the_search->pick(candidates); }
 
 int search_branch(int count, Branch about) {
-  if (world.spinner >= 0) return 0;
+  if (is_in_overtime() && about == Branch::wake)  // no sleeper starves
+    return draw_from(bit(count) - 1, world.overtime_steps);
+  if (world.spinner >= 0 || is_in_overtime()) return 0;
   const int chosen = the_search->branch(count, about);
   note_choice(world.trail.branches, chosen);
   return chosen;

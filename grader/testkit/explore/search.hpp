@@ -65,6 +65,12 @@ constexpr int nth(Mask mask, int n) {
 }
 static_assert(count_of(0x8305) == 5 && nth(0x8305, 1) == 2 && nth(0x8305, 4) == 15);
 
+// A pseudo-random thread of the set, which depends only on the number of the step.
+inline int draw_from(Mask mask, std::uint32_t step) {
+  const std::uint64_t random = patina::base::splitmix64(step) >> 32;
+  return nth(mask, static_cast<int>(random % static_cast<std::uint64_t>(count_of(mask))));
+}
+
 // Uniform walks, and walks that rather stay where they are.
 class RandomSearch : public Search {
  public:

@@ -31,11 +31,23 @@ Cost current_cost() {
   return {world.preemptions, static_cast<std::uint32_t>(odd), world.switches, world.steps};
 }
 
+// Does the last execution, which skipped its overtime, also fail with it?
+bool confirm_livelock(const Program& program) {
+  const Trail trail = world.trail;
+  GuidedSearch search(trail);
+  use_search(&search);
+  search.begin();
+  run_execution(program.body, program.argument);
+  world.spins_total += world.overtime_steps;
+  return world.has_failed && world.failure.kind == Kind::livelock;
+}
+
 // Runs one execution; takes it over if it fails in the same way at less cost.
 bool try_search(const Program& program, Search& search, bool is_weak, Finding& best) {
   if (world.spins_total > shrinking_spins_max) return false;
   world.is_weak = is_weak;
   world.is_weighed = true;
+  world.skips_overtime = true;  // it is long, and most of these executions are dropped
   use_search(&search);
   search.begin();
   run_execution(program.body, program.argument);
@@ -43,6 +55,7 @@ bool try_search(const Program& program, Search& search, bool is_weak, Finding& b
   if (!world.has_failed || !is_same(world.failure, best.failure)) return false;
   const Cost cost = current_cost();
   if (cost >= best.cost) return false;
+  if (best.failure.kind == Kind::livelock && !confirm_livelock(program)) return false;
   best = {world.failure, world.trail, is_weak, cost, world.is_unfair};
   return true;
 }
@@ -121,6 +134,7 @@ bool follow(const Program& program, Finding& finding, bool traces) {
   world.is_weak = finding.is_weak;
   world.is_unfair = finding.is_unfair;
   world.is_tracing = traces;
+  world.skips_overtime = finding.failure.kind == Kind::livelock;
   use_search(&search);
   search.begin();
   run_execution(program.body, program.argument);

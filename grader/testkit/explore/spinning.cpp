@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "livelock.hpp"
 #include "schedule.hpp"
 
 namespace testkit::explore {
@@ -100,11 +101,10 @@ void give_up_spinning() {
     world.is_pruned = true;
     go_home();
   }
-  if (++world.vain_spins > vain_spins_max)
-    fail(Kind::livelock, "the execution does not end: no thread seems to make progress",
-         me().sleep_where);
   world.yielded |= bit(world.current);
   world.endless |= bit(world.current);
+  if (++world.vain_spins > vain_spins_max)
+    suspect_livelock("the execution does not end: no thread seems to make progress");
 }
 
 }  // namespace
@@ -147,15 +147,11 @@ bool keeps_spinning() {
 }
 
 Mask unfair_candidates() {
-  if (world.is_lingering && (world.enabled & ~world.yielded) == 0) {
-    world.is_lingering = false;
-    world.enabled |= bit(0);
-  }
+  if (is_quiescent()) stop_lingering();
   if (world.enabled == 0) fail_deadlock();
   const Mask candidates = world.enabled & ~world.endless & ~std::exchange(plain.interrupted, 0);
   if (candidates == 0)
-    fail(Kind::livelock, "every thread that can run waits for something that nobody will do",
-         me().sleep_where);
+    suspect_livelock("every thread that can run waits for something that nobody will do");
   world.futile &= world.yielded;
   return (candidates & ~world.futile) != 0 ? candidates & ~world.futile : candidates;
 }
@@ -181,11 +177,16 @@ void await_quiescence() {
   block();
 }
 
+void stop_lingering() {
+  if (std::exchange(world.is_lingering, false)) world.enabled |= bit(0);
+}
+
 void note_plain_access(const void* place, bool is_write) {
   if (!is_watched()) return;
   const Stack& stack = me().stack;
   if (is_write && (place >= stack.top || place < stack.top - stack.room)) ++plain.writes;
-  const std::uint64_t now = std::uint64_t{world.epoch} << 32 | (world.steps + world.spins);
+  const std::uint32_t step = world.steps + world.spins + world.overtime_steps;
+  const std::uint64_t now = std::uint64_t{world.epoch} << 32 | step;
   if (std::exchange(plain.since, now) != now) plain.count = 0;
   if (++plain.count < plain_accesses_max) return;
   plain.count = 0;
@@ -194,7 +195,7 @@ void note_plain_access(const void* place, bool is_write) {
   if (!me().is_starting) {  // a thread that starts goes back to its maker
     if ((world.enabled & ~world.endless & ~own) == 0) return;
     note_gap(Gap::long_computation);
-    plain.interrupted = own;
+    if (!is_in_overtime()) plain.interrupted = own;
     world.spinner_repeats = false;
   }
   me().pending = {};

@@ -17,6 +17,7 @@
 //   unfair_candidates()     whom the search may choose
 //   begin_spinning(thread)  it has chosen a thread that waits
 //   await_quiescence()      thread 0 goes on when no other thread has anything to do
+//   is_quiescent(), stop_lingering()   is that so? Lets thread 0 go on, if it waits for that
 //   note_plain_access(..)   a loop on plain memory makes no steps, so at times it is interrupted
 // Invariant: rounds that change nothing are alike, so leaving some out hides no order. If a round
 // changes something, the result says that orders were left out.
@@ -32,6 +33,8 @@ bool keeps_spinning();
 Mask unfair_candidates();
 void begin_spinning(int thread);
 void await_quiescence();
+inline bool is_quiescent() { return (world.enabled & ~world.yielded) == 0; }
+void stop_lingering();
 void note_plain_access(const void* place, bool is_write);
 
 }  // namespace testkit::explore

@@ -257,6 +257,10 @@ struct World {
   PlainVector<std::uint64_t> endless_keys;
   unsigned gaps = 0;  // a bit for each Gap of this exploration
 
+  const char* suspicion = nullptr;  // why the execution is in overtime (livelock.hpp)
+  std::uint32_t overtime_steps = 0;
+  bool skips_overtime = false;  // in the next execution, a suspicion counts as a livelock
+
   PlainVector<AtomRecord> atoms;
   PlainVector<LockRecord> locks;
   PlainVector<ConditionRecord> conditions;

@@ -23,7 +23,7 @@ struct Options {
   // Plan::portfolio may spend up to half as much again as these two.
   std::uint64_t executions_max = 40000;
   std::uint64_t steps_total_max = 4000000;
-  std::uint32_t steps_max = 10000;  // of one execution; then it is a livelock
+  std::uint32_t steps_max = 10000;  // of one execution; a livelock if as many fair ones follow
   int preemptions_max = -1;         // Plan::exhaustive; -1: no bound
   int depth = 3;                    // Plan::pct
   int spurious_max = 1;             // wakeups and failures for no reason, an execution

@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include "livelock.hpp"
+
+#include <testkit/arena.hpp>
+
+#include "search.hpp"
+#include "spinning.hpp"
+
+namespace testkit::explore {
+namespace {
+
+constexpr Epoch overtime_epoch_max = 32'000;  // an Epoch has 16 bits
+constexpr std::uint32_t period_steps = 256;
+
+[[noreturn]] void fail_livelock() {
+  const OutsideArena outside;
+  fail(Kind::livelock, world.suspicion, me().sleep_where);
+}
+
+Mask lock_holders() {
+  Mask holders = 0;
+  for (std::uint32_t i = 0; i < world.lock_count; ++i) {
+    const LockRecord& lock = world.locks[i];
+    holders |= lock.owner >= 0 ? bit(lock.owner) : lock.sharers;
+  }
+  return holders;
+}
+
+// Under a uniform choice, a lock that several threads poll is hardly ever free. In every other
+// period, threads finish their critical sections first, which gives a writer or a try_lock its
+// turn.
+Mask fair_candidates() {
+  if (world.overtime_steps / period_steps % 2 != 0) return world.enabled;
+  const Mask holders = world.enabled & lock_holders();
+  return holders != 0 ? holders : world.enabled;
+}
+
+}  // namespace
+
+[[gnu::cold, gnu::noinline]] void suspect_livelock(const char* why) {
+  world.suspicion = why;
+  if (world.skips_overtime) fail_livelock();
+  world.endless = 0;
+}
+
+int pick_in_overtime() {
+  const std::uint32_t step = ++world.overtime_steps;
+  if (step > world.options.steps_max || me().clock.at[world.current] > overtime_epoch_max)
+    fail_livelock();
+  // Pollers that disturb each other never come to rest.
+  if (is_quiescent() || step > world.options.steps_max / 2) stop_lingering();
+  if (world.enabled == 0) fail_deadlock();
+  return draw_from(fair_candidates(), world.steps + step);
+}
+
+}  // namespace testkit::explore

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// Only a fair execution can show a livelock.
+//
+// The search may starve a thread, and a spin may be cut off while the spinner holds a lock that
+// others need. An execution that reaches a limit is therefore only suspect. It goes into
+// *overtime*: up to Options::steps_max further steps under a fair random scheduler, in which every
+// load sees the newest store. If it does not end then either, it is a livelock.
+//
+// Interface:
+//   suspect_livelock(why)   begins the overtime; fails at once if world.skips_overtime
+//   is_in_overtime()
+//   pick_in_overtime()      the thread that makes the next step; fails when the overtime is over
+// Invariant: overtime is deterministic and adds no choice to the trail. The report of a livelock
+// ends where the overtime began.
+// Thread rule: one thread of the system.
+#pragma once
+
+#include "world.hpp"
+
+namespace testkit::explore {
+
+void suspect_livelock(const char* why);
+inline bool is_in_overtime() { return world.suspicion != nullptr; }
+int pick_in_overtime();
+
+}  // namespace testkit::explore
