@@ -126,9 +126,9 @@ TEST_CASE("2h.14 A channel of after() brings one message, one of never() none, a
   CHECK(outcome(after(std::chrono::seconds(-1)).try_recv()) == "done");
   CHECK(death_of([] { static_cast<void>(tick(std::chrono::seconds(0))); }).asserted());
   step("ask those whose time has not come");
-  CHECK(outcome(after(std::chrono::hours(1)).try_recv()) == "empty");
+  CHECK(outcome(after(std::chrono::years(1)).try_recv()) == "empty");
   CHECK(outcome(after(std::chrono::hours::max()).try_recv()) == "empty");
-  CHECK(outcome(tick(std::chrono::hours(1)).recv_until(long_ago)) == "timeout");
+  CHECK(outcome(tick(std::chrono::years(1)).recv_until(long_ago)) == "timeout");
   CHECK(outcome(never<int>().try_recv()) == "empty");
   CHECK(outcome(never<int>().recv_until(long_ago)) == "timeout");
 }
@@ -152,9 +152,9 @@ TEST_CASE(
   deadline = soon();
   CHECK(outcome(receiver.recv_until(deadline)) == "timeout");
   check(rt::clock::now() >= deadline, "recv_until gives up only at its deadline");
-  step("select to send and to receive on this channel, beside a clock that is due in 4 s");
+  step("select to send and to receive on this channel, beside a clock that is due in a year");
   auto sending = on_send(sender, 7, ignore);
-  const auto later = after(std::chrono::seconds(4));
+  const auto later = after(std::chrono::years(1));
   deadline = soon();
   CHECK(select_until(deadline, sending, on_recv(receiver, ignore), on_recv(later, ignore)) ==
         std::optional<std::size_t>());

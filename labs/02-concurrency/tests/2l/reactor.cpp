@@ -4,6 +4,7 @@
 // 2l: descriptors that are waited for, polled by hand. Nothing here measures time: what has been
 // written to a socket pair is there.
 #include <testkit/catch.hpp>
+#include <testkit/pauses.hpp>
 
 #include <patina/async/fd.hpp>
 #include <patina/async/flag_waker.hpp>
@@ -170,6 +171,15 @@ TEST_CASE("2l.06 Of two polls with different Wakers the later one is woken; dire
   CHECK(writer.wakes() == before);
 }
 
+// returns true iff a wait for this long does not return before its deadline
+static bool waits_in_full(EpollReactor& reactor, std::chrono::microseconds span) {
+  return despite_signals([&] {
+    const auto deadline = reactor.now() + span;
+    reactor.wait(deadline);
+    return reactor.now() >= deadline;
+  });
+}
+
 TEST_CASE(
     "2l.07 An interrupt ends the current wait or the next one; other waits last their full time",
     "[2l.07]") {
@@ -178,11 +188,7 @@ TEST_CASE(
   reactor.interrupt();
   reactor.interrupt();
   reactor.wait(std::nullopt);
-  for (int i = 0; i < 20; ++i) {
-    const auto deadline = reactor.now() + std::chrono::microseconds(900);
-    reactor.wait(deadline);
-    REQUIRE(reactor.now() >= deadline);
-  }
+  for (int i = 0; i < 20; ++i) REQUIRE(waits_in_full(reactor, std::chrono::microseconds(900)));
   step("wait for a time that is long past");
   reactor.wait(reactor.now() - std::chrono::hours(1));
 }
@@ -253,8 +259,6 @@ TEST_CASE("2l.09 Level-triggered events are never lost, and come only if somebod
   CHECK(flag.wakes() == 2);
   CHECK(take(source, 2, flag) == "cd");
   step("nobody waits: what can be read ends no wait");
-  const auto deadline = reactor.now() + std::chrono::milliseconds(1);
-  reactor.wait(deadline);
-  CHECK(reactor.now() >= deadline);
+  CHECK(waits_in_full(reactor, std::chrono::milliseconds(1)));
   CHECK(flag.wakes() == 2);
 }

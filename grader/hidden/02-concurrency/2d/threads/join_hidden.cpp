@@ -3,14 +3,13 @@
 
 // 2d, hidden: joins in other sizes, numbers and orders.
 #include <testkit/catch.hpp>
+#include <testkit/pauses.hpp>
 
 #include <patina/lend.hpp>
 #include <patina/pool.hpp>
 #include <patina/rt/atomic.hpp>
-#include <patina/rt/clock.hpp>
 #include <patina/rt/thread.hpp>
 
-#include <chrono>
 #include <memory>
 #include <stdexcept>
 #include <utility>
@@ -29,12 +28,7 @@ struct Place {
 
   bool meet(int people) const {
     ++here;
-    const auto end = patina::rt::clock::now() + std::chrono::seconds(4);
-    while (here < people) {
-      if (patina::rt::clock::now() > end) return false;
-      patina::rt::this_thread::yield();
-    }
-    return true;
+    return eventually([&] { return here >= people; });
   }
 };
 

@@ -3,12 +3,12 @@
 
 // 2d: join, two calls that may run at once.
 #include <testkit/catch.hpp>
+#include <testkit/pauses.hpp>
 #include <testkit/rule.hpp>
 
 #include <patina/lend.hpp>
 #include <patina/pool.hpp>
 #include <patina/rt/atomic.hpp>
-#include <patina/rt/clock.hpp>
 #include <patina/rt/thread.hpp>
 
 #include <chrono>
@@ -31,12 +31,7 @@ struct Place {
 
   bool meet() const {
     ++here;
-    const auto end = patina::rt::clock::now() + std::chrono::seconds(4);
-    while (here < 2) {
-      if (patina::rt::clock::now() > end) return false;
-      patina::rt::this_thread::yield();
-    }
-    return true;
+    return eventually([this] { return here >= 2; });
   }
 };
 

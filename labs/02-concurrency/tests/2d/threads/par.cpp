@@ -3,14 +3,13 @@
 
 // 2d: loops and pipelines, split over join.
 #include <testkit/catch.hpp>
+#include <testkit/pauses.hpp>
 
 #include <patina/lend.hpp>
 #include <patina/par.hpp>
 #include <patina/rt/atomic.hpp>
-#include <patina/rt/clock.hpp>
 #include <patina/rt/thread.hpp>
 
-#include <chrono>
 #include <cstddef>
 #include <stdexcept>
 #include <string>
@@ -113,12 +112,7 @@ static patina::rt::atomic<int> here{0};
 // returns true iff two calls run at the same time
 static bool meet(std::size_t) {
   ++here;
-  const auto end = patina::rt::clock::now() + std::chrono::seconds(4);
-  while (here < 2) {
-    if (patina::rt::clock::now() > end) return false;
-    patina::rt::this_thread::yield();
-  }
-  return true;
+  return eventually([] { return here >= 2; });
 }
 
 TEST_CASE("2d.19 Two workers share even two items", "[2d.19]") {

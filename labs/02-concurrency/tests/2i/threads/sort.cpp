@@ -3,6 +3,7 @@
 
 // 2i: a sort on a pool, and a deque among threads.
 #include <testkit/catch.hpp>
+#include <testkit/pauses.hpp>
 
 #include <patina/base/random.hpp>
 #include <patina/deque.hpp>
@@ -208,12 +209,13 @@ TEST_CASE(
 
 static patina::rt::atomic<int> comparers{0};
 
-// Pauses now and then, so that a thief gets its turn, and ends the sort once a second thread helps.
+// Ends the sort once a second thread helps. A thread that has compared each item several times has
+// had a part to give away, so it waits for a thief.
 static bool less_until_helped(std::uint64_t a, std::uint64_t b) {
   thread_local unsigned calls = 0;
   if (calls++ == 0) ++comparers;
   if (comparers > 1) throw std::runtime_error("a second thread compares");
-  if (calls % 4096 == 0) patina::rt::this_thread::sleep_for(std::chrono::milliseconds(1));
+  if (calls % 400'000 == 0) eventually([] { return comparers > 1; }, std::chrono::seconds(1));
   return a < b;
 }
 

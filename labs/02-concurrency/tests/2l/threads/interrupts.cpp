@@ -3,6 +3,7 @@
 
 // 2l: wakes that come from another thread, while the executor's waits in the kernel or not.
 #include <testkit/catch.hpp>
+#include <testkit/pauses.hpp>
 
 #include <patina/executor.hpp>
 #include <patina/oneshot.hpp>
@@ -41,19 +42,23 @@ TEST_CASE(
     "interrupt",
     "[2l.15]") {
   EpollReactor reactor;
-  reactor.look();
   for (const bool has_deadline : {false, true}) {
-    step(has_deadline ? "wait for 2^32 + 5 ms, and interrupt after 30 ms"
-                      : "wait without a deadline");
+    reactor.look();  // takes the last interrupt, if a signal has ended the wait before it
+    step(has_deadline ? "wait for 2^32 + 5 ms, and interrupt later" : "wait without a deadline");
     rt::atomic<bool> is_interrupted{false};
+    rt::atomic<bool> has_returned{false};
     rt::thread other([&] {
-      rt::this_thread::sleep_for(std::chrono::milliseconds(30));
+      eventually([&] { return has_returned.load(); }, std::chrono::milliseconds(100));
       is_interrupted = true;
       reactor.interrupt();
     });
-    const auto far = reactor.now() + std::chrono::milliseconds((1LL << 32) + 5);
-    reactor.wait(has_deadline ? std::optional(far) : std::nullopt);
-    check(is_interrupted, "wait does not return before the interrupt");
+    const bool has_lasted = despite_signals([&] {
+      const auto far = reactor.now() + std::chrono::milliseconds((1LL << 32) + 5);
+      reactor.wait(has_deadline ? std::optional(far) : std::nullopt);
+      return is_interrupted.load();
+    });
+    has_returned = true;
     other.join();
+    check(has_lasted, "wait does not return before the interrupt");
   }
 }
