@@ -15,7 +15,7 @@ cd "$PATINA_ROOT"
 [ "$(uname -m)" = x86_64 ] || { echo "The explorer runs std::thread only on x86-64."; exit 77; }
 compiler=${2:-c++}
 command -v "$compiler" >/dev/null || { echo "There is no $compiler here."; exit 77; }
-build=$PWD/build/explorer-$compiler
+build=$PWD/build/explorer-$(printf %s "$compiler" | tr / -)
 log=$build/log
 failures=0
 mkdir -p "$build"
@@ -59,9 +59,10 @@ plain() {
     prints 3 '^\[       OK \] [A-Za-z]*\.Passes'
     shows '^>> .*in_gtest.cpp:'
   fi
-  if can "Catch2: there is no version 2" grep -q '^Catch2_DIR:PATH=/' "$build/CMakeCache.txt"; then
+  if can "Catch2: it is not installed" grep -q '^Catch2_DIR:PATH=/' "$build/CMakeCache.txt"; then
     make_program in_catch2
-    run 4 "$build/in_catch2"  # the number of assertions that failed
+    ! "$build/in_catch2" >"$log" 2>&1 || complain "in_catch2 passed"  # the status depends on Catch2's version
+    shows '^assertions:.* 4 failed'
     shows '1 == 2'
     shows 'note *: two threads add 1'
     run 0 "$build/in_catch2" 'Passes*'

@@ -55,5 +55,6 @@ void test_memory();
 void test_posix();
 void test_std();
 void test_verdicts();
+void test_waits();
 
 }  // namespace unchanged

@@ -35,7 +35,9 @@ void expect_outcomes(const Outcomes& outcomes, const char* title, void (*body)()
 int main() {
   using namespace unchanged;
   std::setvbuf(stdout, nullptr, _IOLBF, 0);
-  for (const auto test : {test_litmus, test_memory, test_posix, test_std, test_verdicts}) test();
+  for (const auto test :
+       {test_litmus, test_memory, test_posix, test_std, test_verdicts, test_waits})
+    test();
   if (failures == 0) std::printf("ok    %d checks of plain C++ under the explorer\n", checks);
   return failures == 0 ? 0 : 1;
 }

@@ -14,6 +14,7 @@
 
 #if __has_include(<catch2/catch_version_macros.hpp>)
 #include <catch2/catch_test_macros.hpp>
+#include <catch2/interfaces/catch_interfaces_registry_hub.hpp>
 #else
 #include <catch2/catch.hpp>
 #endif
@@ -134,14 +135,23 @@ static const bool is_explorers_reporter = testkit::explore::set_reporter(report_
                 ::Catch::MessageBuilder(macro, CATCH_INTERNAL_LINEINFO, ::Catch::ResultWas::Info) \
                 << text));
 
-#undef INTERNAL_CATCH_CAPTURE
-#define INTERNAL_CATCH_CAPTURE(name, macro, ...)                                            \
+#define PATINA_CAPTURER(name, macro, ...)                                                   \
   const std::unique_ptr<::Catch::Capturer> name(                                            \
       ::testkit::explore::is_exploring()                                                    \
           ? nullptr                                                                         \
           : new ::Catch::Capturer(macro, CATCH_INTERNAL_LINEINFO, ::Catch::ResultWas::Info, \
-                                  #__VA_ARGS__));                                           \
+                                  __VA_ARGS__))
+
+#undef INTERNAL_CATCH_CAPTURE
+#if defined(UNSCOPED_CAPTURE) || defined(CATCH_UNSCOPED_CAPTURE)  // newer releases of Catch2 3
+#define INTERNAL_CATCH_CAPTURE(name, macro, is_scoped, ...) \
+  PATINA_CAPTURER(name, macro, #__VA_ARGS__, is_scoped);    \
   if (name) name->captureValues(0, __VA_ARGS__)
+#else
+#define INTERNAL_CATCH_CAPTURE(name, macro, ...) \
+  PATINA_CAPTURER(name, macro, #__VA_ARGS__);    \
+  if (name) name->captureValues(0, __VA_ARGS__)
+#endif
 
 #define PATINA_EXPLORED_TEST_CASE(body, ...)       \
   static void body();                              \
