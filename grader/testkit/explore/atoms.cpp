@@ -58,6 +58,7 @@ Turn atom_point(const Atom& atom, Access access, Order order, Where where) {
   if (!world.is_running) return {};
   const std::uint32_t index = index_of(atom, where);
   me().reaches = index;
+  world.has_weaker_access |= order != Order::seq_cst;
   note_site(where);
   return choose(operation_on(world.atoms[index], access, order));
 }
@@ -123,6 +124,7 @@ bool atom_compare_exchange(Atom& atom, Bits& expected, const Exchange& exchange,
   }
   AtomRecord& record = reach(atom, where);
   const std::uint32_t index = atom.handle.index;
+  world.has_weaker_access |= exchange.failure != Order::seq_cst;
   int reads[history_max];
   int count = 0;
   const int oldest = oldest_readable(record, index, exchange.success);
@@ -153,6 +155,7 @@ void fence(Order order, Where where) {
   if (order == Order::seq_cst && world.is_weak) {
     for (std::uint32_t i = 0; i < world.atom_count; ++i) {
       Stamp& known = world.sequential[i];
+      world.has_used_seq_cst_order |= thread.seen[i] < known;
       if (thread.seen[i] < known)
         thread.seen[i] = known;
       else

@@ -31,6 +31,7 @@ class Exploration {
     world.accepted_sites.clear();
     world.endless_keys.clear();
     world.gaps = 0;
+    world.has_weaker_access = world.has_used_seq_cst_order = false;
   }
 
   Result run(bool reports) {
@@ -43,6 +44,9 @@ class Exploration {
     }
     result_.unseen = words_of(world.gaps);
     result_.is_exhausted = is_complete_ && result_.unseen.empty();
+    if (world.has_weaker_access && world.has_used_seq_cst_order)
+      result_.model_limit =
+          "seq_cst is mixed with weaker memory orders, so a processor may show more outcomes";
     if (found_) tell(reports);
     return std::move(result_);
   }

@@ -13,7 +13,8 @@
 // seq_cst: the order S is the order of execution. `world.sequential` holds, of each atomic, the
 // newest store that S knows: a seq_cst access of the atomic reads no older one, and a seq_cst fence
 // exchanges everything between it and the thread. A fence orders what threads see; it makes nothing
-// happen before anything else, so it hides no race.
+// happen before anything else, so it hides no race. Beside weaker accesses, S need not be the order
+// of execution: the model is then too strong, and Result::model_limit says so.
 //
 // In sequentially consistent mode the history is one store long, and the rest stays as it is.
 //
@@ -50,8 +51,9 @@ constexpr bool releases(Order order) {
 
 inline Stamp floor_of(std::uint32_t index, Order order) {
   const Stamp seen = me().seen[index];
-  if (order != Order::seq_cst) return seen;
-  return seen < world.sequential[index] ? world.sequential[index] : seen;
+  if (order != Order::seq_cst || seen >= world.sequential[index]) return seen;
+  world.has_used_seq_cst_order = true;
+  return world.sequential[index];
 }
 
 // The oldest store that the thread may read.

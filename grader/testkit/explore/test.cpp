@@ -31,9 +31,10 @@ void tell_limits(const Result& result, const char* file, int line) {
   const char* const budget = "the budget is spent (Options::executions_max, steps_total_max)";
   std::string why;
   for (const std::string& gap : result.unseen) why += (why.empty() ? "" : "; ") + gap;
+  if (why.empty() && !result.is_exhausted) why = budget;
+  if (!result.model_limit.empty()) why += (why.empty() ? "" : "; ") + result.model_limit;
   std::fprintf(stderr, "%s:%d: nothing was found in %llu runs, but not every order was tried: %s\n",
-               file, line, static_cast<unsigned long long>(result.executions),
-               why.empty() ? budget : why.c_str());
+               file, line, static_cast<unsigned long long>(result.executions), why.c_str());
 }
 
 }  // namespace
@@ -77,7 +78,7 @@ bool detail::test(const Options& options, void (*body)(void*), void* argument, c
   if (options.is_quiet) return !result.has_failed();
   if (result.has_failed())
     the_reporter(file, line, "the explorer found a run that fails\n" + story_of(result));
-  else if (!result.is_exhausted)
+  else if (!result.is_exhausted || !result.model_limit.empty())
     tell_limits(result, file, line);
   return !result.has_failed();
 }

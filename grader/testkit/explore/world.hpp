@@ -256,6 +256,8 @@ struct World {
   std::uint64_t spins_total = 0;
   PlainVector<std::uint64_t> endless_keys;
   unsigned gaps = 0;  // a bit for each Gap of this exploration
+  bool has_weaker_access = false;       // than seq_cst, in this exploration
+  bool has_used_seq_cst_order = false;  // that order alone has ruled out a store
 
   const char* suspicion = nullptr;  // why the execution is in overtime (livelock.hpp)
   std::uint32_t overtime_steps = 0;

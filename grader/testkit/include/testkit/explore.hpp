@@ -20,6 +20,7 @@
 // operations leave it, a store may be put before others in modification order, a weak compare
 // exchange may fail for no reason. A race on a cell is found by happens-before in both. What is
 // not modelled: a load that sees a store which has not been made yet (load buffering), and consume.
+// Where seq_cst is mixed with weaker orders, outcomes may be missing (Result::model_limit).
 //
 // Searches, in this order, until the budget is spent or everything was seen: depth first with sleep
 // sets, random walks, PCT with two and three threads of priority changes, depth first with at most
@@ -85,6 +86,8 @@ struct Result {
   std::vector<std::string> unseen = {};  // why some orders were left out, whatever the budget
   // A failure that nobody has asked for fails the test when its last Result is destroyed.
   std::shared_ptr<bool> was_read = {};
+  // Why the memory model may lack outcomes of this program, even if is_exhausted; or empty.
+  std::string model_limit = {};
 
   bool has_failed() const {
     if (was_read != nullptr) *was_read = true;
