@@ -33,8 +33,8 @@ void reset_world() {
   if (world.spinner >= 0) world.spins_total += world.spins;
   world.spinner = -1;
   world.is_lingering = false;
-  world.suspicion = nullptr;
-  world.overtime_steps = 0;
+  overtime.suspicion = nullptr;
+  overtime.steps = 0;
   world.race_sites[0] = world.race_sites[1] = 0;
   world.now = Nanoseconds(0);
   world.atom_count = world.lock_count = world.condition_count = world.cell_count = 0;
@@ -81,7 +81,7 @@ void run_execution(void (*body)(void*), void* argument) {
   arena_pauses = 0;
   world.is_running = is_explored_thread = true;
   enter_first();
-  world.is_running = is_explored_thread = world.skips_overtime = false;
+  world.is_running = is_explored_thread = overtime.is_skipped = false;
   const char* const checked = testkit::detail::take_watched_rule();  // the body goes on after it
   rule_at_end = checked != nullptr ? checked : testkit::detail::current_rule();
   testkit::detail::restore_named_rules(rules);  // fibers that are left behind end no scope

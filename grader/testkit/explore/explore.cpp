@@ -11,6 +11,7 @@
 
 #include "exploration.hpp"
 #include "hooks.hpp"
+#include "livelock.hpp"
 #include "report.hpp"
 #include "search.hpp"
 #include "shrink.hpp"
@@ -151,7 +152,7 @@ class Exploration {
       use_search(&search);
       search.begin();
       run_execution(program_.body, program_.argument);
-      result_.steps += world.steps + world.overtime_steps;
+      result_.steps += world.steps + overtime.steps;
       result_.steps += std::exchange(world.spins_total, 0) / spins_a_step;
       ++(world.is_pruned ? result_.pruned : result_.executions);
       if (world.has_failed && !take_failure()) continue;  // the same again, past the accepted race

@@ -16,7 +16,7 @@ constexpr std::uint32_t period_steps = 256;
 
 [[noreturn]] void fail_livelock() {
   const OutsideArena outside;
-  fail(Kind::livelock, world.suspicion, me().sleep_where);
+  fail(Kind::livelock, overtime.suspicion, me().sleep_where);
 }
 
 Mask lock_holders() {
@@ -32,7 +32,7 @@ Mask lock_holders() {
 // period, threads finish their critical sections first, which gives a writer or a try_lock its
 // turn.
 Mask fair_candidates() {
-  if (world.overtime_steps / period_steps % 2 != 0) return world.enabled;
+  if (overtime.steps / period_steps % 2 != 0) return world.enabled;
   const Mask holders = world.enabled & lock_holders();
   return holders != 0 ? holders : world.enabled;
 }
@@ -40,13 +40,13 @@ Mask fair_candidates() {
 }  // namespace
 
 [[gnu::cold, gnu::noinline]] void suspect_livelock(const char* why) {
-  world.suspicion = why;
-  if (world.skips_overtime) fail_livelock();
+  overtime.suspicion = why;
+  if (overtime.is_skipped) fail_livelock();
   world.endless = 0;
 }
 
 int pick_in_overtime() {
-  const std::uint32_t step = ++world.overtime_steps;
+  const std::uint32_t step = ++overtime.steps;
   if (step > world.options.steps_max || me().clock.at[world.current] > overtime_epoch_max)
     fail_livelock();
   // Pollers that disturb each other never come to rest.

@@ -9,7 +9,7 @@
 // load sees the newest store. If it does not end then either, it is a livelock.
 //
 // Interface:
-//   suspect_livelock(why)   begins the overtime; fails at once if world.skips_overtime
+//   suspect_livelock(why)   begins the overtime; fails at once if overtime.is_skipped
 //   is_in_overtime()
 //   pick_in_overtime()      the thread that makes the next step; fails when the overtime is over
 // Invariant: overtime is deterministic and adds no choice to the trail. The report of a livelock
@@ -21,8 +21,15 @@
 
 namespace testkit::explore {
 
+struct Overtime {
+  const char* suspicion = nullptr;  // why it began; null until then
+  std::uint32_t steps = 0;
+  bool is_skipped = false;  // in the next execution, a suspicion counts as a livelock
+};
+inline Overtime overtime;
+
 void suspect_livelock(const char* why);
-inline bool is_in_overtime() { return world.suspicion != nullptr; }
+inline bool is_in_overtime() { return overtime.suspicion != nullptr; }
 int pick_in_overtime();
 
 }  // namespace testkit::explore

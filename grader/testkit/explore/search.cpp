@@ -35,7 +35,7 @@ int search_pick(Mask candidates) { return the_search->pick(candidates); }
 
 int search_branch(int count, Branch about) {
   if (is_in_overtime() && about == Branch::wake)  // no sleeper starves
-    return draw_from(bit(count) - 1, world.overtime_steps);
+    return draw_from(bit(count) - 1, overtime.steps);
   if (world.spinner >= 0 || is_in_overtime()) return 0;
   const int chosen = the_search->branch(count, about);
   note_choice(world.trail.branches, chosen);

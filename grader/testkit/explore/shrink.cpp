@@ -8,6 +8,7 @@
 #include <limits>
 #include <sstream>
 
+#include "livelock.hpp"
 #include "search.hpp"
 
 namespace testkit::explore {
@@ -38,7 +39,7 @@ bool confirm_livelock(const Program& program) {
   use_search(&search);
   search.begin();
   run_execution(program.body, program.argument);
-  world.spins_total += world.overtime_steps;
+  world.spins_total += overtime.steps;
   return world.has_failed && world.failure.kind == Kind::livelock;
 }
 
@@ -47,7 +48,7 @@ bool try_search(const Program& program, Search& search, bool is_weak, Finding& b
   if (world.spins_total > shrinking_spins_max) return false;
   world.is_weak = is_weak;
   world.is_weighed = true;
-  world.skips_overtime = true;  // it is long, and most of these executions are dropped
+  overtime.is_skipped = true;  // it is long, and most of these executions are dropped
   use_search(&search);
   search.begin();
   run_execution(program.body, program.argument);
@@ -134,7 +135,7 @@ bool follow(const Program& program, Finding& finding, bool traces) {
   world.is_weak = finding.is_weak;
   world.is_unfair = finding.is_unfair;
   world.is_tracing = traces;
-  world.skips_overtime = finding.failure.kind == Kind::livelock;
+  overtime.is_skipped = finding.failure.kind == Kind::livelock;
   use_search(&search);
   search.begin();
   run_execution(program.body, program.argument);

@@ -185,7 +185,7 @@ void note_plain_access(const void* place, bool is_write) {
   if (!is_watched()) return;
   const Stack& stack = me().stack;
   if (is_write && (place >= stack.top || place < stack.top - stack.room)) ++plain.writes;
-  const std::uint32_t step = world.steps + world.spins + world.overtime_steps;
+  const std::uint32_t step = world.steps + world.spins + overtime.steps;
   const std::uint64_t now = std::uint64_t{world.epoch} << 32 | step;
   if (std::exchange(plain.since, now) != now) plain.count = 0;
   if (++plain.count < plain_accesses_max) return;

@@ -259,10 +259,6 @@ struct World {
   bool has_weaker_access = false;       // than seq_cst, in this exploration
   bool has_used_seq_cst_order = false;  // that order alone has ruled out a store
 
-  const char* suspicion = nullptr;  // why the execution is in overtime (livelock.hpp)
-  std::uint32_t overtime_steps = 0;
-  bool skips_overtime = false;  // in the next execution, a suspicion counts as a livelock
-
   PlainVector<AtomRecord> atoms;
   PlainVector<LockRecord> locks;
   PlainVector<ConditionRecord> conditions;

@@ -63,10 +63,11 @@ WaitResult __wait_until_impl(const void* address, WaitArguments& arguments,
     const timespec time{deadline.count() / nano::den, deadline.count() % nano::den};
     return await_change(arguments, deadline_at(CLOCK_MONOTONIC, time), PATINA_CALLER);
   }
-  const auto next = PATINA_NEXT_AS(
-      decltype(&__wait_until_impl),
-      _ZNSt8__detail17__wait_until_implEPKvRNS_16__wait_args_baseERKNSt6chrono8durationIlSt5ratioILl1ELl1000000000EEEE);
-  return next(address, arguments, deadline);
+  static constinit atomic<void*> found = nullptr;
+  void* const next = next_of(found,
+                             "_ZNSt8__detail17__wait_until_implEPKvRNS_16__wait_args_baseE"
+                             "RKNSt6chrono8durationIlSt5ratioILl1ELl1000000000EEEE");
+  return reinterpret_cast<decltype(&__wait_until_impl)>(next)(address, arguments, deadline);
 }
 
 void __notify_impl(const void* address, bool all, const WaitArguments& arguments) {
