@@ -1,0 +1,15 @@
+#!/bin/sh
+# SPDX-License-Identifier: Apache-2.0
+# Copyright The Patina Authors
+
+# pytest.sh PATH [OPTION...]: runs end-to-end tests under grader/tests as a stage. conftest.py prints the lines that
+# stage.sh reads. 77 (skipped) without pytest.
+set -eu
+cd "${PATINA_ROOT:-$(dirname -- "$0")/../..}/grader/tests"
+for python in python3 /usr/bin/python3; do
+  if "$python" -c 'import pytest' 2>/dev/null; then
+    exec "$python" -B -m pytest --quiet -p no:cacheprovider "$@"
+  fi
+done
+echo "There is no pytest here."
+exit 77
