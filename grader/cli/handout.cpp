@@ -8,6 +8,7 @@
 #include <grader/engine/handout/handout.hpp>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <memory>
 

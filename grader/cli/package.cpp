@@ -9,6 +9,7 @@
 #include <grader/engine/package/package.hpp>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <map>

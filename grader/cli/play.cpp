@@ -15,6 +15,7 @@
 #include <grader/engine/tools/play.hpp>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <memory>

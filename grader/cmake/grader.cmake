@@ -4,7 +4,6 @@
 # The grader: its rooms in three parts, the command, and its own tests (run by ctest).
 find_package(fmt REQUIRED)
 find_package(nlohmann_json REQUIRED)
-find_package(SQLite3 REQUIRED)
 find_package(CLI11 REQUIRED)
 
 # ./grade builds the everyday program first: the verbs that a learner needs on the first evening, and of the rooms
@@ -55,7 +54,7 @@ foreach(room cli engine/* report course gradebook)
 endforeach()
 foreach(part ${PATINA_PARTS})
   target_include_directories(${part} PUBLIC "${CMAKE_SOURCE_DIR}")
-  target_link_libraries(${part} PUBLIC fmt::fmt nlohmann_json::nlohmann_json SQLite::SQLite3
+  target_link_libraries(${part} PUBLIC fmt::fmt nlohmann_json::nlohmann_json ${PATINA_SQLITE}
                         CLI11::CLI11 Threads::Threads patina_mode patina_strict)
   target_compile_definitions(${part} PRIVATE PATINA_VERSION="${PROJECT_VERSION}")
   if(PATINA_WHOLE_ROOMS)

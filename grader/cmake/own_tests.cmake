@@ -87,12 +87,11 @@ function(patina_tested_source target name)
   target_include_directories(${target} PRIVATE ${room} "${labs}/05-cluster/apps/patina")
 endfunction()
 
-find_package(SQLite3 REQUIRED)
 find_package(OpenSSL 3 QUIET)  # what nodes need beyond one machine
 find_path(PATINA_ASIO asio.hpp)
 
 patina_take_tests("03-raft/given/storage/")
-patina_given_tests(stores_tests patina_03_solutions_on_solutions testkit_03 SQLite::SQLite3)
+patina_given_tests(stores_tests patina_03_solutions_on_solutions testkit_03 ${PATINA_SQLITE})
 
 patina_take_tests("03-raft/")
 patina_given_tests(raft_tests patina_03_solutions_on_solutions testkit_03)

@@ -7,6 +7,7 @@ set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)  # the grader reads it, for mutants and compile-fail tests
 
+include(toolchain)
 find_package(Threads REQUIRED)
 find_program(PATINA_CCACHE ccache)
 if(PATINA_CCACHE)
@@ -23,13 +24,8 @@ endif()
 # GCC collects its garbage from 128 MB on, which takes an eighth of a large unit's time.
 add_compile_options($<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=655360>)
 
-# mold links a test program in a fifth of the time. GCC knows it since 12.1.
-# Without RELRO: where a program's data begins exactly on a page, mold 1.10 lets that segment begin in the unmapped page
-# before it, and the program does not start.
-find_program(PATINA_MOLD mold)
-if(PATINA_MOLD AND (NOT CMAKE_CXX_COMPILER_ID STREQUAL "GNU" OR CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 12.1))
-  set(PATINA_FAST_LINK -fuse-ld=mold -Wl,--no-fork -Wl,-z,norelro)
-endif()
+# A verdict must not depend on the processor. By default, arm64 has an unsigned char, and fuses a * b + c.
+add_compile_options(-fsigned-char -ffp-contract=off)
 
 # GCC takes a .cpp file in a joined unit for a header, and warns of file-local types in its classes and coroutines.
 add_library(patina_warnings INTERFACE)

@@ -95,7 +95,10 @@ void restore_starter(const fs::path& root, const Starter& starter, const fs::pat
 
 fs::path new_backup_folder(const fs::path& root) {
   const fs::path parent = root / ".grader/backup";
-  const std::string stamp = fmt::format("{:%Y%m%d-%H%M%S}", fmt::localtime(std::time(nullptr)));
+  const std::time_t now = std::time(nullptr);
+  std::tm local{};
+  ::localtime_r(&now, &local);
+  const std::string stamp = fmt::format("{:%Y%m%d-%H%M%S}", local);
   fs::path folder = parent / stamp;
   for (int number = 2; fs::exists(folder); ++number)
     folder = parent / (stamp + "-" + std::to_string(number));

@@ -6,6 +6,7 @@
 #include <grader/report/tally.hpp>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <map>

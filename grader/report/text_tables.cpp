@@ -7,6 +7,7 @@
 #include <grader/report/text_parts.hpp>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <array>

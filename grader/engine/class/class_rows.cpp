@@ -9,6 +9,7 @@
 #include <grader/report/tally.hpp>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <nlohmann/json.hpp>
 
 #include <algorithm>

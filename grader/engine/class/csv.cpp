@@ -4,6 +4,7 @@
 #include <grader/engine/class/csv.hpp>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace grader {
 

@@ -6,6 +6,7 @@
 #include <grader/engine/class/dependencies.hpp>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace grader {
 namespace fs = std::filesystem;

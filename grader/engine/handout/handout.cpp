@@ -12,6 +12,7 @@
 #include <grader/engine/handout/repository.hpp>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <sstream>

@@ -6,6 +6,7 @@
 #include <grader/report/campaigns.hpp>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <nlohmann/json.hpp>
 
 #include <algorithm>

@@ -10,6 +10,7 @@
 #include <grader/engine/submission/submission.hpp>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <cctype>

@@ -37,7 +37,8 @@ if(NOT TARGET patina_app_needs)
 
   # jemalloc takes less of a processor than glibc's malloc: a node allocates on one thread, and frees on others.
   # A sanitizer brings its own. An archive is preferred, so that an installed program needs nothing more.
-  if(PATINA_MODE STREQUAL "release")
+  # conda-forge's jemalloc lacks aligned_alloc, so its free would get memory from glibc.
+  if(PATINA_MODE STREQUAL "release" AND NOT PATINA_CONDA)
     find_library(PATINA_JEMALLOC NAMES libjemalloc_pic.a libjemalloc.a jemalloc)
     if(PATINA_JEMALLOC)
       target_link_libraries(patina_app_needs INTERFACE "${PATINA_JEMALLOC}" ${CMAKE_DL_LIBS} m)
