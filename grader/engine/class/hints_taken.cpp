@@ -52,9 +52,8 @@ std::string ask_in_sandbox(const fs::path& file, const char* kind) {
   view.readable = {grader};
   view.covers = {{place, fs::canonical(file)}};
   os::Command command;
-  command.arguments = {"timeout", "-s",         "KILL", "10",           "sh",
-                       "-c",      hints_script, "sh",   place.string(), grader.string(),
-                       kind,      hints_command};
+  command.arguments = {"sh", "-c", hints_script, "sh", place, grader, kind, hints_command};
+  command.silent_s_max = 10;
   command.sandbox = os::sandbox_words(view);
   command.output_bytes_max = 4096;
   const os::Completed done = os::run_process(command);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
+#include <grader/course/catalogue.hpp>
 #include <grader/engine/judge/compile_fail.hpp>
 #include <grader/engine/judge/judge.hpp>
 #include <grader/engine/judge/run_program.hpp>
@@ -17,6 +18,7 @@ namespace grader {
 namespace {
 
 constexpr int slow_tests_max = 3;
+constexpr int attempts_max = 3;
 
 class ProgramRun {
  public:
@@ -50,10 +52,20 @@ class ProgramRun {
   }
 
   // Returns whether another seed could end otherwise: not where nobody asked for this one.
-  bool run_once(const Test& test, std::uint64_t seed, TestResult& result) {
+  bool run_once(const Test& test, std::uint64_t seed, TestResult& result, int attempt = 1) {
     const Place place(scratch_folder(course_.root));
     const Proof proof = make_proof();
     const os::Ended ended = os::supervise(job_for(test, seed, place, proof, Purpose::verdict));
+    // A virtual machine may charge its pause to the process that was running, as CPU time.
+    const bool is_late = ended.cut == os::Cut::wall || ended.cut == os::Cut::cpu;
+    if (is_late && ended.was_paused && attempt < attempts_max)
+      return run_once(test, seed, result, attempt + 1);
+    if (ended.was_starved) {
+      ++slow_tests_;
+      result.verdict = Verdict::grader_error;
+      result.message = say("machine.starved");
+      return false;
+    }
     Story story = parse_records(ended.records, test.id, course_.root);
     name_callers(story, program_.built.program, course_.root, program_.sandbox,
                  course_.task_of(test).files);

@@ -37,6 +37,7 @@ struct Command {
   std::function<void(std::string_view)> on_output;  // called with pieces as they come
   std::vector<std::string> sandbox = {};            // as in Job; with limits for a compiler
   std::size_t output_bytes_max = 0;  // what follows is dropped; 0: 16 MiB in a sandbox, else all
+  int silent_s_max = 0;  // it is killed after so many seconds without output; a pause counts as one
 };
 
 struct Completed {
@@ -82,6 +83,9 @@ struct Ended {
   std::int64_t cpu_ms = 0;
   std::size_t memory_bytes_max = 0;
   int orphans = 0;  // processes it left behind, which were ended
+
+  bool was_paused = false;   // the grader or the whole machine stood still while it ran
+  bool was_starved = false;  // cut == wall: it hardly got a processor, and never reached its limit
 };
 Ended supervise(const Job& job);
 

@@ -7,6 +7,7 @@
 #include <grader/engine/os/own_children.hpp>
 
 #include <fcntl.h>
+#include <poll.h>
 #include <sched.h>
 #include <sys/personality.h>
 #include <sys/prctl.h>
@@ -79,6 +80,14 @@ void limit_compiler() {
   ::_exit(127);
 }
 
+// Returns false once `seconds_left` is used up. It counts timeouts and reads no clock, so that a
+// pause of the grader or the machine costs one second at most.
+bool await_output(int fd, int& seconds_left) {
+  for (pollfd output{fd, POLLIN, 0}; seconds_left > 0; --seconds_left)
+    if (::poll(&output, 1, 1000) > 0) return true;
+  return false;
+}
+
 }  // namespace
 
 Completed run_process(const Command& command) {
@@ -103,7 +112,11 @@ Completed run_process(const Command& command) {
   std::size_t bytes_max = command.sandbox.empty() ? any_number : std::size_t{16} << 20;
   if (command.output_bytes_max > 0) bytes_max = command.output_bytes_max;
   std::array<char, 4096> buffer{};
-  for (;;) {
+  for (int seconds_left = command.silent_s_max;;) {
+    if (command.silent_s_max > 0 && !await_output(ends[0], seconds_left)) {
+      ::kill(child, SIGKILL);
+      break;
+    }
     const ssize_t count = ::read(ends[0], buffer.data(), buffer.size());
     if (count < 0 && errno == EINTR) continue;
     if (count <= 0) break;

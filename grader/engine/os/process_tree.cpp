@@ -114,8 +114,8 @@ TreeUse measure(pid_t root) {
     ++use.processes;
     each_number_in(folder + "/task", [&](pid_t thread) {
       ++use.threads;
-      if (read_stat(folder + "/task/" + std::to_string(thread) + "/stat").state == 'R')
-        use.is_runnable = true;
+      const char state = read_stat(folder + "/task/" + std::to_string(thread) + "/stat").state;
+      if (state == 'R' || state == 'D') use.is_runnable = true;
     });
   }
   return use;

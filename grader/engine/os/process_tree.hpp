@@ -28,7 +28,7 @@ namespace grader::os {
 struct TreeUse {
   std::size_t memory_bytes = 0;
   std::int64_t cpu_ms = 0;
-  bool is_runnable = false;  // some thread is running or ready to
+  bool is_runnable = false;  // some thread is running, or waits only for a processor or the disk
   int processes = 0;
   int threads = 0;  // of all of them
 };

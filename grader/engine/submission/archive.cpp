@@ -24,6 +24,20 @@ namespace {
 
 constexpr auto unpacking_time_max = std::chrono::minutes(2);  // no further archive is begun
 
+// Adds the time of one archive to a sum. What exceeds bsdtar's limit of CPU time was a pause.
+class UnpackingTimer {
+ public:
+  using Clock = std::chrono::steady_clock;
+
+  explicit UnpackingTimer(Clock::duration& sum) : sum_(sum) {}
+  ~UnpackingTimer() { sum_ += std::min(Clock::now() - start_, counted_max); }
+
+ private:
+  static constexpr Clock::duration counted_max = std::chrono::seconds(20);
+  Clock::duration& sum_;
+  Clock::time_point start_ = Clock::now();
+};
+
 // Neither through a link nor from a pipe, which might never end. It stops behind `bytes_max`.
 std::string read_file(const fs::path& file, std::size_t bytes_max) {
   const int fd = ::open(file.c_str(), O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC);
@@ -137,9 +151,10 @@ class UploadReader {
 
   std::string tar_of(const fs::path& file, int depth) {
     if (depth > archive_depth_max) throw RefusedError(say("intake.deep", archive_depth_max));
-    if (++archives_ > archives_max || std::chrono::steady_clock::now() > deadline_)
+    if (++archives_ > archives_max || unpacking_time_ > unpacking_time_max)
       throw RefusedError(say("intake.costly-archive"));
     if (fs::is_empty(file)) throw RefusedError(say("intake.empty-archive"));
+    const UnpackingTimer timer(unpacking_time_);
     return unpack(file);
   }
 
@@ -166,8 +181,7 @@ class UploadReader {
   }
 
   const IsWanted& is_wanted_;
-  const std::chrono::steady_clock::time_point deadline_ =
-      std::chrono::steady_clock::now() + unpacking_time_max;
+  UnpackingTimer::Clock::duration unpacking_time_{};
   std::vector<Entry> entries_;
   std::size_t bytes_ = 0;
   int archives_ = 0;
