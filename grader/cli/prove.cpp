@@ -22,6 +22,8 @@ struct ProveOptions {
   bool is_full = false;
   bool is_for_stale = false;
   bool counts_seeds = false;
+  bool is_for_alternates = false;
+  int seeds = 0;
   std::string sample;
   std::string format = "text";
   std::string out;
@@ -57,7 +59,8 @@ void keep_sample(const std::string& text, std::size_t count, Proofs& proofs) {
 void prove_all(Context& context, const ProveOptions& options) {
   const Course& course = context.course();
   ProveRequest request{load_mutants(course), load_alternates(course), options.is_full,
-                       options.counts_seeds, options.jobs};
+                       options.counts_seeds, options.jobs, options.seeds};
+  if (options.is_for_alternates) request.mutants.clear();
   keep_named(course, options.what, request.mutants);
   keep_named(course, options.what, request.alternates);
   if (request.mutants.empty() && request.alternates.empty())
@@ -88,6 +91,8 @@ void add_prove(Arguments& arguments, Context& context) {
       .flag("--full", options->is_full, say("prove.full"))
       .flag("--stale", options->is_for_stale, say("matrix.stale-only"))
       .flag("--campaigns", options->counts_seeds, say("prove.campaigns-too"))
+      .flag("--alternates", options->is_for_alternates, say("prove.alternates-only"))
+      .option("--seeds", options->seeds, say("prove.more-seeds"), true)
       .option("--sample", options->sample, say("prove.sample"))
       .choice(
           "--format", {"text", "json"},

@@ -76,11 +76,17 @@ AlternateProof prove_alternate(const Course& course, const Alternate& alternate,
   source.variant = make_alternate_source(course, alternate);
   for (const Sanitize sanitize : all_modes) {
     if (!request.is_full && sanitize != Sanitize::none) continue;
-    for (const TestResult& result :
-         run_variant(course, sanitize, source, tests_for(course, alternate.task, sanitize))) {
+    const std::vector<const Test*> tests = tests_for(course, alternate.task, sanitize);
+    const BuildResult built = build_variant(course, sanitize, source, tests);
+    std::vector<TestResult> results = run_built(course, sanitize, built, tests);
+    if (request.seeds > 0)
+      for (TestResult& result : run_built(course, sanitize, built, tests, {}, request.seeds))
+        results.push_back(std::move(result));
+    for (const TestResult& result : results) {
       if (result.verdict == Verdict::pass) continue;
+      const std::string seed = request.seeds > 0 ? ", seed " + std::to_string(result.seed) : "";
       proof.rejected_by.push_back(result.id + " " + std::string(to_string(result.verdict)) + " (" +
-                                  std::string(to_string(sanitize)) + ")");
+                                  std::string(to_string(sanitize)) + seed + ")");
       if (proof.detail.empty()) proof.detail = result.message;
     }
   }

@@ -54,6 +54,7 @@ struct ProveRequest {
   bool is_full = false;       // all tests of the task; for an alternate, in all modes
   bool counts_seeds = false;  // its simulated tests too, in the default mode
   int jobs = 0;
+  int seeds = 0;  // alternates also run as with `run --seeds`
 };
 
 struct ProveResult {

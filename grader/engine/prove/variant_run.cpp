@@ -33,7 +33,7 @@ std::vector<TestResult> run_variant(const Course& course, Sanitize sanitize, Tes
 
 std::vector<TestResult> run_built(const Course& course, Sanitize sanitize, const BuildResult& built,
                                   const std::vector<const Test*>& tests,
-                                  const std::vector<std::string>& environment) {
+                                  const std::vector<std::string>& environment, int seeds) {
   std::deque<Program> programs(1);
   programs.front().code = Code::solutions_on_solutions;
   programs.front().tests = tests;
@@ -42,6 +42,7 @@ std::vector<TestResult> run_built(const Course& course, Sanitize sanitize, const
   Request request;
   request.tree = Tree::solutions;
   request.sanitize = sanitize;
+  request.seeds = seeds;
   request.wants_shrinking = false;
   std::vector<TestResult> results;
   for (Program& program : programs) {

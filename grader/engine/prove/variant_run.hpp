@@ -23,6 +23,6 @@ std::vector<TestResult> run_variant(const Course& course, Sanitize sanitize, Tes
                                     const std::vector<const Test*>& tests);
 std::vector<TestResult> run_built(const Course& course, Sanitize sanitize, const BuildResult& built,
                                   const std::vector<const Test*>& tests,
-                                  const std::vector<std::string>& environment = {});
+                                  const std::vector<std::string>& environment = {}, int seeds = 0);
 
 }  // namespace grader
