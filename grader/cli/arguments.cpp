@@ -77,6 +77,16 @@ std::string operand_shown(const CLI::App& verb, std::size_t index) {
   return "";
 }
 
+// Newer versions of CLI11 reflow a footer as one paragraph. Ours are examples in columns.
+class VerbatimFooter : public CLI::Formatter {
+ public:
+  std::string make_footer(const CLI::App* /*app*/) const override { return ""; }
+  std::string make_help(const CLI::App* app, std::string name,
+                        CLI::AppFormatMode mode) const override {
+    return Formatter::make_help(app, std::move(name), mode) + Formatter::make_footer(app);
+  }
+};
+
 }  // namespace
 
 Verb& Verb::operand(const char* name, std::string& value, const std::string& about,
@@ -139,6 +149,7 @@ Verb& Verb::action(std::function<void()> run) {
 Arguments::Arguments(const std::string& program, const std::string& about,
                      const std::string& footer)
     : app_(std::make_unique<CLI::App>(about, program)) {
+  app_->formatter(std::make_shared<VerbatimFooter>());
   app_->require_subcommand(0, 1);
   app_->fallthrough();
   app_->footer(footer);

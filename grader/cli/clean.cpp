@@ -26,12 +26,22 @@ void remove_folder(const fs::path& root, const std::string& name) {
   fmt::print("{}\n", say("clean.removed", name));
 }
 
+// It would have to be downloaded again.
+void remove_all_but_environment(const fs::path& build) {
+  for (const fs::path& entry : std::vector<fs::path>(fs::directory_iterator(build), {}))
+    if (entry.filename() != ".conda") fs::remove_all(entry);
+  fmt::print("{}\n", say("clean.kept-environment"));
+}
+
 void clean(Context& context, bool all, bool yes) {
   if (all && !confirm(context, say("clean.ask"), yes)) {
     fmt::print("{}\n", say("clean.left"));
     return;
   }
-  remove_folder(context.root, "build");
+  if (all || !fs::exists(context.root / "build/.conda"))
+    remove_folder(context.root, "build");
+  else
+    remove_all_but_environment(context.root / "build");
   if (all) remove_folder(context.root, ".grader");
 }
 

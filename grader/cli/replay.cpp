@@ -77,11 +77,12 @@ void replay(Context& context, const ReplayOptions& options) {
   fmt::print("{}  {}\n", before.test, before.title);
   fmt::print("{}\n", say(is_same_code ? "replay.same-code" : "replay.other-code"));
   fmt::print("{}\n", outcome(before, after, comparison));
-  print_divergence(before, after, comparison);
-  if (is_same_code && !comparison.is_same) fmt::print("{}\n", say("replay.broken-promise"));
   context.exit_code = run.exit;
   const TestResult& result = run.labs.front().tasks.front().tests.front();
-  if (options.wants_debugger && has_run(result)) start_debugger(context, request, result, false);
+  if (!has_run(result)) return;
+  print_divergence(before, after, comparison);
+  if (is_same_code && !comparison.is_same) fmt::print("{}\n", say("replay.broken-promise"));
+  if (options.wants_debugger) start_debugger(context, request, result, false);
 }
 
 }  // namespace

@@ -4,6 +4,7 @@
 #include <grader/course/added_files.hpp>
 #include <grader/course/catalogue.hpp>
 #include <grader/course/text.hpp>
+#include <grader/engine/os/toolchain.hpp>
 
 #include <algorithm>
 #include <cctype>
@@ -35,6 +36,13 @@ std::vector<fs::path> system_include_folders() {
     for (const fs::path& version : folders_in(folder / "c++")) folders.push_back(version);
   for (const fs::path& target : folders_in("/usr/lib/gcc"))
     for (const fs::path& version : folders_in(target)) folders.push_back(version / "include");
+  const fs::path& prefix = os::toolchain_prefix();  // as conda lays it out
+  folders.push_back(prefix / "include");
+  for (const fs::path& target : folders_in(prefix / "lib/gcc")) {
+    folders.push_back(prefix / target.filename() / "sysroot/usr/include");
+    for (const fs::path& version : folders_in(target))
+      folders.insert(folders.end(), {version / "include", version / "include/c++"});
+  }
   return folders;
 }
 

@@ -5,6 +5,8 @@
 #include <grader/course/mutant_file.hpp>
 #include <grader/course/text.hpp>
 
+#include <fmt/ranges.h>
+
 #include <nlohmann/json.hpp>
 
 #include <algorithm>

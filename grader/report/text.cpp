@@ -90,6 +90,20 @@ std::string receipt_part(const Teller& teller) {
   return text.empty() ? "" : teller.paint.strong(say("receipt.heading")) + "\n" + text + "\n";
 }
 
+// What CMake or the compiler said, from its first error on.
+std::string tool_output(const Teller& teller, const std::string& output) {
+  std::size_t lines_left = teller.options.verbose ? 200 : 8;
+  bool is_shown = !has(output, "rror");
+  std::string text;
+  for (const std::string& line : lines_of(output)) {
+    is_shown = is_shown || has(line, "rror");
+    if (!is_shown || line.empty()) continue;
+    text += "    " + line + "\n";
+    if (--lines_left == 0) break;
+  }
+  return text;
+}
+
 std::string fault_part(const Teller& teller, const Tests& faults) {
   if (faults.empty()) return "";
   std::string text = teller.paint.strong(say("report.grader-fault")) + "\n";
@@ -97,6 +111,7 @@ std::string fault_part(const Teller& teller, const Tests& faults) {
   for (const TestResult* test : faults) {
     if (test->message.empty()) continue;
     text += "  " + test->message + "\n";  // one reason stands for all: they mostly share it
+    if (test->failure) text += tool_output(teller, test->failure->detail);
     break;
   }
   return text + "\n";

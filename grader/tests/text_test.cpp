@@ -266,3 +266,14 @@ TEST_CASE("catalogue: no sentence advises a run of all labs") {
   for (const auto& file : catalogue_files(PATINA_ROOT, "en"))
     CHECK_FALSE(has(read_text(file), "./grade run --"));
 }
+
+TEST_CASE("A build that could not be set up shows the tool's own reason") {
+  RunResult run = passing_run();
+  TestResult& test = run.labs.front().tasks.front().tests.front();
+  test.verdict = Verdict::grader_error;
+  test.message = "The build could not be set up.";
+  test.failure.emplace().detail = "-- Detecting\nCMake Error at a.cmake:3:\n  no boost_context\n";
+  const std::string text = tell(run, terminal());
+  CHECK(has(text, "no boost_context"));
+  CHECK_FALSE(has(text, "Detecting"));
+}

@@ -10,6 +10,8 @@
 #include <grader/engine/os/os.hpp>
 #include <grader/report/printable.hpp>
 
+#include <fmt/ranges.h>
+
 #include <nlohmann/json.hpp>
 
 #include <algorithm>

@@ -12,18 +12,17 @@ namespace grader {
 namespace fs = std::filesystem;
 namespace {
 
-// A setting of the launcher may hold a path with "++" in it.
-bool is_compiler(const std::string& word) {
-  return word.find('=') == std::string::npos &&
-         fs::path(word).filename().string().find("++") != std::string::npos;
+// The compiler may have any name. Only our launcher, which ends in ccache, can come before it.
+std::size_t index_of_compiler(const std::vector<std::string>& words) {
+  for (std::size_t i = 0; i + 1 < words.size(); ++i)
+    if (fs::path(words[i]).filename() == "ccache" && !words[i + 1].starts_with('-')) return i + 1;
+  return 0;
 }
 
-// Before the compiler stands its launcher (ccache).
 std::vector<std::string> arguments_of(const std::vector<std::string>& words,
                                       const fs::path& source) {
   std::vector<std::string> arguments;
-  for (std::size_t i = 0; i < words.size(); ++i) {
-    if (arguments.empty() && !is_compiler(words[i])) continue;
+  for (std::size_t i = index_of_compiler(words); i < words.size(); ++i) {
     if (words[i] == "-o")
       ++i;
     else if (words[i] != "-c" && words[i] != source.string())

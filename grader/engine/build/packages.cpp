@@ -5,6 +5,7 @@
 #include <grader/course/pattern.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/build/packages.hpp>
+#include <grader/engine/os/toolchain.hpp>
 
 #include <unistd.h>
 
@@ -24,7 +25,7 @@ struct System {
 };
 
 constexpr std::array<System, 4> systems = {{
-    {"apt-get", 0, "apt-get install -y --no-install-recommends"},
+    {"apt-get", 0, "apt-get install -y --no-remove --no-install-recommends"},
     {"dnf", 1, "dnf install"},
     {"pacman", 2, "pacman -S --needed"},
     {"zypper", 3, "zypper install"},
@@ -93,7 +94,7 @@ std::string install_command(const std::vector<std::string>& packages) {
 
 std::string install_command_for(const fs::path& root, std::string_view probe) {
   for (const Need& need : load_needs(root))
-    if (need.command == probe || need.header == probe)
+    if (need.command == probe || has("|" + need.header + "|", "|" + std::string(probe) + "|"))
       return need.package == "-" ? say("packages.too-old") : install_command({need.package});
   return "";
 }
@@ -116,11 +117,7 @@ std::string_view package_manager() {
 }
 
 bool is_in_path(std::string_view command) {
-  const char* const path = std::getenv("PATH");
-  std::istringstream folders(path == nullptr ? "/usr/bin:/bin" : path);
-  for (std::string folder; std::getline(folders, folder, ':');)
-    if (::access((fs::path(folder) / command).c_str(), X_OK) == 0) return true;
-  return false;
+  return !os::find_in_path(std::string(command)).empty();
 }
 
 }  // namespace grader

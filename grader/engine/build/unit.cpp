@@ -4,6 +4,7 @@
 #include <grader/course/sha256.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/build/unit.hpp>
+#include <grader/engine/os/toolchain.hpp>
 
 #include <fmt/format.h>
 #include <sys/stat.h>
@@ -28,7 +29,9 @@ bool shapes_object(const std::string& word) {
 
 // Another compiler empties the whole build folder. This notices another Catch2 or SQLite.
 void add_system_header(const std::string& name, Sha256& hash) {
-  for (const char* folder : {"/usr/local/include/", "/usr/include/"}) {
+  static const std::set<std::string> folders = {"/usr/local/include/", "/usr/include/",
+                                                os::toolchain_prefix() / "include/"};
+  for (const std::string& folder : folders) {
     struct stat about {};
     if (::stat((folder + name).c_str(), &about) == 0)
       hash.add(fmt::format("{} {} {}\n", name, about.st_size, about.st_mtim.tv_sec));

@@ -3,13 +3,10 @@
 
 #include <grader/engine/os/bubblewrap.hpp>
 #include <grader/engine/os/os.hpp>
-
-#include <unistd.h>
+#include <grader/engine/os/toolchain.hpp>
 
 #include <atomic>
-#include <cstdlib>
 #include <initializer_list>
-#include <sstream>
 
 namespace grader::os {
 namespace fs = std::filesystem;
@@ -19,12 +16,8 @@ std::atomic<bool> is_container_trusted = false;
 
 // A judged program is started by its path. Where there is none, starting fails and says so.
 std::string path_of_bubblewrap() {
-  const char* const path = std::getenv("PATH");
-  std::istringstream folders(path == nullptr ? "/usr/bin:/bin" : path);
-  for (std::string folder; std::getline(folders, folder, ':');)
-    if (const fs::path file = fs::path(folder) / "bwrap"; ::access(file.c_str(), X_OK) == 0)
-      return file;
-  return "bwrap";
+  const fs::path found = find_in_path("bwrap");
+  return found.empty() ? "bwrap" : found.string();
 }
 
 class Words {
@@ -60,6 +53,7 @@ std::vector<std::string> sandbox_words(const View& view) {
   words.memory("/dev/shm", view.memory_bytes);
   words.memory("/tmp", view.memory_bytes);
   // In this order, since the course itself may lie in /tmp.
+  for (const fs::path& path : toolchain_folders()) words.bind("--ro-bind-try", path);
   for (const fs::path& path : view.readable) words.bind("--ro-bind", path);
   for (const fs::path& path : view.writable) words.bind("--bind", path);
   for (const Cover& cover : view.covers)

@@ -4,7 +4,7 @@
 // A sandbox for code that nobody trusts, made by bubblewrap.
 //
 // Interface:
-//   View                  what a program sees besides the system's programs and libraries
+//   View                  what a program sees besides the system's programs and the toolchain
 //   sandbox_words(view)   the words that start a program in it: os::Command and os::Job take them
 //   sandbox_trouble()     bubblewrap's own words where this machine can't make one; empty if it can
 //   trust_container()     this machine is a container that judges one submission and then is

@@ -58,6 +58,7 @@ std::string ubsan_report_in(const std::string& output, int exit_code) {
 std::string sanitizer_trouble(const std::string& log, const std::string& output) {
   for (const std::string* const text : {&log, &output})
     if (has(*text, "ThreadSanitizer: unexpected memory mapping") ||
+        has(*text, "incompatible memory layout but was unable to disable ASLR") ||
         has(*text, "Shadow memory range interleaves with an existing memory mapping"))
       return say("sanitizer.no-start");
   return has(log, "LeakSanitizer has encountered a fatal error") ? say("sanitizer.traced") : "";

@@ -134,7 +134,7 @@ Diagnosis check_sanitizer(const Ward& ward, const char* id, const char* program,
   if (!outcome.is_built) {
     diagnosis.sentence = say("doctor.sanitizer-not-built", first_line(output));
   } else if (has(output, "unexpected memory mapping") || has(output, "Shadow memory range") ||
-             outcome.last.status == 128 + 11) {
+             has(output, "unable to disable ASLR") || outcome.last.status == 128 + 11) {
     diagnosis.sentence = say("doctor.sanitizer-mapping");
     diagnosis.remedy = as_root("sysctl vm.mmap_rnd_bits=28");
   } else if (has(output, "LeakSanitizer has encountered a fatal error")) {

@@ -6,7 +6,7 @@
 # Autolab starts, and the users are as there (https://github.com/autolab/Tango, vmms/Dockerfile).
 FROM autograding_image AS autolab
 FROM ubuntu:24.04
-RUN apt-get update && apt-get install -y --no-install-recommends make
+RUN apt-get update && apt-get install --no-remove -y --no-install-recommends make
 WORKDIR /home
 RUN useradd autolab && useradd autograde && mkdir autolab autograde output && \
     chown autolab:autolab autolab output && chown autograde:autograde autograde

@@ -113,7 +113,7 @@ int run_demo(const DemoOptions& options) {
   if ((has_zones && !prompt.start_zones()) || !prompt.wait_until_ready()) {
     std::cerr << "the cluster does not answer. The last log line of each node:\n";
     for (int node = 1; node <= nodes.count(); ++node)
-      std::cerr << "  node " << node << ": " << nodes.last_log_line(node) << "\n";
+      std::cerr << "  node " << node << ": " << nodes.last_sign_of_life(node) << "\n";
     return exit_unreachable;
   }
   introduce(nodes, has_zones);

@@ -7,6 +7,7 @@
 
 #include <chrono>
 #include <csignal>
+#include <cstring>
 #include <fstream>
 #include <numeric>
 #include <string_view>
@@ -197,6 +198,14 @@ bool Processes::is_up(int node) {
     process.status = status;
   }
   return process.pid != 0;
+}
+
+std::string Processes::last_sign_of_life(int node) {
+  const std::optional<int> status = is_up(node) ? std::nullopt : at(node).status;
+  if (!status || !WIFSIGNALED(*status)) return last_log_line(node);
+  const int signal = WTERMSIG(*status);
+  return "killed by signal " + std::to_string(signal) + " (" + ::strsignal(signal) +
+         ") after: " + last_log_line(node);
 }
 
 std::string Processes::last_log_line(int node) const {

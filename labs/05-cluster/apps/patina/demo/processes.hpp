@@ -66,6 +66,7 @@ class Processes {
   std::string data_of(int node) const { return folder_ + "/node" + std::to_string(node); }
   std::string log_of(int node) const { return folder_ + "/node" + std::to_string(node) + ".log"; }
   std::string last_log_line(int node) const;
+  std::string last_sign_of_life(int node);  // the same, with the signal if one has killed it
 
  private:
   struct Process {

@@ -70,7 +70,7 @@ bool Prompt::wait_for_groups(const std::function<bool(const RegionSeen&)>& is_so
     std::this_thread::sleep_for(std::chrono::milliseconds(100));
   }
   for (const NodeId node : nodes_down().size() == down ? std::vector<NodeId>() : nodes_down())
-    say("node " + raft::to_string(node) + " is down: " + nodes_.last_log_line(number_of(node)));
+    say("node " + raft::to_string(node) + " is down: " + nodes_.last_sign_of_life(number_of(node)));
   complain("the cluster has not settled: status shows where it stands");
   return false;
 }

@@ -101,3 +101,10 @@ TEST_CASE("A node that is killed or stopped on purpose leaves no status") {
   CHECK_FALSE(nodes.take_status(1));
   CHECK_FALSE(nodes.take_status(2));
 }
+
+TEST_CASE("A node that has crashed is reported with its signal") {
+  const ScriptedNode script("ulimit -c 0; echo node 1 is up; kill -SEGV $$");
+  patina::app::Processes nodes(script.folder, 1, script.program);
+  output_of_run(nodes, 1);
+  CHECK(nodes.last_sign_of_life(1).starts_with("killed by signal 11 "));
+}
