@@ -24,6 +24,7 @@ struct DemoOptions {
   Tree tree = Tree::solutions;
   Base base = Base::automatic;
   bool has_zones = false;
+  bool is_build_only = false;
   std::string keep;
   std::string script;
 };
@@ -49,6 +50,7 @@ void demo(Context& context, const DemoOptions& options) {
     return;
   }
   std::vector<std::string> command = {built.programs.at(target).program.string(), "demo"};
+  if (options.is_build_only) return deliver(command.front() + "\n", "");
   if (options.has_zones) command.emplace_back("--zones");
   if (!options.keep.empty()) command.insert(command.end(), {"--keep", options.keep});
   if (!options.script.empty()) command.insert(command.end(), {"--script", options.script});
@@ -64,6 +66,7 @@ void add_demo(Arguments& arguments, Context& context) {
   verb.example(say("demo.example"))
       .operand("script", options->script, say("demo.script"), "[SCRIPT]")
       .flag("--zones", options->has_zones, say("demo.zones"))
+      .flag("--build-only", options->is_build_only, say("demo.build-only"))
       .option("--keep", options->keep, say("demo.keep"));
   add_tree_choice(verb, options->tree);
   add_base_choice(verb, options->base);

@@ -11,6 +11,7 @@
 #include <grader/cli/arguments.hpp>
 #include <grader/cli/context.hpp>
 #include <grader/cli/debugger.hpp>
+#include <grader/cli/program_code.hpp>
 #include <grader/course/catalogue.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/class/hints_taken.hpp>
@@ -55,7 +56,6 @@ void add_course_check(Arguments& arguments, Context&) {
   hand_over(arguments, "course-check", "check.about");
 }
 void add_debug(Arguments& arguments, Context&) { hand_over(arguments, "debug", "debug.about"); }
-void add_demo(Arguments& arguments, Context&) { hand_over(arguments, "demo", "demo.about"); }
 void add_doctor(Arguments& arguments, Context&) { hand_over(arguments, "doctor", "doctor.about"); }
 void add_handout(Arguments& arguments, Context&) {
   hand_over(arguments, "handout", "handout.about");
@@ -74,6 +74,9 @@ void add_update(Arguments& arguments, Context&) { hand_over(arguments, "update",
 
 // `replay --gdb` has judged the test by then, and judges it once more.
 void start_debugger(Context&, const Request&, const TestResult&, bool) { start_whole_grader(); }
+
+// For a demo on the learner's code.
+std::optional<Code> prepare_program(Context&, const WantedProgram&) { start_whole_grader(); }
 
 void require_format(Format format) {
   if (format != Format::text) start_whole_grader();

@@ -19,38 +19,52 @@
 namespace grader {
 namespace {
 
+std::mutex line_mutex;  // guards is_line_shown, and the terminal's last line
 bool is_line_shown = false;
+
+void show_line(const std::string& text) {
+  std::fprintf(stderr, "\r\033[K%s", text.c_str());
+  std::fflush(stderr);
+  is_line_shown = true;
+}
 
 std::string sentence_of(std::string_view stage, int done, int total, std::string_view what) {
   if (stage == "build" && total == 0) return say("progress.build-begins");
   return say("progress." + std::string(stage), done, total, what);
 }
 
-// For logs, pipes and terminals without escapes: nothing while all goes fast, and a sign of life
-// where it takes its time. It has a thread of its own, because a compiler may say nothing for a
-// minute.
+// Shows that the work goes on. It has a thread of its own, because a compiler may say nothing for a
+// minute. A terminal's line counts the seconds; logs and pipes get a line every ten.
 class Ticker {
  public:
-  Ticker() : thread_([this](const std::stop_token& stop) { tick(stop); }) {}
+  explicit Ticker(bool is_terminal)
+      : is_terminal_(is_terminal), thread_([this](const std::stop_token& stop) { tick(stop); }) {}
 
   void tell(std::string text) {
-    const std::lock_guard lock(mutex_);
+    const std::lock_guard lock(line_mutex);
     text_ = std::move(text);
+    if (is_terminal_) show_line(line());
   }
 
  private:
+  std::string line() const {
+    return seconds_ < 3 ? text_ : say("progress.so-far", text_, seconds_);
+  }
+
   void tick(const std::stop_token& stop) {
-    std::unique_lock lock(mutex_);
-    for (auto passed = tick_time;; passed += tick_time) {
-      wake_.wait_for(lock, stop, tick_time, [] { return false; });
+    std::unique_lock lock(line_mutex);
+    for (;;) {
+      wake_.wait_for(lock, stop, std::chrono::seconds(1), [] { return false; });
       if (stop.stop_requested()) return;
-      if (!text_.empty())
-        std::fprintf(stderr, "%s\n", say("progress.so-far", text_, passed.count()).c_str());
+      ++seconds_;
+      if (text_.empty()) continue;
+      if (is_terminal_ && is_line_shown) show_line(line());
+      if (!is_terminal_ && seconds_ % 10 == 0) std::fprintf(stderr, "%s\n", line().c_str());
     }
   }
 
-  static constexpr std::chrono::seconds tick_time{10};
-  std::mutex mutex_;
+  const bool is_terminal_;
+  int seconds_ = 0;
   std::condition_variable_any wake_;
   std::string text_;
   std::jthread thread_;  // last: it uses all of the above
@@ -59,21 +73,14 @@ class Ticker {
 }  // namespace
 
 Progress progress_line(const Context&) {
-  if (::isatty(STDERR_FILENO) == 0 || is_dumb_terminal()) {
-    const auto ticker = std::make_shared<Ticker>();
-    return [ticker](std::string_view stage, int done, int total, std::string_view what) {
-      ticker->tell(sentence_of(stage, done, total, what));
-    };
-  }
-  return [](std::string_view stage, int done, int total, std::string_view what) {
-    const std::string text = sentence_of(stage, done, total, what);
-    std::fprintf(stderr, "\r\033[K%s", text.c_str());
-    std::fflush(stderr);
-    is_line_shown = true;
+  const auto ticker = std::make_shared<Ticker>(::isatty(STDERR_FILENO) != 0 && !is_dumb_terminal());
+  return [ticker](std::string_view stage, int done, int total, std::string_view what) {
+    ticker->tell(sentence_of(stage, done, total, what));
   };
 }
 
 void clear_progress() {
+  const std::lock_guard lock(line_mutex);
   if (is_line_shown) std::fputs("\r\033[K", stderr);
   is_line_shown = false;
 }

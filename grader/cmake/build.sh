@@ -11,11 +11,11 @@
 # of memory, or processors. The arguments are a controller of cgroup v1, or "" for v2, and the file. Tests put another
 # folder in the place of / by PATINA_SYSTEM_ROOT.
 patina_cgroup_limit() {
-  folder=$(sed -n -E "s/^[0-9]+:${1:+([^:]*,)?$1(,[^:]*)?}://p" "${PATINA_SYSTEM_ROOT-}/proc/self/cgroup" 2>/dev/null)
-  folder=/$folder/
-  while [ -n "$folder" ]; do
-    folder=${folder%/*}
-    file=${PATINA_SYSTEM_ROOT-}/sys/fs/cgroup/$1$folder/$2
+  cgroup=$(sed -n -E "s/^[0-9]+:${1:+([^:]*,)?$1(,[^:]*)?}://p" "${PATINA_SYSTEM_ROOT-}/proc/self/cgroup" 2>/dev/null)
+  cgroup=/$cgroup/
+  while [ -n "$cgroup" ]; do
+    cgroup=${cgroup%/*}
+    file=${PATINA_SYSTEM_ROOT-}/sys/fs/cgroup/$1$cgroup/$2
     [ -r "$file" ] || continue
     read -r limit period <"$file" || :
     [ "$2" != cpu.cfs_quota_us ] || period=$(cat "${file%/*}/cpu.cfs_period_us" 2>/dev/null)
@@ -53,6 +53,12 @@ patina_tick() {
   patina_say "  $patina_done of $patina_total files after $((patina_now - began)) s"  # too few to foretell
 }
 
+# A compiler says nothing for twenty seconds, so this drives the progress line. It ends when its reader has gone.
+patina_beat() {
+  exec 9>&- 2>/dev/null
+  while echo patina-beat; do sleep 1; done
+}
+
 patina_forget_unusable_builds() {
   patina_is_same_system || rm -rf "$PATINA_ROOT"/build/*/
   patina_release >"$PATINA_ROOT/build/.release"
@@ -83,20 +89,21 @@ patina_build() {
   : >"$log"
   patina_note_inputs "$1"
   {
+    [ ! -t 2 ] || patina_beat &
     patina_configure 2>&1 && NINJA_STATUS='[%f/%t] ' LC_ALL=C.UTF-8 \
         cmake --build "$patina_build_folder" --target "$1" -j "$(patina_jobs)" 2>&1
     echo "patina-exit:$?"
   } </dev/null | (
-    code=1 full=
+    code=1 full='' shown="Building the grader"
     while IFS= read -r line; do
       case $line in
-        patina-exit:*) code=${line#patina-exit:}; continue ;;
+        patina-exit:*) code=${line#patina-exit:}; break ;;
+        patina-beat) patina_progress "$shown ($(($(date +%s) - began)) s so far)"; continue ;;
         *'No space left on device'* | *'Disk quota exceeded'* | *'[Bus error]'*) full=${full:-$line} ;;
         \[*[0-9]*\]*)
-          short=${line#*] } short=${short##*.dir/}
-          patina_progress "Building the grader ${line%%]*}] ${short%.o}"
+          shown="Building the grader ${line%%]*}]"
           patina_tick "${line%%]*}" ;;
-        '-- '*) patina_progress "Configuring the grader" ;;
+        '-- '*) shown="Configuring the grader" ;;
       esac
       printf '%s\n' "$line" 2>/dev/null >>"$log" || :  # a full disk has no room for this either
     done

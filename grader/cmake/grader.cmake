@@ -11,7 +11,7 @@ find_package(CLI11 REQUIRED)
 # A file belongs to the everyday part unless it stands here. If the linker misses something in `everyday`, the file
 # that has it goes out of this list, or cli/everyday.cpp hands the work over to the whole grader.
 set(PATINA_SELDOM
-    "cli/(bench|class|course_check|debug|debugger|demo|doctor|handout|lint|package|play|prove|starter|update)"
+    "cli/(bench|class|course_check|debug|debugger|doctor|handout|lint|package|play|prove|starter|update)"
     "cli/(program_code|submit)"
     "course/(check.*|lexemes|page.*|snippets)"
     "engine/(bench|class|handout|package|prove|submission)/.*"
