@@ -5,7 +5,7 @@
 # Do the programs of the labs do what their scripts say? Of every labs/NN/apps/NAME/x.txt that has an
 # x.out beside it, the reference's output must be that, to the letter, three times in a row: what
 # threads do one time in three shows. A script waits for conditions and never for time. Only a real
-# cluster's timestamps are masked.
+# cluster's timestamps are masked. An exit code other than 0 is the output's last line.
 #
 #   apps.sh             compares
 #   apps.sh --once      compares each script once, as in ./test, but for those that mostly wait for a cluster
@@ -19,8 +19,9 @@ printed=$PATINA_ROOT/build/app.out
 
 play() {  # script
   folder=${1%/*} lab=${1#labs/} lab=${lab%%-*}
-  "$grader" play "$lab" "${folder##*/}" "$1" --tree solutions 2>&1 </dev/null |
-    grep -v ' s so far)$' |  # signs of life of slow builds
+  "$grader" play "$lab" "${folder##*/}" "$1" --tree solutions >"$printed.raw" 2>&1 </dev/null ||
+    echo "(exit code $?)" >>"$printed.raw"
+  grep -v ' s so far)$' "$printed.raw" |  # signs of life of slow builds
     sed 's/@[0-9]\{15,\}/@TIMESTAMP/g' >"$printed"
 }
 

@@ -45,7 +45,20 @@ grep -nHE '^ *if (\[ "\$\(id -u|command -v )|(id -u|command -v ).*\|\| exit 0$' 
   grep -vE 'ccache|ninja' | cut -d: -f1,2 |
   complain 'leaves out checks in silence (use can of common.sh, or leave with 77)'
 if can "the shell scripts: there is no shellcheck" command -v shellcheck; then
-  shellcheck -s sh -x grade test grader/cmake/join.sh grader/cmake/stage.sh grader/tests/*.sh >>"$complaints" || :
+  # The parts of bootstrap.sh share variables, so they are checked through the scripts that source them.
+  sources -name '*.sh' -o -name grade -o -name test -o -path .ci/run | while read -r file; do
+    case $file in grader/cmake/*) grep -q '^#!' "$file" || continue ;; esac
+    echo "$file"
+  done | xargs shellcheck -s sh --external-sources --check-sourced -f gcc 2>&1 | sort -u >>"$complaints"
+fi
+if can "the Python files: there is no flake8" test -x /usr/bin/flake8; then
+  # Files that are older than this check only have to parse.
+  sources -name '*.py' | grep -vxFf grader/tests/exempt_scripts.txt |
+    xargs /usr/bin/flake8 --max-line-length 120 >>"$complaints" 2>&1 || :
+  sources -name '*.py' | xargs /usr/bin/flake8 --select E9 >>"$complaints" 2>&1 || :
+fi
+if can "the JavaScript files: there is no node" command -v node; then
+  sources -name '*.js' | xargs -n 1 node --check >>"$complaints" 2>&1 || :
 fi
 
 [ ! -s "$complaints" ] || { cat "$complaints"; exit 1; }
