@@ -10,6 +10,10 @@ if(CMAKE_CURRENT_SOURCE_DIR STREQUAL CMAKE_BINARY_DIR)
                       "Remove what this attempt left behind with: rm -r CMakeCache.txt CMakeFiles")
 endif()
 
+if(NOT DEFINED PATINA_MODE AND NOT PATINA_LIBRARY AND CMAKE_CURRENT_SOURCE_DIR STREQUAL CMAKE_SOURCE_DIR)
+  include(grader/cmake/by_hand_setup.cmake)  # cmake -B build
+endif()
+
 project(patina VERSION 0.1.0 LANGUAGES CXX)
 
 if(PATINA_LIBRARY OR NOT PROJECT_IS_TOP_LEVEL)
@@ -32,5 +36,8 @@ else()
   lab(04-mvcc)
   lab(05-cluster)
   include(own_tests)  # of the testkit and the given code
+endif()
+if(PATINA_BY_HAND AND PATINA_MODE STREQUAL "plain")
+  include(by_hand)
 endif()
 include(packages)      # what cpack makes of it

@@ -31,6 +31,14 @@ trap 'exit 143' TERM HUP
 patina_say() { printf '%s\n' "$@" >&2; }  # a line an argument
 patina_fail() { patina_exit=$1; shift; patina_say "$@"; exit "$patina_exit"; }
 
+# Yes is the default. Without a terminal nobody is asked, and the answer is no.
+patina_ask() {
+  [ -t 0 ] && [ -t 2 ] || return 1
+  printf '%s [Y/n] ' "$1" >&2
+  read -r answer || return 1
+  case $answer in '' | [Yy]*) ;; *) return 1 ;; esac
+}
+
 # One line that is written over, on a terminal; elsewhere nothing.
 patina_progress() { [ ! -t 2 ] || printf '\r\033[K%.78s' "$1" >&2; }
 patina_progress_end() { [ ! -t 2 ] || printf '\r\033[K' >&2; }
@@ -56,6 +64,8 @@ patina_lock() {
 . "$PATINA_ROOT/grader/cmake/help.sh"
 # shellcheck source=grader/cmake/install.sh
 . "$PATINA_ROOT/grader/cmake/install.sh"
+# shellcheck source=grader/cmake/conda.sh
+. "$PATINA_ROOT/grader/cmake/conda.sh"
 # shellcheck source=grader/cmake/build.sh
 . "$PATINA_ROOT/grader/cmake/build.sh"
 # shellcheck source=grader/cmake/installed.sh

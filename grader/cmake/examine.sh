@@ -14,6 +14,7 @@
 
 patina_examine() {
   patina_examine_owner
+  patina_examine_conda
   patina_examine_cxx
   patina_find_room_for_ccache
 }
@@ -22,7 +23,8 @@ patina_examine() {
 patina_examine_owner() {
   [ "$(id -u)" -ne 0 ] || return 0
   foreign=$(cd "$PATINA_ROOT" &&
-              find build .grader ! -type l ! -user "$(id -u)" ! -writable -print -quit 2>/dev/null) || :
+              find build .grader -name .conda -prune -o \
+                   ! -type l ! -user "$(id -u)" ! -writable -print -quit 2>/dev/null) || :
   [ -n "$foreign" ] || return 0
   folders=
   for folder in build .grader; do
@@ -70,6 +72,7 @@ patina_is_same_compiler() {
 patina_examine_cxx() {
   cached=$(patina_compiler_of "$patina_build_folder/CMakeCache.txt")
   [ -x "$cached" ] || cached=
+  case $cached in */build/.conda/*) [ "$cached" = "${CXX:-}" ] || cached= ;; esac  # of the folder that was copied
   if [ -n "${CXX:-}" ] && [ -z "$cached" ] && ! patina_is_new_enough "$CXX"; then
     kind=$(patina_kind_of "$CXX")
     patina_fail 75 "CXX is $CXX, which is ${kind:-no C++ compiler}: Patina needs g++ 12 or clang 16, or newer." \

@@ -4,9 +4,11 @@
 # Installs what is missing, or says what to type. Part of bootstrap.sh.
 #
 # Interface:
-#   patina_install     by apt-get, which a user who is not root is asked about first; elsewhere it names
-#                      the packages. Chooses the compiler too: CXX is exported where it is not g++.
-#   patina_require_asio   ends (exit 75) if the system's release has no asio that the demo can use
+#   patina_install        by apt-get, which a user who is not root is asked about first, or else from conda-forge.
+#                         Chooses the compiler too: CXX is exported where it is not g++.
+#   patina_require_asio   the same for the asio of the demo and the room (exit 75 if there is none)
+#
+# Invariants: no package is ever removed. Only a need of the kind `needed` stops a run.
 
 patina_packages=$PATINA_ROOT/grader/cmake/packages.txt
 
@@ -66,6 +68,7 @@ patina_finds_any() {  # one of the two above, "a|b"
 patina_missing() {  # column, kinds
   command -v "${CXX:-g++}" >/dev/null && absent=$(patina_absent_headers) || absent=all
   patina_needs "$1" | while read -r kind probe package; do
+    [ "$probe" != command:ninja ] || patina_finds_command make || kind=needed  # CMake needs one of the two
     case " $2 " in *" $kind "*) ;; *) continue ;; esac
     [ "$package" != - ] || continue  # this release has only what is too old
     case $probe in
@@ -79,54 +82,71 @@ patina_missing() {  # column, kinds
 }
 
 # An asio that was installed by hand will do. It has this header since 1.22 (given.cmake).
+patina_finds_asio() {
+  printf '#if !__has_include(<asio/cancellation_signal.hpp>)\n#error\n#endif\n' |
+    "${CXX:-g++}" -E -x c++ - >/dev/null 2>&1
+}
+
 patina_require_asio() {
-  patina_needs debian | grep -qx 'wanted header:asio.hpp -' || return 0
-  ! echo '#include <asio/cancellation_signal.hpp>' | "${CXX:-g++}" -E -x c++ - >/dev/null 2>&1 || return 0
-  patina_fail 75 "This command needs asio 1.22, and this release of your system has only an older one." \
-                 "Use Debian 12, Ubuntu 24.04 or the container (docs/workshop.md), or put asio's headers" \
-                 "into /usr/local/include. The labs and their tests work without asio."
+  patina_examine_conda
+  ! patina_finds_asio || return 0
+  patina_examine_owner
+  patina_lock
+  patina_needs debian | grep -qx 'wanted header:asio.hpp -' || patina_install
+  if ! patina_finds_asio; then
+    patina_say "This command needs asio 1.22 or newer, which this system lacks. The labs and their tests work without it."
+    patina_offer_conda || exit 75
+  fi
+  exec 9>&-
 }
 
 patina_install() {
-  if command -v apt-get >/dev/null; then
+  ! patina_use_conda || return 0
+  if patina_finds_command apt-get && [ ! -d "$(dirname -- "$(command -v "${CXX:-g++}")")/../conda-meta" ]; then
     missing=$(patina_missing debian 'needed faster wanted')
-    [ -z "$missing" ] || patina_install_by_apt
+    [ -z "$missing" ] || patina_install_by_apt || patina_do_without_optional
   else
     patina_name_what_is_missing
-  fi
-  patina_choose_compiler
+  fi && patina_choose_compiler && patina_examine_cmake || patina_offer_conda ||
+    patina_fail 75 "Patina cannot be built without these packages. Install them, then start again."
 }
 
-patina_install_by_apt() {
-  command="apt-get install -y --no-install-recommends ${missing% }"
-  patina_as_root=
-  if [ "$(id -u)" -ne 0 ]; then
-    patina_say "Patina needs packages that are not on this machine yet. It would install them with:" \
-               "" "  sudo $command" ""
-    if [ -n "${CI:-}" ] && sudo -n true 2>/dev/null; then
-      answer=y  # a machine for continuous integration, where nobody can be asked
-    elif ! command -v sudo >/dev/null || [ ! -t 0 ] || [ ! -t 2 ]; then
-      patina_fail 75 "Type that (or have it typed by whoever may), then start again."
-    else
-      printf 'Do it now? [Y/n] ' >&2
-      read -r answer || answer=n
-    fi
-    case $answer in
-      '' | [Yy]*) ;;
-      *) patina_fail 75 "Nothing was installed. Type that command yourself, then start again." ;;
-    esac
-    patina_as_root=sudo
-    sudo -v || patina_fail 75 "sudo did not let you in. Have the command above typed by whoever may."
+# After an installation that failed or was not allowed. apt installs nothing if it lacks one package of a list.
+patina_do_without_optional() {
+  all_missing=$missing
+  missing=$(patina_missing debian needed)
+  if [ -n "$missing" ]; then
+    [ -n "$patina_may_install" ] && [ "$missing" != "$all_missing" ] && patina_install_by_apt || return 1
   fi
+  patina_say "Going on without the optional packages."
+}
+
+patina_get_root() {  # the command that needs it
+  patina_as_root=
+  [ "$(id -u)" -ne 0 ] || return 0
+  patina_as_root=sudo
+  patina_say "Some packages are not on this machine yet. This command installs them:" "" "  sudo $1" ""
+  patina_finds_command sudo || return 1
+  [ -z "${CI:-}" ] || ! sudo -n true 2>/dev/null || return 0  # in continuous integration nobody can be asked
+  patina_ask "Do it now?" && sudo -v
+}
+
+# Installs $missing. False if that fails or is not allowed.
+patina_install_by_apt() {
+  command="apt-get install -y --no-remove --no-install-recommends ${missing% }"
+  patina_may_install=
+  patina_get_root "$command" || return 1
+  patina_may_install=yes
   patina_say "Installing: ${missing% }"
   # Where no list of packages was ever fetched, or an old one names what is gone, it is fetched.
   # shellcheck disable=SC2086  # one package a word
-  if ! apt-cache show $missing >/dev/null 2>&1 || ! patina_apt install $missing; then
+  if ! apt-cache show $missing >/dev/null 2>&1 || ! patina_apt install --no-remove $missing; then
     patina_apt update || :  # what it says about one source need not matter to the packages
-    patina_apt install $missing || {
-      patina_say "" "$(grep -v -e '^[a-z]*status:' -e '^patina-exit:' "$PATINA_ROOT/build/install.log" | tail -n 30)" ""
-      patina_fail 75 "The packages could not be installed. Fix what apt-get says above, or type:" \
-                     "" "  ${patina_as_root:+sudo }$command"
+    patina_apt install --no-remove $missing || {
+      patina_say "" "$(grep -v -e '^[a-z]*status:' -e '^patina-exit:' "$PATINA_ROOT/build/install.log" | tail -n 30)" \
+                 "" "The packages could not be installed. Fix what apt-get says above, or type:" \
+                 "" "  ${patina_as_root:+sudo }$command" ""
+      return 1
     }
   fi
 }
@@ -166,16 +186,14 @@ patina_name_what_is_missing() {
   elif command -v zypper >/dev/null; then column=opensuse command="sudo zypper install"
   else column=debian command=
   fi
-  [ -n "$(patina_missing $column needed)" ] || return 0
-  missing=$(patina_missing $column 'needed faster wanted')
+  missing=$(patina_missing "$column" 'needed faster wanted')
+  [ -n "$missing" ] || return 0
   if [ -n "$command" ]; then
-    patina_say "Patina needs packages that are not on this machine yet. Type this, then start again:" \
-               "" "  $command ${missing% }"
+    patina_say "Some packages are not on this machine yet. This command installs them:" "" "  $command ${missing% }" ""
   else
-    patina_say "Patina needs what Debian calls: ${missing% }." \
-               "Install it with this system's package manager, then start again."
+    patina_say "Some packages are not on this machine yet. Debian calls them: ${missing% }."
   fi
-  exit 75
+  [ -z "$(patina_missing "$column" needed)" ] && patina_say "Going on without the optional packages."
 }
 
 # Ubuntu 22.04's g++ is 11: a newer one stands beside it under its own name.
@@ -187,9 +205,16 @@ patina_choose_compiler() {
     [ "$compiler" = g++ ] || { CXX=$compiler; export CXX; }
     return 0
   done
-  command -v apt-get >/dev/null || patina_fail 75 "Patina needs g++ 12 or newer; here it is $version."
-  [ "${missing:-}" != g++-12 ] || patina_fail 75 "g++-12 is installed and does not start."
+  patina_say "Patina needs g++ 12 or newer; here it is $(g++ -dumpversion 2>/dev/null || echo missing)."
+  patina_finds_command apt-get && [ "${missing:-}" != g++-12 ] || return 1
   missing=g++-12
-  patina_install_by_apt
-  patina_choose_compiler
+  patina_install_by_apt && patina_choose_compiler
+}
+
+patina_examine_cmake() {
+  version=$(cmake --version 2>/dev/null | sed -n 's/^cmake version //p')
+  case $version in 2.* | 3.?.* | 3.1?.* | 3.2[01].*)
+    patina_say "Patina needs CMake 3.22 or newer; here it is $version."
+    return 1 ;;
+  esac
 }

@@ -63,7 +63,7 @@ else()
   find_package(OpenSSL 3 QUIET)
   if(NOT OpenSSL_FOUND)
     install(CODE "message(FATAL_ERROR \"Without OpenSSL the cluster would stay on one machine. Type this, then start again: \"
-                          \"sudo apt-get install libssl-dev && cmake build/release\")")
+                          \"sudo apt-get install --no-remove libssl-dev && cmake build/release\")")
   endif()
   # The names of functions stay: a node's flame graph shows them.
   patina_package(patina_05_solutions_on_solutions_app_patina patina bin --strip-debug)

@@ -6,7 +6,7 @@ if(CPACK_GENERATOR STREQUAL "DEB")
   find_program(PATINA_SHLIBDEPS dpkg-shlibdeps)
   find_program(PATINA_FILE file)
   if(NOT PATINA_SHLIBDEPS OR NOT PATINA_FILE)
-    message(FATAL_ERROR "To make a .deb, type this first: sudo apt-get install dpkg-dev file\n"
+    message(FATAL_ERROR "To make a .deb, type this first: sudo apt-get install --no-remove dpkg-dev file\n"
                         "For the .tar.gz alone, add to the command: -G TGZ")
   endif()
 endif()

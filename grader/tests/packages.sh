@@ -46,7 +46,7 @@ if [ "${1:-}" != unpacked ] && (make_bare_root "$release" build/packages-root); 
   rm -rf "$root"/tmp/*
   cp "$packages"/*.deb "$root/tmp"
   expect patina-cluster "both packages are installed" there \
-    "apt-get update && DEBIAN_FRONTEND=noninteractive apt-get install -y --reinstall /tmp/*.deb"
+    "apt-get update && DEBIAN_FRONTEND=noninteractive apt-get install --no-remove -y --reinstall /tmp/*.deb"
 else
   [ "${1:-}" = unpacked ] || echo "skipped: installing the .deb packages: there is no bare root"
   root='' home=$PATINA_ROOT/build/packages-home

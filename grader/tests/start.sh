@@ -21,7 +21,9 @@ tool() { cat >"$work/bin/$1"; chmod +x "$work/bin/$1"; }  # name; the script com
 
 tool cmake <<'END'
 #!/bin/sh
-if [ "$1" = --preset ]; then
+if [ "$1" = --version ]; then
+  echo "cmake version 3.22.1"
+elif [ "$1" = --preset ]; then
   mkdir -p build/grader
   printf 'CMAKE_HOME_DIRECTORY:INTERNAL=%s\nCMAKE_CXX_COMPILER:STRING=%s\n' \
          "$PWD" "$(command -v "${CXX:-g++}")" >build/grader/CMakeCache.txt
@@ -89,7 +91,7 @@ echo "$(PATINA_ROOT=$course sh -c '. "$PATINA_ROOT/grader/cmake/install.sh"; pat
 if can "a release without asio: this system names no release" grep -q _CODENAME=. /etc/os-release; then
   expect "needs asio 1.22" "a release whose asio is too old has no demo" env CXX=false "$course/grade" demo
   # shellcheck disable=SC2016  # for the shell inside
-  expect "no build" "and says so before it builds" sh -c '[ -e "$1/build" ] || echo no build' sh "$course"
+  expect "no build" "and says so before it builds" sh -c '[ -e "$1/build/grader" ] || echo no build' sh "$course"
   expect "as it was" "its other verbs work" "$course/grade" run 1a
 fi
 

@@ -1,0 +1,29 @@
+# SPDX-License-Identifier: Apache-2.0
+# Copyright The Patina Authors
+
+# The compiler and libraries from conda-forge, for any Linux and without root. ./grade offers to create this
+# environment in build/.conda when the system's packages will not do: see docs/install.md.
+name: patina
+channels:
+  - conda-forge
+  - nodefaults
+dependencies:
+  - gxx >=12,<17
+  - binutils
+  - cmake >=3.22
+  - ninja
+  - ccache
+  - mold
+  - cli11
+  - fmt
+  - nlohmann_json
+  - sqlite
+  - catch2
+  - libboost-devel
+  # the demo and the room
+  - asio >=1.22
+  - libedit
+  - openssl >=3
+  # judge mode
+  - bubblewrap >=0.7
+  - libarchive

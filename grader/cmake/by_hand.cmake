@@ -1,0 +1,19 @@
+# SPDX-License-Identifier: Apache-2.0
+# Copyright The Patina Authors
+
+# cmake -B build && cmake --build build && ctest --test-dir build
+#
+# builds the grader and `patina`, links both into bin/, and runs the stages of ./test --quick. Each mode needs a build
+# folder of its own, so the work is done in those that ./grade and ./test use, and nothing is compiled twice.
+set(script "${CMAKE_CURRENT_LIST_DIR}/by_hand.sh")
+add_custom_target(programs ALL COMMAND sh "${script}" build "${CMAKE_CXX_COMPILER}" "${CMAKE_BINARY_DIR}/bin"
+                  USES_TERMINAL VERBATIM)
+
+enable_testing()
+execute_process(COMMAND sh "${script}" stages OUTPUT_VARIABLE stages)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${CMAKE_CURRENT_LIST_DIR}/stages.cmake")
+string(REGEX MATCHALL "[^\n]+" stages "${stages}")
+foreach(stage ${stages})
+  add_test(NAME ${stage} COMMAND sh "${script}" test "${CMAKE_CXX_COMPILER}" ${stage})
+  set_tests_properties(${stage} PROPERTIES RUN_SERIAL ON TIMEOUT 3600 SKIP_REGULAR_EXPRESSION "\\*\\*\\*Skipped")
+endforeach()

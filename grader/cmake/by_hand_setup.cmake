@@ -1,0 +1,14 @@
+# SPDX-License-Identifier: Apache-2.0
+# Copyright The Patina Authors
+
+# Before project(), in a build folder that is configured without a mode: takes the compiler that ./grade would take,
+# or says what is missing. by_hand.cmake has the targets.
+execute_process(COMMAND sh "${CMAKE_CURRENT_LIST_DIR}/by_hand.sh" compiler "${CMAKE_CXX_COMPILER}"
+                OUTPUT_VARIABLE compiler OUTPUT_STRIP_TRAILING_WHITESPACE RESULT_VARIABLE status)
+if(NOT status EQUAL 0)
+  message(FATAL_ERROR "Patina needs Linux and some packages. Run ./grade once: it installs them, or says how.")
+endif()
+if(compiler)
+  set(ENV{CXX} "${compiler}")
+endif()
+set(PATINA_BY_HAND ON CACHE INTERNAL "was this folder configured without a mode?")

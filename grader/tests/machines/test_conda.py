@@ -1,0 +1,85 @@
+# SPDX-License-Identifier: Apache-2.0
+# Copyright The Patina Authors
+
+"""A user without root gets the whole course from a new conda-forge environment, with its newest compiler."""
+
+import json
+import os
+import shutil
+
+import pytest
+
+USER = 12345
+
+
+@pytest.fixture(scope="module")
+def home(root, request):
+    """Stays after a failure, so that the next run goes on with its builds."""
+    folder = root / "build/conda-user"
+    yield folder
+    if request.session.testsfailed == 0:
+        shutil.rmtree(folder, ignore_errors=True)
+
+
+@pytest.fixture(scope="module")
+def as_user(home, run, copy_course):
+    if not any(shutil.which(name) for name in ("micromamba", "mamba", "conda")):
+        pytest.skip("there is no micromamba, mamba or conda")
+    course = copy_course(home / "course")
+    become = []
+    if os.geteuid() == 0:
+        run("find", home, "!", "-uid", USER, "-exec", "chown", "-h", f"{USER}:{USER}", "{}", "+")
+        become = ["setpriv", f"--reuid={USER}", f"--regid={USER}", "--clear-groups"]
+        if run(*become, "test", "-w", course, status=None).returncode != 0:
+            pytest.skip("other users may not enter the course's folder")
+    env = {"HOME": home, "PATINA_ROOT": course, "CXX": None, "CCACHE_DIR": None, "MAMBA_ROOT_PREFIX": None}
+
+    def type_command(*words, status=0):
+        return run(*become, *words, cwd=course, env=env, status=status).stdout
+
+    type_command("env", "PATINA_INSTALL=conda", "./grade")
+    return type_command
+
+
+def results(report):
+    return [test for lab in json.loads(report)["labs"] for task in lab["tasks"] for test in task["tests"]]
+
+
+def test_the_environment_is_used_from_then_on(as_user, home, record_property):
+    as_user("./grade", "doctor")
+    assert "/build/.conda/bin/g++" in (home / "course/build/grader/CMakeCache.txt").read_text()
+    record_property("g++", as_user("build/.conda/bin/g++", "-dumpfullversion").strip())
+
+
+def test_examples_in_the_help_keep_their_columns(as_user, root):
+    example = json.loads((root / "grader/report/messages/en.json").read_text())["run.example"]
+    assert example in as_user("./grade", "run", "--help")
+
+
+@pytest.mark.parametrize("lab", ["01", "02", "03", "04", "05"])
+def test_the_reference_is_full(as_user, lab, record_property):
+    tests = results(as_user("./grade", "run", lab, "--tree", "solutions", "--format", "json", status=None))
+    failed = [test for test in tests if test["verdict"] not in ("PASS", "SKIPPED")]
+    assert not failed, "\n".join(f"{test['id']} {test['verdict']} {test.get('message')}" for test in failed)
+    passed = sum(test["verdict"] == "PASS" for test in tests)
+    assert passed > 100
+    record_property("passed", f"{passed} of {len(tests)}")
+
+
+def test_the_demo_of_the_readme_runs(as_user):
+    assert "patina> get weather\nrain\n" in as_user("./grade", "demo", "labs/05-cluster/apps/patina/tour.txt")
+
+
+def test_judge_mode_finds_the_compiler(as_user):
+    if "bubblewrap makes a sandbox" not in as_user("./grade", "doctor"):
+        pytest.skip("this user may not make a sandbox")
+    as_user("sh", "-c", "mkdir -p ~/work/labs && cp -R solutions/01-ownership ~/work/labs")
+    report = as_user("./grade", "run", "1a", "--mode", "judge", "--submission", "../work", "--format", "json")
+    assert {test["verdict"] for test in results(report)} - {"SKIPPED"} == {"PASS"}
+
+
+def test_the_explorer_runs_unchanged_code(as_user):
+    if os.uname().machine != "x86_64":
+        pytest.skip("the explorer runs std::thread only on x86-64")
+    as_user("sh", "-c", 'conda=$PWD/build/.conda; PATH=$conda/bin:$PATH CMAKE_PREFIX_PATH=$conda '
+                        'sh grader/tests/explorer.sh plain "$conda/bin/g++"')

@@ -1,0 +1,146 @@
+# SPDX-License-Identifier: Apache-2.0
+# Copyright The Patina Authors
+
+"""What ./grade installs, offers and does without. The compiler and all package managers are stand-ins."""
+
+import os
+import pty
+import re
+import shutil
+
+import pytest
+
+ESSENTIAL = ("sh cat chmod cmp comm cp cut date dirname env find flock grep head ls mkdir mv readlink rm sed "
+             "sha256sum sleep sort tail touch tr uname xargs").split()
+
+COMPILER = """
+case $1 in
+  -dumpversion) echo "${GCC:-12}" ;;
+  -print-file-name=*) echo /lib/found ;;
+  *) case $(cat):$0 in
+       *__GNUC__*) echo "PATINA g++ 12" ;;
+       *.conda*) ;;
+       *cancellation_signal*) [ -z "$OLD_ASIO" ] ;;
+       *) [ -e "$HOME/installed" ] || echo "PATINA $ABSENT" ;;
+     esac ;;
+esac
+"""
+CMAKE = r"""
+case $1 in
+  --version) echo "cmake version ${CMAKE:-3.22.1}" ;;
+  --preset)
+    printf 'CMAKE_HOME_DIRECTORY:INTERNAL=%s\nCMAKE_CXX_COMPILER:STRING=%s\n' "$PWD" "$(command -v "${CXX:-g++}")" \
+      >build/grader/CMakeCache.txt ;;
+  *) printf '#!/bin/sh\necho "built by %s"\n' "${CXX:-g++}" >"$2/$4" && chmod +x "$2/$4" ;;
+esac
+"""
+CONDA = """
+echo "$*" >>"$HOME/conda.log"
+mkdir -p "$4/bin" && cp "$HOME/bin/g++" "$4/bin" && [ -z "$OFFLINE" ]
+"""
+APT = """
+echo "$*" >>"$HOME/apt.log"
+case $* in *ccache*) exit 100 ;; install*) : >"$HOME/installed" ;; esac
+"""
+
+
+class Machine:
+    """A Debian that has every package, and a user without sudo."""
+
+    def __init__(self, home, root, run):
+        self.home, self.run, self.course = home, run, home / "course"
+        shutil.copytree(root / "grader/cmake", self.course / "grader/cmake")
+        for file in ("grade", "environment.yml"):
+            shutil.copy(root / file, self.course)
+        (home / "bin").mkdir()
+        for name in ESSENTIAL:
+            (home / "bin" / name).symlink_to(shutil.which(name))
+        for name in ("ninja", "make", "mold", "apt-cache"):
+            self.add(name, "")
+        self.add("ccache", 'echo "$HOME/cache"')
+        self.add("id", "echo 1000")
+        self.add("g++", COMPILER)
+        self.add("cmake", CMAKE)
+        self.add("apt-get", APT)
+
+    def add(self, name, script):
+        (self.home / "bin" / name).write_text("#!/bin/sh\n" + script)
+        (self.home / "bin" / name).chmod(0o755)
+
+    def remove(self, name):
+        (self.home / "bin" / name).unlink()
+
+    def grade(self, *words, status=0, answer=None, **settings):
+        env = {**dict.fromkeys(os.environ), "HOME": self.home, "PATH": self.home / "bin", **settings}
+        if answer is None:
+            done = self.run(self.course / "grade", *words, status=status, env=env)
+            return done.stdout + done.stderr
+        keyboard, terminal = pty.openpty()
+        with open(keyboard, "wb", buffering=0) as keys, open(terminal, "rb") as stdin:
+            keys.write(answer.encode() + b"\n")
+            return self.run("sh", "-c", '"$0" 2>&0', self.course / "grade", status=status, env=env, stdin=stdin).stdout
+
+
+@pytest.fixture
+def machine(tmp_path, root, run):
+    return Machine(tmp_path, root, run)
+
+
+@pytest.mark.parametrize("has_apt", [True, False])
+@pytest.mark.parametrize("need", ["mold", "ninja", "ccache", "jemalloc/jemalloc.h", "editline/readline.h", "asio.hpp"])
+def test_an_optional_package_never_stops_a_run(machine, need, has_apt):
+    if "." not in need:
+        machine.remove(need)
+    if not has_apt:
+        machine.remove("apt-get")
+    assert "built by g++" in machine.grade(ABSENT=need)
+
+
+def test_needed_packages_come_although_apt_lacks_an_optional_one(machine):
+    machine.add("id", "echo 0")
+    machine.remove("ccache")
+    assert "built by g++" in machine.grade(ABSENT="fmt/format.h")
+    installs = [line for line in (machine.home / "apt.log").read_text().splitlines() if line.startswith("install")]
+    assert installs[-1].endswith("libfmt-dev")
+    assert all("--no-remove" in line for line in installs)
+
+
+@pytest.mark.parametrize("lack", [{"ABSENT": "fmt/format.h"}, {"GCC": "11"}, {"CMAKE": "3.16.3"}, {"OLD_ASIO": "1"}])
+def test_conda_is_offered_for_what_is_missing_or_too_old(machine, lack):
+    assert "install micromamba" in machine.grade("demo", status=75, **lack)
+    machine.add("micromamba", CONDA)
+    assert "PATINA_INSTALL=conda ./grade" in machine.grade("demo", status=75, **lack)
+    assert not (machine.home / "conda.log").exists()
+    assert "/build/.conda/bin/g++" in machine.grade("demo", PATINA_INSTALL="conda", **lack)
+
+
+@pytest.mark.parametrize("manager", ["micromamba", "mamba", "conda"])
+def test_the_environment_is_made_once_and_only_with_consent(machine, manager):
+    machine.add(manager, CONDA)
+    machine.grade(answer="n", status=75, GCC=11)
+    assert "/build/.conda/bin/g++" in machine.grade(answer="y", GCC=11)
+    assert "/build/.conda/bin/g++" in machine.grade(GCC=11)
+    [call] = (machine.home / "conda.log").read_text().splitlines()
+    assert "--override-channels --channel conda-forge gxx>=12" in call
+
+
+def test_what_the_systems_compiler_has_built_is_built_again(machine):
+    machine.add("micromamba", CONDA)
+    assert "built by g++" in machine.grade()
+    assert "/build/.conda/bin/g++" in machine.grade(PATINA_INSTALL="conda")
+
+
+def test_an_incomplete_or_copied_environment_is_not_used(machine):
+    machine.add("micromamba", CONDA)
+    assert "could not be created" in machine.grade(status=75, PATINA_INSTALL="conda", OFFLINE=1)
+    assert "built by g++" in machine.grade()
+    machine.grade(PATINA_INSTALL="conda")
+    machine.course = shutil.copytree(machine.course, machine.home / "a copy")
+    assert "built by g++" in machine.grade()
+    assert "Move or rename" in machine.grade(status=75, PATINA_INSTALL="conda")
+
+
+def test_no_command_that_we_run_or_print_may_remove_a_package(root, run):
+    places = [root / name for name in ("README.md", "Containerfile", ".github", "docs", "grader", "labs")]
+    found = run("grep", "-rnIE", "--exclude=*_test.cpp", "--exclude=test_*.py", "apt(-get)? install ", *places)
+    assert [line for line in found.stdout.splitlines() if not re.search("--no-remove|--download-only", line)] == []
