@@ -12,7 +12,7 @@
 set -eu
 cd "$PATINA_ROOT"
 [ -d solutions/05-cluster ] || { echo "There are no solutions here to ask."; exit 77; }
-# shellcheck source=grader/cmake/build.sh
+# shellcheck source=/dev/null  # it is checked with ./grade
 . grader/cmake/build.sh
 patches=$PATINA_ROOT/grader/testkit/mutants/cluster
 work=$PATINA_ROOT/build/cluster_mutants

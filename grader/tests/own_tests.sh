@@ -15,7 +15,7 @@ build() {
   # The grader empties a build folder of which it has no record, and it knows what is stale there. So it goes first.
   mkdir -p build/plain
   said=$(build/grader/grader run 1a.01 --tree solutions 2>&1) || { echo "$said"; exit 1; }
-  # shellcheck source=grader/cmake/build.sh
+  # shellcheck source=/dev/null  # it is checked with ./grade
   . grader/cmake/build.sh
   flock build/plain/grader.lock cmake --build build/plain -j "$(patina_jobs)" --target "$@"
 }

@@ -11,7 +11,7 @@
 set -eu
 cd "$PATINA_ROOT"
 [ -d solutions/05-cluster ] || { echo "There are no solutions here to ask."; exit 77; }
-# shellcheck source=grader/cmake/build.sh
+# shellcheck source=/dev/null  # it is checked with ./grade
 . grader/cmake/build.sh
 work=build/released
 sh grader/tests/own_tests.sh --build patina_04_solutions_on_solutions_given patina_05_solutions_on_solutions_given
