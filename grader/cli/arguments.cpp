@@ -151,6 +151,7 @@ Arguments::Arguments(const std::string& program, const std::string& about,
     : app_(std::make_unique<CLI::App>(about, program)) {
   app_->formatter(std::make_shared<VerbatimFooter>());
   app_->require_subcommand(0, 1);
+  app_->set_version_flag("--version", "Patina " PATINA_VERSION);
   app_->fallthrough();
   app_->footer(footer);
 }

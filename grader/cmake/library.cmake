@@ -119,7 +119,7 @@ if(PATINA_INSTALL)
   install(EXPORT patina NAMESPACE patina:: FILE patina-targets.cmake DESTINATION "${package}")
   configure_package_config_file("${CMAKE_CURRENT_LIST_DIR}/patina-config.cmake.in" patina-config.cmake
                                 INSTALL_DESTINATION "${package}")
-  write_basic_package_version_file(patina-config-version.cmake COMPATIBILITY SameMinorVersion)
+  write_basic_package_version_file(patina-config-version.cmake COMPATIBILITY SameMajorVersion)
   install(FILES "${CMAKE_CURRENT_BINARY_DIR}/patina-config.cmake"
           "${CMAKE_CURRENT_BINARY_DIR}/patina-config-version.cmake" DESTINATION "${package}")
 endif()
