@@ -90,7 +90,7 @@ marks() {
   shows "^>> .*$1:($lines)\$"
 }
 
-has() { can "$1: it is not installed" test -f "/usr/include/$1"; }
+has() { can "$1: it is not installed" test -f "/usr/include/$1" && has_any=yes; }
 
 libraries() {
   header=concurrentqueue/concurrentqueue.h
@@ -137,7 +137,9 @@ libraries() {
 
 case ${1-} in
   plain) plain ;;
-  libraries) libraries ;;
+  libraries)
+    libraries
+    [ -n "${has_any:-}" ] || exit 77 ;;
   *) sed -n 's/^#   //p' grader/tests/explorer.sh; exit 2 ;;
 esac
 [ "$failures" = 0 ] || exit 1

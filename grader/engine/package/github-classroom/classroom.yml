@@ -12,8 +12,8 @@ jobs:
     if: github.actor != 'github-classroom[bot]'
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/cache/restore@v4
+      - uses: actions/checkout@v6
+      - uses: actions/cache/restore@v5
         id: ccache
         with:
           path: ~/.cache/ccache
@@ -22,7 +22,7 @@ jobs:
       - run: sh grader/engine/package/judge_push.sh @WHAT@
       # actions/cache alone saves only after a green job, and a lab is red until it is finished
       # (https://github.com/actions/cache/tree/main/save#always-save-cache).
-      - uses: actions/cache/save@v4
+      - uses: actions/cache/save@v5
         if: always()
         with:
           path: ~/.cache/ccache
