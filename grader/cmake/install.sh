@@ -4,7 +4,7 @@
 # Installs what is missing, or says what to type. Part of bootstrap.sh.
 #
 # Interface:
-#   patina_install        by apt-get, which a user who is not root is asked about first, or else from conda-forge.
+#   patina_install        by apt-get, which a user who is not root is asked about first, otherwise from conda-forge.
 #                         Chooses the compiler too: CXX is exported where it is not g++.
 #   patina_require_asio   the same for the asio of the demo and the room (exit 75 if there is none)
 #

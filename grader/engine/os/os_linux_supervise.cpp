@@ -34,8 +34,6 @@ constexpr int answer_ms = 500;            // a process has to say where it is
 constexpr int stack_samples = 250;        // a millisecond apart
 constexpr std::int64_t asleep_ms = 1000;  // this long without CPU time counts as asleep
 constexpr std::int64_t patience = 30;     // so many times its limit, however busy the machine is
-constexpr std::int64_t gap_ms_max = 200;  // between samples; for the rest we were paused ourselves
-constexpr std::int64_t pause_ms_min = 1000;
 
 // Without taking its status away: wait_own() does that.
 bool has_ended(pid_t process) {
@@ -77,6 +75,7 @@ class Supervision {
     if (!job_.sandbox.empty() && ended_.records.empty() && ended_.output.starts_with("bwrap: "))
       ended_.was_started = false;
     ended_.wall_ms = elapsed_ms();
+    ended_.was_paused = watched_.was_paused();
     return ended_;
   }
 
@@ -144,7 +143,7 @@ class Supervision {
       if (ended_.cut == Cut::none) ended_.cut = Cut::stopped;
       return;
     }
-    advance_watched_time();
+    if (ended_.cut == Cut::none) watched_.advance_to(elapsed_ms());
     ended_.orphans = report.orphans;
     ended_.cpu_ms = report.cpu_ms;
     if (ended_.cut != Cut::none) return;
@@ -177,31 +176,23 @@ class Supervision {
   void sample() {
     if (has_ended(warden_)) read_last_words();
     if (is_over_ || judged_ == 0 || ended_.cut != Cut::none) return;
-    advance_watched_time();
+    watched_.advance_to(elapsed_ms());
     const TreeUse use = measure(warden_);
     ended_.memory_bytes_max = std::max(ended_.memory_bytes_max, use.memory_bytes);
-    if (use.cpu_ms != last_cpu_ms_ || use.is_runnable) last_active_ms_ = watched_ms_;
+    if (use.cpu_ms != last_cpu_ms_ || use.is_runnable) last_active_ms_ = watched_.ms();
     last_cpu_ms_ = use.cpu_ms;
-    waiting_.note(watched_ms_, use);
+    waiting_.note(watched_.ms(), use);
     if (use.memory_bytes > job_.limits.memory_bytes) return stop(Cut::memory);
     if (use.cpu_ms > job_.limits.cpu_ms) return stop(Cut::cpu);
     const int threads_max = job_.limits.threads;
     if (threads_max > 0 && use.threads > threads_max) return stop(Cut::threads);
     if (!job_.watched.empty() && bytes_below(job_.watched) > job_.limits.output_bytes)
       return stop(Cut::output);
-    ended_.all_asleep = watched_ms_ - last_active_ms_ >= asleep_ms;
+    ended_.all_asleep = watched_.ms() - last_active_ms_ >= asleep_ms;
     const int limit_ms = ended_.all_asleep ? job_.limits.asleep_wall_ms : job_.limits.wall_ms;
-    const bool is_late = watched_ms_ - waiting_.ms() > limit_ms;
-    ended_.was_starved = !is_late && watched_ms_ > patience * job_.limits.wall_ms;
+    const bool is_late = watched_.ms() - waiting_.ms() > limit_ms;
+    ended_.was_starved = !is_late && watched_.ms() > patience * job_.limits.wall_ms;
     if (is_late || ended_.was_starved) stop(Cut::wall);
-  }
-
-  // Limits count only the time in which we watched: not Ctrl-Z, nor a frozen container or machine.
-  void advance_watched_time() {
-    const std::int64_t gap_ms = elapsed_ms() - sampled_ms_;
-    sampled_ms_ += gap_ms;
-    watched_ms_ += std::min(gap_ms, gap_ms_max);
-    if (ended_.cut == Cut::none && gap_ms >= pause_ms_min) ended_.was_paused = true;
   }
 
   void stop(Cut cut) {
@@ -255,10 +246,9 @@ class Supervision {
   pid_t judged_ = 0;
   const Clock::time_point start_ = Clock::now();
   std::int64_t next_sample_ms_ = sample_ms;
-  std::int64_t sampled_ms_ = 0;
-  std::int64_t watched_ms_ = 0;
   std::int64_t last_cpu_ms_ = 0;
   std::int64_t last_active_ms_ = 0;
+  WatchedTime watched_;
   Waiting waiting_;
   bool records_open_ = true;
   bool output_open_ = true;

@@ -37,4 +37,24 @@ class Waiting {
   std::int64_t waited_ms_ = 0;
 };
 
+// The time in which the grader was watching. A long gap between two samples was a pause: Ctrl-Z,
+// or a frozen container or machine.
+class WatchedTime {
+ public:
+  void advance_to(std::int64_t now_ms) {
+    watched_ms_ += std::min(now_ms - now_ms_, gap_ms_max);
+    was_paused_ = was_paused_ || now_ms - now_ms_ >= pause_ms_min;
+    now_ms_ = now_ms;
+  }
+  std::int64_t ms() const { return watched_ms_; }
+  bool was_paused() const { return was_paused_; }
+
+ private:
+  static constexpr std::int64_t gap_ms_max = 200;
+  static constexpr std::int64_t pause_ms_min = 1000;
+  std::int64_t now_ms_ = 0;
+  std::int64_t watched_ms_ = 0;
+  bool was_paused_ = false;
+};
+
 }  // namespace grader::os
