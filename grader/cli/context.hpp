@@ -29,7 +29,6 @@ inline constexpr int exit_ok = 0;
 inline constexpr int exit_failed = 1;
 inline constexpr int exit_usage = 2;
 inline constexpr int exit_build = 3;
-inline constexpr int exit_refused = 4;
 inline constexpr int exit_fault = 70;
 inline constexpr int exit_unavailable = 75;
 

@@ -15,7 +15,7 @@ cd "${PATINA_ROOT:-$(dirname -- "$0")/../..}"
 . grader/tests/common.sh
 export LC_ALL=C
 exempt=grader/tests/exempt.txt
-exempt_max=1641
+exempt_max=1639
 work=$PWD/build/tidy
 
 # Not starters, which are derived, nor inputs of tests and exercises, which are faulty on purpose.

@@ -200,8 +200,4 @@ std::vector<Entry> read_uploads(const std::vector<Upload>& uploads, const IsWant
   return reader.take();
 }
 
-std::vector<Entry> read_entries(const fs::path& path, const IsWanted& is_wanted) {
-  return read_uploads({{path.filename().string(), path}}, is_wanted);
-}
-
 }  // namespace grader

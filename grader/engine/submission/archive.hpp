@@ -6,7 +6,6 @@
 // Interface:
 //   read_uploads(uploads, is_wanted)      every entry of them; the text only of those wanted. The
 //                                         entries of "a.zip" inside them are named "a.zip/.."
-//   read_entries(path, is_wanted)         the same of one upload
 //   entries_of_tar(bytes, is_wanted)      the entries of a plain tar; archives in it stay packed
 //   is_archive_name(name)                 "lab1.zip", "lab1.tar-1.gz"
 //   RefusedError                          it is not taken in, and why: for whoever handed it in
@@ -62,7 +61,6 @@ struct Entry {
 
 using IsWanted = std::function<bool(std::string_view name)>;
 std::vector<Entry> read_uploads(const std::vector<Upload>& uploads, const IsWanted& is_wanted);
-std::vector<Entry> read_entries(const std::filesystem::path& path, const IsWanted& is_wanted);
 std::vector<Entry> entries_of_tar(std::string_view bytes, const IsWanted& is_wanted);
 bool is_archive_name(std::string_view name);
 

@@ -108,7 +108,6 @@ class GuidedSearch : public Search {
   void begin() override;
   int pick(Mask candidates) override;
   int branch(int count, Branch about) override;
-  bool has_diverged() const { return diverged_at_ >= 0; }
   int diverged_at() const { return diverged_at_; }
 
  private:

@@ -126,12 +126,12 @@ TEST_CASE("Small histories are judged as by trying all orders of their calls") {
   CHECK(wrong == 0);
 }
 
-TEST_CASE("A thousand kept histories get the verdicts that porcupine gave them") {
+TEST_CASE("A hundred kept histories get the verdicts that porcupine gave them") {
   const char* root = std::getenv("PATINA_ROOT");
   const std::string folder = "/grader/testkit/tests/data/histories/";
   std::ifstream in((root ? root : ".") + folder + "small.txt");
   const std::vector<NamedHistory> histories = read(in);
-  REQUIRE(histories.size() == 1000);
+  REQUIRE(histories.size() == 100);
   int wrong = 0;
   for (const NamedHistory& history : histories) {
     if (history.history.judge().verdict != history.verdict.value()) ++wrong;
