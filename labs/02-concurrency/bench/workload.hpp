@@ -150,10 +150,18 @@ class Patience {
     if (++rounds_ > 64)
       std::this_thread::yield();
     else
-      __builtin_ia32_pause();
+      relax();
   }
 
  private:
+  static void relax() {
+#if defined(__x86_64__) || defined(__i386__)
+    __builtin_ia32_pause();
+#elif defined(__aarch64__) || defined(__arm__)
+    asm volatile("yield");
+#endif
+  }
+
   int rounds_ = 0;
 };
 
