@@ -32,12 +32,14 @@ Disorder::Disorder(patina::base::Random& random, Shape shape)
 void Disorder::run(int steps) {
   for (int i = 0; i < steps; ++i) {
     now_ = fresh(random_.below(shape_.step_ms_max));
-    if (random_.chance(1, 4))
-      meet(random_.below(shape_.keys.size()), random_.chance(1, 3));
-    else if (random_.chance(1, 3) && !sent_.empty())
+    if (random_.chance(1, 4)) {
+      const bool is_overdue = random_.chance(1, 3);
+      meet(random_.below(shape_.keys.size()), is_overdue);
+    } else if (random_.chance(1, 3) && !sent_.empty()) {
       deliver(sent_[random_.below(sent_.size())]);  // once more, or for the first time
-    else
+    } else {
       go_on(clients_[random_.below(clients_.size())]);
+    }
   }
   settle_all();
   for (const patina::mvcc::Request& request : sent_) deliver(request);  // all of it, too late

@@ -47,7 +47,8 @@ TEST_CASE("2l.h01 All data arrives, in whatever pieces it is sent and read, by e
     Context context(flag.waker());
     Stream stream(reactor, trigger);
     for (int i = 0; i < 2'000; ++i) {
-      std::string piece(1 + random.below(5'000), static_cast<char>('a' + random.below(26)));
+      const char letter = static_cast<char>('a' + random.below(26));
+      std::string piece(1 + random.below(5'000), letter);
       switch (random.below(3)) {
         case 0:
           reactor.look();

@@ -50,8 +50,8 @@ TEST_CASE("3a.h01 In any mix of messages a term never falls (paper, 5.1)", "[3a.
   std::uint64_t highest = 0;
   step("two thousand messages of terms around its own, and ticks between them");
   for (int i = 0; i < 2000; ++i) {
-    const std::uint64_t now = node.term().value();
-    const std::uint64_t term = std::max<std::uint64_t>(1, now + random.below(5)) - random.below(2);
+    const std::uint64_t now = node.term().value(), ahead = random.below(5);
+    const std::uint64_t term = std::max<std::uint64_t>(1, now + ahead) - random.below(2);
     const std::uint64_t from = 2 + random.below(4);
     const std::vector<Message> messages = {vote_request(from, term), no_vote(from, term),
                                            refuse(from, term, 0)};

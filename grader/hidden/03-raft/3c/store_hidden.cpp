@@ -76,7 +76,8 @@ TEST_CASE("3c.h06 A thousand random lives, whatever the size of a segment", "[3c
       if (random.chance(1, 4)) {
         trial.disk.kill();
       } else {
-        trial.crash(random.chance(1, 3) ? Keep::nothing : Keep::part, random.next());
+        const std::uint64_t crash_seed = random.next();
+        trial.crash(random.chance(1, 3) ? Keep::nothing : Keep::part, crash_seed);
       }
       trial.reopen();
     }
@@ -137,7 +138,8 @@ TEST_CASE(
     StoreTrial trial(segments_of(500));
     trial.model.story = "life " + std::to_string(seed);
     trial.play(random_script(random, 8));
-    trial.disk.fail_at(1 + random.below(12), random.chance(1, 2) ? Errno::io : Errno::no_space);
+    const Errno error = random.chance(1, 2) ? Errno::io : Errno::no_space;
+    trial.disk.fail_at(1 + random.below(12), error);
     const bool is_done = trial.play(trial.model.fitting(random_script(random, 14, 2, false)));
     if (is_done) continue;
     for (int again = 0; again < 3; ++again)

@@ -90,11 +90,15 @@ TEST_CASE("4a.h05 Bytes that are no version are refused", "[4a.h05]") {
   Random random = Random::stream(8, "4a.h05");
   step("change single bytes of versions, cut them, and lengthen them");
   for (int i = 0; i < 5000; ++i) {
-    std::string bytes = encode_version(draw(random, 12), Timestamp{random.next()});
+    const Timestamp at{random.next()};
+    std::string bytes = encode_version(draw(random, 12), at);
     const std::uint64_t kind = random.below(3);
     if (kind == 0) bytes[random.below(bytes.size())] = static_cast<char>(random.below(256));
     if (kind == 1) bytes.resize(random.below(bytes.size()));
-    if (kind == 2) bytes.insert(random.below(bytes.size()), 1, static_cast<char>(random.below(3)));
+    if (kind == 2) {
+      const char added = static_cast<char>(random.below(3));
+      bytes.insert(random.below(bytes.size()), 1, added);
+    }
     const std::optional<VersionKey> version = decode_version(bytes);
     check(!version || encode_version(version->key, version->at) == bytes,
           "each version has only one encoding");

@@ -60,7 +60,9 @@ TEST_CASE("4e.h01 A scan with any own writes gives what a map would", "[4e.h01]"
         second.erase(changed);
       }
       const auto end = random.chance(1, 2) ? std::optional(key()) : std::nullopt;
-      const Range range(key(), end, 1 + random.below(30), random.chance(1, 2));
+      const bool is_backward = random.chance(1, 2);
+      const std::size_t limit = 1 + random.below(30);
+      const Range range(key(), end, limit, is_backward);
       step("scan [" + range.begin + ", " + end.value_or("the end") + ") with limit " +
            std::to_string(range.limit) + (range.is_backward ? ", backwards," : "") + " after " +
            std::to_string(i + 1) + " own writes");

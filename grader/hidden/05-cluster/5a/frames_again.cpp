@@ -23,7 +23,8 @@ TEST_CASE("5a.h01 A decoded frame has a kind and a time that exist, whatever byt
   Random random = Random::stream(5, "bytes");
   int frames = 0;
   for (int i = 0; i < 50'000; ++i) {
-    std::string bytes(1 + random.below(16), static_cast<char>(random.below(8)));
+    const char filler = static_cast<char>(random.below(8));
+    std::string bytes(1 + random.below(16), filler);
     for (char& each : bytes)
       if (random.chance(1, 2)) each = static_cast<char>(random.chance(1, 2) ? 0xff : random.next());
     const auto frame = decode(bytes);

@@ -38,8 +38,10 @@ TEST_CASE("5h.h02 No other cut divides the requests better", "[5h.h02]") {
   for (int i = 0; i < 300; ++i) {
     std::vector<std::string> asked;
     const std::uint64_t letters = 1 + random.below(6);
-    for (std::uint64_t n = random.below(30); n > 0; --n)
-      asked.emplace_back(1, static_cast<char>('a' + random.below(letters) * random.below(2)));
+    for (std::uint64_t n = random.below(30); n > 0; --n) {
+      const std::uint64_t letter = random.below(letters);
+      asked.emplace_back(1, static_cast<char>('a' + letter * random.below(2)));
+    }
     const auto smaller = [&asked](const std::string& at) {
       const auto before = static_cast<std::size_t>(std::count_if(
           asked.begin(), asked.end(), [&at](const std::string& key) { return key < at; }));

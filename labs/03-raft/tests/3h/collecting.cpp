@@ -163,8 +163,8 @@ TEST_CASE("3h.28 A snapshot is installed whole or not at all, in whatever order 
       // The last one is a newer leader's; the others come in any order.
       const std::uint64_t which = random.chance(1, 30) ? 3 : random.below(3);
       const std::uint64_t size = all[which]->data.size();
-      Message message = piece(which == 3 ? 3 : 2, which == 3 ? 5 : 4, *all[which],
-                              random.below(size + 1), 1 + random.below(5));
+      const std::uint64_t length = 1 + random.below(5), offset = random.below(size + 1);
+      Message message = piece(which == 3 ? 3 : 2, which == 3 ? 5 : 4, *all[which], offset, length);
       if (random.chance(1, 10)) message.offset = random.next();
       if (random.chance(1, 20)) message.snapshot = nullptr;
       if (message.offset > size) message.is_last = true;

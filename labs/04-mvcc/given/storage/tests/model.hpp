@@ -102,10 +102,13 @@ class Model {
     Batch batch;
     for (std::uint64_t left = random_.below(5); left > 0; --left) {
       const Family family = families[random_.below(std::size(families))];
-      if (random_.chance(2, 5))
+      if (random_.chance(2, 5)) {
         batch.erase(family, draw_key());
-      else
-        batch.put(family, draw_key(), std::string(random_.below(40), draw_byte()));
+      } else {
+        const char byte = draw_byte();
+        const std::string value(random_.below(40), byte);
+        batch.put(family, draw_key(), value);
+      }
     }
     return batch;
   }
