@@ -5,6 +5,7 @@
 find_package(fmt REQUIRED)
 find_package(nlohmann_json REQUIRED)
 find_package(CLI11 REQUIRED)
+find_package(Iconv REQUIRED)  # a part of glibc, but a library of its own in a conda environment
 
 # ./grade builds the everyday program first: the verbs that a learner needs on the first evening, and of the rooms
 # what these verbs use. The rest is compiled when a verb needs it; then all is linked to the whole grader.
@@ -55,7 +56,7 @@ endforeach()
 foreach(part ${PATINA_PARTS})
   target_include_directories(${part} PUBLIC "${CMAKE_SOURCE_DIR}")
   target_link_libraries(${part} PUBLIC fmt::fmt nlohmann_json::nlohmann_json ${PATINA_SQLITE}
-                        CLI11::CLI11 Threads::Threads patina_mode patina_strict)
+                        CLI11::CLI11 Iconv::Iconv Threads::Threads patina_mode patina_strict)
   target_compile_definitions(${part} PRIVATE PATINA_VERSION="${PROJECT_VERSION}")
   if(PATINA_WHOLE_ROOMS)
     set_target_properties(${part} PROPERTIES UNITY_BUILD ON UNITY_BUILD_MODE GROUP)
