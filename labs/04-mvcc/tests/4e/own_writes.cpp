@@ -81,7 +81,8 @@ TEST_CASE(
   Client first(world);
   Client second(world);
   step("two transactions read x and write it; the first commits, and then the second");
-  CHECK(first.get("x") == second.get("x"));
+  const auto second_read = second.get("x");
+  CHECK(first.get("x") == second_read);
   first.put({"x"}, "11");
   second.put({"w", "x", "y"}, "12");
   CHECK_ABOUT("client.progress", first.commit().kind == TransactionOutcome::committed);

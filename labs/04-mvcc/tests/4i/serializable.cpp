@@ -78,7 +78,8 @@ TEST_CASE("4i.08 A transaction commits if nobody has changed what it has read", 
   TracedWorld world;
   put(world, {"a", "b", "c"}, "1");
   Careful client(world);
-  CHECK(client.get("a") + client.get("nothing") == "1none");
+  CHECK(client.get("nothing") == "none");
+  CHECK(client.get("a") == "1");
   client.transaction->put("a", "2");
   client.transaction->put("b", "2");
   step("other clients change keys that the transaction has not read");
@@ -150,7 +151,7 @@ TEST_CASE("4i.12 A transaction stays committed when its client asks for the comm
   TracedWorld world;
   put(world, {"a", "b"}, "1");
   Careful client(world);
-  CHECK(client.get("a") + client.get("b") == "11");
+  for (const char* const key : {"b", "a"}) CHECK(client.get(key) == "1");
   client.transaction->put("a", "2");
   world.wire.on_request = [&, lost = 0](const Request& request, int) mutable {
     const bool is_lost = std::holds_alternative<Commit>(request) && lost++ < 2;
@@ -172,7 +173,7 @@ TEST_CASE("4i.13 A transaction that is refused leaves nothing behind", "[4i.13]"
   world.wire.on_request = [](const Request&, int) { return Wire::arrive_twice; };
   CHECK_ABOUT("serial.no-skew", client.commit() == Kind::conflict);
   CHECK(world.locks() == 0);
-  CHECK(Careful(world).get("x") + Careful(world).get("y") == "nonenone");
+  for (const char* const key : {"y", "x"}) CHECK(Careful(world).get(key) == "none");
 }
 
 TEST_CASE("4i.14 A transaction does not wait for a write in progress, but makes it commit later",
