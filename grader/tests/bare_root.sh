@@ -2,7 +2,7 @@
 # Copyright The Patina Authors
 
 # A machine that has nothing but Debian, in a folder: for tests that ask what happens there. Part of
-# debian.sh and container.sh.
+# debian.sh, container.sh and machines/test_offline.py.
 #
 # Interface (the folder of the course is the current one):
 #   skip WORDS                          ends with 77: this cannot be tested here
