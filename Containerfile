@@ -2,7 +2,7 @@
 # Copyright The Patina Authors
 
 # A Debian that has what ./grade needs, for laptops without Linux. The course itself is no part of it: it is
-# mounted at /course. docs/workshop.md says how to start it; grader/tests/container.sh tries each step.
+# mounted at /course. ./grade builds and starts it (docs/containers.md); grader/tests/container.sh tries each step.
 #
 #   podman build -t patina -f Containerfile grader/cmake     docker takes the same words
 
@@ -13,9 +13,12 @@ COPY . /opt/patina/grader/cmake
 ARG MORE_PACKAGES=""
 RUN export PATINA_ROOT=/opt/patina && . $PATINA_ROOT/grader/cmake/bootstrap.sh && \
     patina_examine_room && patina_install && \
-    { [ -z "${MORE_PACKAGES-}" ] || apt-get install -y --no-install-recommends $MORE_PACKAGES; } && \
+    apt-get install -y --no-remove --no-install-recommends \
+        bubblewrap ca-certificates gdb git libarchive-tools ${MORE_PACKAGES-} && \
     apt-get clean && rm -rf /var/lib/apt/lists/*
-RUN useradd --uid 1000 --create-home learner
+RUN useradd --uid 1000 --create-home --shell /bin/bash learner
+# A shared folder may seem to belong to root, and git would refuse it.
+RUN git config --system safe.directory '*'
 
 # ./grade play 03 live listens where a published port arrives.
 ENV PATINA_LIVE_LISTEN=0.0.0.0

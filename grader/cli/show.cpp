@@ -16,6 +16,7 @@
 
 #include <fmt/format.h>
 
+#include <cstdlib>
 #include <memory>
 #include <optional>
 
@@ -77,10 +78,12 @@ void show(Context& context, ShowOptions& options) {
   place_failure(capsule->events);
   if (options.wants_text) return deliver(show_text(*capsule, course), "");
   const bool is_known = course.test(capsule->test) != nullptr;  // its id becomes a file's name
-  const auto page = context.root / ".grader" / "show" /
+  const auto page = std::filesystem::path(".grader") / "show" /
                     ((is_known ? capsule->test : std::string("capsule")) + ".html");
-  write_text(page, show_page(*capsule, course));
-  fmt::print("{}\n", say("show.written", capsule->test, capsule->verdict, page.string()));
+  write_text(context.root / page, show_page(*capsule, course));
+  const char* const host_root = std::getenv("PATINA_HOST_ROOT");  // outside our container
+  const auto shown = (host_root != nullptr ? host_root : context.root) / page;
+  fmt::print("{}\n", say("show.written", capsule->test, capsule->verdict, shown.string()));
 }
 
 }  // namespace

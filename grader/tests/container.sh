@@ -44,6 +44,10 @@ while read -r instruction words <&3; do
   take_step "$instruction" "$words"
 done 3<build/container.steps
 
+enter "$root" "$user" "$home" \
+      "bwrap --version && bsdtar --version && git --version && grep -q '^learner:.*/bash$' /etc/passwd"
+echo "ok    the container has a teacher's tools, and bash as its login shell"
+
 copy_course "$root$folder"
 chown -R "$user" "$root$folder"
 NETWORK=no enter "$root" "$user" "$home" "cd $folder && exec ./grade run 1a --tree solutions"

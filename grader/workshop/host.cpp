@@ -3,6 +3,9 @@
 
 // The room's two ports. Guests reach one, with the join code or their token. The other is on
 // loopback, and has the host's controls.
+//
+// In a container, the engine publishes both (cmake/container_arguments.sh). The controls then can't
+// listen on loopback, so they need a key; and all guests may arrive from the engine's one address.
 #include <grader/course/catalogue.hpp>
 #include <grader/course/parts.hpp>
 #include <grader/gradebook/progress.hpp>
@@ -19,15 +22,26 @@
 #include <array>
 #include <cctype>
 #include <cstdio>
+#include <cstdlib>
+#include <sstream>
 
 namespace grader::workshop {
 namespace {
 
+// The addresses of the laptop that runs our container; none outside a container.
+std::vector<std::string> published_addresses() {
+  const char* const given = std::getenv("PATINA_ROOM_PUBLISHED_AT");
+  std::istringstream words(given != nullptr ? given : "");
+  std::vector<std::string> addresses;
+  for (std::string word; words >> word;) addresses.push_back(word);
+  return addresses;
+}
+
 // Loopback only if the machine has no other.
 std::vector<std::string> addresses_of_machine(const std::string& listen, int port) {
-  std::vector<std::string> addresses;
+  std::vector<std::string> addresses = published_addresses();
   ifaddrs* all = nullptr;
-  if (listen == "0.0.0.0" && ::getifaddrs(&all) == 0) {
+  if (addresses.empty() && listen == "0.0.0.0" && ::getifaddrs(&all) == 0) {
     for (const ifaddrs* each = all; each != nullptr; each = each->ifa_next) {
       if (each->ifa_addr == nullptr || each->ifa_addr->sa_family != AF_INET ||
           (each->ifa_flags & (IFF_LOOPBACK | IFF_RUNNING)) != IFF_RUNNING)
@@ -79,6 +93,8 @@ class Room {
     require_own_page(request);
     if (request.method == "GET") return respond(pages_.get(request.path, "board.html"));
     const Json body = parse_object(request.body);
+    if (!host_key.empty() && !is_same_secret(host_key, request.header("x-host-key")))
+      throw Refusal(401, say("workshop.wrong-key"));
     if (request.path != "/board") control(request.path, body);
     Json all = view();
     all["host"] = {{"code", roster_.setting("code")}, {"addresses", addresses}};
@@ -88,11 +104,18 @@ class Room {
   void advance() { finale_.advance(); }
 
   std::vector<std::string> addresses;
+  std::string host_key;  // empty: the controls need none
+  int sharers = 1;       // one address has the limits of so many
 
  private:
   struct Caller {
-    TokenBucket wrong_codes{1.0 / 12, 5}, joins{1.0 / 30, 20};
+    TokenBucket wrong_codes, joins;
   };
+
+  Caller& caller_of(const HttpRequest& request) {
+    const Caller fresh{{sharers / 12.0, 5.0 * sharers}, {sharers / 30.0, 20.0 * sharers}};
+    return callers_.try_emplace(request.peer, fresh).first->second;
+  }
 
   Guest* guest_of(const HttpRequest& request) {
     const std::string header = request.header("authorization");
@@ -101,7 +124,7 @@ class Room {
 
   void require_code(const HttpRequest& request, const Json& body) {
     if (callers_.size() > 65536) callers_.clear();
-    TokenBucket& tries = callers_[request.peer].wrong_codes;
+    TokenBucket& tries = caller_of(request).wrong_codes;
     if (tries.is_empty()) throw Refusal(429, say("workshop.too-many-codes"));
     std::string code = text_in(body, "code");
     for (char& c : code) c = static_cast<char>(std::toupper(static_cast<unsigned char>(c)));
@@ -113,7 +136,7 @@ class Room {
   // A folder that joins again keeps its place on the board.
   Json join(const HttpRequest& request, const Json& body) {
     require_code(request, body);
-    if (!callers_[request.peer].joins.take()) throw Refusal(429, say("workshop.http-too-fast"));
+    if (!caller_of(request).joins.take()) throw Refusal(429, say("workshop.http-too-fast"));
     Guest* const known = guest_of(request);
     if (known != nullptr) roster_.rename(*known, text_in(body, "name"));
     const Guest& guest = known != nullptr ? *known : roster_.join(text_in(body, "name"));
@@ -192,14 +215,22 @@ int host_room(const Course& course, const RoomOptions& options) {
 
   HttpServer server;  // outlives the requests that the room holds
   Room room(course, *lab, roster, finale);
-  const int port = server.listen(options.listen, options.port, [&](auto& request, auto& respond) {
-    room.on_guest(request, respond);
-  });
+  const bool is_published = !published_addresses().empty();
+  if (is_published) {
+    if (roster.setting("host_key").empty()) roster.set("host_key", random_word(32));
+    room.host_key = roster.setting("host_key");
+    room.sharers = 30;
+  }
+  const int port = server.listen(
+      options.listen, options.port,
+      [&](auto& request, auto& respond) { room.on_guest(request, respond); }, room.sharers);
   const int own_port =
-      server.listen("127.0.0.1", options.port == 0 ? 0 : port + 1,
+      server.listen(is_published ? options.listen : "127.0.0.1", options.port == 0 ? 0 : port + 1,
                     [&](auto& request, auto& respond) { room.on_host(request, respond); });
   room.addresses = addresses_of_machine(options.listen, port);
-  fmt::print("{}\n", say("workshop.opened", lab->id, own_port, roster.guests().size()));
+  const std::string page =
+      std::to_string(own_port) + (is_published ? "/?key=" + room.host_key : "");
+  fmt::print("{}\n", say("workshop.opened", lab->id, page, roster.guests().size()));
   for (const std::string& address : room.addresses)
     fmt::print("  ./grade join {} {} --name NICK\n", address, roster.setting("code"));
   std::fflush(stdout);

@@ -12,7 +12,8 @@
 //
 // A handler answers at once or later, by calling `respond`; a Refusal that it throws is the answer.
 // Limits: a head has 8 KiB and a body 64 KiB, and each arrives within ten seconds. One address has
-// 32 connections and 300 requests a second, and all together have 900 connections.
+// 32 connections and 300 requests a second, and all together have 900 connections. Behind a
+// proxy, one address gets the allowance of `sharers` addresses.
 // Thread rule: one thread.
 #pragma once
 
@@ -68,7 +69,7 @@ class HttpServer {
   HttpServer();
   ~HttpServer();
 
-  int listen(const std::string& address, int port, HttpHandler handler);
+  int listen(const std::string& address, int port, HttpHandler handler, int sharers = 1);
   void every(std::chrono::milliseconds period, std::function<void()> work);
   void run();
 

@@ -24,12 +24,14 @@ namespace serving {
 using asio::ip::tcp;
 
 struct Peer {
+  explicit Peer(int sharers) : requests(300.0 * sharers, 600.0 * sharers) {}
   int connections = 0;
-  TokenBucket requests{300, 600};
+  TokenBucket requests;
 };
 
 struct Peers {
   std::map<std::string, Peer> by_address;  // those that are connected, and some that were
+  int sharers = 1;
   int connections = 0;
 };
 
@@ -39,7 +41,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
       : socket_(std::move(socket)),
         address_(std::move(address)),
         peers_(peers),
-        peer_(peers.by_address[address_]),
+        peer_(peers.by_address.try_emplace(address_, peers.sharers).first->second),
         handler_(handler) {
     ++peers_.connections;
     ++peer_.connections;
@@ -52,7 +54,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
   }
 
   [[nodiscard]] bool has_room() const {
-    return peer_.connections <= 32 && peers_.connections <= 900;
+    return peer_.connections <= 32 * peers_.sharers && peers_.connections <= 900;
   }
 
   void read_head() {
@@ -197,12 +199,13 @@ struct HttpServer::State {
 HttpServer::HttpServer() : state_(std::make_unique<State>()) {}
 HttpServer::~HttpServer() = default;
 
-int HttpServer::listen(const std::string& address, int port, HttpHandler handler) {
+int HttpServer::listen(const std::string& address, int port, HttpHandler handler, int sharers) {
   if (port < 0 || port > 65535) throw UsageError(say("workshop.bad-port", port));
   try {
     const tcp::endpoint at(asio::ip::make_address(address), static_cast<std::uint16_t>(port));
     Listener& listener = state_->listeners.emplace_back(
         Listener{tcp::acceptor(state_->io, at), std::move(handler), state_->peers.emplace_back()});
+    listener.peers.sharers = sharers;
     listener.accept();
     return listener.acceptor.local_endpoint().port();
   } catch (const std::system_error& error) {

@@ -2,13 +2,38 @@
 # Copyright The Patina Authors
 
 """The board, and what the guests' port refuses."""
+import json
+import os
+import re
 import socket
+from unittest import mock
 
 from rooms import Caller, RoomTest, until
 
 
 def failing(test, rule=""):
     return {"3a.01": {"verdict": "PASS", "rule": ""}, test: {"verdict": "WRONG", "rule": rule}}
+
+
+class InContainer(RoomTest):
+    def setUp(self):
+        with mock.patch.dict(os.environ, PATINA_ROOM_PUBLISHED_AT="127.0.0.9 "):
+            room = self.start(self.folder(), "room", "--listen", "127.0.0.1", "--port", 0)
+        found = until(lambda: re.search(r":(\d+)/\?key=(\w+)\n.*\n.* 127.0.0.9:(\d+) (\w+) ", room.printed()))
+        self.host, self.key, self.port, self.code = Caller(int(found[1])), found[2], int(found[3]), found[4]
+
+    def test_the_controls_need_the_key_and_show_the_laptops_address(self):
+        for key in ("", self.code, self.key[:-1]):
+            for path in ("/board", "/clock"):
+                self.assertEqual(self.host.send(path, {}, {"X-Host-Key": key})[0], 401)
+        board = json.loads(self.host.send("/clock", {}, {"X-Host-Key": self.key})[1])
+        self.assertEqual(board["host"]["addresses"], [f"127.0.0.9:{self.port}"])
+
+    def test_a_hundred_pairs_join_from_one_address(self):
+        callers = [Caller(self.port) for _ in range(100)]
+        for number, caller in enumerate(callers):
+            caller.address = callers[0].address
+            caller.ask("/join", code=self.code, name=f"pair {number}")
 
 
 class Board(RoomTest):

@@ -4,6 +4,11 @@
 // The board. On the host's port it has the controls too; on the guests' port it asks for the code.
 import { byId, drawCluster, html, post, prefersStillness, redraw } from "./cluster.js";
 
+// In a container the controls need a key. It leaves the address bar, which the projector shows.
+const key = new URLSearchParams(location.search).get("key") ?? history.state;
+if (key) history.replaceState(key, "", "/");
+const headers = key ? { "X-Host-Key": key } : {};
+
 let code = location.hash.slice(1) || undefined;
 let view;
 let viewedAt = 0;
@@ -100,7 +105,7 @@ function alarm(sentence, forMs = 0) {
 async function refresh() {
   if (!byId("ask").hidden) return;
   try {
-    view = await post("/board", { code });
+    view = await post("/board", { code }, headers);
     viewedAt = performance.now();
     if (viewedAt > alarmUntil) byId("alarm").hidden = true;
     draw();
@@ -110,7 +115,7 @@ async function refresh() {
   }
 }
 
-const control = (path, id) => post(path, { id: Number(id ?? 0) }).catch((error) => alarm(error.message, 8000));
+const control = (path, id) => post(path, { id: Number(id ?? 0) }, headers).catch((error) => alarm(error.message, 8000));
 document.addEventListener("click", ({ target }) => target.dataset.post && control(target.dataset.post, target.dataset.id));
 byId("remove").addEventListener("click", () => byId("pair").value && control("/remove", byId("pair").value));
 byId("ask").addEventListener("submit", (event) => {

@@ -23,10 +23,10 @@ export function redraw(element, data, children) {
   element.replaceChildren(...children());
 }
 
-export async function post(path, body) {
+export async function post(path, body, headers = {}) {
   const response = await fetch(path, {
     method: "POST",
-    headers: { "Content-Type": "application/json" },
+    headers: { "Content-Type": "application/json", ...headers },
     body: JSON.stringify(body),
     signal: AbortSignal.timeout(8000),
   });

@@ -1,0 +1,96 @@
+#!/bin/sh
+# SPDX-License-Identifier: Apache-2.0
+# Copyright The Patina Authors
+
+# ./grade on a Mac or on Windows: runs the same command in a container of its own (docs/containers.md).
+#
+#   sh grader/cmake/container.sh [ARGUMENT...]     the arguments of ./grade
+#
+# POSIX sh and no GNU tools. Only the grader writes to stdout.
+set -euf
+unset CDPATH
+root=$(cd -- "$(dirname -- "$0")/../.." && pwd -P)
+newline='
+'
+IFS=$newline  # lists have one item a line, because paths have blanks
+options=
+
+say() { printf '%s\n' "$@" >&2; }
+fail() { code=$1; shift; say "$@"; exit "$code"; }
+has() { command -v "$1" >/dev/null; }
+native_path() { if has cygpath; then cygpath -m "$1"; else printf '%s\n' "$1"; fi; }
+
+add_options() {  # of the engine's `run`, each once
+  for option; do
+    case $newline$options in *"$newline$option$newline"*) ;; *) options=$options$option$newline ;; esac
+  done
+}
+
+choose_engine() {
+  advice=
+  for engine in ${PATINA_ENGINE:-podman${newline}docker}; do
+    has "$engine" || continue
+    ! "$engine" info >/dev/null 2>&1 </dev/null || return 0
+    advice="$advice$newline$engine is installed, but it is not running. "
+    case $engine in
+      podman) advice="${advice}Type: podman machine start (before the first time: podman machine init)" ;;
+      *) advice="${advice}Start Docker Desktop." ;;
+    esac
+  done
+  [ -z "$advice" ] || fail 75 "Patina needs Linux, so it runs in a container here.$advice" "Then start again."
+  fail 75 "Patina needs Linux. There are three ways to get it on this machine (docs/containers.md):" \
+          "  - Install Podman or Docker, and type ./grade again. It then runs in a container." \
+          "  - Open this folder in its dev container, with VS Code or GitHub Codespaces." \
+          "  - On Windows, install WSL (wsl --install), and clone the course there."
+}
+
+# A label says which recipe the image was built from. An older image beats none in a room without internet.
+prepare_image() {
+  recipe=$(cat "$root/Containerfile" "$root/grader/cmake/packages.txt" | cksum | tr -cd 0-9)
+  found=$("$engine" image inspect --format '{{.Config.Labels}}' patina 2>/dev/null) || found=absent
+  case $found in *"patina.recipe:$recipe"*) return 0 ;; esac
+  say "Building the container's image. This needs the internet and a few minutes."
+  ! (cd "$root" && "$engine" build -t patina --label "patina.recipe=$recipe" -f Containerfile grader/cmake >&2) ||
+    return 0
+  [ "$found" != absent ] || fail 75 "The image could not be built: $engine says why above."
+  say "The image could not be rebuilt. Going on with the older one."
+}
+
+run_grade() {
+  # shellcheck disable=SC2086  # one option a line
+  set -- --interactive $options patina sh /course/grade "$@"
+  if [ ! -t 0 ] || [ ! -t 1 ] || [ ! -t 2 ]; then  # a container's terminal would mix stderr into stdout
+    exec "$engine" run "$@"
+  elif has winpty; then  # Git Bash's terminal needs it. It rewrites paths in any case, so it gets none
+    container=$("$engine" create --tty "$@")
+    exec winpty "$engine" start --attach --interactive "$container"
+  fi
+  exec "$engine" run --tty "$@"
+}
+
+export MSYS_NO_PATHCONV=1 MSYS2_ARG_CONV_EXCL='*'  # or Git Bash turns /course into a path of Windows
+choose_engine
+say "Patina needs Linux, so it runs in a container ($engine)."
+add_options --rm --init "--volume=$(native_path "$root"):/course"
+[ "$engine" != podman ] || add_options --userns=keep-id:uid=1000,gid=1000 --security-opt=label=disable
+plain_options=$options
+add_options "--env=PATINA_HOST_ROOT=$(native_path "$root")" --env=CCACHE_DIR=/course/build/ccache \
+            --env=NO_COLOR --env=PATINA_LANG
+# shellcheck source=grader/cmake/container_arguments.sh
+. "$root/grader/cmake/container_arguments.sh"
+for word; do
+  shift
+  take_word
+  set -- "$@" "$word"
+done
+add_options_of_command
+prepare_image </dev/null
+[ "$verb" = join ] || [ -f "$root/.grader/guest/room" ] || run_grade "$@"
+
+# A guest's verdicts are sent in the background, and that process ends with its container. Another one takes over.
+status=0
+(run_grade "$@") || status=$?
+# shellcheck disable=SC2086
+[ ! -f "$root/.grader/guest/room" ] ||
+  "$engine" run --detach $plain_options patina /course/build/grader/bin/workshop deliver >/dev/null </dev/null || :
+exit "$status"

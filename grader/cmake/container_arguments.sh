@@ -1,0 +1,122 @@
+# SPDX-License-Identifier: Apache-2.0
+# Copyright The Patina Authors
+
+# What a command of ./grade needs from its container: files, ports and permissions. Part of container.sh.
+#
+# Interface:
+#   take_word                notes what $word asks for, and rewrites it for the container; once for each argument
+#   add_options_of_command   after the last one
+
+: "${root:?}" "${engine:?}"
+verb='' flag='' port='' listen=0.0.0.0 is_live='' is_stepping=''
+here=$(pwd -P)
+case $here/ in "$root"/*) workdir=/course${here#"$root"} ;; *) workdir=/course ;; esac
+
+# Sanitizers and gdb turn address randomization off, which the engines' seccomp profiles refuse.
+allow_debugging() { add_options --security-opt=seccomp=unconfined; }
+
+# bubblewrap makes namespaces and mounts a new /proc. The kernel refuses that while parts of /proc are masked.
+allow_sandbox() {
+  allow_debugging
+  case $engine in
+    podman) add_options --security-opt=unmask=ALL ;;
+    *) add_options --security-opt=systempaths=unconfined --security-opt=apparmor=unconfined ;;
+  esac
+}
+
+# Sets `path` to the absolute form of $1, and `folder` to the last folder on it that exists.
+resolve() {
+  folder=$1 rest=
+  ! has cygpath || folder=$(cygpath -u -- "$1")
+  while [ ! -d "$folder" ]; do
+    rest=/$(basename -- "$folder")$rest
+    folder=$(dirname -- "$folder")
+  done
+  folder=$(cd -P -- "$folder" && pwd -P)
+  path=${folder%/}$rest
+}
+
+# What lies outside the course is mounted under its own path, so that the grader's messages name it rightly.
+share() {  # "alone", or "with-folder" if the command writes beside $value
+  [ -n "$value" ] || return 0
+  case $value in - | /dev/*) return 0 ;; esac
+  resolve "$value"
+  case $path/ in "$root"/*)
+    [ "/course${path#"$root"}" = "$workdir/$value" ] || value=/course${path#"$root"}
+    return 0 ;;
+  esac
+  if [ -e "$path" ]; then
+    [ "$1" = alone ] && folder=$path || folder=$(dirname -- "$path")
+  fi
+  case $folder in '' | / | *:*) fail 2 "The container cannot reach $value. Use a path in your home folder." ;; esac
+  add_options "--volume=$(native_path "$folder"):$folder"
+  value=$path
+}
+
+take_operand() {
+  case $verb in
+    '') verb=$value ;;
+    class | handout) share with-folder ;;
+    demo | play | replay | reset | show | update) [ ! -e "$value" ] || share alone ;;
+  esac
+}
+
+take_word() {
+  value=$word prefix=
+  case $word in
+    --*=*) flag=${word%%=*} prefix=${word%%=*}= value=${word#*=} ;;
+    -o?*) flag=-o prefix=-o value=${word#-o} ;;
+    --step) is_stepping=yes; return 0 ;;
+    -?*) flag=$word; return 0 ;;
+  esac
+  [ "$verb $value" != "play live" ] || is_live=yes
+  [ "$verb" != replay ] || ! head -n 1 "$value" 2>/dev/null | grep -q '"test": *"03-live"' || is_live=capsule
+  case $flag in
+    -o | --out) if [ -d "$value" ]; then share alone; else share with-folder; fi ;;
+    --submission | --worksheet | --keep) share alone ;;
+    --mode) [ "$value" != judge ] || allow_sandbox ;;
+    --sanitize) [ "$value" = none ] || allow_debugging ;;
+    --port) port=$value ;;
+    --listen) [ "$verb" != room ] || listen=$value value=0.0.0.0 ;;
+    --base | --color | --column | --for | --given | -j | --jobs | --lab | --reviewed) ;;  # their values are no paths
+    --through | --tree | --workshop) ;;
+    *) take_operand ;;
+  esac
+  word=$prefix$value flag=
+}
+
+# On Windows, those with a default route: the columns of that table are the same in every language.
+laptop_addresses() {
+  if has cygpath; then
+    route print -4 | awk '$1 == "0.0.0.0" && $2 == "0.0.0.0" && NF >= 5 { printf "%s ", $(NF - 1) }'
+  else
+    ifconfig | awk '$1 == "inet" && $2 !~ /^127\./ && $3 != "-->" { printf "%s ", $2 }'
+  fi 2>/dev/null
+}
+
+choose_port() {  # the default
+  port=${port:-$1}
+  case $port in 0* | *[!0-9]*) fail 2 "In a container, --port needs a fixed number, such as $1." ;; esac
+}
+
+publish_room() {
+  choose_port 7400
+  [ "$listen" = 0.0.0.0 ] && addresses=$(laptop_addresses) || addresses=$listen
+  [ -n "$addresses" ] || say "This laptop's address was not found. Name it: ./grade room --listen ADDRESS"
+  add_options "--publish=$listen:$port:$port" "--publish=127.0.0.1:$((port + 1)):$((port + 1))" \
+              "--env=PATINA_ROOM_PUBLISHED_AT=${addresses:-127.0.0.1}"
+}
+
+add_options_of_command() {
+  add_options "--workdir=$workdir"
+  # Tests run in folders that are named by process ids, and two containers have the same ids.
+  mkdir -p "$root/.grader/run"
+  [ "$verb" = clean ] || add_options --tmpfs=/course/.grader/run:rw,exec,mode=1777
+  case $verb in
+    class | doctor | submit) allow_sandbox ;;
+    debug | prove | replay) allow_debugging ;;
+    room) publish_room ;;
+  esac
+  [ "$is_live" != capsule ] || is_live=$is_stepping
+  [ -z "$is_live" ] || { choose_port 7300; add_options "--publish=127.0.0.1:$port:$port"; }
+}

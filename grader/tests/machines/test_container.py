@@ -1,0 +1,156 @@
+# SPDX-License-Identifier: Apache-2.0
+# Copyright The Patina Authors
+
+"""./grade on a Mac and on Windows. PATH holds only stand-ins and a few POSIX tools, so no real engine is reached."""
+
+import os
+import shutil
+import subprocess
+
+import pytest
+
+ENGINE = r"""
+printf '%s\t' "${0##*/}" "$@" >>"$HOME/calls"; echo >>"$HOME/calls"
+[ "$MSYS_NO_PATHCONV" = 1 ] || exit 99
+case $1 in
+  info) [ "${STOPPED-}" != "${0##*/}" ] ;;
+  image) cat "$HOME/image" ;;
+  build) echo building; [ -z "${OFFLINE-}" ] && echo "map[$5]" | tr = : >"$HOME/image" ;;
+  create) echo c0ffee ;;
+  *) echo report; [ -t 0 ] || cat; exit "${STATUS-0}" ;;
+esac
+"""
+
+
+class Laptop:
+    def __init__(self, home, run):
+        self.home, self.run, self.course = home, run, home / "my course"
+        self.env = {"PATH": str(home / "bin"), "HOME": str(home), "PATINA_ENGINE": ""}
+
+    def install(self, name, script):
+        program = self.home / "bin" / name
+        program.write_text(f"#!/bin/sh\n{script}\n")
+        program.chmod(0o755)
+
+    def grade(self, *words, env=(), cwd=None, **options):
+        return self.run(self.course / "grade", *words, env=self.env | dict(env), cwd=cwd or self.course, **options)
+
+    def calls(self, verb):
+        calls = [line.split("\t")[:-1] for line in (self.home / "calls").read_text().splitlines()]
+        return [call for call in calls if call[1] == verb]
+
+    def options(self, name, verb="run"):
+        return [word.split("=", 1)[1] for word in self.calls(verb)[-1] if word.startswith(f"--{name}=")]
+
+    def arguments(self):
+        call = self.calls("run")[-1]
+        return call[call.index("/course/grade") + 1:]
+
+
+@pytest.fixture(params=["sh", "bash"])  # a Mac's sh is a bash
+def mac(request, tmp_path, root, run):
+    laptop = Laptop(tmp_path, run)
+    shutil.copytree(root / "grader/cmake", laptop.course / "grader/cmake")
+    for name in ("grade", "test", "Containerfile"):
+        shutil.copy(root / name, laptop.course)
+    (tmp_path / "bin").mkdir()
+    for tool in "sh awk basename cat cksum dirname grep head mkdir tr".split():
+        (tmp_path / "bin" / tool).symlink_to(shutil.which(request.param if tool == "sh" else tool))
+    laptop.install("uname", "echo Darwin")
+    laptop.install("ifconfig", r"printf '\tinet %s netmask 0xff000000\n' 127.0.0.1 192.0.2.7")
+    laptop.install("docker", ENGINE)
+    return laptop
+
+
+def test_without_an_engine_the_routes_are_named(mac):
+    (mac.home / "bin/docker").unlink()
+    said = mac.grade(status=75).stderr
+    assert all(word in said for word in ("needs Linux", "Podman", "Docker", "WSL", "dev container"))
+    assert "needs Linux" in mac.run(mac.course / "test", env=mac.env, status=75).stderr
+
+
+def test_an_engine_that_is_not_running_is_named_or_passed_over(mac):
+    assert "Start Docker Desktop" in mac.grade(env={"STOPPED": "docker"}, status=75).stderr
+    mac.install("podman", ENGINE)
+    assert "(docker)" in mac.grade(env={"STOPPED": "podman"}).stderr
+    assert "(podman)" in mac.grade().stderr
+
+
+def test_arguments_streams_and_the_exit_code_pass_through(mac):
+    words = ["run", "a b", "", "*", "$x'\"", "--format=json", "-o", "result.json"]
+    assert mac.grade(*words, env={"STATUS": 3}, status=3, stdin=None, input="typed").stdout == "report\ntyped"
+    assert mac.arguments() == words
+    assert mac.options("volume") == [f"{mac.course}:/course"]
+
+
+def test_the_image_is_built_when_absent_or_outdated(mac):
+    mac.grade(env={"OFFLINE": 1}, status=75)
+    mac.grade()
+    mac.grade()
+    assert len(mac.calls("build")) == 2
+    (mac.course / "Containerfile").write_text("newer")
+    assert "older one" in mac.grade(env={"OFFLINE": 1}).stderr
+
+
+def test_two_terminals_share_no_name_port_or_scratch_folder(mac):
+    mac.grade("watch")
+    assert mac.options("name") == mac.options("publish") == []
+    assert mac.options("tmpfs")[0].startswith("/course/.grader/run:")
+
+
+def test_restrictions_are_lifted_only_where_needed(mac):
+    for line, count in (("run", 0), ("run --sanitize tsan", 1), ("run --mode=judge", 3), ("--color never doctor", 3)):
+        mac.grade(*line.split())
+        assert len(mac.options("security-opt")) == count
+    mac.install("podman", ENGINE)
+    mac.grade("class", "handed-in")
+    assert mac.options("security-opt") == ["label=disable", "seccomp=unconfined", "unmask=ALL"]
+
+
+def test_files_outside_the_course_are_mounted(mac):
+    term = mac.home / "this term"
+    term.mkdir()
+    (term / "all.zip").touch()
+    mac.grade("class", "--lab", "03", "--publish", "all.zip", "--out=new/results", cwd=term)
+    assert mac.arguments() == ["class", "--lab", "03", "--publish", f"{term}/all.zip", f"--out={term}/new/results"]
+    assert mac.options("volume")[1:] == [f"{term}:{term}"]
+    mac.grade("run", "--submission", "../this term/all.zip", "-o", mac.course / "report")
+    assert mac.options("volume")[1:] == [f"{term}/all.zip:{term}/all.zip"]
+    assert mac.arguments()[-1] == "/course/report"
+    mac.grade("handout", "/no-such-folder/evening", status=2)
+
+
+def test_only_the_guests_port_is_published_beyond_loopback(mac):
+    mac.grade("room")
+    assert mac.options("publish") == ["0.0.0.0:7400:7400", "127.0.0.1:7401:7401"]
+    assert "PATINA_ROOM_PUBLISHED_AT=192.0.2.7 " in mac.options("env")
+    mac.grade("room", "--port=8000", "--listen", "192.0.2.8")
+    assert mac.options("publish") == ["192.0.2.8:8000:8000", "127.0.0.1:8001:8001"]
+    assert mac.arguments()[-1] == "0.0.0.0"
+    mac.grade("room", "--port", "0", status=2)
+    (mac.course / "capsule").write_text('{"test":"03-live"}\n')
+    for line in ("play 03 live", "replay capsule --step"):
+        mac.grade(*line.split())
+        assert mac.options("publish") == ["127.0.0.1:7300:7300"]
+
+
+def test_a_guests_verdicts_are_delivered_after_the_run(mac):
+    (mac.course / ".grader/guest").mkdir(parents=True)
+    (mac.course / ".grader/guest/room").touch()
+    assert mac.grade("next", env={"STATUS": 1}, status=1).stdout == "report\n"
+    assert [call[-1] for call in mac.calls("run")] == ["next", "deliver"]
+
+
+def test_git_bash_uses_windows_paths_and_gives_none_to_winpty(mac):
+    mac.install("uname", "echo MINGW64_NT-10.0")
+    mac.install("cygpath", 'if [ "$1" = -m ]; then echo "C:$2"; else echo "${3#C:}"; fi')
+    mac.install("winpty", 'case $* in */*) exit 99 ;; esac; exec "$@"')
+    mac.install("route", r"printf '  0.0.0.0  0.0.0.0  192.0.2.1  192.0.2.9  25\r\n'")
+    screen, terminal = os.openpty()
+    subprocess.run([mac.course / "grade", "room"], env=mac.env, stdin=terminal, stdout=terminal, stderr=terminal,
+                   check=True, timeout=30)
+    os.close(screen)
+    os.close(terminal)
+    assert mac.options("volume", "create") == [f"C:{mac.course}:/course"]
+    assert "PATINA_ROOM_PUBLISHED_AT=192.0.2.9 " in mac.options("env", "create")
+    assert mac.calls("start")[0][-1] == "c0ffee"
