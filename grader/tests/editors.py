@@ -94,7 +94,7 @@ def check_offers():
     for verb in ("run", "prove", "class"):
         text = subprocess.check_output(["build/grader/grader", verb, "--help"], text=True)
         options = set(re.findall(r"^  (?:-\w,)?(--[a-z-]+)", text, re.MULTILINE))
-        check(options | {"--color"} == set(offers(verb, "--")), f"the options of {verb}")
+        check(options | {"--color", "--version"} == set(offers(verb, "--")), f"the options of {verb}")
     print("ok    verbs, options, labs, tasks and tests are offered")
 
 
