@@ -29,13 +29,15 @@ patina_find_conda() {
 }
 
 patina_offer_conda() {
+  [ ! -f "$patina_conda/.complete" ] ||
+    patina_say "The environment in build/.conda was created at another path, and does not work here."
   if ! patina_find_conda >/dev/null; then
     patina_say "Without root: install micromamba, and ./grade gets its tools from conda-forge (docs/install.md)."
     return 1
   fi
   patina_say "Without root, Patina can get its compiler and libraries from conda-forge, into build/.conda" \
-             "(about 300 MB to download, 1.5 GB on disk):" "" "  PATINA_INSTALL=conda ./grade" ""
-  patina_ask "Do it now?" && patina_make_conda
+             "(about 300 MB to download, 2 GB on disk):" "" "  PATINA_INSTALL=conda ./grade" ""
+  patina_ask "Get them from conda-forge now?" && patina_make_conda
 }
 
 patina_make_conda() {
@@ -53,6 +55,7 @@ patina_make_conda() {
     patina_fail 75 "" "The environment could not be created. Fix what ${manager##*/} says above, then start again."
   rm -rf "$PATINA_ROOT"/build/*/ "$patina_built" "$patina_installed"  # another compiler has built these
   printf '%s\n' "$patina_conda" >"$patina_conda/.complete"
+  patina_say "./grade uses this environment from now on. You need not activate it."
   patina_use_conda
 }
 

@@ -38,6 +38,8 @@ choose_engine() {
     esac
   done
   [ -z "$advice" ] || fail 75 "Patina needs Linux, so it runs in a container here.$advice" "Then start again."
+  [ -z "${PATINA_ENGINE:-}" ] || fail 75 "PATINA_ENGINE is $PATINA_ENGINE, which is not installed. Install it, or unset this."
+  [ "$(uname -s)" != Linux ] || fail 75 "The container needs Podman or Docker. Install one, then start again."
   fail 75 "Patina needs Linux. There are three ways to get it on this machine (docs/containers.md):" \
           "  - Install Podman or Docker, and type ./grade again. It then runs in a container." \
           "  - Open this folder in its dev container, with VS Code or GitHub Codespaces." \
@@ -52,7 +54,8 @@ prepare_image() {
   say "Building the container's image. This needs the internet and a few minutes."
   ! (cd "$root" && "$engine" build -t patina --label "patina.recipe=$recipe" -f Containerfile grader/cmake >&2) ||
     return 0
-  [ "$found" != absent ] || fail 75 "The image could not be built: $engine says why above."
+  [ "$found" != absent ] || fail 75 "The image could not be built: $engine says why above." \
+                                    "Without internet, take it from the host's stick: $engine load -i patina.tar"
   say "The image could not be rebuilt. Going on with the older one."
 }
 
@@ -70,7 +73,7 @@ run_grade() {
 
 export MSYS_NO_PATHCONV=1 MSYS2_ARG_CONV_EXCL='*'  # or Git Bash turns /course into a path of Windows
 choose_engine
-say "Patina needs Linux, so it runs in a container ($engine)."
+[ "$(uname -s)" = Linux ] || say "Patina needs Linux, so it runs in a container ($engine)."
 add_options --rm --init "--volume=$(native_path "$root"):/course"
 [ "$engine" != podman ] || add_options --userns=keep-id:uid=1000,gid=1000 --security-opt=label=disable
 plain_options=$options

@@ -71,6 +71,7 @@ def test_without_an_engine_the_routes_are_named(mac):
 
 def test_an_engine_that_is_not_running_is_named_or_passed_over(mac):
     assert "Start Docker Desktop" in mac.grade(env={"STOPPED": "docker"}, status=75).stderr
+    assert "PATINA_ENGINE is podman" in mac.grade(env={"PATINA_ENGINE": "podman"}, status=75).stderr
     mac.install("podman", ENGINE)
     assert "(docker)" in mac.grade(env={"STOPPED": "podman"}).stderr
     assert "(podman)" in mac.grade().stderr

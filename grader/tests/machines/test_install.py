@@ -137,6 +137,7 @@ def test_an_incomplete_or_copied_environment_is_not_used(machine):
     machine.grade(PATINA_INSTALL="conda")
     machine.course = shutil.copytree(machine.course, machine.home / "a copy")
     assert "built by g++" in machine.grade()
+    assert "created at another path" in machine.grade("demo", status=75, OLD_ASIO=1)
     assert "Move or rename" in machine.grade(status=75, PATINA_INSTALL="conda")
 
 
