@@ -21,7 +21,7 @@ missing=  # of what only judge mode needs
 for package in $(patina_missing debian advised); do
   case $package in bubblewrap | libarchive-tools) missing="$missing$package " ;; esac
 done
-[ -z "$missing" ] || patina_install_by_apt
+[ -z "$missing" ] || patina_install_by_apt || exit 75
 
 reference=solutions/$lab
 [ -d "$reference" ] || reference=labs/$lab  # a handout: the starter, which has to fail
