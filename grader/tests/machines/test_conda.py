@@ -73,8 +73,8 @@ def test_the_demo_of_the_readme_runs(as_user):
 def test_judge_mode_finds_the_compiler(as_user):
     if "bubblewrap makes a sandbox" not in as_user("./grade", "doctor"):
         pytest.skip("this user may not make a sandbox")
-    as_user("sh", "-c", "mkdir -p ~/work/labs && cp -R solutions/01-ownership ~/work/labs")
-    report = as_user("./grade", "run", "1a", "--mode", "judge", "--submission", "../work", "--format", "json")
+    as_user("sh", "-c", "mkdir -p ~/submission/labs && cp -R solutions/01-ownership ~/submission/labs")
+    report = as_user("./grade", "run", "1a", "--mode", "judge", "--submission", "../submission", "--format", "json")
     assert {test["verdict"] for test in results(report)} - {"SKIPPED"} == {"PASS"}
 
 
