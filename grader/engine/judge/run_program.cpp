@@ -61,7 +61,6 @@ class ProgramRun {
     if (is_late && ended.was_paused && attempt < attempts_max)
       return run_once(test, seed, result, attempt + 1);
     if (ended.was_starved) {
-      ++slow_tests_;
       result.verdict = Verdict::grader_error;
       result.message = say("machine.starved");
       return false;
