@@ -18,6 +18,7 @@
 //     versions that are too new or too old. Do not read keys before the range, or after the last
 //     row;
 //   - if the view has failed, the scan still ends, and any answer will do (read.hpp).
+// Cost: the work for a row does not grow with the number of rows in the answer.
 // Thread rule: a pure function of the view.
 // See also: TiKV's mvcc/reader/scanner/forward.rs and backward.rs.
 #pragma once
