@@ -27,6 +27,7 @@
 // Invariant: a key gets at most one record of a transaction, however often requests arrive.
 // Work: a few rows for each key, and no old records beyond the first one before `start`. If nothing
 // changes, the batch is empty.
+// Cost: the work for a key does not grow with the number of keys in the request.
 // Thread rule: a pure function of the view.
 // See also: TiKV's txn/actions/prewrite.rs; Percolator, section 2.2, "Transactions".
 #pragma once

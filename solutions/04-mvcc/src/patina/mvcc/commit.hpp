@@ -17,6 +17,7 @@
 // Invariant: the commit timestamp of a record is above its start timestamp; min_commit sees to it.
 // Work: a few rows for each key, and no old records beyond the first one before `start`. If nothing
 // changes, the batch is empty. A long value stays in its row, and is not written again.
+// Cost: the work for a key does not grow with the number of keys in the request.
 // Thread rule: a pure function of the view.
 // See also: TiKV's txn/actions/commit.rs; Percolator, section 2.2, "Transactions".
 #pragma once
