@@ -12,6 +12,7 @@
 //     twice.
 // Work: a few rows for each key, and no old records beyond the first one before `start`. If nothing
 // changes, the batch is empty.
+// Cost: the work for a key does not grow with the number of keys in the request.
 // Thread rule: a pure function of the view.
 // See also: TiKV's txn/commands/resolve_lock.rs.
 #pragma once

@@ -16,6 +16,7 @@
 // A rollback record cannot stand in the row of somebody's commit: docs/decisions/0030.
 // Work: a few rows for each key, and no old records beyond the first one before `start`. If nothing
 // changes, the batch is empty.
+// Cost: the work for a key does not grow with the number of keys in the request.
 // Thread rule: a pure function of the view.
 // See also: TiKV's txn/actions/cleanup.rs and check_txn_status.rs.
 #pragma once
