@@ -21,6 +21,7 @@
 //     stops in the middle of a push.
 // If another call is still using a place, a push or pop waits for this call, but for no other.
 // (Strictly, this is not lock-free; the chapter says why it does not matter.)
+// Cost: O(1) for each call, if no other thread interferes.
 // Thread rule: any thread may call every function except the constructor and the destructor. A Ring
 // is Send and Sync iff T is Send.
 // See also: Dmitry Vyukov, Bounded MPMC queue; crossbeam's ArrayQueue.

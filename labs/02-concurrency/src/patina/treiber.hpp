@@ -24,6 +24,7 @@
 //
 // Epochs decides when a node may be freed (patina/epoch_given.hpp): pin(), guard.defer(f). You need
 // not use it: if you reuse nodes safely, they need not be freed.
+// Cost: amortised O(1) for each call, if no other thread interferes.
 // Thread rule: any thread may call every function except the constructor and the destructor. A
 // TreiberStack is Send and Sync iff T is Send.
 // See also: R. Kent Treiber, Systems Programming: Coping with Parallelism (IBM RJ 5118, 1986).
