@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// 3c: long random lives of a store, with large numbers, and what a store costs.
+#include <testkit/catch.hpp>
+#include <testkit/growth.hpp>
+#include <testkit/raft/store_trial.hpp>
+#include <testkit/sequences.hpp>
+#include <testkit/work.hpp>
+
+#include <patina/raft/segment_store.hpp>
+
+using namespace testkit;
+using namespace testkit::raft;
+using patina::raft::SegmentStore;
+
+// StoreTrial compares what each load() returns with what was written.
+struct LongLife {
+  std::uint64_t segment_bytes;
+  StoreTrial trial{
+      [this](auto& files) { return std::make_unique<SegmentStore>(files, segment_bytes); }};
+  std::uint64_t term = 1, base = 0;
+  std::vector<std::uint64_t> terms;  // of the entries after `base`
+  bool has_written = false;
+
+  explicit LongLife(Dice& dice) : segment_bytes(100 + dice.size(100'000)) {
+    step(numbered("a segment is full at ", segment_bytes) + " bytes");
+  }
+  void append(Dice& dice) {
+    const std::vector added(1 + dice.size(terms.size() < 5 ? 300 : 0), term);
+    std::vector<Entry> entries = log(base + terms.size() + 1, added);
+    entries[0].data = Bytes(std::string(dice.size(dice.one_in(30) ? 70'000 : 300), '\xff'));
+    step(numbered("append ", added.size()) + numbered(", first size ", entries[0].data.size()));
+    REQUIRE(trial.append(entries));
+    terms.insert(terms.end(), added.begin(), added.end());
+    has_written = true;
+  }
+  void replace(Dice& dice) {
+    terms.resize(terms.size() - dice.size(terms.size()));
+    term += dice.one_in(8) ? std::uint64_t{1} << 32 : 1;
+    step(numbered("term ", term) + numbered(" goes on after entry ", base + terms.size()));
+    REQUIRE(trial.hard_state(term, dice.size(300), base));
+    append(dice);
+  }
+  void take_snapshot(Dice& dice) {
+    if (terms.empty()) return;
+    const std::string data(dice.size(dice.one_in(8) ? 70'000 : 1), 's');
+    const bool installs = dice.one_in(4);
+    const std::size_t count = installs ? terms.size() : 1 + dice.below(terms.size());
+    base += installs ? std::uint64_t{1} << 32 : count;
+    step(numbered(installs ? "install a snapshot at " : "compact up to ", base));
+    REQUIRE((installs ? trial.install({base, term}, data)
+                      : trial.compact({base, terms[count - 1]}, data)));
+    terms.erase(terms.begin(), terms.begin() + static_cast<std::ptrdiff_t>(count));
+  }
+  void restart(Dice&) {
+    if (!std::exchange(has_written, false)) return;
+    step("sync, crash and load");
+    REQUIRE(trial.sync());
+    trial.crash(Keep::nothing);
+    trial.reopen();
+  }
+  void compare() { REQUIRE(trial.sync()); }
+};
+
+TEST_CASE("3c.67 Long logs, large entries and large numbers come back after a crash", "[3c.67]") {
+  using M = LongLife;
+  check_sequences<M>({&M::append, &M::replace, &M::take_snapshot, &M::restart}, 1500);
+}
+
+TEST_CASE("3c.68 The work for an entry does not grow with the log", "[3c.68]") {
+  check_work([](Meter& meter) {
+    TrialDisk disk;
+    SegmentStore store(disk.start());
+    REQUIRE(store.load().has_value());
+    const auto entries = log(1, std::vector<std::uint64_t>(meter.size(), 1));
+    meter.all("append many entries", [&] { REQUIRE(store.append(entries).has_value()); });
+    meter.each("append one", [&](int i) { return !store.append(log(meter.size() + i + 1, {1})); });
+    REQUIRE(store.sync().has_value());
+    disk.kill();
+    SegmentStore again(disk.start());
+    meter.all("load", [&] { REQUIRE(again.load().has_value()); });
+  });
+}
+
+TEST_CASE("3c.69 A store with snapshots does not grow in memory", "[3c.69]") {
+  TrialDisk disk;
+  SegmentStore store(disk.start(), 400);
+  REQUIRE(store.load().has_value());
+  check_no_growth("append an entry, and sometimes compact", [&](std::uint64_t i) {
+    REQUIRE((store.append(log(i + 1, {1})) && store.sync()));
+    if (i % 20 == 19)
+      REQUIRE(store.set_snapshot(snapshot({i, 1}, voters_up_to(3), "s"), true).has_value());
+  });
+}
