@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// 2c: random sequences of calls in one thread, and what a message costs.
+#include <testkit/catch.hpp>
+#include <testkit/growth.hpp>
+#include <testkit/sequences.hpp>
+#include <testkit/work.hpp>
+
+#include <patina/channel.hpp>
+
+using namespace testkit;
+using namespace std::chrono_literals;
+using Parcel = std::unique_ptr<std::size_t>;
+
+struct ChannelModel {
+  std::size_t capacity;  // 0: unbounded
+  std::vector<patina::Sender<Parcel>> senders;
+  std::vector<patina::Receiver<Parcel>> receivers;
+  std::size_t sent = 0, received = 0;  // the messages are numbered
+
+  explicit ChannelModel(Dice& dice) : capacity(dice.one_in(3) ? 0 : dice.size(300)) {
+    step(capacity == 0 ? "make an unbounded channel" : numbered("make a channel for ", capacity));
+    auto ends = capacity == 0 ? patina::unbounded<Parcel>() : patina::bounded<Parcel>(capacity);
+    senders.push_back(std::move(ends.sender));
+    receivers.push_back(std::move(ends.receiver));
+  }
+  void send(Dice& dice) {
+    if (senders.empty()) return;
+    step(numbered("send message ", sent));
+    const bool is_full = capacity != 0 && sent - received == capacity;
+    const auto expect = [&](const auto& result) {
+      REQUIRE(result.has_value() == (!is_full && !receivers.empty()));
+      sent += result ? 1 : 0;
+      check(result || result.error().message, "chan.nothing-lost", "a refused message comes back");
+    };
+    const auto& end = senders[dice.below(senders.size())];
+    Parcel parcel = std::make_unique<std::size_t>(sent);
+    if (!is_full && dice.one_in(3)) return expect(end.send(std::move(parcel)));
+    if (dice.one_in(8)) return expect(end.send_for(std::move(parcel), -1s));
+    expect(end.try_send(std::move(parcel)));
+  }
+  void receive(Dice& dice) {
+    if (receivers.empty()) return;
+    step("receive");
+    const auto expect = [&]<class Error>(const patina::Result<Parcel, Error>& result) {
+      REQUIRE(result.has_value() == (received < sent));
+      if (result) REQUIRE(**result == received++);
+      if (!result) REQUIRE((result.error() == Error::disconnected) == senders.empty());
+    };
+    const auto& end = receivers[dice.below(receivers.size())];
+    dice.one_in(8) ? expect(end.recv_for(-1s)) : expect(end.try_recv());
+  }
+  void clone(Dice&) {
+    step("clone an end of each side that is left");
+    if (!senders.empty()) senders.push_back(senders.back().clone());
+    if (!receivers.empty()) receivers.push_back(receivers.back().clone());
+  }
+  void drop(Dice& dice) {
+    const bool is_sender = dice.one_in(2);
+    if ((is_sender ? senders.size() : receivers.size()) <= (dice.one_in(20) ? 0U : 1U)) return;
+    step(is_sender ? "drop a sender" : "drop a receiver");
+    is_sender ? senders.pop_back() : receivers.pop_back();
+    if (receivers.empty()) received = sent;
+  }
+  void compare() const {
+    if (!receivers.empty()) REQUIRE(receivers[0].len() == sent - received);
+  }
+};
+
+TEST_CASE("2c.32 With any capacity and any number of ends, a channel is a queue", "[2c.32]") {
+  using M = ChannelModel;
+  check_sequences<M>({&M::send, &M::receive, &M::clone, &M::drop}, 50'000);
+}
+
+TEST_CASE("2c.33 No call gets slower with more messages in the channel", "[2c.33]") {
+  check_work([](Meter& meter) {
+    for (const auto& ends : {patina::bounded<Parcel>(meter.size()), patina::unbounded<Parcel>()}) {
+      meter.each("send", [&](int) { static_cast<void>(ends.sender.try_send({})); });
+      meter.each("clone, and len", [&](int) { return ends.receiver.clone().len(); });
+      meter.each("receive", [&](int) { static_cast<void>(ends.receiver.try_recv()); });
+    }
+  });
+}
+
+TEST_CASE("2c.34 A channel that is never empty keeps nothing of received messages", "[2c.34]") {
+  for (const auto& ends : {patina::bounded<Parcel>(2), patina::unbounded<Parcel>()}) {
+    REQUIRE(ends.sender.try_send({}).has_value());
+    check_no_growth("send and receive, through new ends", [&](int) {
+      REQUIRE(ends.sender.clone().try_send({}).has_value());
+      REQUIRE(ends.receiver.clone().try_recv().has_value());
+    });
+  }
+}
