@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// 4e: random sequences of calls on two transactions, with up to hundreds of keys.
+#include <testkit/catch.hpp>
+#include <testkit/mvcc/mvcc_world.hpp>
+#include <testkit/mvcc/subject.hpp>
+#include <testkit/sequences.hpp>
+
+using namespace testkit;
+using namespace patina::mvcc;
+
+struct SnapshotModel : MvccWorld {
+  using Rows = std::map<std::string, std::optional<std::string>>;
+  struct Open {
+    subject::Transaction transaction;
+    Rows seen;
+    Rows written = {};
+    Rows by_others = {};  // committed since its start
+  };
+  Rows committed;
+  Open own{begin(), {}}, other{begin(), {}};
+  std::size_t values = 0, scanned_at = 0;
+
+  // Until it has read, a commit in one phase may still get a timestamp before its start.
+  subject::Transaction begin() {
+    auto transaction = run(subject::Transaction::begin(wire)).value();
+    REQUIRE(run(transaction.get("k")).has_value());
+    return transaction;
+  }
+  static std::string drawn_key(Dice& dice) {
+    return numbered("k", dice.below(dice.one_in(8) ? 3 : 900));
+  }
+  void write(Dice& dice) {
+    for (std::size_t left = 1 + dice.below(3); left > 0; --left) {
+      const std::string key = drawn_key(dice);
+      std::optional<std::string> value = dice.one_in(8) ? "" : numbered("v", ++values);
+      if (dice.one_in(5)) value.reset();
+      step(value ? "put " + key + " = " + *value : "erase " + key);
+      value ? own.transaction.put(key, *value) : own.transaction.erase(key);
+      own.seen[key] = own.written[key] = value;
+    }
+  }
+  void get(Dice& dice) {
+    const std::string key = drawn_key(dice);
+    step("get " + key);
+    REQUIRE(run(own.transaction.get(key)).value() == own.seen[key]);
+  }
+  void scan(Dice& dice) {
+    if (std::exchange(scanned_at, values) == values && !dice.one_in(20)) return;
+    Range range(dice.one_in(2) ? "" : drawn_key(dice));
+    if (dice.one_in(3)) range.end = std::max(range.begin, drawn_key(dice));
+    if (dice.one_in(2)) range.limit = dice.size(600);
+    range.is_backward = dice.one_in(2);
+    step("scan [" + range.begin + ", " + range.end.value_or("") +
+         numbered("), limit ", range.limit) + (range.is_backward ? ", backwards" : ""));
+    std::vector<Pair> rows;
+    for (const auto& [key, value] : own.seen)
+      if (value && key >= range.begin && key < range.end.value_or("l"))
+        rows.push_back({key, *value});
+    if (range.is_backward) std::reverse(rows.begin(), rows.end());
+    rows.resize(std::min(rows.size(), range.limit));
+    check(run(own.transaction.scan(range)).value() == rows,
+          "it gives the snapshot with the own writes");
+  }
+  void commit(Dice& dice) {
+    wire.is_divided = dice.one_in(2);
+    step("commit, and begin again");
+    bool meets = false;
+    for (const auto& [key, value] : own.written) meets = meets || own.by_others.contains(key);
+    REQUIRE(run(own.transaction.commit()).kind ==
+            (meets ? TransactionOutcome::conflict : TransactionOutcome::committed));
+    check(locks() == 0, "client.cleans-up", "no lock stays after a commit");
+    if (own.written.empty() && own.by_others.empty()) {
+      own.transaction = begin();
+      return;
+    }
+    for (const auto& [key, value] : own.written)
+      if (!meets) committed[key] = other.by_others[key] = value;
+    own = {begin(), committed};
+  }
+  void change(Dice&) {
+    step("go on with the other transaction");
+    std::swap(own, other);
+  }
+  void compare() const {}
+};
+
+TEST_CASE("4e.60 In any sequence of calls, a transaction sees its snapshot and its writes",
+          "[4e.60]") {
+  using M = SnapshotModel;
+  check_sequences<M>({&M::write, &M::get, &M::scan, &M::commit, &M::change}, 5000);
+}
