@@ -34,8 +34,8 @@
 #include <patina/kv/command.hpp>
 #include <patina/raft/types.hpp>
 
+#include <algorithm>
 #include <list>
-#include <map>
 #include <optional>
 #include <string>
 #include <utility>
@@ -51,11 +51,8 @@ class Sessions {
   }
 
   ClientId open(Index index) {
-    if (by_use_.size() >= max_) {
-      places_.erase(by_use_.front().client);
-      by_use_.pop_front();
-    }
-    add({ClientId{index.value()}, Serial{}, Answer{}});
+    if (by_use_.size() >= max_) by_use_.pop_front();
+    by_use_.push_back({ClientId{index.value()}, Serial{}, Answer{}});
     return by_use_.back().client;
   }
 
@@ -89,7 +86,6 @@ class Sessions {
 
   [[nodiscard]] bool read(Reader& reader) {
     by_use_.clear();
-    places_.clear();
     std::string word;
     if (!reader.word(word) || word != "sessions") return false;
     while (reader.word(word) && word == "session") {
@@ -102,7 +98,7 @@ class Sessions {
       if (!decoded || client.empty()) return false;
       session.client = ClientId{std::stoull(client)};
       session.answer = *decoded;
-      add(session);
+      by_use_.push_back(std::move(session));
     }
     return word == "end";
   }
@@ -115,10 +111,9 @@ class Sessions {
     Answer answer;
   };
   std::list<Session>::iterator find(ClientId client) {
-    return places_.contains(client) ? places_.at(client) : by_use_.end();
+    return std::find_if(by_use_.begin(), by_use_.end(),
+                        [&](const Session& each) { return each.client == client; });
   }
-  void add(const Session& one) { places_[one.client] = by_use_.insert(by_use_.end(), one); }
-  std::map<ClientId, std::list<Session>::iterator> places_;
   std::list<Session> by_use_;  // the one that was used least recently is the first
 };
 
