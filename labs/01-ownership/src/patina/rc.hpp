@@ -3,7 +3,7 @@
 
 // Task 1b: Rc<T>, one of several owners of a value, and Weak<T>, which watches but does not own.
 //
-// Interface:
+// Interface (each call costs O(1), however many owners and weak pointers there are):
 //   Rc<T>::make(arguments...)      a new T on the heap, and its first owner
 //   rc.clone(), Rc(rc)             one more owner of the same value
 //   *rc, rc->member                the value, read only, because it is shared
