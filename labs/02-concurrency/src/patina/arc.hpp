@@ -3,7 +3,7 @@
 
 // Task 2a: Arc<T>, an Rc whose owners may be in different threads, and ArcWeak<T>, which watches.
 //
-// Interface:
+// Interface (each call costs O(1), however many owners and weak pointers there are):
 //   Arc<T>::make(arguments...)      a new T on the heap, and its first owner
 //   arc.clone(), Arc(arc)           one more owner of the same value
 //   *arc, arc->member               the value, read only, because others may read it

@@ -11,13 +11,22 @@
 
 using namespace testkit;
 using namespace std::chrono_literals;
-using Parcel = std::unique_ptr<std::size_t>;
+
+struct Parcel {
+  std::unique_ptr<std::size_t> number;
+  struct Token {
+    ~Token() = default;  // a move copies, so a moved-from message counts until it is destroyed
+    std::shared_ptr<int> shared;
+  } token;
+  PATINA_UNSAFE_SEND(Parcel, true);
+};
 
 struct ChannelModel {
   std::size_t capacity;  // 0: unbounded
   std::vector<patina::Sender<Parcel>> senders;
   std::vector<patina::Receiver<Parcel>> receivers;
   std::size_t sent = 0, received = 0;  // the messages are numbered
+  std::shared_ptr<int> token = std::make_shared<int>();
 
   explicit ChannelModel(Dice& dice) : capacity(dice.one_in(3) ? 0 : dice.size(300)) {
     step(capacity == 0 ? "make an unbounded channel" : numbered("make a channel for ", capacity));
@@ -32,23 +41,27 @@ struct ChannelModel {
     const auto expect = [&](const auto& result) {
       REQUIRE(result.has_value() == (!is_full && !receivers.empty()));
       sent += result ? 1 : 0;
-      check(result || result.error().message, "chan.nothing-lost", "a refused message comes back");
+      check(result || result.error().message.number, "chan.nothing-lost", "the message comes back");
+      REQUIRE((outcome(result) == "disconnected") == receivers.empty());
     };
     const auto& end = senders[dice.below(senders.size())];
-    Parcel parcel = std::make_unique<std::size_t>(sent);
+    Parcel parcel{std::make_unique<std::size_t>(sent), {token}};
     if (!is_full && dice.one_in(3)) return expect(end.send(std::move(parcel)));
     if (dice.one_in(8)) return expect(end.send_for(std::move(parcel), -1s));
+    if (dice.one_in(50)) return expect(end.send_until(std::move(parcel), {}));
     expect(end.try_send(std::move(parcel)));
   }
   void receive(Dice& dice) {
     if (receivers.empty()) return;
     step("receive");
-    const auto expect = [&]<class Error>(const patina::Result<Parcel, Error>& result) {
+    const auto expect = [&](const auto& result) {
       REQUIRE(result.has_value() == (received < sent));
-      if (result) REQUIRE(**result == received++);
-      if (!result) REQUIRE((result.error() == Error::disconnected) == senders.empty());
+      if (result) REQUIRE(*result->number == received++);
+      if (!result) REQUIRE((outcome(result) == "disconnected") == senders.empty());
     };
     const auto& end = receivers[dice.below(receivers.size())];
+    if ((received < sent || senders.empty()) && dice.one_in(3)) return expect(end.recv());
+    if (dice.one_in(50)) return expect(end.recv_until({}));
     dice.one_in(8) ? expect(end.recv_for(-1s)) : expect(end.try_recv());
   }
   void clone(Dice&) {
@@ -65,12 +78,22 @@ struct ChannelModel {
   }
   void compare() const {
     if (!receivers.empty()) REQUIRE(receivers[0].len() == sent - received);
+    if (!senders.empty()) REQUIRE(senders[0].len() == sent - received);
+    check(std::cmp_equal(token.use_count() - 1, sent - received), "only unread messages are alive");
   }
 };
 
 TEST_CASE("2c.32 With any capacity and any number of ends, a channel is a queue", "[2c.32]") {
   using M = ChannelModel;
-  check_sequences<M>({&M::send, &M::receive, &M::clone, &M::drop}, 50'000);
+  check_sequences<M>({&M::send, &M::receive, &M::clone, &M::drop}, 30'000);
+  step("hold 66,000 messages, and as many ends of each side");
+  for (const auto& ends : {patina::bounded<int>(66'000), patina::unbounded<int>()}) {
+    std::vector copies(66'000, ends);
+    for (int i = 0; i < 66'000; ++i, copies.pop_back()) REQUIRE(ends.sender.try_send(i));
+    REQUIRE(ends.receiver.len() == 66'000);
+    for (int i = 0; i < 66'000; ++i) REQUIRE(ends.receiver.try_recv().value_or(-1) == i);
+    REQUIRE(outcome(ends.receiver.try_recv()) == "empty");
+  }
 }
 
 TEST_CASE("2c.33 No call gets slower with more messages in the channel", "[2c.33]") {
@@ -83,7 +106,7 @@ TEST_CASE("2c.33 No call gets slower with more messages in the channel", "[2c.33
   });
 }
 
-TEST_CASE("2c.34 A channel that is never empty keeps nothing of received messages", "[2c.34]") {
+TEST_CASE("2c.34 A channel keeps nothing of received messages, or of ended waits", "[2c.34]") {
   for (const auto& ends : {patina::bounded<Parcel>(2), patina::unbounded<Parcel>()}) {
     REQUIRE(ends.sender.try_send({}).has_value());
     check_no_growth("send and receive, through new ends", [&](int) {
@@ -91,4 +114,13 @@ TEST_CASE("2c.34 A channel that is never empty keeps nothing of received message
       REQUIRE(ends.receiver.clone().try_recv().has_value());
     });
   }
+  check_no_growth("drop a channel after some bursts of messages", [](int round) {
+    const auto ends = round % 3 == 0 ? patina::bounded<Parcel>(99) : patina::unbounded<Parcel>();
+    for (Dice dice(round); round % 20 == 0 && !dice.one_in(4);) {
+      for (auto left = dice.size(1200); left > 0 && ends.sender.try_send({});) --left;
+      for (auto left = dice.size(1200); left > 0 && ends.receiver.try_recv();) --left;
+    }
+  });
+  const auto idle = patina::unbounded<Parcel>();
+  check_no_growth("time out", [&](int) { REQUIRE(!idle.receiver.recv_until({})); });
 }

@@ -14,7 +14,11 @@ using namespace testkit;
 
 template <class Count>
 struct RingAndStack {
-  using Value = std::pair<std::size_t, std::shared_ptr<int>>;
+  struct Value {
+    ~Value() = default;  // a move copies, so a moved-from value counts until it is destroyed
+    std::size_t number;
+    std::shared_ptr<int> token;
+  };
   std::shared_ptr<int> token = std::make_shared<int>();  // each value has a copy
   std::optional<patina::Ring<Value, Count>> ring;
   std::optional<patina::TreiberStack<Value>> stack;
@@ -42,10 +46,10 @@ struct RingAndStack {
     step("pop from both");
     const auto oldest = ring->pop();
     const auto newest = stack->pop();
-    check(oldest ? oldest->first == popped++ : popped == pushed, "a ring gives its oldest value");
+    check(oldest ? oldest->number == popped++ : popped == pushed, "a ring gives its oldest value");
     REQUIRE(newest.has_value() == !stacked.empty());
     if (!newest) return;
-    check(newest->first == stacked.back(), "lockfree.lifo", "a stack gives its newest value");
+    check(newest->number == stacked.back(), "lockfree.lifo", "a stack gives its newest value");
     stacked.pop_back();
   }
   void compare() const {
@@ -64,6 +68,12 @@ TEST_CASE("2e.28 With any capacity, a ring and a stack give back what was pushed
   using Narrow = RingAndStack<std::uint8_t>;
   check_sequences<Wide>({&Wide::push, &Wide::pop, &Wide::renew}, 25'000);
   check_sequences<Narrow>({&Narrow::push, &Narrow::pop, &Narrow::renew});
+  step("fill a ring for 66,000 values, empty it, and destroy a stack of 264,000");
+  patina::Ring<int> ring(66'000);
+  patina::TreiberStack<int> stack;
+  for (int i = 0; i <= 66'000; ++i) REQUIRE(ring.push(i).has_value() == (i < 66'000));
+  for (int i = 0; i < 66'000; ++i) REQUIRE((ring.len() + i == 66'000 && ring.pop() == i));
+  for (int i = 0; i < 264'000; ++i) stack.push(i), check(!stack.is_empty(), "a value is there");
 }
 
 TEST_CASE("2e.29 No call gets slower with more values", "[2e.29]") {
@@ -86,4 +96,9 @@ TEST_CASE("2e.30 A stack that is never empty does not grow with its use", "[2e.3
     for (int left = 8; left > 0; --left) static_cast<void>(stack.pop());
   };
   check_no_growth("push and pop eight values", round, 24);  // nodes may wait for their epoch
+  check_no_growth("destroy a stack and a ring that were in use", [](int i) {
+    patina::TreiberStack<int> brief;
+    for (Dice dice(i); !dice.one_in(8);) dice.one_in(2) ? brief.push(i) : void(brief.pop());
+    REQUIRE(patina::Ring<int>(1 + i % 40).push(i));
+  });
 }

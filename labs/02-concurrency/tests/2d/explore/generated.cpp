@@ -7,13 +7,22 @@
 #include <testkit/sequences.hpp>
 
 #include <patina/pool.hpp>
+#include <patina/rt/mutex.hpp>
+#include <patina/rt/thread.hpp>
 
 using namespace testkit;
 using patina::call;
 
 static std::size_t leaves_left = 0;  // the explorer runs one thread at a time
+static std::size_t leaves_at_gate = 0;
+static patina::rt::mutex* leaf_gate = nullptr;  // while it is locked, half of the leaves wait
 
 static void run_leaves(std::size_t count, std::uint64_t drawn) {
+  if (count == 1 && drawn % 2 == 0) {
+    ++leaves_at_gate;
+    const std::lock_guard passing(*leaf_gate);
+    --leaves_at_gate;
+  }
   if (count == 1) return static_cast<void>(--leaves_left);
   Dice dice(drawn);
   const std::size_t left = 1 + dice.below(count - 1);
@@ -27,7 +36,9 @@ static void run_leaves(std::size_t count, std::uint64_t drawn) {
 }
 
 static void play_jobs(Dice dice, std::size_t length) {
-  leaves_left = 0;
+  leaves_left = leaves_at_gate = 0;
+  patina::rt::mutex gate;
+  leaf_gate = &gate;
   std::optional<patina::Pool> pool(1 + dice.size(4));
   step(numbered("make a pool of ", pool->size()));
   for (std::size_t i = 0; i < length; ++i) {
@@ -35,12 +46,19 @@ static void play_jobs(Dice dice, std::size_t length) {
     const bool waits = dice.one_in(2);
     step(numbered(waits ? "install a tree of " : "spawn a tree of ", count) + " jobs");
     leaves_left += count;
-    if (waits) pool->install(call(run_leaves, count, dice.next()));
-    if (!waits) pool->spawn(run_leaves, count, dice.next());
-    if (dice.one_in(2)) continue;
-    step("wait until all workers sleep");
-    explore::await_sleep_of_others();
-    check(leaves_left == 0, "pool.no-lost-wakeup", "the workers sleep only when all jobs have run");
+    gate.lock();
+    patina::rt::thread caller([&, drawn = dice.next()] {
+      if (waits) pool->install(call(run_leaves, count, drawn));
+      if (!waits) pool->spawn(run_leaves, count, drawn);
+    });
+    if (dice.one_in(2)) {
+      step("block some of the jobs, and wait until all other threads sleep");
+      explore::await_sleep_of_others();
+      check(leaves_at_gate == std::min(leaves_left, pool->size()), "pool.no-lost-wakeup",
+            "no worker is idle while a job has not begun");
+    }
+    gate.unlock();
+    caller.join();
   }
   pool.reset();
   check(leaves_left == 0, "pool.runs-once", "each job has run once when the pool is gone");
