@@ -4,7 +4,9 @@
 // 3c: long random lives of a store, with large numbers, and what a store costs.
 #include <testkit/catch.hpp>
 #include <testkit/growth.hpp>
+#include <testkit/raft/solo.hpp>
 #include <testkit/raft/store_trial.hpp>
+#include <testkit/rule.hpp>
 #include <testkit/sequences.hpp>
 #include <testkit/work.hpp>
 
@@ -25,6 +27,10 @@ struct LongLife {
 
   explicit LongLife(Dice& dice) : segment_bytes(100 + dice.size(100'000)) {
     step(numbered("a segment is full at ", segment_bytes) + " bytes");
+    if (dice.one_in(4)) return;
+    base = (std::uint64_t{1} << 32) - 2;
+    step(numbered("install a snapshot at ", base));
+    REQUIRE(trial.install({base, term}, ""));
   }
   void append(Dice& dice) {
     const std::vector added(1 + dice.size(terms.size() < 5 ? 300 : 0), term);
@@ -52,12 +58,31 @@ struct LongLife {
     REQUIRE((installs ? trial.install({base, term}, data)
                       : trial.compact({base, terms[count - 1]}, data)));
     terms.erase(terms.begin(), terms.begin() + static_cast<std::ptrdiff_t>(count));
+    compare();
+    if (dice.one_in(2)) restart(dice);
   }
-  void restart(Dice&) {
+  void restart(Dice& dice) {
     if (!std::exchange(has_written, false)) return;
-    step("sync, crash and load");
-    REQUIRE(trial.sync());
-    trial.crash(Keep::nothing);
+    if (dice.one_in(2)) append(dice);
+    step("crash, which may tear an append that came just before, and load");
+    trial.crash(Keep::part, dice.next());
+    trial.reopen();
+    REQUIRE(trial.found.has_value());
+    terms.resize(trial.found->entries.size());
+    has_written = false;
+    if (dice.one_in(3)) damage(dice);
+  }
+  void damage(Dice& dice) {
+    REQUIRE((trial.hard_state(++term, 0, base) && trial.sync()));
+    const std::string name = trial.disk.names()[dice.below(trial.disk.names().size())];
+    const std::size_t size = trial.disk.bytes(name).size();
+    if (size <= 100) return;  // damage at the very end may look like a crash
+    const std::size_t byte = dice.below(size - 100);
+    step_about("raft.damage-is-reported", numbered("flip byte ", byte) + " of " + name);
+    trial.disk.flip(name, byte, 0);
+    trial.load();
+    if (trial.found) return check(trial.model.found(*trial.found).empty(), "load reports a loss");
+    trial.disk.flip(name, byte, 0);
     trial.reopen();
   }
   void compare() { REQUIRE(trial.sync()); }
@@ -83,7 +108,7 @@ TEST_CASE("3c.68 The work for an entry does not grow with the log", "[3c.68]") {
   });
 }
 
-TEST_CASE("3c.69 A store with snapshots does not grow in memory", "[3c.69]") {
+TEST_CASE("3c.69 Removed segments and written Readies keep no memory", "[3c.69]") {
   TrialDisk disk;
   SegmentStore store(disk.start(), 400);
   REQUIRE(store.load().has_value());
@@ -92,4 +117,6 @@ TEST_CASE("3c.69 A store with snapshots does not grow in memory", "[3c.69]") {
     if (i % 20 == 19)
       REQUIRE(store.set_snapshot(snapshot({i, 1}, voters_up_to(3), "s"), true).has_value());
   });
+  Solo node(1, 3, patina::raft::features_up_to('c'));
+  check_no_growth("a node writes a vote", [&](int i) { node.answer(vote_request(2, i + 1)); });
 }

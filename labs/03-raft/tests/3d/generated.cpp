@@ -4,6 +4,7 @@
 // 3d: random sequences of commands and restores, and what a command costs.
 #include <testkit/catch.hpp>
 #include <testkit/growth.hpp>
+#include <testkit/raft/solo.hpp>
 #include <testkit/sequences.hpp>
 #include <testkit/work.hpp>
 
@@ -24,10 +25,9 @@ struct AppliedStore {
   }
 };
 
-// The twin gets each command once, in a single session, and is never restored.
 struct SessionModel {
-  AppliedStore store, twin{1};
-  ClientId twins_client = twin.run({}).client;
+  AppliedStore store;
+  std::map<std::string, std::string> values;
   std::vector<std::pair<Command, Answer>> last;  // of each client
   std::vector<ClientId> by_use;                  // the open sessions
   std::uint64_t restored_at = 0;
@@ -35,9 +35,22 @@ struct SessionModel {
   explicit SessionModel(Dice& dice) : store{static_cast<std::uint32_t>(1 + dice.size(300))} {
     step(numbered("make a store for ", store.sessions_max) + " sessions");
   }
-  void open(Dice&) {
+  Answer effect_of(const Command& it) {
+    const bool creates = it.operation == Operation::put || it.operation == Operation::append;
+    if (!creates && !values.contains(it.key)) return {Outcome::not_found, "", {}};
+    std::string& value = values[it.key];
+    if (it.operation == Operation::get) return {Outcome::done, value, {}};
+    if (it.operation == Operation::compare_and_swap && it.expected != value)
+      return {Outcome::mismatch, value, {}};
+    value = it.operation == Operation::append ? value + it.value : it.value;
+    if (it.operation == Operation::erase) values.erase(it.key);
+    return {};
+  }
+  void open(Dice& dice) {
+    if (dice.one_in(8)) store.index += dice.next() >> 28;
     step(numbered("open session ", store.index + 1));
     by_use.push_back(last.emplace_back().first.client = store.run({}).client);
+    REQUIRE(by_use.back().value() == store.index);
     if (by_use.size() > store.sessions_max) by_use.erase(by_use.begin());
   }
   void send(Dice& dice) {
@@ -47,11 +60,15 @@ struct SessionModel {
     if (is_open) by_use.push_back(command.client);
     if (command.serial == Serial{} || dice.one_in(2)) {
       const auto operation = static_cast<Operation>(1 + dice.below(5));
-      const Serial serial{command.serial.value() + 1};
-      const std::string key = numbered("k", dice.size(300));
-      const std::string value(dice.size(300), 'v');
-      command = {operation, command.client, serial, key, value, ""};
-      if (is_open) answer = twin.run({operation, twins_client, Serial{twin.index}, key, value, ""});
+      const Serial serial = command.serial + (dice.one_in(9) ? 1 + (dice.next() >> 28) : 1);
+      std::string key(dice.one_in(4) ? 300 : 1, 'k');
+      key += std::to_string(dice.size(300));
+      const std::string value(dice.size(dice.one_in(40) ? 70'000 : 300),
+                              store.index % 4 ? 'v' : '\0');
+      std::string expected = values.contains(key) ? values[key] : "";
+      if (!expected.empty() && dice.one_in(2)) expected.back() = 'x';
+      command = {operation, command.client, serial, key, value, expected};
+      if (is_open) answer = effect_of(command);
     }
     Command sent = command;
     for (const std::size_t back : {std::size_t{0}, dice.size(command.serial.value() - 1)}) {
@@ -81,23 +98,26 @@ TEST_CASE("3d.60 In any sequence of commands and restores, each is applied once"
   check_sequences<M>({&M::open, &M::send, &M::send, &M::restore}, 6000);
 }
 
-TEST_CASE("3d.61 A command gets no slower with more sessions and keys", "[3d.61]") {
+TEST_CASE("3d.61 A command gets no slower with more keys", "[3d.61]") {
   check_work([](Meter& meter) {
-    AppliedStore store{static_cast<std::uint32_t>(meter.size())};
-    std::vector<ClientId> clients(meter.size());
-    for (ClientId& client : clients) client = store.run({}).client;
-    const auto put = [&](int i) {
-      const ClientId client = clients[i * 77 % meter.size()];
-      store.run({Operation::put, client, Serial{1}, numbered("k", 10'000 + i), "v", ""});
+    AppliedStore store{1};
+    Command command{Operation::put, store.run({}).client, {}, "", "v", "v"};
+    const auto run = [&](Operation operation, int key) {
+      command = {operation, command.client, command.serial + 1, numbered("k", 10'000 + key), "",
+                 ""};
+      REQUIRE(store.run(command).outcome == Outcome::done);
     };
-    meter.each("apply a command", put);
-    meter.each("repeat a command", put);
+    using enum Operation;
+    for (const Operation operation : {put, append, compare_and_swap, get})
+      meter.each(name_of(operation).data(), [&](int i) { run(operation, i); });
+    meter.each("query", [&](int) { store.machine->query(encode(command)); });
     meter.all("snapshot and restore",
               [&] { REQUIRE(store.machine->restore(store.machine->snapshot())); });
+    meter.each("erase", [&](int i) { run(erase, meter.size() - 1 - i); });
   });
 }
 
-TEST_CASE("3d.62 A store keeps nothing of old answers, ended sessions and erased keys", "[3d.62]") {
+TEST_CASE("3d.62 Old answers, sessions, keys and snapshots keep no memory", "[3d.62]") {
   AppliedStore store{4};
   const ClientId client = store.run({}).client;
   std::uint64_t serial = 0;
@@ -105,5 +125,12 @@ TEST_CASE("3d.62 A store keeps nothing of old answers, ended sessions and erased
     for (const auto operation : {Operation::put, Operation::erase, Operation::get})
       store.run({operation, client, Serial{++serial}, numbered("k", i), "v", ""});
     store.run({Operation::get, store.run({}).client, Serial{1}, "k", "", ""});
+  });
+  raft::Solo node(1, 3, patina::raft::features_up_to('d'));
+  check_no_growth("install a snapshot, and take one", [&](std::uint64_t i) {
+    node.answer(raft::install(2, 1, raft::snapshot({2 * i + 1, 1}, raft::voters_up_to(3), "s")));
+    node.answer(raft::append(2, 1, {2 * i + 1, 1}, raft::log(2 * i + 2, {1}), 2 * i + 2));
+    node->compact(Index{2 * i + 2}, Bytes("s"));
+    node.applied.clear();
   });
 }

@@ -27,8 +27,7 @@
 // Invariants: the sessions depend only on the log. No clock ends a session, because clocks differ,
 // and then the nodes' states would differ too. Equal sessions write equal bytes, however they were
 // made.
-// Cost: the memory of one answer for each session. open may take time that grows with max, the
-// others may not.
+// Cost: the memory of one answer for each session. A call may take time that grows with max.
 // Thread rule: one thread.
 #pragma once
 

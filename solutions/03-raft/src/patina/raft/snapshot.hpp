@@ -35,7 +35,7 @@
 // where the next Ready takes it out. send() makes answers wait for the disk.
 //
 // Invariants: log.base() is the snapshot's last entry; commit_index never falls; a shared snapshot
-// is never changed.
+// is never changed. A node keeps only its newest snapshot.
 // Thread rule: one thread.
 #pragma once
 
