@@ -4,11 +4,13 @@
 // 4e: random sequences of calls on two transactions, with up to hundreds of keys.
 #include <testkit/catch.hpp>
 #include <testkit/mvcc/mvcc_world.hpp>
+#include <testkit/mvcc/print.hpp>
 #include <testkit/mvcc/subject.hpp>
 #include <testkit/sequences.hpp>
 
 using namespace testkit;
 using namespace patina::mvcc;
+using testkit::mvcc::printable;
 
 struct SnapshotModel : MvccWorld {
   using Rows = std::map<std::string, std::optional<std::string>>;
@@ -29,21 +31,22 @@ struct SnapshotModel : MvccWorld {
     return transaction;
   }
   static std::string drawn_key(Dice& dice) {
-    return numbered("k", dice.below(dice.one_in(8) ? 3 : 900));
+    const std::size_t number = dice.below(dice.one_in(8) ? 3 : 900);
+    return numbered("k", number / 3) + std::array<std::string, 3>{"", {'\0'}, "é"}[number % 3];
   }
   void write(Dice& dice) {
     for (std::size_t left = 1 + dice.below(3); left > 0; --left) {
       const std::string key = drawn_key(dice);
       std::optional<std::string> value = dice.one_in(8) ? "" : numbered("v", ++values);
       if (dice.one_in(5)) value.reset();
-      step(value ? "put " + key + " = " + *value : "erase " + key);
+      step(printable(value ? "put " + key + " = " + *value : "erase " + key));
       value ? own.transaction.put(key, *value) : own.transaction.erase(key);
       own.seen[key] = own.written[key] = value;
     }
   }
   void get(Dice& dice) {
     const std::string key = drawn_key(dice);
-    step("get " + key);
+    step("get " + printable(key));
     REQUIRE(run(own.transaction.get(key)).value() == own.seen[key]);
   }
   void scan(Dice& dice) {
@@ -52,7 +55,7 @@ struct SnapshotModel : MvccWorld {
     if (dice.one_in(3)) range.end = std::max(range.begin, drawn_key(dice));
     if (dice.one_in(2)) range.limit = dice.size(600);
     range.is_backward = dice.one_in(2);
-    step("scan [" + range.begin + ", " + range.end.value_or("") +
+    step("scan [" + printable(range.begin + ", " + range.end.value_or("")) +
          numbered("), limit ", range.limit) + (range.is_backward ? ", backwards" : ""));
     std::vector<Pair> rows;
     for (const auto& [key, value] : own.seen)
@@ -66,10 +69,12 @@ struct SnapshotModel : MvccWorld {
   void commit(Dice& dice) {
     wire.is_divided = dice.one_in(2);
     step("commit, and begin again");
+    const std::size_t before = wire.requests().size();
     bool meets = false;
     for (const auto& [key, value] : own.written) meets = meets || own.by_others.contains(key);
     REQUIRE(run(own.transaction.commit()).kind ==
             (meets ? TransactionOutcome::conflict : TransactionOutcome::committed));
+    if (!meets) REQUIRE(wire.requests().size() <= before + 4);
     check(locks() == 0, "client.cleans-up", "no lock stays after a commit");
     if (own.written.empty() && own.by_others.empty()) {
       own.transaction = begin();

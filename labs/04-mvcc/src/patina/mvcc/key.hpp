@@ -18,6 +18,7 @@
 //     of a key sorts first. So all versions of a key are neighbours, with no other key in between.
 // TiKV cuts a key into groups of 8 bytes, with a marker after each group. Other encodings can keep
 // this contract, too.
+// Cost: linear in the number of bytes.
 // Thread rule: pure functions.
 // See also: TiKV's tikv_util/src/codec/bytes.rs.
 #pragma once

@@ -18,6 +18,7 @@
 //     decode functions skip fields that they do not know, so an older version can read the store.
 // ByteWriter and ByteReader (storage/bytes_io.hpp) write and read numbers and texts. A text is
 // written with its size. You choose the rest of the format.
+// Cost: linear in the number of bytes.
 // Thread rule: pure functions.
 #pragma once
 
