@@ -21,6 +21,8 @@
 //     a later snapshot in the log replaces them; otherwise the log is damaged. In the end a group's
 //     entries follow its snapshot, or begin at index 1, and there is no gap between them;
 //   - groups do not affect each other.
+// Cost: amortised O(log n) for an entry or a hard state; a snapshot and finish() may look at each
+// entry once. Replaced records do not pile up.
 // Thread rule: one thread.
 #pragma once
 

@@ -38,6 +38,8 @@
 //   - a slow group does not make other groups wait.
 // Invariants: no message is sent before the data that it speaks of is on disk; groups are handled
 // in the order in which they were given.
+// Cost: for one group, a call is linear in its Readys and their contents. Nothing stays of a
+// Ready that was released.
 // Thread rule: one thread.
 // See also: TiKV's raftstore, "ready" and "write" stages; etcd's raft, MultiNode (removed in 2016).
 #pragma once

@@ -48,6 +48,7 @@
 // Lifetime: this is the duty of the code that uses Calls, and Calls need not check it. The
 // transport, the executor's driver and both handlers outlive the Calls. All Tasks of call() end
 // before it: destroying the executor ends them, so that code destroys the executor first.
+// Memory: nothing stays of a call or a question that has ended, or of a frame that was ignored.
 // Thread rule: the executor's thread.
 // See also: gRPC, where deadlines and cancellation travel along in the same way.
 #pragma once

@@ -23,6 +23,8 @@
 // An idle group would keep an old segment for ever. So its host writes the group's whole state
 // again, as one raft::Restored at the end of the log. pinned_by names these groups.
 // Invariants: first_needed() never falls.
+// Cost: note() never visits all groups, and a query visits each once. Records that a snapshot or a
+// newer state has replaced do not pile up.
 // Thread rule: one thread.
 #pragma once
 

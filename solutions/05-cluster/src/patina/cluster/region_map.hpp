@@ -24,6 +24,7 @@
 //   - a report of the same region and epoch may name another leader: the last one counts. If a
 //     report names no leader, the map keeps the leader that it has for this region, and never takes
 //     that of another group.
+// Memory: nothing stays of old news, or of a region that was replaced or forgotten.
 // Thread rule: one thread.
 // See also: PD's region tree, where a stale report once brought back merged regions (tikv #3868).
 #pragma once

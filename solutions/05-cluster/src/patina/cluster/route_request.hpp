@@ -24,6 +24,8 @@
 //   - the joined answer of a Commit is "committed" if all pieces are. If one piece was rolled back,
 //     the answer is that; otherwise, if one was too early, "too early" with the highest min_commit;
 //   - if a Rollback came too late for one piece, it came too late for all.
+// Cost: for a given number of regions, divide is O(n log n) in the keys, and so is join in the
+// answers and their blockers.
 // Thread rule: pure functions.
 #pragma once
 
