@@ -83,7 +83,7 @@ struct WiredNode : Transport {
   }
   void arrive(FrameKind kind, Key key, const std::string& text = "") {
     const auto left = kind == FrameKind::question ? (next.deadline - time.now()) / 1us : 0;
-    receiver->receive(key.first, encode({kind, key.second, left * 1us, text}));
+    receiver->receive(key.first, encode(Frame{kind, key.second, left * 1us, text}));
   }
   void pass(Time::duration duration) {
     if (duration > 0s) executor.block_on(patina::sleep_for(duration));
@@ -198,7 +198,7 @@ struct CallsModel : WiredNode {
     step("node 9 sends a message, which a handler sends back, and then bytes that are no frame");
     arrive(FrameKind::message, key, text);
     if (has_handlers) due.insert({FrameKind::message, key, text});
-    receiver->receive(key.first, dice.one_in(2) ? text : encode({}) + "x");
+    receiver->receive(key.first, dice.one_in(2) ? text : encode(Frame{}) + "x");
     check(std::exchange(rejected, {}) == key.first, "calls.bad-frame", "the bytes are rejected");
   }
   void wait(Dice& dice) {

@@ -29,7 +29,9 @@ TEST_CASE("5c.37 A long log makes no record slower, and finished work takes no m
     meter.each("recover a hard state", [&](int) { recovery.take({map_group, HardState{}}); });
     meter.all("a snapshot", [&] { recovery.take({map_group, kept_up_to(size / 2, true)}); });
     meter.each("recover a group", [&](int i) { recovery.take({GroupId(i + 1), entries[0]}); });
-    meter.all("finish", [&] { REQUIRE(std::move(recovery).finish().value().size() == size + 1); });
+    std::optional<Recovery::Groups> found;
+    meter.all("finish", [&] { found = std::move(recovery).finish(); });
+    check(found && found->size() == size + 1, "log.recovery", "a recovery finds every group");
     meter.each("note a group", [&](int i) { use.note({GroupId(i), entries[0]}, 1); });
     meter.all("pinned_by", [&] { REQUIRE(use.pinned_by(use.first_needed()).size() == size); });
     Turns turns;
