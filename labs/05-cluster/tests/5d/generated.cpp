@@ -17,7 +17,7 @@ struct WindowModel {
   Timestamp end, unused;
   std::uint64_t now_ms;
 
-  explicit WindowModel(Dice& dice) : now_ms(draw_number(dice) % (1ULL << 45)) { lead(dice); }
+  explicit WindowModel(Dice& dice) : now_ms(draw_number(dice) % (1ULL << 42)) { lead(dice); }
   Timestamp first() const { return std::max(unused, make_timestamp(now_ms)); }
   std::uint64_t left() const { return std::max(end, first()) - first(); }
   void take(Dice& dice) {
