@@ -4,6 +4,7 @@
 // 3d: random sequences of commands and restores, and what a command costs.
 #include <testkit/catch.hpp>
 #include <testkit/growth.hpp>
+#include <testkit/raft/cluster_model.hpp>
 #include <testkit/raft/solo.hpp>
 #include <testkit/sequences.hpp>
 #include <testkit/work.hpp>
@@ -133,4 +134,10 @@ TEST_CASE("3d.62 Old answers, sessions, keys and snapshots keep no memory", "[3d
     node->compact(Index{2 * i + 2}, Bytes("s"));
     node.applied.clear();
   });
+}
+
+TEST_CASE("3d.63 Nodes that compact at any time agree, also with large numbers", "[3d.63]") {
+  using M = raft::ClusterModel<'d'>;
+  check_sequences<M>({&M::propose, &M::disturb, &M::compact, &M::time_out, &M::restart, &M::settle},
+                     1500);
 }
