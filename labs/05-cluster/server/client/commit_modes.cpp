@@ -5,6 +5,7 @@
 
 #include <patina/mvcc/async_client.hpp>
 #include <patina/mvcc/client.hpp>
+#include <patina/timer.hpp>
 
 #include <algorithm>
 #include <utility>
@@ -14,6 +15,7 @@ namespace patina::cluster {
 namespace {
 
 constexpr std::uint64_t timestamp_jump_ms_max = 3000;  // the window of task 5d
+constexpr std::chrono::milliseconds grace_backoff{20};
 
 // The time to live with which a lock lasts as long, from `now` on, as a new one does.
 std::uint64_t renewed_ttl_ms(mvcc::Timestamp start, mvcc::Timestamp now) {
@@ -65,13 +67,19 @@ Task<CommitModes::Served> CommitModes::check_status(mvcc::Request request) {
   const milliseconds advanced(now_ms - mvcc::milliseconds_of(std::exchange(checked_, asked.now)));
   if (passed > ttl || advanced > passed + ttl / 6) grace_ends_ = now + ttl / 2;
   const std::uint64_t grace_ms = now < grace_ends_ ? std::min(timestamp_jump_ms_max, now_ms) : 0;
+  const bool was_overdue = asked.is_overdue;
   if (grace_ms > 0) {
     asked.now = mvcc::make_timestamp(now_ms - grace_ms);
     const milliseconds age(now_ms - grace_ms - mvcc::milliseconds_of(asked.start));
     asked.is_overdue = asked.is_overdue && age > ttl;
   }
   Served served = co_await async_->call(std::move(request));
-  if (served.has_value()) std::get<mvcc::CheckStatus::Answer>(served.value()).ttl_ms += grace_ms;
+  if (!served.has_value()) co_return served;
+  auto& status = std::get<mvcc::CheckStatus::Answer>(served.value());
+  status.ttl_ms += grace_ms;
+  // Without a primary lock the caller goes by its own count, and would ask again at once.
+  const bool is_spared = was_overdue && status.state == mvcc::CheckStatus::State::unknown;
+  if (is_spared) co_await sleep_for(grace_backoff);
   co_return served;
 }
 

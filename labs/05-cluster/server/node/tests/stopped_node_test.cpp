@@ -3,6 +3,7 @@
 
 // The invariant: when a node stops, the clients of the others are served within a bound of virtual
 // time, however many regions it has led.
+#include <patina/mvcc/settle.hpp>
 #include <server/node/tests/script_client.hpp>
 
 #include <testkit/catch.hpp>
@@ -72,6 +73,22 @@ struct Stopping {
   bool has_ended = false;
 };
 
+// Meets an expired lock whose primary key was never locked, and waits as long as settle() says.
+Task<void> settle_orphan(Host& host, int& tries_left) {
+  patina::cluster::ClusterService& service = host.node()->service();
+  service.enable_async_commit();
+  const auto start = co_await service.timestamp();
+  std::vector<patina::mvcc::Blocker> met(1);
+  met[0].key = "secondary";
+  met[0].lock.primary = "primary";
+  met[0].lock.start = start.value();
+  for (; tries_left > 0; --tries_left) {
+    const auto settled = co_await settle(service, met, patina::mvcc::Timestamp());
+    if (!settled.value().live) break;
+    co_await patina::sleep_for(settled.value().wait);
+  }
+}
+
 constexpr sim::Duration sigterm_bound = 300ms;
 constexpr sim::Duration kill_bound = 1s;  // twice the shortest election timeout
 
@@ -79,7 +96,7 @@ constexpr sim::Duration kill_bound = 1s;  // twice the shortest election timeout
 
 TEST_CASE("A stopped node delays other clients by 300 ms, or by two election timeouts if killed") {
   for (const bool is_killed : {false, true})
-    sim::simulate(sim::seeds(4), [&](sim::Run& run) {
+    sim::simulate(sim::seeds(is_killed ? 12 : 4), [&](sim::Run& run) {
       const std::uint64_t nodes = run.world().stream("nodes").chance(1, 3) ? 5 : 3;
       Stopping at(run, nodes, 20);
       ScriptClient idle(at.cluster, NodeId{at.other.value() % nodes + 1});
@@ -111,6 +128,17 @@ TEST_CASE("A node that ends in order releases its clients' locks, and others kee
     at.cluster.run_for(5s);
     check(!rival.answered && holder.run("COMMIT") == "+OK\r\n", "a live client keeps its lock");
     at.expect(rival, 2, run.world().now(), sigterm_bound);
+  });
+  CHECK(broken_rules() == 0);
+}
+
+TEST_CASE("No client spins while expired locks are spared after a jump of the timestamps") {
+  sim::simulate([](sim::Run& run) {
+    FaultyCluster cluster(run, 1, [](NodeConfig& config) { config.has_leases = true; });
+    cluster.settle();
+    int tries_left = 200;
+    cluster.finish(NodeId{1}, [&](Host& host) { return settle_orphan(host, tries_left); });
+    check(tries_left > 0, "the client backs off");
   });
   CHECK(broken_rules() == 0);
 }

@@ -92,7 +92,8 @@ TEST_CASE("One start on empty folders does the true ones no harm") {
 
 TEST_CASE("A cluster serves no node of another one, even if they have never met") {
   sim::simulate([](sim::Run& run) {
-    FaultyCluster cluster(run);
+    // With fast failover, the stranger would take the others for dead and ask them nothing.
+    FaultyCluster cluster(run, 3, [](NodeConfig& its) { its.patience.fails_over_fast = false; });
     const Folders folders = fill_and_stop(cluster);
     for (const NodeId id : {NodeId{2}, NodeId{3}}) start_on(cluster, id, {});
     cluster.run_for(5s);
