@@ -5,8 +5,7 @@
 #include <testkit/catch.hpp>
 #include <testkit/check/kv_history.hpp>
 
-#include <cstdlib>
-#include <fstream>
+#include <set>
 #include <sstream>
 
 #include "random_histories.hpp"
@@ -126,19 +125,23 @@ TEST_CASE("Small histories are judged as by trying all orders of their calls") {
   CHECK(wrong == 0);
 }
 
-TEST_CASE("A hundred kept histories get the verdicts that porcupine gave them") {
-  const char* root = std::getenv("PATINA_ROOT");
-  const std::string folder = "/grader/testkit/tests/data/histories/";
-  std::ifstream in((root ? root : ".") + folder + "small.txt");
-  const std::vector<NamedHistory> histories = read(in);
-  REQUIRE(histories.size() == 100);
-  int wrong = 0;
-  for (const NamedHistory& history : histories) {
-    if (history.history.judge().verdict != history.verdict.value()) ++wrong;
-    const bool is_fine = random_histories::AllOrders(history.history.calls()).explain();
-    if (is_fine != (history.verdict == Verdict::linearizable)) ++wrong;
+// Porcupine (github.com/anishathalye/porcupine, commit 55508eb) was asked with a model of the same
+// five requests, where a call without an answer ends last and with any answer.
+TEST_CASE("A hundred histories get the verdicts that porcupine gave them") {
+  const std::set<std::uint64_t> broken = {
+      12, 13, 15, 17, 19, 22, 23, 33, 34, 44, 53, 54, 55, 56, 59, 63, 67, 74, 75, 76, 83, 84,
+      86, 89, 91, 92, 94, 96};
+  std::ostringstream text;
+  for (std::uint64_t seed = 1; seed <= 100; ++seed) {
+    CAPTURE(seed);
+    const KvHistory history = random_histories::draw_small(seed);
+    const Verdict verdict = broken.contains(seed) ? Verdict::broken : Verdict::linearizable;
+    CHECK(history.judge().verdict == verdict);
+    CHECK(random_histories::AllOrders(history.calls()).explain() != broken.contains(seed));
+    write(text, {"small-" + std::to_string(seed), verdict, history});
   }
-  CHECK(wrong == 0);
+  INFO("the generator still draws the histories that porcupine saw");
+  CHECK(patina::base::hash_name(text.str()) == 0x41455c3c2c82ef7u);
 }
 
 TEST_CASE("Ten thousand calls to one key are judged in few steps a call") {
