@@ -121,7 +121,8 @@ void check_alternate(const Course& course, const fs::path& folder,
   if (note.is_null()) return;
   ++counts[text_in(note, "task")].alternates;
   const std::string place = fs::relative(folder, course.root).generic_string();
-  if (files_under(folder / "src").empty()) report.add(place, say("check.alternate-empty"));
+  if (files_under(folder / "src").empty() && !fs::exists(folder / "patch.diff"))
+    report.add(place, say("check.alternate-empty"));
   for (const fs::path& file : files_under(folder / "src"))
     if (read_text(file).find("BEGIN SOLUTION") != std::string::npos)
       report.add(fs::relative(file, course.root).generic_string(), say("check.alternate-marker"));

@@ -52,8 +52,11 @@ fs::path make_alternate_source(const Course& course, const Alternate& alternate)
   const Lab& lab = course.lab_of(*course.task(alternate.task));
   const fs::path folder = fresh_copy(course, lab, alternate.id);
   const fs::path source = folder / "solutions" / lab.folder / "src";
-  fs::copy(alternate.folder / "src", source,
-           fs::copy_options::recursive | fs::copy_options::overwrite_existing);
+  if (const fs::path patch = alternate.folder / "patch.diff"; fs::exists(patch))
+    apply_patch(folder, patch);
+  if (fs::exists(alternate.folder / "src"))
+    fs::copy(alternate.folder / "src", source,
+             fs::copy_options::recursive | fs::copy_options::overwrite_existing);
   return keep_changed_files(course, lab, folder);
 }
 

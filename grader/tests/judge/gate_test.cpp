@@ -5,6 +5,7 @@
 #include <grader/course/manifest.hpp>
 #include <grader/course/sources.hpp>
 #include <grader/course/text.hpp>
+#include <grader/engine/build/variant.hpp>
 #include <grader/engine/judge/gate.hpp>
 
 #include <catch2/catch.hpp>
@@ -152,11 +153,15 @@ TEST_CASE("The course's own code passes the gate") {
 }
 
 TEST_CASE("Every alternate passes the gate, because a right answer may be written in another way") {
-  const std::filesystem::path root = PATINA_ROOT;
-  for (const grader::Lab& lab : grader::load_course(root).labs)
-    for (const auto& file : grader::files_under(root / "grader/alternates" / lab.folder)) {
+  const grader::Course course = grader::load_course(PATINA_ROOT);
+  for (grader::Alternate alternate : grader::load_alternates(course)) {
+    alternate.id += "-gate";  // a proof may be using the alternate's own folder
+    const grader::Lab& lab = course.lab_of(*course.task(alternate.task));
+    for (const auto& file : grader::files_under(grader::make_alternate_source(course, alternate))) {
       if (!grader::is_source(file)) continue;
       INFO(file);
       CHECK(told(grader::read_text(file), lab.refuses) == Told{});
     }
+    grader::remove_variant(course, alternate.id);
+  }
 }
