@@ -18,6 +18,8 @@ Task<void> GcWorker::run() {
   const Time::duration interval = std::clamp<Time::duration>(
       config.keep_versions / 2, config.tick * config.election_ticks, pause_max);
   for (Time::duration pause = interval;;) {
+    // At most doubled, since one slow round may be a stall, and no sign of a large store.
+    const Time::duration longest = std::min(2 * pause, pause_max);
     co_await sleep_for(std::exchange(pause, interval));
     if (!pd_.leads()) continue;
     const std::optional<mvcc::Timestamp> safepoint = co_await next_safepoint();
@@ -26,7 +28,7 @@ Task<void> GcWorker::run() {
     const auto removed =
         co_await mvcc::collect_garbage(context_.client, *safepoint, config.patience.request);
     if (removed.has_value() && removed.value() == 0)
-      pause = std::clamp(10 * (context_.driver.now() - began), interval, pause_max);
+      pause = std::clamp(10 * (context_.driver.now() - began), interval, longest);
   }
 }
 

@@ -143,4 +143,21 @@ TEST_CASE("No client spins while expired locks are spared after a jump of the ti
   CHECK(broken_rules() == 0);
 }
 
+TEST_CASE("Garbage collection goes on soon after a stall in one of its rounds") {
+  sim::simulate([](sim::Run& run) {
+    FaultyCluster cluster(run, 1);
+    cluster.settle();
+    cluster.run_for(3s);
+    patina::mvcc::Timestamp seen = cluster.safepoint();
+    const auto has_advanced = [&] { return cluster.safepoint() > seen; };
+    check(run.world().run_until(has_advanced, 5s), "a round begins");
+    seen = cluster.safepoint();
+    run.world().pause(actor(NodeId{1}));
+    cluster.run_for(1s);
+    run.world().resume(actor(NodeId{1}));
+    cluster.run_until("the next round begins", has_advanced, 3s);
+  });
+  CHECK(broken_rules() == 0);
+}
+
 }  // namespace testkit::cluster
