@@ -120,6 +120,7 @@ Task read_task(const Entry& entry) {
   task.uses = entry.texts("uses");
   task.chapter = entry.text("chapter");
   task.is_project = entry.optional_truth("is_project");
+  task.also_tests = entry.optional_texts("also_tests");
   task.refuses = entry.optional_texts("refuses");
   return task;
 }

@@ -81,6 +81,7 @@ struct Task {
   std::string chapter;
   bool is_project = false;                // the learner designs the solution, of any size
   std::vector<std::string> refuses = {};  // rules of the gate that hold in this task alone
+  std::vector<std::string> also_tests = {};  // later tasks whose files stay the learner's
 
   std::string kind() const { return is_core ? "core" : is_project ? "project" : "stretch"; }
 };

@@ -37,9 +37,13 @@ void add_later_tasks(const Course& course, const Request& request, const Task& t
                      std::map<std::string, std::string>& trees) {
   const Lab& lab = course.lab_of(task);
   if (!has_solutions(course, lab)) return;
-  for (const Task& other : lab.tasks)
+  for (const Task& other : lab.tasks) {
+    const bool is_tested =
+        !request.is_untrusted && std::ranges::count(task.also_tests, other.id) > 0;
     if (other.id != task.id)
-      trees.emplace(other.id, request.own_tasks.contains(other.id) ? "labs" : "solutions");
+      trees.emplace(other.id,
+                    is_tested || request.own_tasks.contains(other.id) ? "labs" : "solutions");
+  }
 }
 
 // A test of a whole system, as in lab 05, runs nearly all tasks of earlier labs, and not only those

@@ -64,7 +64,8 @@ TEST_CASE("base: what is still to do in an earlier lab is the reference's, used 
     "format": 1, "id": "02", "title": "Threads", "minutes": 60,
     "editable": ["src/**"],
     "tasks": [{"id": "2a", "title": "Arc", "kind": "core", "points": 100, "minutes": [25, 60],
-      "measured": false, "files": ["src/arc.hpp"], "uses": [], "chapter": "docs/01.md#1a-box"},
+      "measured": false, "files": ["src/arc.hpp"], "uses": ["1a"], "also_tests": ["2b"],
+      "chapter": "docs/01.md#1a-box"},
       {"id": "2b", "title": "Mutex", "kind": "stretch", "points": 10, "minutes": [25, 60],
       "measured": false, "files": ["src/mutex.hpp"], "uses": ["2a"],
       "chapter": "docs/01.md#1a-box"}],
@@ -86,4 +87,10 @@ TEST_CASE("base: what is still to do in an earlier lab is the reference's, used 
   CHECK_THAT(chosen(stub, Base::automatic), Catch::Contains("solutions/01-ownership/src/box.hpp"));
   CHECK_THAT(chosen("void make();\n", Base::automatic), Catch::Contains("labs/01-ownership/src"));
   CHECK_THAT(chosen("void make();\n", Base::solutions), Catch::Contains("solutions/01-ownership"));
+
+  INFO("a later task that this one also tests stays the learner's");
+  run.labs[0].tasks[0].id = "2a";
+  chosen(stub, Base::automatic);
+  CHECK_THAT(fixture.folder.read("build/plain/overlay/02-threads/2a/mutex.hpp"),
+             Catch::Contains("labs/02-threads"));
 }

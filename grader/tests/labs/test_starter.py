@@ -27,3 +27,11 @@ def test_a_sample(grade, task):
 @pytest.mark.parametrize("base", ["auto", "solutions", "labs"])
 def test_a_whole_lab(grade, base, lab):
     check_undone(grade, lab, "--base", base)
+
+
+@pytest.mark.parametrize("task", [task for task in TASKS if not TASKS[task]["uses"]])
+def test_a_task_that_uses_none_includes_no_earlier_one(root, task):
+    """It is built from labs/ alone, where a blank earlier task would make a right answer fail."""
+    text = "".join((root / "solutions" / TASKS[task]["lab"] / file).read_text() for file in TASKS[task]["files"])
+    earlier = [file.removeprefix("src/") for other in TASKS if other < task for file in TASKS[other]["files"]]
+    assert [file for file in earlier if f"#include <{file}>" in text] == []

@@ -10,8 +10,8 @@
 
 namespace patina::cluster {
 
-// A round reads all rows. After one that removed nothing, the next one waits ten times as long as
-// it took, so that a large store without garbage spends little on it.
+// A round reads all rows. After one that removed nothing, the next one waits up to ten times as
+// long as it took, so that a large store without garbage spends little on it.
 Task<void> GcWorker::run() {
   const NodeConfig& config = context_.config;
   const Time::duration pause_max = std::chrono::minutes(5);
