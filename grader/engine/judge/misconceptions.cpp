@@ -30,43 +30,40 @@ std::string row_entry(const Json& row, const char* field, const std::string& tes
   return is_there && row[field][test].is_string() ? row[field][test].get<std::string>() : "";
 }
 
-bool fails_alike(const Json& row, const TestResult& test) {
-  const std::string mark = row_entry(row, "marks", test.id);
-  if (!mark.empty() && mark != mark_of(test)) return false;
-  const std::string sign = row_entry(row, "signs", test.id);
-  return sign.empty() ||
-         (sign == sign_of(test) && row_entry(row, "values", test.id) == value_of(test));
-}
-
-// A row that knows nothing but verdicts, "WRONG", fits the opposite mistake just as well.
-bool is_specific(const Json& row, const TaskResult& task) {
-  return std::ranges::any_of(task.tests, [&](const TestResult& test) {
-    return has_outcome(test) && (has(row_entry(row, "signs", test.id), " ") ||
-                                 !row_entry(row, "marks", test.id).empty());
-  });
+bool fails_alike(const Json& row, const Symptom& seen) {
+  const std::string mark = row_entry(row, "marks", seen.test);
+  if (row.contains("marks") && mark != seen.mark) return false;
+  const std::string sign = row_entry(row, "signs", seen.test);
+  return sign.empty() || (sign == seen.sign && row_entry(row, "values", seen.test) == seen.value);
 }
 
 // Real threads and campaigns find a mistake by luck, so they count only if the mutant's note names
 // them. A row without marks has too little evidence to do without its campaigns.
-bool is_by_luck(const Course& course, const Json& row, const TestResult& test) {
-  if (!row_entry(row, "signs", test.id).empty()) return false;
-  const Test* const entry = course.test(test.id);
+bool is_by_luck(const Course& course, const Json& row, const Symptom& seen) {
+  if (!row_entry(row, "signs", seen.test).empty()) return false;
+  const Test* const entry = course.test(seen.test);
   return (entry != nullptr && entry->flavour == Flavour::threads) ||
-         (test.campaign && row.contains("marks"));
+         (seen.is_campaign && row.contains("marks"));
+}
+
+// A row that knows nothing but verdicts, "WRONG", fits the opposite mistake just as well.
+bool is_specific(const Course& course, const Json& row, const std::vector<Symptom>& symptoms) {
+  return std::ranges::any_of(symptoms, [&](const Symptom& seen) {
+    return !is_by_luck(course, row, seen) && (has(row_entry(row, "signs", seen.test), " ") ||
+                                              !row_entry(row, "marks", seen.test).empty());
+  });
 }
 
 bool fits_row(const Course& course, const Json& row, const std::string& mode,
-              const TaskResult& task) {
+              const std::vector<Symptom>& symptoms) {
   const bool is_sanitized = row.contains("asan") || row.contains("tsan");
   const std::string measured = is_sanitized ? mode : "none";
   if (!row.contains(measured) || (is_sanitized && mode == "none")) return false;
   const Json& failed = row[measured];
-  return std::ranges::all_of(task.tests, [&](const TestResult& test) {
-    if (!has_outcome(test)) return true;
-    const bool mutant_fails = std::find(failed.begin(), failed.end(), test.id) != failed.end();
-    const bool agrees =
-        test.verdict == Verdict::pass ? !mutant_fails : mutant_fails && fails_alike(row, test);
-    return agrees || is_by_luck(course, row, test);
+  return std::ranges::all_of(symptoms, [&](const Symptom& seen) {
+    const bool mutant_fails = std::find(failed.begin(), failed.end(), seen.test) != failed.end();
+    const bool agrees = seen.fails ? mutant_fails && fails_alike(row, seen) : !mutant_fails;
+    return agrees || is_by_luck(course, row, seen);
   });
 }
 
@@ -117,12 +114,22 @@ std::string mark_of(const TestResult& test) {
   return digest.hex().substr(0, mark_digits);
 }
 
+std::vector<Symptom> symptoms_of(const TaskResult& task) {
+  std::vector<Symptom> symptoms;
+  for (const TestResult& test : task.tests)
+    if (has_outcome(test))
+      symptoms.push_back({test.id, test.verdict != Verdict::pass, test.campaign.has_value(),
+                          sign_of(test), value_of(test), mark_of(test)});
+  return symptoms;
+}
+
 std::string matching_mutant(const Course& course, const Json& rows, const std::string& mode,
-                            const TaskResult& task) {
+                            const std::vector<Symptom>& symptoms) {
   std::vector<std::string> fitting;
   for (const auto& [id, row] : rows.items())
-    if (fits_row(course, row, mode, task)) fitting.push_back(id);
-  return fitting.size() == 1 && is_specific(rows[fitting.front()], task) ? fitting.front() : "";
+    if (fits_row(course, row, mode, symptoms)) fitting.push_back(id);
+  if (fitting.size() != 1 || !is_specific(course, rows[fitting.front()], symptoms)) return "";
+  return fitting.front();
 }
 
 void name_misconceptions(const Course& course, RunResult& run) {
@@ -137,7 +144,7 @@ void name_misconceptions(const Course& course, RunResult& run) {
       for (const Mutant& mutant : mutants)
         if (mutant.task == task.id && matrix.contains(mutant.id))
           rows[mutant.id] = matrix[mutant.id];
-      const std::string id = matching_mutant(course, rows, run.sanitize, task);
+      const std::string id = matching_mutant(course, rows, run.sanitize, symptoms_of(task));
       const auto named = std::ranges::find(mutants, id, &Mutant::id);
       if (named == mutants.end()) continue;
       for (TestResult& test : task.tests)

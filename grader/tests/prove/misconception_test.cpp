@@ -77,21 +77,31 @@ std::string row_seeing(const std::string& id, const std::string& value) {
          R"("values": {"1a.01": ")" + value + R"("}})";
 }
 
-// What a run of this mutant gives, as far as its row knows.
-TaskResult run_as_in_row(const Course& course, const Task& task, nlohmann::json row,
-                         const std::string& mode) {
-  TaskResult result;
-  for (const Test* entry : course.tests_of(task)) {
-    TestResult& test = result.tests.emplace_back();
-    test.id = entry->id;
-    const bool fails = std::count(row[mode].begin(), row[mode].end(), test.id) > 0;
-    const std::string sign = row["signs"].value(test.id, fails ? "WRONG" : "PASS");
-    test.verdict = verdict_of(sign.substr(0, sign.find(' '))).value();
-    test.failure.emplace();
-    if (has(sign, " ")) test.failure->expression = sign.substr(sign.find(' ') + 1);
-    if (row.contains("values")) test.failure->actual = row["values"].value(test.id, "");
+std::string entry_of(const nlohmann::json& row, const char* field, const std::string& test) {
+  return row.contains(field) ? row[field].value(test, "") : "";
+}
+
+// What a run of this mutant gives. Where its row is silent, the worst is assumed: each simulated
+// test is a campaign, and a sign or a value equals that of another row with the same mark.
+std::vector<Symptom> symptoms_in_row(const Course& course, const nlohmann::json& rows,
+                                     const std::string& id, const std::string& mode) {
+  const nlohmann::json& row = rows[id];
+  std::vector<Symptom> symptoms;
+  for (const Test* test : course.tests_of(*course.task(id.substr(0, 2)))) {
+    Symptom& seen = symptoms.emplace_back();
+    seen.test = test->id;
+    seen.fails = std::count(row[mode].begin(), row[mode].end(), test->id) > 0;
+    seen.is_campaign = test->flavour == Flavour::sim;
+    seen.mark = entry_of(row, "marks", test->id);
+    const auto take_sign = [&](const nlohmann::json& from) {
+      if (!seen.sign.empty() || entry_of(from, "marks", test->id) != seen.mark) return;
+      seen.sign = entry_of(from, "signs", test->id);
+      seen.value = entry_of(from, "values", test->id);
+    };
+    take_sign(row);
+    for (const nlohmann::json& other : rows) take_sign(other);
   }
-  return result;
+  return symptoms;
 }
 
 }  // namespace
@@ -126,7 +136,7 @@ TEST_CASE("misconception: marks compare step and message, but no places and no c
   rows["1a-one"]["none"].push_back("1a.01");
   rows["1a-one"]["marks"]["1a.01"] = mark_of(failing("close", "silent at a.hpp:3").tests[0]);
   const auto named = [&](const TaskResult& task) {
-    return matching_mutant({}, rows, "none", task);
+    return matching_mutant({}, rows, "none", symptoms_of(task));
   };
   CHECK(named(failing("open", "silent at a.hpp:3")).empty());
   CHECK(named(failing("close", "working at a.hpp:3")).empty());
@@ -138,7 +148,6 @@ TEST_CASE("misconception: marks compare step and message, but no places and no c
   CHECK(named(same) == "1a-one");
 }
 
-// A mark can't be turned back into a result, so this measures signs and values alone.
 TEST_CASE("misconception: our mutants get their own names, and left out seldom another's") {
   const Course course = load_course(PATINA_ROOT);
   int all = 0, named_right = 0, named_wrong = 0;
@@ -147,23 +156,22 @@ TEST_CASE("misconception: our mutants get their own names, and left out seldom a
     for (const Task& task : lab.tasks) {
       nlohmann::json rows = nlohmann::json::object();
       for (const auto& [id, row] : matrix.items())
-        if (!task.is_project && id.starts_with(task.id)) (rows[id] = row).erase("marks");
+        if (!task.is_project && id.starts_with(task.id)) rows[id] = row;
       nlohmann::json others = rows;
       for (const auto& [id, row] : rows.items()) {
         std::string mode = row.contains("asan") ? "asan" : "none";
         if (row.contains("tsan")) mode = "tsan";
-        const TaskResult result = run_as_in_row(course, task, row, mode);
+        const std::vector<Symptom> seen = symptoms_in_row(course, rows, id, mode);
         ++all;
-        named_right += matching_mutant(course, rows, mode, result) == id ? 1 : 0;
+        named_right += matching_mutant(course, rows, mode, seen) == id ? 1 : 0;
         others.erase(id);
-        named_wrong += matching_mutant(course, others, mode, result).empty() ? 0 : 1;
+        named_wrong += matching_mutant(course, others, mode, seen).empty() ? 0 : 1;
         others[id] = row;
       }
     }
   }
-  // What rows without marks reach. The aims are 2 % and 80 % (decision 0056).
-  CHECK(named_wrong * 1000 <= all * 21);
-  CHECK(named_right * 100 >= all * 75);
+  CHECK(named_wrong * 100 <= all * 2);
+  CHECK(named_right * 100 >= all * 80);
 }
 
 TEST_CASE("misconception: any two addresses are the same value, and no other two are") {
