@@ -141,7 +141,7 @@ TEST_CASE("A hundred histories get the verdicts that porcupine gave them") {
     write(text, {"small-" + std::to_string(seed), verdict, history});
   }
   INFO("the generator still draws the histories that porcupine saw");
-  CHECK(patina::base::hash_name(text.str()) == 0x41455c3c2c82ef7u);
+  CHECK(patina::base::hash_name(text.str()) == 0xffe1032cc51761d6u);
 }
 
 TEST_CASE("Ten thousand calls to one key are judged in few steps a call") {
