@@ -7,6 +7,8 @@
 #include <testkit/cluster/drawn.hpp>
 #include <testkit/work.hpp>
 
+#include <span>
+
 using namespace patina::cluster;
 using namespace testkit;
 namespace mvcc = patina::mvcc;
