@@ -65,6 +65,9 @@ void validate(const Course& course) {
       demand(tests.insert(test.id).second, test.id, "course.want-unique-id");
       check_test(course, test);
     }
+    for (const Task& task : lab.tasks)
+      for (const std::string& id : task.also_tests)
+        demand(course.task(id) != nullptr, task.id, "course.want-known-task", id);
     for (const std::string& id : lab.workshop)
       demand(course.test(id) != nullptr, lab.folder, "course.want-known-test", id);
     for (const LabProgram& program : lab.programs)

@@ -62,6 +62,7 @@ TEST_CASE("A fault in a manifest is told with its place") {
   CHECK(tells(fault_after("\"1a.02\"", "\"1a.01\""), "1a.01"));
   CHECK(tells(fault_after("\"sibling\": \"1a.01\"", "\"sibling\": \"1a.07\""), "1a.h01"));
   CHECK(tells(fault_after("\"uses\": []", "\"uses\": [\"2a\"]"), "2a"));
+  CHECK(tells(fault_after("\"uses\": []", R"("uses": [], "also_tests": ["2z"])"), "2z"));
   CHECK(tells(fault_after("[25, 60]", "[60, 25]"), "1a"));
   CHECK(tells(fault_after("{", "["), "lab.json"));
 }
