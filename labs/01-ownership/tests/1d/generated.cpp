@@ -41,6 +41,7 @@ struct ArenaModel {
         dice.one_in(2) ? used.arena.emplace(token, false) : used.arena.insert({token, false});
     used.known.push_back({handle, &used.arena[handle]});
     used.size_max = std::max(used.size_max, ++used.size);
+    if (used.arena.slots() <= 8) count_with_for_each();  // few slots go through many generations
   }
   void fail_to_insert(Dice&) {
     step("emplace a value whose constructor throws");
@@ -61,12 +62,16 @@ struct ArenaModel {
     insert(dice);
     remove_value(used.known.size() - 1);
   }
-  void visit_all(Dice& dice) {
-    if (!dice.one_in(1 + used.known.size() / 16)) return;
-    step("call for_each, and look up each Handle that was ever given out");
+  void count_with_for_each() {
+    step("call for_each");
     std::size_t visited = 0;
     used.arena.for_each([&](auto handle, Value& it) { visited += used.arena.get(handle) == &it; });
     REQUIRE(visited == used.size);
+  }
+  void visit_all(Dice& dice) {
+    if (!dice.one_in(1 + used.known.size() / 16)) return;
+    count_with_for_each();
+    step("look up each Handle that was ever given out");
     for (const auto& [handle, address] : used.known) {
       check(used.arena.get(handle) == address, "a Handle finds its own value, or none if removed");
       check(used.arena.contains(handle) == (address != nullptr) && !spare.arena.contains(handle),
