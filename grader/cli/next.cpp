@@ -99,7 +99,8 @@ bool report_first_open(Context& context, const RunResult& run) {
   fmt::print("{}", text_report(only_test(run, shown.id), context.course(), options));
   for (const TaskStanding& one : standing(context.course(), LearnerProgress(context.root).tests()))
     if (one.task->id == shown.task)
-      fmt::print("{}\n", say("next.progress", shown.task, one.passed, one.total));
+      fmt::print("{}\n", say(one.is_stale ? "next.progress-stale" : "next.progress", shown.task,
+                             one.passed, one.total));
   context.exit_code = run.exit;
   return true;
 }

@@ -24,7 +24,10 @@ namespace grader {
 namespace {
 
 std::string words_at(const Capsule& capsule, std::size_t index) {
-  return index < capsule.events.size() ? words_of(capsule.events[index]) : say("replay.end");
+  if (index >= capsule.events.size()) return say("replay.end");
+  const CapsuleEvent& event = capsule.events[index];
+  if (event.actual.empty()) return words_of(event);
+  return fmt::format("{} ({}: {})", words_of(event), say("report.actual"), event.actual);
 }
 
 std::string outcome(const Capsule& before, const Capsule& after, const Comparison& comparison) {

@@ -22,11 +22,11 @@ std::size_t operator_size(std::string_view text) {
 
 // "Task<int> patina::Queue<int>::pop<8>(int) const [clone .actor]" is "Queue::pop".
 std::string plain_function(std::string_view signature) {
-  if (has(signature, "the test")) return "the test";
   std::string name;
   int depth = 0;
   for (std::size_t i = 0; i < signature.size(); ++i) {
     const std::string_view rest = signature.substr(i);
+    if (depth == 0 && rest.starts_with("the test")) return "the test";
     const char c = rest.front();
     const bool is_unnamed = rest.starts_with("(anonymous namespace)");
     if (const std::size_t size = depth == 0 ? operator_size(rest) : 0; size > 0) {

@@ -153,7 +153,15 @@ std::vector<AgainCommand> commands_for(const Teller& teller, const TestResult& t
   const bool is_rare = test.campaign && test.campaign->is_asked && !test.capsule.empty();
   const std::string seeds = is_rare ? " --seeds " + std::to_string(test.campaign->seeds) : "";
   const bool is_elsewhere = is_handed_in && is_hidden && entry != nullptr;
-  add("run", "run " + (is_elsewhere ? entry->sibling : test.id) + options + seeds);
+  const std::string run = "run " + (is_elsewhere ? entry->sibling : test.id) + options + seeds;
+  if (test.needs_checked) {  // the other commands would show another failure
+    add("run", run + " --checked");
+    return commands;
+  }
+  add("run", run);
+  if (test.verdict == Verdict::wrong && teller.run.tree == "labs" && !is_handed_in &&
+      !is_compiled_only)
+    commands.push_back({"./grade " + run + " --checked", say("checked.offer")});
   if (!is_hidden && has_run)
     add("show", "show " + (is_rare ? test.capsule : test.id + options));
   if (!is_hidden && has_run && !is_compiled_only)
@@ -174,7 +182,7 @@ std::string headline(const Teller& teller, const TestResult& test) {
 std::string failure_story(const Teller& teller, const TestResult& test) {
   std::string text = fmt::format("{} {} {}  ", mark(teller, test.verdict),
                                  teller.paint.strong(test.id), to_string(test.verdict));
-  const std::size_t indent = 7 + test.id.size() + to_string(test.verdict).size();
+  const std::size_t indent = 8 + test.id.size() + to_string(test.verdict).size();
   const std::size_t room = std::max<std::size_t>(teller.columns, indent + 20) - indent;
   const auto title = wrap(headline(teller, test), room);
   for (std::size_t i = 0; i < title.size(); ++i)

@@ -84,6 +84,7 @@ void check_library_use(const Course& course, Request request, RunResult& run,
   TestResult checked = judge(course, request, progress).labs.front().tasks.front().tests.front();
   if (is_leak) checked = with_allocation(*shown, checked);
   if (!is_leak && !explain_library_stop(checked)) return;
+  checked.needs_checked = is_asked && !has_died;
   checked.capsule = shown->capsule;
   for (LabResult& lab : run.labs)
     for (TaskResult& task : lab.tasks)

@@ -63,8 +63,17 @@ def test_an_index_out_of_range(course, report):
 
 def test_checked_explains_a_wrong_answer(course, report):
     slip(course, "1a", "box.hpp", MAKE, r"std::optional<int> none; *none = 1; throw 1; \g<0>")
-    assert "empty std::optional" not in report("1a.01")
-    assert "empty std::optional" in report("1a.01", "--checked")
+    plain, checked = report("1a.01"), report("1a.01", "--checked")
+    assert "empty std::optional" not in plain and "./grade run 1a.01 --checked" in plain
+    assert "empty std::optional" in checked and "./grade run 1a.01 --checked" in checked and "replay" not in checked
+
+
+def test_a_replay_that_differs_shows_both_values(course, report, grade):
+    slip(course, "1a", "box.hpp", MAKE, r'throw std::runtime_error("one"); \g<0>')
+    report("1a.01")
+    slip(course, "1a", "box.hpp", MAKE, r'throw std::runtime_error("two"); \g<0>')
+    replayed = grade("replay", ".grader/capsules/1a.01.jsonl", course=course, status=1).stdout
+    assert re.search(r"then: .*actual: one.*\n.*now: .*actual: two", replayed)
 
 
 def test_a_leak_names_its_allocation(course, report):
@@ -121,6 +130,8 @@ def test_progress_and_the_solution_of_a_finished_task(course, grade):
     standing = grade(course=course).stdout
     assert "> 1b" in standing and " 2a " not in standing and re.search(r"02 .*\(0 of \d+ tasks done\)", standing)
     assert "the contract in" not in grade("explain", "1a", course=course).stdout
+    slip(course, "1a", "box.hpp", MAKE, r"throw 1; \g<0>")
+    assert "some before your last edit" in grade("next", "1a", course=course, status=1).stdout
 
 
 def test_a_known_mistake_is_named_and_next_counts_the_whole_task(course, grade, run, need, report):

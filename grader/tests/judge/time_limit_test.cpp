@@ -32,6 +32,9 @@ TEST_CASE("time limit: a function is named without its types and arguments") {
   CHECK(function_in("patina::Mutex::lock (this=...) at") == "Mutex::lock");
   CHECK(function_in("decltype (f()) patina::apply<F>(F&&)") == "apply");
   CHECK(function_in("the test") == "the test");
+  CHECK(function_in("auto patina_unit_1::the test::{lambda()#1}::operator()()") == "the test");
+  CHECK(function_in("void patina::Arena<int>::for_each<the test::{lambda()#1}>(F&&)") ==
+        "Arena::for_each");
 }
 
 TEST_CASE("time limit: of the stacks of all threads, only the course's frames are left") {

@@ -277,3 +277,10 @@ TEST_CASE("A build that could not be set up shows the tool's own reason") {
   CHECK(has(text, "no boost_context"));
   CHECK_FALSE(has(text, "Detecting"));
 }
+
+TEST_CASE("text: the title of a failure fits any width") {
+  for (int columns = 45; columns <= 80; ++columns) {
+    const std::string text = tell(failing_run(), terminal(columns));
+    CHECK(text.find('\n') <= static_cast<std::size_t>(columns));
+  }
+}

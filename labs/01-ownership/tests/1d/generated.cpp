@@ -91,7 +91,9 @@ struct ArenaModel {
   }
   void compare() const {
     REQUIRE(used.arena.size() == used.size);
-    check(std::cmp_equal(token.use_count() - 1, used.size + spare.size), "removed values are gone");
+    const auto alive = static_cast<std::size_t>(token.use_count() - 1);
+    check(alive <= used.size + spare.size, "removed values are gone");
+    check(alive >= used.size + spare.size, "each value lives until it is removed");
     check(used.arena.slots() <= used.size_max + used.removals / 100, "own.arena-counts",
           "a new slot is made only if none is free");
   }

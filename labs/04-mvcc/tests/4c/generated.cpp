@@ -59,6 +59,7 @@ TEST_CASE("4c.35 Both phases are right with any keys, histories and timestamps",
     if (fate == overwritten) expected.conflict = {it.odd.name, it.at(-1), it.at(3)};
     if (fate == blocked)
       expected.blockers = {{it.odd.name, *lock_on(*it.table.view(), it.odd.name)}};
+    step("prewrite all keys, with and without is_whole");
     const auto locking = prewrite(*it.table.view(), first, it.at(1));
     first.is_whole = true;
     const bool is_new =

@@ -75,8 +75,20 @@ struct DrawnRows {
     }
     REQUIRE(done.batch.changes().empty() == !changes);
     table.write(done.batch);
-    if (changes) REQUIRE(printable(table.text()) == printable(Table(rows()).text()));
+    if (changes) require_same_rows(table.text(), Table(rows()).text());
     return done.answer;
+  }
+  // Shows the first row that differs, and not hundreds.
+  static void require_same_rows(std::string_view actual, std::string_view expected) {
+    const auto take_row = [](std::string_view& text) {
+      const std::string_view first = text.substr(0, text.find("; "));
+      text.remove_prefix(std::min(text.size(), first.size() + 2));
+      return first;
+    };
+    while (!actual.empty() || !expected.empty()) {
+      const std::string_view stored_row = take_row(actual), expected_row = take_row(expected);
+      if (stored_row != expected_row) REQUIRE(printable(stored_row) == printable(expected_row));
+    }
   }
 };
 
