@@ -7,8 +7,8 @@
 //   included_names(text)                      what the #include lines of a text name
 //   is_foreign_header(course, lab, name)      does #include <name> find a header of the system, or
 //                                             one of the course up to this lab?
-//   trouble_with_added(course, lab, place)    why a file at this place is refused; empty if it is
-//   not files_in_use(course, lab, tree)           the tasks' files, the .cpp files, and what they
+//   trouble_with_added(course, lab, place)    why a file at this place is refused, or empty
+//   files_in_use(course, lab, tree)           the tasks' files, the .cpp files, and what they
 //                                             include, each relative to the root
 //
 // src/ stands on the include path before everything that is given, so an added file must not have

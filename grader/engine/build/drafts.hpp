@@ -7,8 +7,8 @@
 //   drafter.draft(tests)      a draft for each task, visibility and flavour. The reference of
 //                             several tasks is not being edited: it has one a lab and flavour
 //   drafter.plan(draft)       fills in its units
-//   drafter.join_less(unit)   after this unit has failed: later plans have its files in smaller
-//   ones drafter.file_of(test)     null if no source holds the test
+//   drafter.join_less(unit)   after this unit has failed: later plans split it
+//   drafter.file_of(test)     null if no source holds the test
 //
 // Thread rule: one thread.
 #pragma once

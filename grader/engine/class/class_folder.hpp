@@ -8,9 +8,9 @@
 //   everything else   derived from the ledger, all of it in each run (outputs.hpp)
 //
 // Interface:
-//   ClassFolder(folder, ..)            reads all that the teacher has said; a UsageError for a
-//   fault submissions(), plan(), records()   for judge_class() publish_results(judged) once; what
-//   it returns lives as long as the object
+//   ClassFolder(folder, ..)            reads all that the teacher has said, or throws a UsageError
+//   submissions(), plan(), records()   for judge_class()
+//   publish_results(judged)            once; what it returns lives as long as the object
 //
 // Invariant: after a UsageError, no output has changed. Each file is whole or as it was. After a
 // stop, the next run completes the rest.

@@ -8,9 +8,9 @@
 //   csv_text(text)     the same, but text that a spreadsheet would take for a formula stays text
 //   csv_line(cells)    of cells that are quoted already, or are numbers
 //   read_csv(text)     the rows, without a byte order mark and without empty lines
-//   read_table(file, encoding, known)   the same of a file as any spreadsheet saves it: with
-//   commas,
-//                      semicolons or tabs, in any encoding (encoding.hpp). Short rows are filled up
+//   read_table(file, encoding, known)
+//                      the same of a file as any spreadsheet saves it: with commas, semicolons or
+//                      tabs, in any encoding (encoding.hpp). Short rows are filled up
 //   column_in(head, heading)   its index, or head.size()
 //
 // Thread rule: pure, but for reading the file.

@@ -7,8 +7,7 @@
 //   findings_of(course, run, dropped)   what the tests found in one upload
 //   learner_report(row)                 the findings under the learner's name, grade and remark
 //   feedback_zip(rows)                  the reports of those that have a `reply_to`, named as
-//   Canvas
-//                                       and Moodle deliver them (docs/decisions/0061)
+//                                       Canvas and Moodle deliver them (docs/decisions/0061)
 //
 // Invariant: the same rows give the same bytes.
 // Thread rule: pure.

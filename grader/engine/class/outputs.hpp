@@ -6,8 +6,7 @@
 // Interface:
 //   outputs_of(course, lab, ledger, plan)   all of them, from the ledger alone
 //   save_edits(folder, written, files)      copies to edited/ each file that is about to be
-//   replaced
-//                                           or removed, unless it is as the grader left it
+//                                           replaced or removed, if somebody has changed it
 //   replace_outputs(folder, written, files) writes them, and removes those that are no longer made
 //
 // Thread rule: one writer a folder.

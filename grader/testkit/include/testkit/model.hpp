@@ -8,8 +8,7 @@
 // Interface:
 //   #include <testkit/model.hpp>
 //   namespace shop { namespace std = testkit::model; }   // shop's own std, from here on
-//   #include "shop/queue.hpp"                            // says std::atomic, and gets the
-//   explorer's
+//   #include "shop/queue.hpp"                            // its std::atomic is the explorer's
 //
 // Inside of shop, `std` is this namespace. What it replaces are atomics and fences, locks,
 // condition variables, threads and steady_clock; every other name is that of std. In a build

@@ -5,8 +5,7 @@
 //
 // Interface:
 //   read_key(client, key, kind, record)   a list (Kind::read) or a register (Kind::get); returns
-//   its
-//                                         text; nothing: no answer, or none that helps
+//                                         its text; nothing: no answer, or none that helps
 //   begin_and(client, body)               true iff all went well up to COMMIT
 //   outcome_of(reply)                     of the reply to COMMIT
 //   history_of(records)

@@ -6,13 +6,13 @@
 // Interface:
 //   members(), ports()            the nodes that belong to the cluster now; their ports for clients
 //   start, kill, stop             as of Processes
-//   join(), remove(node)          a new node under a new id; retires one, and waits until it is
-//   done switches(node)                of its disk and its clock (preload/switches.hpp) rest(time),
-//   wait_for(...)     let time pass, and watch the nodes meanwhile expect_exit(node) until its next
-//   start it may exit; await_exit(node) gives the code await_health()                until every
-//   member answers, has all its replicas and has caught up note(text)                    adds a
-//   line to faults.log, with the time as the nodes' logs have it fail(text), findings()        what
-//   was found wrong
+//   join(), remove(node)          a new node under a new id; retires one, and waits for that
+//   switches(node)                of its disk and its clock (preload/switches.hpp)
+//   rest(time), wait_for(...)     let time pass, and watch the nodes meanwhile
+//   expect_exit(node)             it may exit until its next start; await_exit(node) gives the code
+//   await_health()                until every member answers, has its replicas and has caught up
+//   note(text)                    adds a line to faults.log, with the time as in the nodes' logs
+//   fail(text), findings()        what was found wrong
 //
 // Invariants: it is a finding if a node dies of a signal that chaos did not send, if it exits
 // unexpectedly, or if its resident memory passes the budget. After a finding or Ctrl-C, is_over()

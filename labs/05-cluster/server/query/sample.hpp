@@ -5,8 +5,7 @@
 //
 // Interface:
 //   sample_table()                      its name and columns
-//   sample_key(i), sample_cells(i)      the row i, from 0: its key in the table, and its other
-//   cells
+//   sample_key(i), sample_cells(i)      the row i, from 0: its key, and its other cells
 // Invariants: a row depends on nothing but i, on every machine. Transcripts rely on that.
 // Thread rule: pure functions.
 #pragma once

@@ -8,8 +8,7 @@
 //   membership.check_leaderless()         call it once a second
 //   co_await membership.members(group)    the leader's answer to AskMembers
 //   membership.begin_query(group)         returns true iff no other query about this region's
-//   members
-//                                         is running; end_query(group) follows
+//                                         members is running; end_query(group) follows
 //
 // Raft does not tell a node that it was removed. A replica that hears from no leader for some
 // seconds therefore finds the leader through the placement driver, and asks it for the members. If
