@@ -95,8 +95,10 @@ def test_work_outlives_a_newer_course(course, git, run, need, way):
     else:
         run(need("unzip"), "-q", download, "-d", mine.parent)
     begin_work(mine)
-    (mine / ".grader").mkdir()
-    (mine / ".grader/note").touch()
+    kept = [".grader/note", "labs/01-ownership/my_tests/note"]
+    for name in kept:
+        (mine / name).parent.mkdir()
+        (mine / name).touch()
 
     test, box = "labs/01-ownership/tests/1a/box_value.cpp", course / "labs" / BOX
     box.write_text(box.read_text().replace("not_implemented(", "not_implemented(  "))
@@ -107,7 +109,7 @@ def test_work_outlives_a_newer_course(course, git, run, need, way):
     typed = run("sh", "-ec", commands_of("docs/student.md", f"newer course by {way}") + "pwd", cwd=mine)
     newer = Path(typed.stdout.splitlines()[-1])
     assert all("my_own_work" in (folder / "labs" / BOX).read_text() for folder in (mine, newer))
-    assert (newer / ".grader/note").exists()
+    assert all((newer / name).exists() for name in kept)
     assert "a newer test" in (newer / test).read_text()
     assert "\n<<<<<<< " not in texts(newer, "labs/**/*")
     assert way == "zip" or "A newer contract" in (newer / "labs" / BOX).read_text()
