@@ -104,6 +104,16 @@ Refusal open_log(const NodeConfig& config, storage::Directory& files, DataFolder
   return std::nullopt;
 }
 
+// --peers may lag behind the cluster: it has all founders that are left, and no stranger.
+bool are_own_peers(const std::vector<NodeId>& peers, const FolderState& state) {
+  for (const NodeId id : current_nodes(state.founders, state.records))
+    if (std::ranges::count(state.founders, id) > std::ranges::count(peers, id)) return false;
+  return std::ranges::all_of(peers, [&](NodeId id) {
+    return std::ranges::count(state.founders, id) > 0 ||
+           std::ranges::count(state.records, id, &NodeRecord::id) > 0;
+  });
+}
+
 Refusal settle_founders(NodeConfig& config, DataFolder& data) {
   FolderState& state = data.identity->state();
   std::vector<NodeId>& founders = state.founders;
@@ -119,14 +129,13 @@ Refusal settle_founders(NodeConfig& config, DataFolder& data) {
     if (founders.empty()) founders = config.nodes;
   }
   if (founders.empty()) return std::nullopt;
-  std::vector<NodeId> current = current_nodes(founders, state.records);
-  if (is_founder() && config.nodes != founders && config.nodes != current)
+  if (is_founder() && !are_own_peers(config.nodes, state))
     return NodeError{NodeError::Kind::foreign,
                      "this data is of a cluster of the nodes " + text_of_nodes(founders) +
                          ", and this node was told of " + nodes_of(config) +
                          ": name the same nodes as before. The cluster learns of a node that joins "
                          "from its --join"};
-  config.nodes = std::move(current);
+  config.nodes = current_nodes(founders, state.records);
   return std::nullopt;
 }
 

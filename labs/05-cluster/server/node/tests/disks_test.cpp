@@ -173,6 +173,22 @@ TEST_CASE("New nodes join and all founders are removed, and the data stays") {
   CHECK(broken_rules() == 0);
 }
 
+TEST_CASE("A founder restarts with any list of peers that was once right") {
+  sim::simulate([](sim::Run& run) {
+    FaultyCluster cluster(run);
+    cluster.settle();
+    for (int i = 0; i < 2; ++i) {
+      cluster.join();
+      cluster.settle();
+    }
+    cluster.run_for(2s);
+    cluster.machine(node_one).peers.emplace_back(4);
+    cluster.restart(node_one);
+    check_recovery(cluster);
+  });
+  CHECK(broken_rules() == 0);
+}
+
 TEST_CASE("After a failed sync of the log, every later one fails") {
   storage::TrialDisk disk;
   const auto log = patina::cluster::NodeLog::open(disk.start(), [](auto, const auto&) {});
