@@ -91,8 +91,11 @@ patina_examine_cxx() {
 # A build folder knows its own path and compiler: after the course was moved or copied, or the compiler
 # was removed, it is made anew. One that was made here from other sources stays.
 patina_is_usable() {
-  grep -qxF -e "CMAKE_HOME_DIRECTORY:INTERNAL=$PATINA_ROOT" -e "CMAKE_CACHEFILE_DIR:INTERNAL=${1%/*}" "$1" &&
+  if grep -qxF "CMAKE_HOME_DIRECTORY:INTERNAL=$PATINA_ROOT" "$1"; then
     [ -x "$(patina_compiler_of "$1")" ]
+  else
+    grep -qxF "CMAKE_CACHEFILE_DIR:INTERNAL=${1%/*}" "$1"
+  fi
 }
 
 # An upgrade replaces the libraries that the builds were linked with, and Catch2 2 by 3.

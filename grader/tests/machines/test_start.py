@@ -187,7 +187,7 @@ def test_git_for_windows_leaves_the_line_ends_of_scripts_alone(git, tmp_path):
 def test_the_build_folder_of_another_project_stays_unless_it_has_moved(course, made_in, stays):
     cache = course.folder / "build/mine/CMakeCache.txt"
     cache.parent.mkdir(parents=True)
-    cache.write_text(f"CMAKE_HOME_DIRECTORY:INTERNAL={course.home}/mine\nCMAKE_CXX_COMPILER:FILEPATH=/bin/sh\n"
+    cache.write_text(f"CMAKE_HOME_DIRECTORY:INTERNAL={course.home}/mine\n"
                      f"CMAKE_CACHEFILE_DIR:INTERNAL={course.home / made_in}/build/mine\n")
     course.source.write_text("edited\n")
     assert "edited" in course.type("./grade")
