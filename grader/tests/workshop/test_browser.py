@@ -94,7 +94,8 @@ def test_chinese(audit, room, grade, node_programs, live_programs, monkeypatch):
             for n in range(2, 16)))
 
 
-def test_show_and_class(audit, grade, tmp_path):
+def test_show_and_class(audit, grade, need, tmp_path):
+    need("bwrap")
     pages = []
     for capsule in (DATA / "capsule/1a.02.jsonl", DATA / "show/3c.04.jsonl"):
         grade("show", capsule, status=None)
