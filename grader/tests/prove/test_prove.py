@@ -12,7 +12,7 @@ from sampling import changed_files, pick
 
 MUTANTS = {path.stem: path.read_text() for path in ROOT.glob("grader/mutants/*/*.diff")}
 ALTERNATES = {path.name for path in ROOT.glob("grader/alternates/*/*")}
-ON_REAL_THREADS = {test["id"] for test in TESTS if test["flavour"] == "threads"}
+FLAVOURS = {test["id"]: test["flavour"] for test in TESTS}
 
 
 def mode_of(mutant):
@@ -32,11 +32,18 @@ def touched():
             yield from (name for name, text in MUTANTS.items() if f"a/{path}" in text)
 
 
-def repeatable_rows(text):
-    """Leaves out what chance decides: real threads, and undefined behaviour where no sanitizer watches."""
+def is_repeatable(mutant, test):
+    """Chance decides on real threads, and for undefined behaviour that no sanitizer or explorer watches."""
+    if mode_of(mutant) == "none" and re.search(r"^verdict: UB$", MUTANTS[mutant], re.M):
+        return FLAVOURS[test] == "explore"
+    return FLAVOURS[test] != "threads"
+
+
+def repeatable_kills(text):
     return {
-        name: {test: row.get("signs", {}).get(test) for test in row[mode_of(name)] if test not in ON_REAL_THREADS}
+        (name, test, row.get("signs", {}).get(test, ""))
         for name, row in json.loads(text)["mutants"].items()
+        for test in row[mode_of(name)] if is_repeatable(name, test)
     }
 
 
@@ -66,7 +73,9 @@ def test_a_task_agrees_with_the_kill_matrix(grade, task):
         measured = matrix.read_text()
     finally:
         matrix.write_text(stored)
-    assert repeatable_rows(measured) == repeatable_rows(stored), f"to renew the rows: ./grade prove --full {task}"
+    before, now = repeatable_kills(stored), repeatable_kills(measured)
+    assert now == before, (
+        f"lost: {sorted(before - now)}; new: {sorted(now - before)}; to renew the rows: ./grade prove --full {task}")
 
 
 @pytest.mark.full
