@@ -47,12 +47,15 @@ def test_a_cluster_runs_after_one_task(grade, copy_course, scratch):
 
 
 @pytest.mark.full
-def test_the_store_runs_on_other_right_solutions_of_labs_01_and_02(root, grade, copy_course, scratch):
+def test_the_store_runs_on_other_right_solutions_of_labs_01_and_02(root, run, need, grade, copy_course, scratch):
     course = copy_course(scratch("own-types"))
     for task in (task for task in TASKS if task < "3"):
         solve(course, task)
-        for alternate in sorted(root.glob(f"grader/alternates/*/{task}-*/src"))[-1:]:
-            shutil.copytree(alternate, course / "labs" / TASKS[task]["lab"] / "src", dirs_exist_ok=True)
+        for alternate in sorted(root.glob(f"grader/alternates/*/{task}-*"))[-1:]:
+            if (files := alternate / "src").exists():
+                shutil.copytree(files, course / "labs" / TASKS[task]["lab"] / "src", dirs_exist_ok=True)
+            if (patch := alternate / "patch.diff").exists():
+                run(need("patch"), "-p2", "-d", course / "labs", "-i", patch)
     output = grade("demo", "--tree", "labs", "labs/05-cluster/apps/patina/tour.txt", course=course, merged=True).stdout
     assert "Your code runs for: 1a, 1b, 1c, 1e, 1f, 2a, 2b, 2c, 2f." in output
     assert "weather = rain" in output
