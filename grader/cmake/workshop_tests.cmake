@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# The guests' programs in the workshop's tests. grader/tests/workshop/conftest.py writes the mutants' folders first.
+# The guests' programs in the workshop's tests. grader/tests/workshop/conftest.py writes their folders first.
 set(work "${CMAKE_SOURCE_DIR}/build/workshop-test")
 set(apps "${CMAKE_SOURCE_DIR}/labs/03-raft/apps")
 
@@ -20,7 +20,7 @@ endforeach()
 file(GLOB alternates CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/grader/alternates/03-raft/3a-*")
 foreach(alternate ${alternates})
   cmake_path(GET alternate FILENAME name)
-  patina_guest_program(alternate-${name} "${alternate}" "${apps}/room-node/main.cpp")
+  patina_guest_program(alternate-${name} "${work}/${name}-tree/solutions/03-raft" "${apps}/room-node/main.cpp")
 endforeach()
 
 patina_guest_program(live-mutant "${work}/mutant-tree/solutions/03-raft" "${apps}/live/subject.cpp"

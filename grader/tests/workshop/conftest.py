@@ -34,11 +34,23 @@ def mutant_trees(run, need, scratch):
 
 
 @pytest.fixture(scope="session")
-def node_programs(grade, build, mutant_trees):
+def alternate_targets(run, need, scratch):
+    """Writes the tree of each alternate of 3a: the reference, with the alternate's files and its patch."""
+    alternates = sorted(ROOT.glob("grader/alternates/03-raft/3a-*"))
+    for alternate in alternates:
+        tree = scratch(f"{WORK.name}/{alternate.name}-tree")
+        shutil.copytree(ROOT / "solutions" / RAFT, tree / "solutions" / RAFT)
+        shutil.copytree(alternate, tree / "solutions/03-raft", dirs_exist_ok=True)
+        if (patch := alternate / "patch.diff").exists():
+            run(need("patch"), "-p1", "-i", patch, cwd=tree)
+    return [f"workshop_alternate-{alternate.name}" for alternate in alternates]
+
+
+@pytest.fixture(scope="session")
+def node_programs(grade, build, mutant_trees, alternate_targets):
     where = grade("play", "03", "room-node", "--tree", "solutions", "--", "--where").stdout
     shutil.copy(where.splitlines()[-1], WORK / "reference")
-    alternates = [f"workshop_alternate-{path.name}" for path in ROOT.glob("grader/alternates/03-raft/3a-*")]
-    build("workshop_mutant", "workshop_miscount", *alternates)
+    build("workshop_mutant", "workshop_miscount", *alternate_targets)
 
 
 @pytest.fixture(scope="session")
