@@ -175,6 +175,9 @@ std::string answer_section(const ClassRow& row, const std::string& questions) {
     text += is_same_code(answer, questions)
                 ? "<p class=\"review\">" + say("class.answer-unchanged") + "</p>\n"
                 : "<pre class=\"answer\">" + markup_of(answer) + "</pre>\n";
+  if (!row.pending_answers.empty()) text += "<h3>" + say("class.answer-held") + "</h3>\n";
+  for (const std::string& answer : row.pending_answers)
+    text += "<pre class=\"answer\">" + markup_of(answer) + "</pre>\n";
   return text;
 }
 

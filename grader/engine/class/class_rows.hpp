@@ -70,6 +70,7 @@ struct ClassRow {
   std::string written_max;           // its part of `max`; empty if nothing is asked in writing
   std::vector<std::string> answers;  // the written ones
   std::string hidden_failures;       // for the teacher alone
+  std::vector<std::string> pending_answers;  // of the upload that is held back, if they differ
 
   bool is_provisional() const;  // are the tests' points still to be reviewed?
   std::string grade() const;  // empty while it needs review, or points for its written answer

@@ -24,7 +24,7 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Decision, word, score, remark, written)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ClassRow, name, report, submission, score, max, bonus, tasks,
                                    verdicts, note, hints, platform, id, is_importable, is_late,
                                    review, time, reply_to, findings, pending, decision, exported,
-                                   written_max, answers, hidden_failures)
+                                   written_max, answers, hidden_failures, pending_answers)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Ledger, rows, written, platform, column, due, worksheet, roster,
                                    filled)
 

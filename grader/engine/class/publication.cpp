@@ -95,6 +95,8 @@ Publication publish(const ClassRows& published, const ClassRows& judged,
     const auto hold = [&](const std::string& why) {
       ClassRow& row = now.rows[key] = old;
       row.pending = why;
+      row.pending_answers.clear();
+      if (fresh != nullptr && has_other_answer(old, *fresh)) row.pending_answers = fresh->answers;
       if (fresh != nullptr) row.reply_to = fresh->reply_to;  // Canvas knows only the last upload
     };
     const auto propose = [&](ScoreChange change) {

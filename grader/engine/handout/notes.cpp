@@ -11,6 +11,8 @@
 
 #include <fmt/ranges.h>
 
+#include <algorithm>
+
 namespace grader {
 
 namespace {
@@ -45,29 +47,30 @@ std::vector<std::string> file_notes(const Course& course, const HandoutPlan* pla
 }
 
 std::vector<std::string> plan_notes(const Course& course, const HandoutPlan& plan) {
-  std::map<std::string, std::set<std::string>> lists;  // by the id of their sentence
+  std::map<std::string, std::vector<std::string>> lists;  // by the id of their sentence
+  const auto add = [&](const std::string& id, const std::string& word) {
+    if (std::ranges::count(lists[id], word) == 0) lists[id].push_back(word);
+  };
   const auto is_given = [&](const std::string& id) {
     return plan.given_tasks.contains(id) || plan.is_given(course.lab_of(*course.task(id)));
   };
   for (const Assignment& one : course.syllabus.assignments)
-    lists[plan.syllabus.named(one.name) ? "handout.has-assignments" : "handout.lacks-assignments"]
-        .insert(one.name);
+    add(plan.syllabus.named(one.name) ? "handout.has-assignments" : "handout.lacks-assignments",
+        one.name);
   for (const Lab& lab : course.labs) {
     if (lab.id > plan.through->id) break;
-    if (plan.given.contains(lab.id)) lists["handout.made-given"].insert(lab.id);
+    if (plan.given.contains(lab.id)) add("handout.made-given", lab.id);
     for (const Task& task : lab.tasks) {
-      if (plan.syllabus.without_hints.contains(task.id))
-        lists["handout.lacks-hints"].insert(task.id);
-      if (plan.syllabus.without_answers.contains(task.id))
-        lists["handout.lacks-answers"].insert(task.id);
+      if (plan.syllabus.without_hints.contains(task.id)) add("handout.lacks-hints", task.id);
+      if (plan.syllabus.without_answers.contains(task.id)) add("handout.lacks-answers", task.id);
       for (const std::string& used : task.uses)
         if (plan.syllabus.of_task(task.id) && !plan.syllabus.of_task(used) && !is_given(used))
-          lists["handout.needs-tasks"].insert(used);
+          add("handout.needs-tasks", used);
       if (!is_given(task.id)) continue;
-      if (!plan.is_given(lab)) lists["handout.made-given-tasks"].insert(task.id);
-      if (task.is_project) lists["handout.solves-projects"].insert(task.id);
+      if (!plan.is_given(lab)) add("handout.made-given-tasks", task.id);
+      if (task.is_project) add("handout.solves-projects", task.id);
       if (const Assignment* const graded = course.syllabus.of_task(task.id))
-        lists["handout.solves-assignments"].insert(graded->name);
+        add("handout.solves-assignments", graded->name);
     }
   }
   std::vector<std::string> notes;

@@ -12,6 +12,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <map>
 
 namespace grader {
@@ -29,9 +30,15 @@ std::string introduction_of(const Lab& lab) { return "docs/book/" + lab.folder +
 
 std::string table_of_labs(const Course& course, const HandoutPlan& plan) {
   std::string text = say("handout.labs-head") + "\n|---|---|";
-  for (const Lab& lab : course.labs)
+  const auto is_assigned = [&](const Task& task) {
+    return plan.syllabus.assignments.empty() || plan.syllabus.of_task(task.id) != nullptr;
+  };
+  for (const Lab& lab : course.labs) {
+    std::string part = part_in_handout(plan, lab);
+    if (part == "open" && std::ranges::none_of(lab.tasks, is_assigned)) part = "unassigned";
     text += fmt::format("\n| [{} {}](labs/{}/README.md) | {} |", lab.id, lab.title, lab.folder,
-                        say("handout.lab-" + part_in_handout(plan, lab)));
+                        say("handout.lab-" + part));
+  }
   return text;
 }
 

@@ -10,7 +10,7 @@ import shutil
 import pytest
 
 from classroom import GOOD, LEAKS, ROOT, TAKES_NULL, Results, replace, write, zip_of
-from course_files import TESTS
+from course_files import TESTS, results_of
 
 PRIVATE = (ROOT / "grader/example-term/tests/refill.cpp").read_text().replace("1a.09", "1a.02")
 ATTACKS = (ROOT / "solutions/03-raft/src/attacks.txt").read_text()
@@ -76,6 +76,7 @@ def test_written_points_survive_regrades(graded, teacher, tmp_path):
 
     write(source, {"b_102_5009_why.md": "A second thought"})
     assert "written answer has changed" in graded(source, status=1).said
+    assert "second thought" in (results.folder / "answers.html").read_text().split("which is held back")[1]
     results.decide("102", decision="keep")
     graded(source, "--publish")
     assert "second thought" not in (results.folder / "answers.html").read_text()
@@ -184,3 +185,14 @@ def test_a_project_counts_alone_and_beside_another_lab(grade, graded, teacher, t
     assert graded(source).scores == {"101": "50", "102": "20"}
     write(teacher / "assignments.ini", "[one]\n3j = 50\n1a = 3\n")
     assert graded(source, "--publish").scores == {"101": "53", "102": "22"}
+
+
+@pytest.mark.full
+@pytest.mark.parametrize("task, file", [("3a", "elections.cpp"), ("3k", "get_and_put.cpp")])
+def test_a_private_test_runs_in_the_simulator(grade, teacher, task, file):
+    head, first, *_ = (ROOT / f"labs/03-raft/tests/{task}/sim/{file}").read_text().split('TEST_CASE("')
+    public, private = first.split()[0], f"{task}.h50"
+    write(teacher / "tests/mine.cpp", f'// like: {public}\n{head}TEST_CASE("{first.replace(public, private)}')
+    done = grade("run", private, "--mode", "judge", "--submission", "solutions/03-raft", "--format", "json",
+                 course=teacher.parent)
+    assert [(test["id"], test["verdict"]) for test in results_of(done)] == [(private, "PASS")]

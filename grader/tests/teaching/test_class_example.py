@@ -54,7 +54,8 @@ def test_a_handout_has_a_working_raft_and_nothing_private(clone, grade, tmp_path
     said = grade("handout", newer, "--through", "break-raft", course=clone).stdout
     assert [name for name in (*OF_CLASS, "teacher", "assignments/store") if (newer / name).exists()] == []
     assert set(re.findall("your own files: (.*)", said)) == {*OWN, "teacher/questions/explanation.md"}
-    assert all((newer / name).exists() for name in OWN)
+    assert all((newer / name).exists() for name in OWN) and ", ".join(list(MAXIMA)[:5]) in said
+    assert not (newer / "grader/workshop/game/3j-hints.json").exists()
     assert "results: submissions.zip" in said and "src/answers.md" in said and "projects" not in said
     for task in ("3a", "3e", "3j", "3k"):
         file = "labs/03-raft/" + TASKS[task]["files"][-1]
