@@ -12,6 +12,13 @@ namespace patina::cluster {
 
 constexpr std::chrono::milliseconds health_check_period{40};  // while a call waits
 
+const KeyRange* unread_keys(const Reply& reply) {
+  const auto* const trouble = std::get_if<Trouble>(&reply);
+  const bool is_unfinished =
+      trouble != nullptr && trouble->kind == Trouble::Kind::not_ready && !trouble->regions.empty();
+  return is_unfinished ? &trouble->regions.front().keys : nullptr;
+}
+
 Asker::Asker(Calls& calls, Driver& driver, std::vector<NodeId> nodes, Patience patience)
     : calls_(calls),
       driver_(driver),
@@ -75,6 +82,7 @@ Task<std::optional<Reply>> Asker::ask_region(const Route& route, Question questi
     if (patience_.fails_over_fast) attempt = {.needs_leader = attempt.needs_leader};  // scans go on
     co_return reply;
   }
+  if (unread_keys(*reply) != nullptr) co_return reply;
   const Retry retry = on_region_error(*trouble, route, *map_);
   attempt.is_final = retry == Retry::never;
   if (attempt.is_final) co_return reply;

@@ -56,6 +56,9 @@ struct Attempt {
   int polls = 0;  // short pauses, in which it has waited for a new leader
 };
 
+// If a Scan has met only deleted keys so far, the rest of its range (raftstore/scan_steps.hpp).
+const KeyRange* unread_keys(const Reply& reply);
+
 class Asker {
  public:
   using Lost = mvcc::Unreachable;

@@ -182,8 +182,9 @@ Task<Result<mvcc::Answer, ClusterService::Lost>> ClusterService::ask_pieces(mvcc
 }
 
 Task<std::optional<Result<mvcc::Answer, ClusterService::Lost>>> ClusterService::ask_piece(
-    RegionRequest piece, Time deadline, Attempt& attempt) {
+    RegionRequest piece, Time deadline, Attempt& attempt, KeyRange* covered) {
   AskRegion asked{piece.route.region.group, piece.route.region.epoch, std::move(piece.request)};
+  const bool is_backward = covered != nullptr && std::get<mvcc::Scan>(asked.request).is_backward;
   asked.is_keys_only = piece.is_keys_only;
   asked.fresh = piece.fresh;
   if (const auto* const prewrite = std::get_if<mvcc::Prewrite>(&asked.request))
@@ -205,6 +206,14 @@ Task<std::optional<Result<mvcc::Answer, ClusterService::Lost>>> ClusterService::
   if (auto* const answer = std::get_if<mvcc::Answer>(&*reply)) {
     Result<mvcc::Answer, Lost> found = std::move(*answer);
     co_return found;
+  }
+  if (const KeyRange* const unread = unread_keys(*reply); unread != nullptr && covered != nullptr) {
+    if (is_backward)
+      covered->begin = unread->end.value_or("");
+    else
+      covered->end = unread->begin;
+    Result<mvcc::Answer, Lost> empty = mvcc::Answer(mvcc::Scan::Answer());
+    co_return empty;
   }
   Result<mvcc::Answer, Lost> lost = unexpected(Lost{attempt.what, attempt.is_final});
   co_return lost;

@@ -73,6 +73,13 @@ class ClusterService final : public mvcc::Service {
   Task<Result<mvcc::Timestamp, Lost>> timestamp() override;
   Task<Result<mvcc::Answer, Lost>> call(mvcc::Request request) override;
 
+  // What one RPC returns, which is bounded in bytes and in time. It may have no rows.
+  struct ScannedPage {
+    mvcc::Scan::Answer answer;
+    mvcc::Scan rest;  // if answer.has_more
+  };
+  Task<Result<ScannedPage, Lost>> scan_page(mvcc::Scan scan, bool is_keys_only);
+
   // The regions that are there now, or why there was no split.
   Task<Result<std::vector<Region>, Lost>> split(std::string key);
 
@@ -90,8 +97,10 @@ class ClusterService final : public mvcc::Service {
   Task<Result<mvcc::Answer, Lost>> ask_in_turn(mvcc::Request request, mvcc::Timestamp fresh);
   Task<Result<mvcc::Answer, Lost>> ask_pieces(mvcc::Request request, Time deadline,
                                               mvcc::Timestamp fresh);
+  // `covered` is for a Scan: its region's keys, which shrink if an empty page stands for fewer.
   Task<std::optional<Result<mvcc::Answer, Lost>>> ask_piece(RegionRequest piece, Time deadline,
-                                                            Attempt& attempt);
+                                                            Attempt& attempt,
+                                                            KeyRange* covered = nullptr);
   // Tells the transaction's session why its commit may fail.
   void note_outcome(mvcc::Timestamp start, const Result<mvcc::Answer, Lost>& answer);
 

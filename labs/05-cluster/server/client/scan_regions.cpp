@@ -31,13 +31,10 @@ bool advance_scan(mvcc::Scan& scan, const KeyRange& keys, const mvcc::Scan::Answ
 
 }  // namespace
 
-Task<Result<mvcc::Answer, ClusterService::Lost>> ClusterService::scan_regions(mvcc::Scan scan) {
-  const OpenTransaction* const entry = open_.find(scan.at);
-  const bool is_keys_only = entry != nullptr && entry->is_keys_only;
-  std::size_t bytes = entry != nullptr ? entry->scan_bytes : 0;
-  Time deadline = asker_.deadline();
+Task<Result<ClusterService::ScannedPage, ClusterService::Lost>> ClusterService::scan_page(
+    mvcc::Scan scan, bool is_keys_only) {
+  const Time deadline = asker_.deadline();
   Attempt attempt;
-  mvcc::Scan::Answer all;
   while (asker_.is_before(deadline)) {
     // Backward, the scan begins in the region that holds the keys before `end`.
     FindRegion first{scan.is_backward ? scan.end.value_or("") : scan.begin, scan.is_backward};
@@ -47,15 +44,30 @@ Task<Result<mvcc::Answer, ClusterService::Lost>> ClusterService::scan_regions(mv
       co_await asker_.look_up(std::move(first), deadline, attempt);
       continue;
     }
-    const KeyRange keys = found->region.keys;
+    KeyRange keys = found->region.keys;
     RegionRequest piece{*found, clip_scan(scan, keys), is_keys_only};
     std::optional<Result<mvcc::Answer, Lost>> answer =
-        co_await ask_piece(std::move(piece), deadline, attempt);
+        co_await ask_piece(std::move(piece), deadline, attempt, &keys);
     if (!answer) continue;
-    if (!answer->has_value()) co_return std::move(*answer);
-    auto& page = std::get<mvcc::Scan::Answer>(answer->value());
-    all.has_more = advance_scan(scan, keys, page);
-    for (mvcc::Scan::Row& row : page.rows) {
+    if (!answer->has_value()) co_return unexpected(std::move(answer->error()));
+    ScannedPage page{std::get<mvcc::Scan::Answer>(std::move(answer->value())), scan};
+    page.answer.has_more = advance_scan(page.rest, keys, page.answer);
+    co_return page;
+  }
+  co_return unexpected(Lost{attempt.what});
+}
+
+Task<Result<mvcc::Answer, ClusterService::Lost>> ClusterService::scan_regions(mvcc::Scan scan) {
+  const OpenTransaction* const entry = open_.find(scan.at);
+  const bool is_keys_only = entry != nullptr && entry->is_keys_only;
+  std::size_t bytes = entry != nullptr ? entry->scan_bytes : 0;
+  mvcc::Scan::Answer all;
+  do {
+    Result<ScannedPage, Lost> page = co_await scan_page(scan, is_keys_only);
+    if (!page.has_value()) co_return unexpected(std::move(page.error()));
+    scan = std::move(page->rest);
+    all.has_more = page->answer.has_more;
+    for (mvcc::Scan::Row& row : page->answer.rows) {
       bytes += write_cost(row.key.size(), row.value.size(), 0);
       all.rows.push_back(std::move(row));
     }
@@ -63,14 +75,11 @@ Task<Result<mvcc::Answer, ClusterService::Lost>> ClusterService::scan_regions(mv
       co_return unexpected(Lost{"a scan returns at most " + std::to_string(limits_.scan_bytes) +
                                     " bytes: ask for fewer rows",
                                 true});
-    deadline = asker_.deadline();
-    if (all.has_more && scan.limit > 0) continue;
-    // A page with locks is read again, and must not count twice.
-    OpenTransaction* const still = open_.find(scan.at);
-    if (still != nullptr && mvcc::blockers_of(all).empty()) still->scan_bytes = bytes;
-    co_return mvcc::Answer(std::move(all));
-  }
-  co_return unexpected(Lost{attempt.what});
+  } while (all.has_more && scan.limit > 0);
+  // A page with locks is read again, and must not count twice.
+  OpenTransaction* const still = open_.find(scan.at);
+  if (still != nullptr && mvcc::blockers_of(all).empty()) still->scan_bytes = bytes;
+  co_return mvcc::Answer(std::move(all));
 }
 
 }  // namespace patina::cluster

@@ -9,6 +9,12 @@
 
 namespace patina::cluster {
 
+namespace {
+
+Task<Reply> answer_unknown_region() { co_return trouble_of(Trouble::Kind::unknown_region); }
+
+}  // namespace
+
 Task<std::string> RpcDispatcher::serve(NodeId from, std::string bytes) {
   std::optional<Question> asked = from_bytes<Question>(bytes);
   if (!asked) {
@@ -32,12 +38,8 @@ Task<std::string> RpcDispatcher::serve(NodeId from, std::string bytes) {
 Task<Reply> RpcDispatcher::dispatch(NodeId from, Question question) {
   ReplicaSet& replicas = handlers_.replicas;
   if (auto* const ask = std::get_if<AskRegion>(&question)) {
-    Replica* const asked = replicas.find(ask->group);
-    if (asked == nullptr) co_return trouble_of(Trouble::Kind::unknown_region);
-    if (context_.config.planner) count_load(*ask);
-    if (ask->is_for_any && !asked->serves() && is_read(ask->request))
-      co_return co_await replicas.follower_reads(ask->group).answer(std::move(*ask));
-    co_return co_await ask_leader(*asked, std::move(*ask));
+    if (context_.config.planner && replicas.find(ask->group) != nullptr) count_load(*ask);
+    co_return co_await ask_region(std::move(*ask));
   }
   if (const auto* const report = std::get_if<ReportWait>(&question)) {
     co_return deadlocks_.answer(*report);
@@ -79,6 +81,21 @@ void RpcDispatcher::count_load(const AskRegion& question) {
     return handlers_.heartbeats.on_request(question.group, span_of(question.request).begin);
   for (const std::string& key : question.batch_get->keys)
     handlers_.heartbeats.on_request(question.group, key);
+}
+
+Task<Reply> RpcDispatcher::ask_region(AskRegion question) {
+  if (!std::holds_alternative<mvcc::Scan>(question.request) || question.batch_get)
+    return ask_replica(std::move(question));
+  return scans_.answer(std::move(question), std::bind_front(&RpcDispatcher::ask_replica, this));
+}
+
+Task<Reply> RpcDispatcher::ask_replica(AskRegion question) {
+  Replica* const asked = handlers_.replicas.find(question.group);
+  if (asked == nullptr) return answer_unknown_region();
+  if (!question.is_for_any || asked->serves() || !is_read(question.request))
+    return ask_leader(*asked, std::move(question));
+  FollowerReads& reads = handlers_.replicas.follower_reads(question.group);
+  return reads.answer(std::move(question));
 }
 
 Task<Reply> RpcDispatcher::ask_leader(Replica& replica, AskRegion question) {

@@ -19,6 +19,7 @@
 #include <server/pd/region_heartbeats.hpp>
 #include <server/pd/scheduler.hpp>
 #include <server/raftstore/peer_gate.hpp>
+#include <server/raftstore/scan_steps.hpp>
 
 #include <set>
 #include <string>
@@ -51,6 +52,8 @@ class RpcDispatcher {
 
  private:
   Task<Reply> dispatch(NodeId from, Question question);
+  Task<Reply> ask_region(AskRegion question);
+  Task<Reply> ask_replica(AskRegion question);
   Task<Reply> ask_leader(Replica& replica, AskRegion question);
   Task<Reply> commit(Replica& replica, AskRegion question);
   void count_load(const AskRegion& question);
@@ -61,6 +64,7 @@ class RpcDispatcher {
   const Handlers handlers_;
   LockWaits lock_waits_;
   DeadlockDetector deadlocks_;
+  ScanSteps scans_{context_};
   std::set<mvcc::Timestamp> pushed_;  // transactions whose Commit a reader has made too early
   QuestionWatch::Hear on_served_;
 };

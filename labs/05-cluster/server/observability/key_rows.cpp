@@ -10,8 +10,9 @@ namespace patina::seeing {
 KeyWalk::KeyWalk(const storage::View& view, std::string_view from)
     : locks_(view.cursor(storage::Family::lock)),
       records_(view.cursor(storage::Family::write)),
-      values_(view.cursor(storage::Family::data)) {
-  for (const auto* const cursor : {&locks_, &records_, &values_})
+      values_(view.cursor(storage::Family::data)),
+      scout_(view.cursor(storage::Family::write)) {
+  for (const auto* const cursor : {&locks_, &records_, &values_, &scout_})
     (*cursor)->seek(mvcc::encode_key(from));
 }
 
@@ -50,6 +51,44 @@ KeyRows KeyWalk::take(std::string key) {
     if (version) rows.values.insert(version->at);
     return version.has_value();
   });
+  return rows;
+}
+
+bool KeyWalk::has_more_than(const std::string& key, std::uint64_t records) {
+  const std::string prefix = mvcc::encode_key(key);
+  if (scout_->is_valid() && scout_->key() < prefix) scout_->seek(prefix);
+  for (; scout_->is_valid() && scout_->key().starts_with(prefix); scout_->next())
+    if (records-- == 0) return true;
+  return false;
+}
+
+KeyRows KeyWalk::take_part(std::string key, mvcc::Timestamp& from, std::uint64_t records) {
+  KeyRows rows;
+  const std::string prefix = mvcc::encode_key(key);
+  rows.key = std::move(key);
+  const auto look_for_value = [&](mvcc::Timestamp start) {
+    const std::string wanted = mvcc::encode_version(rows.key, start);
+    values_->seek(wanted);
+    if (values_->is_valid() && values_->key() == wanted) rows.values.insert(start);
+  };
+  if (from == mvcc::newest && locks_->is_valid() && locks_->key() == prefix) {
+    rows.lock = mvcc::decode_lock(locks_->value());
+    rows.unreadable += rows.lock ? 0 : 1;
+    if (rows.lock) look_for_value(rows.lock->start);
+  }
+  records_->seek(mvcc::encode_version(rows.key, std::exchange(from, mvcc::newest)));
+  for (; records_->is_valid() && records_->key().starts_with(prefix); ++rows.count) {
+    const auto version = mvcc::decode_version(records_->key());
+    if (version && rows.count >= records) {
+      from = version->at;
+      break;
+    }
+    auto record = mvcc::decode_record(records_->value());
+    rows.unreadable += version && record ? 0 : 1;
+    if (record && !record->short_value) look_for_value(record->start);
+    if (version && record) rows.records.emplace_back(version->at, std::move(*record));
+    if (records_->is_valid()) records_->next();
+  }
   return rows;
 }
 

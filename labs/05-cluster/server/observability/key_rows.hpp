@@ -7,6 +7,8 @@
 //   KeyWalk walk(view, from)     begins at the first key from `from` on
 //   walk.key()                   the key that comes next; nothing: there is none
 //   walk.take(key)               its rows; the walk goes on to the next key
+//   walk.has_more_than(key, n)   does this key have more than n records?
+//   walk.take_part(key, from, n) n of its records from that version back, with their long values
 // A view that fails ends the walk early and may cut a key's rows short: ask its failure() last.
 // REQUIRES: the view outlives the walk, and take() gets what key() has given.
 // Thread rule: one thread.
@@ -44,8 +46,13 @@ class KeyWalk {
 
   KeyRows take(std::string key);
 
+  bool has_more_than(const std::string& key, std::uint64_t records);
+  // Sets `from` to the next older version, or to mvcc::newest after the last. The walk ends here.
+  KeyRows take_part(std::string key, mvcc::Timestamp& from, std::uint64_t records);
+
  private:
   std::unique_ptr<storage::Cursor> locks_, records_, values_;
+  std::unique_ptr<storage::Cursor> scout_;  // runs ahead of records_
 };
 
 }  // namespace patina::seeing

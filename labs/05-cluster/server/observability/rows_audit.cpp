@@ -14,13 +14,21 @@ namespace detail {
 namespace {
 
 template <class Look>
-RowsPage walk(const storage::View& view, std::string_view from, std::uint64_t rows_max,
-              const Look& look) {
+RowsPage walk(const storage::View& view, std::string_view from, mvcc::Timestamp* version,
+              std::uint64_t rows_max, const Look& look) {
   RowsPage page;
   KeyWalk walk(view, from);
   while (std::optional<std::string> key = walk.key()) {
     if (page.rows >= rows_max) {
       page.next = std::move(key);
+      break;
+    }
+    if (version != nullptr && *key != from) *version = mvcc::newest;  // GC has removed that key
+    if (version != nullptr && (*version != mvcc::newest || walk.has_more_than(*key, rows_max))) {
+      const KeyRows part = walk.take_part(*key, *version, rows_max);
+      page.rows += part.count;
+      look(part, page.findings);
+      page.next = *version == mvcc::newest ? *key + '\0' : *key;
       break;
     }
     const KeyRows rows = walk.take(std::move(*key));
@@ -57,7 +65,12 @@ void audit_records(const KeyRows& rows, const auto& say) {
 }  // namespace detail
 
 RowsPage audit_rows(const storage::View& view, std::string_view from, std::uint64_t rows_max) {
-  return detail::walk(view, from, rows_max,
+  return audit_step(view, from, nullptr, rows_max);
+}
+
+RowsPage audit_step(const storage::View& view, std::string_view from, mvcc::Timestamp* version,
+                    std::uint64_t rows_max) {
+  return detail::walk(view, from, version, rows_max,
                       [](const KeyRows& rows, std::vector<std::string>& findings) {
                         const auto say = [&](const std::string& what) {
                           findings.push_back("key " + shown_key(rows.key) + ": " + what);
@@ -70,8 +83,13 @@ RowsPage audit_rows(const storage::View& view, std::string_view from, std::uint6
 
 RowsPage rows_of(const storage::View& view, mvcc::Timestamp transaction, std::string_view from,
                  std::uint64_t rows_max) {
+  return rows_of_step(view, transaction, from, nullptr, rows_max);
+}
+
+RowsPage rows_of_step(const storage::View& view, mvcc::Timestamp transaction, std::string_view from,
+                      mvcc::Timestamp* version, std::uint64_t rows_max) {
   return detail::walk(
-      view, from, rows_max, [&](const KeyRows& rows, std::vector<std::string>& findings) {
+      view, from, version, rows_max, [&](const KeyRows& rows, std::vector<std::string>& findings) {
         const std::string key = "key " + shown_key(rows.key) + ": ";
         if (rows.lock && rows.lock->start == transaction)
           findings.push_back(key + "locked for a " + std::string(name_of(rows.lock->kind)) +

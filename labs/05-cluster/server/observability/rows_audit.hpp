@@ -8,6 +8,7 @@
 //   audit_rows(view, from, rows_max)              breaches of the rules, each as a sentence
 //   rows_of(view, transaction, from, rows_max)    its locks, records and long values, as sentences
 //   RowsPage                                      the sentences, and the key to go on with
+//   audit_step(...), rows_of_step(...)            the same, but a page may end within a key
 //
 // Both look at whole keys from `from` on, and end behind the one with which they have seen rows_max
 // rows. So the caller can let others work between two pages, each with a view of its own. The rules
@@ -41,5 +42,13 @@ RowsPage audit_rows(const storage::View& view, std::string_view from, std::uint6
 
 RowsPage rows_of(const storage::View& view, mvcc::Timestamp transaction, std::string_view from,
                  std::uint64_t rows_max);
+
+// These take a key with more than rows_max versions in parts, and apply the rules to each part.
+// `version` says where to go on within page.next: start with mvcc::newest, and pass it in again.
+// If it is null, keys stay whole.
+RowsPage audit_step(const storage::View& view, std::string_view from, mvcc::Timestamp* version,
+                    std::uint64_t rows_max);
+RowsPage rows_of_step(const storage::View& view, mvcc::Timestamp transaction, std::string_view from,
+                      mvcc::Timestamp* version, std::uint64_t rows_max);
 
 }  // namespace patina::seeing

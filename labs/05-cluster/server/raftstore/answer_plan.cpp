@@ -4,6 +4,7 @@
 #include <server/raftstore/answer_plan.hpp>
 
 #include <patina/mvcc/client.hpp>
+#include <server/raftstore/scan_steps.hpp>
 #include <server/raftstore/sql_columns.hpp>
 #include <server/raftstore/store_context.hpp>
 
@@ -17,10 +18,11 @@ bool has_too_many_cells(std::string_view value) {
   return value.starts_with('\0') && ByteReader(value.substr(1)).number() > cells_max;
 }
 
-Reply page_of(Plan plan, mvcc::Scan::Answer scanned) {
+Reply page_of(Plan plan, mvcc::Scan::Answer scanned, const std::optional<KeyRange>& unread) {
   PlanPage page;
   page.blockers = mvcc::blockers_of(scanned);
   if (!page.blockers.empty()) return page;
+  if (unread) page.next = unread->begin;
   if (scanned.has_more && !scanned.rows.empty()) page.next = scanned.rows.back().key + '\0';
   std::vector<Row> rows;
   for (mvcc::Scan::Row& each : scanned.rows) {
@@ -46,11 +48,13 @@ Reply page_of(Plan plan, mvcc::Scan::Answer scanned) {
 Task<Reply> answer_plan(Replica& replica, AskPlan asked) {
   const std::uint64_t limit = std::max<std::uint64_t>(asked.rows_max, 1);  // or it never ends
   mvcc::Scan scan{asked.keys.begin, asked.keys.end, asked.at, limit, false, asked.passes};
+  const std::optional<KeyRange> unread = narrow_scan(replica.store(), scan, first_step_keys(scan));
   AskRegion question{asked.group, asked.epoch, std::move(scan)};
   Reply reply = co_await replica.ask(std::move(question));
   auto* const answer = std::get_if<mvcc::Answer>(&reply);
   if (answer == nullptr) co_return reply;
-  co_return page_of(std::move(asked.plan), std::move(std::get<mvcc::Scan::Answer>(*answer)));
+  auto& scanned = std::get<mvcc::Scan::Answer>(*answer);
+  co_return page_of(std::move(asked.plan), std::move(scanned), unread);
 }
 
 }  // namespace patina::cluster

@@ -13,9 +13,6 @@ namespace patina::cluster {
 
 namespace {
 
-// With keys and primary keys of 4 KiB, so many rows still fit into a message.
-constexpr std::uint64_t step_rows_max = 512;
-
 // Loads long values until it has loaded `bytes`. Later ones read as empty.
 class MeteredView final : public storage::View {
  public:

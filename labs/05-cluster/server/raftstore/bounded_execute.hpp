@@ -22,6 +22,9 @@
 
 namespace patina::cluster {
 
+// With keys and primary keys of 4 KiB, so many rows still fit into a message.
+inline constexpr std::uint64_t step_rows_max = 512;
+
 mvcc::Done execute_bounded(const storage::View& view, const mvcc::Request& request,
                            mvcc::Timestamp newest_read, const RpcLimits& limits, bool is_keys_only);
 // REQUIRES: the region holds the range of `scan`. The answer ends at a key outside that range.

@@ -77,6 +77,7 @@ class Replica final : private LeadingReplica {
   Applied applied() const { return applied_; }
   const raft::Configuration& members() const { return members_; }
   GroupDoor& door() { return door_; }
+  const NodeStore& store() const { return store_; }
   // The term for which newest_read was taken from a fresh timestamp; until then nothing is served.
   void refreshed(raft::Term term) { refreshed_ = term; }
   bool serves() const;

@@ -95,8 +95,9 @@ Task<http::Reply> Site::transaction(std::string number) {
   const std::optional<std::uint64_t> start = read_number<std::uint64_t>(number);
   if (!start) co_return http::trouble(400, "a transaction is named by its start timestamp");
   const mvcc::Timestamp name{*start};
-  Look look = [name](const storage::View& view, const std::string& from) {
-    return seeing::rows_of(view, name, from, rows_at_once);
+  mvcc::Timestamp version = mvcc::newest;
+  Look look = [name, &version](const storage::View& view, const std::string& from) {
+    return seeing::rows_of_step(view, name, from, &version, rows_at_once);
   };
   const std::vector<std::string> findings = co_await look_through(std::move(look));
   const std::string head = "transaction " + to_string(name) + ", begun at " +
@@ -111,8 +112,9 @@ Task<http::Reply> Site::audit() {
     if (group.group != cluster::map_group) regions.push_back(group.region);
   const bool has_all = !node_.config().planner;  // otherwise replicas move
   std::vector<std::string> findings = audit_regions(std::move(regions), has_all);
-  Look look = [](const storage::View& view, const std::string& from) {
-    return seeing::audit_rows(view, from, rows_at_once);
+  mvcc::Timestamp version = mvcc::newest;
+  Look look = [&version](const storage::View& view, const std::string& from) {
+    return seeing::audit_step(view, from, &version, rows_at_once);
   };
   std::vector<std::string> rows = co_await look_through(std::move(look));
   std::move(rows.begin(), rows.end(), std::back_inserter(findings));
