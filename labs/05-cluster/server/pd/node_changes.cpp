@@ -20,8 +20,8 @@ void insert_node(std::vector<NodeId>& nodes, NodeId node) {
 void NodeChanges::tick() {
   // Founders become learners only by zones, and must vote again when the cluster gives those up.
   const raft::Node* const pd = context_.groups.find(map_group);
-  if (roster_.records().empty() && (pd == nullptr || pd->status().configuration.learners.empty()))
-    return;
+  const bool has_learners = pd != nullptr && !pd->status().configuration.learners.empty();
+  if (roster_.records().empty() && !has_learners && !are_regions_everywhere()) return;
   std::map<GroupId, raft::Index> commits;
   for (const auto& [group, node] : context_.groups.all()) {
     if (node->glance().role != raft::Role::leader) continue;
@@ -37,6 +37,11 @@ void NodeChanges::tick() {
     if (record.state == NodeRecord::State::leaving && pd_.door().leads() &&
         !std::exchange(is_retiring_, true))
       context_.executor.spawn(retire(record.id)).detach();
+}
+
+// A founder may still lack some, if the cluster once had a planner.
+bool NodeChanges::are_regions_everywhere() const {
+  return !context_.config.planner && context_.config.voters.empty();
 }
 
 // Only an operator who leaves too few nodes has asked for fewer replicas.
@@ -83,7 +88,7 @@ std::optional<raft::Configuration> NodeChanges::with_newcomer(GroupId group,
   const bool takes_joined = group == map_group || !context_.config.planner;
   for (const NodeId node : roster_.staying()) {
     const bool has_joined = std::ranges::count(roster_.records(), node, &NodeRecord::id) > 0;
-    const bool is_wanted = takes_any || (takes_joined && has_joined);
+    const bool is_wanted = takes_any || are_regions_everywhere() || (takes_joined && has_joined);
     if (!is_wanted || members.has(node) || !is_alive(node)) continue;
     insert_node(next.learners, node);
     return next;

@@ -35,6 +35,7 @@ class NodeChanges {
   std::optional<raft::Configuration> next_members(GroupId group, const raft::Status& status);
   std::optional<raft::Configuration> with_newcomer(GroupId group, const raft::Status& status,
                                                    bool needs_heir) const;
+  bool are_regions_everywhere() const;
   std::size_t voters_min(GroupId group) const;
   Task<void> retire(NodeId node);
   Task<bool> has_left(Route route, NodeId node);

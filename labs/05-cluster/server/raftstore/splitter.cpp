@@ -27,8 +27,12 @@ Task<Reply> Splitter::split(SplitRegion request) {
 }
 
 void Splitter::check_size(GroupId group) {
-  if (written_bytes_[group] > std::max(context_.config.region_bytes, unsplit_bytes_[group]) &&
-      searching_.insert(group).second)
+  constexpr std::size_t searches_max = 8;  // after a restart, all regions are unmeasured at once
+  const bool has_grown =
+      written_bytes_[group] > std::max(context_.config.region_bytes, unsplit_bytes_[group]);
+  const bool is_unmeasured = measured_[group] != replicas_.find(group)->region().epoch;
+  const bool is_due = has_grown || (is_unmeasured && searching_.size() < searches_max);
+  if (is_due && searching_.insert(group).second)
     context_.executor.spawn(split_if_large(group)).detach();
 }
 
@@ -50,6 +54,7 @@ Task<void> Splitter::split_if_large(GroupId group) {
   }
   // The versions of one key cannot be split. The more there are, the later the next search comes.
   if (is_done) unsplit_bytes_[group] = search.middle() ? 0 : search.bytes() / 2;
+  measured_[group] = is_done && !search.middle() ? region.epoch : Epoch{};
   if (is_done && search.middle()) {
     SplitRegion request{region.group, region.epoch, *search.middle()};
     static_cast<void>(co_await split(std::move(request)));
@@ -60,6 +65,7 @@ Task<void> Splitter::split_if_large(GroupId group) {
 void Splitter::forget(GroupId group) {
   written_bytes_.erase(group);
   unsplit_bytes_.erase(group);
+  measured_.erase(group);
 }
 
 void Splitter::create_child(ReplicaNote child, bool is_leader) {

@@ -6,7 +6,8 @@
 // Interface:
 //   co_await splitter.split(request)        proposes a split; returns the halves, or a region error
 //   splitter.on_written(group, bytes)       counts what a region takes in
-//   splitter.check_size(group)              starts a search for a split key if that is much
+//   splitter.check_size(group)              starts a search for a split key if that is much, and
+//                                           once after each restart or split
 //   splitter.create_child(note, is_leader)  a parent has applied a split
 //   splitter.keep_recovered(groups)         after a restart: the logs of children not yet recreated
 //   splitter.forget(group)                  the region has left this node
@@ -49,6 +50,7 @@ class Splitter {
   ReplicaSet& replicas_;
   std::map<GroupId, std::uint64_t> written_bytes_;  // since the last search for a split key
   std::map<GroupId, std::uint64_t> unsplit_bytes_;  // of a search that found none
+  std::map<GroupId, Epoch> measured_;               // in which a search found no split key
   std::set<GroupId> searching_;
   std::map<GroupId, raft::Restored> recovered_;
 };

@@ -38,6 +38,18 @@ std::string node_text(cluster::NodeId node) {
   return node == raft::no_node ? "none" : "node " + raft::to_string(node);
 }
 
+std::string repairing_text(const cluster::NodeStatus& status) {
+  std::string text = "repairing: " + std::to_string(status.repairing) +
+                     " Raft groups still have to reach this node\n";
+  const auto is_copying = [&status](const cluster::GroupStatus& group) {
+    return group.group != cluster::map_group && !group.raft.configuration.is_voter(status.id);
+  };
+  if (!status.groups.empty() && std::ranges::none_of(status.groups, is_copying))
+    text += "  No region is on its way. If this lasts, compare the nodes' flags: all of them need "
+            "the same --replicas, and all or none a --zone\n";
+  return text;
+}
+
 std::string warnings_text(const cluster::NodeStatus& status) {
   std::string text;
   if (const std::uint64_t count = status.under_replicated; count > 0)
@@ -135,9 +147,7 @@ std::string status_text(const cluster::NodeStatus& status,
   }
   if (!status.zones.is_empty()) text += zones_text(status.zones, known, silent);
   text += warnings_text(status);
-  if (status.repairing > 0)
-    text += "repairing: " + std::to_string(status.repairing) +
-            " Raft groups still have to reach this node\n";
+  if (status.repairing > 0) text += repairing_text(status);
   if (status.safepoint != mvcc::Timestamp{})
     text += "safepoint: " + seeing::time_text(milliseconds_of(status.safepoint)) + "\n";
   if (std::abs(status.clock_ahead_ms) > 1000)
