@@ -132,6 +132,11 @@ Time Asker::end_of_attempt(Time deadline) const {
 
 Task<std::optional<Reply>> Asker::ask_node(NodeId node, const Question& question, Time deadline,
                                            Attempt& attempt) {
+  if (!may_call(node)) {
+    attempt.what = "node " + raft::to_string(node) + " does not answer";
+    co_await pause(attempt);
+    co_return std::nullopt;
+  }
   const Time end = end_of_attempt(deadline);
   std::string bytes = to_bytes(question);
   if (bytes.size() > payload_bytes_max) {

@@ -27,6 +27,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -70,6 +71,8 @@ class Asker {
   const RegionMap& map() const { return *map_; }
   void set_nodes(std::vector<NodeId> nodes);  // when one has joined or left
   NodeHealth& health() { return health_; }
+  void call_only(std::function<bool(NodeId)> is_allowed) { is_allowed_ = std::move(is_allowed); }
+  bool may_call(NodeId node) const { return !is_allowed_ || is_allowed_(node); }
   bool is_idle_for(Time::duration time) const;
   bool is_before(Time deadline) const;
   Time deadline() const;  // of a request that begins
@@ -102,6 +105,7 @@ class Asker {
   std::unique_ptr<RegionMap> map_;
   NodeId map_leader_ = raft::no_node;
   NodeHealth health_;
+  std::function<bool(NodeId)> is_allowed_;
   Time busy_until_{};
 };
 

@@ -93,7 +93,7 @@ struct NodeStatus {
   std::uint64_t under_replicated = 0;  // regions with too few voters on nodes that are up
   std::uint64_t cluster_id = 0;        // 0: not known yet
   std::vector<NodeId> strangers{};     // peers on a data folder that is not of this cluster
-  NodeId accuser{};  // it has refused this folder, which waits for its word (peer_gate.hpp)
+  NodeId accuser{};  // this folder was refused, and waits for that node to admit it (peer_gate.hpp)
 };
 
 std::uint64_t count_repairs(const NodeStatus& status, const NodeConfig& config);

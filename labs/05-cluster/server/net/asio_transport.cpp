@@ -235,9 +235,13 @@ void AsioTransport::hear_hello(AsioLink& link, const std::string& frame) {
   link.peer = hello->caller.node;
   link.standing = AsioLink::Standing::welcome;
   link.send("");
-  // One that calls again has lost its last connection, even if this side has not noticed yet.
-  AsioLink*& guest = guests_[link.peer];
-  if (AsioLink* const before = std::exchange(guest, &link)) before->close("");
+  // One that calls again has lost its last connection, even if this side has not noticed yet. But
+  // the caller may be a copy of a member, so the member's connection ends only if it stays silent.
+  AsioLink* const before = std::exchange(guests_[link.peer], &link);
+  if (before != nullptr && peers_.contains(link.peer))
+    wait_for_hello(callers_.at(before), "");
+  else if (before != nullptr)
+    before->close("");
   end_pause(link.peer);
 }
 
@@ -247,6 +251,7 @@ void AsioTransport::log_stranger(const std::string& sentence) {
 
 void AsioTransport::arrived(AsioLink& link, std::string frame) {
   if (link.standing == AsioLink::Standing::welcome) {
+    link.timer.cancel();
     delivering_ = &link;
     if (receiver_ != nullptr) receiver_->receive(link.peer, std::move(frame));
     delivering_ = nullptr;

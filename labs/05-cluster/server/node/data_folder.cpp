@@ -6,7 +6,7 @@
 #include <patina/mvcc/safepoint.hpp>
 #include <server/node/bootstrap.hpp>
 #include <server/pd/roster.hpp>
-#include <server/raftstore/peer_gate.hpp>
+#include <server/raftstore/refusal.hpp>
 
 #include <algorithm>
 #include <sstream>
@@ -66,8 +66,6 @@ Refusal check_owner(const NodeConfig& config, const DataFolder& data) {
     if (!owner.empty() && owner != own)
       return NodeError{NodeError::Kind::foreign, "this data is of " + owner + ", and not of " +
                                                      own + ": give it an empty folder"};
-  if (!state.refusal.empty() && accuser_of(state) == raft::no_node)
-    return NodeError{NodeError::Kind::damaged, state.refusal};
   const std::string folder = note_in(data.notes, "folder");
   if (config.boot_id != 0 && !folder.empty() && folder != std::to_string(state.folder))
     return must_be_replaced(config,
@@ -171,7 +169,7 @@ Refusal write_tombstones(const NodeConfig& config, DataFolder& data, storage::No
 }
 
 void begin_boot(const NodeConfig& config, DataFolder& data) {
-  static constexpr std::size_t boots_max = 1024;
+  static constexpr std::ptrdiff_t boots_max = 1024;
   FolderState& state = data.identity->state();
   if (state.folder == 0) state.folder = config.boot_id;
   state.owner = identity_of(config);
@@ -179,7 +177,9 @@ void begin_boot(const NodeConfig& config, DataFolder& data) {
   if (!state.boots.empty()) state.boots.back().log_position = position;
   const std::uint64_t number = state.boots.empty() ? 1 : state.boots.back().number + 1;
   state.boots.push_back({number, config.boot_id, position});
-  if (state.boots.size() > boots_max) state.boots.erase(state.boots.begin());
+  // However often a refused folder starts, it keeps the boots that prove it a copy.
+  const std::ptrdiff_t kept = state.refusal.empty() ? 0 : boots_max;
+  while (std::ssize(state.boots) > kept + boots_max) state.boots.erase(state.boots.begin() + kept);
 }
 
 }  // namespace

@@ -41,7 +41,8 @@ std::vector<NodeId> Failover::peers() const {
 
 void Failover::ping() {
   const std::string batch(is_stopping_ ? 1 : 0, static_cast<char>(detail::goodbye));
-  for (const NodeId node : peers()) context_.calls.tell(node, batch);
+  for (const NodeId node : peers())
+    if (context_.client.asker().may_call(node)) context_.calls.tell(node, batch);
 }
 
 bool Failover::should_stand(const raft::Raft& node) const {

@@ -10,14 +10,23 @@ namespace patina::cluster {
 
 namespace {
 
+// Without a cause the file ends after the state, so that version 0.3.0 can still read it.
+struct StoredIdentity {
+  FolderState state;
+  std::optional<RefusalCause> cause;
+};
+auto fields(StoredIdentity& s) { return std::tie(s.state, s.cause); }
+
 // What follows the text is left over from a longer state.
-std::optional<FolderState> decode_identity(std::string_view bytes) {
+std::optional<StoredIdentity> decode_identity(std::string_view bytes) {
   ByteReader reader(bytes);
   const std::uint64_t checksum = reader.number();
   const std::string_view state = reader.text();
   if (!reader.is_whole() || storage::crc32c(state) != checksum) return std::nullopt;
-  if (auto current = from_bytes<FolderState>(state)) return current;
-  return from_bytes<FolderState>(std::string(state) + to_bytes(0));  // 0.2.0 had no cluster id
+  for (const std::size_t missing : {0, 1, 2})  // fields; 0.2.0 also had no cluster id
+    if (auto stored = from_bytes<StoredIdentity>(std::string(state) + std::string(missing, '\0')))
+      return stored;
+  return std::nullopt;
 }
 
 }  // namespace
@@ -40,9 +49,10 @@ IdentityFile::Opened IdentityFile::open(storage::Directory& files, Offload& back
       result = file->read(0, std::min(file->size(), bytes_max), bytes);
     if (result != storage::Errno::none) return unexpected(disk_error(result, "read " + name));
     identity->copies_[i] = std::move(file);
-    std::optional<FolderState> state = decode_identity(bytes);
-    if (!state || state->version <= identity->state_.version) continue;
-    identity->state_ = std::move(*state);
+    std::optional<StoredIdentity> stored = decode_identity(bytes);
+    if (!stored || stored->state.version <= identity->state_.version) continue;
+    identity->state_ = std::move(stored->state);
+    identity->refusal_cause_ = stored->cause;
     is_first_newer = i == 0;
   }
   if (is_first_newer) std::swap(identity->copies_[0], identity->copies_[1]);
@@ -66,7 +76,7 @@ storage::Errno IdentityFile::write(const Copies& copies, const std::string& byte
 
 std::string IdentityFile::encode() {
   ++state_.version;
-  const std::string state = to_bytes(state_);
+  const std::string state = to_bytes(state_) + (refusal_cause_ ? to_bytes(refusal_cause_) : "");
   ByteWriter writer;
   writer.number(storage::crc32c(state));
   writer.text(state);

@@ -60,6 +60,13 @@ inline auto fields(FolderState& s) {
                   s.records, s.lost, s.refusal, s.cluster_id);
 }
 
+// Who has refused a folder, and why. Versions up to 0.3.0 stored only FolderState::refusal.
+struct RefusalCause {
+  raft::NodeId accuser;
+  Greeting::Verdict verdict{};
+};
+inline auto fields(RefusalCause& r) { return std::tie(r.accuser, r.verdict); }
+
 class IdentityFile {
  public:
   using Opened = Result<std::unique_ptr<IdentityFile>, NodeError>;
@@ -69,6 +76,7 @@ class IdentityFile {
 
   FolderState& state() { return state_; }
   const FolderState& state() const { return state_; }
+  std::optional<RefusalCause>& refusal_cause() { return refusal_cause_; }
   void on_error(std::function<void(const NodeError&)> hear) { on_error_ = std::move(hear); }
 
   [[nodiscard]] std::optional<NodeError> save_now();
@@ -87,6 +95,7 @@ class IdentityFile {
   Offload& background_;
   Copies copies_;
   FolderState state_;
+  std::optional<RefusalCause> refusal_cause_;
   std::function<void(const NodeError&)> on_error_;
   std::vector<OneshotSender<bool>> waiting_;
   bool is_saving_ = false;

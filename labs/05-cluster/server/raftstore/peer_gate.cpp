@@ -6,15 +6,12 @@
 #include <patina/cluster/calls.hpp>
 
 #include <algorithm>
-#include <sstream>
 
 namespace patina::cluster {
 
 namespace {
 
 using Verdict = Greeting::Verdict;
-
-constexpr const char* other_folder = " with another data folder";
 
 // Has this folder ever been as the witness saw it? Of a boot that it no longer lists, we assume so.
 bool descends_from(const std::vector<Boot>& boots, const Boot& seen) {
@@ -27,24 +24,11 @@ bool descends_from(const std::vector<Boot>& boots, const Boot& seen) {
 
 }  // namespace
 
-std::string replacement_advice(NodeId node) {
-  const std::string id = raft::to_string(node);
-  return "Node " + id + " must not vote again, or acknowledged writes could be lost. Start a " +
-         "node with a new folder, a new --id that --peers names too, and --join. Then retire " +
-         "the old id with: patina remove " + id;
-}
-
-NodeId accuser_of(const FolderState& state) {
-  if (state.refusal.find(other_folder) == std::string::npos) return raft::no_node;
-  std::string word;
-  std::uint64_t id = 0;
-  std::istringstream(state.refusal) >> word >> id;
-  return NodeId{id};
-}
-
 PeerGate::PeerGate(const StoreContext& context, IdentityFile& identity, const NodeLog& log,
                    Stop stop)
-    : context_(context), identity_(identity), log_(log), stop_(std::move(stop)) {}
+    : context_(context), identity_(identity), log_(log), stop_(std::move(stop)) {
+  context.client.asker().call_only(std::bind_front(&PeerGate::may_call, this));
+}
 
 void PeerGate::tick() {
   const NodeConfig& config = context_.config;
@@ -68,8 +52,19 @@ void PeerGate::tick() {
 bool PeerGate::is_open(NodeId peer) const {
   if (!is_enabled()) return true;
   if (!identity_.state().refusal.empty() || is_stranger(peer)) return false;
+  return has_waited_ && !is_refused_ && has_admitted(peer);
+}
+
+bool PeerGate::has_admitted(NodeId peer) const {
   const auto found = peers_.find(peer);
-  return has_waited_ && !is_refused_ && found != peers_.end() && found->second.has_admitted;
+  return found != peers_.end() && found->second.has_admitted;
+}
+
+bool PeerGate::may_call(NodeId peer) {
+  if (!is_enabled() || peer == context_.config.id) return true;
+  if (reached_.contains(peer)) return identity_.state().refusal.empty();
+  on_heard(peer);
+  return false;
 }
 
 // A node that joins, or has just been removed, is nobody's peer.
@@ -89,7 +84,7 @@ Task<std::string> PeerGate::turn_away() {
 
 void PeerGate::describe(NodeStatus& status) const {
   status.cluster_id = identity_.state().cluster_id;
-  status.accuser = accuser_of(identity_.state());
+  if (!identity_.state().refusal.empty()) status.accuser = first_awaited();
   for (const NodeId node : context_.config.nodes)
     if (is_stranger(node)) status.strangers.push_back(node);
 }
@@ -149,13 +144,15 @@ Verdict PeerGate::judge(NodeId from, const Greet& greet) const {
 }
 
 Task<Reply> PeerGate::answer(NodeId from, Greet greet) {
+  if (is_enabled() && !reached_.contains(from) && peers_.contains(from))
+    peers_.at(from).next_greet = {};
   if (!is_enabled() || is_refused_ || greet.boots.empty())
     co_return trouble_of(Trouble::Kind::not_ready);
   const FolderState& state = identity_.state();
   Greeting greeting{judge(from, greet), {}, state.folder, state.cluster_id};
   if (greeting.verdict == Verdict::other_cluster || greeting.verdict == Verdict::emptied)
     if (strangers_.insert(from).second) peers_[from].next_greet = {};  // the true one may be up too
-  if (greeting.verdict != Verdict::admitted) co_return greeting;
+  if (greeting.verdict != Verdict::admitted) co_return co_await refuse(std::move(greeting));
   const Witness seen{from, greet.folder, greet.boots.back()};
   Witness* const known = find(from);
   if (Peer& peer = peers_[from]; !peer.has_admitted || is_stranger(from)) {
@@ -174,14 +171,26 @@ Task<Reply> PeerGate::answer(NodeId from, Greet greet) {
   co_return greeting;
 }
 
+// The evidence must survive a crash here, or this node would later admit the same folder.
+Task<Greeting> PeerGate::refuse(Greeting greeting) {
+  if (greeting.verdict == Verdict::rolled_back) save();
+  static_cast<void>(co_await identity_.saved());
+  greeting.witnessed.push_back({context_.config.id, greeting.folder, *boot()});
+  co_return greeting;
+}
+
 Task<void> PeerGate::greet(NodeId peer) {
   const FolderState& state = identity_.state();
   Greet own{state.folder, state.boots, state.founders, state.cluster_id};
   own.boots.back().log_position = log_.position();
   const bool was_joining = own.founders.empty();
+  const bool is_probe = !reached_.contains(peer);
+  if (is_probe) own.boots.clear();
   std::string question = to_bytes(Question(std::move(own)));
   const Time deadline = context_.driver.now() + context_.config.patience.request;
   const auto answer = co_await context_.calls.call(peer, std::move(question), deadline);
+  if (answer.has_value() && reached_.insert(peer).second)
+    context_.executor.spawn(greet(peer)).detach();
   const auto reply = answer.has_value() ? from_bytes<Reply>(answer.value()) : std::nullopt;
   const auto* const greeting = reply ? std::get_if<Greeting>(&*reply) : nullptr;
   if (greeting == nullptr || is_refused_) co_return;
@@ -192,8 +201,31 @@ Task<void> PeerGate::greet(NodeId peer) {
     on_stranger(peer, greeting->verdict);
   else if (greeting->verdict == Verdict::admitted)
     on_admitted(peer, *greeting);
-  else
+  else if (is_credible(peer, *greeting))
     co_await on_refused(peer, *greeting);
+  else
+    peers_[peer].has_admitted = false;
+}
+
+// After a start on copies there are two histories, and each contradicts the other. The one that
+// is running goes on. A peer of version 0.3.0 does not say which boot is speaking.
+bool PeerGate::is_credible(NodeId peer, const Greeting& greeting) const {
+  const auto is_ally = [&](NodeId node) {
+    return node == context_.config.id || (node != peer && is_open(node));
+  };
+  const std::vector<NodeId>& nodes = context_.config.nodes;
+  if (2 * std::ranges::count_if(nodes, is_ally) <= std::ssize(nodes)) return true;
+  const Witness* const known = find(peer);
+  return greeting.witnessed.empty() || known == nullptr ||
+         known->boot.id == greeting.witnessed.front().boot.id;
+}
+
+// The accuser may have joined after this folder was copied.
+NodeId PeerGate::first_awaited() const {
+  for (const NodeId node : context_.config.nodes)
+    if (node != context_.config.id && !has_admitted(node)) return node;
+  const std::optional<RefusalCause>& cause = identity_.refusal_cause();
+  return cause && !has_admitted(cause->accuser) ? cause->accuser : raft::no_node;
 }
 
 // Either side may be the one on the wrong folder. A node gives up only if it is outnumbered.
@@ -218,8 +250,9 @@ void PeerGate::on_admitted(NodeId peer, const Greeting& greeting) {
   peers_[peer].has_admitted = true;
   peers_[peer].has_disowned = false;
   strangers_.erase(peer);
-  if (accuser_of(identity_.state()) == peer) {
+  if (!identity_.state().refusal.empty() && first_awaited() == raft::no_node) {
     identity_.state().refusal.clear();
+    identity_.refusal_cause().reset();
     identity_.save();
   }
   // A folder that knows its cluster takes no list from one that may not belong to it.
@@ -237,26 +270,13 @@ Task<void> PeerGate::on_refused(NodeId peer, const Greeting& greeting) {
   const Verdict verdict = greeting.verdict;
   const raft::Node* const pd = context_.groups.find(map_group);
   const bool is_blank = pd == nullptr || pd->glance().last.index == raft::Index{};
-  const NodeId id = context_.config.id;
-  const std::string name = "node " + raft::to_string(id), other = "node " + raft::to_string(peer);
-  NodeError error{NodeError::Kind::damaged, {}};
-  if (verdict == Verdict::emptied) {
-    error.what = other + " knows " + name + other_folder + ". If the right disk is not " +
-                 "mounted, mount it. Otherwise: " + replacement_advice(id);
-  } else if (verdict == Verdict::rolled_back) {
-    error.what = "this data folder is an older copy, or has lost the end of its log: " + other +
-                 " has seen a later state. " + replacement_advice(id);
-  } else if (verdict == Verdict::removed) {
-    error = {NodeError::Kind::removed, name +
-                                           " was removed from the cluster. To use this machine " +
-                                           "again, give it an empty folder, a new --id and --join"};
-  } else {
+  NodeError error = refusal_error(context_.config.id, peer, verdict);
+  if (error.kind == NodeError::Kind::foreign) {
     if (pd == nullptr) co_return;  // it is joining, and knows no founders yet
     if (verdict != Verdict::not_a_member || !is_blank) co_return;
-    error = {NodeError::Kind::foreign,
-             other + " is in a running cluster that began with other " +
-                 "nodes than --peers names. To add this node, use --join"};
   }
+  // To be removed is a success only once.
+  if (!identity_.state().refusal.empty()) error.kind = NodeError::Kind::damaged;
   // A peer of which nothing is known here may be a stranger. A blank folder has nothing to lose.
   const bool is_own_cluster =
       verdict == Verdict::rolled_back || find(peer) != nullptr ||
@@ -264,6 +284,7 @@ Task<void> PeerGate::on_refused(NodeId peer, const Greeting& greeting) {
   is_refused_ = true;
   if (error.kind != NodeError::Kind::foreign && (is_own_cluster || is_blank)) {
     identity_.state().refusal = error.what;
+    identity_.refusal_cause() = RefusalCause{peer, verdict};
     identity_.save();
     static_cast<void>(co_await identity_.saved());
   }

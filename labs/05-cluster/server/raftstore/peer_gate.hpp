@@ -17,6 +17,7 @@
 //   co_await gate.answer(from, greet)  the answer to Greet
 //   gate.is_open(peer)                 may Raft messages pass between the two?
 //   gate.may_ask(peer, question)       is this RPC served? If not, it gets turn_away()
+//   gate.may_call(peer)                may this node send it RPCs and pings?
 //   gate.boot()                        the stamp for a batch; none if the folder has no identity
 //   gate.witness(from, id, position)   takes a stamp; false if it is of another boot
 //   gate.on_heard(from)                a node is alive: greet it, even if it is not known here yet
@@ -27,12 +28,17 @@
 //   - no gate opens until all peers have answered, or two election timeouts have passed, because
 //     the first peer to answer may be the stale one;
 //   - nothing that a stranger says is stored;
-//   - a folder that its own cluster has contradicted never votes again.
+//   - a peer hears only empty greetings until one of its answers has arrived. They go to the
+//     member's address, so a copy that listens elsewhere leaves no trace in the cluster;
+//   - a folder that its own cluster has contradicted only exchanges greetings, also after a
+//     restart, until every other member admits it;
+//   - a node that a majority has admitted takes no refusal from a folder that it refuses itself.
 // A rollback that no reachable peer has witnessed cannot be detected.
 // Thread rule: the executor's thread.
 #pragma once
 
 #include <server/raftstore/identity_file.hpp>
+#include <server/raftstore/refusal.hpp>
 #include <server/raftstore/store_context.hpp>
 
 #include <functional>
@@ -43,14 +49,6 @@
 #include <string_view>
 
 namespace patina::cluster {
-
-// What to do with a node that must not vote again, as a sentence.
-std::string replacement_advice(NodeId node);
-
-// The node that knew another folder, if that is why this one was refused; otherwise no_node.
-// Version 0.2.0 also believed strangers, so such a refusal ends when that node admits the folder
-// after all.
-NodeId accuser_of(const FolderState& state);
 
 class PeerGate {
  public:
@@ -63,6 +61,7 @@ class PeerGate {
   bool is_open(NodeId peer) const;
   bool is_stranger(NodeId peer) const { return strangers_.contains(peer); }
   bool may_ask(NodeId peer, std::string_view question) const;
+  bool may_call(NodeId peer);
   static Task<std::string> turn_away();
   void describe(NodeStatus& status) const;
   std::optional<Boot> boot() const;
@@ -82,6 +81,10 @@ class PeerGate {
   bool is_other_cluster(std::uint64_t cluster_id) const;
   Greeting::Verdict judge(NodeId from, const Greet& greet) const;
   Task<void> greet(NodeId peer);
+  Task<Greeting> refuse(Greeting greeting);
+  bool is_credible(NodeId peer, const Greeting& greeting) const;
+  bool has_admitted(NodeId peer) const;
+  NodeId first_awaited() const;  // by a stored refusal; no_node: it ends
   void on_admitted(NodeId peer, const Greeting& greeting);
   void on_stranger(NodeId peer, Greeting::Verdict verdict);
   Task<void> on_refused(NodeId peer, const Greeting& greeting);
@@ -92,6 +95,7 @@ class PeerGate {
   Stop stop_;
   std::map<NodeId, Peer> peers_;
   std::set<NodeId> strangers_;
+  std::set<NodeId> reached_;         // whose answers arrive here
   std::optional<Time> waits_until_;  // for all peers to answer; set by the first greeting
   bool has_waited_ = false;
   bool is_refused_ = false;

@@ -113,7 +113,7 @@ void RaftTransport::on_missing_group(NodeId from, GroupId group) {
 
 void RaftTransport::ping_all() {
   for (const NodeId node : context_.config.nodes)
-    if (node != context_.config.id) context_.calls.tell(node, {});
+    if (node != context_.config.id && gate_.may_call(node)) context_.calls.tell(node, {});
 }
 
 bool RaftTransport::is_alive(NodeId node) const {

@@ -58,8 +58,8 @@ std::string warnings_text(const cluster::NodeStatus& status) {
   if (!status.strangers.empty())
     text += "on a data folder that is not of this cluster: " + nodes_text(status.strangers) + "\n";
   if (status.accuser != raft::no_node)
-    text += "not voting: " + node_text(status.accuser) +
-            " once refused this data folder. Start it, so that it can check again\n";
+    text += "not voting: this data folder was once refused, so all other nodes must admit it. " +
+            ("Start " + node_text(status.accuser)) + " on its true folder\n";
   return text;
 }
 
