@@ -116,6 +116,7 @@ patina_take_tests("05-cluster/(server/(net|resp|http|observability)|apps/patina/
 if(PATINA_ASIO_HEADERS AND OpenSSL_FOUND)
   patina_given_tests(resp_net_tests patina_05_solutions_on_solutions_given OpenSSL::SSL)
   patina_tested_source(resp_net_tests guards.cpp)
+  patina_tested_source(resp_net_tests log.cpp)
   target_compile_definitions(resp_net_tests PRIVATE PATINA_HAS_OPENSSL)
 elseif(PATINA_ASIO_HEADERS)
   list(FILTER tests EXCLUDE REGEX "/(tls|guards)_[a-z_]*\\.cpp$")

@@ -180,8 +180,10 @@ class ChecksumVfs::ShimFile final : public sqlite3_file {
   }
   // SQLite's default. Without it, a commit splits the write of a frame at a sector's end.
   static int characteristics(sqlite3_file* file) {
-    return pass<&sqlite3_io_methods::xDeviceCharacteristics, int>(file) |
-           SQLITE_IOCAP_POWERSAFE_OVERWRITE;
+    // SQLITE_IOCAP_SUBPAGE_READ, which older headers lack. Such a read could skip its checksum.
+    constexpr int subpage_read = 0x8000;
+    const int below = pass<&sqlite3_io_methods::xDeviceCharacteristics, int>(file);
+    return (below & ~subpage_read) | SQLITE_IOCAP_POWERSAFE_OVERWRITE;
   }
   static int close(sqlite3_file* file) {
     const int code = pass<&sqlite3_io_methods::xClose, int>(file);

@@ -3,6 +3,8 @@
 
 #include <patina/storage/sqlite_connection.hpp>
 
+#include <system_error>
+
 namespace patina::storage {
 
 bool SqliteConnection::open(int cache_kib) {
@@ -84,8 +86,13 @@ std::string SqliteConnection::reason_of(int code) const {
     default:
       // A call of the VFS leaves no message with the connection.
       const bool is_own = (sqlite3_errcode(database_) & 255) == (code & 255);
+      const bool is_system = (code & 255) == SQLITE_IOERR || (code & 255) == SQLITE_CANTOPEN;
+      // SQLite keeps the errno of only some failures, and not that of a failed COMMIT.
+      const int kept = sqlite3_system_errno(database_);
+      const int cause = !is_system || vfs_ != nullptr ? 0 : kept != 0 ? kept : errno;
       return std::string(is_own ? sqlite3_errmsg(database_) : sqlite3_errstr(code)) + " (code " +
-             std::to_string(code) + ")";
+             std::to_string(code) + ")" +
+             (cause == 0 ? "" : ": " + std::generic_category().message(cause));
   }
 }
 

@@ -56,9 +56,12 @@ NodeLog::Done NodeLog::end_sync(const LogSync& sync) {
 }
 
 NodeLog::Done NodeLog::remove_before(std::uint64_t segment) {
-  for (; first_ < std::min(segment, segment_); ++first_)
+  for (; first_ < std::min(segment, segment_); ++first_) {
     PATINA_TRY(attempt("remove " + raft::segment_name(first_),
                        [&] { return files_.remove(raft::segment_name(first_)); }));
+    // Unlinks may reach the disk in any order, and replay() takes a gap for damage.
+    PATINA_TRY(attempt("sync the folder", [&] { return files_.sync(); }));
+  }
   return {};
 }
 

@@ -23,6 +23,7 @@ enum ExitCode : int {
   exit_disk = 5,         // the disk is full, or fails
   exit_unreachable = 6,  // no node answers, or too few
   exit_undone = 7,       // a task that the node needs is still to do
+  exit_limit = 8,        // the system denies the node memory, threads or CPU time
 };
 
 struct GuardOptions {

@@ -6,14 +6,15 @@
 //   log("node 2 answers again");
 //   log(seeing::LogLine{"a request was slow", {{"request", "1-17"}}});
 //
-// Thread rule: any thread; a line is written at once.
+// A thread of its own writes the lines, so a reader that stalls does not stall the node. Lines that
+// do not fit into its queue of 1 MiB, or cannot be written, are dropped and counted.
+// Thread rule: any thread.
 #pragma once
 
 #include <server/observability/log_line.hpp>
 
 #include <chrono>
 #include <cstdint>
-#include <cstdio>
 #include <string>
 #include <utility>
 
@@ -25,16 +26,15 @@ inline std::uint64_t now_ms() {
       std::chrono::duration_cast<std::chrono::milliseconds>(now).count());
 }
 
+std::uint64_t dropped_log_lines();
+// Appends the sentence, if there is one, and gives the reader a second for the rest. Returns `code`.
+int end_log(int code, const std::string& sentence = "");
+
 class Log {
  public:
   explicit Log(bool is_json) : is_json_(is_json) {}
 
-  void operator()(const seeing::LogLine& line) const {
-    const std::uint64_t now = now_ms();
-    const std::string text = (is_json_ ? as_json(line, now) : as_text(line, now)) + "\n";
-    std::fwrite(text.data(), 1, text.size(), stderr);
-    std::fflush(stderr);
-  }
+  void operator()(const seeing::LogLine& line) const;
   void operator()(const std::string& sentence) const { (*this)(seeing::LogLine{sentence}); }
 
  private:

@@ -9,12 +9,14 @@
 #include "cli/stubs.hpp"
 #include "distance.hpp"
 #include "drill.hpp"
+#include "explained_directory.hpp"
 #include "front.hpp"
 #include "guards.hpp"
 #include "log.hpp"
 #include "measures.hpp"
 #include "member_log.hpp"
 #include "offload/channel_offload.hpp"
+#include "process_setup.hpp"
 
 #include <patina/storage/posix.hpp>
 #include <server/net/asio_transport.hpp>
@@ -29,6 +31,7 @@
 
 #include <chrono>
 #include <csignal>
+#include <cstring>
 #include <memory>
 #include <optional>
 #include <random>
@@ -117,9 +120,12 @@ int exit_code_of(const cluster::NodeError& error) {
   return is_disk ? exit_disk : exit_data;
 }
 
-std::string advice_for(const cluster::NodeError& error) {
-  return error.kind == cluster::NodeError::Kind::full ? ". Make room, then start this node again."
-                                                      : "";
+std::string warning_about(const NodeOptions& options, const std::string& address,
+                          const asio::ip::tcp::endpoint& at) {
+  const bool is_name = !access::parse_address(address)->endpoint();
+  if (!options.listen.empty() || !is_name || !at.address().is_loopback()) return "";
+  return address + " resolves to " + at.address().to_string() + " here, which no other machine " +
+         "reaches. If the peers are elsewhere, add --listen 0.0.0.0:" + std::to_string(at.port());
 }
 
 // What the flags come to, once they are checked.
@@ -129,7 +135,7 @@ struct Setup {
   Peers peers;
   asio::ip::tcp::endpoint listen, redis, http;
   const access::Guards& guards;
-  storage::Directory& files;
+  ExplainedDirectory& files;
   const Log& log;
   int& kept_port;  // the clients' port stays open between two boots; -1: it is not
 };
@@ -155,7 +161,7 @@ Outcome serve(const Setup& setup, cluster::NodeConfig config, storage::SqliteEng
                                    setup.guards.credentials());
   for (const auto& [node, address] : setup.peers) transport.know(node, address);
   if (const auto listening = transport.listen(setup.listen); !listening.has_value())
-    return complain(exit_port, listening.error().what);
+    return end_log(exit_port, listening.error().what);
 
   mvcc::SystemTimeOfDay clock;
   auto executor = std::make_unique<Executor>(driver);
@@ -194,7 +200,7 @@ Outcome serve(const Setup& setup, cluster::NodeConfig config, storage::SqliteEng
   const auto addresses = front.listen(setup.redis, setup.http, std::exchange(setup.kept_port, -1));
   if (!addresses.has_value()) {
     stop();
-    return complain(exit_port, addresses.error());
+    return end_log(exit_port, addresses.error());
   }
   log("node " + std::to_string(options.id) + " is up: " + addresses.value());
   executor->spawn(measures.watch_loop()).detach();
@@ -225,11 +231,11 @@ int serve_and_repair(const Setup& setup) {
   for (int in_a_row = 1;; ++in_a_row) {
     const Clock::time_point began = Clock::now();
     const Outcome outcome = open_and_serve(setup);
-    if (outcome.has_value()) return outcome.value();
-    const cluster::NodeError& error = outcome.error();
+    if (outcome.has_value()) return end_log(outcome.value());
+    const cluster::NodeError error = setup.files.explained(outcome.error());
     if (Clock::now() - began > std::chrono::seconds(10)) in_a_row = 1;
     if (error.kind != cluster::NodeError::Kind::damaged_rows || in_a_row > 5)
-      return complain(exit_code_of(error), error.what + advice_for(error));
+      return end_log(exit_code_of(error), error.what);
     // The engine's advice, after the semicolon, is for a file without replicas.
     setup.log(error.what.substr(0, error.what.rfind(';')) +
               ". The damaged file becomes rows.db.damaged, and the other nodes repair this one");
@@ -240,6 +246,7 @@ int serve_and_repair(const Setup& setup) {
 
 int run_node(const NodeOptions& options) {
   mind_stubs();
+  set_up_process();
   return_large_blocks();
   cluster::NodeConfig config = config_of(options);
   const std::optional<Peers> peers = read_peers(options.peers);
@@ -259,15 +266,20 @@ int run_node(const NodeOptions& options) {
 
   std::unique_ptr<storage::PosixDirectory> files;
   const storage::Errno opened = storage::PosixDirectory::open(options.data, files);
+  const std::string cause = std::strerror(errno);
   if (opened == storage::Errno::no_space)
     return complain(exit_disk, "the disk is full: make room for the data folder " + options.data);
   if (opened != storage::Errno::none)
-    return complain(exit_data, "cannot open the data folder " + options.data +
-                                   ": make it first, or let --data name another one");
+    return complain(exit_data, "cannot open the data folder " + options.data + " (" + cause +
+                                   "): make it first, or let --data name another one");
+  hide_rows(options.data);
+  ExplainedDirectory folder(*files);
   const Log log(options.is_log_json);
+  if (const std::string why = warning_about(options, config.address, ports[0]); !why.empty())
+    log(why);
   int kept_port = -1;
   return serve_and_repair({options, config, *peers, ports[0], ports[1], ports[2], guards.value(),
-                           *files, log, kept_port});
+                           folder, log, kept_port});
 }
 
 }  // namespace patina::app

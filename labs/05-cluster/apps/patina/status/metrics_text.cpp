@@ -122,6 +122,9 @@ std::string metrics_text(const cluster::NodeStatus& status, std::size_t silent, 
              "Unix time before which old versions are collected");
   add_number(metrics, status.under_replicated, "patina_under_replicated_regions",
              "Regions of this node with too few voters on nodes that are up");
+  metrics.begin("patina_log_lines_dropped_total", Exposition::counter,
+                "Lines that standard error did not take");
+  metrics.add({}, dropped_log_lines());
   add_disk(metrics, data_folder);
   add_process(metrics);
   return std::move(metrics).take();

@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include "log.hpp"
+
+#include <poll.h>
+#include <unistd.h>
+
+#include <atomic>
+#include <cerrno>
+#include <condition_variable>
+#include <deque>
+#include <mutex>
+#include <string_view>
+#include <thread>
+
+namespace patina::app {
+
+namespace {
+
+bool write_to_stderr(std::string_view text) {
+  while (!text.empty()) {
+    const ssize_t written = ::write(STDERR_FILENO, text.data(), text.size());
+    pollfd writable{STDERR_FILENO, POLLOUT, 0};
+    if (written >= 0)
+      text.remove_prefix(static_cast<std::size_t>(written));
+    else if (errno == EAGAIN)
+      ::poll(&writable, 1, -1);
+    else if (errno != EINTR)
+      return false;
+  }
+  return true;
+}
+
+class LogQueue {
+ public:
+  // It is never destroyed, because its thread may still be blocked when the process exits.
+  static LogQueue& instance() {
+    static auto* const queue = new LogQueue;
+    return *queue;
+  }
+
+  bool is_full() {
+    const std::lock_guard lock(mutex_);
+    return bytes_ >= bytes_max;
+  }
+  void push(std::string line) {
+    const std::lock_guard lock(mutex_);
+    bytes_ += line.size();
+    lines_.push_back(std::move(line));
+    changed_.notify_all();
+  }
+  void wait_until_written(std::chrono::seconds limit) {
+    std::unique_lock lock(mutex_);
+    changed_.wait_for(lock, limit, [this] { return bytes_ == 0; });
+  }
+
+  std::atomic<std::uint64_t> dropped = 0;
+  std::atomic<std::uint64_t> unreported = 0;  // of those that found the queue full
+
+ private:
+  static constexpr std::size_t bytes_max = 1 << 20;
+
+  LogQueue() { std::thread(&LogQueue::write_all, this).detach(); }
+
+  [[noreturn]] void write_all() {
+    for (std::unique_lock lock(mutex_);; changed_.notify_all()) {
+      changed_.wait(lock, [this] { return !lines_.empty(); });
+      const std::string line = std::move(lines_.front());
+      lines_.pop_front();
+      lock.unlock();
+      if (!write_to_stderr(line)) ++dropped;
+      lock.lock();
+      bytes_ -= line.size();
+    }
+  }
+
+  std::mutex mutex_;
+  std::condition_variable changed_;
+  std::deque<std::string> lines_;
+  std::size_t bytes_ = 0;  // of lines_, and of the one that is being written
+};
+
+}  // namespace
+
+void Log::operator()(const seeing::LogLine& line) const {
+  LogQueue& queue = LogQueue::instance();
+  if (queue.is_full()) {
+    ++queue.dropped;
+    ++queue.unreported;
+    return;
+  }
+  const auto push = [&, now = now_ms()](const seeing::LogLine& each) {
+    queue.push((is_json_ ? as_json(each, now) : as_text(each, now)) + "\n");
+  };
+  if (const std::uint64_t count = queue.unreported.exchange(0); count > 0)
+    push({std::to_string(count) + " log lines were dropped, because their reader was too slow"});
+  push(line);
+}
+
+std::uint64_t dropped_log_lines() { return LogQueue::instance().dropped; }
+
+int end_log(int code, const std::string& sentence) {
+  if (!sentence.empty()) LogQueue::instance().push(sentence + "\n");
+  LogQueue::instance().wait_until_written(std::chrono::seconds(1));
+  return code;
+}
+
+}  // namespace patina::app

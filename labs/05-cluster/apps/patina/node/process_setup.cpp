@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include "process_setup.hpp"
+
+#include "cli/options.hpp"
+
+#include <fcntl.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <csignal>
+#include <cstdlib>
+#include <exception>
+#include <new>
+#include <string_view>
+#include <system_error>
+
+namespace patina::app {
+
+namespace {
+
+// Safe in a signal handler. The alarm ends a write to a pipe that nobody reads.
+[[noreturn]] void exit_for_limit(std::string_view line) {
+  ::alarm(2);
+  [[maybe_unused]] const ssize_t written = ::write(STDERR_FILENO, line.data(), line.size());
+  std::_Exit(exit_limit);
+}
+
+[[noreturn]] void exit_for_memory() {
+  exit_for_limit("out of memory: raise the limit (ulimit -v, ulimit -d), or lower --memory\n");
+}
+
+// std::thread and asio throw when the system refuses them something. All else is a bug.
+void exit_if_limit_was_thrown() {
+  try {
+    if (const std::exception_ptr thrown = std::current_exception()) std::rethrow_exception(thrown);
+  } catch (const std::bad_alloc&) {
+    exit_for_memory();
+  } catch (const std::system_error& error) {
+    if (error.code().value() == EAGAIN)
+      exit_for_limit(
+          "cannot start a thread: raise the limit of processes (ulimit -u, TasksMax) "
+          "or of memory (ulimit -v)\n");
+    if (error.code().value() == EMFILE || error.code().value() == ENFILE)
+      exit_for_limit("Too many open files: raise the limit (ulimit -n)\n");
+  } catch (...) {
+    return;
+  }
+}
+
+}  // namespace
+
+void set_up_process() {
+  // If standard error were closed, a file of the node would take its number, and get the log.
+  for (int stream = STDIN_FILENO; stream <= STDERR_FILENO; ++stream)
+    if (::fcntl(stream, F_GETFD) < 0) ::open("/dev/null", O_RDWR);
+  ::umask(S_IRWXG | S_IRWXO);
+  std::signal(SIGPIPE, SIG_IGN);
+  std::signal(SIGXFSZ, SIG_IGN);
+  std::signal(SIGXCPU,
+              [](int) { exit_for_limit("out of CPU time: lift the limit (ulimit -t)\n"); });
+  std::set_new_handler(exit_for_memory);
+  static const std::terminate_handler usual = std::get_terminate();
+  std::set_terminate([] {
+    exit_if_limit_was_thrown();
+    usual();
+  });
+}
+
+void hide_rows(const std::filesystem::path& folder) {
+  namespace fs = std::filesystem;
+  std::error_code error;
+  const fs::perms allowed = fs::status(folder / "identity.0", error).permissions();
+  const fs::perms others = fs::perms::group_all | fs::perms::others_all;
+  const fs::perms removed = error ? others : others & ~allowed;
+  for (const char* const name : {"rows.db", "rows.db-wal", "rows.db-shm"})
+    fs::permissions(folder / name, removed, fs::perm_options::remove, error);
+}
+
+}  // namespace patina::app
