@@ -31,6 +31,7 @@ void Server::close() {
 }
 
 Task<void> Server::serve(Socket socket) {
+  if (clients_ >= connections_max_) co_return;
   ++clients_;
   RequestReader reader;
   const auto heard = co_await timeout(patience, hear(socket, reader));

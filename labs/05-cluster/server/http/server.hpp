@@ -7,6 +7,7 @@
 //   Server server(io, executor, answer)     answer(request) is a Task that gives the Reply
 //   server.listen(endpoint)                 Result: where it listens, or why it can't
 //   server.close()                          no new clients; answers under way are still sent
+//   server.limit_connections(count)         further ones are closed at once
 //
 // Contract:
 //   - it listens on loopback only: its pages show keys to everybody who can reach them;
@@ -51,6 +52,7 @@ class Server {
   Result<Endpoint, std::string> listen(const Endpoint& at);
 
   void close();
+  void limit_connections(std::size_t count) { connections_max_ = count; }
 
  private:
   Task<void> serve(Socket socket);
@@ -64,6 +66,7 @@ class Server {
   Executor& executor_;
   Answer answer_;
   std::size_t clients_ = 0;
+  std::size_t connections_max_ = SIZE_MAX;
 };
 
 }  // namespace patina::http

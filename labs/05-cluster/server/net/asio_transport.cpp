@@ -120,7 +120,7 @@ void AsioTransport::connect(NodeId to, Peer& peer) {
   });
 }
 
-// Without a deadline of ours: a lookup cannot be cancelled, so retries would only queue behind it.
+// Without a deadline of ours: a lookup cannot be cancelled, so retries would only pile up threads.
 void AsioTransport::resolve(const Link& link) {
   const auto address = access::parse_address(peers_.at(link->peer).address);
   if (!address) return link->close("an address is HOST:PORT, as in 127.0.0.1:7001");
@@ -129,16 +129,7 @@ void AsioTransport::resolve(const Link& link) {
     if (link->has_owner()) dial(link, std::move(found));
   };
   if (resolve_) return resolve_(*address, done);
-  ask_system(*address, done);
-}
-
-void AsioTransport::ask_system(const access::Address& address,
-                               std::function<void(access::Resolved)> done) {
-  resolver_.async_resolve(
-      address.host, std::to_string(address.port),
-      [address, done = std::move(done)](const asio::error_code& error, const auto& results) {
-        done(access::resolved(address, error, results));
-      });
+  resolver_.resolve(*address, done);
 }
 
 void AsioTransport::dial(const Link& link, access::Resolved found) {
@@ -211,7 +202,18 @@ void AsioTransport::accept_later(const asio::error_code& error) {
   });
 }
 
+void AsioTransport::drop_oldest_stranger() {
+  Link oldest;
+  for (const auto& [address, link] : callers_) {
+    const auto guest = guests_.find(link->peer);
+    if (guest != guests_.end() && guest->second == address && peers_.contains(link->peer)) continue;
+    if (!oldest || link->timer.expiry() < oldest->timer.expiry()) oldest = link;
+  }
+  if (oldest) oldest->close("too many connections are open");
+}
+
 void AsioTransport::welcome(asio::ip::tcp::socket socket) {
+  if (callers_.size() >= peers_.size() + strangers_max_) drop_oldest_stranger();
   const Link link = make_link(std::move(socket), access::Side::called);
   callers_.emplace(link.get(), link);
   link->frame_limit = hello_bytes_max;

@@ -10,6 +10,7 @@
 //   transport.know(node, endpoint)   the address of a node; may change
 //   transport.know(node, "db2:7001") the same as text. A host name is resolved for each attempt to
 //                                    connect, off the loop, and all of its addresses are tried
+//   transport.limit_strangers(n)     callers beyond one for each known node; the oldest gives way
 //   send, deliver_to                 as Transport says
 //   AsioTransport(io, {"my-cluster", NodeId{1}}, log, &credentials)     connections by TLS
 //
@@ -37,6 +38,7 @@
 #include <patina/result.hpp>
 #include <server/net/asio_address.hpp>
 #include <server/net/asio_link.hpp>
+#include <server/net/asio_resolver.hpp>
 #include <server/net/hello.hpp>
 #include <server/net/port.hpp>
 #include <server/net/rate_limit.hpp>
@@ -75,6 +77,7 @@ class AsioTransport final : public Transport, private LinkOwner {
 
   void know(NodeId node, const Endpoint& at);
   void know(NodeId node, std::string address);
+  void limit_strangers(std::size_t count) { strangers_max_ = count; }
   void resolve_with(Resolver resolver) { resolve_ = std::move(resolver); }  // not the system's
 
   void send(NodeId to, std::string frame) override;
@@ -107,7 +110,6 @@ class AsioTransport final : public Transport, private LinkOwner {
 
   void connect(NodeId to, Peer& peer);
   void resolve(const Link& link);
-  void ask_system(const access::Address& address, std::function<void(access::Resolved)> done);
   void dial(const Link& link, access::Resolved found);
   void end_pause(NodeId id);
   void hear_verdict(AsioLink& link, const std::string& why);
@@ -118,6 +120,7 @@ class AsioTransport final : public Transport, private LinkOwner {
   void accept();
   void accept_later(const asio::error_code& error);
   void welcome(asio::ip::tcp::socket socket);
+  void drop_oldest_stranger();
   void hear_hello(AsioLink& link, const std::string& frame);
   void log_stranger(const std::string& sentence);
 
@@ -132,9 +135,10 @@ class AsioTransport final : public Transport, private LinkOwner {
   const access::Credentials* const credentials_;  // null: nodes trust each other
   asio::ip::tcp::acceptor acceptor_;
   asio::steady_timer retry_;
-  asio::ip::tcp::resolver resolver_;
+  access::ThreadResolver resolver_;
   Resolver resolve_;  // empty: resolver_ does it
   access::RateLimit strangers_{10};
+  std::size_t strangers_max_ = SIZE_MAX / 2;
   Receiver* receiver_ = nullptr;
   std::map<NodeId, Peer> peers_;        // with a known address; none ever goes
   std::map<AsioLink*, Link> callers_;   // all who have called, strangers too

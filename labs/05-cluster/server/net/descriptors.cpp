@@ -23,4 +23,18 @@ std::size_t clients_max(std::size_t wanted) {
   return std::max<std::size_t>(limit.rlim_cur, of_node + 16) - of_node;
 }
 
+ConnectionLimits connection_limits(std::size_t clients, std::size_t nodes) {
+  ConnectionLimits limits;
+  limits.clients = std::min(clients, clients_max(2 * clients));  // each may need a spool file
+  rlimit limit{};
+  static_cast<void>(::getrlimit(RLIMIT_NOFILE, &limit));
+  // The WAL, SQLite's connections and snapshots; and for each peer two links and a DNS lookup.
+  const rlim_t taken = limits.clients + 64 + 3 * nodes;
+  const rlim_t spare = std::max(limit.rlim_cur, taken + 8) - taken;
+  limits.http_clients = std::min<rlim_t>(spare / 2, 128);
+  limits.strangers = std::min<rlim_t>(spare / 4, 1024);
+  limits.spool_files = spare - limits.http_clients - limits.strangers;
+  return limits;
+}
+
 }  // namespace patina::access

@@ -5,6 +5,7 @@
 //
 //   clients_max(wanted)    raises the process's limit of open files as far as it may, and returns
 //                          `wanted`, or fewer if the limit is too low for them
+//   connection_limits(clients, nodes)   the same, and how the other descriptors are shared out
 //
 // Clients must not take the descriptors that a node needs for its log, its rows and the other
 // nodes: a node that can't begin a new log file stops.
@@ -17,5 +18,13 @@
 namespace patina::access {
 
 std::size_t clients_max(std::size_t wanted);
+
+struct ConnectionLimits {
+  std::size_t clients = 0;
+  std::size_t spool_files = 0;
+  std::size_t http_clients = 0;
+  std::size_t strangers = 0;  // on the peers' port, beyond one connection for each member
+};
+ConnectionLimits connection_limits(std::size_t clients, std::size_t nodes);
 
 }  // namespace patina::access

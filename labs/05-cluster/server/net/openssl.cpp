@@ -14,10 +14,23 @@
 #include <openssl/pem.h>
 #include <openssl/ssl.h>
 #include <openssl/x509.h>
+#include <openssl/x509v3.h>
 
 namespace patina::access {
 namespace detail {
 namespace {
+
+// What the own certificate is worth to others.
+std::string why_others_refuse(SSL_CTX* context, int purpose = 0) {
+  std::unique_ptr<X509_STORE_CTX, Freer<X509_STORE_CTX_free>> check(X509_STORE_CTX_new());
+  STACK_OF(X509)* chain = nullptr;
+  SSL_CTX_get0_chain_certs(context, &chain);
+  X509_STORE_CTX_init(check.get(), SSL_CTX_get_cert_store(context),
+                      SSL_CTX_get0_certificate(context), chain);
+  if (purpose != 0) X509_STORE_CTX_set_purpose(check.get(), purpose);
+  if (X509_verify_cert(check.get()) == 1) return "";
+  return why_not_verified(X509_STORE_CTX_get_error(check.get()));
+}
 
 class OpenSslCredentials final : public Credentials {
  public:
@@ -28,22 +41,15 @@ class OpenSslCredentials final : public Credentials {
     return std::make_unique<OpenSslSession>(context_.get(), side);
   }
   const std::string& name() const override { return name_; }
+  bool is_valid_for(Side side) const override {
+    const int purpose = side == Side::caller ? X509_PURPOSE_SSL_CLIENT : X509_PURPOSE_SSL_SERVER;
+    return why_others_refuse(context_.get(), purpose).empty();
+  }
 
  private:
   Context context_;
   std::string name_;
 };
-
-// What the own certificate is worth to others.
-std::string why_others_refuse(SSL_CTX* context) {
-  std::unique_ptr<X509_STORE_CTX, Freer<X509_STORE_CTX_free>> check(X509_STORE_CTX_new());
-  STACK_OF(X509)* chain = nullptr;
-  SSL_CTX_get0_chain_certs(context, &chain);
-  X509_STORE_CTX_init(check.get(), SSL_CTX_get_cert_store(context),
-                      SSL_CTX_get0_certificate(context), chain);
-  if (X509_verify_cert(check.get()) == 1) return "";
-  return why_not_verified(X509_STORE_CTX_get_error(check.get()));
-}
 
 }  // namespace
 }  // namespace detail

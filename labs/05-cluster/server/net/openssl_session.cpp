@@ -85,7 +85,7 @@ OpenSslSession::OpenSslSession(SSL_CTX* context, Side side)
 bool OpenSslSession::hear(std::string_view wire, std::string& plain) {
   if (!trouble_.empty()) return false;
   // OpenSSL reads nothing after the peer's close_notify, so later bytes would pile up.
-  if ((SSL_get_shutdown(session_.get()) & SSL_RECEIVED_SHUTDOWN) != 0) return true;
+  if (has_peer_closed()) return true;
   BIO_write(in_, wire.data(), static_cast<int>(wire.size()));
   if (!is_up_ && !greet()) return false;
   if (!is_up_) return true;
@@ -110,6 +110,15 @@ void OpenSslSession::say(std::string_view plain) {
   std::size_t said = 0;
   const int done = SSL_write_ex(session_.get(), plain.data(), plain.size(), &said);
   if (done != 1) static_cast<void>(is_waiting(done));
+}
+
+bool OpenSslSession::has_peer_closed() const {
+  return (SSL_get_shutdown(session_.get()) & SSL_RECEIVED_SHUTDOWN) != 0;
+}
+
+void OpenSslSession::close() {
+  const bool is_sent = (SSL_get_shutdown(session_.get()) & SSL_SENT_SHUTDOWN) != 0;
+  if (is_up_ && trouble_.empty() && !is_sent) SSL_shutdown(session_.get());
 }
 
 std::string OpenSslSession::take_wire() {

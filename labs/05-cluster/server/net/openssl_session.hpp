@@ -15,7 +15,8 @@
 //   - BIO_s_mem: an empty one says "retry", which SSL_get_error reports as SSL_ERROR_WANT_READ;
 //   - SSL_CTX_set_verify: SSL_VERIFY_PEER checks the server's certificate, and with
 //     SSL_VERIFY_FAIL_IF_NO_PEER_CERT also demands the client's;
-//   - SSL_get_error: the thread's queue of errors has to be empty before each operation.
+//   - SSL_get_error: the thread's queue of errors has to be empty before each operation;
+//   - SSL_shutdown: sends close_notify, and must not be called after a fatal error.
 // Sessions are not resumed: every connection proves anew who it is.
 // Thread rule: as in tls.hpp.
 #pragma once
@@ -58,6 +59,8 @@ class OpenSslSession final : public TlsSession {
   bool is_up() const override { return is_up_; }
   const std::string& peer() const override { return peer_; }
   const std::string& trouble() const override { return trouble_; }
+  bool has_peer_closed() const override;
+  void close() override;
 
  private:
   bool greet();

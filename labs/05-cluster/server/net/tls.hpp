@@ -15,6 +15,8 @@
 //                                 when hear() has failed: the peer learns why
 //   sealed(*session, plain)       say() and take_wire() in one
 //   session->is_up()              both sides have proved who they are
+//   session->has_peer_closed()    its close_notify has come, so it says nothing more
+//   session->close()              owes the peer a close_notify, unless the session has failed
 //   session->peer()               REQUIRES: is_up(). The name in the peer's certificate
 //
 // Contract: TLS 1.2 or newer. Each side has a certificate of the same authority, and proves that it
@@ -40,6 +42,8 @@ class TlsSession {
   virtual bool is_up() const = 0;
   virtual const std::string& peer() const = 0;
   virtual const std::string& trouble() const = 0;  // a sentence about the peer: "it has no ..."
+  virtual bool has_peer_closed() const { return false; }
+  virtual void close() {}
 };
 
 inline std::string sealed(TlsSession& session, std::string_view plain) {
@@ -54,6 +58,7 @@ class Credentials {
   virtual ~Credentials() = default;
   virtual std::unique_ptr<TlsSession> begin(Side side) const = 0;
   virtual const std::string& name() const = 0;  // in the own certificate
+  virtual bool is_valid_for(Side) const { return true; }  // by its key usage
 };
 
 struct CredentialFiles {  // PEM

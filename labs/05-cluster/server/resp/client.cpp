@@ -13,6 +13,17 @@
 
 namespace patina::resp {
 
+namespace {
+
+// "shop" for "node 1 of shop" or "client of shop"; otherwise empty.
+std::string cluster_in(const std::string& name) {
+  const std::size_t place = name.find(" of ");
+  const bool is_ours = name.starts_with("node ") || name.starts_with("client of ");
+  return !is_ours || place == std::string::npos ? "" : name.substr(place + 4);
+}
+
+}  // namespace
+
 bool Client::connect(const std::string& address, std::uint16_t port,
                      std::chrono::milliseconds timeout) {
   addrinfo hints{}, *found = nullptr;
@@ -67,8 +78,11 @@ bool Client::greet() {
   if (!send_as_it_is(tls_->take_wire())) return false;
   while (!tls_->is_up())
     if (!fill()) return false;
+  const std::string cluster = cluster_.empty() ? cluster_in(credentials_->name()) : cluster_;
   if (!tls_->peer().starts_with("node "))
     trouble_ = "its certificate is for \"" + tls_->peer() + "\", which is no node";
+  else if (!cluster.empty() && cluster_in(tls_->peer()) != cluster)
+    trouble_ = "its certificate is for \"" + tls_->peer() + "\", not for a node of " + cluster;
   return trouble_.empty();
 }
 

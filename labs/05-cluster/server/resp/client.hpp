@@ -8,6 +8,8 @@
 //   Client client;
 //   client.connect("127.0.0.1", 6381, timeout)    false: nobody answers there
 //   client.secure(credentials)                    before connect(): by TLS, and only with a node
+//   client.expect_cluster(name)                   and only with one of this cluster. The default is
+//                                                 the cluster in the own certificate, if any
 //   client.trouble()                              why TLS has failed; empty: it has not
 //   client.run({"GET", "k"})                      the reply; nothing: the connection is gone, and
 //                                                 the command may have been done
@@ -47,6 +49,7 @@ class Client {
   [[nodiscard]] bool connect(const std::string& address, std::uint16_t port,
                              std::chrono::milliseconds timeout);
   void secure(const access::Credentials& credentials) { credentials_ = &credentials; }
+  void expect_cluster(std::string name) { cluster_ = std::move(name); }
   const std::string& trouble() const { return trouble_; }
   // Looks at the connection too: has the other side closed it?
   bool is_open() const;
@@ -70,6 +73,7 @@ class Client {
   const access::Credentials* credentials_ = nullptr;
   std::unique_ptr<access::TlsSession> tls_;  // null: the connection is not secret
   std::string trouble_;
+  std::string cluster_;
   storage::detail::Descriptor socket_;
   std::string bytes_;  // that came and were not read
   bool is_open_ = false;

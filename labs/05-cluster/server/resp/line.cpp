@@ -10,6 +10,10 @@
 
 #include <asio/write.hpp>
 
+#include <linux/sockios.h>
+#include <netinet/tcp.h>
+#include <sys/ioctl.h>
+
 #include <algorithm>
 
 namespace patina::resp {
@@ -19,11 +23,17 @@ Line::Line(Socket socket, std::unique_ptr<access::TlsSession> tls)
   asio::error_code ignored;
   socket_.set_option(asio::ip::tcp::no_delay(true), ignored);
   socket_.non_blocking(true, ignored);
+  // A client whose machine has vanished loses its locks and its slot after 60 + 3 * 10 seconds.
+  socket_.set_option(Socket::keep_alive(true), ignored);
+  for (const auto& [option, value] :
+       {std::pair(TCP_KEEPIDLE, 60), std::pair(TCP_KEEPINTVL, 10), std::pair(TCP_KEEPCNT, 3)})
+    ::setsockopt(socket_.native_handle(), IPPROTO_TCP, option, &value, sizeof value);
 }
 
 Task<std::optional<std::string_view>> Line::hear(std::uint64_t part, std::size_t bytes) {
   for (;; bytes = 0) {
     forget();
+    if (tls_ && tls_->has_peer_closed()) co_return std::nullopt;
     if (bytes > room_bytes) large_room_.resize(bytes);
     const asio::mutable_buffer room =
         bytes > room_bytes ? asio::buffer(large_room_) : asio::buffer(room_);
@@ -124,7 +134,28 @@ Task<std::optional<std::size_t>> Line::read_spool(asio::mutable_buffer room) {
   co_return std::nullopt;
 }
 
+// Without waiting: if the socket is full, the client is not reading anyway.
+void Line::close_tls() {
+  if (!tls_) return;
+  tls_->close();
+  const std::string alert = tls_->take_wire();
+  asio::error_code ignored;
+  if (!alert.empty()) socket_.write_some(asio::buffer(alert), ignored);
+}
+
+// Input for a closed socket resets the connection, which discards the replies that are not sent.
+bool Line::is_settled() {
+  constexpr unsigned quiet_ms = 100;
+  int unsent = 0;
+  tcp_info info{};
+  socklen_t size = sizeof info;
+  ::ioctl(socket_.native_handle(), SIOCOUTQ, &unsent);
+  if (::getsockopt(socket_.native_handle(), IPPROTO_TCP, TCP_INFO, &info, &size) != 0) return true;
+  return unsent == 0 && info.tcpi_last_data_recv >= quiet_ms;
+}
+
 Task<void> Line::end() {
+  close_tls();
   asio::error_code ignored;
   socket_.shutdown(Socket::shutdown_send, ignored);
   const auto is_gone = co_await timeout(patience, hear_out());

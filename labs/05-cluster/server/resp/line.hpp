@@ -14,6 +14,7 @@
 //   line.forget()                    frees what hear() has returned
 //   co_await line.say(replies)       false: the client has gone
 //   co_await line.end()              all is said: waits for the client to close
+//   line.is_settled()                the client's kernel has all replies, and nothing is arriving
 //   line.trouble()                   why the client did not get in; empty: it did
 //
 // Between two commands a client may be silent for as long as it likes. What it has begun it has to
@@ -53,6 +54,7 @@ class Line {
   static constexpr std::size_t piece_bytes = 64 << 10;  // the most that is read or sealed at once
 
   Line(Socket socket, std::unique_ptr<access::TlsSession> tls);
+  ~Line() { close_tls(); }
 
   Task<std::optional<std::string_view>> hear(std::uint64_t part, std::size_t bytes = 0);
   std::size_t backlog();
@@ -65,6 +67,7 @@ class Line {
   // A client whose command is too long may still be sending it. If the socket were closed now, the
   // reply would be lost on its way.
   Task<void> end();
+  bool is_settled();
 
   const std::string& trouble() const { return trouble_; }
 
@@ -80,6 +83,7 @@ class Line {
   Task<void> spool_input();
   Task<bool> decipher(std::string_view heard);
   Task<void> hear_out();
+  void close_tls();
 
   Socket socket_;
   std::unique_ptr<access::TlsSession> tls_;  // null: the connection is not secret

@@ -28,6 +28,11 @@ bool Pipeline::is_empty() const {
   return queue->commands.empty();
 }
 
+std::size_t Pipeline::size() const {
+  const auto queue = queue_.borrow();
+  return queue->commands.size();
+}
+
 void Pipeline::push(Words words) {
   const auto queue = queue_.borrow_mut();
   ParsedCommand& command = queue->commands.emplace_back();

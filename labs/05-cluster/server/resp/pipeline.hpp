@@ -47,6 +47,7 @@ class Pipeline {
 
   [[nodiscard]] bool wants_more() const;
   [[nodiscard]] bool is_empty() const;
+  [[nodiscard]] std::size_t size() const;
   void push(Words words);
   Task<Replies> step();
   void release();

@@ -13,8 +13,9 @@
 namespace patina::resp {
 
 struct Server::Connection {
-  Connection(Server& server, Line& own)
+  Connection(Server& server, Line& own, Drain::Member& drained)
       : line(own),
+        member(drained),
         session(server.service_, server.executor_, server.cursors_, server.cluster_,
                 server.guards_->password(), server.budget_),
         pipeline(session, server.batcher_, server.budget_),
@@ -24,6 +25,7 @@ struct Server::Connection {
   }
 
   Line& line;
+  Drain::Member& member;
   Session session;
   Pipeline pipeline;
   Parser parser;
@@ -70,17 +72,18 @@ Task<void> Server::serve(Socket socket) {
   }
   ++clients_;
   Line line(std::move(socket), guards_->begin(access::Side::called));
-  const bool may_be_sending = co_await converse(line);
+  Drain::Member member(drain_, [&line] { return line.is_settled(); });
+  const bool may_be_sending = co_await converse(line, member);
   if (!line.trouble().empty())
     co_await log_limited(strangers_, "a client does not get in: " + line.trouble());
   if (may_be_sending) co_await line.end();
   --clients_;
 }
 
-// No command is ever cancelled: a commit runs to its end even if its client has gone. All that the
-// client holds is freed on return. Returns true iff the client may still be sending.
-Task<bool> Server::converse(Line& line) {
-  Connection client(*this, line);
+// Only a Drain cancels a command: a commit runs to its end even if its client has gone. All that
+// the client holds is freed on return. Returns true iff the client may still be sending.
+Task<bool> Server::converse(Line& line, Drain::Member& member) {
+  Connection client(*this, line, member);
   client.parser.distrust(!client.session.is_admitted());
   while (!client.session.is_over() && !is_closing_) {
     const bool has_room = co_await reserve_input(client);
@@ -90,14 +93,16 @@ Task<bool> Server::converse(Line& line) {
     }
     const bool has_read = co_await read_more(client);
     if (!has_read) co_return true;
+    member.is_busy = true;
     const bool is_there = co_await run_commands(client);
+    member.is_busy = false;
     if (client.parser.has_seen_http())
       co_await log_limited(http_requests_,
                            "an HTTP request came to the Redis port, and its connection was closed: "
                            "a wrong URL, or a web page that tries to send commands");
     if (!is_there || client.parser.error()) co_return is_there;
   }
-  co_return false;
+  co_return is_closing_;
 }
 
 // For the command that is here in part. Only a client that holds little of it waits, so half-read
@@ -150,7 +155,13 @@ Task<bool> Server::run_commands(Connection& client) {
     }
     if (client.pipeline.is_empty()) break;
     client.input.resize(client.parser.bytes_held());
-    Pipeline::Replies replies = co_await client.pipeline.step();
+    const std::size_t begun = client.pipeline.size();
+    Pipeline::Replies replies = co_await client.member.guard(client.pipeline.step());
+    if (replies.empty()) {
+      for (std::size_t i = 0; i < begun; ++i)
+        client.replies += error("UNDETERMINED the node stopped before this command had ended");
+      break;
+    }
     for (std::string& reply : replies)
       client.replies =
           client.replies.empty() ? std::move(reply) : std::move(client.replies) + reply;
@@ -160,13 +171,14 @@ Task<bool> Server::run_commands(Connection& client) {
     client.pipeline.release();
     client.parser.distrust(!client.session.is_admitted());
     if (client.session.is_admitted()) client.line.spool_into(spool_space_);
-    if (client.session.is_over()) break;
+    if (client.session.is_over() || is_closing_) break;
     if (may_gather) continue;
     replies.clear();
     const bool is_there = co_await flush(client);
     if (!is_there) co_return false;
   }
-  if (client.parser.error()) client.replies += error("ERR " + *client.parser.error());
+  if (client.parser.error() && !is_closing_)
+    client.replies += error("ERR " + *client.parser.error());
   if (client.replies.empty()) co_return true;
   co_return co_await flush(client);
 }

@@ -7,6 +7,7 @@
 //   Server server(io, executor, service, cluster)
 //   server.listen(endpoint)      Result: where it listens, or why it can't
 //   server.close()               no new clients; those that are there end after their next reply
+//   co_await server.drain()      after close(): until they have the replies to what has begun
 //   server.clients()             how many there are
 //   server.on_served(function)   calls it after each command, with what served.hpp says
 //   server.share_port()          a descriptor of the port, for listen(endpoint, descriptor) of the
@@ -38,6 +39,7 @@
 #include <server/net/port.hpp>
 #include <server/net/rate_limit.hpp>
 #include <server/resp/batcher.hpp>
+#include <server/resp/drain.hpp>
 #include <server/resp/memory_budget.hpp>
 #include <server/resp/parser.hpp>
 #include <server/resp/served.hpp>
@@ -69,11 +71,13 @@ class Server {
   int share_port();
 
   void close();
+  Task<void> drain() { return drain_->run(); }
   void guard(const access::Guards& guards, std::function<void(const std::string&)> log);
   void admit(std::size_t count) { clients_max_ = count; }
   void limit_memory(std::size_t bytes) { budget_->limit(bytes); }
   std::size_t memory_used() const { return budget_->used(); }
   void limit_spool(std::size_t bytes) { spool_space_->bytes_max = bytes; }
+  void limit_spool_files(std::size_t count) { spool_space_->files_max = count; }
   void route_by(Batcher::RegionOf region_of) { batcher_.route_by(std::move(region_of)); }
   std::size_t clients() const { return clients_; }
   void on_served(std::function<void(const Served&)> hear) { hear_served_ = std::move(hear); }
@@ -82,7 +86,7 @@ class Server {
   struct Connection;
 
   Task<void> serve(Socket socket);
-  Task<bool> converse(Line& line);
+  Task<bool> converse(Line& line, Drain::Member& member);
   static Task<bool> reserve_input(Connection& client);
   static Task<bool> read_more(Connection& client);
   Task<bool> run_commands(Connection& client);
@@ -102,6 +106,7 @@ class Server {
   ScanCursors cursors_;
   Batcher batcher_{service_, executor_, cursors_, cluster_};
   const std::shared_ptr<SpoolSpace> spool_space_ = std::make_shared<SpoolSpace>();
+  const std::shared_ptr<Drain> drain_ = std::make_shared<Drain>();
   std::function<void(const Served&)> hear_served_;
   std::size_t clients_max_ = 10'000;
   const std::shared_ptr<MemoryBudget> budget_ = std::make_shared<MemoryBudget>();

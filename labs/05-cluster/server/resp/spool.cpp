@@ -31,7 +31,11 @@ int open_spool_file() {
 
 bool Spool::append(std::string_view bytes) {
   if (space_->used + bytes.size() > space_->bytes_max) return false;
-  if (file_ < 0) file_ = open_spool_file();
+  if (file_ < 0) {
+    if (space_->files < space_->files_max) file_ = open_spool_file();
+    if (file_ < 0) return false;
+    ++space_->files;
+  }
   const ssize_t written = ::pwrite(file_, bytes.data(), bytes.size(), static_cast<off_t>(written_));
   if (written != static_cast<ssize_t>(bytes.size())) return false;
   written_ += bytes.size();
@@ -49,7 +53,10 @@ std::optional<std::size_t> Spool::take(std::span<char> room) {
 }
 
 void Spool::clear() {
-  if (file_ >= 0) ::close(std::exchange(file_, -1));
+  if (file_ >= 0) {
+    ::close(std::exchange(file_, -1));
+    --space_->files;
+  }
   space_->used -= std::exchange(written_, 0);
   taken_ = 0;
 }

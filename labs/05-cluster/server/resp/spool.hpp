@@ -16,6 +16,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <memory>
 #include <optional>
 #include <span>
@@ -27,6 +28,8 @@ namespace patina::resp {
 struct SpoolSpace {
   std::size_t bytes_max = std::size_t{1} << 30;  // as Redis' client-query-buffer-limit
   std::size_t used = 0;
+  std::size_t files_max = SIZE_MAX;
+  std::size_t files = 0;
 };
 
 class Spool {

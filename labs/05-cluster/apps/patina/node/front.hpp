@@ -6,7 +6,7 @@
 // Interface:
 //   Front front(io, executor, node, measures, offload, data_folder)
 //   front.guard(guards, log)      before listen: who is served
-//   front.admit(clients, bytes)   before listen: so many of Redis' clients, in so much memory
+//   front.admit(limits, bytes)    before listen: so many connections, and so much memory for them
 //   front.listen(redis, http)     Result: how to reach both, for people, or why a port can't be had
 //   front.close()                 no new clients
 // Lifetime: all that it is given outlives it, but the executor's tasks end first.
@@ -21,6 +21,7 @@
 
 #include <patina/cluster/region_map.hpp>
 #include <server/http/server.hpp>
+#include <server/net/descriptors.hpp>
 #include <server/node/node.hpp>
 #include <server/query/run_query.hpp>
 #include <server/resp/server.hpp>
@@ -140,8 +141,10 @@ class Front {
   Front& operator=(const Front&) = delete;
 
   void guard(const access::Guards& guards, const Log& log) { clients_.guard(guards, log); }
-  void admit(std::size_t clients, std::size_t bytes) {
-    clients_.admit(clients);
+  void admit(const access::ConnectionLimits& limits, std::size_t bytes) {
+    clients_.admit(limits.clients);
+    clients_.limit_spool_files(limits.spool_files);
+    pages_.limit_connections(limits.http_clients);
     clients_.limit_memory(bytes);
   }
   Result<std::string, std::string> listen(const Endpoint& redis, const Endpoint& http,
@@ -157,6 +160,7 @@ class Front {
   bool owes_removal() const { return commands_.owes_removal(); }
   int share_port() { return clients_.share_port(); }  // as resp::Server says
 
+  Task<void> drain() { return clients_.drain(); }
   void close() {
     clients_.close();
     pages_.close();

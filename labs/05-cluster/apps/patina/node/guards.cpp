@@ -90,6 +90,12 @@ Result<access::Guards, std::string> guards_of(const NodeOptions& options,
     return unexpected(options.guards.tls.certificate + " is for \"" + own->name() +
                       "\", and this node needs a certificate for \"" + wanted +
                       "\": patina certify makes it");
+  const bool calls_peers = peers.size() > 1;
+  if (own != nullptr && (!own->is_valid_for(access::Side::called) ||
+                         (calls_peers && !own->is_valid_for(access::Side::caller))))
+    return unexpected("others would refuse " + options.guards.tls.certificate + ": a node both " +
+                      "accepts and opens connections, so its extendedKeyUsage needs serverAuth " +
+                      "and clientAuth");
   return guards;
 }
 

@@ -64,7 +64,9 @@ Task<void> end_in_order(Ending& ending, cluster::Node& node, Front& front, int& 
     kept_port = front.share_port();
   if (front.owes_removal()) co_await sleep_for(std::chrono::seconds(3));
   front.close();
-  if (!node.failure()) co_await node.hand_over();
+  if (node.failure()) co_return;
+  co_await node.hand_over();
+  co_await front.drain();
 }
 
 // A larger budget gives each part of the node more by the same factor.
@@ -196,7 +198,9 @@ Outcome serve(const Setup& setup, cluster::NodeConfig config, storage::SqliteEng
     executor.reset();
   };
   front.guard(setup.guards, log);
-  front.admit(access::clients_max(10'000), share_of(options, 32 << 20));
+  const auto limits = access::connection_limits(10'000, node.config().nodes.size());
+  transport.limit_strangers(limits.strangers);
+  front.admit(limits, share_of(options, 32 << 20));
   const auto addresses = front.listen(setup.redis, setup.http, std::exchange(setup.kept_port, -1));
   if (!addresses.has_value()) {
     stop();
