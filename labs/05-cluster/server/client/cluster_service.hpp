@@ -57,6 +57,7 @@ class ClusterService final : public mvcc::Service {
 
   const RegionMap& map() const { return asker_.map(); }
   Asker& asker() { return asker_; }  // for requests beyond those of transactions
+  Executor& executor() { return executor_; }
   void read_from(NodeId node) { reads_from_ = node; }
   void set_limits(const RpcLimits& limits) { limits_ = limits; }
   OpenTransactions& open_transactions() { return open_; }

@@ -3,12 +3,12 @@
 
 #include <server/query/run_writes.hpp>
 
-#include <patina/mvcc/transact.hpp>
 #include <server/client/cluster_service.hpp>
 #include <server/query/catalog.hpp>
 #include <server/query/sample.hpp>
 #include <server/query/tokens.hpp>
 #include <server/resp/data_commands.hpp>
+#include <server/resp/retry_loop.hpp>
 #include <server/resp/transaction_errors.hpp>
 
 #include <algorithm>
@@ -32,34 +32,30 @@ class Writer {
 
   // The error reply, if there is one.
   Task<std::optional<std::string>> commit() {
-    const auto body = [this](mvcc::Transaction& transaction) { return attempt(transaction); };
-    const auto outcome = co_await mvcc::transact(context_.transactions, body);
+    const resp::Retries retries{context_.transactions,       {},
+                                context_.cluster.executor(), context_.commands,
+                                &context_.cluster,           &entry_};
+    const resp::RunAttempt body = [this](mvcc::Transaction& each) { return attempt(each); };
+    resp::ErrorReply failure = co_await resp::commit_with_retries(retries, body);
     context_.footprint.clear_writes();
-    if (refused_) co_return resp::error(*refused_);
-    if (!outcome.has_value()) co_return resp::unreachable_reply(context_.commands, outcome.error());
-    if (outcome->kind == mvcc::TransactionOutcome::committed) co_return std::nullopt;
-    co_return resp::failure_reply(context_.commands, &entry_, outcome.value(),
-                                  "CONFLICT others were faster, each time: " + outcome->key);
+    co_return failure;
   }
 
  private:
-  Task<Result<void, mvcc::Unreachable>> attempt(mvcc::Transaction& transaction) {
-    if (entry_.is_error_final) co_return unexpected(refusal(entry_.error));
+  Task<resp::ErrorReply> attempt(mvcc::Transaction& transaction) {
     entry_.begun(transaction.start());
     const Prepared writes = co_await prepare_(transaction);
-    if (!writes.has_value()) co_return unexpected(writes.error());
+    if (!writes.has_value()) co_return resp::unreachable_reply(context_.commands, writes.error());
     resp::Footprint::Writes sizes;
     for (const auto& [key, value] : writes.value()) sizes[key] = value.size();
-    refused_ = context_.footprint.add_writes(sizes);
-    if (refused_) co_return unexpected(refusal(*refused_));
+    if (const auto refused = context_.footprint.add_writes(sizes)) co_return resp::error(*refused);
     for (const auto& [key, value] : writes.value()) transaction.put(key, value);
-    co_return {};
+    co_return std::nullopt;
   }
 
   QueryContext context_;
   Prepare prepare_;
   cluster::OpenTransaction entry_;
-  resp::Footprint::Refusal refused_;
 };
 
 Task<Prepared> prepare_create(mvcc::Transaction& transaction, const CreateTable& create) {
@@ -107,6 +103,7 @@ std::size_t key_digits_of(const Insert& insert) {
 Prepared rows_of(const Insert& insert, const Table& table) {
   Writes writes;
   for (const std::vector<Literal>& row : insert.rows) {
+    if (const auto why = table.key_objection(row.front())) return unexpected(refusal(*why));
     const std::optional<std::string> key = table.key_of(row.front());
     if (!key || key->size() > resp::key_bytes_max)
       return unexpected(refusal(table.columns.front() + " is the key: it is not NULL, and has " +

@@ -88,8 +88,16 @@ class SelectPlanner {
     if (predicate.comparison == equal || predicate.comparison == unequal) return true;
     const auto* const text = std::get_if<std::string>(&predicate.with.cell);
     const std::string& typed = text != nullptr ? *text : predicate.with.unquoted;
-    if (table_.key_digits == 0) return text != nullptr || (typed.size() > 1 && typed[0] == '0');
-    return text != nullptr && table_.key_digits > 1;
+    return table_.key_digits == 0 && (text != nullptr || (typed.size() > 1 && typed[0] == '0'));
+  }
+
+  // Smaller integers sort before a padded one. A greater one may too, if it has outgrown the
+  // padding.
+  bool is_upper_bound(const cluster::Condition& condition) const {
+    using enum cluster::Comparison;
+    const auto* const bound = std::get_if<std::int64_t>(&condition.with);
+    return (condition.comparison == less || condition.comparison == at_most) && bound != nullptr &&
+           *bound >= 0 && std::to_string(*bound).size() <= table_.key_digits;
   }
 
   void add_term(const Term& term) {
@@ -108,9 +116,11 @@ class SelectPlanner {
       fail("a column is compared with a constant, not with the column " + predicate.with.unquoted +
            ". A text needs single quotes; in redis-cli, put the whole statement in double quotes");
     const std::optional<std::string> key = table_.key_of(predicate.with);
+    if (auto why = table_.key_objection(predicate.with); why && condition.column == 0) fail(*why);
     if (condition.column == 0 && key && !compares_as_text(predicate)) {
       condition.column = integer_key() | (table_.key_digits == 0 ? cluster::text_order : 0);
       condition.with = table_.key_cell(predicate.with);
+      if (is_upper_bound(condition)) narrow(planned_.keys, condition.comparison, *key);
     } else if (condition.column == 0 && key) {
       if (key->size() > resp::key_bytes_max)
         return fail("a key has at most " + std::to_string(resp::key_bytes_max) + " bytes");

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <charconv>
 #include <cstdlib>
+#include <cstring>
 #include <limits>
 
 namespace patina::cluster {
@@ -32,14 +33,28 @@ Cell derived_cell(const Row& row, std::uint64_t column) {
   return key;
 }
 
-// A fraction, as INCRBYFLOAT writes it, or an integer beyond 64 bits.
-bool is_number_in_text(const Cell& cell) {
+// The number that SQLite would take a cell for.
+std::optional<long double> number_in(const Cell& cell) {
+  if (const auto* const whole = std::get_if<std::int64_t>(&cell)) return *whole;
   const auto* const text = std::get_if<std::string>(&cell);
-  if (text == nullptr || text->empty()) return false;
-  if (text->find_first_not_of("+-.0123456789eE") != std::string::npos) return false;
+  if (text == nullptr || text->find_first_not_of("+-.0123456789eE \t\n\v\f\r") != std::string::npos)
+    return std::nullopt;
   char* end = nullptr;
-  static_cast<void>(std::strtod(text->c_str(), &end));
-  return *end == '\0';
+  const long double number = std::strtold(text->c_str(), &end);
+  if (end == text->c_str() || end[std::strspn(end, " \t\n\v\f\r")] != '\0') return std::nullopt;
+  return number;
+}
+
+// SET stores no type, so a quoted number may mean the text or the number. Does that matter here?
+bool depends_on_quotes(const Cell& value, const Condition& condition) {
+  if (condition.column != 1 || !is_number_in_text(condition.with)) return false;
+  const std::optional<long double> number = number_in(value);
+  const std::partial_ordering as_numbers =
+      number ? *number <=> *number_in(condition.with) : std::partial_ordering::greater;
+  const std::partial_ordering as_cells = value <=> condition.with;
+  if (condition.comparison == Comparison::equal || condition.comparison == Comparison::unequal)
+    return std::is_eq(as_numbers) != std::is_eq(as_cells);
+  return as_numbers != as_cells;
 }
 
 bool compares_value_with_number(const Condition& condition) {
@@ -76,6 +91,10 @@ bool has_two_orders(const Row& row, const Condition& condition) {
 
 }  // namespace
 
+bool is_number_in_text(const Cell& cell) {
+  return std::holds_alternative<std::string>(cell) && number_in(cell).has_value();
+}
+
 std::string padded(std::int64_t key, std::size_t digits) {
   const std::string text = std::to_string(key);
   return std::string(key < 0 ? 0 : digits - std::min(digits, text.size()), '0') + text;
@@ -95,6 +114,16 @@ std::optional<std::string> sql_objection(const Plan& plan, const Row& row, bool 
     if (has_two_orders(row, each))
       return "the key " + key + " is a text, and would compare otherwise as a number: compare " +
              "with a text in single quotes, or insert the rows into a new table with integer keys";
+  const auto is_unclear = [&row](const Condition& each) {
+    return depends_on_quotes(cell_of(row, 1), each);
+  };
+  if (is_raw && std::ranges::any_of(plan.where, is_unclear)) {
+    std::vector<Condition> others = plan.where;
+    std::erase_if(others, is_unclear);
+    if (is_number_in_text(cell_of(row, 1))) std::erase_if(others, compares_value_with_number);
+    if (meets_conditions(row, std::move(others)))
+      return "the value of " + key + " is compared with a number in quotes: leave them out";
+  }
   if (is_raw && is_number_in_text(cell_of(row, 1))) {
     std::vector<Condition> others = plan.where;
     const bool is_compared = std::erase_if(others, compares_value_with_number) > 0;

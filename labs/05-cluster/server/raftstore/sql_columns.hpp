@@ -30,6 +30,7 @@ inline constexpr std::uint64_t null_test = upper_half >> 1;
 inline constexpr std::uint64_t integer_key = upper_half >> 2;
 inline constexpr std::uint64_t text_order = upper_half >> 3;
 
+bool is_number_in_text(const Cell& cell);  // such as a fraction that INCRBYFLOAT wrote
 std::string padded(std::int64_t key, std::size_t digits);
 std::optional<std::int64_t> integer_in(std::string_view text, std::size_t digits);
 std::optional<std::string> sql_objection(const Plan& plan, const Row& row, bool is_raw);

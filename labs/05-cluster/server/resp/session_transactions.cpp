@@ -9,7 +9,7 @@
 #include <patina/mvcc/transaction.hpp>
 #include <server/resp/explicit_mode.hpp>
 #include <server/resp/keyspace_commands.hpp>
-#include <server/resp/retry_locks.hpp>
+#include <server/resp/retry_loop.hpp>
 #include <server/resp/transaction_errors.hpp>
 
 #include <algorithm>
@@ -144,38 +144,16 @@ Task<DataReply> Session::get_once(const std::string& key) {
   co_return maybe(value.value(), protocol());
 }
 
-// From the second conflict on, it locks the keys on which it has lost. A new one is progress.
 Task<Session::Failure> Session::transact(mvcc::Service& service, const Body& body,
                                          std::span<const std::string_view> validated) {
   register_transaction();
   mvcc::TransactionOptions options = options_;
   if (&service != &service_) options.background = nullptr;  // no task may outlive that service
-  Failure failure;
-  std::set<std::string> contended(validated.begin(), validated.end());
-  mvcc::Patience backoff(cluster::transaction_age_max);
-  Time deadline{};
-  for (int conflicts = 0; !failure; ++conflicts) {
-    if (conflicts > 0) static_cast<void>(co_await backoff.pause());
-    RetryLocks locks(cluster_.cluster_service(), *options_.background);
-    if (conflicts > 1) co_await locks.acquire(contended, deadline);
-    auto transaction = co_await mvcc::Transaction::begin(service, options);
-    if (!transaction.has_value()) {
-      failure = unreachable(transaction.error());
-      break;
-    }
-    locks.pass_to(transaction->start());
-    failure = co_await attempt(transaction.value(), body);
-    if (failure) break;
-    const mvcc::TransactionOutcome outcome = co_await transaction->commit();
-    if (outcome.kind == mvcc::TransactionOutcome::committed) break;
-    const Time now = co_await time_now();
-    const bool is_new = contended.size() < locks_max && contended.insert(outcome.key).second;
-    if (conflicts == 0 || is_new) deadline = now + options.patience;
-    if (outcome.kind == mvcc::TransactionOutcome::undetermined || now >= deadline ||
-        (entry_ && entry_->is_error_final))
-      failure = failure_reply(cluster_, entry_ ? &*entry_ : nullptr, outcome,
-                              "CONFLICT others were faster, each time: " + outcome.key);
-  }
+  Retries retries{service, options, *options_.background, cluster_, cluster_.cluster_service()};
+  if (entry_) retries.entry = &*entry_;
+  retries.validated = validated;
+  const RunAttempt run_body = [&](mvcc::Transaction& each) { return attempt(each, body); };
+  Failure failure = co_await commit_with_retries(retries, run_body);
   end_transaction();
   co_return failure;
 }

@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// Runs a transaction again after each conflict, for commands whose client has seen no result yet.
+//
+// Interface: co_await commit_with_retries(retries, attempt) is the error reply, if there is one.
+// `attempt` reads and writes in a new transaction. If it gives an error reply, nothing commits.
+//
+// From the second conflict on, it locks the keys on which it has lost (retry_locks.hpp). A conflict
+// on a new key counts as progress.
+// Lifetime: both arguments outlive the task. Thread rule: the executor's thread.
+#pragma once
+
+#include <patina/executor.hpp>
+#include <patina/mvcc/transaction.hpp>
+#include <server/client/open_transactions.hpp>
+
+#include <functional>
+#include <optional>
+#include <span>
+#include <string>
+
+namespace patina::cluster {
+class ClusterService;
+}
+
+namespace patina::resp {
+
+class ClusterCommands;
+
+struct Retries {
+  mvcc::Service& service;
+  mvcc::TransactionOptions options;
+  Executor& executor;
+  const ClusterCommands& commands;
+  cluster::ClusterService* cluster = nullptr;       // null: it takes no locks
+  const cluster::OpenTransaction* entry = nullptr;  // knows why an RPC has failed
+  std::span<const std::string_view> validated{};    // keys that conflict without being written
+};
+
+using ErrorReply = std::optional<std::string>;
+using RunAttempt = std::function<Task<ErrorReply>(mvcc::Transaction&)>;
+
+Task<ErrorReply> commit_with_retries(const Retries& retries, const RunAttempt& attempt);
+
+}  // namespace patina::resp
