@@ -5,6 +5,7 @@
 # `code`, whose code it runs.
 #
 #   cli/      flags, addresses, and the commands that send one request
+#   backup/   `patina backup` and `patina restore`, and their file
 #   node/     `patina node`: wires a Node to its ports, certificates, disk and log
 #   offload/  a node's threads for the disk
 #   status/   what a node shows: its page, metrics and profiles, and `patina top`

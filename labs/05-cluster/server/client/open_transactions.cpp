@@ -17,9 +17,21 @@ OpenTransaction* OpenTransactions::find(mvcc::Timestamp start) const {
 }
 
 std::optional<mvcc::Timestamp> OpenTransactions::oldest() const {
+  std::optional<mvcc::Timestamp> leased;
+  for (const auto& [at, end] : leases_)
+    if (!leased && driver_.now() < end) leased = at;
   for (const auto& [start, entry] : entries_)
-    if (!entry->is_too_old()) return start;
-  return std::nullopt;
+    if (!entry->is_too_old()) return std::min(start, leased.value_or(start));
+  return leased;
+}
+
+bool OpenTransactions::lease(mvcc::Timestamp at) {
+  constexpr std::size_t leases_max = 1024;
+  const Time now = driver_.now();
+  std::erase_if(leases_, [now](const auto& each) { return each.second <= now; });
+  if (leases_.size() == leases_max && !leases_.contains(at)) return false;
+  leases_[at] = now + snapshot_lease;
+  return true;
 }
 
 void OpenTransactions::stop() {

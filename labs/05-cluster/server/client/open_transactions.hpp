@@ -12,6 +12,7 @@
 //   entry.is_too_old()            it has been open for transaction_age_max
 //   open.find(start)              the entry of a request's transaction; null if it has none
 //   open.oldest()                 no transaction that is open here starts before it
+//   open.lease(at)                counts as such a transaction for snapshot_lease; false: too many
 //   open.stop()                   the node is stopping, so idle sessions release their locks
 //   co_await entry.node_stops()   until then
 //
@@ -33,6 +34,7 @@
 namespace patina::cluster {
 
 inline constexpr std::chrono::minutes transaction_age_max{10};
+inline constexpr std::chrono::seconds snapshot_lease{30};
 
 class OpenTransaction;
 
@@ -43,6 +45,7 @@ class OpenTransactions {
   void on_timestamp(mvcc::Timestamp given);  // later transactions start after it
   [[nodiscard]] OpenTransaction* find(mvcc::Timestamp start) const;
   [[nodiscard]] std::optional<mvcc::Timestamp> oldest() const;
+  [[nodiscard]] bool lease(mvcc::Timestamp at);
   void stop();
 
  private:
@@ -52,6 +55,7 @@ class OpenTransactions {
   Driver& driver_;
   mvcc::Timestamp latest_;
   Entries entries_;  // one that has not begun is under a lower bound of its start
+  std::map<mvcc::Timestamp, Time> leases_;  // and when each ends
   bool is_stopping_ = false;
 };
 

@@ -131,6 +131,7 @@ inline constexpr CommandRow command_rows[] = {
     {"LEADER", CommandKind::cluster, 2, 2},
     {"REMOVE", CommandKind::cluster, 2, 2},
     {"QUERY", CommandKind::cluster, 2, 0},
+    {"SNAPSHOT", CommandKind::cluster, 2, 4},
 };
 
 }  // namespace detail

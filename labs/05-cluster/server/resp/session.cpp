@@ -4,6 +4,7 @@
 #include <server/resp/session.hpp>
 
 #include <server/resp/keyspace_commands.hpp>
+#include <server/resp/snapshot_command.hpp>
 #include <server/resp/transaction_errors.hpp>
 
 #include <charconv>
@@ -49,8 +50,9 @@ Task<std::string> Session::run(Words words) {
   if (is_locking_read(words) && !queue_) co_return co_await explicit_.run(std::move(words));
   if (auto trouble = complaint(words)) co_return reject(words, *trouble);
   const CommandRow& row = *find_command(words.front());
-  if (row.name == "QUERY" && !is_autocommit())
-    co_return refuse("ERR QUERY is a transaction of its own: end this one first");
+  if ((row.name == "QUERY" || row.name == "SNAPSHOT") && !is_autocommit())
+    co_return refuse("ERR " + std::string(row.name) +
+                     " is a transaction of its own: end this one first");
   if (queue_ && (row.name == "SPLIT" || row.name == "REMOVE"))  // EXEC could not undo them
     co_return refuse("ERR Command not allowed inside a transaction");
   if (queue_ && !is_never_queued(row.name))
@@ -118,6 +120,7 @@ Task<std::string> Session::reset() {
 Task<std::string> Session::run_cluster(std::string_view name, const Words& words,
                                        Protocol protocol) {
   if (name == "QUERY") co_return co_await cluster_.query(words, service_, footprint_, protocol);
+  if (name == "SNAPSHOT") co_return co_await run_snapshot(words, cluster_, footprint_, protocol);
   if (name == "STATUS") co_return bulk(co_await cluster_.status());
   if (name == "INFO") co_return verbatim(cluster_.info(), protocol);
   if (name == "REMOVE") {

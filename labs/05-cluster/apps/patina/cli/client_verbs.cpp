@@ -2,11 +2,12 @@
 // Copyright The Patina Authors
 
 // The one-shot verbs: one command to one node, its answer on standard output, as it is.
-#include "addresses.hpp"
+#include "connect.hpp"
 #include "node/guards.hpp"
 #include "options.hpp"
 #include "stubs.hpp"
 
+#include <server/query/statement.hpp>
 #include <server/query/table_text.hpp>
 #include <server/resp/client.hpp>
 
@@ -29,13 +30,11 @@ void print(const Reply& reply) {
   for (const Reply& each : reply.list) print(each);
 }
 
-// Tries each address of the host, until one of them answers.
-bool connect_to_any(resp::Client& client, const std::vector<asio::ip::tcp::endpoint>& endpoints) {
-  for (const auto& at : endpoints) {
-    if (client.connect(at.address().to_string(), at.port(), std::chrono::seconds(30))) return true;
-    if (!client.trouble().empty()) break;
-  }
-  return false;
+bool may_change_data(const std::vector<std::string>& words) {
+  const std::string& name = words.front();
+  if (name != "QUERY") return name != "GET" && name != "RANGE" && name != "STATUS";
+  const auto statement = sql::parse(words);
+  return statement.has_value() && !std::holds_alternative<sql::Select>(statement.value());
 }
 
 std::optional<Reply> run_until_final(resp::Client& client, const std::vector<std::string>& words) {
@@ -50,41 +49,20 @@ std::optional<Reply> run_until_final(resp::Client& client, const std::vector<std
 }  // namespace
 
 int run_client(const ClientOptions& options, const std::vector<std::string>& words) {
-  if (!is_address(options.server)) {
-    std::cerr << "--server is HOST:PORT, as in 127.0.0.1:6381\n";
-    return exit_usage;
-  }
   const auto guards = read_guards(options.guards);
   if (!guards.has_value()) return complain(exit_usage, guards.error());
-  const access::Resolved server = read_addresses(options.server);
-  if (!server.has_value()) return complain(exit_unreachable, server.error());
-  for (const auto& at : server.value()) {
-    const std::string objection = access::objection(access::Port::clients, at, guards->kinds());
-    if (!objection.empty()) return complain(exit_usage, objection);
-  }
-  resp::Client client;
-  if (guards->credentials() != nullptr) client.secure(*guards->credentials());
-  if (!connect_to_any(client, server.value())) {
-    if (!client.trouble().empty())
-      return complain(exit_failed, options.server + ": " + client.trouble());
-    std::cerr << "no node answers at " << options.server
-              << ": start one, or name another one with --server\n";
-    return exit_unreachable;
-  }
-  std::optional<Reply> reply;
-  if (guards->password() != nullptr) reply = client.run({"AUTH", guards->password()->text()});
-  if (!reply || !reply->is_error()) reply = run_until_final(client, words);
-  if (!reply && !client.trouble().empty())
-    return complain(exit_failed, options.server + ": " + client.trouble());
-  if (!reply) {
-    std::cerr << "the node has gone without an answer: it may have happened, or not\n";
-    return exit_unreachable;
-  }
+  auto client = connect_to_node(options, guards.value(), std::chrono::seconds(30));
+  if (!client.has_value()) return complain(client.error().code, client.error().what);
+  const std::optional<Reply> reply = run_until_final(client.value(), words);
+  if (!reply && !client->trouble().empty())
+    return complain(exit_failed, options.server + ": " + client->trouble());
+  if (!reply && may_change_data(words))
+    return complain(exit_failed, "UNDETERMINED the node has not answered: this may have happened, "
+                                 "or may still happen. Check before you repeat it");
+  if (!reply) return complain(exit_unreachable, "the node has gone without an answer");
   if (reply->is_error()) {
-    std::cerr << reply->text << "\n";
-    if (reply->text.starts_with("NOAUTH"))
-      std::cerr << "Name the file that holds the password with --password-file.\n";
-    return reply->text.starts_with("UNREACHABLE") ? exit_unreachable : exit_failed;
+    const CommandFailure failure = failure_of(*reply);
+    return complain(failure.code, failure.what);
   }
   if (reply->kind == Reply::Kind::nothing) return exit_failed;  // there is no such key
   if (words.front() == "QUERY" && reply->kind == Reply::Kind::list)

@@ -6,6 +6,7 @@
 //   patina demo                  three nodes on this machine, and a prompt
 //   patina node --id 1 ...       one node
 //   patina get KEY, put, ...     one command to a running node
+//   patina backup FILE, restore  one snapshot of a running cluster, and back into an empty one
 //   patina top                   the work of all nodes on this machine, side by side
 //   patina certify FOLDER        certificates, for nodes beyond this machine
 //   patina kv --db FILE          lab 04's prompt, on the rows of a node that is down
@@ -20,6 +21,9 @@
 #include <kv/prompt.hpp>
 
 #include <algorithm>
+#include <cerrno>
+#include <cstdio>
+#include <cstring>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -104,13 +108,31 @@ void add_kv(CLI::App& app, kv::PromptOptions& options) {
   verb->footer("Example: patina kv --db data1/rows.db, and there: lanes");
 }
 
+void add_client_flags(CLI::App& verb, ClientOptions& options) {
+  add_guards(verb, options.guards, "a file with the password on its first line");
+  verb.add_option("--cluster", options.cluster, "with TLS: refuse a node of any other cluster")
+      ->envname("PATINA_CLUSTER");
+}
+
+void add_backup(CLI::App& app, const std::string& name, const char* about, BackupOptions& options) {
+  CLI::App* const verb = app.add_subcommand(name, about);
+  verb->add_option("file", options.file, "the backup")->required();
+  verb->add_option("--server", options.servers, "nodes' addresses: if one dies, the next goes on")
+      ->delimiter(',')
+      ->allow_extra_args(false)
+      ->capture_default_str()
+      ->envname("PATINA_SERVER");
+  add_client_flags(*verb, options.client);
+  verb->footer("Example: patina " + name + " shop.backup --server 127.0.0.1:6381,127.0.0.1:6382");
+}
+
 void add_one_shot(CLI::App& app, const OneShot& shot, ClientOptions& options,
                   std::vector<std::string>& words) {
   CLI::App* const verb = app.add_subcommand(shot.verb, shot.about);
   verb->add_option("--server", options.server, "a node's address for clients")
       ->capture_default_str()
       ->envname("PATINA_SERVER");
-  add_guards(*verb, options.guards, "a file with the password on its first line");
+  add_client_flags(*verb, options);
   if (shot.words_max > 0) verb->add_option("words", words, shot.words)->expected(0, -1);
   verb->footer("Example: patina " + shot.verb + " " +
                (shot.verb == "put"    ? "city Oslo"
@@ -127,9 +149,7 @@ bool has_verb(const CLI::App& app, const std::string& name) {
                      [&](const auto* each) { return each->check_name(name); });
 }
 
-}  // namespace
-
-int main(int count, char** arguments) {
+int run_verb(int count, char** arguments) {
   CLI::App app("A sharded, replicated, transactional key-value store.", "patina");
   app.set_version_flag("--version", "patina " PATINA_VERSION);
   app.require_subcommand(1);
@@ -146,6 +166,9 @@ int main(int count, char** arguments) {
   kv::PromptOptions prompt;
   add_kv(app, prompt);
   for (const OneShot& shot : one_shots) add_one_shot(app, shot, client, words);
+  BackupOptions backup;
+  add_backup(app, "backup", "Write one consistent snapshot of a running cluster to a file", backup);
+  add_backup(app, "restore", "Load a backup into an empty cluster", backup);
   add_config(app);
 
   // As the labs' other programs: a script alone is played.
@@ -166,6 +189,8 @@ int main(int count, char** arguments) {
   if (app.got_subcommand("demo")) return run_demo(demo);
   if (app.got_subcommand("top")) return run_top(top);
   if (app.got_subcommand("certify")) return run_certify(certify);
+  if (app.got_subcommand("backup")) return run_backup(backup);
+  if (app.got_subcommand("restore")) return run_restore(backup);
   if (app.got_subcommand("kv")) return kv::run_prompt(prompt);
   for (const OneShot& shot : one_shots) {
     if (!app.got_subcommand(shot.verb)) continue;
@@ -177,4 +202,13 @@ int main(int count, char** arguments) {
     return run_client(client, command);
   }
   return exit_usage;
+}
+
+}  // namespace
+
+int main(int count, char** arguments) {
+  const int code = run_verb(count, arguments);
+  if (code != exit_done || (std::fflush(stdout) == 0 && std::ferror(stdout) == 0)) return code;
+  const std::string cause = std::strerror(errno);
+  return complain(exit_disk, "the command has run, but its output is lost: " + cause);
 }

@@ -72,6 +72,13 @@ struct TopOptions {
 struct ClientOptions {
   std::string server = "127.0.0.1:6381";
   GuardOptions guards;
+  std::string cluster;  // that the node's certificate has to name; empty: any
+};
+
+struct BackupOptions {  // also of a restore
+  std::string file;
+  std::vector<std::string> servers = {"127.0.0.1:6381"};
+  ClientOptions client;  // but for its server
 };
 
 struct DemoOptions {
@@ -83,6 +90,8 @@ struct DemoOptions {
 int run_node(const NodeOptions& options);  // until SIGTERM or SIGINT
 int run_certify(const CertifyOptions& options);
 int run_demo(const DemoOptions& options);
+int run_backup(const BackupOptions& options);
+int run_restore(const BackupOptions& options);
 int run_client(const ClientOptions& options, const std::vector<std::string>& words);
 
 }  // namespace patina::app

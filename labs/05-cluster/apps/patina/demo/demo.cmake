@@ -11,7 +11,7 @@ patina_given_sources(bodies 04-mvcc 05-cluster)
 set(hot ${prompt} ${bodies} ${units} "${page}")
 set(cold ${hot})
 foreach(seldom_run
-    "apps/(kv|patina/cli|patina/demo|patina/status)/[^/]*" "apps/patina/node/guards" "embedded/page"
+    "apps/(kv|patina/(backup|cli|demo|status))/[^/]*" "apps/patina/node/guards" "embedded/page"
     "given/shell/words" "given/mvcc/(direct_store|store|hold_desk|locking|compiled_hold|compiled_collect)"
     "server/http/[^/]*" "server/observability/(exposition|flame_graph|json|key_rows|log_line|rows_audit|text)"
     "given/fleet/[^/]*" "server/pd/(replica_planner|zone_[a-z_]*)" "server/node/bootstrap"

@@ -13,6 +13,7 @@
 // Thread rule: the executor's thread.
 #pragma once
 
+#include "backup/restore_mark.hpp"
 #include "blocked_clients.hpp"
 #include "measures.hpp"
 #include "status/site.hpp"
@@ -39,8 +40,9 @@ class Commands final : public resp::ClusterCommands {
   void count(const resp::Server& server) { server_ = &server; }
 
   Task<std::string> status() override {
+    const std::string restore = co_await restore_status(node_.service());
     const cluster::NodeStatus status = co_await cluster_status(node_);
-    co_return status_text(status, node_.silent());
+    co_return status_text(status, node_.silent()) + restore;
   }
   std::string info() override {
     return info_text(node_.status(), server_->clients(), blocked_.count());

@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// `patina backup`: copies all keys at one timestamp into a file, while clients go on writing.
+#include "cli/addresses.hpp"
+#include "cli/stubs.hpp"
+#include "copy_progress.hpp"
+#include "failover_client.hpp"
+#include "node/guards.hpp"
+#include "restore_mark.hpp"
+
+#include <patina/try.hpp>
+
+#include <condition_variable>
+#include <csignal>
+#include <iostream>
+#include <mutex>
+#include <thread>
+
+namespace patina::app {
+
+namespace {
+
+// A node forgets its lease when it restarts, so each given node gets one. A thread for each keeps
+// them alive while another node, or the backup's own disk, stalls.
+void renew_lease(const std::stop_token& stop, const ClientOptions& node,
+                 const access::Guards& guards, const std::string& timestamp) {
+  std::mutex mutex;
+  std::condition_variable_any stopped;
+  for (std::unique_lock lock(mutex); !stop.stop_requested();) {
+    auto client = connect_to_node(node, guards, std::chrono::seconds(2));
+    if (client.has_value()) client->run({"SNAPSHOT", "HOLD", timestamp});
+    stopped.wait_for(lock, stop, std::chrono::milliseconds(500), [] { return false; });
+  }
+}
+
+BackupStep copy_page(const std::vector<resp::Reply>& page, BackupWriter& file,
+                     CopyProgress& progress) {
+  if (page.size() % 2 != 1)
+    return unexpected(CommandFailure{exit_failed, "the node's reply is no page of a snapshot"});
+  for (std::size_t i = 1; i < page.size(); i += 2) {
+    if (page[i].text == restore_mark)
+      return unexpected(
+          CommandFailure{exit_failed, "this cluster holds an unfinished restore: finish it first"});
+    PATINA_TRY(file.add(page[i].text, page[i + 1].text));
+    progress.add(page[i].text, page[i + 1].text);
+  }
+  return {};
+}
+
+BackupStep back_up(const BackupOptions& options, const access::Guards& guards) {
+  BackupWriter file;
+  PATINA_TRY(file.open(options.file));
+  FailoverClient nodes(options, guards);
+  PATINA_TRY(const resp::Reply snapshot, nodes.insist({"SNAPSHOT", "OPEN"}));
+  std::vector<std::jthread> leases;
+  for (ClientOptions node = options.client; const std::string& server : options.servers) {
+    node.server = server;
+    leases.emplace_back(renew_lease, node, std::cref(guards), snapshot.text);
+  }
+
+  PATINA_TRY(file.begin(snapshot.text));
+  CopyProgress progress("copied");
+  for (resp::Words read{"SNAPSHOT", "READ", snapshot.text, ""};;) {
+    PATINA_TRY(const resp::Reply page, nodes.insist(read));
+    PATINA_TRY(copy_page(page.list, file, progress));
+    if (page.list.front().kind == resp::Reply::Kind::nothing) break;
+    read.back() = page.list.front().text;
+  }
+  PATINA_TRY(file.finish());
+  const mvcc::Timestamp at{read_number<std::uint64_t>(snapshot.text).value_or(0)};
+  std::cout << options.file << ": " << progress.text() << ", as of "
+            << seeing::time_text(milliseconds_of(at)) << "\n";
+  return {};
+}
+
+}  // namespace
+
+int run_backup(const BackupOptions& options) {
+  std::signal(SIGXFSZ, SIG_IGN);
+  const auto guards = read_guards(options.client.guards);
+  if (!guards.has_value()) return complain(exit_usage, guards.error());
+  const BackupStep done = back_up(options, guards.value());
+  if (done.has_value()) return exit_done;
+  return complain(done.error().code, "the backup has failed: " + done.error().what);
+}
+
+}  // namespace patina::app

@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// The command SNAPSHOT: all keys as they were at one timestamp, for `patina backup`.
+//
+//   SNAPSHOT OPEN           a new timestamp
+//   SNAPSHOT HOLD TS        renews this node's lease on it, which holds back garbage collection
+//   SNAPSHOT READ TS FROM   a page: the key to go on with (null at the end), then keys and values
+//
+// OPEN and READ renew the lease too. A snapshot is only its timestamp, so any node can go on with
+// it. If the leases have lapsed and its versions are gone, READ fails; it never skips a row.
+// Lifetime: the arguments outlive the task. Thread rule: the executor's thread.
+#pragma once
+
+#include <server/resp/session.hpp>
+
+namespace patina::resp {
+
+Task<std::string> run_snapshot(const Words& words, ClusterCommands& commands, Footprint& footprint,
+                               Protocol protocol);
+
+}  // namespace patina::resp
