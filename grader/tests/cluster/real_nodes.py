@@ -16,6 +16,51 @@ def wait_until(condition, timeout_s=60):
         time.sleep(0.1)
 
 
+class ReplyError(Exception):
+    pass
+
+
+def packed(*words):
+    words = [word if isinstance(word, bytes) else str(word).encode() for word in words]
+    return b"*%d\r\n" % len(words) + b"".join(b"$%d\r\n%b\r\n" % (len(word), word) for word in words)
+
+
+class Client:
+    """One connection. An error reply raises ReplyError, and the connection's end raises ConnectionError."""
+
+    def __init__(self, link):
+        self.link, self.replies = link, link.makefile("rb")
+
+    def __call__(self, *words):
+        self.link.sendall(packed(*words))
+        return self.read()
+
+    def read(self):
+        line = self.replies.readline()
+        if not line:
+            raise ConnectionError("the node has closed the connection")
+        kind, text = line[:1], line[1:-2].decode(errors="replace")
+        if kind == b"-":
+            raise ReplyError(text)
+        if kind in b"+:":
+            return text if kind == b"+" else int(text)
+        if text == "-1":
+            return None
+        return self.replies.read(int(text) + 2)[:-2] if kind == b"$" else [self.read() for _ in range(int(text))]
+
+    def fill(self, rows):
+        items = list(rows.items())
+        for first in range(0, len(items), 2000):
+            self("MSET", *(word for item in items[first:first + 2000] for word in item))
+
+    def everything(self):
+        rows, begin = {}, b""
+        while page := self("RANGE", begin, "", 2000):
+            rows.update(zip(page[::2], page[1::2], strict=True))
+            begin = page[-2] + b"\0"
+        return rows
+
+
 class Nodes:
     def __init__(self, program, folder, count=3):
         self.program, self.folder, self.ids, self.running = program, folder, range(1, count + 1), {}
@@ -39,14 +84,32 @@ class Nodes:
                 "--redis", self.address("redis", node), "--http", self.address("http", node),
                 "--peers", ",".join(f"{each}={self.address('peer', each)}" for each in self.ids)]
 
-    def launch(self, node, command):
-        self.running[node] = subprocess.Popen(command, cwd=self.folder)
+    def launch(self, node, command, **options):
+        self.running[node] = subprocess.Popen(command, cwd=self.folder, **options)
         wait_until(lambda: self.running[node].poll() is not None or self.ask(node, "PING"))
         assert self.running[node].poll() is None
 
     def start_all(self, *flags):
         for node in self.ids:
             self.launch(node, [*self.command(node), *flags])
+
+    def stop(self, node):
+        self.running[node].terminate()
+        assert self.running[node].wait(60) == 0
+
+    def connect(self, node, kind="redis"):
+        return socket.create_connection(("127.0.0.1", self.ports[kind, node]), 120)
+
+    def client(self, node):
+        return Client(self.connect(node))
+
+    def servers(self):
+        return "--server=" + ",".join(self.address("redis", node) for node in self.ids)
+
+    def metric(self, node, name):
+        with self.connect(node, "http") as link:
+            link.sendall(b"GET /metrics HTTP/1.1\r\nHost: 127.0.0.1\r\n\r\n")
+            return sum(int(line.split()[-1]) for line in link.makefile() if line.startswith(name))
 
     def ask(self, node, line):
         """The text of a reply that is no list, or None if the node is down."""

@@ -16,13 +16,7 @@ from old_folders import ROWS
 from real_nodes import Nodes, wait_until
 
 ARCHIVES = sorted(Path(__file__).parent.glob("old_folders/*.tar.xz"))
-PROGRAM = "patina_05_solutions_on_solutions_app_patina"
 assert ARCHIVES
-
-
-@pytest.fixture(scope="module")
-def patina(build):
-    return os.environ.get("PATINA_PROGRAM") or build(PROGRAM) / "bin" / PROGRAM
 
 
 @pytest.mark.parametrize("encoding, table, words", [

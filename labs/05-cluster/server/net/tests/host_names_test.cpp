@@ -7,6 +7,7 @@
 #include <catch2/catch.hpp>
 
 #include <algorithm>
+#include <future>
 #include <string>
 #include <vector>
 
@@ -36,6 +37,20 @@ TEST_CASE("A name is resolved for each attempt, logged once, and all its address
   }));
   CHECK(lookups == 3);
   CHECK(one.log == "node 2 at two:7001: no such name\nnode 2 at two:7001 answers\n");
+}
+
+TEST_CASE("A lookup that stalls delays neither another one nor the resolver's end") {
+  std::promise<void> test_ends;
+  const auto lookup = [end = test_ends.get_future().share()](const access::Address& address) {
+    if (address.host == "stalls") end.wait();
+    return access::Resolved(std::vector{any_port});
+  };
+  Loop loop;
+  access::ThreadResolver resolver(loop.io, lookup);
+  std::string resolved;
+  for (const char* const host : {"stalls", "quick"})
+    resolver.resolve({host, 1}, [&resolved, host](const access::Resolved&) { resolved += host; });
+  CHECK(loop.until([&] { return resolved == "quick"; }));
 }
 
 TEST_CASE("Without TLS a name that resolves beyond loopback is not called") {

@@ -72,7 +72,10 @@ TEST_CASE("A copy from the same boot is refused, and stays refused") {
         "the node is refused", [&] { return cluster.refusals == 1; }, 5s);
     run.world().isolate(actor(node_two));
     cluster.restart(node_two);
-    check(cluster.node(node_two) == nullptr, "it does not start, even without a witness");
+    cluster.run_for(2s);
+    check(cluster.node(node_two)->status().accuser == node_one, "it waits, even without a witness");
+    run.world().heal();
+    cluster.run_until("it is refused again", [&] { return cluster.node(node_two) == nullptr; });
   });
   CHECK(broken_rules() == 0);
 }

@@ -74,6 +74,20 @@ TEST_CASE("A distant waiter keeps its turn while it is between two of its reques
   CHECK(broken_rules() == 0);
 }
 
+TEST_CASE("A distant QUERY gets its turn") {
+  sim::simulate([](sim::Run& run) {
+    int done = 0;
+    ScriptedCluster cluster(run);
+    cluster.ask(cluster.nearby[0], "QUERY 'create table t (k, v)'");
+    cluster.set_distance(round_trip / 2);
+    const std::string replace = "QUERY 'replace into t values (1, 1)'";
+    cluster.start(cluster.nearby[0],
+                  [&](Host& host) { return repeat_script(cluster, host, replace, done); });
+    check(!cluster.ask(cluster.distant, replace).has_error() && done > 1, "both write the row");
+  });
+  CHECK(broken_rules() == 0);
+}
+
 TEST_CASE("A distant writer gets its turn among readers") {
   CHECK(all_writers_get_through("GET a; SLEEP 1; GET d"));
 }

@@ -13,6 +13,7 @@
 
 #include <patina/cluster/region_map.hpp>
 #include <server/node/node.hpp>
+#include <server/query/run_query.hpp>
 #include <server/resp/batcher.hpp>
 #include <server/resp/session.hpp>
 
@@ -45,6 +46,11 @@ class RespFront final : public patina::resp::ClusterCommands {
   patina::Task<std::string> split(std::string) override { co_return "-ERR not here\r\n"; }
   [[nodiscard]] std::int64_t leader(const std::string&) const override { return 0; }
   [[nodiscard]] std::string missing() const override { return ""; }
+  patina::Task<std::string> query(const patina::resp::Words& words, patina::mvcc::Service& service,
+                                  patina::resp::Footprint& footprint,
+                                  patina::resp::Protocol protocol) override {
+    return patina::sql::run_query(words, {service_, service, footprint, protocol, *this});
+  }
   patina::cluster::ClusterService* cluster_service() override { return &service_; }
   patina::cluster::OpenTransactions* open_transactions() override {
     return &service_.open_transactions();

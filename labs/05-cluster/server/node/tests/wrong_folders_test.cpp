@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Nodes start on the folders of another cluster with the same name and the same addresses.
+// Nodes start on copies, or on the folders of another cluster with the same name and addresses.
 #include <server/node/tests/mixed_clients.hpp>
 #include <server/raftstore/identity_file.hpp>
 
@@ -78,6 +78,68 @@ void correct_one_by_one(sim::Run& run, const EditIdentity& forget) {
 
 }  // namespace
 
+// The true folders have a write that the copies lack. The forks are copies that have run together.
+struct FolderSets {
+  explicit FolderSets(FaultyCluster& cluster) : copies(fill_and_stop(cluster)) {
+    for (const auto& [id, folder] : copies) start_on(cluster, id, folder);
+    cluster.run_for(3s);
+    forks = stop_all(cluster);
+    for (const auto& [id, folder] : copies) start_on(cluster, id, folder);
+    originals = fill_and_stop(cluster);
+  }
+  Folders copies, forks, originals;
+};
+
+TEST_CASE("After any starts on copies, the true folders recover the cluster") {
+  const int mixture = GENERATE(range(0, 8));
+  sim::simulate([&](sim::Run& run) {
+    FaultyCluster cluster(run);
+    FolderSets sets(cluster);
+    patina::base::Random random = run.world().stream("mixture/" + std::to_string(mixture));
+    std::map<NodeId, Folders*> in_use;
+    const auto swap_in = [&](NodeId id, Folders& set) {
+      if (in_use.contains(id)) (*in_use[id])[id] = copy_folder(cluster.host(id)->files());
+      in_use[id] = &set;
+      const bool is_old = random.chance(1, 4);  // version 0.2.0 stored no cluster id
+      start_on(cluster, id, set.at(id), [&](FolderState& state) {
+        if (is_old) state.cluster_id = 0;
+      });
+    };
+    const std::array all{&sets.copies, &sets.forks, &sets.originals, &sets.originals};
+    for (int start = 0; start < 12; ++start) {
+      const NodeId id{1 + random.below(3)};
+      swap_in(id, *all[random.below(all.size())]);
+      cluster.run_for(100ms * random.below(15));
+    }
+    for (const auto& [id, set] : std::exchange(in_use, {})) {
+      (*set)[id] = copy_folder(cluster.host(id)->files());
+      run.world().crash(actor(id));
+    }
+    cluster.run_for(1s);
+    for (const NodeId id : cluster.members()) swap_in(id, sets.originals);
+    cluster.tends_failures = true;
+    check_recovery(cluster);
+  });
+  CHECK(broken_rules() == 0);
+}
+
+TEST_CASE("A copy that has run elsewhere stops, and stops nobody else") {
+  sim::simulate([](sim::Run& run) {
+    FaultyCluster cluster(run);
+    const FolderSets sets(cluster);
+    for (const NodeId id : {NodeId{2}, NodeId{3}}) start_on(cluster, id, sets.originals.at(id));
+    cluster.run_for(3s);
+    for (int start = 0; start < 30; ++start) {
+      start_on(cluster, NodeId{1}, sets.forks.at(NodeId{1}));
+      cluster.run_for(300ms);
+      check(cluster.node(NodeId{2}) && cluster.node(NodeId{3}), "the true nodes run");
+    }
+    cluster.run_until("the copy stops", [&] { return cluster.node(NodeId{1}) == nullptr; });
+    check(is_served(cluster, NodeId{2}), "the cluster goes on");
+  });
+  CHECK(broken_rules() == 0);
+}
+
 TEST_CASE("One start on empty folders does the true ones no harm") {
   for (const bool knows_id : {true, false})
     for (const bool knows_peers : {true, false})
@@ -110,7 +172,7 @@ TEST_CASE("A cluster serves no node of another one, even if they have never met"
   CHECK(broken_rules() == 0);
 }
 
-TEST_CASE("A folder that another cluster has condemned votes once its accuser admits it") {
+TEST_CASE("A folder that another cluster has condemned votes once all others admit it") {
   sim::simulate([](sim::Run& run) {
     FaultyCluster cluster(run);
     const Folders folders = fill_and_stop(cluster);

@@ -214,3 +214,20 @@ TEST_CASE("The rows of a transaction are found page by page") {
   CHECK_FALSE(second.next);
   CHECK(rows_of(*engine.view(), Timestamp{4}, "", 9).findings.empty());
 }
+
+TEST_CASE("An audit takes a key with many versions in bounded steps, and misses none") {
+  patina::storage::MemoryEngine engine;
+  for (std::uint64_t start = 2; start <= 100; start += 2)
+    REQUIRE(engine.write(put("hot", start, start + 1, std::nullopt)).has_value());
+  for (const char* const key : {"a", "z"}) REQUIRE(engine.write(put(key, 4, 4)).has_value());
+  std::vector<std::string> findings;
+  Timestamp version = patina::mvcc::newest;
+  for (std::optional<std::string> from = ""; from;) {
+    const RowsPage page = audit_step(*engine.view(), *from, &version, 8);
+    CHECK(page.rows <= 16);
+    findings.insert(findings.end(), page.findings.begin(), page.findings.end());
+    from = page.next;
+  }
+  CHECK(findings.size() == 52);
+  CHECK(findings == audit_rows(*engine.view(), "", 100).findings);
+}

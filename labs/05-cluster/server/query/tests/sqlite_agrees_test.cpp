@@ -196,6 +196,46 @@ TEST_CASE("QUERY answers generated statements as SQLite does, over several regio
   CHECK(testkit::broken_rules() == 0);
 }
 
+// A number as people write it: bare, or in quotes and in any spelling.
+std::string spelled_number(Random& random) {
+  std::string number = pick(random, {"0", "7", "42", "100", "500", "999", "1000", "-3"});
+  if (random.chance(1, 4)) return number;
+  const std::string front = pick(random, {"", "", "", "", "0", "00", "+", " "});
+  return "'" + front + number + pick(random, {"", "", "", "", ".0", ".5", "e1", " ", "x"}) + "'";
+}
+
+TEST_CASE("For texts against numbers, QUERY gives SQLite's answer or an error") {
+  with_query_cluster([](QueryCluster& cluster) {
+    Random random(79);
+    Sqlite sqlite;
+    for (const auto& [table, first] : {std::pair("plain", "1"), std::pair("padded", "001")}) {
+      const std::string name = table;
+      sqlite.run("create table " + name + " (id int primary key)");
+      cluster.ask("create table " + name + " (id)");
+      for (int row = 0; row < 40; ++row) {
+        const std::string key = row == 0 ? first : spelled_number(random);
+        const std::string replace = "replace into " + name + " values (" + key + ")";
+        if (!cluster.ask(replace).starts_with("-ERR")) sqlite.run(replace);
+      }
+    }
+    sqlite.run("create table raw (key text, value numeric)");
+    for (const std::string& value : Texts{"7", "042", "100", "-3", "word", "(1)"}) {
+      cluster.set("raw/" + value, value);
+      sqlite.run("insert into raw values ('" + joined({value, value}, "", "', '") + "')");
+    }
+    int answered = 0;
+    for (int round = 0; round < 400; ++round) {
+      std::string sql = "select count(*) from ";
+      sql += pick(random, {"plain where id", "padded where id", "raw where value"});
+      sql += pick(random, {" = ", " != ", " < ", " <= ", " > ", " >= "});
+      sql += spelled_number(random);
+      answered += compare(cluster, sqlite, {sql, sql}, {"quotes"}) ? 1 : 0;
+    }
+    testkit::check(answered > 180, "plain spellings are answered");
+  });
+  CHECK(testkit::broken_rules() == 0);
+}
+
 TEST_CASE("Over fractions that SET wrote, QUERY gives SQLite's answer or an error") {
   with_query_cluster([](QueryCluster& cluster) {
     Random random(51);

@@ -1,0 +1,52 @@
+# SPDX-License-Identifier: Apache-2.0
+# Copyright The Patina Authors
+
+"""Nodes of the latest release and of this tree in one cluster."""
+
+import os
+
+import pytest
+from bank import running_bank
+from real_nodes import Nodes, wait_until
+from releases import LATEST, commit_of
+
+pytestmark = pytest.mark.full
+
+
+@pytest.fixture(scope="module")
+def old_patina(root, run):
+    if program := os.environ.get("PATINA_OLD_PROGRAM"):
+        return program
+    tree = root / "build" / f"release-{LATEST}"
+    if not tree.exists():
+        commit = commit_of(LATEST)
+        run("git", "clone", "--quiet", root, tree)
+        run("git", "checkout", "--quiet", commit, cwd=tree)
+    run("./grade", "demo", cwd=tree)
+    return tree / "build/release/bin/patina_05_solutions_on_solutions_demo"
+
+
+def check_reads(nodes):
+    for node in nodes.ids:
+        client, found, cursor = nodes.client(node), [], 0
+        while cursor != b"0":
+            cursor, keys = client("SCAN", cursor, "MATCH", "t/*")
+            found += keys
+        assert found == [b"t/live"]
+        assert client("QUERY", "select key from t")[1] == [[b"live"]]
+
+
+def test_a_cluster_is_upgraded_and_rolled_back_one_node_at_a_time(patina, old_patina, tmp_path):
+    with Nodes(old_patina, tmp_path) as nodes:
+        nodes.start_all()
+        nodes.client(1).fill({f"t/{number}": 1 for number in range(100_000)})
+        nodes.client(1)("FLUSHALL")
+        nodes.client(1)("SET", "t/live", 1)
+        nodes.client(1)("SPLIT", "h")
+        with running_bank(nodes):
+            for nodes.program in (patina, old_patina):
+                for node in nodes.ids:
+                    nodes.stop(node)
+                    nodes.launch(node, nodes.command(node))
+                    wait_until(lambda: all("unreachable" not in nodes.ask(each, "STATUS") for each in nodes.ids))
+                    check_reads(nodes)
