@@ -190,9 +190,9 @@ def test_a_project_counts_alone_and_beside_another_lab(grade, graded, teacher, t
 @pytest.mark.full
 @pytest.mark.parametrize("task, file", [("3a", "elections.cpp"), ("3k", "get_and_put.cpp")])
 def test_a_private_test_runs_in_the_simulator(grade, teacher, task, file):
-    head, first, *_ = (ROOT / f"labs/03-raft/tests/{task}/sim/{file}").read_text().split('TEST_CASE("')
-    public, private = first.split()[0], f"{task}.h50"
-    write(teacher / "tests/mine.cpp", f'// like: {public}\n{head}TEST_CASE("{first.replace(public, private)}')
+    head, first, *_ = (ROOT / f"labs/03-raft/tests/{task}/sim/{file}").read_text().split("TEST_CASE")
+    public, private = re.search(r'"(\S+)', first)[1], f"{task}.h50"
+    write(teacher / "tests/mine.cpp", f"// like: {public}\n{head}TEST_CASE{first.replace(public, private)}")
     done = grade("run", private, "--mode", "judge", "--submission", "solutions/03-raft", "--format", "json",
                  course=teacher.parent)
     assert [(test["id"], test["verdict"]) for test in results_of(done)] == [(private, "PASS")]
