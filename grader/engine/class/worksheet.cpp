@@ -24,6 +24,16 @@ std::string as_moodle_folder(std::string name) {
   return without_margins(name);
 }
 
+// These columns are found by their places, which are the same in every language.
+bool has_moved_columns(const CsvRow& head) {
+  const auto is_outside = [&](const char* heading, std::size_t first, std::size_t last) {
+    const std::size_t at = column_in(head, heading);
+    return at < head.size() && (at < first || at > last);
+  };
+  return is_outside("Identifier", 0, 0) || is_outside("Full name", 1, 1) ||
+         is_outside("Group", 2, column_in(head, "Grade"));
+}
+
 }  // namespace
 
 CsvTable read_worksheet(const std::filesystem::path& file, const std::string& column,
@@ -42,6 +52,7 @@ CsvTable read_worksheet(const std::filesystem::path& file, const std::string& co
                            "Last modified (grade)",
                            "Feedback comments"};
   CsvTable table = read_table(file, encoding, known, headings);
+  if (has_moved_columns(table.front())) throw UsageError(say("class.moved-columns", file.string()));
   for (CsvRow& cells : table) {
     for (std::string& cell : cells) cell = without_margins(cell);
     const std::size_t number = std::min(cells[0].find_first_of("0123456789"), cells[0].size());

@@ -48,6 +48,12 @@ def test_untidy_decisions_count_and_keep_their_title(judge, tmp_path):
     assert "Systems, spring" in file.read_text()
 
 
+def test_a_worksheet_with_moved_columns_is_refused(judge, tmp_path):
+    sheet = write(tmp_path / "sheet.csv", "".join(",".join(row.split(",")[::-1]) + "\n" for row in SHEET.splitlines()))
+    refused = judge(write(tmp_path / "in", MOODLE), "--for", "moodle", "--worksheet", sheet, status=2)
+    assert "Moodle's order" in refused.said
+
+
 def test_rows_that_moodle_would_skip_are_named(judge, tmp_path):
     def fill(sheet):
         return judge(write(tmp_path / "in", MOODLE), "--for", "moodle", "--reviewed", "48101,48102",
