@@ -15,13 +15,18 @@ namespace {
 // zeros and says nothing; only when it unpacks does it compare checksums. The form of GNU's tar has
 // room for every name and owner, where ustar leaves files out.
 // A password is given, because bsdtar would ask for one for ever.
+// libarchive 3.8.9 complains about the size of every link in a sound 7z.
 constexpr const char* script = R"(
 ulimit -t 20
 ulimit -v 1000000
 archive=$1
 shift
-said=$(bsdtar_on "$archive" -xOf - "$@" --passphrase - 2>&1 >/dev/null) ||
-  { echo "$said"; exit 1; }
+said=$(bsdtar_on "$archive" -xOf - "$@" --passphrase - 2>&1 >/dev/null)
+status=$?
+if [ $status = 1 ] && [ -n "$said" ] && head -c 2 "$archive" | grep -q 7z; then
+  said=$(echo "$said" | grep -v -e 'declared size (0); truncated' -e 'exit delayed') || status=0
+fi
+[ $status = 0 ] || { echo "$said"; exit 1; }
 bsdtar_on "$archive" -cf - --format=gnutar "$@" @- 2>/dev/null
 )";
 constexpr int unpacking_s_max = 60;
