@@ -24,6 +24,8 @@ struct Offered {
 
 Offered read_help(const std::string& text) {
   static const Pattern entry(R"(^  ([a-z][a-z-]*)( .*)?$)");
+  // Newer versions of CLI11 give the long names a column of their own.
+  static const Pattern option_names(R"(^ {2,10}(-[^ ,]+(, *-[^ ,]+)*).*$)");
   static const Pattern option(R"((^|[ ,])(--?[a-zA-Z][a-z-]*))");
   Offered offered;
   std::string section;
@@ -31,9 +33,10 @@ Offered read_help(const std::string& text) {
     if (!line.empty() && line.front() != ' ') section = line;
     const auto found = entry.match(line);
     if (section.ends_with(":") && found) offered.verbs.insert((*found)[1]);
-    if (!section.starts_with("Options") || !line.starts_with("  -")) continue;
-    const std::string names = line.substr(2, line.find(' ', 2) - 2);
-    for (const Pattern::Found& name : option.all(names)) offered.options.insert(name[2]);
+    const auto names = option_names.match(line);
+    if (!names || (section != "Options:" && section != "OPTIONS:")) continue;
+    const std::string listed = (*names)[1];
+    for (const Pattern::Found& name : option.all(listed)) offered.options.insert(name[2]);
   }
   return offered;
 }

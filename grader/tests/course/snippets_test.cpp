@@ -79,6 +79,22 @@ TEST_CASE("a page is taken apart into blocks, links, commands and anchors", "[pa
   CHECK(page.commands[1].text == "./grade run 1a");
 }
 
+TEST_CASE("options are also found in the help of a newer CLI11", "[pages]") {
+  const auto help = [](const std::string& verb) -> std::string {
+    if (verb.empty()) return fake_help(verb);
+    return "OPTIONS:\n"
+           "  -v,     --verbose           more\n"
+           "          --seed N            a number, unlike\n"
+           "                              --other\n";
+  };
+  const Course course = load_course(PATINA_ROOT);
+  const auto faults = [&](const std::string& text) {
+    return check_page_commands(course, help, read_page("README.md", text)).size();
+  };
+  CHECK(faults("`./grade run -v --verbose --seed 1`\n") == 0);
+  CHECK(faults("`./grade run --other`\n") == 1);
+}
+
 TEST_CASE("code on a page stands in its source, with the same shape", "[pages]") {
   const SmallCourse course;
   CHECK(snippet_faults(course, block("snippet: labs/source.hpp", "two\n  three\n")) == 0);

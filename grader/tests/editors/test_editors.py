@@ -97,7 +97,7 @@ def test_offers():
     assert offers("nonsense", "x") == [] and offers("run", "--jobs", "") == [], "nothing"
     for verb in ("run", "prove", "class"):
         text = subprocess.check_output(["build/grader/grader", verb, "--help"], text=True)
-        options = set(re.findall(r"^  (?:-\w,)?(--[a-z-]+)", text, re.MULTILINE))
+        options = set(re.findall(r"^ {2,10}(?:-\w, *)?(--[a-z-]+)", text, re.MULTILINE))
         assert options | {"--color", "--lang", "--version"} == set(offers(verb, "--")), f"the options of {verb}"
 
 
