@@ -17,6 +17,7 @@
 #include <fstream>
 #include <iterator>
 #include <mutex>
+#include <set>
 #include <vector>
 
 namespace grader {
@@ -47,6 +48,13 @@ std::vector<std::string> environment(const Place& place) {
   };
 }
 
+bool is_first_use(const fs::path& scratch) {
+  static std::mutex mutex;
+  static std::set<fs::path> used;
+  const std::scoped_lock lock(mutex);
+  return used.insert(scratch).second;
+}
+
 // What a grader that was stopped could not remove: the folders of processes that are no more.
 void remove_left_places(const fs::path& scratch) {
   std::error_code ignored;
@@ -66,8 +74,7 @@ fs::path scratch_folder(const fs::path& root) {
 
 Place::Place(const fs::path& scratch)
     : folder_(scratch / fmt::format("{}-{}", ::getpid(), next_place++)) {
-  static std::once_flag once;
-  std::call_once(once, remove_left_places, scratch);
+  if (is_first_use(scratch)) remove_left_places(scratch);
   std::error_code ignored;
   fs::remove_all(folder_, ignored);  // of one that had our number
   fs::create_directories(work());

@@ -122,7 +122,8 @@ def test_an_installed_grader_is_used_if_it_has_this_version(course):
 def test_an_old_compiler_stops_only_the_first_build(course):
     printed = course.type("./grade", CXX="old-clang++")
     assert "needs g++ 12 or clang 16" in printed and "unset CXX" in printed
-    course.type("./grade")
+    write_script(course.home / "bin/new-g++", 'exec g++ "$@"')  # g++ itself may belong to another clone
+    course.type("./grade", CXX="new-g++")
     printed = course.type("./grade", CXX="old-clang++")
     assert "is not used" in printed and "as it was" in printed
 

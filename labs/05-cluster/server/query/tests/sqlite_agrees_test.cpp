@@ -10,6 +10,7 @@
 
 #include <sqlite3.h>
 
+#include <array>
 #include <string>
 #include <vector>
 
@@ -50,6 +51,11 @@ class Sqlite {
     const bool is_key = title == "id" || title == "min(id)" || title == "max(id)";  // sent as text
     if (type == SQLITE_INTEGER && !is_key)
       return resp::number(sqlite3_column_int64(statement, column));
+    if (type == SQLITE_FLOAT) {  // QUERY prints 15 digits; SQLite's default depends on its version
+      std::array<char, 32> text{};
+      const double value = sqlite3_column_double(statement, column);
+      return resp::bulk(sqlite3_snprintf(text.size(), text.data(), "%!.15g", value));
+    }
     return resp::bulk(reinterpret_cast<const char*>(sqlite3_column_text(statement, column)));
   }
 
