@@ -28,29 +28,29 @@ testkit::oncall::Layers layers() {
 }  // namespace
 
 TEST_CASE("5k.01 In rush hour, customers see their own carts", "[5k.01]") {
-  expect_resolved(layers(), 1);
+  testkit::oncall::expect_resolved(layers(), 1);
 }
 
 TEST_CASE("5k.02 The first incident does not return, with other seeds and faults", "[5k.02]") {
-  expect_closed(layers(), 1);
+  testkit::oncall::expect_closed(layers(), 1);
 }
 
 TEST_CASE("5k.03 When tickets go on sale, each seat is sold once", "[5k.03]") {
-  expect_resolved(layers(), 2);
+  testkit::oncall::expect_resolved(layers(), 2);
 }
 
 TEST_CASE("5k.04 The second incident does not return, with other seeds and faults", "[5k.04]") {
-  expect_closed(layers(), 2);
+  testkit::oncall::expect_closed(layers(), 2);
 }
 
 TEST_CASE("5k.05 After a power failure, the shop comes back with all carts", "[5k.05]") {
-  expect_resolved(layers(), 3);
+  testkit::oncall::expect_resolved(layers(), 3);
 }
 
 TEST_CASE("5k.06 The third incident does not return, with other seeds and faults", "[5k.06]") {
-  expect_closed(layers(), 3);
+  testkit::oncall::expect_closed(layers(), 3);
 }
 
 TEST_CASE("5k.07 All gains stay when everything happens on one day", "[5k.07]") {
-  expect_quiet_shift(layers());
+  testkit::oncall::expect_quiet_shift(layers());
 }
