@@ -42,7 +42,11 @@ def peer_versions() -> list[str]:
     installed = dict(re.findall(r"(?m)^installed (\S+) ([^+~\s]+)", listed))
     if missing := sorted(set(TOOLS).union(*packages.values()) - installed.keys()):
         raise NotMeasured(f"Packages are missing. Type: sudo apt-get install --no-remove {' '.join(missing)}")
-    return [f"{side} {installed[names[0]]}" for side, names in packages.items() if not side[0].isdigit()]
+    versions = {side: installed[names[0]] for side, names in packages.items()}
+    for peer in peers:
+        if "program" in peer:  # the first in PATH, which may be newer than the package's
+            versions[peer["side"]] = re.findall(r"\d[\d.]+", output(peer["program"], "--version"))[0]
+    return [f"{side} {version}" for side, version in versions.items()]
 
 
 def machine() -> str:

@@ -42,12 +42,8 @@ def table(heads: list[str], rows: list[list[str]]) -> str:
     return head + "|---" * len(heads) + "|\n" + "".join(body)
 
 
-def name_of(side: str) -> str:
-    return f"v{side}" if side[0].isdigit() else side
-
-
 def ratio(peer: Result) -> str:
-    text = f"{name_of(peer['side'])}: {spread(peer['ratio'])}"
+    text = f"{peer['side']}: {spread(peer['ratio'])}"
     return f"**{text}**" if round(peer["ratio"][1], 2) > 1 else text
 
 
@@ -72,13 +68,12 @@ def cluster(result: Result) -> str:
              for row in result["rows"] if "a_second" in row["counts"]]
     failed = sum(row["counts"].get("failed", 0) for row in result["rows"])
     growth = next(row for row in result["rows"] if row["id"] == "growth")
-    release = growth["peers"][0]["side"]
     return "\n".join([
         lab(result),
         f"These are the throughput and latency of the same runs. {failed:.0f} of our commands failed.\n",
         table(["Operation", "Our ops/s", "etcd's", "Redis'", "Our p99, ms", "etcd's", "Redis'"], loads),
-        table(["During 2 million SETs", "This version", name_of(release)],
-              [[text, *counts(growth, name, [release])] for name, text in GROWTH.items()]),
+        table(["During 2 million SETs", "Ours"],
+              [[text, *counts(growth, name, [])] for name, text in GROWTH.items()]),
     ])
 
 

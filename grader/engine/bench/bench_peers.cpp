@@ -1,14 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-#include <grader/course/catalogue.hpp>
 #include <grader/course/sha256.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/bench/bench_peers.hpp>
 #include <grader/engine/build/packages.hpp>
 #include <grader/engine/os/os.hpp>
-
-#include <nlohmann/json.hpp>
 
 #include <algorithm>
 #include <optional>
@@ -19,22 +16,13 @@ namespace {
 
 using Kind = Peer::Kind;
 using Why = BenchAbsent::Why;
-using Json = nlohmann::json;
 using Words = std::vector<std::string>;
 
 constexpr const char* registry = "/usr/share/cargo/registry";
 constexpr const char* go_path = "/usr/share/gocode";
-constexpr const char* go_main = "main.go";
 
 os::Completed run(const Words& command, const fs::path& folder) {
   return os::run_process({command, folder, {"LC_ALL=C"}, {}});
-}
-
-Kind kind_of(const fs::path& source) {
-  if (source.extension() == ".rs") return Kind::rustc;
-  if (source.extension() == ".cpp") return Kind::cpp;
-  if (source.extension() == ".sh") return Kind::script;
-  return fs::exists(source / go_main) ? Kind::go : Kind::cargo;
 }
 
 // "crossbeam-channel-0.5.6" and any other version of it.
@@ -73,7 +61,6 @@ class Kitchen {
 
   bool has_all_for(const Peer& peer) const {
     if (!peer.program.empty() && !is_in_path(peer.program)) return false;
-    if (peer.kind == Kind::script) return true;
     if (peer.kind == Kind::rustc) return is_in_path("rustc");
     if (peer.kind == Kind::cargo)
       return is_in_path("rustc") && is_in_path("cargo") && !versions_of(peer.crate).empty();
@@ -110,8 +97,6 @@ class Kitchen {
               place / "peer"};
     if (peer.kind == Kind::cargo) return cargo_recipe(peer, place);
     if (peer.kind == Kind::go) return go_recipe(peer, place);
-    if (peer.kind == Kind::script)
-      return {{"sh", peer.source.string()}, read_text(peer.source), place / "peer"};
     return cpp_recipe(peer, place);
   }
 
@@ -136,14 +121,22 @@ class Kitchen {
     return recipe;
   }
 
-  static fs::path go_folder(const Peer& peer) { return fs::path(go_path) / "src" / peer.import; }
+  static fs::path go_folder(const Peer& peer) {
+    const fs::path all = fs::path(go_path) / "src";
+    const bool is_old = !peer.old_import.empty() && !fs::exists(all / peer.import);
+    return all / (is_old ? peer.old_import : peer.import);
+  }
 
   // Packages of a system stand side by side in one path, as Go had it before modules.
   Recipe go_recipe(const Peer& peer, const fs::path& place) const {
+    const fs::path link = place / "src" / peer.import;  // gives an older version today's path
+    fs::create_directories(link.parent_path());
+    fs::remove(link);
+    fs::create_directory_symlink(go_folder(peer), link);
     Recipe recipe;
     recipe.built = place / "peer";
     recipe.command = {"env",
-                      std::string("GOPATH=") + go_path,
+                      std::string("GOPATH=") + go_path + ":" + place.string(),
                       "GO111MODULE=off",
                       "CGO_ENABLED=0",
                       "GOCACHE=" + (place / "cache").string(),
@@ -238,30 +231,6 @@ PeerProgram build(const Course& course, const Kitchen& kitchen, const Peer& peer
 }
 
 }  // namespace
-
-std::vector<Peer> load_peers(const fs::path& root, const std::string& lab) {
-  const fs::path file = root / "grader/peers/peers.json";
-  std::vector<Peer> peers;
-  if (!fs::exists(file)) return peers;
-  const Json all = Json::parse(read_text(file), nullptr, false);
-  if (all.is_discarded() || all.value("format", 0) != 1 || !all.contains("peers"))
-    throw CourseError(say("bench.bad-peers", file.string()));
-  for (const Json& entry : all["peers"]) {
-    if (entry.value("lab", "") != lab) continue;
-    Peer peer;
-    peer.side = entry.value("side", "");
-    peer.source = root / "grader/peers" / entry.value("source", "");
-    peer.kind = kind_of(peer.source);
-    peer.crate = entry.value("crate", "");
-    peer.header = entry.value("header", "");
-    peer.import = entry.value("import", "");
-    peer.program = entry.value("program", "");
-    peer.libraries = entry.value("libraries", Words());
-    peer.packages = entry.value("packages", std::map<std::string, std::string>());
-    peers.push_back(std::move(peer));
-  }
-  return peers;
-}
 
 std::string tool_of(const Peer& peer) {
   if (peer.kind == Kind::rustc) return "rustc";

@@ -16,8 +16,7 @@
 //   cpp/tbb.cpp          a program of Google Benchmark, built by the compiler that builds ours
 //   go/etcd-raft         a program of Go: all files of the folder. What it imports comes from
 //                        /usr/share/gocode, where the system's packages put it; nothing is fetched
-//   release.sh           a script that builds `peer`, a program of Google Benchmark
-// The last four are built only if they are asked for. A program whose sources and tools are what
+// The last three are built only if they are asked for. A program whose sources and tools are what
 // they were is not built again: .key, beside it, holds their hash.
 // Thread rule: the main thread; writes below `folder` only.
 #pragma once
@@ -33,7 +32,7 @@
 namespace grader {
 
 struct Peer {
-  enum class Kind { rustc, cargo, cpp, go, script };
+  enum class Kind { rustc, cargo, cpp, go };
   std::string side;  // "crossbeam"
   Kind kind = Kind::rustc;
   std::filesystem::path source;                 // a file, or the folder of a package of cargo or Go
@@ -43,6 +42,7 @@ struct Peer {
   std::vector<std::string> libraries;           // cpp: what is linked beside Google Benchmark
   std::map<std::string, std::string> packages;  // package manager: package
   std::string program{};                        // what it starts, from PATH; mostly empty
+  std::string old_import{};                     // go: the path of `import` in older versions
 };
 
 struct PeerProgram {

@@ -10,11 +10,7 @@ int main(int count, char** words) {
   using namespace patina::bench;
   mind_signals();
   benchmark::Initialize(&count, words);
-  if (count == 3) {  // NAME PROGRAM: an earlier release (grader/peers/release.sh)
-    add_growth(words[1], words[2]);
-  } else {
-    for (const Row& row : rows) add_row<Cluster>(row, "ours");
-    add_growth("growth/ours", PATINA_PROGRAM);
-  }
+  for (const Row& row : rows) add_row<Cluster>(row, "ours");
+  add_growth("growth/ours", PATINA_PROGRAM);
   benchmark::RunSpecifiedBenchmarks();
 }

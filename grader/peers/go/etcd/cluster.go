@@ -15,7 +15,7 @@ import (
 	"time"
 	"unsafe"
 
-	"go.etcd.io/etcd/clientv3"
+	clientv3 "go.etcd.io/etcd/client/v3"
 	"go.uber.org/zap"
 )
 
