@@ -12,6 +12,7 @@
 #pragma once
 
 #include <patina/base/not_implemented.hpp>
+#include <patina/base/random.hpp>
 #include <patina/mvcc/transaction.hpp>
 
 #include <utility>
@@ -41,7 +42,10 @@ Task<Result<TransactionOutcome, Unreachable>> transact(Service& service, Body bo
     if (!done.has_value()) co_return unexpected(done.error());
     TransactionOutcome outcome = co_await transaction->commit();
     if (outcome.kind != TransactionOutcome::Kind::conflict) co_return outcome;
-    const bool is_patient = co_await patience.pause();
+    // Jitter: the losers of a hot key would otherwise wake together, and only one could win.
+    base::Random random(transaction->start().value());
+    const Patience::Milliseconds at_most(random.between(1, Patience::pause_max.count()));
+    const bool is_patient = co_await patience.pause(at_most);
     if (!is_patient) co_return outcome;
   }
   // END SOLUTION
