@@ -103,7 +103,6 @@ std::size_t key_digits_of(const Insert& insert) {
 Prepared rows_of(const Insert& insert, const Table& table) {
   Writes writes;
   for (const std::vector<Literal>& row : insert.rows) {
-    if (const auto why = table.key_objection(row.front())) return unexpected(refusal(*why));
     const std::optional<std::string> key = table.key_of(row.front());
     if (!key || key->size() > resp::key_bytes_max)
       return unexpected(refusal(table.columns.front() + " is the key: it is not NULL, and has " +

@@ -85,6 +85,9 @@ class SelectPlanner {
   // Does the order of the stored keys answer this condition on the key?
   bool compares_as_text(const Predicate& predicate) const {
     using enum cluster::Comparison;
+    // '4.0' may mean the key 4, so the regions look at every key.
+    if (table_.key_digits > 0 && cluster::is_number_in_text(table_.key_cell(predicate.with)))
+      return false;
     if (predicate.comparison == equal || predicate.comparison == unequal) return true;
     const auto* const text = std::get_if<std::string>(&predicate.with.cell);
     const std::string& typed = text != nullptr ? *text : predicate.with.unquoted;
@@ -116,7 +119,6 @@ class SelectPlanner {
       fail("a column is compared with a constant, not with the column " + predicate.with.unquoted +
            ". A text needs single quotes; in redis-cli, put the whole statement in double quotes");
     const std::optional<std::string> key = table_.key_of(predicate.with);
-    if (auto why = table_.key_objection(predicate.with); why && condition.column == 0) fail(*why);
     if (condition.column == 0 && key && !compares_as_text(predicate)) {
       condition.column = integer_key() | (table_.key_digits == 0 ? cluster::text_order : 0);
       condition.with = table_.key_cell(predicate.with);

@@ -37,14 +37,9 @@ Result<std::uint64_t, std::string> Table::column(const std::string& wanted) cons
 cluster::Cell Table::key_cell(const Literal& literal) const {
   const auto* const text = std::get_if<std::string>(&literal.cell);
   if (text == nullptr || key_digits == 0) return literal.cell;
-  const std::optional<std::int64_t> number = cluster::integer_in(*text, 0);
+  std::optional<std::int64_t> number = cluster::integer_in(*text, key_digits);
+  if (!number) number = cluster::integer_in(*text, 1);
   return number ? cluster::Cell(*number) : literal.cell;
-}
-
-std::optional<std::string> Table::key_objection(const Literal& literal) const {
-  if (key_digits == 0 || !cluster::is_number_in_text(key_cell(literal))) return std::nullopt;
-  return "the keys of " + name + " are integers: write " +
-         excerpt(std::get<std::string>(literal.cell)) + " as a 64-bit integer, without quotes";
 }
 
 std::optional<std::string> Table::key_of(const Literal& literal) const {

@@ -40,10 +40,8 @@ struct Table {
   [[nodiscard]] std::string definition() const;
   [[nodiscard]] std::string column_names(const std::string& separator = ", ") const;
   [[nodiscard]] Result<std::uint64_t, std::string> column(const std::string& wanted) const;
-  // With integer keys, a text of digits stands for its number, as in SQLite.
+  // With integer keys, '42' and its stored form stand for the number. Other spellings stay texts.
   [[nodiscard]] cluster::Cell key_cell(const Literal& literal) const;
-  // SQLite would also convert '4.0' or ' 4'. These are refused.
-  [[nodiscard]] std::optional<std::string> key_objection(const Literal& literal) const;
   [[nodiscard]] std::optional<std::string> key_of(const Literal& literal) const;
 };
 

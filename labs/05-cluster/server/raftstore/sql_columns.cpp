@@ -45,9 +45,9 @@ std::optional<long double> number_in(const Cell& cell) {
   return number;
 }
 
-// SET stores no type, so a quoted number may mean the text or the number. Does that matter here?
+// A quoted number may mean the text or the number. Does that matter here?
 bool depends_on_quotes(const Cell& value, const Condition& condition) {
-  if (condition.column != 1 || !is_number_in_text(condition.with)) return false;
+  if (!is_number_in_text(condition.with)) return false;
   const std::optional<long double> number = number_in(value);
   const std::partial_ordering as_numbers =
       number ? *number <=> *number_in(condition.with) : std::partial_ordering::greater;
@@ -114,8 +114,11 @@ std::optional<std::string> sql_objection(const Plan& plan, const Row& row, bool 
     if (has_two_orders(row, each))
       return "the key " + key + " is a text, and would compare otherwise as a number: compare " +
              "with a text in single quotes, or insert the rows into a new table with integer keys";
+  for (const Condition& each : plan.where)
+    if ((each.column & integer_key) != 0 && depends_on_quotes(derived_cell(row, each.column), each))
+      return "the key " + key + " is compared with a number in quotes: write a plain integer";
   const auto is_unclear = [&row](const Condition& each) {
-    return depends_on_quotes(cell_of(row, 1), each);
+    return each.column == 1 && depends_on_quotes(cell_of(row, 1), each);
   };
   if (is_raw && std::ranges::any_of(plan.where, is_unclear)) {
     std::vector<Condition> others = plan.where;

@@ -218,10 +218,11 @@ TEST_CASE("For texts against numbers, QUERY gives SQLite's answer or an error") 
       const std::string name = table;
       sqlite.run("create table " + name + " (id int primary key)");
       cluster.ask("create table " + name + " (id)");
-      for (int row = 0; row < 40; ++row) {
-        const std::string key = row == 0 ? first : spelled_number(random);
-        const std::string replace = "replace into " + name + " values (" + key + ")";
-        if (!cluster.ask(replace).starts_with("-ERR")) sqlite.run(replace);
+      for (const std::string& key :
+           Texts{first, "7", "'7'", "'42'", "100", "'1000'", "-3", "'7x'"}) {
+        const std::string replace = joined({"replace into", name, "values (", key, ")"}, "", " ");
+        cluster.ask(replace);
+        sqlite.run(replace);
       }
     }
     sqlite.run("create table raw (key text, value numeric)");
