@@ -22,8 +22,7 @@ def old_patina(root, run):
         commit = commit_of(LATEST)
         run("git", "clone", "--quiet", root, tree)
         run("git", "checkout", "--quiet", commit, cwd=tree)
-    run("./grade", "demo", cwd=tree)
-    return tree / "build/release/bin/patina_05_solutions_on_solutions_demo"
+    return run("./grade", "demo", "--build-only", cwd=tree).stdout.strip()
 
 
 def check_reads(nodes):
