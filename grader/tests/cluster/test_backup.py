@@ -107,7 +107,8 @@ def run_while_nodes_die(command, nodes, flags):
 def test_a_backup_of_a_busy_cluster_is_one_snapshot(patina, cluster, tmp_path, count, record_property):
     flags = ["--keep-versions", "1"]
     source, target = cluster(3, *flags), cluster(4)
-    source.client(1).fill({**ODD_ROWS, b"d-large": ODD_ROWS[b"large"]})
+    source.client(1).fill(ODD_ROWS)
+    source.client(1)("SET", "d-large", ODD_ROWS[b"large"])
     source.client(1).fill({b"k%07d" % number: b"%020d" % number for number in range(count)})
     source.client(1)("QUERY", "load sample")
     query = ("QUERY", "select count(*), sum(id) from orders")

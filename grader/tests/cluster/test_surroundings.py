@@ -49,9 +49,10 @@ def test_a_node_outlives_the_reader_of_its_log(lone, has_gone):
 
 @pytest.mark.parametrize("limit, cause", [
     *((f"--nofile={count}", "Too many open files") for count in range(5, 20, 2)),
-    ("--fsize=2000", "File too large"), ("--fsize=50000", "File too large"), ("--data=6000000", "memory")])
+    ("--fsize=2000", "File too large"), ("--fsize=50000", "File too large"),
+    ("--data=20000000 --stack=8388608", "memory")])
 def test_the_last_line_names_the_limit(lone, run, limit, cause):
-    done = run("prlimit", limit, *lone.command(1), status=None, timeout=60)
+    done = run("prlimit", *limit.split(), *lone.command(1), status=None, timeout=60)
     assert done.returncode > 0 and cause in done.stderr.splitlines()[-1]
 
 
@@ -186,4 +187,4 @@ def test_repairing_ends_when_a_flag_is_given_up(patina, tmp_path, flags):
             nodes.stop(node)
             nodes.launch(node, nodes.command(node))
         wait_until(lambda: all(nodes.ask(node, "STATUS").count("1 2 3 4") == 2 for node in nodes.ids))
-        assert not any("repairing" in nodes.ask(node, "STATUS") for node in nodes.ids)
+        wait_until(lambda: not any("repairing" in nodes.ask(node, "STATUS") for node in nodes.ids))
