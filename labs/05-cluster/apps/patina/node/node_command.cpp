@@ -15,6 +15,7 @@
 #include "log.hpp"
 #include "measures.hpp"
 #include "member_log.hpp"
+#include "node_driver.hpp"
 #include "offload/channel_offload.hpp"
 #include "process_setup.hpp"
 
@@ -158,7 +159,7 @@ Outcome serve(const Setup& setup, cluster::NodeConfig config, storage::SqliteEng
   const NodeOptions& options = setup.options;
   const Log& log = setup.log;
   asio::io_context io(1);
-  AsioDriver driver(io);
+  NodeDriver driver(io);
   cluster::AsioTransport transport(io, {config.cluster, config.id}, log,
                                    setup.guards.credentials());
   for (const auto& [node, address] : setup.peers) transport.know(node, address);
