@@ -31,6 +31,7 @@
 #include <patina/oneshot.hpp>
 #include <server/client/asker.hpp>
 #include <server/client/commit_modes.hpp>
+#include <server/client/get_batcher.hpp>
 #include <server/client/open_transactions.hpp>
 #include <server/client/routing.hpp>
 #include <server/client/send_window.hpp>
@@ -61,6 +62,7 @@ class ClusterService final : public mvcc::Service {
   void read_from(NodeId node) { reads_from_ = node; }
   void set_limits(const RpcLimits& limits) { limits_ = limits; }
   OpenTransactions& open_transactions() { return open_; }
+  GetBatcher& get_batcher() { return get_batcher_; }
   void enable_async_commit();
   bool has_async_commit() const { return modes_.has_value(); }
   void pass_locks(mvcc::Timestamp holder, mvcc::Timestamp heir) { holders_[heir] = holder; }
@@ -124,6 +126,7 @@ class ClusterService final : public mvcc::Service {
   std::optional<CommitModes> modes_;
   RpcLimits limits_;
   SendWindow window_;
+  GetBatcher get_batcher_{*this};
   std::vector<OneshotSender<Result<mvcc::Timestamp, Lost>>> waiting_;
   std::map<mvcc::Timestamp, mvcc::Timestamp> holders_;  // by their heirs
   bool is_fetching_ = false;

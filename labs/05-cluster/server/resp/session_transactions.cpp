@@ -2,6 +2,7 @@
 // Copyright The Patina Authors
 
 // The part of Session that runs transactions, and lets them expire.
+#include <server/client/cluster_service.hpp>
 #include <server/resp/session.hpp>
 
 #include <patina/async/patience.hpp>
@@ -131,6 +132,12 @@ Task<DataReply> Session::get_once(const std::string& key) {
   register_transaction();
   const auto now = co_await service_.timestamp();
   if (!now.has_value()) co_return unexpected(now.error());
+  cluster::ClusterService* const cluster = cluster_.cluster_service();
+  if (cluster != nullptr && last_get_bytes_ <= MemoryBudget::tiny_bytes) {
+    auto batched = cluster->get_batcher().get(key, now.value());
+    const auto value = co_await batched;
+    if (value.has_value()) co_return maybe(value.value(), protocol());
+  }
   mvcc::Get question{key, now.value(), {}};
   auto answer = co_await mvcc::ask(service_, std::move(question));
   if (!answer.has_value()) co_return unexpected(answer.error());

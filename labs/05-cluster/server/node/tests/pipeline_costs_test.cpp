@@ -26,6 +26,12 @@ Task<void> send_and_forget(ScriptedCluster& cluster, Host& host, std::string scr
   static_cast<void>(co_await cluster.send(host, std::move(script)));
 }
 
+Task<void> get_into(ScriptedCluster& cluster, Host& host, std::string key, std::string& reply) {
+  std::string script = "GET " + key;
+  const auto told = co_await cluster.send(host, std::move(script));
+  reply = told.replies.front();
+}
+
 }  // namespace
 
 TEST_CASE("Pipelines over different sets of regions share a transaction") {
@@ -55,6 +61,30 @@ TEST_CASE("A pipeline of GETs asks each region once, and again for values that d
       rpcs.clear();
       check(cluster.ask(cluster.distant, script).replies == expected, "each GET has its value");
       check(rpcs["scan"] == 3 && (rpcs["get"] > 0) == (bytes == 700), "each region is asked once");
+    }
+  }));
+}
+
+TEST_CASE("Single GETs of many clients ask each region once") {
+  CHECK(counts_rpcs([](ScriptedCluster& cluster, RpcCounts& rpcs) {
+    const std::vector<std::string> keys = {"a2", "k1", "a-none", "a1", "k1", "a2"};
+    for (const std::size_t bytes : {1U, 3000U}) {
+      std::vector<std::string> expected, replies(keys.size());
+      for (const std::string& key : keys) {
+        const std::string value = key + std::string(bytes, 'v');
+        const bool exists = key != "a-none";
+        if (exists) cluster.ask(cluster.distant, ("SET " + key).append(" " + value));
+        expected.push_back(exists ? patina::resp::bulk(value) : "$-1\r\n");
+      }
+      rpcs.clear();
+      cluster.start(cluster.distant, [&](Host& host) {
+        for (std::size_t i = 1; i < keys.size(); ++i)
+          host.run(get_into(cluster, host, keys[i], replies[i]));
+        return get_into(cluster, host, keys[0], replies[0]);
+      });
+      cluster.run_for(1s);
+      check(replies == expected, "each GET has its value");
+      check(rpcs["scan"] == 2 && (rpcs["get"] > 0) == (bytes > 1), "each region is asked once");
     }
   }));
 }
