@@ -4,13 +4,13 @@
 // 3g: Inflights, compared with counting by hand.
 #include <testkit/catch.hpp>
 #include <testkit/raft/print.hpp>
+#include <testkit/rule.hpp>
+#include <testkit/sequences.hpp>
 
-#include <patina/base/random.hpp>
 #include <patina/raft/inflights.hpp>
 
 #include <cstdint>
-#include <deque>
-#include <utility>
+#include <map>
 
 using namespace testkit;
 using patina::raft::Index;
@@ -74,31 +74,51 @@ TEST_CASE(
   CHECK(sent.is_empty());
 }
 
+namespace {
+
+struct WindowModel {
+  Inflights sent;
+  std::map<std::uint64_t, std::uint64_t> unanswered;  // bytes, by the message's last entry
+  std::uint64_t unanswered_bytes = 0;
+  std::uint64_t last = 0;
+
+  void add(Dice& dice) {
+    last += 1 + dice.below(3);
+    const std::uint64_t bytes = dice.below(1000);
+    step(numbered("add a message up to entry ", last) + numbered(", with bytes: ", bytes));
+    sent.add(Index{last}, bytes);
+    unanswered[last] = bytes;
+    unanswered_bytes += bytes;
+  }
+
+  void answer(Dice& dice) {
+    const std::uint64_t answered = unanswered.empty() ? last : unanswered.begin()->first - 1;
+    const std::uint64_t index = answered + dice.size(last - answered);
+    step_about("raft.window-frees", numbered("free the messages up to entry ", index));
+    sent.free_to(Index{index});
+    while (!unanswered.empty() && unanswered.begin()->first <= index) {
+      unanswered_bytes -= unanswered.begin()->second;
+      unanswered.erase(unanswered.begin());
+    }
+  }
+
+  void clear(Dice&) {
+    step_about("raft.window-empties", "clear the window");
+    sent.clear();
+    unanswered.clear();
+    unanswered_bytes = 0;
+  }
+
+  void compare() const {
+    REQUIRE(sent.messages() == unanswered.size());
+    REQUIRE(sent.bytes() == unanswered_bytes);
+  }
+};
+
+}  // namespace
+
 TEST_CASE("3g.04 After any number of messages, the window still counts exactly the unanswered ones",
           "[3g.04]") {
-  step("fifty thousand messages: they are sent, answered some at a time, now and then lost");
-  patina::base::Random random(7);
-  Inflights sent;
-  std::deque<std::pair<std::uint64_t, std::uint64_t>> model;
-  std::uint64_t last = 0, bytes = 0;
-  for (int i = 0; i < 50'000; ++i) {
-    const std::uint64_t size = random.below(1000);
-    last += 1 + random.below(3);
-    sent.add(Index{last}, size);
-    model.emplace_back(last, size);
-    bytes += size;
-    if (random.below(40) == 0) {
-      const std::uint64_t index = last - random.below(std::min<std::uint64_t>(last, 60));
-      sent.free_to(Index{index});
-      for (; !model.empty() && model.front().first <= index; model.pop_front())
-        bytes -= model.front().second;
-    }
-    if (random.below(5000) == 0) {
-      sent.clear();
-      model.clear();
-      bytes = 0;
-    }
-    REQUIRE(sent.messages() == model.size());
-    REQUIRE(sent.bytes() == bytes);
-  }
+  using M = WindowModel;
+  check_sequences<M>({&M::add, &M::add, &M::answer, &M::clear}, 20'000, Shrink::numbers);
 }
