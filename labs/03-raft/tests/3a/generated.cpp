@@ -76,7 +76,8 @@ struct ElectionModel {
     const std::uint64_t from = 1 + stride * (1 + dice.size(41)), term = near(known.term.value());
     const At last{near(stride), near(stride)};
     const bool asks = dice.one_in(2) || (Term{term} == known.term && known.leader != NodeId{});
-    const Message it = asks ? vote_request(from, term, last) : append(from, term, last);
+    Message it = asks ? vote_request(from, term, last) : append(from, term, last);
+    it.to = config.id;
     step_about("raft.term-order", "receive " + describe(it));
     const std::vector<Message> replies = node.receive(it);
     if (it.term > known.term) {
@@ -86,16 +87,27 @@ struct ElectionModel {
     }
     if (!asks && it.term == known.term) return become(Role::follower, it.from);
     REQUIRE(replies.size() == 1);
-    const bool is_free = it.term == known.term && (known.vote == NodeId{} || known.vote == it.from);
-    const bool is_current = std::pair(last.term, last.index) >= std::pair(stride, stride);
-    check(replies[0].is_granted == (is_free && is_current), "raft.one-vote",
-          "the term's one vote goes to the first candidate whose log is up to date");
-    if (replies[0].is_granted) std::tie(known.vote, waited) = std::pair(it.from, 0);
+    if (it.term < known.term) return check(!replies[0].is_granted, "an older term is refused");
+    check_vote(it, replies[0].is_granted);
+  }
+  void check_vote(const Message& request, bool is_granted) {
+    if (known.vote != NodeId{} && known.vote != request.from)
+      return check(!is_granted, "raft.one-vote", "a second candidate of a term is refused");
+    const LastEntry own = known.last;
+    if (std::pair(request.log_term, request.log_index) < std::pair(own.term, own.index))
+      return check(!is_granted, "raft.up-to-date", "a candidate with an older log is refused");
+    // A node that refuses although its vote is free has compared the logs wrongly.
+    check(is_granted || node.glance().vote != NodeId{}, "raft.up-to-date",
+          "a free vote goes to a candidate whose log is at least as up to date");
+    check(is_granted, "raft.one-vote", "the term's first candidate gets the vote, also again");
+    known.vote = request.from;
+    waited = 0;
   }
   void get_votes(Dice& dice) {
     const std::size_t size = members.everyone().size(), odds = 2 + dice.size(20);
     for (std::size_t left = dice.below(3 * size); left > 0; --left, compare()) {
       Message it = vote(1 + stride * (1 + dice.below(size)), known.term.value());
+      it.to = config.id;
       it.is_granted = !dice.one_in(odds);
       if (dice.one_in(9)) it.term = it.term - stride;
       step_about("raft.majority", "receive " + describe(it));
@@ -105,15 +117,22 @@ struct ElectionModel {
     }
   }
   void compare() {
-    REQUIRE(node.glance() == known);
     node.sent();
+    const Glance now = node.glance();
+    REQUIRE(now.term == known.term);
+    REQUIRE(now.role == known.role);
+    REQUIRE(now.last == known.last);
+    const RuleScope of_vote("raft.one-vote");
+    REQUIRE(now.vote == known.vote);
+    const RuleScope of_leader("raft.known-leader");
+    REQUIRE(now.leader == known.leader);
   }
 };
 
 TEST_CASE("3a.69 In any sequence of inputs, a node waits, votes and counts by the rules",
           "[3a.69]") {
   using M = ElectionModel;
-  check_sequences<M>({&M::wait, &M::hear, &M::get_votes}, 8000);
+  check_sequences<M>({&M::wait, &M::hear, &M::get_votes}, 8000, Shrink::numbers);
 }
 
 TEST_CASE("3a.70 A node keeps nothing of past elections", "[3a.70]") {
