@@ -7,6 +7,7 @@
 #include <testkit/raft/counted_node.hpp>
 #include <testkit/raft/print.hpp>
 #include <testkit/raft/reading.hpp>
+#include <testkit/rule.hpp>
 #include <testkit/sequences.hpp>
 #include <testkit/work.hpp>
 
@@ -106,7 +107,8 @@ struct ReadModel {
 
 TEST_CASE("3e.50 In any sequence of inputs, each read gets one right answer", "[3e.50]") {
   using M = ReadModel;
-  check_sequences<M>({&M::read, &M::propose, &M::answer, &M::answer_all, &M::depose}, 5000);
+  check_sequences<M>({&M::read, &M::propose, &M::answer, &M::answer_all, &M::depose}, 5000,
+                     Shrink::numbers);
 }
 
 struct QuorumModel {
@@ -156,6 +158,7 @@ struct QuorumModel {
     const bool is_current = std::pair(last.term, last.index) >= std::pair(own.term, own.index);
     const Message reply = node.answer(asked);
     REQUIRE(reply.is_granted == (asked.term > before.term && is_current && !has_leader));
+    const RuleScope scope("raft.pre-vote-answers");
     REQUIRE(reply.term == (reply.is_granted ? asked.term : before.term));
     check(node.glance() == before, "raft.pre-vote-binds-nothing", "a pre-vote changes nothing");
   }
@@ -165,7 +168,7 @@ struct QuorumModel {
 TEST_CASE("3e.51 In any sequence of inputs, pre-votes and stepping down follow who was heard",
           "[3e.51]") {
   using M = QuorumModel;
-  check_sequences<M>({&M::tick, &M::hear, &M::elect, &M::ask}, 6000);
+  check_sequences<M>({&M::tick, &M::hear, &M::elect, &M::ask}, 6000, Shrink::numbers);
 }
 
 static void confirm(Solo& leader) {
