@@ -4,7 +4,9 @@
 #include <testkit/raft/store_model.hpp>
 
 #include <algorithm>
+#include <cstdlib>
 #include <memory>
+#include <tuple>
 
 namespace testkit::raft {
 namespace {
@@ -37,6 +39,41 @@ void set_snapshot(Restored& state, const StoreCall& call) {
   state.snapshot = call.taken;
 }
 
+std::string snapshot_text(const SnapshotPtr& taken) {
+  if (taken == nullptr) return "no snapshot";
+  return "snapshot " + to_string(taken->index) + ":" + to_string(taken->term);
+}
+
+// Each field of `actual` that differs. Of the entries, only the first that differs is named.
+std::vector<std::string> differences_of(const Restored& actual, const Restored& expected) {
+  std::vector<std::string> all;
+  const auto compare = [&](const std::string& name, auto own, auto right) {
+    if (own != right) all.push_back(name + to_string(own) + " instead of " + to_string(right));
+  };
+  compare("term ", actual.hard_state.term, expected.hard_state.term);
+  compare("vote ", actual.hard_state.vote, expected.hard_state.vote);
+  compare("commit ", actual.hard_state.commit, expected.hard_state.commit);
+  const auto add = [&](const std::string& own, const std::string& right) {
+    all.push_back(own + (own == right ? " with other content" : " instead of " + right));
+  };
+  if (!are_equal({{}, actual.snapshot, {}}, {{}, expected.snapshot, {}}))
+    add(snapshot_text(actual.snapshot), snapshot_text(expected.snapshot));
+  const auto entry_text = [](const Restored& state, auto at) -> std::string {
+    if (at == state.entries.end()) return "the end of the log";
+    return "entry " + to_string(at->index) + " of term " + to_string(at->term);
+  };
+  const auto [own, right] = std::ranges::mismatch(actual.entries, expected.entries);
+  if (actual.entries != expected.entries) add(entry_text(actual, own), entry_text(expected, right));
+  return all;
+}
+
+// Fewer fields that differ are nearer, then more entries in common, then a more similar length.
+auto distance_between(const Restored& actual, const Restored& expected) {
+  const auto own = std::ranges::mismatch(actual.entries, expected.entries).in1;
+  return std::tuple(differences_of(actual, expected).size(), actual.entries.end() - own,
+                    std::abs(std::ssize(actual.entries) - std::ssize(expected.entries)));
+}
+
 }  // namespace
 
 void StoreModel::give(const StoreCall& call) {
@@ -56,7 +93,10 @@ void StoreModel::give(const StoreCall& call) {
   if (call.entries.empty()) return;
   // What is replaced may be gone before the first new entry is there.
   const Index first = call.entries.front().index;
-  while (last_of(next) >= first && !next.entries.empty()) next.entries.pop_back();
+  while (last_of(next) >= first && !next.entries.empty()) {
+    replaced_.push_back(next.entries.back());
+    next.entries.pop_back();
+  }
   states_.push_back(next);
   for (const Entry& entry : call.entries) {
     put(next, entry);
@@ -69,20 +109,34 @@ void StoreModel::done(const StoreCall& call) {
   states_.erase(states_.begin(), states_.end() - 1);
 }
 
+bool StoreModel::has_replaced_entry(const Restored& restored) const {
+  if (allows(restored)) return false;
+  const Restored& nearest = nearest_to(restored);
+  if (base_of(restored) != base_of(nearest)) return false;
+  const auto wrong = std::ranges::mismatch(restored.entries, nearest.entries).in1;
+  return wrong != restored.entries.end() && std::ranges::count(replaced_, *wrong) > 0;
+}
+
+const Restored& StoreModel::nearest_to(const Restored& restored) const {
+  return *std::ranges::min_element(
+      states_, {}, [&](const Restored& state) { return distance_between(restored, state); });
+}
+
+bool StoreModel::allows(const Restored& restored) const {
+  return std::ranges::any_of(states_,
+                             [&](const Restored& state) { return are_equal(state, restored); });
+}
+
 std::string StoreModel::found(const Restored& restored) {
-  const auto equal = std::find_if(states_.rbegin(), states_.rend(), [&](const Restored& state) {
-    return are_equal(state, restored);
-  });
-  if (equal != states_.rend()) {
+  if (allows(restored)) {
     states_ = {restored};
     return {};
   }
-  std::string wrong =
-      "after a crash the store must have everything that was synced: " + describe(states_.front());
-  if (states_.size() > 1)
-    wrong += "; it may also have some of the " + std::to_string(states_.size() - 1) +
-             " later steps, up to " + describe(states_.back());
-  wrong += ". But it has " + describe(restored);
+  std::string wrong = "load() returns what was synced";
+  if (states_.size() > 1) wrong += ", and perhaps a first part of later writes";
+  const char* separator = ". But it has ";
+  for (const std::string& difference : differences_of(restored, nearest_to(restored)))
+    wrong += std::exchange(separator, ", ") + difference;
   if (!story.empty()) wrong += ". It was " + story;
   states_ = {restored};
   return wrong;

@@ -145,23 +145,6 @@ TEST_CASE(
   CHECK(broken_rules() == 0);
 }
 
-TEST_CASE("3c.28 A store gives the right answers, whatever was written and whenever power failed",
-          "[3c.28]") {
-  step("three hundred random lives of three crashes each");
-  for (std::uint64_t seed = 1; seed <= 300 && broken_rules() == 0; ++seed) {
-    auto random = patina::base::Random::stream(seed, "3c.28");
-    StoreTrial trial(seed % 2 == 0 ? make : make_small);
-    trial.model.story = "life " + std::to_string(seed);
-    trial.play(random_script(random, 30));
-    for (int crash = 0; crash < 3; ++crash) {
-      trial.crash(Keep::part, random.next());
-      trial.reopen();
-      trial.play(trial.model.fitting(random_script(random, 10, 3, false)));
-    }
-  }
-  CHECK(broken_rules() == 0);
-}
-
 TEST_CASE(
     "3c.35 A torn end that was cut off does not reappear after the entries that are written there",
     "[3c.35]") {

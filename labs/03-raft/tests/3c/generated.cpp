@@ -28,7 +28,7 @@ struct LongLife {
 
   explicit LongLife(Dice& dice) : segment_bytes(100 + dice.size(100'000)) {
     step(numbered("a segment is full at ", segment_bytes) + " bytes");
-    if (dice.one_in(4)) return;
+    if (dice.below(4) == 0) return;
     base = (std::uint64_t{1} << 32) - 2;
     step(numbered("install a snapshot at ", base));
     REQUIRE(trial.install({base, term}, ""));
@@ -91,7 +91,8 @@ struct LongLife {
 
 TEST_CASE("3c.67 Long logs, large entries and large numbers come back after a crash", "[3c.67]") {
   using M = LongLife;
-  check_sequences<M>({&M::append, &M::replace, &M::take_snapshot, &M::restart}, 1500);
+  check_sequences<M>({&M::append, &M::replace, &M::take_snapshot, &M::restart}, 1500,
+                     Shrink::numbers);
 }
 
 TEST_CASE("3c.68 The work for an entry does not grow with the log", "[3c.68]") {
@@ -124,5 +125,6 @@ TEST_CASE("3c.69 Removed segments and written Readies keep no memory", "[3c.69]"
 
 TEST_CASE("3c.70 In any sequence, and with large numbers, a Ready has all the work", "[3c.70]") {
   using M = ClusterModel<'c'>;
-  check_sequences<M>({&M::propose, &M::disturb, &M::time_out, &M::restart, &M::settle}, 1500);
+  check_sequences<M>({&M::propose, &M::disturb, &M::time_out, &M::restart, &M::settle}, 1500,
+                     Shrink::numbers);
 }

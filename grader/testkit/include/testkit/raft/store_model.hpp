@@ -9,6 +9,7 @@
 //   done(call)         it came back without an error
 //   found(restored)    it has come back with this. Returns what is wrong with that, or nothing; and
 //                      goes on from there
+//   has_replaced_entry(restored)   is it wrong by an entry that came back? Ask before found()
 //   now()              what it holds, if it is right
 //   fitting(script)    calls of a script, moved to where the log ends now
 //   random_script      calls that a node could make
@@ -67,12 +68,17 @@ class StoreModel {
   void give(const StoreCall& call);
   void done(const StoreCall& call);
   std::string found(const Restored& restored);
+  bool has_replaced_entry(const Restored& restored) const;
   const Restored& now() const { return states_.back(); }
   Script fitting(const Script& script) const;
 
   std::string story;  // how it came to this, for what found() says
 
  private:
+  bool allows(const Restored& restored) const;
+  const Restored& nearest_to(const Restored& restored) const;
+
+  std::vector<Entry> replaced_;
   std::vector<Restored> states_;  // from the last synced one on
 };
 

@@ -81,6 +81,8 @@ class StoreTrial {
       check(false, "a store comes back after a crash. It says: " + error);
       return;
     }
+    if (model.has_replaced_entry(*found))
+      return check(false, "raft.replaced-stays-replaced", model.found(*found));
     const std::string wrong = model.found(*found);
     check(wrong.empty(), wrong);
   }
