@@ -6,6 +6,7 @@
 #include <testkit/raft/counted_node.hpp>
 #include <testkit/raft/print.hpp>
 #include <testkit/raft/reading.hpp>
+#include <testkit/rule.hpp>
 #include <testkit/sequences.hpp>
 #include <testkit/work.hpp>
 
@@ -47,7 +48,9 @@ struct FollowerModel {
     const Terms terms(leading.data() + after + 1, leading.data() + last + 1);
     const Message reply =
         node.answer(append(1, term, {after, leading[after]}, log(after + 1, terms), told));
+    const RuleScope of_check("raft.log-consistency");
     REQUIRE(reply.is_granted == (after <= common));
+    const RuleScope of_index("raft.message-bounds");
     REQUIRE(reply.log_index == Index{reply.is_granted ? last : after});
     if (!reply.is_granted) return;
     if (last > common) own.assign(leading.data(), leading.data() + last + 1);
@@ -55,6 +58,9 @@ struct FollowerModel {
   }
   void compare() {
     REQUIRE(node.glance().last == At{own.size() - 1, own.back()}.entry());
+    const RuleScope of_commit("raft.applied-once");
+    check(node.glance().commit <= Index{commit}, "raft.message-bounds",
+          "it commits no more than a message covers, and its leader has committed");
     REQUIRE(node.glance().commit == Index{commit});
     for (const Entry& each : node.applied)
       check(each.term == Term{leading.at(each.index.value())}, "it applies the leader's entries");
@@ -64,7 +70,8 @@ struct FollowerModel {
 
 TEST_CASE("3b.66 In any sequence of messages, a follower keeps all that agrees", "[3b.66]") {
   using M = FollowerModel;
-  check_sequences<M>({&M::grow, &M::change_leader, &M::receive, &M::receive}, 2500);
+  check_sequences<M>({&M::grow, &M::change_leader, &M::receive, &M::receive}, 2500,
+                     Shrink::numbers);
 }
 
 struct LeaderModel {
@@ -146,7 +153,7 @@ struct LeaderModel {
 
 TEST_CASE("3b.67 With any limits and any faults, a leader commits and repairs", "[3b.67]") {
   using M = LeaderModel;
-  check_sequences<M>({&M::propose, &M::disturb, &M::disturb, &M::heal}, 2000);
+  check_sequences<M>({&M::propose, &M::disturb, &M::disturb, &M::heal}, 2000, Shrink::numbers);
 }
 
 TEST_CASE("3b.68 Replication does not get slower with a longer log", "[3b.68]") {

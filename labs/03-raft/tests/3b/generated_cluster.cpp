@@ -6,5 +6,6 @@
 
 TEST_CASE("3b.69 Clusters of any size agree, with large ids, terms and indexes", "[3b.69]") {
   using M = testkit::raft::ClusterModel<'b'>;
-  testkit::check_sequences<M>({&M::propose, &M::disturb, &M::time_out, &M::settle}, 1500);
+  testkit::check_sequences<M>({&M::propose, &M::disturb, &M::time_out, &M::settle}, 1500,
+                              testkit::Shrink::numbers);
 }

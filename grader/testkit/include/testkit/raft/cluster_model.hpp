@@ -26,7 +26,8 @@ struct ClusterModel {
   std::size_t proposed = 0;
 
   explicit ClusterModel(Dice& dice) {
-    const std::uint64_t stride = std::uint64_t{256} << 8 * dice.below(5), base = stride - 2;
+    const std::uint64_t stride = std::uint64_t{1} << 8 * dice.below(6);
+    const std::uint64_t base = std::max<std::uint64_t>(stride, 3) - 2;
     auto& ids = config.configuration.voters;
     for (std::size_t i = 0, more = dice.size(8); i <= more; ++i) ids.emplace_back(1 + i * stride);
     step(numbered("start ", ids.size()) + numbered(" nodes at term and index ", base));
@@ -51,12 +52,14 @@ struct ClusterModel {
     REQUIRE(ready.must_sync == (now.term != old.term || now.vote != old.vote || ready.is_install ||
                                 !ready.append.is_empty()));
     if (!ready.append.is_empty()) REQUIRE(ready.append.last == now.last.index);
-    for (const Message& it : ready.now) check(!it.is_granted, "promises wait for the disk");
+    for (const Message& it : ready.now)
+      check(!it.is_granted, "raft.persist-before-send", "promises wait for the disk");
     const auto has_synced = [&](NodeId id) {
       const Restored& it = members.at(id).node.synced;
       return it.snapshot->index + it.entries.size() >= now.commit;
     };
-    check(config.configuration.agrees(has_synced), "a majority has synced what is committed");
+    check(config.configuration.agrees(has_synced), "raft.committed-on-a-quorum",
+          "a majority has synced what is committed");
     if (const auto& it = ready.snapshot)
       check(it->term == chosen[it->index].term && it->data == state_at(it->index) &&
                 it->configuration == config.configuration,
@@ -74,7 +77,8 @@ struct ClusterModel {
       REQUIRE(node.glance().applied == node.glance().commit);
     }
     for (const Entry& it : std::exchange(node.applied, {}))
-      check(chosen.try_emplace(it.index, it).first->second == it, "all apply the same entries");
+      check(chosen.try_emplace(it.index, it).first->second == it, "raft.state-machine-safety",
+            "all apply the same entries");
     for (Message& it : node.sent())
       (it.to == away || it.from == away ? delayed : network).push_back(std::move(it));
   }
@@ -107,7 +111,8 @@ struct ClusterModel {
   void compact(Dice& dice) {
     for (auto& [id, member] : members) {
       const Glance before = member.node.glance();
-      const Index index = before.applied - dice.size(200);
+      const std::size_t kept = dice.size(std::min<std::size_t>(200, before.applied.value()));
+      const Index index = before.applied - kept;
       step("node " + to_string(id) + " compacts up to " + to_string(index));
       member.node->compact(index, state_at(index));
       REQUIRE(member.node.glance().base.index == std::max(index, before.base.index));
