@@ -6,6 +6,7 @@
 #include <testkit/growth.hpp>
 #include <testkit/raft/cluster_model.hpp>
 #include <testkit/raft/solo.hpp>
+#include <testkit/rule.hpp>
 #include <testkit/sequences.hpp>
 #include <testkit/work.hpp>
 
@@ -59,7 +60,8 @@ struct SessionModel {
     auto& [command, answer] = last[last.size() - 1 - dice.size(last.size() - 1)];
     const bool is_open = std::erase(by_use, command.client) > 0;
     if (is_open) by_use.push_back(command.client);
-    if (command.serial == Serial{} || dice.one_in(2)) {
+    const bool is_new = command.serial == Serial{} || dice.one_in(2);
+    if (is_new) {
       const auto operation = static_cast<Operation>(1 + dice.below(5));
       const Serial serial = command.serial + (dice.one_in(9) ? 1 + (dice.next() >> 28) : 1);
       std::string key(dice.one_in(4) ? 300 : 1, 'k');
@@ -78,25 +80,35 @@ struct SessionModel {
            ": " + std::string(name_of(sent.operation)) + " " + sent.key);
       const Answer got = store.run(sent);
       const Outcome outcome = back == 0 ? answer.outcome : Outcome::stale;
-      REQUIRE(got.outcome == (is_open ? outcome : Outcome::expired));
-      if (is_open && back == 0) REQUIRE(got.value == answer.value);
+      if (!is_open || got.outcome == Outcome::expired) {
+        const RuleScope scope("raft.sessions-end");
+        REQUIRE(got.outcome == (is_open ? outcome : Outcome::expired));
+      } else if (is_new && back == 0 && got.outcome != Outcome::stale) {
+        const RuleScope scope("raft.kv-commands");
+        REQUIRE(got.outcome == outcome);
+        REQUIRE(got.value == answer.value);
+      } else {
+        REQUIRE(got.outcome == outcome);
+        if (back == 0) REQUIRE(got.value == answer.value);
+      }
       if (dice.one_in(2)) break;
     }
   }
   void restore(Dice& dice) {
     if (std::exchange(restored_at, store.index) == store.index) return;
-    step("take a snapshot, and restore it");
+    step_about("raft.restore-whole", "take a snapshot, and restore it");
     const auto snapshot = store.machine->snapshot();
     if (dice.one_in(2)) store.machine = std::make_unique<KvMachine>(store.sessions_max);
     REQUIRE(store.machine->restore(snapshot));
-    check(store.machine->snapshot() == snapshot, "equal states give equal snapshots");
+    check(store.machine->snapshot() == snapshot, "raft.equal-snapshots",
+          "equal states give equal snapshots");
   }
   void compare() const {}
 };
 
 TEST_CASE("3d.60 In any sequence of commands and restores, each is applied once", "[3d.60]") {
   using M = SessionModel;
-  check_sequences<M>({&M::open, &M::send, &M::send, &M::restore}, 6000);
+  check_sequences<M>({&M::open, &M::send, &M::send, &M::restore}, 6000, Shrink::numbers);
 }
 
 TEST_CASE("3d.61 A command gets no slower with more keys", "[3d.61]") {
@@ -139,5 +151,5 @@ TEST_CASE("3d.62 Old answers, sessions, keys and snapshots keep no memory", "[3d
 TEST_CASE("3d.63 Nodes that compact at any time agree, also with large numbers", "[3d.63]") {
   using M = raft::ClusterModel<'d'>;
   check_sequences<M>({&M::propose, &M::disturb, &M::compact, &M::time_out, &M::restart, &M::settle},
-                     1500);
+                     1500, Shrink::numbers);
 }
