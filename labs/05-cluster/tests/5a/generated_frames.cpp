@@ -46,6 +46,7 @@ TEST_CASE("5a.31 Frames of any size follow the grammar, and cost linear work", "
   check_cases(400, [](Dice& dice) { check_frame(draw_frame(dice), dice); });
   if (broken_rules() > 0) return;
   Dice dice(seed());
+  check_frame({FrameKind::question, 1, std::chrono::microseconds::min(), ""}, dice);
   check_frame({FrameKind::answer, 1, 0us, std::string(payload_bytes_max, '\0')}, dice);
   const RuleScope scope("cluster.cost");
   check_work([](Meter& meter) {
