@@ -38,7 +38,7 @@ Words versions_of(const std::string& crate) {
   return found;
 }
 
-std::string compiler_of(const fs::path& folder) {
+std::string peer_compiler(const fs::path& folder) {
   for (const std::string& line : lines_of(read_text(folder / "CMakeCache.txt")))
     if (line.starts_with("CMAKE_CXX_COMPILER:")) return line.substr(line.find('=') + 1);
   return "c++";
@@ -65,7 +65,7 @@ class Kitchen {
     if (peer.kind == Kind::cargo)
       return is_in_path("rustc") && is_in_path("cargo") && !versions_of(peer.crate).empty();
     if (peer.kind == Kind::go) return is_in_path("go") && fs::exists(go_folder(peer));
-    const Words look = {compiler_of(folder_), "-std=c++20", "-fsyntax-only", "-include",
+    const Words look = {peer_compiler(folder_), "-std=c++20", "-fsyntax-only", "-include",
                         peer.header,          "-x",         "c++",           "/dev/null"};
     return run(look, folder_).status == 0;
   }
@@ -157,7 +157,7 @@ class Kitchen {
   // The preprocessed text holds whatever the program is made of, the library's headers too.
   Recipe cpp_recipe(const Peer& peer, const fs::path& place) const {
     Recipe recipe;
-    recipe.command = {compiler_of(folder_),
+    recipe.command = {peer_compiler(folder_),
                       "-std=c++20",
                       "-O3",
                       "-g1",
