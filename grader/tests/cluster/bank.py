@@ -10,7 +10,7 @@ import threading
 
 from real_nodes import ReplyError
 
-ACCOUNTS = [f"{letter}/account".encode() for letter in "acegimoqsy"]  # spread over the keys, and so over a backup's time
+ACCOUNTS = [f"{letter}/account".encode() for letter in "acegimoqsy"]  # spread over a backup's keys and time
 TOTAL = 100 * len(ACCOUNTS)
 
 

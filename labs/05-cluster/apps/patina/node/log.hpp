@@ -27,7 +27,7 @@ inline std::uint64_t now_ms() {
 }
 
 std::uint64_t dropped_log_lines();
-// Appends the sentence, if there is one, and gives the reader a second for the rest. Returns `code`.
+// Appends the sentence, if any, and gives the reader a second for the rest. Returns `code`.
 int end_log(int code, const std::string& sentence = "");
 
 class Log {

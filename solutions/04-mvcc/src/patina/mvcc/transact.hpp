@@ -43,9 +43,8 @@ Task<Result<TransactionOutcome, Unreachable>> transact(Service& service, Body bo
     TransactionOutcome outcome = co_await transaction->commit();
     if (outcome.kind != TransactionOutcome::Kind::conflict) co_return outcome;
     // Jitter: the losers of a hot key would otherwise wake together, and only one could win.
-    base::Random random(transaction->start().value());
-    const Patience::Milliseconds at_most(random.between(1, Patience::pause_max.count()));
-    const bool is_patient = co_await patience.pause(at_most);
+    const auto at_most_ms = base::Random(transaction->start().value()).between(1, 256);
+    const bool is_patient = co_await patience.pause(Patience::Milliseconds(at_most_ms));
     if (!is_patient) co_return outcome;
   }
   // END SOLUTION
