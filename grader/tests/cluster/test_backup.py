@@ -82,6 +82,19 @@ def test_a_failed_backup_keeps_the_last_one(patina, run, cluster, tmp_path):
     assert [each.read_text() for each in tmp_path.iterdir()] == ["the last one"]
 
 
+def test_a_backup_follows_links_and_an_empty_one_replaces_no_keys(patina, run, cluster, tmp_path):
+    nodes = cluster(1)
+    nodes.ask(1, "SET k v")
+    for link, target, status in [("new", "shop", 0), ("chain", "new", 0), ("loop", "loop", 2), ("lost", "no/shop", 5)]:
+        (tmp_path / link).symlink_to(target)
+        run(patina, "backup", tmp_path / link, nodes.servers(), status=status)
+        assert (tmp_path / link).is_symlink()
+    nodes.ask(1, "FLUSHALL")
+    assert "patina restore" in run(patina, "backup", tmp_path / "shop", nodes.servers(), status=1).stderr
+    run(patina, "restore", tmp_path / "shop", nodes.servers())
+    assert nodes.ask(1, "GET k") == "v"
+
+
 def run_while_nodes_die(command, nodes, flags):
     """Kills the node that the command uses first, and then leaders. Returns the time, the memory and the kills."""
     began, peak_kib, kills = time.monotonic(), 0, 0

@@ -48,6 +48,17 @@ BackupStep copy_page(const std::vector<resp::Reply>& page, BackupWriter& file,
   return {};
 }
 
+// Somebody who means `restore` and types `backup` would lose the only copy of their data.
+BackupStep check_has_no_keys(const std::string& path) {
+  BackupReader earlier;
+  if (!earlier.open(path).has_value()) return {};
+  const auto rows = earlier.next();
+  if (!rows.has_value() || rows->empty()) return {};
+  return unexpected(CommandFailure{
+      exit_failed, "this cluster is empty, and " + path +
+                       " has keys. To load them, use `patina restore`; or name another file"});
+}
+
 BackupStep back_up(const BackupOptions& options, const access::Guards& guards) {
   BackupWriter file;
   PATINA_TRY(file.open(options.file));
@@ -61,12 +72,15 @@ BackupStep back_up(const BackupOptions& options, const access::Guards& guards) {
 
   PATINA_TRY(file.begin(snapshot.text));
   CopyProgress progress("copied");
+  bool has_keys = false;
   for (resp::Words read{"SNAPSHOT", "READ", snapshot.text, ""};;) {
     PATINA_TRY(const resp::Reply page, nodes.insist(read));
     PATINA_TRY(copy_page(page.list, file, progress));
+    has_keys = has_keys || page.list.size() > 1;
     if (page.list.front().kind == resp::Reply::Kind::nothing) break;
     read.back() = page.list.front().text;
   }
+  if (!has_keys) PATINA_TRY(check_has_no_keys(options.file));
   PATINA_TRY(file.finish());
   const mvcc::Timestamp at{read_number<std::uint64_t>(snapshot.text).value_or(0)};
   std::cout << options.file << ": " << progress.text() << ", as of "

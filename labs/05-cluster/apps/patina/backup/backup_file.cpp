@@ -45,6 +45,17 @@ unexpected<CommandFailure> no_regular_file(const std::string& path) {
   return unexpected(CommandFailure{exit_usage, path + " is no regular file: name one"});
 }
 
+// Also to a file that does not exist yet. A loop ends at one of its links.
+std::filesystem::path follow_links(const std::string& name) {
+  constexpr int links_max = 40;
+  std::error_code error;
+  std::filesystem::path path = std::filesystem::absolute(name, error);
+  if (error) return name;
+  for (int links = 0; links < links_max && is_symlink(path, error); ++links)
+    path = path.parent_path() / read_symlink(path, error);
+  return path;
+}
+
 }  // namespace
 
 BackupWriter::~BackupWriter() {
@@ -53,10 +64,9 @@ BackupWriter::~BackupWriter() {
 
 BackupStep BackupWriter::open(const std::string& path) {
   std::error_code error;
-  const std::filesystem::file_status status = std::filesystem::status(path, error);
+  path_ = follow_links(path);
+  const std::filesystem::file_status status = std::filesystem::symlink_status(path_, error);
   if (path.empty() || (exists(status) && !is_regular_file(status))) return no_regular_file(path);
-  path_ = std::filesystem::weakly_canonical(std::filesystem::absolute(path, error), error);
-  if (error) path_ = path;
   partial_ = path_.string() + ".partial";
   constexpr int flags = O_RDWR | O_CREAT | O_NOFOLLOW | O_CLOEXEC;
   storage::detail::Descriptor opened(::open(partial_.c_str(), flags, 0600));
