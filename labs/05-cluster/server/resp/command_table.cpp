@@ -4,6 +4,7 @@
 #include <server/resp/command_table.hpp>
 
 #include <algorithm>
+#include <array>
 #include <initializer_list>
 
 namespace patina::resp {
@@ -93,8 +94,18 @@ bool is_word(std::string_view word, std::string_view capitals) {
   return std::ranges::equal(word, capitals, {}, to_capital);
 }
 
+std::span<const CommandRow> all_commands() {
+  static constexpr auto rows = [] {
+    std::array<CommandRow, std::size(command_table) + 1> all{};
+    std::ranges::copy(command_table, all.begin());
+    all.back() = {"SNAPSHOT", CommandKind::cluster, 2, 4};
+    return all;
+  }();
+  return rows;
+}
+
 const CommandRow* find_command(std::string_view name) {
-  for (const CommandRow& row : command_table)
+  for (const CommandRow& row : all_commands())
     if (is_word(name, row.name)) return &row;
   return nullptr;
 }

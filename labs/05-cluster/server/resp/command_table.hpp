@@ -19,6 +19,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -131,12 +132,13 @@ inline constexpr CommandRow command_rows[] = {
     {"LEADER", CommandKind::cluster, 2, 2},
     {"REMOVE", CommandKind::cluster, 2, 2},
     {"QUERY", CommandKind::cluster, 2, 0},
-    {"SNAPSHOT", CommandKind::cluster, 2, 4},
 };
 
 }  // namespace detail
 
+// The length of this array is part of its released type, so later commands are in all_commands().
 inline constexpr const auto& command_table = detail::command_rows;
+std::span<const CommandRow> all_commands();
 
 std::string upper(std::string_view word);
 std::string lower(std::string_view word);

@@ -60,10 +60,10 @@ std::string describe_command(const CommandRow& row, Protocol protocol) {
 
 std::string command_reply(const Words& words, Protocol protocol) {
   const std::string what = words.size() > 1 ? upper(words[1]) : "INFO";
-  if (what == "COUNT") return number(std::ssize(command_table));
+  if (what == "COUNT") return number(std::ssize(all_commands()));
   if (what == "DOCS") return map_of({}, protocol);
   if (what == "HELP") return list({simple("COMMAND [COUNT | LIST | INFO [name ...] | DOCS]")});
-  if (words.size() > 2 + std::size(command_table))
+  if (words.size() > 2 + std::size(all_commands()))
     return error("ERR too many names: COMMAND alone describes all commands");
   std::vector<std::string> replies;
   for (std::size_t i = 2; i < words.size(); ++i) {
@@ -71,7 +71,7 @@ std::string command_reply(const Words& words, Protocol protocol) {
     replies.push_back(row != nullptr ? describe_command(*row, protocol) : nothing(protocol));
   }
   if (!replies.empty()) return list(replies);
-  for (const CommandRow& row : command_table)
+  for (const CommandRow& row : all_commands())
     replies.push_back(what == "LIST" ? bulk(lower(row.name)) : describe_command(row, protocol));
   return list(replies);
 }

@@ -152,7 +152,7 @@ TEST_CASE("The table says which keys a command touches, and whether it reads the
 }
 
 TEST_CASE("Each batchable command reads and writes no more than its row says") {
-  for (const resp::CommandRow& row : resp::command_table) {
+  for (const resp::CommandRow& row : resp::all_commands()) {
     if (!row.is_batchable) continue;
     TwoClients world;
     world.ann("SET 1 1");
