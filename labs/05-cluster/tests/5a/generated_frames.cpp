@@ -12,10 +12,10 @@ using namespace testkit;
 
 // The grammar in frame.hpp.
 static std::string bytes_by_grammar(const Frame& frame) {
+  const auto kind = static_cast<std::uint64_t>(frame.kind);
+  const auto left = static_cast<std::uint64_t>(frame.left.count());
   patina::storage::ByteWriter writer;
-  writer.byte(static_cast<std::uint8_t>(frame.kind));
-  writer.number(frame.id);
-  writer.number(static_cast<std::uint64_t>(frame.left.count()));
+  for (const std::uint64_t number : {kind, frame.id, left}) writer.number(number);
   writer.text(frame.payload);
   return std::move(writer).take();
 }
