@@ -11,6 +11,15 @@
 #include <testkit/sequences.hpp>
 #include <testkit/work.hpp>
 
+// The ids of the rules in the task's lab.
+struct SharingRules {
+  const char* upgrade;
+  const char* make_mut;
+  const char* sole_owner;
+  const char* memory;
+  const char* cost;
+};
+
 template <template <class, class> class Shared, template <class, class> class Watching>
 struct SharingModel {
   using Dice = testkit::Dice;
@@ -41,6 +50,7 @@ struct SharingModel {
   std::vector<Owner> owners = {first_owner(Strong::make(values))};  // operations use the last
   std::vector<Watcher> weaks = {Watcher{}};
   bool has_steps = true;
+  static inline SharingRules rules{};
 
   Owner first_owner(const Strong& real) {
     return {real, std::make_shared<Known>(Known{&*real, values_expected})};
@@ -59,6 +69,7 @@ struct SharingModel {
     step("upgrade a copy of some weak pointer");
     const Watcher weak = weaks[dice.below(weaks.size())];
     const auto found = weak.real.upgrade();
+    const testkit::RuleScope rule(rules.upgrade);
     REQUIRE(found.has_value() == !weak.known.expired());
     if (found) owners.push_back({*found, weak.known.lock()});
   }
@@ -81,13 +92,16 @@ struct SharingModel {
     const int copies = last.real->copies;
     if (dice.one_in(2)) {
       step("make_mut of the last owner");
+      const testkit::RuleScope rule(rules.make_mut);
       REQUIRE(last.real.make_mut().copies == copies + (is_shared ? 1 : 0));
       if (is_shared || last.known->weaks.use_count() > 1) last = first_owner(last.real);
       return;
     }
     step("try_unwrap of the last owner; if it succeeds, assign a new value");
     const auto value = std::move(last.real).try_unwrap();
-    REQUIRE((value && value->copies == copies) == !is_shared);
+    const testkit::RuleScope rule(rules.sole_owner);
+    REQUIRE(value.has_value() == !is_shared);
+    if (value) REQUIRE(value->copies == copies);
     if (value) last = first_owner(Strong::make(values));
   }
   void compare() {
@@ -96,8 +110,9 @@ struct SharingModel {
     REQUIRE(reinterpret_cast<std::uintptr_t>(&*real) % alignof(Value) == 0);
     REQUIRE(static_cast<long>(strong_count(real)) == known.use_count());
     REQUIRE(static_cast<long>(weak_count(real)) == known->weaks.use_count() - 1);
-    REQUIRE((real.get_mut() != nullptr) == (strong_count(real) + weak_count(real) == 1));
     REQUIRE(values.use_count() == values_expected.use_count());
+    const testkit::RuleScope rule(rules.sole_owner);
+    REQUIRE((real.get_mut() != nullptr) == (strong_count(real) + weak_count(real) == 1));
   }
 
   static void hold_many(testkit::Meter& meter) {
@@ -114,18 +129,19 @@ struct SharingModel {
     hold("clone and upgrade", [&] { return first.clone().downgrade().upgrade(); });
     hold("downgrade", [&] { return first.downgrade(); });
   }
-  static void check_all(const char* rule_of_memory, const char* rule_of_cost) {
+  static void check_all(const SharingRules& of_lab) {
+    rules = of_lab;
     using M = SharingModel;
     const std::vector operations = {&M::add, &M::upgrade, &M::assign, &M::take_alone};
     testkit::check_sequences<M>(operations);
     {
-      const testkit::RuleScope memory(rule_of_memory);
+      const testkit::RuleScope memory(rules.memory);
       testkit::check_no_growth("six operations on a new value", [&](int round) {
         M model{.has_steps = false};
         Dice dice(round);
         for (int i = 0; i < 6; ++i) (model.*operations[dice.below(operations.size())])(dice);
       });
-      const testkit::RuleScope cost(rule_of_cost);
+      const testkit::RuleScope cost(rules.cost);
       testkit::check_work(hold_many);
     }
     testkit::step("hold 66,000 owners, and then as many weak pointers");

@@ -9,5 +9,9 @@
 #include <patina/rc.hpp>
 
 TEST_CASE("1b.35 In any sequence, an Rc counts any number of owners, in O(1)", "[1b.35]") {
-  SharingModel<patina::Rc, patina::Weak>::check_all("own.memory-freed", "own.cost");
+  SharingModel<patina::Rc, patina::Weak>::check_all({.upgrade = "own.weak-watches",
+                                                     .make_mut = "own.copy-on-write",
+                                                     .sole_owner = "own.sole-owner-writes",
+                                                     .memory = "own.memory-freed",
+                                                     .cost = "own.cost"});
 }

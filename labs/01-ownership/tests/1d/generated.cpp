@@ -103,7 +103,7 @@ TEST_CASE("1d.36 In any sequence of operations, each Handle names its own value"
   using M = ArenaModel;
   check_sequences<M>({&M::insert, &M::fail_to_insert, &M::remove, &M::insert_and_remove,
                       &M::visit_all, &M::replace_all, &M::swap},
-                     25'000);
+                     25'000, Shrink::numbers);
 }
 
 TEST_CASE("1d.37 No operation gets slower with more values, free slots or Borrows", "[1d.37]") {

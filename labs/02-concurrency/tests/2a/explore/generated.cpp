@@ -21,9 +21,11 @@ struct Page {
 
 static void use_page(std::optional<patina::Arc<Page>> own, Dice dice) {
   for (patina::ArcWeak<Page> weak; own && !dice.one_in(5);) {
-    check((*own)->text.get() >= 0, "an owner finds its value alive");
+    check((*own)->text.get() >= 0, "arc.shared-life", "an owner finds its value alive");
     const auto way = dice.next() % 6;
-    if (way == 0) check(own->downgrade().upgrade().has_value(), "a value with an owner upgrades");
+    if (way == 0)
+      check(own->downgrade().upgrade().has_value(), "arc.weak-watches",
+            "a value with an owner upgrades");
     if (Page* const page = way == 1 ? own->get_mut() : nullptr) page->text.set(1);
     if (way == 2) own->make_mut().text.set(2);
     if (way == 2) check(own->get_mut() != nullptr, "make_mut leaves a sole owner");
