@@ -2,6 +2,7 @@
 // Copyright The Patina Authors
 
 #include <patina/async/patience.hpp>
+#include <patina/base/random.hpp>
 
 namespace patina::mvcc {
 
@@ -13,6 +14,11 @@ Task<bool> Patience::pause(Milliseconds at_most) {
   next_ = std::min(next_ * 2, pause_max);
   co_await sleep_for(pause);
   co_return true;
+}
+
+Task<bool> Patience::jittered_pause(std::uint64_t seed) {
+  base::Random random(seed);
+  return pause(Milliseconds(random.between(pause_min.count(), pause_max.count())));
 }
 
 }  // namespace patina::mvcc

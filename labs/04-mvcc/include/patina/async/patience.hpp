@@ -11,6 +11,7 @@
 //   Patience(limit)              the time that may pass from the first pause on
 //   co_await patience.pause()    sleeps, then true; false at once when the time is over
 //   co_await patience.pause(at_most)     the same, but sleeps no longer than that
+//   co_await patience.jittered_pause(seed)   the same, and the seed draws `at_most`
 //   co_await insist(patience, question)  calls question(), which gives a Task of a Result, until
 //                                there is a value, an error that `is_final`, or no time left; gives
 //                                the last Result
@@ -27,6 +28,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <cstdint>
 #include <optional>
 #include <type_traits>
 
@@ -49,6 +51,7 @@ class Patience {
   explicit Patience(Milliseconds limit) : limit_(limit) {}
 
   Task<bool> pause(Milliseconds at_most = pause_max);
+  Task<bool> jittered_pause(std::uint64_t seed);
 
  private:
   Milliseconds limit_;

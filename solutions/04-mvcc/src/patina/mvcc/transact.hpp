@@ -12,7 +12,6 @@
 #pragma once
 
 #include <patina/base/not_implemented.hpp>
-#include <patina/base/random.hpp>
 #include <patina/mvcc/transaction.hpp>
 
 #include <utility>
@@ -43,8 +42,7 @@ Task<Result<TransactionOutcome, Unreachable>> transact(Service& service, Body bo
     TransactionOutcome outcome = co_await transaction->commit();
     if (outcome.kind != TransactionOutcome::Kind::conflict) co_return outcome;
     // Jitter: the losers of a hot key would otherwise wake together, and only one could win.
-    const auto at_most_ms = base::Random(transaction->start().value()).between(1, 256);
-    const bool is_patient = co_await patience.pause(Patience::Milliseconds(at_most_ms));
+    const bool is_patient = co_await patience.jittered_pause(transaction->start().value());
     if (!is_patient) co_return outcome;
   }
   // END SOLUTION
