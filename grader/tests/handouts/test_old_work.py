@@ -17,11 +17,31 @@ from sampling import pick
 
 SEND = "labs/01-ownership/src/patina/send.hpp"
 SHORT_TASKS = ["1a", "1b", "1c", "2a", "3a", "4a", "4b", "5b"]
+# Their tests only call a judge in the testkit, so they go with today's testkit.
+PROJECTS = ["3k", "5k"]
 
 
 @pytest.fixture(params=RELEASES)
 def release(request):
     return commit_of(request.param)
+
+
+def renew_project(course, task):
+    """Gives a project today's tests and the files that an update adds, if the release had it."""
+    lab = TASKS[task]["lab"]
+    tests = f"labs/{lab}/tests/{task}"
+    if not (course / tests).exists():
+        return
+    shutil.rmtree(course / tests)
+    shutil.copytree(ROOT / tests, course / tests)
+    for file in (f"{tree}/{lab}/{file}" for tree in ("labs", "solutions") for file in TASKS[task]["files"]):
+        if not (course / file).exists():
+            shutil.copy(ROOT / file, course / file)
+    path = f"labs/{lab}/lab.json"
+    manifest, today = (json.loads((folder / path).read_text()) for folder in (course, ROOT))
+    manifest["tests"] = [test for test in manifest["tests"] if test["task"] != task]
+    manifest["tests"] += [test for test in today["tests"] if test["task"] == task]
+    (course / path).write_text(json.dumps(manifest))
 
 
 @pytest.fixture
@@ -35,6 +55,11 @@ def restore(git, run, release, tmp_path):
         git(ROOT, "archive", "-o", tmp_path / "old.tar", release, *paths)
         run("rm", "-rf", *paths, cwd=course)
         run("tar", "-xmf", tmp_path / "old.tar", cwd=course)
+        # A fixture that only the old tests include comes back with them.
+        git(ROOT, "archive", "-o", tmp_path / "fixtures.tar", release, "grader/testkit/include")
+        run("tar", "--skip-old-files", "-xmf", tmp_path / "fixtures.tar", cwd=course)
+        for task in PROJECTS:
+            renew_project(course, task)
 
     return restore_in
 
@@ -51,6 +76,26 @@ def test_old_solutions_pass_on_todays_given_code(grade, copy_course, restore, ex
 
 def code_of(text):
     return re.sub(r"//.*|[ \t\r]", "", text).split()
+
+
+@pytest.mark.full
+@pytest.mark.parametrize("version, following", zip(RELEASES, [*list(RELEASES.values())[1:], "HEAD"]), ids=RELEASES)
+def test_old_solutions_are_full_on_todays_tests(grade, git, copy_course, version, following):
+    """Each version of a task's code is judged once, with the last release that had it."""
+    course = copy_course(ROOT / "build/old-solutions")
+    release = commit_of(version)
+    changed = git(ROOT, "diff", "--name-only", "--diff-filter=M", release, following, "solutions").split()
+    released = git(ROOT, "ls-tree", "-r", "--name-only", release, "solutions").split()
+    tasks = []
+    for name, task in TASKS.items():
+        files = (f"solutions/{task['lab']}/{file}" for file in task["files"])
+        old = {file: git(ROOT, "show", f"{release}:{file}") for file in files if file in released}
+        newer = {file: git(ROOT, "show", f"{following}:{file}") for file in old if file in changed}
+        if any(code_of(old[file]) != code_of(text) for file, text in newer.items()):
+            tasks.append(name)
+            for file, text in old.items():
+                (course / file).write_text(text)
+    grade("run", *tasks, "--tree", "solutions", course=course)
 
 
 def comments_of(text):
