@@ -124,6 +124,7 @@ elseif(PATINA_ASIO_HEADERS)
 endif()
 if(TARGET resp_net_tests)
   patina_tested_source(resp_net_tests channel_offload.cpp)
+  patina_tested_source(resp_net_tests node_driver.cpp)
 endif()
 
 patina_take_tests("05-cluster/")
