@@ -16,6 +16,6 @@ def test_each_survivor_of_lab02_exists_and_has_a_reason():
 
 
 @pytest.mark.full
-@pytest.mark.parametrize("task", ["2a", "2b", "2e", "2f", "2g", "2i", "2j", "2k"])
+@pytest.mark.parametrize("task", ["2a", "2b", "2c", "2d", "2e", "2f", "2g", "2i", "2j", "2k"])
 def test_the_survivors_of_lab02_are_those_of_the_list(run, task):
     run(sys.executable, "-B", weaken_orders.__file__, task)
