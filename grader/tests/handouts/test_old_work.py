@@ -19,6 +19,8 @@ SEND = "labs/01-ownership/src/patina/send.hpp"
 SHORT_TASKS = ["1a", "1b", "1c", "2a", "3a", "4a", "4b", "5b"]
 # Their tests only call a judge in the testkit, so they go with today's testkit.
 PROJECTS = ["3k", "5k"]
+# Version 0.2.0 added these tests for bugs of the reference. No other test may cost a released reference a point.
+KNOWN_BUGS = {"0.1.0": {"2h.23", "2i.13", "5h.24"}}
 
 
 @pytest.fixture(params=RELEASES)
@@ -80,7 +82,7 @@ def code_of(text):
 
 @pytest.mark.full
 @pytest.mark.parametrize("version, following", zip(RELEASES, [*list(RELEASES.values())[1:], "HEAD"]), ids=RELEASES)
-def test_old_solutions_are_full_on_todays_tests(grade, git, copy_course, version, following):
+def test_old_solutions_keep_their_points_on_todays_tests(grade, git, copy_course, version, following):
     """Each version of a task's code is judged once, with the last release that had it."""
     course = copy_course(ROOT / "build/old-solutions")
     release = commit_of(version)
@@ -95,7 +97,9 @@ def test_old_solutions_are_full_on_todays_tests(grade, git, copy_course, version
             tasks.append(name)
             for file, text in old.items():
                 (course / file).write_text(text)
-    grade("run", *tasks, "--tree", "solutions", course=course)
+    known = KNOWN_BUGS.get(version, set())
+    report = grade("run", *tasks, "--tree", "solutions", course=course, status=1 if known else 0).stdout
+    assert set(re.findall(r"FAIL +(\d[a-z]\.h?\d+)", report)) == known, report
 
 
 def comments_of(text):
