@@ -9,6 +9,9 @@ namespace {
 
 constexpr std::uint64_t restart_effort = 20;
 constexpr int own_messages_per_step_max = 100;
+// If a design answers a batch with a batch, duplicates make its messages grow exponentially. So
+// after this much, the network loses all messages between nodes.
+constexpr std::size_t delivered_bytes_max = std::size_t{16} << 20;
 
 class WalkClient final : public sim::Actor {
  public:
@@ -58,7 +61,7 @@ bool Walk::is_possible(const WalkStep& step) const {
     case deliver: {
       const WalkMessage* const message = network_.find(step);
       if (message == nullptr || message->from == message->to) return false;
-      if (is_node && message->from <= nodes_) return true;
+      if (is_node && message->from <= nodes_) return delivered_bytes_ < delivered_bytes_max;
       return !static_cast<const ClientPayload&>(*message->payload).has_arrived;
     }
     case tick:
@@ -77,7 +80,7 @@ void Walk::perform(const WalkStep& step) {
   using enum WalkStep::Kind;
   switch (step.kind) {
     case deliver:
-      return network_.deliver(*network_.find(step));
+      return deliver_message(*network_.find(step));
     case tick:
     case time_out:
     case fire_early:
@@ -89,6 +92,12 @@ void Walk::perform(const WalkStep& step) {
     default:
       return clients_.ask(step);
   }
+}
+
+void Walk::deliver_message(const WalkMessage& message) {
+  if (message.from <= nodes_ && message.to <= nodes_)
+    delivered_bytes_ += static_cast<const PeerPayload&>(*message.payload).data.size();
+  network_.deliver(message);
 }
 
 void Walk::fire_timers(const WalkStep& step) {

@@ -31,6 +31,7 @@ class Walk {
  private:
   bool is_possible(const WalkStep& step) const;
   void perform(const WalkStep& step);
+  void deliver_message(const WalkMessage& message);
   void fire_timers(const WalkStep& step);
   void bring_up(sim::ActorId id);
   void settle(sim::ActorId id);
@@ -40,6 +41,7 @@ class Walk {
   WalkNetwork network_;
   WalkClients clients_;
   std::uint64_t further_effort_ = 0;
+  std::size_t delivered_bytes_ = 0;
 };
 
 }  // namespace testkit::store
