@@ -9,7 +9,7 @@
 #   raft_tests      the rest of lab 03
 #   engines_tests   lab 04
 #   asio_tests      lab 02's adaptor for asio
-#   locks_tests     what the reference of 2g does beyond its graded tests
+#   locks_tests     what the references of 2c and 2g do beyond their graded tests
 #   resp_net_tests  the edge of lab 05's server: RESP, TCP and TLS, HTTP, and what a node shows there
 #   cluster_tests   the rest of lab 05
 #   cluster_mutant  the same, with one mutated source of the server (grader/tests/cluster/test_mutants.py)
@@ -124,6 +124,7 @@ elseif(PATINA_ASIO_HEADERS)
 endif()
 if(TARGET resp_net_tests)
   patina_tested_source(resp_net_tests channel_offload.cpp)
+  patina_tested_source(resp_net_tests node_driver.cpp)
 endif()
 
 patina_take_tests("05-cluster/")

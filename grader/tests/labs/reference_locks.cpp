@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What the reference of 2g does beyond its graded tests. These tests have no points, because the
-// references of earlier releases fail them.
+// What the references of 2c and 2g do beyond their graded tests. These tests have no points,
+// because the references of earlier releases fail them.
 #include <testkit/explore.hpp>
 
+#include <patina/channel.hpp>
 #include <patina/lock_order.hpp>
 #include <patina/raw_rwlock.hpp>
 #include <patina/rt/thread.hpp>
@@ -125,4 +126,18 @@ TEST_CASE("The search for a cycle ends although 64 locks are held together") {
   REQUIRE_FALSE(order.acquire(stripes.back()).has_value());
   CHECK(order.acquire(table).has_value());
   order.release(stripes.back());
+}
+
+TEST_CASE("A channel's length is never more than its capacity") {
+  const auto body = [] {
+    const auto channel = patina::bounded<int>(1);
+    check(channel.sender.try_send(1).has_value(), "there is room for one");
+    patina::rt::thread user([&] {
+      check(channel.receiver.try_recv().has_value(), "the message is there");
+      check(channel.sender.try_send(2).has_value(), "there is room again");
+    });
+    check(channel.sender.len() <= 1, "the length is 0 or 1");
+    user.join();
+  };
+  CHECK(failure_of(body) == "no failure");
 }

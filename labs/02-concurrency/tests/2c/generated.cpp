@@ -4,6 +4,7 @@
 // 2c: random sequences of calls in one thread, and what a message costs.
 #include <testkit/catch.hpp>
 #include <testkit/growth.hpp>
+#include <testkit/rule.hpp>
 #include <testkit/sequences.hpp>
 #include <testkit/work.hpp>
 
@@ -39,6 +40,8 @@ struct ChannelModel {
     step(numbered("send message ", sent));
     const bool is_full = capacity != 0 && sent - received == capacity;
     const auto expect = [&](const auto& result) {
+      const bool is_about_ends = receivers.empty() || outcome(result) == "disconnected";
+      const RuleScope rule(is_about_ends ? "chan.counts-ends" : "chan.capacity");
       REQUIRE(result.has_value() == (!is_full && !receivers.empty()));
       sent += result ? 1 : 0;
       check(result || result.error().message.number, "chan.nothing-lost", "the message comes back");
@@ -57,6 +60,7 @@ struct ChannelModel {
     const auto expect = [&](const auto& result) {
       REQUIRE(result.has_value() == (received < sent));
       if (result) REQUIRE(*result->number == received++);
+      const RuleScope rule("chan.counts-ends");
       if (!result) REQUIRE((outcome(result) == "disconnected") == senders.empty());
     };
     const auto& end = receivers[dice.below(receivers.size())];
@@ -77,15 +81,18 @@ struct ChannelModel {
     if (receivers.empty()) received = sent;
   }
   void compare() const {
+    const RuleScope rule("chan.capacity");
     if (!receivers.empty()) REQUIRE(receivers[0].len() == sent - received);
     if (!senders.empty()) REQUIRE(senders[0].len() == sent - received);
-    check(std::cmp_equal(token.use_count() - 1, sent - received), "only unread messages are alive");
+    check(std::cmp_equal(token.use_count() - 1, sent - received), "chan.unread-dies",
+          "only unread messages are alive");
   }
 };
 
 TEST_CASE("2c.32 With any capacity and any number of ends, a channel is a queue", "[2c.32]") {
   using M = ChannelModel;
-  check_sequences<M>({&M::send, &M::receive, &M::clone, &M::drop}, 30'000);
+  check_sequences<M>({&M::send, &M::receive, &M::clone, &M::drop}, 30'000, Shrink::numbers);
+  if (broken_rules() > 0) return;
   step("hold 66,000 messages, and as many ends of each side");
   for (const auto& ends : {patina::bounded<int>(66'000), patina::unbounded<int>()}) {
     std::vector copies(66'000, ends);

@@ -32,6 +32,20 @@ Task<void> get_into(ScriptedCluster& cluster, Host& host, std::string key, std::
   reply = told.replies.front();
 }
 
+// A read that began before a write, and one that began after it, meet in one batch.
+Task<void> read_around_a_write(ScriptedCluster& cluster, Host& host, bool is_older_first) {
+  auto& service = host.node()->service();
+  co_await send_and_forget(cluster, host, "SET a1 old");
+  const auto before = co_await service.timestamp();
+  co_await send_and_forget(cluster, host, "SET a1 new");
+  const auto after = co_await service.timestamp();
+  auto first = service.get_batcher().get("a1", (is_older_first ? before : after).value());
+  auto second = service.get_batcher().get("a1", (is_older_first ? after : before).value());
+  auto& newer = is_older_first ? second : first;
+  const auto value = co_await newer;
+  check(value.has_value() && value.value() == "new", "a read sees each write that preceded it");
+}
+
 }  // namespace
 
 TEST_CASE("Pipelines over different sets of regions share a transaction") {
@@ -86,6 +100,15 @@ TEST_CASE("Single GETs of many clients ask each region once") {
       check(replies == expected, "each GET has its value");
       check(rpcs["scan"] == 2 && (rpcs["get"] > 0) == (bytes > 1), "each region is asked once");
     }
+  }));
+}
+
+TEST_CASE("A batch of GETs reads at the newest of their timestamps") {
+  CHECK(counts_rpcs([](ScriptedCluster& cluster, RpcCounts&) {
+    for (const bool is_older_first : {true, false})
+      cluster.finish(cluster.distant, [&](Host& host) {
+        return read_around_a_write(cluster, host, is_older_first);
+      });
   }));
 }
 
