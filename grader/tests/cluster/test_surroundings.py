@@ -32,12 +32,17 @@ def certified(patina, run, tmp_path):
         pytest.skip("the program was built without OpenSSL")
 
 
-@pytest.mark.parametrize("has_gone", [True, False], ids=["gone", "stalled"])
-def test_a_node_outlives_the_reader_of_its_log(lone, has_gone):
+def full_pipe():
     reader, writer = os.pipe()
     os.set_blocking(writer, False)
-    os.write(writer, bytes(1 << 20))  # fills the pipe
+    os.write(writer, bytes(1 << 20))
     os.set_blocking(writer, True)
+    return reader, writer
+
+
+@pytest.mark.parametrize("has_gone", [True, False], ids=["gone", "stalled"])
+def test_a_node_outlives_the_reader_of_its_log(lone, has_gone):
+    reader, writer = full_pipe()
     if has_gone:
         os.close(reader)
     lone.launch(1, [*lone.command(1), "--slow", "0"], stderr=writer)
@@ -54,6 +59,19 @@ def test_a_node_outlives_the_reader_of_its_log(lone, has_gone):
 def test_the_last_line_names_the_limit(lone, run, limit, cause):
     done = run("prlimit", *limit.split(), *lone.command(1), status=None, timeout=60)
     assert done.returncode > 0 and cause in done.stderr.splitlines()[-1]
+
+
+def test_the_limit_is_named_after_the_lines_that_were_waiting(lone):
+    reader, writer = full_pipe()
+    lone.launch(1, [*lone.command(1), "--slow", "0"], stderr=writer)
+    os.close(writer)
+    assert lone.ask(1, "INCR n") == "1"
+    lone.running[1].send_signal(signal.SIGXCPU)
+    time.sleep(0.1)
+    with open(reader) as log:
+        *earlier, last = log.readlines()
+    assert "out of CPU time" in last
+    assert "is up" in "".join(earlier) and "slow" in "".join(earlier)
 
 
 def test_files_are_private_and_a_missing_permission_is_named(lone, run, tmp_path):

@@ -18,6 +18,10 @@ namespace patina::app {
 
 namespace {
 
+// These are outside the queue, because close_log can neither create it nor take its lock.
+std::atomic<std::size_t> unwritten_bytes = 0;  // of the queue, and of the line being written
+std::atomic<bool> is_closed = false;
+
 bool write_to_stderr(std::string_view text) {
   while (!text.empty()) {
     const ssize_t written = ::write(STDERR_FILENO, text.data(), text.size());
@@ -40,19 +44,16 @@ class LogQueue {
     return *queue;
   }
 
-  bool is_full() {
-    const std::lock_guard lock(mutex_);
-    return bytes_ >= bytes_max;
-  }
+  static bool is_full() { return unwritten_bytes >= bytes_max; }
   void push(std::string line) {
+    unwritten_bytes += line.size();  // first, so that close_log sees each line that gets through
+    if (is_closed) {
+      unwritten_bytes -= line.size();
+      return;
+    }
     const std::lock_guard lock(mutex_);
-    bytes_ += line.size();
     lines_.push_back(std::move(line));
-    changed_.notify_all();
-  }
-  void wait_until_written(std::chrono::seconds limit) {
-    std::unique_lock lock(mutex_);
-    changed_.wait_for(lock, limit, [this] { return bytes_ == 0; });
+    changed_.notify_one();
   }
 
   std::atomic<std::uint64_t> dropped = 0;
@@ -64,28 +65,32 @@ class LogQueue {
   LogQueue() { std::thread(&LogQueue::write_all, this).detach(); }
 
   [[noreturn]] void write_all() {
-    for (std::unique_lock lock(mutex_);; changed_.notify_all()) {
+    for (std::unique_lock lock(mutex_);;) {
       changed_.wait(lock, [this] { return !lines_.empty(); });
       const std::string line = std::move(lines_.front());
       lines_.pop_front();
       lock.unlock();
       if (!write_to_stderr(line)) ++dropped;
+      unwritten_bytes -= line.size();
       lock.lock();
-      bytes_ -= line.size();
     }
   }
 
   std::mutex mutex_;
   std::condition_variable changed_;
   std::deque<std::string> lines_;
-  std::size_t bytes_ = 0;  // of lines_, and of the one that is being written
 };
+
+void wait_a_second_for_the_reader() {
+  for (int waited_ms = 0; waited_ms < 1000 && unwritten_bytes > 0; ++waited_ms)
+    ::poll(nullptr, 0, 1);
+}
 
 }  // namespace
 
 void Log::operator()(const seeing::LogLine& line) const {
   LogQueue& queue = LogQueue::instance();
-  if (queue.is_full()) {
+  if (LogQueue::is_full()) {
     ++queue.dropped;
     ++queue.unreported;
     return;
@@ -102,8 +107,13 @@ std::uint64_t dropped_log_lines() { return LogQueue::instance().dropped; }
 
 int end_log(int code, const std::string& sentence) {
   if (!sentence.empty()) LogQueue::instance().push(sentence + "\n");
-  LogQueue::instance().wait_until_written(std::chrono::seconds(1));
+  wait_a_second_for_the_reader();
   return code;
+}
+
+void close_log() {
+  is_closed = true;
+  wait_a_second_for_the_reader();
 }
 
 }  // namespace patina::app

@@ -29,6 +29,9 @@ inline std::uint64_t now_ms() {
 std::uint64_t dropped_log_lines();
 // Appends the sentence, if any, and gives the reader a second for the rest. Returns `code`.
 int end_log(int code, const std::string& sentence = "");
+// Drops all later lines, and gives the reader a second for the earlier ones, so that the caller can
+// write the last line itself. Safe in a signal handler, and without memory.
+void close_log();
 
 class Log {
  public:

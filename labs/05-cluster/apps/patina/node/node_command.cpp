@@ -207,13 +207,13 @@ Outcome serve(const Setup& setup, cluster::NodeConfig config, storage::SqliteEng
     stop();
     return end_log(exit_port, addresses.error());
   }
+  Ending ending(io, node);
   log("node " + std::to_string(options.id) + " is up: " + addresses.value());
   executor->spawn(measures.watch_loop()).detach();
   executor->spawn(watch_members(node, log)).detach();
   executor->spawn(watch_certificates(options, log)).detach();
   executor->spawn(tell_of_joining(node, log)).detach();
   executor->spawn(run_drill(options.drill)).detach();
-  Ending ending(io, node);
   executor->block_on(end_in_order(ending, node, front, setup.kept_port));
   stop();
   if (node.failure()) return unexpected(*node.failure());

@@ -4,6 +4,7 @@
 #include "process_setup.hpp"
 
 #include "cli/options.hpp"
+#include "log.hpp"
 
 #include <fcntl.h>
 #include <sys/stat.h>
@@ -22,6 +23,7 @@ namespace {
 
 // Safe in a signal handler. The alarm ends a write to a pipe that nobody reads.
 [[noreturn]] void exit_for_limit(std::string_view line) {
+  close_log();
   ::alarm(2);
   [[maybe_unused]] const ssize_t written = ::write(STDERR_FILENO, line.data(), line.size());
   std::_Exit(exit_limit);
