@@ -35,9 +35,16 @@ std::vector<std::string> bounded(std::vector<std::string> command, int limit_s) 
   return command;
 }
 
+// Since 1.8, Google Benchmark prints a warning in the middle of its JSON. A learner's code may too.
+std::vector<std::string> without_stderr(std::vector<std::string> command) {
+  command.insert(command.begin(), {"sh", "-c", "exec \"$@\" 2>/dev/null", "sh"});
+  return command;
+}
+
 os::Completed run(const std::vector<std::string>& command, int limit_s = Sides::usual_limit_s) {
   static const std::string processors = "PATINA_PROCESSORS=" + processor_list();
-  return os::run_process({bounded(command, limit_s), {}, {"LC_ALL=C", processors}, {}});
+  return os::run_process(
+      {without_stderr(bounded(command, limit_s)), {}, {"LC_ALL=C", processors}, {}});
 }
 
 std::vector<std::string> lines_from(const std::vector<std::string>& command) {
@@ -111,7 +118,7 @@ std::optional<Measurement> parse_lines(const std::string& output) {
 }
 
 std::optional<Measurement> parse_measurement(std::string_view output) {
-  // Warnings may stand around the JSON: both streams come together.
+  // Other output may stand around the JSON.
   const std::size_t start = output.find("{\n");
   const std::size_t end = output.rfind('}');
   if (start == std::string_view::npos || end == std::string_view::npos || end < start)

@@ -9,6 +9,7 @@
 #include <grader/engine/build/packages.hpp>
 #include <grader/engine/os/os.hpp>
 #include <grader/tests/main/skip.hpp>
+#include <grader/tests/support/temp_folder.hpp>
 
 #include <catch2/catch.hpp>
 #include <nlohmann/json.hpp>
@@ -105,6 +106,20 @@ TEST_CASE("A measurement is read from the JSON between whatever else was printed
   CHECK(parse_measurement(json)->numbers.at("allocations") == 3);
   CHECK_FALSE(parse_measurement("terminate called"));
   CHECK_FALSE(parse_measurement("{\n\"benchmarks\": []}"));
+}
+
+TEST_CASE("A warning in the middle of the JSON does not cost the measurement") {
+  const TempFolder folder;
+  folder.write("bench", R"sh(#!/bin/sh
+[ "$1" != --benchmark_list_tests ] || exec echo row/ours
+printf '{\n"benchmarks": ['
+echo '--benchmark_min_time should have a suffix' >&2
+echo '{"items_per_second": 5e8}]}'
+)sh");
+  std::filesystem::permissions(folder / "bench", std::filesystem::perms::owner_all);
+  const auto measured = Sides(folder / "bench", {}).measure("row", "ours");
+  REQUIRE(measured);
+  CHECK(measured->ns == Approx(2.0));
 }
 
 TEST_CASE("A peer of another language prints a number, and below it what it counted") {
