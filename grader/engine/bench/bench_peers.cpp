@@ -65,9 +65,7 @@ class Kitchen {
     if (peer.kind == Kind::cargo)
       return is_in_path("rustc") && is_in_path("cargo") && !versions_of(peer.crate).empty();
     if (peer.kind == Kind::go) return is_in_path("go") && fs::exists(go_folder(peer));
-    const Words look = {peer_compiler(folder_), "-std=c++20", "-fsyntax-only", "-include",
-                        peer.header,          "-x",         "c++",           "/dev/null"};
-    return run(look, folder_).status == 0;
+    return has_header(peer.header) || (!peer.old_header.empty() && has_header(peer.old_header));
   }
 
   // The program, or what the compiler said.
@@ -89,6 +87,12 @@ class Kitchen {
   }
 
  private:
+  bool has_header(const std::string& header) const {
+    const Words look = {peer_compiler(folder_), "-std=c++20", "-fsyntax-only", "-include", header,
+                        "-x", "c++", "/dev/null"};
+    return run(look, folder_).status == 0;
+  }
+
   Recipe recipe_of(const Peer& peer, const fs::path& place) const {
     if (peer.kind == Kind::rustc)
       return {{"rustc", "-C", "opt-level=3", "--edition", "2021", peer.source.string(), "-o",

@@ -43,6 +43,7 @@ struct Peer {
   std::map<std::string, std::string> packages;  // package manager: package
   std::string program{};                        // what it starts, from PATH; mostly empty
   std::string old_import{};                     // go: the path of `import` in older versions
+  std::string old_header{};                     // cpp: the same for `header`
 };
 
 struct PeerProgram {

@@ -35,6 +35,7 @@ std::vector<Peer> load_peers(const fs::path& root, const std::string& lab) {
     peer.kind = kind_of_peer(peer.source);
     peer.crate = entry.value("crate", "");
     peer.header = entry.value("header", "");
+    peer.old_header = entry.value("old_header", "");
     peer.import = entry.value("import", "");
     peer.old_import = entry.value("old_import", "");
     peer.program = entry.value("program", "");

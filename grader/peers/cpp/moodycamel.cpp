@@ -6,7 +6,11 @@
 #include "workload.hpp"
 
 #include <benchmark/benchmark.h>
+#if __has_include(<concurrentqueue/moodycamel/concurrentqueue.h>)
+#include <concurrentqueue/moodycamel/concurrentqueue.h>
+#else
 #include <concurrentqueue/concurrentqueue.h>
+#endif
 
 #include <memory>
 #include <optional>
