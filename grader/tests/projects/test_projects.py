@@ -87,7 +87,8 @@ def test_a_raft_that_forgets_its_vote_fails_in_a_walk_that_replays(judge, grade,
     (course / "labs" / DESIGN).write_text(raft.replace("vote_ = in.number();", "in.number();"))
     assert verdicts(judge("3k.14")) == ["WRONG"]
     replayed = grade("replay", course / ".grader/capsules/3k.14.jsonl", course=course, status=None)
-    report = " ".join(replayed.stdout.split())
+    assert "It fails again" in replayed.stdout and "All events are the same" in replayed.stdout
+    report = " ".join(grade("run", "3k.14", course=course, status=1).stdout.split())
     request, client = re.search(r"or any other: (request \d+) of client (\d+)", report).groups()
     assert re.search(rf"c{client} gets from n\d: {request}: ", report)
     assert "crashes" in report and "left out" not in report
