@@ -11,11 +11,14 @@ import pytest
 
 pytestmark = pytest.mark.full
 INCLUDE = Path("/usr/include")
+MOODYCAMEL = "concurrentqueue/moodycamel/concurrentqueue.h"
+if not (INCLUDE / MOODYCAMEL).exists():
+    MOODYCAMEL = "concurrentqueue/concurrentqueue.h"  # Debian 12
 
 # By the macro of libraries.cpp: a header, the sed expression that weakens it, a pattern that the report then shows,
 # and the texts of the lines that it marks.
 LIBRARIES = {
-    "CONCURRENT_QUEUE": ("concurrentqueue/concurrentqueue.h", "/tailIndex.store(newTailIndex/s/release/relaxed/",
+    "CONCURRENT_QUEUE": (MOODYCAMEL, "/tailIndex.store(newTailIndex/s/release/relaxed/",
                          "^data race", ["T(std::forward<U>(element))", "element = std::move(el)"]),
     "READER_WRITER_QUEUE": ("readerwriterqueue/readerwriterqueue.h",
                             r"/^\t\t\tfence(memory_order_release);/s/release/relaxed/",

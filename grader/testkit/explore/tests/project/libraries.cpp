@@ -28,7 +28,11 @@ void pass_two(Push push, Pop pop) {
 }
 
 #if defined(CONCURRENT_QUEUE)
+#if __has_include(<concurrentqueue/moodycamel/concurrentqueue.h>)
+#include <concurrentqueue/moodycamel/concurrentqueue.h>
+#else
 #include <concurrentqueue/concurrentqueue.h>
+#endif
 void body() {
   moodycamel::ConcurrentQueue<Parcel> queue(4);
   pass_two([&](Parcel p) { queue.enqueue(p); }, [&](Parcel& p) { return queue.try_dequeue(p); });
