@@ -63,13 +63,19 @@ TEST_CASE("A distant writer gets its turn among transactions of each mode") {
 TEST_CASE("A distant waiter keeps its turn while it is between two of its requests") {
   sim::simulate([](sim::Run& run) {
     int done = 0;
+    std::optional<ScriptedCluster::Exchange> written;
     ScriptedCluster cluster(run);
     cluster.set_distance(200ms);
     cluster.start(cluster.nearby[0], [&](Host& host) {
       return repeat_script(cluster, host, "BEGIN PESSIMISTIC; INCR a; SLEEP 2000; COMMIT", done);
     });
-    const auto written = cluster.ask(cluster.distant, "BEGIN PESSIMISTIC; INCR a; COMMIT");
-    check(written.replies[1] == ":2\r\n", "the waiter is the next to write");
+    const std::string script = "BEGIN PESSIMISTIC; INCR a; COMMIT";
+    const FaultyCluster::Client write = [&](Host& host) -> Task<void> {
+      written = co_await cluster.send(host, script);
+    };
+    cluster.start(cluster.distant, write);
+    cluster.run_until("the waiter is the next to write",
+                      [&] { return written && written->replies[1] == ":2\r\n"; });
   });
   CHECK(broken_rules() == 0);
 }

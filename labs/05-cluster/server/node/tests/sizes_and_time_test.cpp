@@ -61,6 +61,10 @@ Task<void> read_after_a_while(Host& host, bool& has_read) {
 TEST_CASE("A transaction and a scan may be larger than one message") {
   sim::simulate([](sim::Run& run) {
     FaultyCluster cluster(run);
+    cluster.settle();
+    // The leader's own requests do not cross the network.
+    const NodeId follower{cluster.leader(patina::cluster::first_region).value() % 3 + 1};
+    cluster.finish(follower, [&](Host& host) { return write_everything(cluster, host); });
     check_recovery(cluster);  // writes and scans more than twice small_message_bytes
     check(cluster.notes.committed == cluster.notes.history.transactions().size(),
           "a client that is alone commits each transaction");

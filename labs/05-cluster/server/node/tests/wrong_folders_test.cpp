@@ -129,7 +129,9 @@ TEST_CASE("A copy that has run elsewhere stops, and stops nobody else") {
     const FolderSets sets(cluster);
     for (const NodeId id : {NodeId{2}, NodeId{3}}) start_on(cluster, id, sets.originals.at(id));
     cluster.run_for(3s);
-    for (int start = 0; start < 30; ++start) {
+    // The true nodes greet every 300 ms, and the copy answers only until it is refused.
+    for (int start = 0; start < 150; ++start) {
+      run.world().run_for(2ms);
       start_on(cluster, NodeId{1}, sets.forks.at(NodeId{1}));
       cluster.run_for(300ms);
       check(cluster.node(NodeId{2}) && cluster.node(NodeId{3}), "the true nodes run");
