@@ -2,13 +2,16 @@
 # Copyright The Patina Authors
 
 """A room on loopback, and its guests. conftest.py builds the programs that these tests start."""
+import contextlib
 import http.client
 import itertools
 import json
 import os
 import pathlib
+import random
 import re
 import shutil
+import socket
 import subprocess
 import tempfile
 import time
@@ -27,6 +30,19 @@ def until(condition, seconds=30):
         assert time.monotonic() < end, "what the test waits for has not come"
         time.sleep(0.02)
     return found
+
+
+def port_for_restarts():
+    """A free port whose successor, for the host's controls, is free too.
+
+    Both lie below the ephemeral range, so no outgoing connection takes one while the room is down.
+    """
+    for port in random.sample(range(20000, 30000, 2), 100):
+        with contextlib.suppress(OSError):
+            for each in (port, port + 1):
+                socket.create_server(("127.0.0.1", each)).close()
+            return port
+    raise AssertionError("no two adjacent ports are free")
 
 
 class Caller:
@@ -81,8 +97,12 @@ class RoomTest(unittest.TestCase):
         self.home = getattr(self, "home", None) or self.folder()
         self.room = self.start(self.home, "room", "--listen", "127.0.0.1", "--port", port, *words,
                                *([] if "--tick" in words else ["--tick", 40]))
-        found = until(lambda: re.search(r"127.0.0.1:(\d+)\n.*\n.* 127.0.0.1:(\d+) (\w+) ", self.room.printed()))
+        found = until(self.room_addresses)
         self.host, self.port, self.code = Caller(int(found[1])), int(found[2]), found[3]
+
+    def room_addresses(self):
+        assert self.room.poll() is None, self.room.printed()
+        return re.search(r"127.0.0.1:(\d+)\n.*\n.* 127.0.0.1:(\d+) (\w+) ", self.room.printed())
 
     def reopen_room(self, *words):
         self.room.kill()

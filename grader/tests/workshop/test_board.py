@@ -9,7 +9,7 @@ import socket
 from unittest import mock
 
 import pytest
-from rooms import Caller, RoomTest, page, until
+from rooms import Caller, RoomTest, page, port_for_restarts, until
 
 
 def failing(test, rule=""):
@@ -48,7 +48,7 @@ class InContainer(RoomTest):
 
 class Board(RoomTest):
     def setUp(self):
-        self.open_room()
+        self.open_room(port=port_for_restarts())
 
     def test_pairs_stay_in_the_order_of_joining_and_the_commonest_rule_has_its_hint(self):
         for name, rule in (("Zoë & 李", "raft.term-order"), ("a", ""), ("b", "no rule of the course")):

@@ -5,7 +5,7 @@
 import threading
 
 import pytest
-from rooms import WORK, FinaleTest, until
+from rooms import WORK, FinaleTest, port_for_restarts, until
 
 REFERENCE = WORK / "reference"
 
@@ -43,7 +43,7 @@ def to_all(kind, term, nodes=5):
 @pytest.mark.usefixtures("node_programs")
 class Finale(FinaleTest):
     def test_five_programs_elect_one_leader_and_another_after_each_loss(self):
-        self.open_room()
+        self.open_room(port=port_for_restarts())
         programs = [REFERENCE, *sorted(WORK.glob("alternate-*"))]
         self.assertGreater(len(programs), 1)
         processes = [self.node(f"pair {i}", programs[i % len(programs)]) for i in range(5)]
