@@ -16,13 +16,19 @@ SLOW = ("patina/lose.out", "patina/zone.out")  # they mostly wait for a cluster
 assert OUTPUTS
 
 
+def with_default_ports(printed):
+    """The demo falls back to an ephemeral port where another cluster on this machine holds a node's default."""
+    printed = re.sub(r"(node (\d): redis-cli -p )\d{5}", r"\g<1>638\2", printed)
+    return re.sub(r"(node (\d): redis-cli .*:)\d{5}", r"\g<1>818\2", printed)
+
+
 @pytest.mark.parametrize("attempt", [1, *(pytest.param(attempt, marks=pytest.mark.full) for attempt in (2, 3))])
 @pytest.mark.parametrize("output", [
     pytest.param(path, marks=[pytest.mark.full] if str(path).endswith(SLOW) else []) for path in OUTPUTS], ids=str)
 def test_a_script(grade, pytestconfig, output, attempt):
     done = grade("play", output.parts[1][:2], output.parent.name, output.with_suffix(".txt"), "--tree", "solutions",
                  status=None, merged=True)
-    printed = re.sub(r"@\d{15,}", "@TIMESTAMP", without_progress(done.stdout))
+    printed = re.sub(r"@\d{15,}", "@TIMESTAMP", with_default_ports(without_progress(done.stdout)))
     if done.returncode != 0:
         printed += f"(exit code {done.returncode})\n"
     if pytestconfig.getoption("rewrite") and attempt == 1:
