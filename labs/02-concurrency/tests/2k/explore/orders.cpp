@@ -69,9 +69,10 @@ TEST_CASE("2k.32 A worker without a task sleeps", "[2k.32]") {
 
 TEST_CASE("2k.33 The last sender frees a channel only after the other senders have left",
           "[2k.33]") {
-  step("drop the receiver, and then two senders in two threads");
+  step("drop the receiver, try to send, and then drop two senders in two threads");
   explore::explore([] {
     std::optional sender = patina::async_unbounded<int>().sender;
+    testkit::check(!sender->try_send(1).has_value(), "a send fails once the receiver is gone");
     rt::thread other([copy = sender]() mutable { copy.reset(); });
     sender.reset();
     other.join();
