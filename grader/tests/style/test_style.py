@@ -40,6 +40,15 @@ def test_no_two_types_of_the_grader_share_a_name():
             assert seen.setdefault(name, file) == file, name
 
 
+def test_a_given_source_first_includes_a_header_of_its_own_room():
+    """The grader links the source, and all that it needs, into every test program that reaches that header."""
+    files = sources(r"^(labs/[^/]+/(given|server)/(?!tests/)[^/]+|grader/testkit/(mvcc|cluster))/[^/]+\.cpp$")
+    assert files
+    for file in files:
+        header = re.search(r'^#include [<"](.*)[>"]', read(file), re.M)[1]
+        assert (ROOT / header).parent.name == (ROOT / file).parent.name, file
+
+
 def test_shellcheck(run, linter, record_property):
     """The parts of bootstrap.sh share variables, so they are checked through the scripts that source them."""
     scripts = ["grade", "test", ".ci/run", *sources(r"\.sh$")]

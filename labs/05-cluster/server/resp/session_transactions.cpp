@@ -2,12 +2,12 @@
 // Copyright The Patina Authors
 
 // The part of Session that runs transactions, and lets them expire.
-#include <server/client/cluster_service.hpp>
 #include <server/resp/session.hpp>
 
 #include <patina/async/patience.hpp>
 #include <patina/mvcc/serializable.hpp>
 #include <patina/mvcc/transaction.hpp>
+#include <server/client/cluster_service.hpp>
 #include <server/resp/explicit_mode.hpp>
 #include <server/resp/keyspace_commands.hpp>
 #include <server/resp/retry_loop.hpp>
