@@ -281,10 +281,10 @@ void ObjectStore::forget_unfinished() const {
       fs::remove_all(entry.path(), ignored);
 }
 
-void ObjectStore::trim() const {
+void ObjectStore::trim(fs::file_time_type began) const {
   std::vector<fs::path> files = files_under(shared_ / "objects");
   for (fs::path& program : files_under(shared_ / "programs")) files.push_back(std::move(program));
-  const auto recently = fs::file_time_type::clock::now() - recent_use;
+  const auto recently = began - recent_use;
   std::uintmax_t bytes = 0;
   for (const StoredEntry& entry : newest_first(files)) {
     bytes += entry.bytes;

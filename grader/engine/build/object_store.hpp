@@ -11,7 +11,8 @@
 //   store.compile(unit)              its object, or the compiler's complaint
 //   store.link(name, recipe, ..)     a program, or the linker's complaint
 //   store.command_for(unit)          the unit's command, without its file and its output
-//   store.trim()                     removes what was used longest ago, down to the budget
+//   store.trim(began)                removes what was used longest ago, down to the budget, but
+//                                    nothing that was used since the build began
 //
 // Invariants: an object is stored only if the compiler read the files of the unit's closure and no
 // others, and if these are still as they were read. An entry appears whole, by a rename. A joined
@@ -53,7 +54,7 @@ class ObjectStore {
   CompileCommand command_for(const Unit& unit) const;
   bool has_strong_symbol_of_header(const Unit& unit, const std::filesystem::path& object) const;
   void forget_unfinished() const;  // what a build left that was stopped; needs the folder's lock
-  void trim() const;
+  void trim(std::filesystem::file_time_type began) const;
 
  private:
   Artifact link_file(const std::string& name, const Recipe& recipe,

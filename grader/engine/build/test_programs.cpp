@@ -266,7 +266,7 @@ BuildResult TestPrograms::build(const std::vector<WantedTest>& tests) {
     if (counts_work(*file) && !options_.wants_variables) name += "_counted";
     point_to(name, built.program);
   }
-  if (folder_ != nullptr) store_.trim();
+  if (folder_ != nullptr) store_.trim(options_.began);
   return result;
 }
 

@@ -28,6 +28,8 @@ struct TestBuild {
   bool is_repeated = false;       // more edits will follow: precompile what they leave alone
   bool wants_variables = false;   // for a debugger; otherwise functions and lines are enough
   bool checks_library = false;    // the task's code gets the standard library's assertions
+  // What is used after this stays in the store, also through a second build with these options.
+  std::filesystem::file_time_type began = std::filesystem::file_time_type::clock::now();
 };
 
 struct WantedTest {
