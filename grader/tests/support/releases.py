@@ -6,7 +6,7 @@
 import pytest
 from sampling import git_lines
 
-RELEASES = {"0.1.0": "1e25337a", "0.2.0": "65f659ff", "0.3.0": "8b667669"}
+RELEASES = {"0.1.0": "1e25337a", "0.2.0": "65f659ff", "0.3.0": "8b667669", "0.4.0": "bbab760e"}
 LATEST = list(RELEASES)[-1]
 
 
