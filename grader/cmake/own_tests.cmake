@@ -33,6 +33,15 @@ patina_own_tests(sim_tests ${tests})
 target_link_libraries(sim_tests PRIVATE testkit_03 testkit_isolation)
 set_target_properties(sim_tests PROPERTIES PATINA_IS_SIMULATED ON)
 
+# Tests that must fail, under each of the two main functions (grader/tests/stages/test_broken_rules.py).
+add_library(planted OBJECT EXCLUDE_FROM_ALL "${CMAKE_SOURCE_DIR}/grader/tests/main/planted.cpp")
+target_link_libraries(planted PUBLIC testkit_sim PRIVATE patina_strict)
+foreach(main catch_main testkit_runner)
+  add_executable(planted_${main} EXCLUDE_FROM_ALL)
+  target_link_libraries(planted_${main} PRIVATE planted ${main} patina_mode Threads::Threads)
+  target_link_options(planted_${main} PRIVATE ${PATINA_FAST_LINK})
+endforeach()
+
 # The parts of the testkit that include judged code, compiled against the reference: a unit for each room.
 function(patina_reference_testkit room)
   file(GLOB sources CONFIGURE_DEPENDS "${PATINA_TESTKIT}/${room}/*.cpp")

@@ -6,13 +6,13 @@
 #   patina_own_tests(target file...)         a program of these tests, compiled as one unit (join.sh)
 #   patina_join_tests(target name file...)   one more such unit of that program
 #
-# Their main function reports a test that checked nothing (grader/tests/main). To compile each file by
+# Their main function fails a test that checked nothing or broke a rule (grader/tests/main). To compile each file by
 # itself, which shows a missing include: cmake build/MODE -DPATINA_WHOLE_ROOMS=OFF
 option(PATINA_WHOLE_ROOMS "compile each room as one file" ON)
 
 add_library(catch_main OBJECT EXCLUDE_FROM_ALL "${CMAKE_SOURCE_DIR}/grader/tests/main/main.cpp")
 target_include_directories(catch_main PUBLIC "${CMAKE_SOURCE_DIR}")
-target_link_libraries(catch_main PUBLIC catch2 PRIVATE patina_strict)
+target_link_libraries(catch_main PUBLIC catch2 testkit PRIVATE patina_strict)
 
 function(patina_join_tests target name)
   set(units ${ARGN})

@@ -6,6 +6,7 @@
 //
 // With "--channel=R,W" a test program runs the one test that the supervisor assigns and answers by
 // records; without it, it is an ordinary Catch2 program that a learner may start under a debugger.
+// Catch2 does not count the testkit's checks, so the runner fails a test that has broken a rule.
 #pragma once
 
 #include <patina/base/hooks.hpp>
@@ -17,6 +18,7 @@
 
 #include <array>
 #include <cstdio>
+#include <cstdlib>
 #include <cstring>
 #include <string>
 
@@ -25,6 +27,8 @@ namespace {
 int run_catch(int count, const char* const* arguments);  // each runner has its own
 
 std::string assigned_test;
+std::string running_title;
+int failed_by_rules = 0;  // tests that were run by hand, and that Catch2 counts as passed
 
 void tell_not_implemented(std::string_view task, std::string_view what,
                           const std::source_location& where) {
@@ -80,6 +84,7 @@ bool is_taken(const Catch::AssertionResult& result) {
 }
 
 void tell_begin(const Catch::TestCaseInfo& info) {
+  running_title = info.name;
   testkit::begin_story(info.lineInfo.file, static_cast<unsigned>(info.lineInfo.line));
   testkit::begin_lives();
   testkit::send(testkit::Record("begin").add("id", assigned_test).add("title", info.name));
@@ -113,6 +118,17 @@ void tell_end(const Catch::Counts& counts) {
           .add("assertions", static_cast<std::int64_t>(counts.total()) + testkit::asked_rules())
           .add("failed", static_cast<std::int64_t>(counts.failed) + testkit::broken_rules())
           .add("seeded", testkit::is_seeded() ? 1 : 0));
+  if (testkit::is_connected() || counts.failed != 0 || testkit::broken_rules() == 0) return;
+  ++failed_by_rules;
+  std::printf("FAIL  %s: it breaks a rule, as stderr says above\n", running_title.c_str());
+}
+
+// Ends the program before Catch2's summary, if that would call a failed test passed.
+void correct_summary(const Catch::Counts& tests) {
+  if (failed_by_rules == 0) return;
+  std::printf("Test cases: %d passed, %d failed\n", static_cast<int>(tests.passed) - failed_by_rules,
+              static_cast<int>(tests.failed) + failed_by_rules);
+  std::exit(EXIT_FAILURE);
 }
 
 int run_assigned(const char* program, const char* channel) {

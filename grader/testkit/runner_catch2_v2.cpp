@@ -35,6 +35,9 @@ class Listener : public Catch::TestEventListenerBase {
   void testCaseEnded(const Catch::TestCaseStats& stats) override {
     tell_end(stats.totals.assertions);
   }
+  void testRunEnded(const Catch::TestRunStats& stats) override {
+    correct_summary(stats.totals.testCases);
+  }
 };
 CATCH_REGISTER_LISTENER(Listener)
 

@@ -2,8 +2,9 @@
 // Copyright The Patina Authors
 
 // The main function of the course's own tests. It is Catch2's, except that nothing passes without
-// being checked. The exit code is 1 if a test has no assertion or no test matches the arguments,
-// and 77 if every test was skipped.
+// being checked, and that the testkit's checks count like Catch2's. The exit code is 1 if a test
+// breaks a rule, a test has no assertion or no test matches the arguments, and 77 if every test was
+// skipped.
 #ifdef PATINA_CATCH2_IS_COMPILED  // by the distribution, and with a main function (catch2.cmake)
 #define CATCH_CONFIG_EXTERNAL_INTERFACES
 extern "C" int catch2_main(int count, char** arguments);
@@ -11,6 +12,8 @@ extern "C" int catch2_main(int count, char** arguments);
 #define CATCH_CONFIG_RUNNER
 #endif
 #include <grader/tests/main/skip.hpp>
+#include <testkit/check.hpp>
+#include <testkit/life.hpp>
 
 #include <catch2/catch.hpp>
 #if CATCH_VERSION_MAJOR >= 3
@@ -42,16 +45,22 @@ class Auditor : public ListenerBase {
     ListenerBase::testCaseStarting(info);
     title_ = info.name;
     skip_reason.clear();
+    testkit::begin_story(info.lineInfo.file, static_cast<unsigned>(info.lineInfo.line));
+    testkit::begin_lives();
   }
 
   void testCaseEnded(const Catch::TestCaseStats& stats) override {
+    testkit::end_lives();
     if (stats.totals.testCases.failed != 0) {
       ++failed_;
+    } else if (testkit::broken_rules() != 0) {
+      ++failed_by_audit_;
+      std::printf("FAIL  %s: it breaks a rule, as stderr says above\n", title_.c_str());
     } else if (!skip_reason.empty()) {
       ++skipped_;
       std::printf("skipped: %s: %s\n", title_.c_str(), skip_reason.c_str());
-    } else if (stats.totals.assertions.total() == 0) {
-      ++unchecked_;
+    } else if (stats.totals.assertions.total() == 0 && testkit::asked_rules() == 0) {
+      ++failed_by_audit_;
       std::printf("FAIL  %s: it asserts nothing, and does not call skip()\n", title_.c_str());
     } else {
       ++passed_;
@@ -60,10 +69,10 @@ class Auditor : public ListenerBase {
 
   // Where Catch2's summary would count a test as passed that was not, the program ends before it.
   void testRunEnded(const Catch::TestRunStats& /*stats*/) override {
-    if (skipped_ + unchecked_ == 0 && passed_ + failed_ != 0) return;
-    std::printf("Test cases: %d passed, %d failed, %d skipped\n", passed_, failed_ + unchecked_,
-                skipped_);
-    if (failed_ + unchecked_ != 0 || passed_ + skipped_ == 0) std::exit(EXIT_FAILURE);
+    if (skipped_ + failed_by_audit_ == 0 && passed_ + failed_ != 0) return;
+    std::printf("Test cases: %d passed, %d failed, %d skipped\n", passed_,
+                failed_ + failed_by_audit_, skipped_);
+    if (failed_ + failed_by_audit_ != 0 || passed_ + skipped_ == 0) std::exit(EXIT_FAILURE);
     std::exit(passed_ == 0 ? exit_skipped : EXIT_SUCCESS);
   }
 
@@ -72,7 +81,7 @@ class Auditor : public ListenerBase {
   int passed_ = 0;
   int failed_ = 0;
   int skipped_ = 0;
-  int unchecked_ = 0;
+  int failed_by_audit_ = 0;  // tests that Catch2 counts as passed
 };
 CATCH_REGISTER_LISTENER(Auditor)
 

@@ -18,6 +18,23 @@ TABLE = configparser.ConfigParser(interpolation=None)
 TABLE.read(sorted(ROOT.glob("grader/tests/stages/faults/*.ini")))
 FAULTS = {stage: TABLE[section] for section in TABLE.sections() for stage in section.split()}
 
+# For each of our own test programs: a stage that runs it, and one of its files.
+PROGRAMS = {
+    "grader_tests": ("grader-tests", "grader/tests/course/lexer_test.cpp"),
+    "testkit_tests": ("testkit-tests", "grader/testkit/tests/print_test.cpp"),
+    "explorer_tests": ("explorer-tests", "grader/testkit/explore/tests/history_test.cpp"),
+    "sim_tests": ("sim-tests", "grader/testkit/tests/sim/time_test.cpp"),
+    "stores_tests": ("stores", "labs/03-raft/given/storage/tests/stores_test.cpp"),
+    "raft_tests": ("raft-together", "labs/03-raft/given/raft/tests/all_features_test.cpp"),
+    "engines_tests": ("engines", "labs/04-mvcc/given/storage/tests/memory_test.cpp"),
+    "asio_tests": ("asio-adaptor", "labs/02-concurrency/given/async/tests/asio_test.cpp"),
+    "locks_tests": ("solution", "grader/tests/labs/reference_locks.cpp"),
+    "resp_net_tests": ("resp-and-net", "labs/05-cluster/server/http/tests/http_test.cpp"),
+    "cluster_tests": ("cluster-beyond", "labs/05-cluster/server/raftstore/tests/reads_test.cpp"),
+}
+FALSE_CHECK = """1i #include <testkit/check.hpp>
+$a TEST_CASE("Planted") { CHECK(true); ::testkit::check(false, "it holds"); }"""
+
 
 def planted(run, fault):
     """The new text of each file that the fault changes."""
@@ -31,10 +48,8 @@ def test_every_stage_has_a_fault_that_still_applies(run):
     assert [name for name in TABLE.sections() if not planted(run, TABLE[name])] == []
 
 
-@pytest.mark.full
-@pytest.mark.parametrize("stage", FAULTS)
-def test_it_turns_red(run, stage):
-    texts = planted(run, FAULTS[stage])
+def expect_red(run, stage, fault):
+    texts = planted(run, fault)
     originals = {path: path.read_bytes() for path in texts}
     try:
         for path, text in texts.items():
@@ -45,5 +60,24 @@ def test_it_turns_red(run, stage):
             path.write_bytes(content)
     if re.search(rf" {stage} \.*\*+Skipped", done.stdout):
         pytest.skip("the stage cannot run here")
-    if not (re.search(rf" {stage} \.*\*+Failed", done.stdout) and re.search(FAULTS[stage]["shows"], done.stdout)):
+    if not (re.search(rf" {stage} \.*\*+Failed", done.stdout) and re.search(fault["shows"], done.stdout)):
         pytest.fail(f"not red, or for another reason:\n{done.stdout[-6000:]}", pytrace=False)
+
+
+@pytest.mark.full
+@pytest.mark.parametrize("stage", FAULTS)
+def test_it_turns_red(run, stage):
+    expect_red(run, stage, FAULTS[stage])
+
+
+def test_every_own_program_has_a_place_for_a_false_check():
+    cmake = "".join(file.read_text() for file in ROOT.glob("grader/cmake/*.cmake"))
+    assert set(PROGRAMS) == set(re.findall(r"^ *patina_(?:own|given)_tests\((\w+)", cmake, re.M))
+    assert [file for stage, file in PROGRAMS.values() if stage not in FAULTS or not (ROOT / file).exists()] == []
+
+
+@pytest.mark.full
+@pytest.mark.parametrize("program", PROGRAMS)
+def test_a_false_check_turns_it_red(run, program):
+    stage, file = PROGRAMS[program]
+    expect_red(run, stage, {"file": file, "edit": FALSE_CHECK, "shows": "FAIL  Planted: it breaks a rule"})

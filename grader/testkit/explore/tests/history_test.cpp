@@ -71,7 +71,6 @@ TEST_CASE("A history keeps to real time: an answer from before a call began is n
   history.check();
   history.call("pop", [] { return testkit::no_answer; });
   history.check();
-  CHECK(testkit::broken_rules() == 0);
 }
 
 // What was written last, as it would be with one thread.

@@ -42,7 +42,6 @@ TEST_CASE("A wiped node and a stale peer elect no leader") {
     cluster.settle();
     meet_stale_peer(cluster, {});
   });
-  CHECK(broken_rules() == 0);
 }
 
 TEST_CASE("A copy from an earlier boot and a stale peer elect no leader") {
@@ -55,7 +54,6 @@ TEST_CASE("A copy from an earlier boot and a stale peer elect no leader") {
     cluster.run_for(1s);
     meet_stale_peer(cluster, copy);
   });
-  CHECK(broken_rules() == 0);
 }
 
 TEST_CASE("A copy from the same boot is refused, and stays refused") {
@@ -77,7 +75,6 @@ TEST_CASE("A copy from the same boot is refused, and stays refused") {
     run.world().heal();
     cluster.run_until("it is refused again", [&] { return cluster.node(node_two) == nullptr; });
   });
-  CHECK(broken_rules() == 0);
 }
 
 TEST_CASE("Lost rows are repaired from the other replicas") {
@@ -93,7 +90,6 @@ TEST_CASE("Lost rows are repaired from the other replicas") {
     });
     check_recovery(cluster);
   });
-  CHECK(broken_rules() == 0);
 }
 
 TEST_CASE("Damaged rows are repaired from the other replicas") {
@@ -110,7 +106,6 @@ TEST_CASE("Damaged rows are repaired from the other replicas") {
     check_recovery(cluster);
     check(cluster.repairs == 1, "the node finds the damage, once");
   });
-  CHECK(broken_rules() == 0);
 }
 
 TEST_CASE("A snapshot whose install outlasts its RPC still takes effect") {
@@ -132,7 +127,6 @@ TEST_CASE("A snapshot whose install outlasts its RPC still takes effect") {
       cluster.run_for(5s);
       check_recovery(cluster);
     });
-  CHECK(broken_rules() == 0);
 }
 
 TEST_CASE("A node whose flushes stall takes in a bounded backlog") {
@@ -143,7 +137,6 @@ TEST_CASE("A node whose flushes stall takes in a bounded backlog") {
     write_through(cluster, node_one, 10);
     check_recovery(cluster);
   });
-  CHECK(broken_rules() == 0);
 }
 
 TEST_CASE("A first node that is stopped before it has met its peers starts again") {
@@ -156,7 +149,6 @@ TEST_CASE("A first node that is stopped before it has met its peers starts again
     cluster.restart(node_three);
     check_recovery(cluster);
   });
-  CHECK(broken_rules() == 0);
 }
 
 TEST_CASE("New nodes join and all founders are removed, and the data stays") {
@@ -173,7 +165,6 @@ TEST_CASE("New nodes join and all founders are removed, and the data stays") {
     }
     check_recovery(cluster);
   });
-  CHECK(broken_rules() == 0);
 }
 
 TEST_CASE("A founder restarts with any list of peers that was once right") {
@@ -189,7 +180,6 @@ TEST_CASE("A founder restarts with any list of peers that was once right") {
     cluster.restart(node_one);
     check_recovery(cluster);
   });
-  CHECK(broken_rules() == 0);
 }
 
 TEST_CASE("After a failed sync of the log, every later one fails") {

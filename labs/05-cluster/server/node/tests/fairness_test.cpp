@@ -20,7 +20,7 @@ Task<void> repeat_script(ScriptedCluster& cluster, Host& host, std::string scrip
 }
 
 // Four rivals on the near nodes repeat their script without a pause.
-bool all_writers_get_through(const std::string& rival) {
+void check_writers_get_through(const std::string& rival) {
   sim::simulate([&](sim::Run& run) {
     int rivals_done = 0;
     std::optional<ScriptedCluster::Exchange> written;
@@ -45,19 +45,18 @@ bool all_writers_get_through(const std::string& rival) {
           "its rivals go on", [&] { return rivals_done > 1; }, 2s);
     }
   });
-  return broken_rules() == 0;
 }
 
 }  // namespace
 
 TEST_CASE("A distant writer gets its turn among autocommit commands") {
-  CHECK(all_writers_get_through(GENERATE("INCR a", "SET a 0", "MSET a 0 k 0")));
+  check_writers_get_through(GENERATE("INCR a", "SET a 0", "MSET a 0 k 0"));
 }
 
 TEST_CASE("A distant writer gets its turn among transactions of each mode") {
-  CHECK(all_writers_get_through(GENERATE("BEGIN PESSIMISTIC; INCR a; SLEEP 100; COMMIT",
-                                         "BEGIN; SET a 0; COMMIT", "MULTI; INCR k; INCR a; EXEC",
-                                         "BEGIN SERIALIZABLE; INCR a; COMMIT")));
+  check_writers_get_through(GENERATE("BEGIN PESSIMISTIC; INCR a; SLEEP 100; COMMIT",
+                                     "BEGIN; SET a 0; COMMIT", "MULTI; INCR k; INCR a; EXEC",
+                                     "BEGIN SERIALIZABLE; INCR a; COMMIT"));
 }
 
 TEST_CASE("A distant waiter keeps its turn while it is between two of its requests") {
@@ -77,7 +76,6 @@ TEST_CASE("A distant waiter keeps its turn while it is between two of its reques
     cluster.run_until("the waiter is the next to write",
                       [&] { return written && written->replies[1] == ":2\r\n"; });
   });
-  CHECK(broken_rules() == 0);
 }
 
 TEST_CASE("A distant QUERY gets its turn") {
@@ -91,11 +89,10 @@ TEST_CASE("A distant QUERY gets its turn") {
                   [&](Host& host) { return repeat_script(cluster, host, replace, done); });
     check(!cluster.ask(cluster.distant, replace).has_error() && done > 1, "both write the row");
   });
-  CHECK(broken_rules() == 0);
 }
 
 TEST_CASE("A distant writer gets its turn among readers") {
-  CHECK(all_writers_get_through("GET a; SLEEP 1; GET d"));
+  check_writers_get_through("GET a; SLEEP 1; GET d");
 }
 
 }  // namespace testkit::cluster

@@ -52,7 +52,6 @@ TEST_CASE("A voter that has missed a split helps to elect the new region's leade
     cluster.restart(dies);
     check_recovery(cluster);
   });
-  CHECK(broken_rules() == 0);
 }
 
 TEST_CASE("A candidate's snapshot replaces no replica") {
@@ -66,7 +65,6 @@ TEST_CASE("A candidate's snapshot replaces no replica") {
     check(stage.last_of(GroupId{7}) == raft::Index{5} && !stage.row("p"),
           "its rows stay those of its log");
   });
-  CHECK(broken_rules() == 0);
 }
 
 TEST_CASE("A candidate's snapshot is no Raft message") {
@@ -77,7 +75,6 @@ TEST_CASE("A candidate's snapshot is no Raft message") {
     check(stage.has(GroupId{7}), "the region comes");
     check(stage.heard.empty(), "the new replica does not answer as it would a leader");
   });
-  CHECK(broken_rules() == 0);
 }
 
 TEST_CASE("A pre-vote does not bring back a replica that has left") {
@@ -99,7 +96,6 @@ TEST_CASE("A pre-vote does not bring back a replica that has left") {
     stage.tell(group, pre_vote);
     check(stage.missing.size() == 1, "nor after a restart");
   });
-  CHECK(broken_rules() == 0);
 }
 
 TEST_CASE("A follower leaves it to its leader to send a snapshot") {
@@ -115,7 +111,6 @@ TEST_CASE("A follower leaves it to its leader to send a snapshot") {
     stage.say_missing(state.region.group, NodeId{3});
     check(stage.pages == 1, "now it sends one");
   });
-  CHECK(broken_rules() == 0);
 }
 
 }  // namespace testkit::cluster

@@ -81,37 +81,36 @@ struct Terminals {
   Terminal ann{cluster, 1}, bob{cluster, 2}, eve{cluster, 3};
 };
 
-bool keeps_rules(const std::function<void(Terminals&)>& story) {
+void at_three_terminals(const std::function<void(Terminals&)>& story) {
   sim::simulate([&](sim::Run& run) {
     Terminals terminals(run);
     story(terminals);
   });
-  return broken_rules() == 0;
 }
 
 }  // namespace
 
 TEST_CASE("BEGIN allows write skew, and BEGIN SERIALIZABLE refuses it") {
-  CHECK(keeps_rules([](Terminals& at) {
+  at_three_terminals([](Terminals& at) {
     at.ann.run("BEGIN; MGET a k; SET a 0", "OK .2 #1 1 #1 1 OK");
     at.bob.run("BEGIN; MGET a k; SET k 0; COMMIT", "OK .2 #1 1 #1 1 OK OK");
     at.ann.run("COMMIT; MSET a 1 k 1", "OK OK");
     at.ann.run("BEGIN SERIALIZABLE; MGET a k; SET a 0", "OK .2 #1 1 #1 1 OK");
     at.bob.run("BEGIN SERIALIZABLE; MGET a k; SET k 0; COMMIT", "OK .2 #1 1 #1 1 OK OK");
     at.ann.run("COMMIT; GET a", "-CONFLICT k was changed after this transaction read it.* #1 1");
-  }));
+  });
 }
 
 TEST_CASE("A key that appears in a range that was read refuses a serializable commit") {
-  CHECK(keeps_rules([](Terminals& at) {
+  at_three_terminals([](Terminals& at) {
     at.ann.run("BEGIN SERIALIZABLE; DBSIZE; SET a 3", "OK :3 OK");
     at.bob.run("SET e 1", "OK");
     at.ann.run("COMMIT", "-CONFLICT e was changed .*");
-  }));
+  });
 }
 
 TEST_CASE("A pessimistic lock outlives a long pause, and its waiter wakes at the commit") {
-  CHECK(keeps_rules([](Terminals& at) {
+  at_three_terminals([](Terminals& at) {
     at.ann.run("BEGIN PESSIMISTIC; GET d FOR UPDATE; INCR k", "OK #1 1 :2");
     at.bob.send("BEGIN PESSIMISTIC; INCR k");
     at.eve.run("MGET d k", ".2 #1 1 #1 1");
@@ -121,11 +120,11 @@ TEST_CASE("A pessimistic lock outlives a long pause, and its waiter wakes at the
     at.bob.expect("OK :3");
     check(at.bob.answered() < at.ann.answered() + 50ms, "it does not wait for its next round");
     at.bob.run("COMMIT; GET k", "OK #1 3");
-  }));
+  });
 }
 
 TEST_CASE("A deadlock over three regions and nodes is told as its cycle, and the others go on") {
-  CHECK(keeps_rules([](Terminals& at) {
+  at_three_terminals([](Terminals& at) {
     at.ann.run("BEGIN PESSIMISTIC; INCR a", "OK :2");
     at.bob.run("BEGIN PESSIMISTIC; INCR d", "OK :2");
     at.eve.run("BEGIN PESSIMISTIC; INCR k", "OK :2");
@@ -138,11 +137,11 @@ TEST_CASE("A deadlock over three regions and nodes is told as its cycle, and the
     at.ann.expect(":3 OK");
     at.bob.expect(":2 OK");
     at.eve.run("SET k 9; COMMIT; MGET a d k", "-DEADLOCK .* -DEADLOCK .* .3 #1 2 #1 3 #1 2");
-  }));
+  });
 }
 
 TEST_CASE("Pessimistic locks end with a ROLLBACK, their connection, their age and their node") {
-  CHECK(keeps_rules([](Terminals& at) {
+  at_three_terminals([](Terminals& at) {
     const std::string take = "BEGIN PESSIMISTIC; MSET a 7 k 7";
     const std::string try_it = "BEGIN PESSIMISTIC; GET a FOR UPDATE; GET k FOR UPDATE; COMMIT";
     const std::string untouched = "OK #1 1 #1 1 OK";
@@ -158,29 +157,29 @@ TEST_CASE("Pessimistic locks end with a ROLLBACK, their connection, their age an
     at.cluster.run_for(patina::cluster::transaction_age_max);
     at.eve.run("GET a", "-ERR .* has expired.*");
     at.bob.run(try_it, untouched);
-  }));
+  });
 }
 
 TEST_CASE("A wait for a lock ends after 30 seconds, and frees the waiter's own locks") {
-  CHECK(keeps_rules([](Terminals& at) {
+  at_three_terminals([](Terminals& at) {
     at.ann.run("BEGIN PESSIMISTIC; INCR a", "OK :2");
     at.bob.run("BEGIN PESSIMISTIC; INCR k; INCR a", "OK :2 -CONFLICT a stays locked.*",
                patina::resp::lock_wait_max + 2s);
     at.eve.run("INCR k", ":2");
-  }));
+  });
 }
 
 TEST_CASE("An optimistic COMMIT gives way to a pessimistic lock at once") {
-  CHECK(keeps_rules([](Terminals& at) {
+  at_three_terminals([](Terminals& at) {
     at.ann.run("BEGIN; MSET a 5 k 5", "OK OK");
     at.bob.run("BEGIN PESSIMISTIC; INCR k", "OK :2");
     at.ann.run("COMMIT", "-CONFLICT k .*");
     at.bob.run("INCR a; COMMIT", ":2 OK");
-  }));
+  });
 }
 
 TEST_CASE("A command that does not fit the mode is refused, and the transaction goes on") {
-  CHECK(keeps_rules([](Terminals& at) {
+  at_three_terminals([](Terminals& at) {
     std::string many = "DEL";
     for (std::size_t i = 0; i < patina::resp::locks_max; ++i) many += " x" + std::to_string(i);
     at.ann.run("BEGIN SOON; GET a FOR UPDATE", "-ERR syntax .* -ERR FOR UPDATE needs .*");
@@ -189,11 +188,11 @@ TEST_CASE("A command that does not fit the mode is refused, and the transaction 
     at.ann.run(many, "-ERR a pessimistic transaction locks at most 1024 .*");
     at.ann.run("GET " + std::string(5000, 'k') + " FOR UPDATE", "-ERR a key has at most .*");
     at.ann.run("SET new 1; COMMIT; DBSIZE", "OK OK :4");
-  }));
+  });
 }
 
 TEST_CASE("A transaction is committed once all its async locks stand, without a second phase") {
-  CHECK(keeps_rules([](Terminals& at) {
+  at_three_terminals([](Terminals& at) {
     const auto lock_all = [](Host& host) -> Task<void> {
       auto& service = host.node()->service();
       const auto start = co_await service.timestamp();
@@ -215,7 +214,7 @@ TEST_CASE("A transaction is committed once all its async locks stand, without a 
     at.cluster.run_for(3s);
     at.cluster.finish(NodeId{1}, lock_all);
     at.bob.run("GET k; GET a", "#1 8 #1 8");
-  }));
+  });
 }
 
 TEST_CASE("Each mode keeps its level while all modes, pipelines and counters run together") {
@@ -229,7 +228,6 @@ TEST_CASE("Each mode keeps its level while all modes, pipelines and counters run
     check_modes(at.cluster, workload);
     counts = workload.counts();
   });
-  CHECK(broken_rules() == 0);
   for (const char* const name :
        {"commits of BEGIN", "commits of PESSIMISTIC", "commits of SERIALIZABLE", "deadlocks told",
         "pipelined INCRs", "pipelined SETs", "snapshots of pipelines"})

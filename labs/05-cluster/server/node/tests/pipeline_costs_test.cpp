@@ -11,7 +11,7 @@ namespace {
 
 using RpcCounts = std::map<std::string_view, int>;
 
-bool counts_rpcs(const std::function<void(ScriptedCluster&, RpcCounts&)>& story) {
+void with_rpc_counts(const std::function<void(ScriptedCluster&, RpcCounts&)>& story) {
   sim::simulate([&](sim::Run& run) {
     RpcCounts rpcs;
     ScriptedCluster cluster(run);
@@ -19,7 +19,6 @@ bool counts_rpcs(const std::function<void(ScriptedCluster&, RpcCounts&)>& story)
       cluster.node(id)->on_served([&](const auto& served) { ++rpcs[served.kind]; });
     story(cluster, rpcs);
   });
-  return broken_rules() == 0;
 }
 
 Task<void> send_and_forget(ScriptedCluster& cluster, Host& host, std::string script) {
@@ -49,7 +48,7 @@ Task<void> read_around_a_write(ScriptedCluster& cluster, Host& host, bool is_old
 }  // namespace
 
 TEST_CASE("Pipelines over different sets of regions share a transaction") {
-  CHECK(counts_rpcs([](ScriptedCluster& cluster, RpcCounts& rpcs) {
+  with_rpc_counts([](ScriptedCluster& cluster, RpcCounts& rpcs) {
     cluster.start(cluster.distant, [&](Host& host) {
       host.run(send_and_forget(cluster, host, "SET a1 v; SET d1 v"));
       host.run(send_and_forget(cluster, host, "SET d2 v; SET k2 v"));
@@ -57,11 +56,11 @@ TEST_CASE("Pipelines over different sets of regions share a transaction") {
     });
     check(cluster.ask(cluster.distant, "SLEEP 200; DBSIZE").replies[0] == ":9\r\n", "all commit");
     check(rpcs["prewrite"] == 3, "each region gets one prewrite");
-  }));
+  });
 }
 
 TEST_CASE("A pipeline of GETs asks each region once, and again for values that do not fit") {
-  CHECK(counts_rpcs([](ScriptedCluster& cluster, RpcCounts& rpcs) {
+  with_rpc_counts([](ScriptedCluster& cluster, RpcCounts& rpcs) {
     for (const std::size_t bytes : {0U, 1U, 700U}) {
       std::string script = "GET k";
       std::vector<std::string> expected = {patina::resp::bulk("0")};
@@ -76,11 +75,11 @@ TEST_CASE("A pipeline of GETs asks each region once, and again for values that d
       check(cluster.ask(cluster.distant, script).replies == expected, "each GET has its value");
       check(rpcs["scan"] == 3 && (rpcs["get"] > 0) == (bytes == 700), "each region is asked once");
     }
-  }));
+  });
 }
 
 TEST_CASE("Single GETs of many clients ask each region once") {
-  CHECK(counts_rpcs([](ScriptedCluster& cluster, RpcCounts& rpcs) {
+  with_rpc_counts([](ScriptedCluster& cluster, RpcCounts& rpcs) {
     const std::vector<std::string> keys = {"a2", "k1", "a-none", "a1", "k1", "a2"};
     for (const std::size_t bytes : {1U, 3000U}) {
       std::vector<std::string> expected, replies(keys.size());
@@ -100,20 +99,20 @@ TEST_CASE("Single GETs of many clients ask each region once") {
       check(replies == expected, "each GET has its value");
       check(rpcs["scan"] == 2 && (rpcs["get"] > 0) == (bytes > 1), "each region is asked once");
     }
-  }));
+  });
 }
 
 TEST_CASE("A batch of GETs reads at the newest of their timestamps") {
-  CHECK(counts_rpcs([](ScriptedCluster& cluster, RpcCounts&) {
+  with_rpc_counts([](ScriptedCluster& cluster, RpcCounts&) {
     for (const bool is_older_first : {true, false})
       cluster.finish(cluster.distant, [&](Host& host) {
         return read_around_a_write(cluster, host, is_older_first);
       });
-  }));
+  });
 }
 
 TEST_CASE("The locks of a committed transaction take little of the flush budget") {
-  CHECK(counts_rpcs([](ScriptedCluster& cluster, RpcCounts&) {
+  with_rpc_counts([](ScriptedCluster& cluster, RpcCounts&) {
     const auto bytes_of = [&](const std::string& script) {
       cluster.finish(cluster.distant, [](Host& host) { return host.node()->hand_over(); });
       cluster.ask(cluster.distant, script + "; SLEEP 300");
@@ -122,7 +121,7 @@ TEST_CASE("The locks of a committed transaction take little of the flush budget"
     cluster.run_for(1s);  // until the locks of earlier writes are gone
     const std::uint64_t one_phase = bytes_of("MSET a1 v a2 v");
     check(bytes_of("MSET a3 v k3 v") < 2 * one_phase, "locks take less than their records");
-  }));
+  });
 }
 
 }  // namespace testkit::cluster

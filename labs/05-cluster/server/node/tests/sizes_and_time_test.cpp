@@ -69,7 +69,6 @@ TEST_CASE("A transaction and a scan may be larger than one message") {
     check(cluster.notes.committed == cluster.notes.history.transactions().size(),
           "a client that is alone commits each transaction");
   });
-  CHECK(broken_rules() == 0);
 }
 
 TEST_CASE("A dead client's locks expire after the clocks were a day ahead") {
@@ -88,7 +87,6 @@ TEST_CASE("A dead client's locks expire after the clocks were a day ahead") {
     check(is_locked, "the key is locked");
     check_recovery(cluster);
   });
-  CHECK(broken_rules() == 0);
 }
 
 TEST_CASE("Of two overlapping explicit writers of a key, one commits") {
@@ -100,7 +98,6 @@ TEST_CASE("Of two overlapping explicit writers of a key, one commits") {
     cluster.finish(NodeId{2}, [&](Host& host) { return write_overlapping(host, commits); });
     check(commits == 1, "exactly one of them commits");
   });
-  CHECK(broken_rules() == 0);
 }
 
 TEST_CASE("Garbage collection waits for an open transaction") {
@@ -112,7 +109,6 @@ TEST_CASE("Garbage collection waits for an open transaction") {
     check(has_read, "it still reads its snapshot");
     check_recovery(cluster);
   });
-  CHECK(broken_rules() == 0);
 }
 
 }  // namespace testkit::cluster

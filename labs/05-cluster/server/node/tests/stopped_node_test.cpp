@@ -107,7 +107,6 @@ TEST_CASE("A stopped node delays other clients by 300 ms, or by two election tim
       idle.send("DBSIZE");  // all its routes are stale
       at.expect(idle, 20, run.world().now(), sigterm_bound);
     });
-  CHECK(broken_rules() == 0);
 }
 
 TEST_CASE("A node that ends in order releases its clients' locks, and others keep theirs") {
@@ -129,7 +128,6 @@ TEST_CASE("A node that ends in order releases its clients' locks, and others kee
     check(!rival.answered && holder.run("COMMIT") == "+OK\r\n", "a live client keeps its lock");
     at.expect(rival, 2, run.world().now(), sigterm_bound);
   });
-  CHECK(broken_rules() == 0);
 }
 
 TEST_CASE("No client spins while expired locks are spared after a jump of the timestamps") {
@@ -140,7 +138,6 @@ TEST_CASE("No client spins while expired locks are spared after a jump of the ti
     cluster.finish(NodeId{1}, [&](Host& host) { return settle_orphan(host, tries_left); });
     check(tries_left > 0, "the client backs off");
   });
-  CHECK(broken_rules() == 0);
 }
 
 TEST_CASE("Garbage collection goes on soon after a stall in one of its rounds") {
@@ -157,7 +154,6 @@ TEST_CASE("Garbage collection goes on soon after a stall in one of its rounds") 
     run.world().resume(actor(NodeId{1}));
     cluster.run_until("the next round begins", has_advanced, 3s);
   });
-  CHECK(broken_rules() == 0);
 }
 
 }  // namespace testkit::cluster

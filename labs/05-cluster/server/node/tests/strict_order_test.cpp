@@ -64,8 +64,8 @@ Task<void> race(ScriptedCluster& cluster, Host& host, sim::Time at, const RaceSc
 }
 
 // The first client is on the distant node. The others begin at random within `spread`.
-bool races_in_order(const std::string& setup, const std::array<RaceScripts, 3>& clients,
-                    std::uint64_t spread_ms) {
+void check_races(const std::string& setup, const std::array<RaceScripts, 3>& clients,
+                 std::uint64_t spread_ms) {
   sim::simulate([&](sim::Run& run) {
     RaceHistory history;
     ScriptedCluster cluster(run);
@@ -88,7 +88,6 @@ bool races_in_order(const std::string& setup, const std::array<RaceScripts, 3>& 
       check(has_serial_order(history, {}), "the round has a serial order");
     }
   });
-  return broken_rules() == 0;
 }
 
 }  // namespace
@@ -96,16 +95,16 @@ bool races_in_order(const std::string& setup, const std::array<RaceScripts, 3>& 
 TEST_CASE("SETs, GETs and serializable transactions have one order in real time") {
   const std::string reader = "BEGIN SERIALIZABLE; SLEEP 300; MGET a k; COMMIT";
   const std::string writer = "BEGIN SERIALIZABLE; GET a; SET k 3; COMMIT";
-  CHECK(races_in_order("SET d 0", {{{"SET a 1"}, {"SET k 2", "GET a"}, {reader}}}, 250));
-  CHECK(races_in_order("SET d 0", {{{"MSET a 1 k 1"}, {"GET k", "GET a"}, {writer}}}, 400));
+  check_races("SET d 0", {{{"SET a 1"}, {"SET k 2", "GET a"}, {reader}}}, 250);
+  check_races("SET d 0", {{{"MSET a 1 k 1"}, {"GET k", "GET a"}, {writer}}}, 400);
 }
 
 TEST_CASE("A command that writes one key and only reads another shows no write skew") {
   std::string long_delete = "DEL a k";
   for (int i = 0; i < 300; ++i) long_delete += " d" + std::to_string(i % 2);
-  CHECK(races_in_order("MSET a 1 k 2", {{{"COPY a k REPLACE"}, {"COPY k a REPLACE"}, {}}}, 1200));
-  CHECK(races_in_order("SET k 2", {{{"DEL a k"}, {"SET a 1", "MGET a k"}, {}}}, 1200));
-  CHECK(races_in_order("SET k 2", {{{}, {long_delete}, {"SET a 1", "MGET a k"}}}, 100));
+  check_races("MSET a 1 k 2", {{{"COPY a k REPLACE"}, {"COPY k a REPLACE"}, {}}}, 1200);
+  check_races("SET k 2", {{{"DEL a k"}, {"SET a 1", "MGET a k"}, {}}}, 1200);
+  check_races("SET k 2", {{{}, {long_delete}, {"SET a 1", "MGET a k"}}}, 100);
 }
 
 }  // namespace testkit::cluster

@@ -80,7 +80,6 @@ TEST_CASE("A commit's reply is true although its node slept past the safepoint")
       at.sleep_through("MULTI; INCRBY a 100; INCRBY b 100; INCRBY k 100; EXEC");
       at.check_effect(at.far.wait().back(), way.other, 100);
     });
-  CHECK(broken_rules() == 0);
 }
 
 TEST_CASE("A delete that was collected still breaks a WATCH and a serializable read") {
@@ -93,7 +92,6 @@ TEST_CASE("A delete that was collected still breaks a WATCH and a serializable r
       check(reply.starts_with(watches ? "*-1" : "-"), "the delete is noticed");
       at.check_effect("-CONFLICT", "a", 0);
     });
-  CHECK(broken_rules() == 0);
 }
 
 TEST_CASE("A pipelined transaction commits whole or not at all, whichever command is lost") {
@@ -112,7 +110,6 @@ TEST_CASE("A pipelined transaction commits whole or not at all, whichever comman
       at.check_effect(at.far.run("BEGIN; INCR a; INCRBY a x; INCR; INCR k; COMMIT"), "k", 0);
       check(at.far.run("GET a") == "$1\r\n1\r\n", "errors of syntax and type end no transaction");
     });
-  CHECK(broken_rules() == 0);
 }
 
 }  // namespace testkit::cluster

@@ -29,7 +29,6 @@ TEST_CASE("A cluster outlives one node after the other, if it has time to make r
     run.world().run_for(10s);
     CHECK(moves.stray_rows() == "");
   });
-  CHECK(testkit::broken_rules() == 0);
 }
 
 TEST_CASE("Leaders and replicas are spread over all nodes, and then rest") {
@@ -47,7 +46,6 @@ TEST_CASE("Leaders and replicas are spread over all nodes, and then rest") {
     CHECK(moves.text() == text);
     CHECK(moves.stray_rows() == "");
   });
-  CHECK(testkit::broken_rules() == 0);
 }
 
 TEST_CASE("A region with too many requests splits, and no money is made or lost") {
@@ -58,7 +56,6 @@ TEST_CASE("A region with too many requests splits, and no money is made or lost"
     CHECK(moves.regions() > 3);
     moves.work_until_whole(60s);
   });
-  CHECK(testkit::broken_rules() == 0);
 }
 
 TEST_CASE("A replica whose node crashes while it leaves is as it was, or gone") {
@@ -87,7 +84,6 @@ TEST_CASE("A replica whose node crashes while it leaves is as it was, or gone") 
     moves.work_for(20s);
     testkit::check(moves.stray_rows().empty(), "in the end, its rows are gone");
   });
-  CHECK(testkit::broken_rules() == 0);
 }
 
 namespace {
@@ -125,10 +121,8 @@ void move_through_faults(sim::Run& run, Workload::Client client) {
 
 TEST_CASE("No money is made or lost while replicas move, whatever fails") {
   simulate(sim::seeds(4), [](sim::Run& run) { move_through_faults(run, transfer_client); });
-  CHECK(testkit::broken_rules() == 0);
 }
 
 TEST_CASE("Transactions stay isolated while replicas move, whatever fails") {
   simulate(sim::seeds(4), [](sim::Run& run) { move_through_faults(run, append_client); });
-  CHECK(testkit::broken_rules() == 0);
 }

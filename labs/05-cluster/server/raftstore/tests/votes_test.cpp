@@ -115,5 +115,4 @@ TEST_CASE("A group that leaves a node and comes back gives no second vote in a t
     act([](Voter& voter) { voter.ask_for_vote(2); });
     check(nodes.find(one)->votes == "2 ", "node 2 may ask again");
   });
-  CHECK(testkit::broken_rules() == 0);
 }
