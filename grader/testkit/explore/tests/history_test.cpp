@@ -63,14 +63,18 @@ TEST_CASE("A queue that answers out of order is not linearizable") {
 }
 
 TEST_CASE("A history keeps to real time: an answer from before a call began is none") {
-  testkit::History<Queue> history;
-  history.call("push", 1, [] { return testkit::no_answer; });
-  history.call("push", 2, [] { return testkit::no_answer; });
-  history.call("pop", [] { return 1; });
-  history.call("pop", [] { return 2; });
-  history.check();
-  history.call("pop", [] { return testkit::no_answer; });
-  history.check();
+  const auto failure_of = [](bool pops_first) {
+    const auto calls = [pops_first] {
+      testkit::History<Queue> history;
+      if (pops_first) history.call("pop", [] { return 1; });
+      history.call("push", 1, [] { return testkit::no_answer; });
+      if (!pops_first) history.call("pop", [] { return 1; });
+      history.check();
+    };
+    return explore::explore(quiet(), calls).failure.kind;
+  };
+  CHECK(failure_of(false) == Kind::none);
+  CHECK(failure_of(true) == Kind::history);
 }
 
 // What was written last, as it would be with one thread.
