@@ -83,8 +83,8 @@ std::string contract_at_stub(const Course& course, const TestResult& test, std::
   return text;
 }
 
-std::string evening_story(Context& context, const RunResult& run, const TestResult& test,
-                          int rows) {
+std::string story_at_evening(Context& context, const RunResult& run, const TestResult& test,
+                             int rows) {
   const auto columns = static_cast<std::size_t>(std::max(context.columns(), 40));
   if (test.verdict == Verdict::not_implemented && is_learners_file(test.stub_file))
     return say("evening.stub", test.id, test.title, test.message, test.stub_file, test.stub_line) +
@@ -104,12 +104,17 @@ std::vector<const Test*> evening_tests(const Course& course, const Lab& lab) {
   return tests;
 }
 
-std::string evening_report(Context& context, const Lab& lab, const RunResult& run,
-                           std::size_t shown, int rows) {
+std::string evening_story(Context& context, const RunResult& run, const std::string& id, int rows) {
   const RunResult clean = translated(told(run));
   const auto open = open_tests(clean);
+  return story_at_evening(context, clean, **std::ranges::find(open, id, &TestResult::id), rows);
+}
+
+std::string evening_report(Context& context, const Lab& lab, const RunResult& run,
+                           std::size_t shown, int rows) {
+  const auto open = open_tests(run);
   const std::string line = evening_line(context.course(), lab);
-  return open.empty() ? line : evening_story(context, clean, *open.at(shown), rows) + "\n" + line;
+  return open.empty() ? line : evening_story(context, run, open.at(shown)->id, rows) + "\n" + line;
 }
 
 void show_evening(Context& context, const Lab& lab) {

@@ -7,6 +7,7 @@
 //   evening_tests(course, lab)             in the order of the path
 //   evening_report(context, lab, run, n)   the nth test that does not pass, without points and
 //                                          minutes; then "3 of 7", and after the last the finale
+//   evening_story(context, run, id, rows)  only the part about that test
 //   show_evening(context, lab)             ./grade: builds all that is needed, and shows the path
 // Thread rule: the main thread.
 #pragma once
@@ -20,6 +21,8 @@
 namespace grader {
 
 std::vector<const Test*> evening_tests(const Course& course, const Lab& lab);
+// REQUIRES: the run holds this test, and it does not pass.
+std::string evening_story(Context& context, const RunResult& run, const std::string& id, int rows);
 std::string evening_report(Context& context, const Lab& lab, const RunResult& run,
                            std::size_t shown, int rows = 0);  // 0: of any height
 void show_evening(Context& context, const Lab& lab);

@@ -12,6 +12,7 @@
 #include <grader/course/text.hpp>
 #include <grader/course/translation.hpp>
 #include <grader/engine/class/hints_taken.hpp>
+#include <grader/engine/os/foreground.hpp>
 
 #include <fmt/format.h>
 
@@ -19,6 +20,7 @@
 #include <cstdio>
 #include <cstdlib>
 #include <exception>
+#include <optional>
 #include <string_view>
 
 namespace grader {
@@ -150,6 +152,8 @@ int run(int count, char** words) {
     if (dashes != end) context.program_words.assign(dashes + 1, end);
     count = static_cast<int>(dashes - words);
   }
+  std::optional<os::Foreground> foreground;  // `watch` is one only while it judges
+  if (arguments.expected(typed).verb != "watch") foreground.emplace(context.root);
   if (arguments.parse(count, words) && !arguments.has_verb()) show_standing(context);
   return context.exit_code;
 }

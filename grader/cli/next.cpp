@@ -33,6 +33,7 @@ namespace {
 RunResult judge_tests(Context& context, std::vector<const Test*> tests) {
   Request request;
   request.tests = std::move(tests);
+  request.tells_errors = true;
   const Fingerprints files = fingerprints(context.course(), request.tests);
   RunResult run = judge(context.course(), request, progress_line(context));
   check_library_use(context.course(), request, run, progress_line(context));

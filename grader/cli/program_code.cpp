@@ -24,7 +24,8 @@ namespace {
 bool passes_public_tests(Context& context, const Task& task) {
   const Course& course = context.course();
   Request request;
-  if (const std::optional<bool> known = known_outcome(course, request, task)) return *known;
+  FileStates files;
+  if (const std::optional<bool> known = known_outcome(course, request, task, files)) return *known;
   request.keep_capsules = request.wants_shrinking = request.is_being_edited = false;
   for (const Test* const test : course.tests_of(task))
     if (!test->is_hidden) request.tests.push_back(test);

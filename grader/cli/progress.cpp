@@ -96,6 +96,10 @@ bool replace_report(const std::filesystem::path& file, const std::string& report
 Progress progress_line(const Context&) {
   const auto ticker = std::make_shared<Ticker>(::isatty(STDERR_FILENO) != 0 && !is_dumb_terminal());
   return [ticker](std::string_view stage, int done, int total, std::string_view what) {
+    if (stage == "error") {
+      clear_progress();
+      return fmt::print(stderr, "{}\n", what);
+    }
     ticker->tell(sentence_of(stage, done, total, what));
   };
 }

@@ -156,7 +156,9 @@ void run_course_tests(Context& context, RunOptions& options) {
   options.request.tests = select(course, options.what, options.public_only);
   if (options.mode != Mode::learn) return judge_stranger(context, options);
   const Fingerprints files = fingerprints(course, options.request.tests);
-  RunResult result = judge(course, options.request, progress_line(context));
+  Request request = options.request;
+  request.tells_errors = options.format == Format::text;
+  RunResult result = judge(course, request, progress_line(context));
   if (options.format == Format::text || options.is_checked)
     check_library_use(course, options.request, result, progress_line(context), options.is_checked);
   clear_progress();

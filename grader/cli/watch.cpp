@@ -3,36 +3,30 @@
 
 // ./grade watch: judges anew whenever a file is saved, and shows the next test that does not pass.
 //
-// What is watched over moves forward only, and only when asked (n): a change in an earlier file is
-// judged where we stand, never by jumping back.
+// A save starts three steps: a preview of the test on screen, the whole task, and building ahead.
+// Only the whole task is recorded. This file decides which step is due and what interrupts it;
+// watch_screen.hpp has what is shown.
 #include <grader/cli/arguments.hpp>
-#include <grader/cli/ask.hpp>
-#include <grader/cli/choices.hpp>
 #include <grader/cli/context.hpp>
-#include <grader/cli/evening.hpp>
 #include <grader/cli/progress.hpp>
 #include <grader/cli/raw_terminal.hpp>
-#include <grader/cli/terminal.hpp>
+#include <grader/cli/watch_screen.hpp>
 #include <grader/course/catalogue.hpp>
-#include <grader/course/parts.hpp>
 #include <grader/course/translation.hpp>
 #include <grader/engine/judge/diagnosis.hpp>
+#include <grader/engine/os/foreground.hpp>
 #include <grader/engine/os/interruption.hpp>
 #include <grader/engine/os/os.hpp>
+#include <grader/engine/os/own_children.hpp>
 #include <grader/engine/tools/watch.hpp>
-#include <grader/gradebook/standing.hpp>
-#include <grader/report/formats/report.hpp>
-#include <grader/report/tally.hpp>
-#include <grader/report/terminal/focus.hpp>
-#include <grader/report/terminal/layout.hpp>
-#include <grader/report/terminal/screen.hpp>
-#include <grader/report/told.hpp>
+#include <grader/gradebook/progress.hpp>
 
-#include <fmt/format.h>
 #include <unistd.h>
 
 #include <algorithm>
+#include <deque>
 #include <memory>
+#include <set>
 
 namespace grader {
 namespace {
@@ -42,242 +36,175 @@ struct WatchOptions {
   bool wants_polling = false;
 };
 
-std::vector<std::filesystem::path> folders_to_watch(const Course& course) {
-  std::vector<std::filesystem::path> folders;
-  for (const Lab& lab : course.labs)
-    for (const char* part : {"src", "tests"})
-      folders.push_back(course.root / "labs" / lab.folder / part);
-  return folders;
+std::vector<std::filesystem::path> folders_to_watch(const Course& course,
+                                                    const std::vector<const Test*>& tests) {
+  std::set<std::filesystem::path> folders;
+  for (const Lab& lab : course.labs) folders.insert(course.root / "labs" / lab.folder / "src");
+  for (const Test* test : tests)
+    folders.insert(course.root / "labs" / course.lab_of(course.task_of(*test)).folder / "tests" /
+                   test->task);
+  return {folders.begin(), folders.end()};
 }
 
-class WatchScreen {
+bool ends_watch(const WatchEvent& event) {
+  constexpr char control_d = 4;
+  return event.kind == WatchEvent::Kind::closed || event.key == 'q' || event.key == control_d;
+}
+
+class WatchLoop {
  public:
-  WatchScreen(Context& context, const WatchOptions& options)
+  WatchLoop(Context& context, const WatchOptions& options)
       : context_(context),
         course_(context.course()),
-        watch_(folders_to_watch(course_), options.wants_polling) {
-    evening_ = options.what.empty() ? evening_lab(course_) : nullptr;
-    if (evening_ != nullptr) {
-      tests_ = evening_tests(course_, *evening_);
-      label_ = say("evening.label");
-      task_ = &course_.task_of(*tests_.back());
-      return;
-    }
-    if (options.what.empty()) {
-      stand_at(first_task());
-      return;
-    }
-    tests_ = select(course_, options.what, false);
-    for (const std::string& word : options.what) label_ += (label_.empty() ? "" : " ") + word;
-    task_ = &course_.task_of(*tests_.back());
-  }
+        wants_polling_(options.wants_polling),
+        screen_(context, options.what),
+        files_(folders_to_watch(course_, screen_.tests()), wants_polling_) {}
 
   // Returns when the learner has had enough.
-  void show() {
+  void run() {
     const RawTerminal terminal(STDIN_FILENO);
-    check();
     for (;;) {
-      const WatchEvent event = watch_.wait(STDIN_FILENO);
-      if (event.kind == WatchEvent::Kind::closed) return;
-      if (event.kind == WatchEvent::Kind::changed) {
-        check();
-      } else if (event.kind == WatchEvent::Kind::resized) {
-        draw(view_);
-      } else if (!obey(event.key)) {
-        return;
+      for (; !events_.empty(); events_.pop_front()) {
+        if (ends_watch(events_.front())) return clear_progress();
+        obey(events_.front());
       }
+      if (due_ == Step::none)
+        events_.push_back(files_.wait(STDIN_FILENO));
+      else if (due_ == Step::ahead && os::has_foreground(course_.root))
+        take_event(300);
+      else
+        take_step();
     }
   }
 
  private:
-  enum class View { story, list, message };
+  enum class Step { preview, whole, ahead, none };  // in the order in which they become due
 
-  // Returns false if that key was the last.
-  bool obey(char key) {
-    switch (key) {
-      case 'q':
-      case 4: return false;  // Ctrl-D
-      case 'r': check(); break;
-      case 'n': next(); break;
-      case 'l': list(); break;
-      case 'h': hint(); break;
-      default: break;
-    }
-    return true;
+  void take_event(int patience_ms) {
+    if (const auto event = files_.wait_for(STDIN_FILENO, patience_ms)) events_.push_back(*event);
   }
 
-  const Task& first_task() {
-    LearnerProgress progress(course_.root);
-    const Task* const task = where_now(course_, progress);
-    return task != nullptr ? *task : course_.labs.front().tasks.front();
+  void obey(const WatchEvent& event) {
+    saved_.insert(saved_.end(), event.files.begin(), event.files.end());
+    if (event.kind == WatchEvent::Kind::changed || event.key == 'r') due_ = Step::preview;
+    if (due_ == Step::preview) return;  // no key was meant for the screen that comes next
+    if (event.kind == WatchEvent::Kind::resized) screen_.redraw();
+    if (event.key == 'h') screen_.hint();
+    if (due_ == Step::whole) return;
+    if (event.key == 'l') screen_.list();
+    if (event.key != 'n') return;
+    due_ = screen_.next() ? Step::preview : Step::ahead;
+    if (due_ == Step::preview)
+      files_ = FileWatch(folders_to_watch(course_, screen_.tests()), wants_polling_);
   }
 
-  void stand_at(const Task& task) {
-    task_ = &task;
-    label_ = task.id;
-    tests_ = course_.tests_of(task);
-    shown_ = 0;
+  // What does not stop the step waits for its end, as `n` and `l` wait for the whole task.
+  os::Stop urgency_of(const WatchEvent& event) const {
+    if (ends_watch(event) || due_ == Step::ahead) return os::Stop::all_work;
+    const bool is_save = event.kind == WatchEvent::Kind::changed;
+    // The next preview needs the same given code as this one.
+    if (due_ == Step::preview) return is_save ? os::Stop::outdated_work : os::Stop::nothing;
+    return is_save || event.key == 'h' || event.key == 'r' ? os::Stop::all_work : os::Stop::nothing;
   }
 
-  // A save during a run starts it again.
-  void check() {
-    for (;;) {
-      try {
-        return check_once();
-      } catch (const os::Interrupted&) {
-        clear_progress();
-      }
-    }
+  // It runs on the thread of an Interruption. The main thread reads events_ only after that ends.
+  os::Stop what_to_stop() {
+    take_event(0);
+    if (due_ == Step::ahead && os::has_foreground(course_.root)) return os::Stop::all_work;
+    os::Stop stop = os::Stop::nothing;
+    for (const WatchEvent& event : events_) stop = std::max(stop, urgency_of(event));
+    return stop;
   }
 
-  void check_once() {
-    begin_screen();
-    fmt::print("{}\n", say("watch.checking", label_));
-    std::fflush(stdout);
-    watch_.forget();
-    Request request;
-    request.tests = tests_;
-    const Fingerprints files = fingerprints(course_, tests_);
+  void take_step() {
     try {
-      const os::Interruption on_save([this] { return watch_.has_changed(); });
-      run_ = judge(course_, request, progress_line(context_));
-      check_library_use(course_, request, run_, progress_line(context_));
+      if (due_ == Step::preview)
+        preview();
+      else if (due_ == Step::whole)
+        judge_whole();
+      else
+        build_next();
+      due_ = static_cast<Step>(static_cast<int>(due_) + 1);
+    } catch (const os::Interrupted&) {  // the step stays due
+      os::end_strays();
     } catch (const UsageError& error) {  // a file is gone: it may come back
-      clear_progress();
-      message_ = translated(error.what());
-      return draw(View::message);
+      screen_.show_message(translated(error.what()));
+      due_ = Step::none;
     }
-    clear_progress();
-    notice_ = record_run(course_.root, run_, files);
-    shown_ = first_to_show();
+  }
+
+  // Throws if a file was saved meanwhile, since the result may be of neither text.
+  RunResult judge_until_interrupted(const Request& request) {
+    const os::Foreground foreground(course_.root);
+    RunResult run;
+    {
+      const os::Interruption interruption([this] { return what_to_stop(); });
+      run = judge(course_, request, progress_line(context_));
+      if (!request.is_preview) check_library_use(course_, request, run, progress_line(context_));
+    }
+    take_event(0);
+    if (std::ranges::count(events_, WatchEvent::Kind::changed, &WatchEvent::kind) > 0)
+      throw os::Interrupted();
+    return run;
+  }
+
+  void preview() {
+    screen_.show_checking();
+    Request request;
+    request.tests = {&screen_.test_on_screen()};
+    request.is_preview = true;
+    request.saved = saved_;
+    RunResult run = judge_until_interrupted(request);
+    saved_.clear();
     drop_keys(STDIN_FILENO);  // what was typed meanwhile was not meant for this screen
-    draw(View::story);
+    std::erase_if(events_, [](const WatchEvent& event) { return !ends_watch(event); });
+    screen_.show_preview(std::move(run));
   }
 
-  // A stub that comes before all failures is the next thing to do.
-  std::size_t first_to_show() const {
-    const auto open = open_tests(run_);
-    if (evening_ != nullptr || open.empty() || !is_red(open.front()->verdict)) return 0;
-    const auto direct = std::ranges::find(open, most_direct_failure(run_));
-    return static_cast<std::size_t>(direct - open.begin());
+  void judge_whole() {
+    Request request;
+    request.tests = screen_.tests();
+    const Fingerprints files = fingerprints(course_, request.tests);
+    RunResult run = judge_until_interrupted(request);
+    std::string notice = record_run(course_.root, run, files);
+    screen_.show_run(std::move(run), std::move(notice));
   }
 
-  std::string story() const {
-    if (evening_ != nullptr)
-      return evening_report(context_, *evening_, run_, shown_, rows_beside("\n\n"));
-    const auto open = open_tests(run_);
-    ReportOptions options{context_.use_color(), false, context_.columns(), false};
-    if (open.empty()) return write_report(Format::text, run_, course_, options) + done_line();
-    const TestResult& test = *open[shown_];
-    const auto passed = static_cast<std::size_t>(
-        std::ranges::count(tests_of(run_), Verdict::pass, &TestResult::verdict));
-    const std::string progress =
-        say("watch.progress", label_, passed, passed + open.size(), test.id) + "\n";
-    options.rows = rows_beside(progress);
-    options.has_totals = false;
-    std::string text = write_report(Format::text, only_test(run_, test.id), course_, options);
-    if (test.verdict == Verdict::not_implemented)  // the report speaks of whole tasks then
-      text = test.id + "  " + translated(test.title) + "\n\n" + text +
-             say("explain.chapter", course_.task(test.task)->chapter) + "\n";
-    return text + progress;
-  }
-
-  std::string done_line() const {
-    const Task* const after = task_after();
-    if (after == nullptr) return say("watch.all-done", label_) + "\n";
-    return say("watch.done", label_, after->id, after->title) + "\n";
-  }
-
-  // The next test that does not pass; past the last one of a task that is done, the next task.
-  void next() {
-    const std::size_t count = open_tests(run_).size();
-    if (count > 0) {
-      shown_ = (shown_ + 1) % count;
-      return draw(View::story);
-    }
-    if (const Task* const after = task_after()) {
-      stand_at(*after);
-      check();
-    }
-  }
-
-  // The first task behind the present one that is not done; forward only.
-  const Task* task_after() const {
-    if (evening_ != nullptr) return nullptr;
-    LearnerProgress progress(course_.root);
-    bool is_behind = false;
-    for (const TaskStanding& one : standing(course_, progress.tests())) {
-      if (is_behind && !one.is_done()) return one.task;
-      is_behind |= one.task == task_;
-    }
-    return nullptr;
-  }
-
-  // Each further press shows the next page.
-  void list() {
-    listed_from_ += page_size();
-    if (view_ != View::list || listed_from_ >= tests_of(run_).size()) listed_from_ = 0;
-    draw(View::list);
-  }
-
-  std::size_t page_size() const { return static_cast<std::size_t>(rows_beside("\n")); }
-
-  // The hint of the test comes first, because it costs none of the task's.
-  void hint() {
-    const auto open = open_tests(run_);
-    if (!open.empty() && (view_ == View::story || view_ == View::list)) {
-      const Test& test = *course_.test(open[shown_]->id);
-      message_ = hint_for_test(course_, test) + "\n" + say("watch.more-hints", test.task);
-      return draw(View::message);
-    }
+  // What the next save needs, and what `n` needs. One compiler leaves the machine to the learner.
+  void build_next() {
+    const Task* const task = screen_.task_ahead();
+    const auto tests = task != nullptr ? course_.tests_of(*task) : std::vector<const Test*>();
+    const os::Interruption interruption([this] { return what_to_stop(); });
     try {
-      message_ = take_next_hint(course_, open.empty() ? *task_ : *course_.task(open[shown_]->task));
-    } catch (const std::exception& error) {  // a task without hints is no reason to leave
-      message_ = error.what();
+      build_tests_ahead({&screen_.test_on_screen()}, true);
+      if (task != nullptr) build_tests_ahead({tests.front()}, true);
+      if (task != nullptr) build_tests_ahead(tests, false);
+    } catch (const std::exception&) {  // it fails again when it is needed, and says why then
     }
-    draw(View::message);
   }
 
-  std::size_t columns() const { return static_cast<std::size_t>(context_.columns()); }
-
-  // What these lines, the keys and the cursor leave of the screen.
-  int rows_beside(const std::string& lines) const {
-    const auto taken = wrap(lines + "\n" + say("watch.keys"), columns()).size() + 1;
-    return std::max(context_.rows() - static_cast<int>(taken), 4);
-  }
-
-  static void begin_screen() { fmt::print("{}", is_dumb_terminal() ? "\n" : "\033[H\033[2J"); }
-
-  void draw(View view) {
-    view_ = view;
-    std::string text = message_;
-    if (view == View::story) text = story() + notice_;
-    if (view == View::list) text = page_of_tests(told(run_), listed_from_, page_size(), columns());
-    const std::string keys = Paint(context_.use_color()).calm(say("watch.keys"));
-    begin_screen();
-    fmt::print("{}\n{}", wrap_screen(text, columns()), wrap_screen(keys, columns()));
-    std::fflush(stdout);
+  void build_tests_ahead(std::vector<const Test*> tests, bool is_preview) const {
+    Request request;
+    request.tests = std::move(tests);
+    request.is_preview = is_preview;
+    request.jobs = 1;
+    build_ahead(course_, request);
   }
 
   Context& context_;
   const Course& course_;
-  FileWatch watch_;
-  const Task* task_ = nullptr;  // the last that is watched over
-  const Lab* evening_ = nullptr;
-  std::string label_;
-  std::vector<const Test*> tests_;
-  RunResult run_;
-  std::size_t shown_ = 0;  // which of the open tests
-  View view_ = View::story;
-  std::size_t listed_from_ = 0;
-  std::string message_;
-  std::string notice_;
+  const bool wants_polling_;
+  WatchScreen screen_;
+  FileWatch files_;
+  Step due_ = Step::preview;
+  std::deque<WatchEvent> events_;
+  std::vector<std::filesystem::path> saved_;  // since the last preview
 };
 
 void watch(Context& context, const WatchOptions& options) {
   if (!context.is_interactive()) throw UsageError(say("watch.no-terminal"));
   os::become_subreaper();
-  WatchScreen(context, options).show();
+  WatchLoop(context, options).run();
 }
 
 }  // namespace

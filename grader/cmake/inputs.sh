@@ -18,15 +18,16 @@
 patina_checksums=$PATINA_ROOT/build/.inputs
 patina_built=$PATINA_ROOT/build/.built
 
-# Of each input: name, size, both times, inode. Arguments: what else find is to do.
+# Arguments: further folders, and what find is to do with each file.
 patina_find_inputs() {
   (cd "$PATINA_ROOT" && find CMakeLists.txt CMakePresets.json grader/cli grader/course grader/engine \
-      grader/report grader/gradebook grader/workshop grader/cmake grader/testkit grader/tests \
-      -type f "$@" 2>/dev/null) || :  # a room may be absent
+      grader/report grader/gradebook grader/workshop grader/cmake "$@" 2>/dev/null) || :  # a room may be absent
 }
-patina_states() { patina_find_inputs -printf '%p %s %T@ %C@ %i\n'; }
+# Name, size, both times and inode. Every start asks, so it leaves out what only the grader's tests are made of.
+patina_states() { patina_find_inputs -type f -printf '%p %s %T@ %C@ %i\n'; }
 patina_sums() {
-  (cd "$PATINA_ROOT" && patina_find_inputs -print0 | xargs -0 sha256sum | LC_ALL=C sort)
+  (cd "$PATINA_ROOT" && patina_find_inputs grader/testkit grader/tests -type f -print0 |
+    xargs -0 sha256sum | LC_ALL=C sort)
 }
 
 patina_is_fresh() {

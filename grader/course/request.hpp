@@ -48,13 +48,16 @@ struct Request {
   bool wants_variables = false;     // a debugger will run the program
   bool checks_library = false;      // the task's code gets the standard library's assertions
   bool is_being_edited = true;      // if it is one task: what no edit of it changes is precompiled
+  bool is_preview = false;          // of one test: its build cuts corners, and nothing is kept
+  bool tells_errors = false;        // of the compiler, by Progress, as soon as the first is known
   bool is_untrusted = false;        // judge mode: REQUIRES a pristine copy of the course
   std::string refusal;              // judge mode: why the submission was not taken in
   std::set<std::string> own_tasks;  // with base solutions: these tasks' files are the learner's
+  std::vector<std::filesystem::path> saved;  // of a preview: the files that have changed
 };
 
 // Told what is going on, from one thread: a stage ("configure", "build", "run"), how far, of how
-// many, and what.
+// many, and what. The stage "error" has a compiler's first error in the learner's files.
 using Progress =
     std::function<void(std::string_view stage, int done, int total, std::string_view what)>;
 

@@ -49,20 +49,31 @@ Flavour flavour_of(const fs::path& folder) {
 void scan_file(const fs::path& root, const fs::path& file, const SourceTest& common,
                std::vector<SourceTest>& tests) {
   SourceTest test = common;
-  test.file = fs::relative(file, root).generic_string();
+  test.file = file.lexically_relative(root).generic_string();
   test.flavour = flavour_of(file.parent_path());
   for (SourceTest& found : tests_in_text(read_text(file), test)) tests.push_back(std::move(found));
 }
 
-void scan_folder(const fs::path& root, const fs::path& folder, bool is_hidden,
-                 std::vector<SourceTest>& tests) {
-  for (const fs::path& file : files_under(folder)) {
+void scan_folder(const fs::path& root, const fs::path& folder, const std::string& task,
+                 bool is_hidden, std::vector<SourceTest>& tests) {
+  for (const fs::path& file : files_under(folder / task)) {
     if (file.extension() != ".cpp") continue;
     SourceTest common;
     common.is_hidden = is_hidden;
-    common.task = (*fs::relative(file, folder).begin()).string();
+    common.task = (*file.lexically_relative(folder).begin()).string();
     scan_file(root, file, common, tests);
   }
+}
+
+// An empty `task` stands for all.
+void scan_lab(const fs::path& root, const Lab& lab, const std::string& task,
+              std::vector<SourceTest>& tests) {
+  scan_folder(root, root / "labs" / lab.folder / "tests", task, false, tests);
+  scan_folder(root, root / "grader/hidden" / lab.folder, task, true, tests);
+  for (const Test& test : lab.tests)
+    if (test.is_own() && (task.empty() || test.task == task))
+      tests.push_back({test.id, test.own.title, test.id, test.own.file, test.own.line, test.task,
+                       false, test.flavour});
 }
 
 }  // namespace
@@ -84,14 +95,13 @@ std::vector<SourceTest> tests_in_text(const std::string& text, const SourceTest&
 
 SourceTests scan_tests(const fs::path& root, const std::vector<Lab>& labs) {
   SourceTests result;
-  for (const Lab& lab : labs) {
-    scan_folder(root, root / "labs" / lab.folder / "tests", false, result.tests);
-    scan_folder(root, root / "grader/hidden" / lab.folder, true, result.tests);
-    for (const Test& test : lab.tests)
-      if (test.is_own())
-        result.tests.push_back({test.id, test.own.title, test.id, test.own.file, test.own.line,
-                                test.task, false, test.flavour});
-  }
+  for (const Lab& lab : labs) scan_lab(root, lab, "", result.tests);
+  return result;
+}
+
+SourceTests scan_task_tests(const Course& course, const Task& task) {
+  SourceTests result;
+  scan_lab(course.root, course.lab_of(task), task.id, result.tests);
   return result;
 }
 

@@ -5,6 +5,7 @@
 //
 // Interface:
 //   scan_tests(root, labs)     every TEST_CASE under labs/NN/tests and grader/hidden/NN
+//   scan_task_tests(course, task)   only those in the folders of this task
 //   tests_in_text(text)        those of one source, with their ids, titles and lines
 //   SourceTests::find(id)      null if no source holds it
 //   is_source(file)            is it a C++ file, by its name?
@@ -39,6 +40,7 @@ struct SourceTests {
 };
 
 SourceTests scan_tests(const std::filesystem::path& root, const std::vector<Lab>& labs);
+SourceTests scan_task_tests(const Course& course, const Task& task);
 
 std::vector<SourceTest> tests_in_text(const std::string& text, const SourceTest& common = {});
 bool is_source(const std::filesystem::path& file);

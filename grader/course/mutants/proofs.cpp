@@ -22,14 +22,23 @@ struct Note {
   fs::path folder;
 };
 
+// Our ids begin with their task, as in "1a-assign-leaks". Any other file has to be read.
+bool is_of_other_task(const Course& course, const fs::path& file, const Task* task) {
+  if (task == nullptr) return false;
+  const std::string name = file.filename();
+  const Task* const named = course.task(name.substr(0, name.find('-')));
+  return named != nullptr && named != task;
+}
+
 // The notes under grader/<kind>/NN-name/<id>/note.json, by folder name.
-std::vector<Note> read_notes(const Course& course, const char* kind) {
+std::vector<Note> read_notes(const Course& course, const char* kind, const Task* task = nullptr) {
   std::set<fs::path> folders;
   for (const Lab& lab : course.labs) {
     std::error_code ignored;
     for (const auto& entry :
          fs::directory_iterator(course.root / "grader" / kind / lab.folder, ignored))
-      if (fs::exists(entry.path() / "note.json")) folders.insert(entry.path());
+      if (!is_of_other_task(course, entry.path(), task) && fs::exists(entry.path() / "note.json"))
+        folders.insert(entry.path());
   }
   std::vector<Note> notes;
   for (const fs::path& folder : folders) {
@@ -55,9 +64,9 @@ std::uint64_t hash(const std::string& text) {
 
 }  // namespace
 
-std::vector<Mutant> load_mutants(const Course& course) {
+std::vector<Mutant> load_mutants(const Course& course, const Task* task) {
   std::vector<Mutant> mutants;
-  for (const Note& note : read_notes(course, "mutants")) {
+  for (const Note& note : read_notes(course, "mutants", task)) {
     const Json& json = note.json;
     mutants.push_back({json.value("id", ""), json.value("task", ""), json.value("mode", ""),
                        json.value("killed_by", std::vector<std::string>()),
@@ -65,12 +74,16 @@ std::vector<Mutant> load_mutants(const Course& course) {
                        json.value("source", ""), note.folder / "patch.diff"});
   }
   for (const Lab& lab : course.labs) {
+    if (task != nullptr && &lab != &course.lab_of(*task)) continue;
     for (const fs::path& file : mutant_files(course.root / "grader/mutants" / lab.folder)) {
+      if (is_of_other_task(course, file, task)) continue;
       MutantFile read = read_mutant_file(file);
       if (!read.problem.empty()) throw CourseError(file.string() + ": " + read.problem);
       mutants.push_back(std::move(read.mutant));
     }
   }
+  if (task != nullptr)
+    std::erase_if(mutants, [&](const Mutant& mutant) { return mutant.task != task->id; });
   std::sort(mutants.begin(), mutants.end(),
             [](const Mutant& a, const Mutant& b) { return a.id < b.id; });
   for (const Mutant& mutant : mutants) {

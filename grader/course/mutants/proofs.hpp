@@ -38,7 +38,7 @@ struct Alternate {
   std::filesystem::path folder;  // holds src/, files that replace the solution's
 };
 
-std::vector<Mutant> load_mutants(const Course& course);
+std::vector<Mutant> load_mutants(const Course& course, const Task* task = nullptr);  // or all
 std::vector<Alternate> load_alternates(const Course& course);
 
 // Sorted. All, if there are no more than `count`.

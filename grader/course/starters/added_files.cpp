@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <cctype>
+#include <map>
 
 namespace grader {
 namespace fs = std::filesystem;
@@ -77,11 +78,14 @@ std::vector<std::string> with_included(const Course& course, const fs::path& fol
                                        const std::vector<std::string>& roots) {
   const std::string src = (folder / "src/").string();
   std::vector<std::string> used;
+  std::map<std::string, bool> is_there;
   const auto use = [&](const fs::path& path) {
     const std::string file = path.lexically_normal();
-    if (!file.starts_with(src) || !is_file_at(course.root / file)) return false;
-    if (std::find(used.begin(), used.end(), file) == used.end()) used.push_back(file);
-    return true;
+    const auto [at, is_new] = is_there.try_emplace(file, false);
+    if (!is_new) return at->second;
+    at->second = file.starts_with(src) && is_file_at(course.root / file);
+    if (at->second) used.push_back(file);
+    return at->second;
   };
   for (const std::string& file : roots) use(folder / file);
   for (std::size_t read = 0; read < used.size(); ++read) {

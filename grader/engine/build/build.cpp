@@ -146,8 +146,10 @@ BuildResult build_in(const fs::path& root, std::string_view mode,
 Built BuildFolder::build_together(const std::vector<std::string>& targets, int jobs,
                                   const Progress& progress) const {
   const std::vector<std::string> environment = build_environment(root, !sandbox.empty());
-  const os::Completed done = os::run_process(
-      {build_arguments(path, targets, jobs), root, environment, NinjaProgress(progress), sandbox});
+  os::Command command{build_arguments(path, targets, jobs), root, environment,
+                      NinjaProgress(progress), sandbox};
+  command.stopped_with = os::Stop::all_work;
+  const os::Completed done = os::run_process(command);
   if (done.status == 0) return {true, {}, "", ""};
   return {false, {}, done.output, trouble_of_build(root, done.output, sandbox)};
 }
@@ -162,12 +164,17 @@ std::string trouble_of_build(const fs::path& root, const std::string& output,
 
 BuildResult in_build_folder(const fs::path& root, std::string_view mode, const Sandbox& sandbox,
                             const Progress& progress,
-                            const std::function<BuildResult(const BuildFolder&)>& work) {
+                            const std::function<BuildResult(const BuildFolder&)>& work,
+                            const std::function<bool()>& is_current) {
   const fs::path folder = root / "build" / mode;
   if (const std::string trouble = trouble_with(folder); !trouble.empty())
     return not_configured(trouble, "");
   const FileLock lock(folder / "grader.lock");
   try {
+    if (is_current && is_current()) {
+      progress("build", 0, 0, "");
+      return work({root, folder, sandbox, true});
+    }
     BuildInputs inputs(root, folder);
     if (forget_what_is_stale(root, folder, inputs)) {
       progress("configure", 0, 1, folder.filename().string());

@@ -69,14 +69,17 @@ struct BuildFolder {
   std::filesystem::path root;
   std::filesystem::path path;
   Sandbox sandbox;
+  bool is_current = false;  // CMake has nothing to do for this work, and must not be started
 
   Built build_together(const std::vector<std::string>& targets, int jobs,
                        const Progress& progress = {}) const;
 };
 
+// `is_current` is asked under the lock. After a yes, the files of the course are not looked at.
 BuildResult in_build_folder(const std::filesystem::path& root, std::string_view mode,
                             const Sandbox& sandbox, const Progress& progress,
-                            const std::function<BuildResult(const BuildFolder&)>& work);
+                            const std::function<BuildResult(const BuildFolder&)>& work,
+                            const std::function<bool()>& is_current = {});
 
 std::string trouble_of_build(const std::filesystem::path& root, const std::string& output,
                              const Sandbox& sandbox);

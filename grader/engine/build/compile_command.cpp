@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include <fstream>
+#include <sstream>
 
 namespace grader {
 namespace fs = std::filesystem;
@@ -63,15 +64,20 @@ std::vector<std::string> split_command(std::string_view line) {
 
 CompileCommand compile_command(const fs::path& root, Sanitize sanitize, const std::string& target,
                                const fs::path& source) {
-  std::ifstream file(build_folder(root, sanitize) / "compile_commands.json");
-  const auto entries = nlohmann::json::parse(file, nullptr, false);
-  if (!entries.is_array()) return {};
+  std::ostringstream stream;
+  stream << std::ifstream(build_folder(root, sanitize) / "compile_commands.json").rdbuf();
+  const std::string_view text = stream.view();
+  // The file has a thousand entries, so only those of the target are parsed. CMake begins and ends
+  // each with a line of its own, and no JSON string holds a line break.
   const std::string object = "CMakeFiles/" + target + ".dir/";
-  for (const auto& entry : entries) {
-    if (entry.value("file", "") != source.string()) continue;
-    const std::string command = entry.value("command", "");
-    if (command.find(object) == std::string::npos) continue;
-    return {arguments_of(split_command(command), source), entry.value("directory", "")};
+  for (std::size_t at = text.find(object); at != text.npos; at = text.find(object, at)) {
+    const std::size_t begin = text.rfind("\n{", at);
+    at = text.find("\n}", at);
+    if (begin == text.npos || at == text.npos) break;
+    const auto entry = nlohmann::json::parse(text.substr(begin, at + 2 - begin), nullptr, false);
+    if (!entry.is_object() || entry.value("file", "") != source.string()) continue;
+    return {arguments_of(split_command(entry.value("command", "")), source),
+            entry.value("directory", "")};
   }
   return {};
 }

@@ -5,6 +5,7 @@
 #include <grader/course/text.hpp>
 #include <grader/engine/build/compile_unit.hpp>
 #include <grader/engine/build/name_clashes.hpp>
+#include <grader/engine/build/short_cuts.hpp>
 
 #include <algorithm>
 
@@ -54,6 +55,9 @@ os::Completed compile_unit(const Unit& unit, const std::string& copy, const RunC
     done = compiler({"-Wno-error", file.path});
   } else if (unit.kind == UnitKind::added) {
     done = compiler({file.path});
+  } else if (!unit.only_test.empty()) {
+    write_text(copy, scoped_test(file.path, with_one_test(file.text, unit.only_test)));
+    done = compiler({"-iquote", file.path.substr(0, file.path.rfind('/')), copy});
   } else {
     const bool is_test = unit.kind == UnitKind::tests && has(file.text, "TEST_CASE");
     done = compile_course_file(file, is_test, copy, compiler);

@@ -21,11 +21,16 @@ UnitPlanner& Drafter::planner_for(const Lab& lab, const Task* task, Code code) {
 }
 
 void Drafter::find_files(const std::vector<WantedTest>& tests) {
-  std::set<const Lab*> labs;
-  for (const WantedTest& wanted : tests)
-    labs.insert(&course_.lab_of(course_.task_of(*wanted.test)));
-  for (const Lab* lab : labs)
-    for (const SourceTest& source : scan_tests(course_.root, {*lab}).tests)
+  std::set<const Task*> tasks;
+  for (const auto& [test, code] : tests) {
+    const Task& task = course_.task_of(*test);
+    tasks.insert(&task);
+    // A program of the reference may hold the tests of its whole lab.
+    if (code == Code::solutions_on_solutions)
+      for (const Task& other : course_.lab_of(task).tasks) tasks.insert(&other);
+  }
+  for (const Task* task : tasks)
+    for (const SourceTest& source : scan_task_tests(course_, *task).tests)
       with_tests_.insert(file_of_[source.id] = files_.find((course_.root / source.file).string()));
 }
 
@@ -69,6 +74,7 @@ std::list<Draft> Drafter::draft(const std::vector<WantedTest>& tests) {
         draft->helpers.push_back(beside);
     }
   }
+  if (options_.is_preview) return drafts;
   for (auto& [name, entry] : by_name) widen_to_what_is_built(*entry.first, entry.second);
   return drafts;
 }

@@ -105,6 +105,19 @@ const SourceFile* SourceFiles::find(const std::string& path) {
   return &file;
 }
 
+bool SourceFiles::may_hold(const std::string& folder, const std::string& name) {
+  const auto [at, is_new] = listings_.try_emplace(folder);
+  std::error_code absent;
+  if (is_new)
+    for (const auto& entry : std::filesystem::directory_iterator(folder, absent))
+      at->second.insert(entry.path().filename());
+  const std::size_t slash = name.find('/');
+  const std::string first = name.substr(0, slash);
+  if (first.empty() || first.starts_with('.')) return true;
+  if (!at->second.contains(first)) return false;
+  return slash == std::string::npos || may_hold(folder + "/" + first, name.substr(slash + 1));
+}
+
 IncludeGraph::IncludeGraph(SourceFiles& files, std::vector<std::string> folders)
     : files_(files), folders_(std::move(folders)) {}
 
@@ -116,7 +129,8 @@ const SourceFile* IncludeGraph::resolve(const SourceFile* from, const Include& i
   }
   const auto [at, is_new] = by_name_.try_emplace(include.name);
   for (std::size_t i = 0; is_new && at->second == nullptr && i < folders_.size(); ++i)
-    at->second = files_.find(folders_[i] + "/" + include.name);
+    if (files_.may_hold(folders_[i], include.name))
+      at->second = files_.find(folders_[i] + "/" + include.name);
   return at->second;
 }
 

@@ -19,6 +19,7 @@
 #include <filesystem>
 #include <map>
 #include <memory>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -49,9 +50,12 @@ bool is_unchanged(const SourceFile& file);
 class SourceFiles {
  public:
   const SourceFile* find(const std::string& path);
+  // False if `name` is not below the folder. One listing answers for all the headers of the system.
+  bool may_hold(const std::string& folder, const std::string& name);
 
  private:
   std::map<std::string, std::unique_ptr<SourceFile>> files_;
+  std::map<std::string, std::set<std::string>> listings_;
 };
 
 class IncludeGraph {

@@ -25,10 +25,7 @@ namespace grader {
 namespace fs = std::filesystem;
 namespace {
 
-constexpr std::uintmax_t stored_bytes_max = std::uintmax_t{1} << 30;  // of objects and programs
-constexpr std::size_t precompiled_headers_max = 8;                    // each has 100 to 250 MB
 constexpr std::uintmax_t logged_bytes_max = 1 << 20;
-constexpr auto recent_use = std::chrono::minutes(10);  // a grader may still be running it
 
 std::mutex& mutex_of_entry(const fs::path& entry) {
   static std::mutex mutex;
@@ -102,33 +99,6 @@ void note_time(const fs::path& log, const Unit& unit, std::chrono::duration<doub
   std::ofstream(log, is_full ? std::ios::trunc : std::ios::app) << line + "\n";
 }
 
-struct StoredEntry {
-  fs::path path;
-  fs::file_time_type used;
-  std::uintmax_t bytes = 0;
-};
-
-std::vector<StoredEntry> newest_first(const std::vector<fs::path>& files) {
-  std::vector<StoredEntry> entries;
-  for (const fs::path& file : files) {
-    std::error_code gone;
-    StoredEntry entry{file, fs::last_write_time(file, gone), fs::file_size(file, gone)};
-    if (!gone) entries.push_back(std::move(entry));
-  }
-  std::sort(entries.begin(), entries.end(), [](auto& a, auto& b) { return a.used > b.used; });
-  return entries;
-}
-
-// A compiler that misses a precompiled header reads the header itself, so any may go at any time.
-void trim_precompiled(const fs::path& folder) {
-  std::vector<fs::path> files = files_under(folder);
-  std::erase_if(files, [](const fs::path& file) { return file.extension() != ".gch"; });
-  const std::vector<StoredEntry> entries = newest_first(files);
-  std::error_code gone;
-  for (std::size_t i = precompiled_headers_max; i < entries.size(); ++i)
-    fs::remove(entries[i].path, gone);
-}
-
 std::string program_key(const std::vector<std::string>& objects, const Recipe& recipe) {
   Sha256 hash;
   for (const std::string& object : objects) hash.add(object + "\n");
@@ -149,13 +119,18 @@ ObjectStore::ObjectStore(fs::path folder, const TestBuild& options)
     : folder_(std::move(folder)),
       shared_(folder_ / "store"),
       own_(options.variant.empty() ? shared_ : options.variant.parent_path() / "store"),
-      sandbox_(options.sandbox) {}
+      sandbox_(options.sandbox),
+      is_preview_(options.is_preview),
+      has_short_cuts_(!options.short_cuts.test.empty()) {}
 
-os::Completed ObjectStore::run(const std::vector<std::string>& arguments) const {
+os::Completed ObjectStore::run(const std::vector<std::string>& arguments,
+                               os::Stop stopped_with) const {
   // Gettext asks LANGUAGE first, even where LC_ALL is C.UTF-8.
   std::vector<std::string> environment = {"LC_ALL=C.UTF-8", "LANGUAGE="};
   if (!sandbox_.empty()) environment.insert(environment.end(), {"HOME=/tmp", "TMPDIR=/tmp"});
-  return os::run_process({arguments, folder_, environment, {}, sandbox_});
+  os::Command command{arguments, folder_, environment, {}, sandbox_};
+  command.stopped_with = stopped_with;
+  return os::run_process(command);
 }
 
 fs::path ObjectStore::entry_of(const Unit& unit) const {
@@ -187,10 +162,11 @@ void ObjectStore::precompile(const Prelude& prelude) const {
   words.insert(words.end(), recipe.precompile.begin(), recipe.precompile.end());
   words.insert(words.end(), {"-MMD", "-MT", "unit", "-MF", bench / "read", "-x", "c++-header",
                              header.string(), "-o", bench / "made"});
-  if (run(words).status != 0 || !was_read_as_keyed(bench / "read", prelude.closure, folder_))
+  if (run(words, os::Stop::all_work).status != 0 ||
+      !was_read_as_keyed(bench / "read", prelude.closure, folder_))
     return;
   store_entry(bench / "made", entry);
-  trim_precompiled(entry.parent_path());
+  trim_precompiled();
 }
 
 CompileCommand ObjectStore::command_for(const Unit& unit) const {
@@ -225,8 +201,10 @@ Artifact ObjectStore::compile(const Unit& unit) const {
     // With -pipe the assembler works beside the compiler, and not after it.
     words.insert(words.end(), {"-pipe", "-MMD", "-MT", "unit", "-MF", bench / "read", "-c", "-o",
                                bench / "made"});
+    // Nobody reads the errors of a joined unit, and a preview shows only the first.
+    if (is_preview_ || unit.files.size() > 1) words.emplace_back("-Wfatal-errors");
     words.insert(words.end(), source.begin(), source.end());
-    return run(words);
+    return run(words, unit.sees_task ? os::Stop::outdated_work : os::Stop::all_work);
   });
   note_time(shared_ / "times.log", unit, std::chrono::steady_clock::now() - start);
   if (done.status != 0) return {false, {}, done.output};
@@ -236,7 +214,17 @@ Artifact ObjectStore::compile(const Unit& unit) const {
     entry.replace_filename(unique_name() + object_ending(unit.kind));
   if (sandbox_.empty() && !done.output.empty()) write_text(warnings_file(entry), done.output);
   store_entry(bench / "made", entry);
+  has_grown_ = true;
   return {true, entry, ""};
+}
+
+os::Completed ObjectStore::check_syntax(const Unit& unit, const std::string& text) const {
+  const Workbench bench(shared_);
+  write_text(bench / "checked.cpp", text);
+  std::vector<std::string> words = command_for(unit).arguments;
+  if (is_preview_) words.emplace_back("-Wfatal-errors");
+  words.insert(words.end(), {"-fsyntax-only", bench / "checked.cpp"});
+  return run(words, os::Stop::outdated_work);
 }
 
 Artifact ObjectStore::link_file(const std::string& name, const Recipe& recipe,
@@ -260,10 +248,12 @@ Artifact ObjectStore::link_file(const std::string& name, const Recipe& recipe,
   std::vector<std::string> fast = words;
   fast.insert(fast.end(), recipe.fast_link.begin(), recipe.fast_link.end());
   os::Completed done = run(fast);
-  // The system's linker has the last word: reports read its messages.
-  if (done.status != 0 && !recipe.fast_link.empty()) done = run(words);
+  // The system's linker has the last word: reports read its messages. After a short cut nobody
+  // does.
+  if (done.status != 0 && !recipe.fast_link.empty() && !has_short_cuts_) done = run(words);
   if (done.status != 0) return {false, {}, done.output};
   store_entry(bench / "made", entry);
+  has_grown_ = true;
   return {true, entry, ""};
 }
 
@@ -279,20 +269,6 @@ void ObjectStore::forget_unfinished() const {
   for (const auto& entry : fs::directory_iterator(shared_ / "work", ignored))
     if (!sandbox_.empty() || entry.last_write_time(ignored) < recently)
       fs::remove_all(entry.path(), ignored);
-}
-
-void ObjectStore::trim(fs::file_time_type began) const {
-  std::vector<fs::path> files = files_under(shared_ / "objects");
-  for (fs::path& program : files_under(shared_ / "programs")) files.push_back(std::move(program));
-  const auto recently = began - recent_use;
-  std::uintmax_t bytes = 0;
-  for (const StoredEntry& entry : newest_first(files)) {
-    bytes += entry.bytes;
-    if (bytes <= stored_bytes_max || entry.used > recently) continue;
-    std::error_code kept;
-    fs::remove(entry.path, kept);
-    fs::remove(entry.path.parent_path(), kept);  // a program's own folder
-  }
 }
 
 }  // namespace grader

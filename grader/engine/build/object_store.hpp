@@ -9,6 +9,7 @@
 //   store.has(unit)                  is its object there?
 //   store.precompile(prelude)        makes its precompiled header, unless that is there
 //   store.compile(unit)              its object, or the compiler's complaint
+//   store.check_syntax(unit, text)   what the compiler says of `text`, after the unit's prelude
 //   store.link(name, recipe, ..)     a program, or the linker's complaint
 //   store.command_for(unit)          the unit's command, without its file and its output
 //   store.trim(began)                removes what was used longest ago, down to the budget, but
@@ -23,6 +24,7 @@
 #include <grader/engine/build/test_programs.hpp>
 #include <grader/engine/build/unit.hpp>
 
+#include <atomic>
 #include <filesystem>
 #include <map>
 #include <string>
@@ -46,6 +48,7 @@ class ObjectStore {
   bool has(const Unit& unit) const;
   void precompile(const Prelude& prelude) const;
   Artifact compile(const Unit& unit) const;
+  os::Completed check_syntax(const Unit& unit, const std::string& text) const;
   // `archived` objects are linked only if the others need them. A plugin and the recipe's data
   // files become attachments: files beside the program, whose changes do not link it again.
   Artifact link(const std::string& name, const Recipe& recipe,
@@ -55,6 +58,7 @@ class ObjectStore {
   bool has_strong_symbol_of_header(const Unit& unit, const std::filesystem::path& object) const;
   void forget_unfinished() const;  // what a build left that was stopped; needs the folder's lock
   void trim(std::filesystem::file_time_type began) const;
+  bool has_grown() const { return has_grown_; }  // by this object
 
  private:
   Artifact link_file(const std::string& name, const Recipe& recipe,
@@ -63,7 +67,9 @@ class ObjectStore {
   Artifact attach(const std::filesystem::path& program,
                   const std::map<std::string, std::string>& contents) const;
   static std::string object_ending(UnitKind kind);
-  os::Completed run(const std::vector<std::string>& arguments) const;
+  os::Completed run(const std::vector<std::string>& arguments,
+                    os::Stop stopped_with = os::Stop::nothing) const;
+  void trim_precompiled() const;
   std::filesystem::path entry_of(const Unit& unit) const;
   std::filesystem::path header_of(const Prelude& prelude) const;
 
@@ -71,6 +77,9 @@ class ObjectStore {
   std::filesystem::path shared_;
   std::filesystem::path own_;  // for what only one variant needs; otherwise the same as shared_
   Sandbox sandbox_;
+  bool is_preview_;
+  bool has_short_cuts_;
+  mutable std::atomic<bool> has_grown_ = false;
 };
 
 }  // namespace grader

@@ -3,30 +3,17 @@
 
 #include <grader/course/catalogue.hpp>
 #include <grader/course/text.hpp>
-#include <grader/engine/build/drafts.hpp>
+#include <grader/engine/build/built_libraries.hpp>
 #include <grader/engine/build/test_programs.hpp>
-#include <grader/engine/os/workers.hpp>
+#include <grader/engine/build/unit_compiler.hpp>
 
 #include <algorithm>
-#include <functional>
 #include <list>
-#include <mutex>
-#include <optional>
+#include <utility>
 
 namespace grader {
 namespace fs = std::filesystem;
 namespace {
-
-// Of headers beyond the base prelude. Fewer are read in less time than a learner notices.
-constexpr std::size_t precompiled_bytes_min = 40'000;
-
-using BuildJob = std::function<void()>;
-
-std::size_t bytes_of_sources(const SourceList& files) {
-  std::size_t bytes = 0;
-  for (const SourceFile* file : files) bytes += file->text.size();
-  return bytes;
-}
 
 class TestPrograms {
  public:
@@ -34,89 +21,53 @@ class TestPrograms {
                const BuildFolder* folder)
       : course_(course),
         options_(options),
-        progress_(progress),
         folder_(folder),
         path_(build_folder(course.root, options.sanitize)),
         store_(path_, options),
-        drafter_(course, options, store_) {}
+        drafter_(course, options, store_),
+        compiler_(course, options, progress, folder, store_) {}
 
   BuildResult build(const std::vector<WantedTest>& tests);
+  const std::set<std::string>& built_targets() const { return compiler_.built_targets(); }
 
  private:
-  void compile_all();
-  void add_precompiling(const std::vector<const Unit*>& units, std::vector<BuildJob>& jobs);
+  void check_headers();
   bool sort_out_failures(Draft& draft);
   std::vector<Unit> second_units(const Draft& draft) const;
   void link(Draft& draft);
   void conclude(Draft& draft, std::list<Draft>& again);
   void fail(const SourceFile* file, const std::string& output);
-  void run_jobs(const std::vector<BuildJob>& jobs);
   void point_to(const std::string& target, const fs::path& program) const;
 
   const Course& course_;
   const TestBuild& options_;
-  const Progress& progress_;
   const BuildFolder* folder_;  // null for a variant
   fs::path path_;
   ObjectStore store_;
   Drafter drafter_;
+  UnitCompiler compiler_;
   std::list<Draft> drafts_;
-  std::map<std::string, Artifact> objects_;  // by the unit's key
-  std::optional<Built> libraries_;
   std::map<const SourceFile*, Built> outcomes_;
-  int jobs_done_ = 0;
-  int jobs_known_ = 0;
 };
-
-void TestPrograms::add_precompiling(const std::vector<const Unit*>& units,
-                                    std::vector<BuildJob>& jobs) {
-  std::map<std::string, int> users;
-  for (const Unit* unit : units) {
-    const bool has_own = unit->task != nullptr && options_.is_repeated &&
-                         bytes_of_sources(unit->task->closure) >=
-                             bytes_of_sources(unit->base->closure) + precompiled_bytes_min;
-    const Prelude* const prelude = has_own ? unit->task : unit->base;
-    // One given unit that is compiled once does not pay for a precompiled header.
-    const int before = users[prelude->key];
-    users[prelude->key] += unit->sees_task || unit->kind == UnitKind::tests ? 2 : 1;
-    if (before < 2 && users[prelude->key] >= 2)
-      jobs.emplace_back([this, prelude] { store_.precompile(*prelude); });
-  }
-}
-
-void TestPrograms::compile_all() {
-  std::vector<const Unit*> missing;
-  std::set<std::string> targets;
-  for (Draft& draft : drafts_) {
-    const Recipe& recipe = draft.planner->toolchain(draft.flavour).recipe;
-    targets.insert(recipe.targets.begin(), recipe.targets.end());
-    for (const Unit& unit : draft.units) {
-      if (!objects_.try_emplace(unit.key).second || unit.kind == UnitKind::includes) continue;
-      if (store_.has(unit))
-        objects_[unit.key] = store_.compile(unit);
-      else
-        missing.push_back(&unit);
-    }
-  }
-  // The longest first, so that no processor ends alone; but last what waits for a task's prelude.
-  std::stable_sort(missing.begin(), missing.end(), [](const Unit* a, const Unit* b) {
-    return std::pair(a->task == nullptr, bytes_of_sources(a->files)) >
-           std::pair(b->task == nullptr, bytes_of_sources(b->files));
-  });
-  std::vector<BuildJob> jobs;
-  if (folder_ != nullptr && !libraries_) {
-    jobs.emplace_back([&] {
-      libraries_ = folder_->build_together({targets.begin(), targets.end()}, options_.jobs);
-    });
-  }
-  add_precompiling(missing, jobs);
-  for (const Unit* unit : missing)
-    jobs.emplace_back([this, unit] { objects_.at(unit->key) = store_.compile(*unit); });
-  run_jobs(jobs);
-}
 
 void TestPrograms::fail(const SourceFile* file, const std::string& output) {
   outcomes_[file].output = output;
+}
+
+// A draft fails with a header that has an error, although it does not include it.
+void TestPrograms::check_headers() {
+  drafts_.remove_if([&](Draft& draft) {
+    drafter_.plan(draft);
+    for (const fs::path& header : options_.checked_headers) {
+      const auto unit = draft.planner->unit_of_unused(draft.flavour, header, draft.units);
+      if (!unit) continue;
+      const auto checked = store_.check_syntax(*unit, "#include \"" + header.string() + "\"\n");
+      if (checked.status == 0) continue;
+      for (const SourceFile* file : draft.files) fail(file, checked.output);
+      return true;
+    }
+    return false;
+  });
 }
 
 // Returns whether all units have compiled. Given code comes first: where the learner's file has an
@@ -125,11 +76,15 @@ bool TestPrograms::sort_out_failures(Draft& draft) {
   for (const bool is_given : {true, false}) {
     bool is_whole = true;
     for (const Unit& unit : draft.units) {
-      const Artifact& object = objects_.at(unit.key);
+      const Artifact& object = compiler_.object_of(unit);
       if (object.is_ok || unit.kind == UnitKind::includes) continue;
       if ((unit.kind != UnitKind::tests) != is_given) continue;
       is_whole = false;
       const SourceFile* const first = unit.files.front();
+      if (!options_.short_cuts.test.empty()) {  // the preview builds again without them
+        for (const SourceFile* file : std::exchange(draft.files, {})) fail(file, object.output);
+        return false;
+      }
       if (draft.planner->retry_without_overlay(draft.flavour, unit)) continue;
       drafter_.join_less(unit);
       if (unit.files.size() > 1) {
@@ -157,7 +112,7 @@ bool TestPrograms::sort_out_failures(Draft& draft) {
 // every coroutine of a header, used or not. So it is made only if there is such a function.
 std::vector<Unit> TestPrograms::second_units(const Draft& draft) const {
   const auto is_suspect = [&](const Unit* unit) {
-    return store_.has_strong_symbol_of_header(*unit, objects_.at(unit->key).file);
+    return store_.has_strong_symbol_of_header(*unit, compiler_.object_of(*unit).file);
   };
   std::map<UnitKind, std::vector<const Unit*>> edited;
   for (const Unit& unit : draft.units)
@@ -181,7 +136,7 @@ void TestPrograms::link(Draft& draft) {
   std::ranges::stable_partition(draft.units, &Unit::checks_library);
   for (const Unit& unit : draft.units)
     if (unit.kind != UnitKind::includes)
-      (unit.kind == UnitKind::added ? archived : objects).push_back(objects_.at(unit.key).file);
+      (unit.kind == UnitKind::added ? archived : objects).push_back(compiler_.object_of(unit).file);
   for (const Unit& second : second_units(draft))
     if (const Artifact object = store_.compile(second); object.is_ok)
       objects.push_back(object.file);
@@ -201,7 +156,7 @@ void TestPrograms::conclude(Draft& draft, std::list<Draft>& again) {
         if (unit.kind == UnitKind::includes) continue;
         const bool is_judged = unit.kind != UnitKind::given || unit.sees_task;
         (is_judged ? built.judged_objects : built.other_objects)
-            .push_back(objects_.at(unit.key).file);
+            .push_back(compiler_.object_of(unit).file);
         if (is_listed(unit.files, file)) built.command = store_.command_for(unit);
       }
     } else if (draft.files.size() == 1) {
@@ -211,16 +166,6 @@ void TestPrograms::conclude(Draft& draft, std::list<Draft>& again) {
       again.back().files = {file};
     }
   }
-}
-
-void TestPrograms::run_jobs(const std::vector<BuildJob>& jobs) {
-  jobs_known_ += static_cast<int>(jobs.size());
-  std::mutex mutex;
-  os::run_on_workers(options_.jobs, jobs.size(), [&](std::size_t i) {
-    jobs[i]();
-    const std::lock_guard lock(mutex);
-    progress_("build", ++jobs_done_, jobs_known_, "");
-  });
 }
 
 // bin/ has the newest program of each name, for a debugger and for people.
@@ -237,10 +182,11 @@ void TestPrograms::point_to(const std::string& target, const fs::path& program) 
 BuildResult TestPrograms::build(const std::vector<WantedTest>& tests) {
   if (folder_ != nullptr) store_.forget_unfinished();
   drafts_ = drafter_.draft(tests);
+  if (!options_.checked_headers.empty()) check_headers();
   while (!drafts_.empty()) {
     for (Draft& draft : drafts_) drafter_.plan(draft);
-    compile_all();
-    if (libraries_ && !libraries_->is_ok) break;
+    compiler_.compile(drafts_);
+    if (compiler_.failed_libraries() != nullptr) break;
     std::list<Draft> again;
     for (auto at = drafts_.begin(); at != drafts_.end();) {
       const auto draft = at++;
@@ -248,7 +194,7 @@ BuildResult TestPrograms::build(const std::vector<WantedTest>& tests) {
     }
     std::vector<BuildJob> links;
     for (Draft& draft : drafts_) links.emplace_back([this, &draft] { link(draft); });
-    run_jobs(links);
+    compiler_.run_jobs(links);
     for (Draft& draft : drafts_) conclude(draft, again);
     again.remove_if([](const Draft& draft) { return draft.files.empty(); });
     drafts_ = std::move(again);
@@ -257,16 +203,17 @@ BuildResult TestPrograms::build(const std::vector<WantedTest>& tests) {
   for (const auto& [test, code] : tests) {
     const SourceFile* const file = drafter_.file_of(*test);
     Built& built = result.programs[test->id];
-    built = libraries_ && !libraries_->is_ok ? *libraries_ : outcomes_[file];
+    const Built* const libraries = compiler_.failed_libraries();
+    built = libraries != nullptr ? *libraries : outcomes_[file];
     if (file == nullptr) built.trouble = say("variant.no-source", test->id);
     if (!built.is_ok && built.trouble.empty())
       built.trouble = trouble_of_build(course_.root, built.output, options_.sandbox);
-    if (file == nullptr || !built.is_ok || folder_ == nullptr) continue;
+    if (file == nullptr || !built.is_ok || folder_ == nullptr || options_.is_preview) continue;
     std::string name = program_name(course_.lab_of(course_.task_of(*test)), *test, code);
     if (counts_work(*file) && !options_.wants_variables) name += "_counted";
     point_to(name, built.program);
   }
-  if (folder_ != nullptr) store_.trim(options_.began);
+  if (folder_ != nullptr && store_.has_grown() && !options_.is_preview) store_.trim(options_.began);
   return result;
 }
 
@@ -277,10 +224,15 @@ BuildResult build_tests(const Course& course, const std::vector<WantedTest>& tes
   if (tests.empty()) return {};
   if (!options.variant.empty())
     return TestPrograms(course, options, progress, nullptr).build(tests);
+  const BuiltLibraries libraries(course, tests, options);
+  const auto build_programs = [&](const BuildFolder& folder) {
+    TestPrograms programs(course, options, progress, &folder);
+    BuildResult result = programs.build(tests);
+    libraries.note(programs.built_targets());
+    return result;
+  };
   return in_build_folder(course.root, build_folder(options.sanitize), options.sandbox, progress,
-                         [&](const BuildFolder& folder) {
-                           return TestPrograms(course, options, progress, &folder).build(tests);
-                         });
+                         build_programs, [&] { return libraries.are_current(); });
 }
 
 }  // namespace grader

@@ -14,11 +14,19 @@
 #pragma once
 
 #include <grader/engine/build/build.hpp>
+#include <grader/engine/build/file_states.hpp>
 
 #include <filesystem>
 #include <vector>
 
 namespace grader {
+
+// What a preview compiles in place of the real files (short_cuts.hpp).
+struct ShortCuts {
+  std::string test;                    // the only TEST_CASE in a file that an edit compiles again
+  std::filesystem::path declarations;  // headers that stand in for those of the task's src/
+  std::vector<std::filesystem::path> definitions;  // a source for each of them
+};
 
 struct TestBuild {
   Sanitize sanitize = Sanitize::none;
@@ -28,6 +36,12 @@ struct TestBuild {
   bool is_repeated = false;       // more edits will follow: precompile what they leave alone
   bool wants_variables = false;   // for a debugger; otherwise functions and lines are enough
   bool checks_library = false;    // the task's code gets the standard library's assertions
+  bool tells_errors = false;      // by the stage "error" of Progress
+  bool is_preview = false;        // a compiler stops at its first error, and bin/ stays as it is
+  ShortCuts short_cuts;
+  std::vector<std::filesystem::path> checked_headers;  // also if no program includes them
+  // With it, CMake is not started while its libraries are known to be current. Null in judge mode.
+  FileStates* given_files = nullptr;
   // What is used after this stays in the store, also through a second build with these options.
   std::filesystem::file_time_type began = std::filesystem::file_time_type::clock::now();
 };

@@ -55,6 +55,7 @@ struct Unit {
   const Prelude* task = nullptr;  // or null; it begins with the base
   bool checks_library = false;    // with the standard library's assertions
   bool sees_task = false;         // is it compiled again after an edit of the task's files?
+  std::string only_test;          // if not empty, its one file is compiled without other tests
   SourceList closure;
   std::string key;
 

@@ -89,8 +89,9 @@ void UnitPlanner::find_edited() {
   for (const Task& other : lab_.tasks)
     for (const std::string& file : other.files)
       if (&other != task_) edited_.erase((tree / lab_.folder / file).string());
-  if (options_.variant.empty()) return;
-  for (const fs::path& path : files_under(options_.variant)) edited_.insert(path.string());
+  for (const fs::path& folder : {options_.variant, options_.short_cuts.declarations})
+    for (const fs::path& path : files_under(folder)) edited_.insert(path.string());
+  for (const fs::path& path : options_.short_cuts.definitions) edited_.insert(path.string());
 }
 
 Toolchain& UnitPlanner::toolchain(Flavour flavour, bool has_overlay) {
@@ -104,6 +105,8 @@ Toolchain& UnitPlanner::toolchain(Flavour flavour, bool has_overlay) {
     const fs::path overlay = recipe.compile.folder / "overlay" / lab_.folder / task_->id;
     words.insert(words.begin() + 1, "-I" + overlay.string());
   }
+  if (!options_.short_cuts.declarations.empty())
+    words.insert(words.begin() + 1, "-I" + options_.short_cuts.declarations.string());
   if (!options_.variant.empty()) {
     words.insert(words.begin() + 1, "-I" + options_.variant.string());
     words.emplace_back("-Wno-error");  // as for a submission: an optimiser sees some mutants
@@ -178,48 +181,6 @@ SourceList UnitPlanner::shared_given_for(Flavour flavour, const SourceList& test
   return given_for(flavour, tests, wanted);
 }
 
-// Flavours that differ only by a macro of their own share one precompiled header.
-const Prelude& UnitPlanner::base_prelude(Flavour flavour) {
-  if (flavour != Flavour::sim) flavour = Flavour::plain;
-  const auto [at, is_new] = base_preludes_.try_emplace(flavour);
-  if (is_new) at->second = make_prelude(toolchain(flavour), toolchain(flavour).recipe.prelude);
-  return at->second;
-}
-
-// Of the task's own files only the course's headers count: the line may be inside a comment, where
-// the gate has not looked at it.
-void UnitPlanner::add_unedited_headers(Flavour flavour, const SourceFile& file,
-                                       std::set<const SourceFile*>& seen,
-                                       std::vector<std::string>& headers) {
-  if (!seen.insert(&file).second) return;
-  for (const Include& include : file.includes) {
-    if (include.is_conditional) continue;
-    const SourceFile* const header = toolchain(flavour).graph.resolve(&file, include);
-    if (header != nullptr && sees_task(flavour, *header)) {
-      add_unedited_headers(flavour, *header, seen, headers);
-      continue;
-    }
-    const bool is_of_course =
-        header != nullptr && include.name.starts_with("patina/") && !has(include.name, "..");
-    if (include.is_quoted || (edited_.contains(file.path) && !is_of_course)) continue;
-    if (std::find(headers.begin(), headers.end(), include.name) == headers.end())
-      headers.push_back(include.name);
-  }
-}
-
-const Prelude& UnitPlanner::task_prelude(Flavour flavour) {
-  const auto [at, is_new] = task_preludes_.try_emplace(flavour);
-  if (!is_new) return at->second;
-  SourceList files = files_in(test_folder(course_, *task_, false, flavour));
-  for (const SourceFile* source : given_for(flavour, files))
-    if (sees_task(flavour, *source)) files.push_back(source);
-  std::vector<std::string> headers = toolchain(flavour).recipe.prelude;
-  std::set<const SourceFile*> seen;
-  for (const SourceFile* file : files)
-    if (sees_task(flavour, *file)) add_unedited_headers(flavour, *file, seen, headers);
-  return at->second = make_prelude(toolchain(flavour), headers);
-}
-
 Unit UnitPlanner::unit_of(UnitKind kind, Flavour flavour, SourceList files) {
   if (kind == UnitKind::tests && files.front()->path.ends_with("/plugin.cpp"))
     return plugin_unit(flavour, *files.front());
@@ -236,6 +197,14 @@ Unit UnitPlanner::unit_of(UnitKind kind, Flavour flavour, SourceList files) {
   unit.sees_task = is_edited;
   unit.checks_library = is_edited && options_.checks_library;
   if (unit.checks_library) unit.key += "-checked";
+  const std::string& test = options_.short_cuts.test;
+  const bool has_test = kind == UnitKind::tests && unit.is_one_file() && !test.empty() &&
+                        has(unit.files.front()->text, "[" + test + "]");
+  // A compile test is alone in its file.
+  if (is_edited && has_test && flavour != Flavour::compile) {
+    unit.only_test = test;
+    unit.key += "-" + test;
+  }
   return unit;
 }
 
@@ -244,6 +213,20 @@ bool UnitPlanner::retry_without_overlay(Flavour flavour, const Unit& unit) {
   if (unit.kind != UnitKind::added || unit.toolchain != &toolchain(flavour)) return false;
   without_overlay_.insert(unit.files.front());
   return true;
+}
+
+// A header that a preview has split counts as used: the source of its definitions has its stem.
+std::optional<Unit> UnitPlanner::unit_of_unused(Flavour flavour, const fs::path& header,
+                                                const std::vector<Unit>& units) {
+  const auto is_it = [&](const SourceFile* file) {
+    const fs::path path = file->path;
+    return edited_.contains(file->path) && path.stem() == header.stem();
+  };
+  for (const Unit& unit : units)
+    if (std::ranges::any_of(unit.closure, is_it)) return std::nullopt;
+  const SourceFile* const file = files_.find(header.string());
+  if (file == nullptr) return std::nullopt;
+  return unit_of(UnitKind::includes, flavour, {file});
 }
 
 std::vector<SourceList> UnitPlanner::join(UnitKind kind, Flavour flavour, const SourceList& files,
@@ -288,6 +271,9 @@ std::vector<Unit> UnitPlanner::plan(Flavour flavour, const SourceList& tests,
   });
   if (!given.empty() && code_ != Code::solutions_on_solutions)
     units.push_back(unit_of(UnitKind::includes, flavour, given));
+  for (const fs::path& path : options_.short_cuts.definitions)
+    if (const SourceFile* file = files_.find(path.string()))
+      units.push_back(unit_of(UnitKind::given, flavour, {file}));
   for (const SourceFile* file : added_) units.push_back(unit_of(UnitKind::added, flavour, {file}));
   return units;
 }

@@ -43,6 +43,9 @@ class UnitPlanner {
   SourceList given_for(Flavour flavour, const SourceList& tests, const SourceList& also = {});
   std::vector<Unit> plan(Flavour flavour, const SourceList& tests, const Joining& joining);
   Unit unit_of(UnitKind kind, Flavour flavour, SourceList files);
+  // A unit with the prelude for a header of the task's; nothing if one of `units` includes it.
+  std::optional<Unit> unit_of_unused(Flavour flavour, const std::filesystem::path& header,
+                                     const std::vector<Unit>& units);
   // For a learner's own source that has failed; returns whether the next plan has another try.
   bool retry_without_overlay(Flavour flavour, const Unit& unit);
   SourceList files_in(const std::filesystem::path& folder);  // its .cpp files

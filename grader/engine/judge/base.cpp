@@ -11,10 +11,10 @@ namespace grader {
 namespace {
 
 // Does the learner's `task` pass all its public tests?
-bool is_done(const Course& course, const Request& request, const Task& task,
+bool is_done(const Course& course, const Request& request, const Task& task, FileStates& files,
              const Progress& progress) {
   if (has_stub(course, task)) return false;
-  if (const auto known = known_outcome(course, request, task)) return *known;
+  if (const auto known = known_outcome(course, request, task, files)) return *known;
   Request question = request;
   question.tests.clear();
   question.seed = 1;
@@ -27,6 +27,8 @@ bool is_done(const Course& course, const Request& request, const Task& task,
   question.wants_variables = false;
   question.checks_library = false;
   question.is_being_edited = false;
+  question.is_preview = false;
+  question.tells_errors = false;
   for (const Test* test : course.tests_of(task))
     if (!test->is_hidden) question.tests.push_back(test);
   return judge(course, question, progress).exit == 0;
@@ -64,11 +66,11 @@ void add_earlier_labs(const Course& course, const Request& request, const Task& 
 }
 
 // Does the task rest on the learner's `used`? In a handout there is nothing else to rest on.
-bool is_own(const Course& course, const Request& request, const Task& used,
+bool is_own(const Course& course, const Request& request, const Task& used, FileStates& files,
             const Progress& progress) {
   if (!has_solutions(course, course.lab_of(used))) return true;
   if (request.own_tasks.contains(used.id)) return true;
-  return request.base == Base::automatic && is_done(course, request, used, progress);
+  return request.base == Base::automatic && is_done(course, request, used, files, progress);
 }
 
 void require_trees(const Course& course, const Request& request, const Task& task) {
@@ -89,7 +91,8 @@ Code code_for(const Request& request, const Task& task) {
 }
 
 std::map<std::string, Code> choose_base(const Course& course, const Request& request,
-                                        RunResult& run, const Progress& progress) {
+                                        RunResult& run, FileStates& files,
+                                        const Progress& progress) {
   std::map<std::string, Code> codes;
   std::map<std::string, std::string> trees;  // what each used task was found to be
   for (LabResult& lab : run.labs) {
@@ -102,7 +105,7 @@ std::map<std::string, Code> choose_base(const Course& course, const Request& req
       std::map<std::string, std::string> chosen;
       for (const std::string& used : task.uses) {
         if (!trees.contains(used)) {
-          const bool own = is_own(course, request, *course.task(used), progress);
+          const bool own = is_own(course, request, *course.task(used), files, progress);
           trees[used] = own ? "labs" : "solutions";
         }
         chosen[used] = trees[used];

@@ -11,6 +11,7 @@
 #pragma once
 
 #include <grader/engine/build/build.hpp>
+#include <grader/engine/build/file_states.hpp>
 #include <grader/engine/judge/engine.hpp>
 
 #include <map>
@@ -22,6 +23,7 @@ namespace grader {
 Code code_for(const Request& request, const Task& task);
 
 std::map<std::string, Code> choose_base(const Course& course, const Request& request,
-                                        RunResult& run, const Progress& progress);
+                                        RunResult& run, FileStates& files,
+                                        const Progress& progress);
 
 }  // namespace grader

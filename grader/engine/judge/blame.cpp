@@ -179,12 +179,8 @@ void refuse(const Course& course, Tree tree, RunResult& run) {
       if (const auto finding = gate_task(course, *course.task(task.id), tree))
         for (TestResult& test : task.tests) refuse_test(test, *finding);
     if (!is_untrusted && (refuse_added_file(course, lab, result) || lab.refuses.empty())) continue;
-    std::vector<GateFinding> found =
-        gate(course, lab, tree, is_untrusted ? GateScope::all_files : GateScope::files_in_use);
-    const auto is_advice = [&](const GateFinding& one) {
-      return !is_untrusted && !is_among(lab.refuses, one.rule);
-    };
-    std::erase_if(found, is_advice);
+    const std::vector<GateFinding> found =
+        gate(course, lab, tree, is_untrusted ? GateScope::all_files : GateScope::refusals);
     if (is_untrusted) bring_back_starters(course, lab, found);
     for (TaskResult& task : result.tasks) {
       const auto first = std::find_if(found.begin(), found.end(), [&](const GateFinding& one) {

@@ -60,8 +60,9 @@ CompileOutcome compile_without_twin(const Program& program, const fs::path& file
                                     scoped_test(file.string(), read_text(file))};
   words.insert(words.end(), command.arguments.begin(), command.arguments.end());
   words.insert(words.end(), {"-fsyntax-only", "-iquote", file.parent_path(), "-x", "c++", "-"});
-  const os::Completed done =
-      os::run_process({words, command.folder, {"LC_ALL=C"}, {}, program.sandbox});
+  os::Command compiler{words, command.folder, {"LC_ALL=C"}, {}, program.sandbox};
+  compiler.stopped_with = os::Stop::outdated_work;
+  const os::Completed done = os::run_process(compiler);
   return {done.status, without_test_namespaces(done.output)};
 }
 

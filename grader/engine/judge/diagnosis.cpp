@@ -81,6 +81,7 @@ void check_library_use(const Course& course, Request request, RunResult& run,
   if (is_leak) request.sanitize = Sanitize::asan;
   request.keep_capsules = false;
   request.is_being_edited = false;
+  request.tells_errors = false;
   TestResult checked = judge(course, request, progress).labs.front().tasks.front().tests.front();
   if (is_leak) checked = with_allocation(*shown, checked);
   if (!is_leak && !explain_library_stop(checked)) return;

@@ -7,38 +7,37 @@
 #include <grader/engine/build/build.hpp>
 #include <grader/engine/judge/done_tasks.hpp>
 
-#include <fmt/format.h>
-#include <sys/stat.h>
-
 #include <algorithm>
+#include <set>
 
 namespace grader {
 namespace fs = std::filesystem;
 namespace {
 
-// Of all that is given: where each file's inode, size and time of change are the same, its text is.
-std::string state_of_given(const Course& course) {
+// The given files that the task's public tests can be made of.
+std::string state_of_given(const Course& course, const Task& task, FileStates& files) {
   Sha256 hash;
-  std::vector<fs::path> folders = {"grader/testkit", "grader/cmake"};
-  for (const Lab& lab : course.labs)
-    for (const fs::path& folder :
-         {fs::path("labs") / lab.folder / "include", fs::path("labs") / lab.folder / "tests",
-          fs::path("labs") / lab.folder / "given", fs::path("labs") / lab.folder / "server",
-          fs::path("solutions") / lab.folder / "src"})
-      folders.push_back(folder);
-  for (const fs::path& folder : folders) {
-    for (const fs::path& file : files_under(course.root / folder)) {
-      struct stat about {};
-      if (::stat(file.c_str(), &about) != 0) continue;
-      hash.add(fmt::format("{} {} {} {} {}\n", file.string(), about.st_ino, about.st_size,
-                           about.st_ctim.tv_sec, about.st_ctim.tv_nsec));
-    }
+  const auto add = [&](const fs::path& path) { hash.add(files.of(course.root / path)); };
+  add("grader/testkit");
+  add("grader/cmake");
+  const Lab& own = course.lab_of(task);
+  for (const Lab& lab : course.labs) {
+    if (lab.id > own.id) break;
+    for (const char* part : {"include", "given", "server"}) add(fs::path("labs") / lab.folder / part);
+    add(fs::path("solutions") / lab.folder / "src");
   }
+  std::set<fs::path> tests;  // the task's own, and what the lab's tasks share
+  std::error_code absent;
+  for (const auto& entry : fs::directory_iterator(course.root / "labs" / own.folder / "tests", absent))
+    if (const Task* const owner = course.task(entry.path().filename().string());
+        owner == nullptr || owner == &task)
+      tests.insert(entry.path());
+  for (const fs::path& path : tests) add(path);
   return hash.hex();
 }
 
-std::string state_of(const Course& course, const std::string& given, const Task& task) {
-  std::string state = given + " " + fingerprint_of(course, task);
+std::string state_of(const Course& course, const Task& task, FileStates& files) {
+  std::string state = state_of_given(course, task, files) + " " + fingerprint_of(course, task);
   for (const std::string& used : task.uses)
     state += " " + fingerprint_of(course, *course.task(used));
   return state;
@@ -51,7 +50,7 @@ fs::path record_of(const Course& course, const Request& request, const Task& tas
 bool is_ordinary(const Request& request) {
   return request.tree == Tree::labs && request.base == Base::automatic && request.seed == 1 &&
          request.seeds == 0 && request.timeout_s == 0 && request.choices.empty() &&
-         !request.checks_library;
+         !request.checks_library && !request.is_preview;
 }
 
 // Nothing if a test is missing, or ended by no fault of the code's.
@@ -74,23 +73,23 @@ std::optional<bool> outcome_of(const Course& course, const TaskResult& result) {
 
 }  // namespace
 
-std::optional<bool> known_outcome(const Course& course, const Request& request, const Task& task) {
+std::optional<bool> known_outcome(const Course& course, const Request& request, const Task& task,
+                                  FileStates& files) {
   const fs::path record = record_of(course, request, task);
   if (!fs::exists(record)) return std::nullopt;
   const std::string text = read_text(record);
-  const std::string state = state_of(course, state_of_given(course), task);
+  const std::string state = state_of(course, task, files);
   if (text == "passed " + state) return true;
   if (text == "failed " + state) return false;
   return std::nullopt;
 }
 
-TaskStates task_states(const Course& course, const Request& request) {
+TaskStates task_states(const Course& course, const Request& request, FileStates& files) {
   TaskStates states;
   if (!is_ordinary(request)) return states;
-  const std::string given = state_of_given(course);
   for (const Test* test : request.tests)
     if (!states.contains(test->task))
-      states[test->task] = state_of(course, given, course.task_of(*test));
+      states[test->task] = state_of(course, course.task_of(*test), files);
   return states;
 }
 

@@ -3,8 +3,10 @@
 
 #include <grader/course/catalogue.hpp>
 #include <grader/course/parts.hpp>
+#include <grader/course/sources.hpp>
 #include <grader/engine/build/build.hpp>
 #include <grader/engine/build/machine_trouble.hpp>
+#include <grader/engine/build/preview_build.hpp>
 #include <grader/engine/judge/base.hpp>
 #include <grader/engine/judge/blame.hpp>
 #include <grader/engine/judge/capsules.hpp>
@@ -55,6 +57,7 @@ RunResult make_run(const Course& course, const Request& request) {
   run.tree = to_string(request.tree);
   run.asked_base = to_string(request.base);
   run.seed = request.seed;
+  SourceTests sources;  // of the last task
   for (const Test* test : request.tests) {
     const Task& task = course.task_of(*test);
     const Lab& lab = course.lab_of(task);
@@ -69,11 +72,12 @@ RunResult make_run(const Course& course, const Request& request) {
       tasks.back().id = task.id;
       tasks.back().title = task.title;
       tasks.back().is_core = task.is_core;
+      sources = scan_task_tests(course, task);
     }
     TestResult result;
     result.id = test->id;
     result.task = test->task;
-    result.title = test->is_own() ? test->own.title : title_of(course, *test);
+    if (const SourceTest* const source = sources.find(test->id)) result.title = source->title;
     result.visibility = test->is_hidden ? Visibility::hidden : Visibility::open;
     result.rule = test->rule;
     result.seed = request.seed;
@@ -131,9 +135,8 @@ int job_count(const Request& request) {
   return request.jobs > 0 ? request.jobs : os::processor_count();
 }
 
-bool build_all(const Course& course, const Request& request, std::deque<Program>& programs,
-               const Progress& progress) {
-  if (programs.empty()) return true;  // all refused, or skipped
+BuildResult build_for(const Course& course, const Request& request, std::deque<Program>& programs,
+                      FileStates& files, const Progress& progress) {
   TestBuild options;
   options.sanitize = request.sanitize;
   options.jobs = job_count(request);
@@ -141,9 +144,19 @@ bool build_all(const Course& course, const Request& request, std::deque<Program>
   options.checks_library = request.checks_library;
   options.is_repeated = request.is_being_edited && request.tree == Tree::labs &&
                         request.tests.front()->task == request.tests.back()->task;
-  const BuildResult built = request.is_untrusted
-                                ? build_enclosed(course, options, programs, progress)
-                                : build_tests(course, wanted_by(programs), options, progress);
+  if (request.is_untrusted) return build_enclosed(course, options, programs, progress);
+  options.tells_errors = request.tells_errors;
+  options.given_files = &files;
+  const std::vector<WantedTest> wanted = wanted_by(programs);
+  if (request.is_preview)
+    return build_preview(course, wanted.front(), options, request.saved, progress);
+  return build_tests(course, wanted, options, progress);
+}
+
+bool build_all(const Course& course, const Request& request, std::deque<Program>& programs,
+               FileStates& files, const Progress& progress) {
+  if (programs.empty()) return true;  // all refused, or skipped
+  const BuildResult built = build_for(course, request, programs, files, progress);
   if (!built.is_configured) {
     for (Program& program : programs) blame_machine(built.trouble, built.output, program);
     return false;
@@ -229,12 +242,13 @@ RunResult judge(const Course& course, const Request& request, const Progress& pr
   if (!request.refusal.empty()) return refuse_all(course, request);
   RunResult run = make_run(course, request);
   if (request.tree == Tree::labs) take_in(course, run);
-  const TaskStates states = task_states(course, request);
+  FileStates files;
+  const TaskStates states = task_states(course, request, files);
   const auto build_start = Clock::now();
-  const std::map<std::string, Code> codes = choose_base(course, request, run, progress);
+  const std::map<std::string, Code> codes = choose_base(course, request, run, files, progress);
   refuse(course, request.tree, run);
   std::deque<Program> programs = make_programs(course, request, run, codes);
-  const bool is_configured = build_all(course, request, programs, progress);
+  const bool is_configured = build_all(course, request, programs, files, progress);
   run.build_ms = ms_since(build_start);
   const auto run_start = Clock::now();
   if (is_configured) run_all(course, request, programs, progress);
@@ -246,9 +260,21 @@ RunResult judge(const Course& course, const Request& request, const Progress& pr
     name_misconceptions(course, run);
   }
   if (!are_own) note_outcomes(course, request, states, run);
-  if (request.keep_capsules) keep_capsules(course, request, run);
+  if (request.keep_capsules && !request.is_preview) keep_capsules(course, request, run);
   finish(course, run);
   return run;
+}
+
+void build_ahead(const Course& course, const Request& request) {
+  const InEnglish stored;
+  const Progress silent = [](auto&&...) {};
+  RunResult run = make_run(course, request);
+  take_in(course, run);
+  FileStates files;
+  const std::map<std::string, Code> codes = choose_base(course, request, run, files, silent);
+  refuse(course, request.tree, run);
+  std::deque<Program> programs = make_programs(course, request, run, codes);
+  if (!programs.empty()) build_for(course, request, programs, files, silent);
 }
 
 }  // namespace grader

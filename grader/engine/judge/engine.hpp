@@ -6,6 +6,7 @@
 // Interface:
 //   judge(course, request, progress)     everything that `grader run` does between reading its
 //                                        arguments and writing its report
+//   build_ahead(course, request)         only builds what a later judge() of the learner's tree needs
 //
 // A fault of the grader is never blamed on the learner: it comes out as GRADER_ERROR.
 // Thread rule: one judge() at a time in a process; it uses threads of its own.
@@ -18,5 +19,6 @@
 namespace grader {
 
 RunResult judge(const Course& course, const Request& request, const Progress& progress);
+void build_ahead(const Course& course, const Request& request);
 
 }  // namespace grader

@@ -8,6 +8,7 @@
 #include <grader/engine/judge/gate_scan.hpp>
 
 #include <algorithm>
+#include <map>
 
 namespace grader {
 namespace fs = std::filesystem;
@@ -18,27 +19,31 @@ struct GateRule {
   std::string pattern;
   bool is_for_comments = false;
   bool is_for_some_labs = false;  // holds where a lab's manifest refuses it
+  std::vector<std::string_view> words = {};  // every match has one; it spares most lines the regex
 };
 
 // What threads share, past patina/rt: neither the explorer nor a model of memory would see it.
 // <mutex> and <shared_mutex> are let through, because std::lock_guard and its like lock any mutex.
 void add_raw_rules(std::vector<GateRule>& rules) {
-  const auto add = [&](const char* name, const std::string& names, const std::string& more) {
-    rules.push_back({name, R"(\bstd\s*::\s*(?:)" + names + R"()\b)" + more, false, true});
+  const auto add = [&](const char* name, const std::string& names, const std::string& more,
+                       const std::vector<std::string_view>& words) {
+    rules.push_back({name, R"(\bstd\s*::\s*(?:)" + names + R"()\b)" + more, false, true, words});
   };
   const auto include = [](const std::string& headers) {
     return R"re(|#\s*include\s*["<](?:)re" + headers + R"re()[">])re";
   };
   add("raw-atomic", R"(atomic\w*)",
-      include(R"(atomic|stdatomic\.h)") + R"(|\b__(?:atomic|sync)_\w+)");
+      include(R"(atomic|stdatomic\.h)") + R"(|\b__(?:atomic|sync)_\w+)", {"atomic", "__sync_"});
   add("raw-lock",
       "(?:(?:recursive_|shared_)?(?:timed_)?mutex)|once_flag|call_once|counting_semaphore|"
       "binary_semaphore|latch|barrier",
-      include("semaphore|latch|barrier"));
-  add("raw-condition", R"(condition_variable\w*)", include("condition_variable"));
+      include("semaphore|latch|barrier"), {"mutex", "once", "semaphore", "latch", "barrier"});
+  add("raw-condition", R"(condition_variable\w*)", include("condition_variable"),
+      {"condition_variable"});
   add("raw-thread", "j?thread|this_thread|async|promise|future|shared_future|packaged_task",
-      include(R"(thread|future|pthread\.h)") + R"(|\bpthread_\w+)");
-  rules.push_back({"raw-volatile", R"(\bvolatile\b)", false, true});
+      include(R"(thread|future|pthread\.h)") + R"(|\bpthread_\w+)",
+      {"thread", "async", "promise", "future", "packaged_task"});
+  rules.push_back({"raw-volatile", R"(\bvolatile\b)", false, true, {"volatile"}});
 }
 
 // A call of a plain function of that name: not a member's, nor one of another namespace than std.
@@ -112,9 +117,26 @@ std::string without_indent(const std::string& text) {
   return start == std::string::npos ? "" : text.substr(start);
 }
 
-bool holds(const GateRule& rule, const std::vector<std::string>& refused) {
-  return !rule.is_for_some_labs ||
-         std::find(refused.begin(), refused.end(), rule.name) != refused.end();
+bool breaks(const GateRule& rule, const std::string& text) {
+  const auto is_there = [&](std::string_view word) { return has(text, word); };
+  if (text.empty() || (!rule.words.empty() && std::ranges::none_of(rule.words, is_there)))
+    return false;
+  thread_local std::map<const GateRule*, Pattern> patterns;  // each takes a millisecond to make
+  return patterns.try_emplace(&rule, rule.pattern).first->second.occurs_in(text);
+}
+
+std::vector<GateFinding> findings_in(std::string_view text, const std::vector<std::string>& refused,
+                                     bool wants_advice) {
+  std::vector<const GateRule*> holding;
+  for (const GateRule& rule : rules())
+    if ((wants_advice && !rule.is_for_some_labs) || std::ranges::count(refused, rule.name) > 0)
+      holding.push_back(&rule);
+  std::vector<GateFinding> findings;
+  for (const ScannedLine& line : scan(text))
+    for (const GateRule* rule : holding)
+      if (breaks(*rule, rule->is_for_comments ? line.comment : line.code))
+        findings.push_back({rule->name, "", line.number, without_indent(line.whole)});
+  return findings;
 }
 
 // #include "../mine.hpp", which leads to a file of the same src/ and passes nothing else.
@@ -132,21 +154,7 @@ bool climbs_inside(const fs::path& src, const fs::path& file, const GateFinding&
 }  // namespace
 
 std::vector<GateFinding> gate_text(std::string_view text, const std::vector<std::string>& refused) {
-  static const std::vector<Pattern> shapes = [] {
-    std::vector<Pattern> made;
-    for (const GateRule& rule : rules()) made.emplace_back(rule.pattern);
-    return made;
-  }();
-  std::vector<GateFinding> findings;
-  for (const ScannedLine& line : scan(text)) {
-    for (std::size_t i = 0; i < rules().size(); ++i) {
-      const std::string& looked_at = rules()[i].is_for_comments ? line.comment : line.code;
-      if (looked_at.empty() || !holds(rules()[i], refused)) continue;
-      if (!shapes[i].occurs_in(looked_at)) continue;
-      findings.push_back({rules()[i].name, "", line.number, without_indent(line.whole)});
-    }
-  }
-  return findings;
+  return findings_in(text, refused, true);
 }
 
 std::vector<GateFinding> gate(const Course& course, const Lab& lab, Tree tree, GateScope scope) {
@@ -155,8 +163,9 @@ std::vector<GateFinding> gate(const Course& course, const Lab& lab, Tree tree, G
   const std::set<std::string> in_use = files_in_use(course, lab, tree);
   for (const fs::path& file : files_under(src)) {
     const std::string place = file.lexically_relative(course.root).generic_string();
-    if (scope == GateScope::files_in_use && !in_use.contains(place)) continue;
-    for (GateFinding& finding : gate_text(read_text(file), lab.refuses)) {
+    if (scope != GateScope::all_files && !in_use.contains(place)) continue;
+    const bool wants_advice = scope != GateScope::refusals;
+    for (GateFinding& finding : findings_in(read_text(file), lab.refuses, wants_advice)) {
       const auto& permits = lab.permits;
       if (std::find(permits.begin(), permits.end(), finding.rule) != permits.end()) continue;
       if (climbs_inside(src, file, finding)) continue;
@@ -170,8 +179,7 @@ std::vector<GateFinding> gate(const Course& course, const Lab& lab, Tree tree, G
 std::optional<GateFinding> gate_task(const Course& course, const Task& task, Tree tree) {
   if (task.refuses.empty()) return std::nullopt;
   for (const std::string& file : files_reached(course, task, tree)) {
-    for (GateFinding& finding : gate_text(read_text(course.root / file), task.refuses)) {
-      if (std::count(task.refuses.begin(), task.refuses.end(), finding.rule) == 0) continue;
+    for (GateFinding& finding : findings_in(read_text(course.root / file), task.refuses, false)) {
       finding.file = file;
       return finding;
     }

@@ -34,8 +34,9 @@ struct GateFinding {
   std::string text;  // the line, without its indent
 };
 
-// In a pristine copy every file of src/ is there to be compiled, whatever its ending.
-enum class GateScope { files_in_use, all_files };
+// In a pristine copy every file of src/ is there to be compiled, whatever its ending. `refusals`
+// looks at the files in use, and only for the rules that the lab refuses.
+enum class GateScope { refusals, files_in_use, all_files };
 
 std::vector<GateFinding> gate(const Course& course, const Lab& lab, Tree tree,
                               GateScope scope = GateScope::files_in_use);

@@ -2,7 +2,6 @@
 // Copyright The Patina Authors
 
 #include <grader/course/catalogue.hpp>
-#include <grader/course/sources.hpp>
 #include <grader/course/starters/added_files.hpp>
 #include <grader/course/starters/reset.hpp>
 #include <grader/course/text.hpp>
@@ -51,17 +50,6 @@ void take_in(const Course& course, RunResult& run) {
         run.receipt.notes.push_back(say("intake.swallowed", file, line));
     }
   }
-}
-
-std::string title_of(const Course& course, const Test& test) {
-  static SourceTests sources;  // of one course a process
-  static fs::path read_from;
-  if (read_from != course.root) {
-    read_from = course.root;
-    sources = scan_tests(course.root, course.labs);
-  }
-  const SourceTest* found = sources.find(test.id);
-  return found == nullptr ? "" : found->title;
 }
 
 }  // namespace grader

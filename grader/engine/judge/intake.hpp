@@ -15,7 +15,4 @@ namespace grader {
 
 void take_in(const Course& course, RunResult& run);
 
-// The title of a test without its id, read from its source; empty if it is not found.
-std::string title_of(const Course& course, const Test& test);
-
 }  // namespace grader

@@ -134,16 +134,15 @@ std::string matching_mutant(const Course& course, const Json& rows, const std::s
 
 void name_misconceptions(const Course& course, RunResult& run) {
   if (run.seed != 1) return;  // the rows were measured with this one
-  std::vector<Mutant> mutants;
   for (LabResult& lab : run.labs) {
     for (TaskResult& task : lab.tasks) {
       if (!can_be_matched(course, task)) continue;
       const Json matrix = read_matrix(matrix_file(course, *course.lab(lab.id)));
-      if (!matrix.empty() && mutants.empty()) mutants = load_mutants(course);
+      if (matrix.empty()) continue;
+      const std::vector<Mutant> mutants = load_mutants(course, course.task(task.id));
       Json rows = Json::object();
       for (const Mutant& mutant : mutants)
-        if (mutant.task == task.id && matrix.contains(mutant.id))
-          rows[mutant.id] = matrix[mutant.id];
+        if (matrix.contains(mutant.id)) rows[mutant.id] = matrix[mutant.id];
       const std::string id = matching_mutant(course, rows, run.sanitize, symptoms_of(task));
       const auto named = std::ranges::find(mutants, id, &Mutant::id);
       if (named == mutants.end()) continue;

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// A lock between processes, held while the object lives. Waits for whoever holds it.
+// A lock between processes, held while the object lives. Waits for whoever holds it, or
+// until an interruption.
 // Thread rule: one object a thread.
 #pragma once
 

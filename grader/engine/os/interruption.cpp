@@ -3,6 +3,7 @@
 
 #include <grader/engine/os/interruption.hpp>
 
+#include <algorithm>
 #include <atomic>
 #include <chrono>
 #include <condition_variable>
@@ -11,23 +12,23 @@
 namespace grader::os {
 namespace {
 
-std::atomic<bool> interrupted{false};
+std::atomic<Stop> stopped{Stop::nothing};
 
-void ask_until_stopped(const std::stop_token& stop, const std::function<bool()>& is_due) {
+void ask_until_stopped(const std::stop_token& stop, const std::function<Stop()>& what_to_stop) {
   std::mutex mutex;
   std::condition_variable_any wake;
   std::unique_lock lock(mutex);
   const auto is_stopped = [&] { return stop.stop_requested(); };
-  while (!wake.wait_for(lock, stop, std::chrono::milliseconds(200), is_stopped))
-    if (!interrupted && is_due()) interrupted = true;
-  interrupted = false;
+  while (!wake.wait_for(lock, stop, std::chrono::milliseconds(20), is_stopped))
+    if (stopped != Stop::all_work) stopped = std::max(stopped.load(), what_to_stop());
+  stopped = Stop::nothing;
 }
 
 }  // namespace
 
-Interruption::Interruption(const std::function<bool()>& is_due)
-    : thread_(ask_until_stopped, is_due) {}
+Interruption::Interruption(const std::function<Stop()>& what_to_stop)
+    : thread_(ask_until_stopped, what_to_stop) {}
 
-bool is_interrupted() { return interrupted; }
+bool is_interrupted(Stop at_least) { return at_least != Stop::nothing && stopped >= at_least; }
 
 }  // namespace grader::os

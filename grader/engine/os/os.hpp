@@ -30,6 +30,13 @@
 
 namespace grader::os {
 
+// How much an interruption ends (interruption.hpp). Each includes the one before.
+enum class Stop {
+  nothing,
+  outdated_work,  // tests, and compilers that read a file which the learner edits
+  all_work,       // also compilers whose result a later run would need
+};
+
 struct Command {
   std::vector<std::string> arguments;               // [0] is looked up in PATH
   std::filesystem::path folder;                     // empty: the current one
@@ -38,6 +45,7 @@ struct Command {
   std::vector<std::string> sandbox = {};            // as in Job; with limits for a compiler
   std::size_t output_bytes_max = 0;  // what follows is dropped; 0: 16 MiB in a sandbox, else all
   int wall_s_max = 0;                // it is killed after so many seconds, pauses aside; 0: never
+  Stop stopped_with = Stop::nothing;  // the least interruption that ends it; nothing: none does
 };
 
 struct Completed {

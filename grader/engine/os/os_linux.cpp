@@ -3,8 +3,10 @@
 
 // Linux: helper programs. Judged programs are os_linux_supervise.cpp's business.
 #include <grader/engine/os/cgroup.hpp>
+#include <grader/engine/os/interruption.hpp>
 #include <grader/engine/os/os.hpp>
 #include <grader/engine/os/own_children.hpp>
+#include <grader/engine/os/process_tree.hpp>
 #include <grader/engine/os/waiting.hpp>
 
 #include <fcntl.h>
@@ -120,6 +122,18 @@ class HelperDeadline {
   WatchedTime watched_;
 };
 
+// Returns when `fd` can be read. The helper itself is ended last, so that it reaps its children.
+// SIGTERM lets ninja and make remove the files that they have begun.
+void stop_if_interrupted(const Command& command, pid_t helper, int fd) {
+  if (command.stopped_with == Stop::nothing) return;
+  for (pollfd output{fd, POLLIN, 0}; ::poll(&output, 1, 20) <= 0;) {
+    if (!is_interrupted(command.stopped_with)) continue;
+    std::vector<pid_t> processes = descendants(helper);
+    if (processes.empty()) processes.push_back(helper);
+    for (const pid_t process : processes) ::kill(process, SIGTERM);
+  }
+}
+
 }  // namespace
 
 Completed run_process(const Command& command) {
@@ -146,6 +160,7 @@ Completed run_process(const Command& command) {
   std::array<char, 4096> buffer{};
   HelperDeadline deadline(command.wall_s_max);
   while (deadline.await_output(ends[0])) {
+    stop_if_interrupted(command, child, ends[0]);
     const ssize_t count = ::read(ends[0], buffer.data(), buffer.size());
     if (count < 0 && errno == EINTR) continue;
     if (count <= 0) break;
@@ -158,6 +173,7 @@ Completed run_process(const Command& command) {
   const int status = wait_own(child);
   completed.status = WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status);
   completed.was_started = completed.status != 127;
+  if (completed.status != 0 && is_interrupted(command.stopped_with)) throw Interrupted();
   return completed;
 }
 

@@ -9,7 +9,7 @@
 //   fd()                         becomes readable on a notice; -1: this system or mount sends none
 //   drain()                      reads what has come, and listens to folders that are new
 //
-// Invariant: a notice may be false, but a change of a file goes without one only where fd() is -1.
+// Invariant: none. A notice may be false, and a folder shared with a virtual machine drops some.
 // Thread rule: one thread.
 #pragma once
 

@@ -13,6 +13,7 @@
 #include <chrono>
 #include <set>
 #include <string>
+#include <thread>
 
 namespace grader {
 namespace fs = std::filesystem;
@@ -20,7 +21,7 @@ namespace {
 
 using Clock = std::chrono::steady_clock;
 
-constexpr int quiet_ms = 100;
+constexpr int quiet_ms = 50;
 constexpr int polling_ms = 300;
 
 int ms_until(Clock::time_point moment) {
@@ -80,31 +81,41 @@ std::vector<fs::path> FileWatch::changes() {
   return {changed.begin(), changed.end()};
 }
 
-WatchEvent FileWatch::wait(int input_fd) {
+std::vector<fs::path> FileWatch::changes_until_quiet() {
   std::set<fs::path> seen;
-  Clock::time_point quiet_at{};
-  const auto size = size_of_terminal(input_fd);
-  for (;;) {
-    // Once something has changed keys wait their turn: only files are listened to.
-    pollfd fds[2] = {{notices_.fd(), POLLIN, 0}, {seen.empty() ? input_fd : -1, POLLIN, 0}};
-    const int patience = seen.empty() ? polling_ms : ms_until(quiet_at);
-    const int count = ::poll(fds, 2, patience);
-    if (count < 0 && errno != EINTR) return {};
-    if (count > 0 && fds[1].revents != 0) {
-      char key = 0;
-      if (::read(input_fd, &key, 1) != 1) return {};
-      return {WatchEvent::Kind::key, key, {}};
-    }
-    if (seen.empty() && size_of_terminal(input_fd) != size)
-      return {WatchEvent::Kind::resized, 0, {}};
-    if (count == 0 && seen.empty() && !is_polling()) continue;
-    notices_.drain();
-    const std::vector<fs::path> found = changes();
-    if (!found.empty()) quiet_at = Clock::now() + std::chrono::milliseconds(quiet_ms);
+  for (std::vector<fs::path> found = changes(); !found.empty(); found = changes()) {
     seen.insert(found.begin(), found.end());
-    if (!seen.empty() && ms_until(quiet_at) == 0)
-      return {WatchEvent::Kind::changed, 0, {seen.begin(), seen.end()}};
+    std::this_thread::sleep_for(std::chrono::milliseconds(quiet_ms));
   }
+  next_look_ = Clock::now() + std::chrono::milliseconds(polling_ms);
+  return {seen.begin(), seen.end()};
+}
+
+std::optional<WatchEvent> FileWatch::wait_for(int input_fd, int patience_ms) {
+  const auto deadline = Clock::now() + std::chrono::milliseconds(patience_ms);
+  do {
+    const auto size = size_of_terminal(input_fd);
+    if (std::exchange(terminal_size_, size).value_or(size) != size)
+      return WatchEvent{WatchEvent::Kind::resized, 0, {}};
+    pollfd fds[2] = {{notices_.fd(), POLLIN, 0}, {input_fd, POLLIN, 0}};
+    if (::poll(fds, 2, ms_until(std::min(deadline, next_look_))) < 0 && errno != EINTR)
+      return WatchEvent{};
+    if (fds[0].revents != 0) notices_.drain();
+    if (fds[0].revents != 0 || ms_until(next_look_) == 0) {
+      if (auto files = changes_until_quiet(); !files.empty())
+        return WatchEvent{WatchEvent::Kind::changed, 0, std::move(files)};
+    }
+    if (fds[1].revents == 0) continue;
+    char key = 0;
+    if (::read(input_fd, &key, 1) != 1) return WatchEvent{};
+    return WatchEvent{WatchEvent::Kind::key, key, {}};
+  } while (ms_until(deadline) > 0);
+  return std::nullopt;
+}
+
+WatchEvent FileWatch::wait(int input_fd) {
+  for (;;)
+    if (std::optional<WatchEvent> event = wait_for(input_fd, polling_ms)) return *event;
 }
 
 }  // namespace grader

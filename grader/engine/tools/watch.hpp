@@ -6,21 +6,23 @@
 // Interface:
 //   FileWatch watch(folders, poll)     the C++ files below `folders`, as they are now
 //   watch.wait(input)                  the next event; `input` is where keys come from
-//   watch.forget()                     what changed until now is old news
+//   watch.wait_for(input, ms)          the same, or nothing if none has begun within that time
 //
 // What has changed is always found by looking at the files (size, and the time of change, which no
-// copy or move can set); the system's word is only a reason to look. So editors that write aside
-// and rename, files that come and go, and mounts that send no word at all need no rules of their
-// own. Where the system is known to send none (a Windows folder under WSL, a network mount) it is
-// asked every 300 ms. Invariants: an event comes once 100 ms have passed without a further change;
-// a file that is only read, and any file that is not C++, is no event. Thread rule: one thread.
+// copy or move can set). It looks every 300 ms, and at once when the system sends a notice. So
+// editors that write aside and rename, files that come and go, and mounts that drop their notices
+// need no rules of their own. Invariants: an event comes once 50 ms have passed without a further
+// change; a file that is only read, and any file that is not C++, is no event.
+// Thread rule: one thread at a time.
 #pragma once
 
 #include <grader/engine/os/os_notice.hpp>
 
+#include <chrono>
 #include <cstdint>
 #include <filesystem>
 #include <map>
+#include <optional>
 #include <utility>
 #include <vector>
 
@@ -38,8 +40,7 @@ class FileWatch {
   FileWatch(std::vector<std::filesystem::path> folders, bool wants_polling);
 
   WatchEvent wait(int input_fd);
-  void forget() { known_ = look(); }
-  bool has_changed() const { return look() != known_; }
+  std::optional<WatchEvent> wait_for(int input_fd, int patience_ms);
   bool is_polling() const { return notices_.fd() < 0; }
 
  private:
@@ -48,10 +49,13 @@ class FileWatch {
 
   Files look() const;
   std::vector<std::filesystem::path> changes();
+  std::vector<std::filesystem::path> changes_until_quiet();
 
   std::vector<std::filesystem::path> folders_;
   os::Notices notices_;
   Files known_;
+  std::chrono::steady_clock::time_point next_look_;
+  std::optional<std::pair<int, int>> terminal_size_;
 };
 
 }  // namespace grader

@@ -21,10 +21,10 @@ TEST_CASE("A unit's command is found in a folder whose name holds blanks and plu
   const TempFolder folder;
   const std::string source = "/c++ (1)/box.cpp";
   folder.write("build/plain/compile_commands.json",
-               R"([{"directory": "/b", "file": ")" + source +
+               "[\n{\n" R"("directory": "/b", "file": ")" + source +
                    R"(", "command": "/usr/bin/cmake -E env CCACHE_BASEDIR=\"/c++ (1)\" ccache )"
                    R"(/usr/bin/c++ -I\"/c++ (1)/src\" -o CMakeFiles/box.dir/box.cpp.o -c \")" +
-                   source + R"(\""}])");
+                   source + R"(\"")" "\n}\n]");
   const CompileCommand found = compile_command(folder.path(), Sanitize::none, "box", source);
   CHECK(found.arguments == Words{"/usr/bin/c++", "-I/c++ (1)/src"});
   CHECK(found.folder == "/b");

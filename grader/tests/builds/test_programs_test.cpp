@@ -167,6 +167,18 @@ TEST_CASE("A test that does not compile costs no other test, alone or joined") {
   CHECK(has(course.result.programs.at("1a.02").output, "value.hpp:1"));
 }
 
+TEST_CASE("An error in a header fails only the tests that would fail by themselves") {
+  LittleCourse course;
+  course.folder.write(learners_file, value_header("Needed::one"));
+  course.folder.write("labs/01-a/include/patina/needed.hpp",
+                      "struct Needed { enum { one = 1 }; };\n");
+  course.add_test("1a.04", "needed", "value()", "#include <patina/value.hpp>\n#define ALONE\n");
+  course.add_test("1a.05", "value", "value()");
+  CHECK(course.run({"1a.04", "1a.01", "1a.05"}) == 1);
+  for (const char* id : {"1a.01", "1a.05"})
+    CHECK(has(course.result.programs.at(id).output, "value.hpp:2:"));
+}
+
 TEST_CASE("Sources that can't be joined are compiled one by one") {
   LittleCourse course;
   course.give("ten", "static int own = 10;\nint ten() { return own; }\n");

@@ -174,7 +174,7 @@ def test_watch_fits_the_screen_and_a_save_interrupts_it(root, course, run, need,
     try:
         screen_with("Running")
         slip(course, "1a", "box.hpp", MAKE, r'for (int n = 0; n < 40; ++n) puts("here"); throw 1; \g<0>')
-        screen = screen_with("q quit")
+        screen = screen_with(r"(?s)tests pass.*q quit")
     finally:
         run(*tmux, "kill-session")
     print(screen)

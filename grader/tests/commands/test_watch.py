@@ -9,6 +9,7 @@ import time
 
 import pytest
 from course_files import BOX, TASKS, edit
+from watching import PREVIEW
 
 pytestmark = pytest.mark.full
 
@@ -22,7 +23,7 @@ def tmux(run, need, course, tmp_path):
         run(*server, *words, cwd=course)
         for _ in range(3000):
             screen = run(*server, "capture-pane", "-p").stdout
-            if re.search(f"(?s){shows}.*q quit", screen):
+            if re.search(f"(?s){shows}.*q quit", screen) and PREVIEW not in screen:
                 print(screen)
                 return screen
             time.sleep(0.1)

@@ -94,7 +94,7 @@ TEST_CASE("Saves that follow each other closely are one event") {
   FileWatch watch({desk.folder_}, false);
   const WatchEvent event = desk.event_of(watch, [&] {
     grader::write_text(desk / "patina/box.hpp", "two");
-    ::usleep(30'000);
+    ::usleep(5'000);
     grader::write_text(desk / "patina/rc.hpp", "three");
   });
   CHECK(event.files.size() == 2);
@@ -114,13 +114,25 @@ TEST_CASE("A file that an editor leaves beside another is no event, and a key is
   CHECK(event.key == 'n');
 }
 
-TEST_CASE("A key that comes with a change waits for its turn; what is forgotten is no event") {
+TEST_CASE("A key that comes with a change waits for its turn") {
   const Desk desk;
   FileWatch watch({desk.folder_}, false);
+  CHECK_FALSE(watch.wait_for(desk.keyboard(), 0).has_value());
   grader::write_text(desk / "patina/box.hpp", "two");
-  watch.forget();
   desk.press('q');
+  CHECK(watch.wait(desk.keyboard()).kind == WatchEvent::Kind::changed);
   CHECK(watch.wait(desk.keyboard()).key == 'q');
+}
+
+TEST_CASE("A save is noticed even if the system sends no notice") {
+  const Desk desk;
+  grader::write_text(desk / "outside/box.hpp", "one");
+  fs::create_symlink(desk / "outside/box.hpp", desk / "patina/linked.hpp");
+  FileWatch watch({desk / "patina"}, false);
+  REQUIRE_FALSE(watch.is_polling());
+  const WatchEvent event =
+      desk.event_of(watch, [&] { grader::write_text(desk / "outside/box.hpp", "second"); });
+  CHECK(event.files == std::vector<fs::path>{desk / "patina/linked.hpp"});
 }
 
 TEST_CASE("The terminal is gone: that is an event too") {

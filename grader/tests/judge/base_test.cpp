@@ -32,7 +32,8 @@ Chosen base_where_1a_is(const std::string& box, Base asked = Base::automatic) {
   run.labs.emplace_back().id = "01";
   run.labs[0].tasks.emplace_back().id = "1b";
   Chosen chosen;
-  choose_base(course, request, run, [&](auto&&...) { chosen.was_judged = true; });
+  FileStates files;
+  choose_base(course, request, run, files, [&](auto&&...) { chosen.was_judged = true; });
   chosen.base = run.base["1a"];
   return chosen;
 }
@@ -80,7 +81,8 @@ TEST_CASE("base: what is still to do in an earlier lab is the reference's, used 
     fixture.folder.write("labs/01-ownership/src/box.hpp", box);
     Request request;
     request.base = base;
-    choose_base(course, request, run, [](auto&&...) {});
+    FileStates files;
+    choose_base(course, request, run, files, [](auto&&...) {});
     return fixture.folder.read(header);
   };
   const char* const stub = "  not_implemented(\"1a\", \"make the box\");\n";

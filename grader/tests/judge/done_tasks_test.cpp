@@ -16,7 +16,8 @@ class Noted {
   explicit Noted(Verdict verdict, const Request& asked = {}) : course_(fixture_.load()) {
     request_ = asked;
     for (const Test& test : course_.labs[0].tests) request_.tests.push_back(&test);
-    const TaskStates states = task_states(course_, request_);
+    FileStates files;
+    const TaskStates states = task_states(course_, request_, files);
     RunResult run;
     run.labs.emplace_back().id = "01";
     TaskResult& task = run.labs[0].tasks.emplace_back();
@@ -31,7 +32,8 @@ class Noted {
   }
 
   std::optional<bool> known() const {
-    return known_outcome(course_, request_, course_.labs[0].tasks[0]);
+    FileStates files;
+    return known_outcome(course_, request_, course_.labs[0].tasks[0], files);
   }
   void write(const std::string& file) const { fixture_.folder.write(file, "// other text\n"); }
 

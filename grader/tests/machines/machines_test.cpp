@@ -81,8 +81,11 @@ TEST_CASE("A compiler may have any name") {
   const TempFolder folder;
   for (const std::string name : {"/opt/bin/CC", "mpicxx", "/usr/lib/ccache/g++"}) {
     folder.write("build/plain/compile_commands.json",
-                 R"([{"directory": "/b", "file": "/a.cpp", "command": ")" + name +
-                     R"( -O1 -o CMakeFiles/a.dir/a.o -c /a.cpp"}])");
+                 "[\n{\n"
+                 R"("directory": "/b", "file": "/a.cpp", "command": ")" +
+                     name +
+                     R"( -O1 -o CMakeFiles/a.dir/a.o -c /a.cpp")"
+                     "\n}\n]");
     CHECK(compile_command(folder.path(), Sanitize::none, "a", "/a.cpp").arguments ==
           std::vector<std::string>{name, "-O1"});
   }

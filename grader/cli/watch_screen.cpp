@@ -1,0 +1,234 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <grader/cli/ask.hpp>
+#include <grader/cli/evening.hpp>
+#include <grader/cli/progress.hpp>
+#include <grader/cli/terminal.hpp>
+#include <grader/cli/watch_screen.hpp>
+#include <grader/course/catalogue.hpp>
+#include <grader/course/parts.hpp>
+#include <grader/course/selection.hpp>
+#include <grader/course/translation.hpp>
+#include <grader/gradebook/standing.hpp>
+#include <grader/report/formats/report.hpp>
+#include <grader/report/tally.hpp>
+#include <grader/report/terminal/focus.hpp>
+#include <grader/report/terminal/layout.hpp>
+#include <grader/report/terminal/screen.hpp>
+#include <grader/report/told.hpp>
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+namespace grader {
+namespace {
+
+const TestResult* open_test_of(const RunResult& run, const std::string& id) {
+  for (const TestResult* test : open_tests(run))
+    if (test->id == id) return test;
+  return nullptr;
+}
+
+}  // namespace
+
+WatchScreen::WatchScreen(Context& context, const std::vector<std::string>& words)
+    : context_(context), course_(context.course()) {
+  evening_ = words.empty() ? evening_lab(course_) : nullptr;
+  if (evening_ == nullptr && words.empty()) {
+    LearnerProgress progress(course_.root);
+    const Task* const task = where_now(course_, progress);
+    stand_at(task != nullptr ? *task : course_.labs.front().tasks.front());
+    return;
+  }
+  tests_ = evening_ != nullptr ? evening_tests(course_, *evening_) : select(course_, words, false);
+  label_ = evening_ != nullptr ? say("evening.label") : "";
+  for (const std::string& word : words) label_ += (label_.empty() ? "" : " ") + word;
+  task_ = &course_.task_of(*tests_.back());
+  choose_first_test();
+}
+
+void WatchScreen::stand_at(const Task& task) {
+  task_ = &task;
+  label_ = task.id;
+  tests_ = course_.tests_of(task);
+  run_ = {};
+  choose_first_test();
+}
+
+// A test that runs only under a sanitizer has no record, so one that has failed comes first.
+void WatchScreen::choose_first_test() {
+  const auto known = LearnerProgress(course_.root).tests();
+  const auto failed = std::ranges::find_if(tests_, [&](const Test* test) {
+    return known.contains(test->id) && known.at(test->id).last != Verdict::pass;
+  });
+  on_screen_ = failed != tests_.end() ? *failed : tests_.front();
+}
+
+// The first task after the present one that is not done.
+const Task* WatchScreen::task_after() const {
+  if (evening_ != nullptr) return nullptr;
+  LearnerProgress progress(course_.root);
+  bool is_after = false;
+  for (const TaskStanding& one : standing(course_, progress.tests())) {
+    if (is_after && !one.is_done()) return one.task;
+    is_after |= one.task == task_;
+  }
+  return nullptr;
+}
+
+const Task* WatchScreen::task_ahead() const {
+  return !run_.labs.empty() && open_tests(run_).empty() ? task_after() : nullptr;
+}
+
+const TestResult* WatchScreen::open_test_on_screen() const {
+  return open_test_of(newest_run(), on_screen_->id);
+}
+
+// The screen stays with a test that is still wrong, unless the edit has broken one that passed.
+// Otherwise a stub that comes before all failures is the next thing to do.
+const TestResult* WatchScreen::test_to_show(const RunResult& run) const {
+  const auto open = open_tests(run);
+  if (open.empty()) return nullptr;
+  const TestResult* const same = open_test_of(run, on_screen_->id);
+  const auto was_open = [&](const TestResult* test) { return open_test_of(run_, test->id); };
+  if (same != nullptr && same->verdict == Verdict::wrong && std::ranges::all_of(open, was_open))
+    return same;
+  if (evening_ != nullptr || !is_red(open.front()->verdict)) return open.front();
+  return most_direct_failure(run);
+}
+
+void WatchScreen::show_checking() {
+  preview_.reset();
+  draw(View::checking);
+}
+
+void WatchScreen::show_preview(RunResult run) {
+  const Verdict verdict = tests_of(run).front()->verdict;
+  if (verdict == Verdict::skipped || verdict == Verdict::grader_error) return;
+  preview_ = std::move(run);
+  draw(View::story);
+}
+
+void WatchScreen::show_run(RunResult run, std::string notice) {
+  const TestResult* const shown = test_to_show(run);
+  on_screen_ = shown != nullptr ? course_.test(shown->id) : tests_.front();
+  run_ = std::move(run);
+  notice_ = std::move(notice);
+  preview_.reset();
+  draw(view_ == View::message ? View::message : View::story);  // a hint is still being read
+}
+
+void WatchScreen::show_message(std::string message) {
+  message_ = std::move(message);
+  draw(View::message);
+}
+
+std::string WatchScreen::story_of(const TestResult& test, const std::string& last_line) const {
+  ReportOptions options{context_.use_color(), false, context_.columns(), false};
+  options.rows = rows_beside(last_line);
+  options.has_totals = false;
+  std::string text = write_report(Format::text, only_test(newest_run(), test.id), course_, options);
+  if (test.verdict == Verdict::not_implemented)  // the report speaks of whole tasks then
+    text = test.id + "  " + translated(test.title) + "\n\n" + text +
+           say("explain.chapter", course_.task(test.task)->chapter) + "\n";
+  return text + last_line;
+}
+
+std::string WatchScreen::preview_story() const {
+  const TestResult& test = *tests_of(*preview_).front();
+  const std::string line = say("watch.preview", label_) + "\n";
+  if (test.verdict == Verdict::pass)
+    return Paint(context_.use_color()).good(say("watch.passes", test.id)) + "  " +
+           translated(test.title) + "\n\n" + line;
+  if (evening_ == nullptr) return story_of(test, line);
+  return evening_story(context_, *preview_, test.id, rows_beside("\n" + line)) + "\n" + line;
+}
+
+std::string WatchScreen::story() const {
+  if (preview_) return preview_story();
+  const auto open = open_tests(run_);
+  const TestResult* const test = open_test_on_screen();
+  if (evening_ != nullptr) {
+    const auto shown = static_cast<std::size_t>(std::ranges::find(open, test) - open.begin());
+    return evening_report(context_, *evening_, run_, shown, rows_beside("\n\n")) + notice_;
+  }
+  if (test == nullptr) {
+    const ReportOptions options{context_.use_color(), false, context_.columns(), false};
+    return write_report(Format::text, run_, course_, options) + done_line() + notice_;
+  }
+  const auto passed = static_cast<std::size_t>(
+      std::ranges::count(tests_of(run_), Verdict::pass, &TestResult::verdict));
+  const std::string line = say("watch.progress", label_, passed, passed + open.size(), test->id);
+  return story_of(*test, line + "\n") + notice_;
+}
+
+std::string WatchScreen::done_line() const {
+  const Task* const after = task_after();
+  if (after == nullptr) return say("watch.all-done", label_) + "\n";
+  return say("watch.done", label_, after->id, after->title) + "\n";
+}
+
+// The next test that does not pass; past the last one of a task that is done, the next task.
+bool WatchScreen::next() {
+  if (const Task* const ahead = task_ahead()) {
+    stand_at(*ahead);
+    return true;
+  }
+  const auto open = open_tests(run_);
+  if (open.empty()) return false;
+  const auto shown = std::ranges::find(open, open_test_on_screen()) - open.begin();
+  on_screen_ = course_.test(open[static_cast<std::size_t>(shown + 1) % open.size()]->id);
+  draw(View::story);
+  return false;
+}
+
+// Each further press shows the next page.
+void WatchScreen::list() {
+  listed_from_ += page_size();
+  if (view_ != View::list || listed_from_ >= tests_of(run_).size()) listed_from_ = 0;
+  draw(View::list);
+}
+
+// The hint of the test comes first, because it costs none of the task's.
+void WatchScreen::hint() {
+  if (view_ == View::checking) return;
+  const bool is_open = open_test_on_screen() != nullptr;
+  if (is_open && view_ != View::message)
+    return show_message(hint_for_test(course_, *on_screen_) + "\n" +
+                        say("watch.more-hints", on_screen_->task));
+  if (preview_ && !is_open) return;  // the next failure is not known yet
+  try {
+    show_message(take_next_hint(course_, is_open ? course_.task_of(*on_screen_) : *task_));
+  } catch (const std::exception& error) {  // a task without hints is no reason to leave
+    show_message(error.what());
+  }
+}
+
+std::size_t WatchScreen::page_size() const { return static_cast<std::size_t>(rows_beside("\n")); }
+
+std::size_t WatchScreen::columns() const { return static_cast<std::size_t>(context_.columns()); }
+
+// What these lines, the keys and the cursor leave of the screen.
+int WatchScreen::rows_beside(const std::string& lines) const {
+  const auto taken = wrap(lines + "\n" + say("watch.keys"), columns()).size() + 1;
+  return std::max(context_.rows() - static_cast<int>(taken), 4);
+}
+
+void WatchScreen::draw(View view) {
+  view_ = view;
+  std::string text = message_;
+  if (view == View::story) text = story();
+  if (view == View::list) text = page_of_tests(told(run_), listed_from_, page_size(), columns());
+  const std::string keys = Paint(context_.use_color()).calm(say("watch.keys"));
+  text = view == View::checking
+             ? say("watch.checking", label_) + "\n"
+             : wrap_screen(text, columns()) + "\n" + wrap_screen(keys, columns());
+  clear_progress();
+  fmt::print("{}{}", is_dumb_terminal() ? "\n" : "\033[H\033[2J", text);
+  std::fflush(stdout);
+}
+
+}  // namespace grader

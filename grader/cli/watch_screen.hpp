@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// What `watch` shows: which tests it is about, their last results, and which of them is on screen.
+//
+// Interface:
+//   tests(), test_on_screen()     what to judge, and which test first
+//   task_ahead()                  the task that `n` leads to; null until all tests pass
+//   show_checking()               after a save: the old results are off the screen
+//   show_preview(run)             the test on screen alone, until show_run() replaces it
+//   show_run(run, notice)         all tests
+//   next(), list(), hint()        the keys. next() returns true iff it has moved to another task
+//
+// It moves forward only, and only when asked: a change in an earlier file is judged where we stand.
+// Thread rule: the main thread, and not while the engine judges.
+#pragma once
+
+#include <grader/cli/context.hpp>
+#include <grader/report/result.hpp>
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace grader {
+
+class WatchScreen {
+ public:
+  WatchScreen(Context& context, const std::vector<std::string>& words);
+
+  const std::vector<const Test*>& tests() const { return tests_; }
+  const Test& test_on_screen() const { return *on_screen_; }
+  const Task* task_ahead() const;
+
+  void show_checking();
+  void show_preview(RunResult run);
+  void show_run(RunResult run, std::string notice);
+  void show_message(std::string message);
+  void redraw() { draw(view_); }
+
+  bool next();
+  void list();
+  void hint();
+
+ private:
+  enum class View : std::uint8_t { checking, story, list, message };
+
+  void stand_at(const Task& task);
+  void choose_first_test();
+  const Task* task_after() const;
+  const RunResult& newest_run() const { return preview_ ? *preview_ : run_; }
+  const TestResult* open_test_on_screen() const;
+  const TestResult* test_to_show(const RunResult& run) const;
+  std::string story() const;
+  std::string story_of(const TestResult& test, const std::string& last_line) const;
+  std::string preview_story() const;
+  std::string done_line() const;
+  std::size_t page_size() const;
+  std::size_t columns() const;
+  int rows_beside(const std::string& lines) const;
+  void draw(View view);
+
+  Context& context_;
+  const Course& course_;
+  const Task* task_ = nullptr;  // the last that is watched over
+  const Lab* evening_ = nullptr;
+  std::string label_;
+  std::vector<const Test*> tests_;
+  const Test* on_screen_ = nullptr;
+  RunResult run_;  // empty until all of tests_ have been judged once
+  std::optional<RunResult> preview_;
+  View view_ = View::checking;
+  std::size_t listed_from_ = 0;
+  std::string message_;
+  std::string notice_;
+};
+
+}  // namespace grader

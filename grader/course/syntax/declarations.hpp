@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// Cuts a C++ file into its declarations at namespace scope, by its brackets alone.
+//
+// Interface: declarations_of(text), in the order of the text.
+//
+// This is no parser. It recognises a function by parentheses that are followed by a body, so it
+// takes TEST_CASE(...) { ... } for one. Whatever it cannot tell is of kind `other`, and may then
+// span several declarations. Any text can be read, in linear time. Thread rule: pure. The tokens
+// point into the text.
+#pragma once
+
+#include <grader/course/syntax/lexer.hpp>
+
+#include <cstddef>
+#include <cstdint>
+#include <string_view>
+#include <vector>
+
+namespace grader {
+
+struct Declaration {
+  enum class Kind : std::uint8_t {
+    directive,
+    scope,  // the line that opens a namespace, or the brace that closes it
+    function,
+    other,
+  };
+
+  Kind kind = Kind::other;
+  std::vector<Token> tokens;  // the code, without comments; of a function, without its body
+  std::size_t end = 0;        // the offset after its last character
+
+  std::size_t begin() const { return tokens.front().offset; }
+  bool has_token(std::string_view text) const;
+};
+
+std::vector<Declaration> declarations_of(std::string_view text);
+
+}  // namespace grader

@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// Finds an error in a learner's header once, and not again in every file that includes it.
+//
+// Interface:
+//   learners_error(output, root)   the compiler's first error, if it is in a learner's file
+//   errors.note(output)            after a unit has failed; returns its error if that is the first
+//                                  in a learner's file
+//   errors.failure_of(unit)        what the compiler would say, if the noted error stops it
+//
+// Invariant: no verdict changes. A file fails here only if a compiler has found the same error in
+// the same prelude and the same first #include lines, before it could read any code of the file's
+// own. Thread rule: any.
+#pragma once
+
+#include <grader/engine/build/object_store.hpp>
+
+#include <filesystem>
+#include <map>
+#include <mutex>
+#include <optional>
+#include <string>
+#include <tuple>
+
+namespace grader {
+
+struct LearnersError {
+  std::string path;  // as the compiler wrote it
+  std::string line;  // "labs/01-ownership/src/patina/box.hpp:7:3: error: expected ';'"
+  bool is_in_instantiation = false;
+};
+
+std::optional<LearnersError> learners_error(const std::string& output,
+                                            const std::filesystem::path& root);
+
+class HeaderErrors {
+ public:
+  HeaderErrors(std::filesystem::path root, const ObjectStore& store);
+
+  std::optional<LearnersError> note(const std::string& output);
+  std::optional<std::string> failure_of(const Unit& unit);
+
+ private:
+  using Beginning = std::tuple<const Toolchain*, const Prelude*, std::string>;
+
+  const std::filesystem::path root_;
+  const ObjectStore& store_;
+  std::mutex mutex_;  // also held while a check runs, so that no second thread repeats it
+  std::optional<LearnersError> error_;
+  std::map<Beginning, os::Completed> checks_;
+};
+
+}  // namespace grader

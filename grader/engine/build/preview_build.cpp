@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <grader/course/text.hpp>
+#include <grader/engine/build/header_errors.hpp>
+#include <grader/engine/build/preview_build.hpp>
+#include <grader/engine/build/short_cuts.hpp>
+
+#include <algorithm>
+
+namespace grader {
+namespace fs = std::filesystem;
+namespace {
+
+void write_if_different(const fs::path& file, const std::string& text) {
+  if (!fs::exists(file) || read_text(file) != text) write_text(file, text);
+}
+
+fs::path path_in_lab(const Course& course, const Task& task, const std::string& name) {
+  return course.root / "labs" / course.lab_of(task).folder / name;
+}
+
+// Lab 03 declares all its rules in one header and defines them inline in others, so a rule may call
+// one that its header does not include. raft.hpp lists them all, but it would also emit them all.
+std::string includes_of_all_rules(const Course& course, const Task& task) {
+  const fs::path list = path_in_lab(course, task, "include/patina/raft/raft.hpp");
+  std::string includes;
+  if (!fs::exists(list)) return includes;
+  for (const std::string& line : lines_of(read_text(list)))
+    if (line.starts_with("#include <patina/")) includes += line + "\n";
+  return includes;
+}
+
+ShortCuts short_cuts_for(const Course& course, const Task& task, const Test& test) {
+  const fs::path folder = course.root / "build/preview" / task.id;
+  ShortCuts short_cuts{test.id, {}, {}};
+  for (const std::string& name : task.files) {
+    const fs::path header = path_in_lab(course, task, name);
+    const auto split = is_data_file(name) ? std::nullopt : split_header(read_text(header), header);
+    if (!split) {
+      fs::remove(folder / name);
+      continue;
+    }
+    short_cuts.declarations = folder / "src";
+    short_cuts.definitions.push_back(folder / header.filename().replace_extension(".cpp"));
+    write_if_different(folder / name, split->declarations);
+    write_if_different(short_cuts.definitions.back(),
+                       split->definitions + includes_of_all_rules(course, task));
+  }
+  return short_cuts;
+}
+
+}  // namespace
+
+BuildResult build_preview(const Course& course, const WantedTest& wanted, TestBuild options,
+                          const std::vector<fs::path>& saved, const Progress& progress) {
+  const Task& task = course.task_of(*wanted.test);
+  options.is_preview = true;
+  options.short_cuts = short_cuts_for(course, task, *wanted.test);
+  for (const std::string& name : task.files)
+    if (const fs::path header = path_in_lab(course, task, name);
+        !is_data_file(name) && std::ranges::count(saved, header) > 0)
+      options.checked_headers.push_back(header);
+  BuildResult result = build_tests(course, {wanted}, options, progress);
+  if (!result.is_configured) return result;
+  const Built& built = result.programs.at(wanted.test->id);
+  const bool is_learners_error =
+      options.short_cuts.definitions.empty() && learners_error(built.output, course.root);
+  if (built.is_ok || is_learners_error) return result;
+  options.short_cuts = {};
+  return build_tests(course, {wanted}, options, progress);
+}
+
+}  // namespace grader
