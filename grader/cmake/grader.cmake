@@ -12,7 +12,7 @@ find_package(Iconv REQUIRED)  # a part of glibc, but a library of its own in a c
 # move its file to a smaller program, or give it a stand-in in cli/everyday.cpp.
 set(files_of_tools  # a learner's other commands
     "cli/(bench|debug|debugger|doctor|lint|submit|update)"
-    "engine/(bench/.*|handout/record|package/pack|tools/(debug|doctor|lint|practice))"
+    "engine/(bench/.*|handout/record|os/pseudo_terminal|package/pack|tools/(debug|doctor|lint|practice))"
     "report/formats/.*")
 set(files_of_work  # reads a learner's work, for submit, judge mode and update
     "engine/(submission/.*|judge/(judge_submission|submission_build))"

@@ -25,6 +25,10 @@ namespace fs = std::filesystem;
 namespace {
 
 // In seconds, on two idle cores (docs/grader.md).
+constexpr double watch_median_goal_s = 1.2;
+constexpr double watch_max_goal_s = 5;
+constexpr double typo_median_goal_s = 0.6;
+constexpr double typo_max_goal_s = 1.5;
 constexpr double test_median_goal_s = 3;
 constexpr double test_max_goal_s = 8;
 constexpr double task_median_goal_s = 8;
@@ -72,6 +76,7 @@ class TimedLearner {
       : course_(course), grader_(std::move(grader)), copy_(course) {}
 
   LearnerCopy& copy() { return copy_; }
+  const fs::path& grader() const { return grader_; }
 
   // Its input is empty, so a prompt ends as soon as it is there.
   Wait time(const std::vector<std::string>& words, const std::vector<std::string>& options = {}) {
@@ -139,7 +144,12 @@ TaskWaits measure_task(const Course& course, const Task& task, TimedLearner& lea
     waits.tests.push_back(learner.time_run({test->id}));
     if (has_failed(waits.tests.back())) return waits;
   }
+  if (task.is_core) waits.watch = measure_watch(course, task, learner.copy(), learner.grader());
   learner.copy().edit(task);
+  if (waits.watch && !waits.watch->error.empty()) {
+    waits.error = say("waits.failed", "watch " + waits.watch->test, waits.watch->error);
+    return waits;
+  }
   waits.whole_task = learner.time_run({task.id});
   has_failed(waits.whole_task);
   return waits;
@@ -214,15 +224,24 @@ std::vector<WaitGoal> goals_of(const WaitsResult& result) {
   std::vector<WaitGoal> goals;
   std::vector<double> tests_s;
   std::vector<double> tasks_s;
+  std::vector<double> wrong_edits_s;
+  std::vector<double> typos_s;
   for (const TaskWaits& waits : result.tasks) {
     if (!waits.error.empty()) continue;
     tests_s.push_back(waits.slowest_test().wall_s);
     tasks_s.push_back(waits.whole_task.wall_s);
+    if (!waits.watch) continue;
+    wrong_edits_s.push_back(waits.watch->wrong_edit_s);
+    typos_s.push_back(waits.watch->typo_s);
   }
   if (!result.tasks.empty()) {
     const bool is_complete = tasks_s.size() == result.tasks.size();
     add_goals("test", tests_s, is_complete, test_median_goal_s, test_max_goal_s, goals);
     add_goals("task", tasks_s, is_complete, task_median_goal_s, task_max_goal_s, goals);
+    if (!typos_s.empty()) {
+      add_goals("watch", wrong_edits_s, is_complete, watch_median_goal_s, watch_max_goal_s, goals);
+      add_goals("typo", typos_s, is_complete, typo_median_goal_s, typo_max_goal_s, goals);
+    }
   }
   for (const FirstWait& first : result.firsts) {
     goals.push_back({first.id, std::nullopt, first.goal_s});

@@ -18,6 +18,7 @@
 
 #include <grader/course/manifest.hpp>
 #include <grader/course/request.hpp>
+#include <grader/engine/bench/watch_waits.hpp>
 
 #include <filesystem>
 #include <optional>
@@ -40,6 +41,7 @@ struct TaskWaits {
   std::vector<Wait> tests;  // one for each of sample_tests(), each after an edit
   Wait whole_task;          // after another edit
   std::string error;        // of the wait that failed; those after it were not measured
+  std::optional<WatchWaits> watch = {};  // of a core task
 
   const Wait& slowest_test() const;  // REQUIRES: no error
 };

@@ -58,6 +58,19 @@ std::string tasks_table(const std::vector<TaskWaits>& tasks) {
   return text;
 }
 
+std::string watch_table(const std::vector<TaskWaits>& tasks) {
+  std::string rows;
+  for (const TaskWaits& waits : tasks)
+    if (waits.watch && waits.error.empty())
+      rows += fmt::format("{}{:13.2f}{:13.2f}     {}\n", pad(waits.task, task_id_columns),
+                          waits.watch->wrong_edit_s, waits.watch->typo_s, waits.watch->test);
+  if (rows.empty()) return "";
+  return fmt::format("\n{}{:>13}{:>13}     {}\n", pad("watch", task_id_columns),
+                     say("waits.column-wrong"), say("waits.column-typo"),
+                     say("waits.column-shown")) +
+         rows;
+}
+
 std::string firsts_table(const std::vector<FirstWait>& firsts) {
   std::string text = wait_units() + say("waits.column-command") + "\n";
   for (const FirstWait& first : firsts) {
@@ -102,6 +115,7 @@ nlohmann::ordered_json task_json(const TaskWaits& waits) {
   nlohmann::ordered_json all = {
       {"id", waits.task},    {"error", nullptr},      {"first_run", nullptr},
       {"one_test", nullptr}, {"whole_task", nullptr}, {"tests", nlohmann::ordered_json::array()}};
+  all["watch"] = nullptr;
   if (!waits.error.empty()) {
     all["error"] = waits.error;
     return all;
@@ -110,6 +124,11 @@ nlohmann::ordered_json task_json(const TaskWaits& waits) {
   all["one_test"] = wait_json(waits.slowest_test());
   all["whole_task"] = wait_json(waits.whole_task);
   for (const Wait& test : waits.tests) all["tests"].push_back(wait_json(test));
+  if (waits.watch)
+    all["watch"] = {{"test", waits.watch->test},
+                    {"mutant", waits.watch->mutant},
+                    {"wrong_edit_s", waits.watch->wrong_edit_s},
+                    {"typo_s", waits.watch->typo_s}};
   return all;
 }
 
@@ -134,7 +153,7 @@ nlohmann::ordered_json goal_json(const WaitGoal& goal) {
 std::string waits_text(const WaitsResult& result) {
   const bool is_of_edits = result.firsts.empty();
   std::string text = is_of_edits ? tasks_table(result.tasks) : firsts_table(result.firsts);
-  text += "\n";
+  text += watch_table(result.tasks) + "\n";
   const std::vector<WaitGoal> goals = goals_of(result);
   for (const WaitGoal& goal : goals) text += goal_line(goal);
   text += "\n" + say(is_of_edits ? "waits.legend" : "waits.legend-first") + "\n";

@@ -1,0 +1,128 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <grader/course/catalogue.hpp>
+#include <grader/course/git.hpp>
+#include <grader/course/mutants/proofs.hpp>
+#include <grader/course/text.hpp>
+#include <grader/engine/bench/watch_waits.hpp>
+#include <grader/engine/os/pseudo_terminal.hpp>
+
+#include <algorithm>
+#include <chrono>
+
+namespace grader {
+namespace fs = std::filesystem;
+namespace {
+
+struct WrongEdit {
+  std::string mutant;
+  std::string test;
+  fs::path file;  // the learner's, in the copy
+  std::string right_text;
+  std::string wrong_text;
+};
+
+const Test* plain_public_killer(const Course& course, const Mutant& mutant) {
+  if (mutant.mode != "plain" || mutant.verdict != "WRONG" || !has_content(mutant.patch))
+    return nullptr;
+  for (const std::string& id : mutant.killed_by)
+    if (const Test* test = course.test(id); !test->is_hidden && test->flavour == Flavour::plain)
+      return test;
+  return nullptr;
+}
+
+std::optional<WrongEdit> wrong_edit_for(const Course& course, const Task& task,
+                                        const fs::path& copy) {
+  for (const Mutant& mutant : load_mutants(course, &task)) {
+    const Test* const test = plain_public_killer(course, mutant);
+    if (test == nullptr) continue;
+    const std::vector<std::string> files = files_of(mutant.patch);
+    if (files.size() != 1) continue;
+    const fs::path name = fs::path(files.front()).lexically_relative("solutions");
+    const std::string own = name.lexically_relative(course.lab_of(task).folder);
+    if (std::ranges::count(task.files, own) == 0) continue;
+    const fs::path patched = copy / "build/mutant";
+    const std::string right_text = read_text(course.root / files.front());
+    write_text(patched / files.front(), right_text);
+    apply_patch(patched, mutant.patch);
+    return WrongEdit{mutant.id, test->id, copy / "labs" / name, right_text,
+                     read_text(patched / files.front())};
+  }
+  return std::nullopt;
+}
+
+std::string with_typo(const WrongEdit& edit) {
+  const auto differs = std::ranges::mismatch(edit.wrong_text, edit.right_text).in1;
+  const auto at = static_cast<std::size_t>(differs - edit.wrong_text.begin());
+  std::string text = edit.wrong_text;
+  return text.insert(text.rfind('\n', at) + 1, "retrun 1;\n");
+}
+
+class WatchedTerminal {
+ public:
+  explicit WatchedTerminal(const os::Command& command) : terminal_(command) {}
+
+  // Returns false if it never comes. What was printed up to it is forgotten.
+  bool await(const std::string& text) {
+    const auto deadline = std::chrono::steady_clock::now() + std::chrono::minutes(20);
+    while (!has(printed_, text)) {
+      const std::optional<std::string> piece = terminal_.read(1000);
+      if (!piece || std::chrono::steady_clock::now() > deadline) return false;
+      printed_ += *piece;
+    }
+    screen_ = printed_.substr(0, printed_.find(text));
+    printed_.erase(0, screen_.size() + text.size());
+    return true;
+  }
+
+  // The next screen with keys must have this verdict. It is a preview.
+  bool await_verdict(const std::string& verdict) {
+    return await(say("watch.keys")) && has(screen_, verdict);
+  }
+
+  // The whole run draws a second screen, and then `watch` builds ahead.
+  bool await_idle() {
+    if (!await(say("watch.keys"))) return false;
+    for (int idle_ms = 0; idle_ms < 1000; idle_ms = terminal_.has_children() ? 0 : idle_ms + 20)
+      if (!terminal_.read(20)) return false;
+    return true;
+  }
+
+ private:
+  os::PseudoTerminal terminal_;
+  std::string printed_;
+  std::string screen_;
+};
+
+}  // namespace
+
+std::optional<WatchWaits> measure_watch(const Course& course, const Task& task,
+                                        const LearnerCopy& copy, const fs::path& grader) {
+  const std::optional<WrongEdit> edit = wrong_edit_for(course, task, copy.root());
+  if (!edit) return std::nullopt;
+  WatchWaits waits{edit->test, edit->mutant, 0, 0, ""};
+  write_text(edit->file, edit->wrong_text);
+  WatchedTerminal terminal({{grader.string(), "watch", edit->test},
+                            copy.root(),
+                            {"CCACHE_DISABLE=1", "PATINA_ROOT=" + copy.root().string(),
+                             "PATINA_LANG=en", "TERM=xterm", "NO_COLOR=1"},
+                            {}});
+  const auto time_save = [&](const std::string& text, const char* verdict, double& seconds) {
+    if (!terminal.await_idle()) return false;
+    const auto start = std::chrono::steady_clock::now();
+    write_text(edit->file, text);
+    const bool is_shown = terminal.await_verdict(edit->test + " " + verdict);
+    seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - start).count();
+    return is_shown;
+  };
+  // The store knows a file by its text, so a comment is enough to compile it again.
+  const bool is_measured =
+      terminal.await_verdict(edit->test + " WRONG") &&
+      time_save(edit->wrong_text + "// Edited.\n", "WRONG", waits.wrong_edit_s) &&
+      time_save(with_typo(*edit), "BUILD", waits.typo_s);
+  if (!is_measured) waits.error = say("waits.no-screen", edit->mutant);
+  return waits;
+}
+
+}  // namespace grader

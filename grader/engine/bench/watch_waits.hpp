@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// How long `watch` takes from a save to a new screen, in a real terminal.
+//
+// Interface: measure_watch(course, task, copy, grader). The wrong edit is the task's first mutant
+// that a plain public test kills, and that test is on screen. The typo is a stray line where the
+// mutant differs. Each is saved when `watch` has been idle for a second.
+//
+// Invariant: a screen that lacks the expected verdict gives an error and no figure. The task's file
+// stays broken, so the caller writes it again.
+// Thread rule: as measure_waits().
+#pragma once
+
+#include <grader/engine/bench/learner_copy.hpp>
+
+#include <filesystem>
+#include <optional>
+#include <string>
+
+namespace grader {
+
+struct WatchWaits {
+  std::string test;
+  std::string mutant;
+  double wrong_edit_s = 0;
+  double typo_s = 0;
+  std::string error;  // if not empty, the figures mean nothing
+};
+
+// Nothing if the task has no such mutant, as in a handout.
+std::optional<WatchWaits> measure_watch(const Course& course, const Task& task,
+                                        const LearnerCopy& copy,
+                                        const std::filesystem::path& grader);
+
+}  // namespace grader
