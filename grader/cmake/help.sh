@@ -7,6 +7,7 @@
 # Interface:
 #   patina_help          prints what there is, on stdout
 #   patina_verbs         prints the verbs, one a line
+#   patina_name_first_page [TASK]   before the first build: says which page to read meanwhile
 
 patina_sentence() {  # id in the catalogue; its text may stand on the line below
   sed -n "/^ *\"$1\":/{
@@ -45,4 +46,14 @@ patina_help() {
     done
   printf '\n'
   patina_help_text main.footer
+}
+
+# The page of the task that was named, or of the first task. Where a handout begins, only its README says.
+patina_name_first_page() {
+  [ ! -e "$patina_build_folder" ] && [ ! -e "$PATINA_ROOT/.grader/progress.sqlite3" ] || return 0
+  pages=$(cat "$PATINA_ROOT"/labs/*/lab.json 2>/dev/null | grep -o '"chapter": *"[^"]*"' | cut -d '"' -f 4) || :
+  first=$pages
+  [ ! -d "$PATINA_ROOT/grader/starters" ] || first=README.md
+  page=$({ echo "$pages" | grep -F "/${1%%.*}-" || echo "$first"; } | sed -n 1p)
+  [ -z "$page" ] || patina_say "While the grader is built, read $page" ""
 }

@@ -11,7 +11,7 @@ import os
 import platform
 
 import pytest
-from course_files import copy_into, edit, write_script
+from course_files import LABS, copy_into, edit, write_script
 
 CMAKE = r"""
 if [ "$1" = --version ]; then
@@ -74,6 +74,14 @@ def test_help_names_the_commands_and_builds_nothing(course):
     printed = course.type("./grade --help")
     assert "  next       " in printed and "  solution      Show one" in printed
     assert not (course.folder / "build").exists()
+
+
+@pytest.mark.parametrize("words, page", [("", "1a-box.md"), ("watch 3a", "3a-election.md"), ("run 2b.01", "2b-mutex.md")])
+def test_the_first_start_names_a_page_before_it_builds(course, words, page):
+    copy_into(course.folder, *(f"labs/{lab}/lab.json" for lab in LABS))
+    assert course.type(f"./grade {words}").splitlines()[0].endswith(page)
+    course.unpack("a newer course")
+    assert page not in course.type(f"./grade {words}")
 
 
 def test_a_release_with_an_old_asio_has_all_but_the_demo(course):
