@@ -6,6 +6,7 @@
 # Interface:
 #   patina_stages LABEL         the stages of quick, default, ci or full, in their order; of "", all
 #   patina_install_for STAGE... installs what grader/tests/packages.txt lists for them, if it can
+#   patina_offer_linters STAGE... offers conda-forge's build of their linters, where the system has another version
 #   patina_fingerprint          the content of the course and the compiler, as one checksum
 #   patina_tell_skips STAGE...  what these stages could not check when they last ran
 #
@@ -53,6 +54,11 @@ patina_install_for() (
     patina_say "Going on without them: what needs them will be skipped."
   fi
 )
+
+patina_offer_linters() {
+  [ ! -f "$PATINA_ROOT/grader/tests/linters.sh" ] || sh "$PATINA_ROOT/grader/tests/linters.sh" offer "$@" ||
+    patina_say "Going on without them: what needs them will be skipped."
+}
 
 patina_fingerprint() (
   cd "$PATINA_ROOT" || exit

@@ -5,16 +5,12 @@
 
 import fcntl
 import os
-import re
 import shlex
 import shutil
 import subprocess
 
 import pytest
 from course_files import LABS, ROOT
-
-# Those of Debian 12. Another version has other findings. style/package.json pins the linters from npm.
-LINTERS = {"clang-format": "16", "clang-tidy": "16", "flake8": "5.0", "mypy": "1.0", "shellcheck": "0.9"}
 
 
 def excerpt(output):
@@ -92,16 +88,14 @@ def need():
 
 @pytest.fixture(scope="session")
 def linter(run):
-    """Returns the path of a linter in its pinned version, or skips the test."""
+    """Returns the path of a linter in the version that linters.txt pins, or skips the test."""
 
     def find(name):
-        pinned, found = LINTERS[name], "none"
-        for path in filter(None, map(shutil.which, (f"{name}-{pinned}", f"/usr/bin/{name}", name))):
-            if version := re.search(r"\d+\.\d+\.\d+", run(path, "--version", status=None).stdout):
-                found = version[0]
-                if found.startswith(f"{pinned}."):
-                    return path
-        return pytest.skip(f"{name} is pinned to version {pinned}, and this machine has {found}")
+        found = run("sh", ROOT / "grader/tests/linters.sh", "path", name, status=None)
+        if found.returncode == 1:
+            pytest.skip(found.stderr.strip())
+        assert found.returncode == 0, found.stderr
+        return found.stdout.strip()
 
     return find
 
@@ -139,8 +133,9 @@ def scratch(root):
     """Returns an empty folder of this name under build/, which stays for a look after a failure."""
 
     def empty_folder(name):
-        shutil.rmtree(root / "build" / name, ignore_errors=True)
-        (root / "build" / name).mkdir(parents=True)
+        folder = (root / "build" / name).resolve()  # in the dev container, an output's folder is a link
+        shutil.rmtree(folder, ignore_errors=True)
+        folder.mkdir(parents=True)
         return root / "build" / name
 
     return empty_folder

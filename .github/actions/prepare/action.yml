@@ -13,7 +13,7 @@ runs:
       run: |
         sudo apt-get update
         sudo apt-get install -y --no-remove g++-12 bubblewrap
-        pip install flake8==5.0.4 mypy==1.0.1  # see grader/tests/conftest.py
+        pip install flake8==5.0.4 mypy==1.0.1  # see grader/tests/linters.txt
         echo CXX=g++-12 >>"$GITHUB_ENV"  # see grader/cmake/policy.cmake
         sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
         bwrap --unshare-all --ro-bind / / true
