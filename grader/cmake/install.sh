@@ -47,10 +47,14 @@ patina_absent_headers() {
   done | "${CXX:-g++}" -std=c++20 -E -x c++ - | sed -n 's/^PATINA //p'
 }
 
-# The compiler answers with a path, or with the bare name where it finds nothing.
+# The compiler answers with a path, or with the bare name where it finds nothing. Fedora's compiler has a linker script
+# for each sanitizer, which names a library of another package.
 patina_finds_library() {
   for file in "lib$1.so" "lib$1.a"; do
-    [ "$("${CXX:-g++}" "-print-file-name=$file" </dev/null)" = "$file" ] || return 0
+    library=$("${CXX:-g++}" "-print-file-name=$file" </dev/null) || :
+    [ "$library" != "$file" ] || continue
+    named=$(LC_ALL=C sed -n '1s|^INPUT *( *\(/[^ )]*\).*|\1|p; q' "$library" 2>/dev/null) || :
+    [ -n "$named" ] && [ ! -e "$named" ] || return 0
   done
   return 1
 }
@@ -70,7 +74,7 @@ patina_missing() {  # column, kinds
   patina_needs "$1" | while read -r kind probe package; do
     [ "$probe" != command:ninja ] || patina_finds_command make || kind=needed  # CMake needs one of the two
     case " $2 " in *" $kind "*) ;; *) continue ;; esac
-    [ "$package" != - ] || continue  # this release has only what is too old
+    [ "$package" != - ] || continue  # there is nothing to install, or only what is too old
     case $probe in
       command:*) ! patina_finds_any patina_finds_command "${probe#command:}" || continue ;;
       package:*) ! patina_finds_any patina_finds_package "${probe#package:}" || continue ;;

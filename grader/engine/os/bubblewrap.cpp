@@ -14,12 +14,6 @@ namespace {
 
 std::atomic<bool> is_container_trusted = false;
 
-// A judged program is started by its path. Where there is none, starting fails and says so.
-std::string path_of_bubblewrap() {
-  const fs::path found = find_in_path("bwrap");
-  return found.empty() ? "bwrap" : found.string();
-}
-
 class Words {
  public:
   void add(std::initializer_list<std::string> words) { all_.insert(all_.end(), words); }
@@ -33,14 +27,9 @@ class Words {
   std::vector<std::string> all_;
 };
 
-}  // namespace
-
-void trust_container() { is_container_trusted = true; }
-
-std::vector<std::string> sandbox_words(const View& view) {
-  if (is_container_trusted) return {};
+std::vector<std::string> bubblewrap_words(const std::string& bubblewrap, const View& view) {
   Words words;
-  words.add({path_of_bubblewrap(), "--unshare-user", "--unshare-ipc", "--unshare-pid",
+  words.add({bubblewrap, "--unshare-user", "--unshare-ipc", "--unshare-pid",
              "--unshare-net", "--unshare-uts", "--unshare-cgroup-try"});
   // Started by root, bubblewrap leaves the program all capabilities, whatever its manual says
   // (containers/bubblewrap#287): it could mount what is read-only anew.
@@ -66,11 +55,36 @@ std::vector<std::string> sandbox_words(const View& view) {
   return words.take();
 }
 
-std::string sandbox_trouble() {
-  const Completed tried = run_process({{"true"}, {}, {}, {}, sandbox_words({})});
+std::string refusal_of(const std::vector<std::string>& sandbox) {
+  const Completed tried = run_process({{"true"}, {}, {}, {}, sandbox});
   if (tried.was_started && tried.status == 0) return "";
   const std::string said = tried.output.substr(0, tried.output.find('\n'));
   return said.empty() ? "bwrap: status " + std::to_string(tried.status) : said;
 }
+
+// A judged program is started by its path. Where there is none, starting fails and says so.
+// Ubuntu's AppArmor lets only the system's bubblewrap make a namespace, but conda's comes first in
+// PATH. The system's may be too old, so it is the second choice.
+std::string path_of_bubblewrap() {
+  const std::string of_system = "/usr/bin/bwrap";
+  const std::string first = find_in_path("bwrap").string();
+  if (first.empty()) return "bwrap";
+  std::error_code absent;
+  if (!fs::exists(of_system, absent) || fs::equivalent(first, of_system, absent)) return first;
+  static const bool needs_system = !refusal_of(bubblewrap_words(first, {})).empty() &&
+                                   refusal_of(bubblewrap_words(of_system, {})).empty();
+  return needs_system ? of_system : first;
+}
+
+}  // namespace
+
+void trust_container() { is_container_trusted = true; }
+
+std::vector<std::string> sandbox_words(const View& view) {
+  if (is_container_trusted) return {};
+  return bubblewrap_words(path_of_bubblewrap(), view);
+}
+
+std::string sandbox_trouble() { return refusal_of(sandbox_words({})); }
 
 }  // namespace grader::os

@@ -8,9 +8,8 @@
 #include <grader/engine/os/os.hpp>
 #include <grader/engine/tools/doctor.hpp>
 #include <grader/engine/tools/doctor_programs.hpp>
+#include <grader/engine/tools/doctor_remedies.hpp>
 #include <grader/engine/tools/lint.hpp>
-
-#include <unistd.h>
 
 #include <algorithm>
 #include <cstdlib>
@@ -27,10 +26,6 @@ constexpr double disk_gigabytes_min = 5;
 constexpr double memory_gigabytes_min = 2;
 
 std::string first_line(const std::string& text) { return text.substr(0, text.find('\n')); }
-
-std::string as_root(const std::string& command) {
-  return (::geteuid() == 0 ? "" : "sudo ") + command;
-}
 
 // The compiler that the course's programs are built with.
 std::string compiler_of(const fs::path& root) {
@@ -124,8 +119,9 @@ Diagnosis check_coroutines(const Ward& ward) {
 }
 
 // A sanitizer is judged by the report that it must write about a faulty program.
-Diagnosis check_sanitizer(const Ward& ward, const char* id, const char* program,
-                          const std::vector<std::string>& flags, std::string_view report) {
+Diagnosis check_sanitizer(const Ward& ward, const std::vector<Need>& needs, const char* id,
+                          const char* program, const std::vector<std::string>& flags,
+                          std::string_view report) {
   const auto outcome = ward.try_program(program, flags);
   if (outcome.is_built && has(outcome.last.output, report))
     return pass(id, say("doctor.sanitizer", std::string(report)));
@@ -133,23 +129,17 @@ Diagnosis check_sanitizer(const Ward& ward, const char* id, const char* program,
   const std::string& output = outcome.last.output;
   if (!outcome.is_built) {
     diagnosis.sentence = say("doctor.sanitizer-not-built", first_line(output));
+    diagnosis.remedy = remedy_for_unbuilt_sanitizer(needs);
   } else if (has(output, "unexpected memory mapping") || has(output, "Shadow memory range") ||
              has(output, "unable to disable ASLR") || outcome.last.status == 128 + 11) {
     diagnosis.sentence = say("doctor.sanitizer-mapping");
-    diagnosis.remedy = as_root("sysctl vm.mmap_rnd_bits=28");
+    diagnosis.remedy = remedy_for_sanitizer_mapping();
   } else if (has(output, "LeakSanitizer has encountered a fatal error")) {
     diagnosis.sentence = say("doctor.leaks-under-trace");
   } else {
     diagnosis.sentence = say("doctor.sanitizer-silent", first_line(output));
   }
   return diagnosis;
-}
-
-int number_in(const char* file) {
-  std::ifstream stream(file);
-  int number = -1;
-  stream >> number;
-  return number;
 }
 
 // What only judge mode needs, and this machine lacks: one command brings all of it.
@@ -173,14 +163,8 @@ Diagnosis check_bubblewrap(const std::vector<Need>& needs) {
   if (trouble.empty()) return pass("bubblewrap", say("doctor.bubblewrap"));
   if (has(trouble, "nknown option"))
     return {"bubblewrap", Health::caution, say("doctor.bubblewrap-old"), ""};
-  Diagnosis diagnosis{"bubblewrap", Health::caution, say("doctor.bubblewrap-refused", trouble), ""};
-  if (number_in("/proc/sys/kernel/apparmor_restrict_unprivileged_userns") == 1)
-    diagnosis.remedy = as_root("sysctl kernel.apparmor_restrict_unprivileged_userns=0");
-  else if (number_in("/proc/sys/kernel/unprivileged_userns_clone") == 0)
-    diagnosis.remedy = as_root("sysctl kernel.unprivileged_userns_clone=1");
-  else if (number_in("/proc/sys/user/max_user_namespaces") == 0)
-    diagnosis.remedy = as_root("sysctl user.max_user_namespaces=10000");
-  return diagnosis;
+  return {"bubblewrap", Health::caution, say("doctor.bubblewrap-refused", trouble),
+          remedy_for_refused_namespace()};
 }
 
 // Libraries: asked of the compiler, because a package may be there for another one.
@@ -198,7 +182,9 @@ Diagnosis check_libraries(const Ward& ward, const std::vector<Need>& needs) {
 
 Diagnosis check_disk(const fs::path& root) {
   std::error_code ignored;
-  const double free_gigabytes = static_cast<double>(fs::space(root, ignored).available) / 1e9;
+  const fs::path build = root / "build";  // in a container it is on another disk
+  const fs::space_info space = fs::space(fs::exists(build, ignored) ? build : root, ignored);
+  const double free_gigabytes = static_cast<double>(space.available) / 1e9;
   if (free_gigabytes >= disk_gigabytes_min) return pass("disk", say("doctor.disk", free_gigabytes));
   const Health health = free_gigabytes < 1 ? Health::fail : Health::caution;
   return {"disk", health, say("doctor.little-disk", free_gigabytes, disk_gigabytes_min), ""};
@@ -270,11 +256,11 @@ std::vector<Diagnosis> examine(const fs::path& root,
   tell(check_compiler(ward, needs));
   tell(check_coroutines(ward));
   tell(check_libraries(ward, needs));
-  tell(check_sanitizer(ward, "asan", programs::use_after_free, asan, "heap-use-after-free"));
-  tell(check_sanitizer(ward, "leaks", programs::leak, asan, "detected memory leaks"));
-  tell(check_sanitizer(ward, "ubsan", programs::overflow, {"-fsanitize=undefined"},
+  tell(check_sanitizer(ward, needs, "asan", programs::use_after_free, asan, "heap-use-after-free"));
+  tell(check_sanitizer(ward, needs, "leaks", programs::leak, asan, "detected memory leaks"));
+  tell(check_sanitizer(ward, needs, "ubsan", programs::overflow, {"-fsanitize=undefined"},
                        "signed integer overflow"));
-  tell(check_sanitizer(ward, "tsan", programs::race, {"-fsanitize=thread"}, "data race"));
+  tell(check_sanitizer(ward, needs, "tsan", programs::race, {"-fsanitize=thread"}, "data race"));
   tell(check_disk(root));
   tell(check_memory());
   tell(check_command("ninja", "ninja", remedy_for("ninja")));

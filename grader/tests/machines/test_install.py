@@ -16,7 +16,7 @@ ESSENTIAL = ("sh cat chmod cmp comm cp cut date dirname env find flock grep head
 COMPILER = """
 case $1 in
   -dumpversion) echo "${GCC:-12}" ;;
-  -print-file-name=*) echo /lib/found ;;
+  -print-file-name=*) echo "$HOME/${1#*=}" ;;
   *) case $(cat):$0 in
        *__GNUC__*) echo "PATINA g++ 12" ;;
        *.conda*) ;;
@@ -103,6 +103,18 @@ def test_needed_packages_come_although_apt_lacks_an_optional_one(machine):
     installs = [line for line in (machine.home / "apt.log").read_text().splitlines() if line.startswith("install")]
     assert installs[-1].endswith("libfmt-dev")
     assert all("--no-remove" in line for line in installs)
+
+
+def test_fedora_is_told_of_the_sanitizers_libraries(machine):
+    """Its compiler has a linker script for each, whether the library is installed or not."""
+    machine.remove("apt-get")
+    machine.add("dnf", "")
+    machine.add("g++", COMPILER.replace("-print-file-name=*)", '*san.a) echo "${1#*=}" ;;\n  -print-file-name=*)'))
+    for name in ("asan", "ubsan", "tsan"):
+        (machine.home / f"lib{name}.so").write_text(f"INPUT ( {machine.home}/lib{name}.so.8 )\n")
+    (machine.home / "libubsan.so.8").touch()
+    said = machine.grade()
+    assert "sudo dnf install libasan libtsan\n" in said and "built by g++" in said
 
 
 @pytest.mark.parametrize("lack", [{"ABSENT": "fmt/format.h"}, {"GCC": "11"}, {"CMAKE": "3.16.3"}, {"OLD_ASIO": "1"}])

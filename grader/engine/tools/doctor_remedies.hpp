@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// The commands that the doctor prescribes. Each is empty where no command is known to help.
+//
+// Thread rule: reads files and PATH only.
+#pragma once
+
+#include <grader/engine/build/packages.hpp>
+
+#include <string>
+#include <vector>
+
+namespace grader {
+
+// Fedora's compiler comes without the sanitizers' libraries.
+std::string remedy_for_unbuilt_sanitizer(const std::vector<Need>& needs);
+std::string remedy_for_sanitizer_mapping();
+std::string remedy_for_refused_namespace();
+
+}  // namespace grader
