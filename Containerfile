@@ -4,9 +4,9 @@
 # A Debian that has what ./grade needs, for laptops without Linux. The course itself is no part of it: it is
 # mounted at /course. ./grade builds and starts it (docs/containers.md); the stage `container` tries each step.
 #
-#   podman build -t patina -f Containerfile grader/cmake     docker takes the same words
+#   podman build -t patina --target course -f Containerfile grader/cmake     docker takes the same words
 
-FROM docker.io/library/debian:trixie-slim
+FROM docker.io/library/debian:trixie-slim AS course
 
 COPY . /opt/patina/grader/cmake
 # The dev container names more packages here (.devcontainer/devcontainer.json).
@@ -14,11 +14,18 @@ ARG MORE_PACKAGES=""
 RUN export PATINA_ROOT=/opt/patina && . $PATINA_ROOT/grader/cmake/bootstrap.sh && \
     patina_examine_room && patina_install && \
     apt-get install -y --no-remove --no-install-recommends \
-        bubblewrap ca-certificates gdb git libarchive-tools ${MORE_PACKAGES-} && \
+        bubblewrap ca-certificates clang-tidy gdb git libarchive-tools libbenchmark-dev ${MORE_PACKAGES-} && \
     apt-get clean && rm -rf /var/lib/apt/lists/*
 RUN useradd --uid 1000 --create-home --shell /bin/bash learner
 # A shared folder may seem to belong to root, and git would refuse it.
 RUN git config --system safe.directory '*'
+
+# A volume is mounted here, and a new one takes this folder's owner and mode. Everybody may write to it, because on
+# Linux the container's user gets the id of the host's user. The course is also mounted at /laptop, where no volume
+# hides its build/ (docs/decisions/0082-the-build-lives-in-a-volume.md).
+RUN mkdir -p /course/build && chmod 777 /course/build
+ENV PATINA_VOLUME=/course/build PATINA_OUTPUTS=/laptop/build
+LABEL patina.volume=yes
 
 # ./grade play 03 live listens where a published port arrives.
 ENV PATINA_LIVE_LISTEN=0.0.0.0
@@ -26,3 +33,8 @@ ENV PATINA_LIVE_LISTEN=0.0.0.0
 USER learner
 WORKDIR /course
 CMD ["bash"]
+
+# Debian has no micromamba. With it, grader/tests/linters.sh gets the linters of ./test when the container is created.
+FROM course AS dev-container
+COPY --from=docker.io/mambaorg/micromamba:2 /bin/micromamba /usr/local/bin/micromamba
+ENV PATH=$PATH:/home/learner/.cache/patina/linters/bin

@@ -14,6 +14,7 @@ newline='
 '
 IFS=$newline  # lists have one item a line, because paths have blanks
 options=
+takes_volume=yes
 
 # shellcheck source=grader/cmake/language.sh
 . "$root/grader/cmake/language.sh"
@@ -56,12 +57,31 @@ prepare_image() {
   found=$("$engine" image inspect --format '{{.Config.Labels}}' patina 2>/dev/null) || found=absent
   case $found in *"patina.recipe:$recipe"*) return 0 ;; esac
   say "Building the container's image. This needs the internet and a few minutes."
-  ! (cd "$root" && "$engine" build -t patina --label "patina.recipe=$recipe" -f Containerfile grader/cmake >&2) ||
-    return 0
+  ! (cd "$root" && "$engine" build -t patina --label "patina.recipe=$recipe" --target course -f Containerfile \
+                                   grader/cmake >&2) || return 0
   [ "$found" != absent ] || fail 75 "The image could not be built: ${engine} says why above." \
                                     "If Docker Hub is out of reach, docs/containers.md says how to use a mirror." \
                                     "Without internet, take it from the host's stick: ${engine} load -i patina.tar"
   say "The image could not be rebuilt. Going on with the older one."
+  case $found in *patina.volume:yes*) ;; *) takes_volume= ;; esac  # its user could not write to a new volume
+}
+
+# The name shows the course's folder in a list of volumes, and the checksum tells two folders of one name apart.
+volume_name() {
+  printf 'patina-%s-%s\n' "$(printf %s "${root##*/}" | LC_ALL=C tr -cd A-Za-z0-9_-)" \
+         "$(printf %s "$root" | cksum | tr -cd 0-9)"
+}
+
+# The container's user has to own the course's files. Docker Desktop sees to that, but Docker on Linux does not.
+choose_user() {
+  if [ "$engine" = podman ]; then
+    add_options --userns=keep-id:uid=1000,gid=1000 --security-opt=label=disable
+  elif [ "$(uname -s)" = Linux ]; then
+    case $("$engine" info --format '{{.SecurityOptions}}' </dev/null) in
+      *rootless*) add_options --user=0:0 ;;  # the host's user is root in there
+      *) add_options "--user=$(id -u):$(id -g)" --env=HOME=/tmp ;;
+    esac
+  fi
 }
 
 run_grade() {
@@ -79,8 +99,8 @@ run_grade() {
 export MSYS_NO_PATHCONV=1 MSYS2_ARG_CONV_EXCL='*'  # or Git Bash turns /course into a path of Windows
 choose_engine
 [ "$(uname -s)" = Linux ] || say "Patina needs Linux, so it runs in a container (${engine})."
-add_options --rm --init "--volume=$(native_path "$root"):/course"
-[ "$engine" != podman ] || add_options --userns=keep-id:uid=1000,gid=1000 --security-opt=label=disable
+add_options --rm --init "--volume=$(native_path "$root"):/course" "--volume=$(native_path "$root"):/laptop"
+choose_user
 plain_options=$options
 add_options "--env=PATINA_HOST_ROOT=$(native_path "$root")" --env=CCACHE_DIR=/course/build/ccache \
             --env=NO_COLOR --env=PATINA_LANG
@@ -93,6 +113,12 @@ for word; do
 done
 add_options_of_command
 prepare_image </dev/null
+if [ -n "$takes_volume" ]; then
+  mkdir -p "$root/build"  # otherwise the engine makes the mount point, and it belongs to root
+  volume=--volume=$(volume_name):/course/build
+  add_options "$volume"
+  plain_options=$plain_options$volume$newline
+fi
 [ "$verb" = join ] || [ -f "$root/.grader/guest/room" ] || run_grade "$@"
 
 # A guest's verdicts are sent in the background, and that process ends with its container. Another one takes over.

@@ -9,8 +9,17 @@
 
 : "${root:?}" "${engine:?}"
 verb='' flag='' port='' listen=0.0.0.0 is_live='' is_stepping=''
+
+# Prints the container's name for a path in the course. A volume hides the laptop's build/ at /course/build.
+inside() {
+  case $1/ in
+    "$root"/build/*) printf '%s\n' "/laptop${1#"$root"}" ;;
+    *) printf '%s\n' "/course${1#"$root"}" ;;
+  esac
+}
+
 here=$(pwd -P)
-case $here/ in "$root"/*) workdir=/course${here#"$root"} ;; *) workdir=/course ;; esac
+case $here/ in "$root"/*) workdir=$(inside "$here") ;; *) workdir=/course ;; esac
 
 # Sanitizers and gdb turn address randomization off, which the engines' seccomp profiles refuse.
 allow_debugging() { add_options --security-opt=seccomp=unconfined; }
@@ -42,7 +51,7 @@ share() {  # "alone", or "with-folder" if the command writes beside $value
   case $value in - | /dev/*) return 0 ;; esac
   resolve "$value"
   case $path/ in "$root"/*)
-    [ "/course${path#"$root"}" = "$workdir/$value" ] || value=/course${path#"$root"}
+    [ "$(inside "$path")" = "$workdir/$value" ] || value=$(inside "$path")
     return 0 ;;
   esac
   if [ -e "$path" ]; then

@@ -5,7 +5,8 @@
 # takes no time that anybody notices.
 #
 # Interface:
-#   patina_examine           ends (exit 75) where folders belong to somebody else or CXX is too old
+#   patina_examine           ends (exit 75) where folders belong to somebody else or CXX is too old; in a container,
+#                            links the outputs in build/ to the laptop
 #   patina_examine_room      ends (exit 75) where the disk has no room for what a build notes
 #   patina_is_usable CACHE   can the build folder of this CMakeCache.txt be built in?
 #   patina_is_same_system    is this the release of the system that build/ was made on?
@@ -14,6 +15,7 @@
 
 patina_examine() {
   patina_examine_owner
+  patina_link_outputs
   patina_examine_conda
   patina_examine_cxx
   patina_find_room_for_ccache
@@ -33,6 +35,23 @@ patina_examine_owner() {
   patina_fail 75 "$foreign belongs to $(stat -c %U "$PATINA_ROOT/$foreign"), as after a sudo ./grade, and you may not write to it." \
                  "Type this, then start again without sudo:" \
                  "" "  sudo chown -R $(id -u):$(id -g)$folders"
+}
+
+# In our containers build/ is a volume, which the laptop cannot see. What a user takes out of build/, or puts into it,
+# is therefore a link to the same place in the laptop's folder. The Containerfile sets both variables.
+patina_link_outputs() {
+  [ "${PATINA_VOLUME-}" = "$PATINA_ROOT/build" ] && [ -w "${PATINA_OUTPUTS-}" ] || return 0
+  for output in submit/ packages/ game/ site/dist/ grader.log; do
+    link=$PATINA_VOLUME/${output%/}
+    [ ! -e "$link" ] || continue
+    case $output in
+      */) mkdir -p "$PATINA_OUTPUTS/$output" "${link%/*}" ;;
+      *) touch "$PATINA_OUTPUTS/$output" ;;
+    esac
+    # It exists by now if it was a dangling link, if no volume is mounted, or if another terminal was faster.
+    ln -sT "$PATINA_OUTPUTS/${output%/}" "$link" 2>/dev/null || [ -e "$link" ] ||
+      patina_fail 75 "$link could not be made. Make room on the container's disk, then start again."
+  done
 }
 
 patina_fail_full() {

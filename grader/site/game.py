@@ -90,8 +90,9 @@ def build() -> None:
         shutil.copy(ROOT / file, draft)
     (draft / "setup.json").write_text("{}\n")
     compile_raft(draft)
-    shutil.rmtree(OUTPUT, ignore_errors=True)
-    draft.rename(OUTPUT)
+    target = OUTPUT.resolve()  # in the dev container it is a link to another file system
+    shutil.rmtree(target, ignore_errors=True)
+    shutil.move(draft, target)
 
 
 def add_to_site(public: Path, base: str) -> None:

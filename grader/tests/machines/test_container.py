@@ -4,6 +4,7 @@
 """./grade on a Mac and on Windows. PATH holds only stand-ins and a few POSIX tools, so no real engine is reached."""
 
 import os
+import re
 import shutil
 import subprocess
 
@@ -13,7 +14,7 @@ ENGINE = r"""
 printf '%s\t' "${0##*/}" "$@" >>"$HOME/calls"; echo >>"$HOME/calls"
 [ "$MSYS_NO_PATHCONV" = 1 ] || exit 99
 case $1 in
-  info) [ "${STOPPED-}" != "${0##*/}" ] ;;
+  info) echo "${INFO-}"; [ "${STOPPED-}" != "${0##*/}" ] ;;
   image) cat "$HOME/image" ;;
   build) echo building; [ -z "${OFFLINE-}" ] && echo "map[$5]" | tr = : >"$HOME/image" ;;
   create) echo c0ffee ;;
@@ -41,6 +42,15 @@ class Laptop:
 
     def options(self, name, verb="run"):
         return [word.split("=", 1)[1] for word in self.calls(verb)[-1] if word.startswith(f"--{name}=")]
+
+    def shared_folders(self, verb="run"):
+        """The course comes first, and then what the command names."""
+        return [one for one in self.options("volume", verb) if not one.endswith((":/laptop", ":/course/build"))]
+
+    def build_volumes(self):
+        """The volume of each container that was run."""
+        return [word.split("=")[1].removesuffix(":/course/build")
+                for call in self.calls("run") for word in call if word.endswith(":/course/build")]
 
     def arguments(self):
         call = self.calls("run")[-1]
@@ -89,14 +99,14 @@ def test_a_chinese_guest_is_advised_in_chinese(mac, root):
 def test_take_home_reaches_the_clone(mac):
     (clone := mac.home / "clone").mkdir()
     mac.grade("take-home", "--replace", "../clone")
-    assert mac.options("volume")[1:] == [f"{clone}:{clone}"]
+    assert mac.shared_folders()[1:] == [f"{clone}:{clone}"]
 
 
 def test_arguments_streams_and_the_exit_code_pass_through(mac):
     words = ["run", "a b", "", "*", "$x'\"", "--format=json", "-o", "result.json"]
     assert mac.grade(*words, env={"STATUS": 3}, status=3, stdin=None, input="typed").stdout == "report\ntyped"
     assert mac.arguments() == words
-    assert mac.options("volume") == [f"{mac.course}:/course"]
+    assert mac.shared_folders() == [f"{mac.course}:/course"]
 
 
 def test_the_image_is_built_when_absent_or_outdated(mac):
@@ -106,6 +116,43 @@ def test_the_image_is_built_when_absent_or_outdated(mac):
     assert len(mac.calls("build")) == 2
     (mac.course / "Containerfile").write_text("newer")
     assert "older one" in mac.grade(env={"OFFLINE": 1}).stderr
+
+
+def test_each_course_folder_builds_in_its_own_volume(mac):
+    mac.grade()
+    mac.grade("clean", cwd=mac.course / "grader")
+    assert f"{mac.course}:/laptop" in mac.options("volume") and (mac.course / "build").is_dir()
+    for place in ("other/my course", "课程 (1)"):
+        mac.course = shutil.copytree(mac.course, mac.home / place)
+        mac.grade()
+    first, again, *others = mac.build_volumes()
+    assert first == again and len({first, *others}) == 3
+    assert all(re.fullmatch(r"patina-[\w-]+", name, re.ASCII) for name in mac.build_volumes())
+
+
+@pytest.mark.parametrize("labels, volumes", [("patina.recipe:1", 0), ("patina.recipe:1 patina.volume:yes", 1)])
+def test_an_older_image_gets_a_volume_only_if_it_can_write_to_one(mac, labels, volumes):
+    (mac.home / "image").write_text(f"map[{labels}]")
+    mac.grade(env={"OFFLINE": 1})
+    assert len(mac.build_volumes()) == volumes
+
+
+def test_a_named_path_in_build_is_the_laptops(mac):
+    for typed, given in (("build/r.json", "/laptop/build/r.json"), ("builder.json", "builder.json")):
+        mac.grade("run", "-o", typed)
+        assert mac.arguments()[-1] == given
+    mac.grade("run", "-o", "r.json", cwd=mac.course / "build")
+    assert mac.options("workdir") == ["/laptop/build"]
+
+
+def test_docker_on_linux_runs_as_the_owner_of_the_course(mac):
+    mac.grade()
+    assert mac.options("user") == []
+    mac.install("uname", "echo Linux")
+    mac.install("id", "echo 1001")
+    for info, user in (("[name=seccomp]", "1001:1001"), ("[name=seccomp name=rootless]", "0:0")):
+        mac.run("sh", mac.course / "grader/cmake/container.sh", env=mac.env | {"INFO": info})
+        assert mac.options("user") == [user]
 
 
 def test_two_terminals_share_no_name_port_or_scratch_folder(mac):
@@ -129,9 +176,9 @@ def test_files_outside_the_course_are_mounted(mac):
     (term / "all.zip").touch()
     mac.grade("class", "--lab", "03", "--publish", "all.zip", "--out=new/results", cwd=term)
     assert mac.arguments() == ["class", "--lab", "03", "--publish", f"{term}/all.zip", f"--out={term}/new/results"]
-    assert mac.options("volume")[1:] == [f"{term}:{term}"]
+    assert mac.shared_folders()[1:] == [f"{term}:{term}"]
     mac.grade("run", "--submission", "../this term/all.zip", "-o", mac.course / "report")
-    assert mac.options("volume")[1:] == [f"{term}/all.zip:{term}/all.zip"]
+    assert mac.shared_folders()[1:] == [f"{term}/all.zip:{term}/all.zip"]
     assert mac.arguments()[-1] == "/course/report"
     mac.grade("handout", "/no-such-folder/evening", status=2)
 
@@ -155,6 +202,8 @@ def test_a_guests_verdicts_are_delivered_after_the_run(mac):
     (mac.course / ".grader/guest/room").touch()
     assert mac.grade("next", env={"STATUS": 1}, status=1).stdout == "report\n"
     assert [call[-1] for call in mac.calls("run")] == ["next", "deliver"]
+    judging, delivering = mac.build_volumes()
+    assert judging == delivering
 
 
 def test_git_bash_uses_windows_paths_and_gives_none_to_winpty(mac):
@@ -167,6 +216,6 @@ def test_git_bash_uses_windows_paths_and_gives_none_to_winpty(mac):
                    check=True, timeout=30)
     os.close(screen)
     os.close(terminal)
-    assert mac.options("volume", "create") == [f"C:{mac.course}:/course"]
+    assert mac.shared_folders("create") == [f"C:{mac.course}:/course"]
     assert "PATINA_ROOM_PUBLISHED_AT=192.0.2.9 " in mac.options("env", "create")
     assert mac.calls("start")[0][-1] == "c0ffee"
