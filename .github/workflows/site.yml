@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# Publishes the book. In the repository's settings, choose GitHub Actions as the source of Pages.
+# Publishes the book and the game, once their tests have passed.
+# In the repository's settings, choose GitHub Actions as the source of Pages.
 name: site
 on:
   push:
@@ -12,7 +13,25 @@ permissions:
   pages: read
 concurrency: site
 jobs:
+  test:
+    runs-on: ubuntu-24.04
+    container:
+      image: debian:trixie  # Ubuntu has no packages of the two browsers
+      options: --init --shm-size=1g
+    timeout-minutes: 90
+    steps:
+      - name: Install git, without which the checkout has no history
+        run: |
+          apt-get update
+          apt-get install -y --no-remove --no-install-recommends ca-certificates git
+          git config --system safe.directory "$GITHUB_WORKSPACE"
+      - uses: actions/checkout@v6
+      - uses: mamba-org/setup-micromamba@v2  # for emscripten
+        with:
+          init-shell: none
+      - run: .ci/run --stage site --no-skips
   build:
+    needs: test
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     steps:

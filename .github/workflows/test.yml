@@ -45,7 +45,17 @@ jobs:
       options: --init
     timeout-minutes: 60
     steps:
+      - name: Install git, without which the checkout has no history
+        run: |
+          apt-get update
+          apt-get install -y --no-remove --no-install-recommends ca-certificates git
+          git config --system safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v6
+        with:
+          fetch-depth: 0
+      - uses: mamba-org/setup-micromamba@v2  # for the linters
+        with:
+          init-shell: none
       - run: ./grade
       - run: ./grade demo <labs/05-cluster/apps/patina/tour.txt
       - run: ./test

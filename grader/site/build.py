@@ -34,8 +34,10 @@ def build(base: str) -> None:
     source = WORK / "src"
     shutil.rmtree(source, ignore_errors=True)
     shutil.copytree(HERE / "vitepress", source / ".vitepress")
-    shutil.copy(HERE / "package.json", WORK)
-    subprocess.run(["npm", "install", "--ignore-scripts", "--no-audit", "--no-fund"], cwd=WORK, check=True)
+    for name in ("package.json", "package-lock.json"):
+        shutil.copy(HERE / name, WORK)
+    subprocess.run(["npm", "ci", "--prefer-offline", "--ignore-scripts", "--no-audit", "--no-fund"], cwd=WORK,
+                   check=True)
 
     drawings.draw(ROOT, WORK / "course", source / "public/runs")
     pages.stage(ROOT, source, base)
@@ -47,7 +49,8 @@ def build(base: str) -> None:
     (source / "index.md").write_text(contents.home(has_game) + drawings.figure(ROOT, "3a", base))
     (source / ".vitepress/theme/colours.css").write_text(pages.colours(ROOT))
     settings = {"base": base, "nav": contents.navigation(has_game), "sidebar": contents.sidebar(ROOT)}
-    subprocess.run([WORK / "node_modules/.bin/vitepress", "build", source, "--outDir", WORK / "dist"],
+    output = (WORK / "dist").resolve()  # in the dev container it is a link
+    subprocess.run([WORK / "node_modules/.bin/vitepress", "build", source, "--outDir", output],
                    env={**os.environ, "PATINA_SITE": json.dumps(settings)}, cwd=WORK, check=True)
 
 

@@ -1,0 +1,63 @@
+# SPDX-License-Identifier: Apache-2.0
+# Copyright The Patina Authors
+
+"""What the workflows rely on. Only GitHub can run them."""
+
+import json
+import re
+
+import pytest
+import readme
+from course_files import ROOT, copy_into, edit, write_script
+
+PROJECT = """
+cmake_minimum_required(VERSION 3.22)
+project(small NONE)
+add_custom_target(grader)
+include(grader/cmake/stages.cmake)
+"""
+
+
+def jobs_of(workflow):
+    text = (ROOT / f".github/workflows/{workflow}.yml").read_text().split("\njobs:\n")[1]
+    return dict(re.findall(r"(?m)^  ([\w-]+):\n((?:    .*\n)+)", text))
+
+
+@pytest.mark.parametrize("script, status", [
+    ("echo 'ok    all'", 0),
+    ("echo 'ok    the book'; echo 'skipped: the game'", 1),
+    ("echo There is no pytest here.; exit 77", 1),
+    ("echo nothing was collected", 1),
+])
+def test_the_site_is_published_only_after_all_its_tests_have_passed(tmp_path, run, script, status):
+    jobs = jobs_of("site")
+    assert "needs: test\n" in jobs["build"] and "needs: build\n" in jobs["publish"]
+    assert re.search(r"(?m)^stage\(site .*test_game.py", (ROOT / "grader/cmake/stages.cmake").read_text())
+    copy_into(tmp_path, "test", ".ci", "CMakePresets.json", "grader/cmake")
+    (tmp_path / "CMakeLists.txt").write_text(PROJECT)
+    (tmp_path / "grader/cmake/packages.txt").write_text("")
+    write_script(tmp_path / "grader/tests/site.sh", script)
+    edit(tmp_path / "grader/cmake/stages.cmake", r"(?s)^# +name +runs.*",
+         "stage(build full true)\nstage(site full sh grader/tests/site.sh)\n")
+    run("sh", "-c", re.findall("- run: (.*)", jobs["test"])[-1], cwd=tmp_path, status=status)
+
+
+def test_the_readme_is_typed_through_both_engines():
+    jobs = jobs_of("containers")
+    assert "engine: [docker, podman]" in jobs["grade"]
+    typed = re.findall(r"(?m)- run: .*?(\./\w+(?: \w+)?)", "".join(jobs.values()))
+    assert set(readme.SHOWS) <= set(typed)
+
+
+def test_the_workflows_edit_sends_grade_into_the_container(tmp_path, run):
+    copy_into(tmp_path, "grade")
+    write_script(tmp_path / "grader/cmake/container.sh", "echo in the container")
+    run("sh", "-c", re.search("sed .*", jobs_of("containers")["grade"])[0], cwd=tmp_path)
+    assert run("./grade", cwd=tmp_path).stdout == "in the container\n"
+
+
+def test_the_sites_lockfile_is_current_and_holds_for_any_registry():
+    wanted = json.loads((ROOT / "grader/site/package.json").read_text())
+    packages = json.loads((ROOT / "grader/site/package-lock.json").read_text())["packages"]
+    assert packages.pop("")["devDependencies"] == wanted["devDependencies"]
+    assert [name for name, package in packages.items() if "resolved" in package or "integrity" not in package] == []
