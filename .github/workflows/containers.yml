@@ -35,8 +35,8 @@ jobs:
       - run: ./grade demo <labs/05-cluster/apps/patina/tour.txt | tee /dev/stderr | grep -E '^(patina> )?rain$'
       - run: ./grade doctor
       - run: ./grade run 1a --tree solutions
-      - run: ./grade lint 01 --tree solutions
-      - run: ./grade bench 01 --tree solutions
+      - run: ./grade lint 01 --tree solutions || [ $? = 1 ]  # it may have advice
+      - run: ./grade bench 01 --tree solutions || [ $? = 1 ]  # a shared machine may miss a goal
       - name: The zip and the progress are on the host, and the build is not
         run: |
           ./grade submit 1a || [ $? = 1 ]  # the starter fails its tests

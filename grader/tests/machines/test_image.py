@@ -37,9 +37,11 @@ def test_a_user_judges_offline(container):
     container.type("./grade run 1a --tree solutions", network=False)
 
 
-def test_lint_and_bench_need_nothing_more(container):
-    container.type("./grade lint 01 --tree solutions", network=False)
-    container.type("./grade bench 01 --tree solutions", network=False)
+@pytest.mark.parametrize("command", ["lint", "bench"])
+def test_a_command_of_the_book_needs_nothing_more(container, command):
+    """The exit code 1 is a finding or a missed goal, and a missing package gives 75."""
+    done = container.type(f"./grade {command} 01 --tree solutions", network=False, status=None, merged=True)
+    assert done.returncode in (0, 1), done.stdout
 
 
 def test_the_laptop_gets_the_zip_and_no_cache(container, laptop):
