@@ -12,10 +12,9 @@ import os
 import sys
 
 import pytest
+from client_libraries import CLIENTS, SCRIPTS, debians_python, npm_modules
 from course_files import ROOT
 
-SCRIPTS = ROOT / "labs/05-cluster/server/tests/redis"
-CLIENTS = ROOT / "build/redis-clients"
 TARGET = "patina_05_solutions_on_solutions_app_patina"
 
 
@@ -33,10 +32,7 @@ def test_replies_are_those_of_redis(run, need, script, commands):
 
 
 def test_debians_redis_py_speaks_resp2(run, need, script):
-    python = need("/usr/bin/python3")
-    if run(python, "-c", "import redis", status=None).returncode != 0:
-        pytest.skip("there is no redis-py here (Debian: python3-redis)")
-    script("servers.py", python, SCRIPTS / "first_program.py")
+    script("servers.py", debians_python(run, need), SCRIPTS / "first_program.py")
 
 
 @pytest.mark.full
@@ -49,9 +45,4 @@ def test_current_redis_py(run, script):
 
 @pytest.mark.full
 def test_current_npm_clients(run, need, script):
-    if int(run(need("node"), "-p", "parseInt(process.versions.node)").stdout) < 20:
-        pytest.skip("npm's redis and ioredis need Node.js 20")
-    if run(need("npm"), "install", "--prefix", CLIENTS, "--ignore-scripts", "redis@6", "ioredis@6",
-           status=None).returncode != 0:
-        pytest.skip("npm cannot install redis and ioredis")
-    script("servers.py", "node", SCRIPTS / "first_program.js", env={"NODE_PATH": CLIENTS / "node_modules"})
+    script("servers.py", "node", SCRIPTS / "first_program.js", env={"NODE_PATH": npm_modules(run, need)})

@@ -29,6 +29,14 @@ try:
 except redis.ResponseError as error:
     assert "keys do not expire" in str(error)
 
+lock = client.lock("lock")
+assert lock.acquire()
+try:
+    lock.release()
+    raise AssertionError("a script has run")
+except redis.ResponseError:
+    assert client.delete("lock") == 1
+
 
 def add_one(pipeline):
     count = int(pipeline.get("count") or 0)

@@ -1,0 +1,161 @@
+# SPDX-License-Identifier: Apache-2.0
+# Copyright The Patina Authors
+
+"""The recipes for BEGIN in docs/transactions.md are safe, and the libraries retry as docs/redis.md says.
+
+The code and the settings come from the pages. PATINA_PROGRAM=FILE tests that program instead of the reference.
+"""
+
+import os
+import re
+import select
+import signal
+import subprocess
+import types
+
+import pytest
+from client_libraries import SCRIPTS, conda_forges_python, debians_python, npm_modules
+from course_files import ROOT, commands_of
+from lost_reply import losing_reply_to
+from real_nodes import Nodes, wait_until
+
+PAGE = "docs/transactions.md"
+ABSENT, WHOLE = [100, 100], [70, 130]
+
+
+@pytest.fixture(scope="module")
+def nodes(patina, tmp_path_factory):
+    with Nodes(patina, tmp_path_factory.mktemp("nodes")) as started:
+        started.start_all()
+        wait_until(lambda: started.ask(2, "SPLIT m") == "OK")
+        yield started
+
+
+@pytest.fixture(scope="module", params=["redis-py 4", "redis-py 7", "ioredis 6", "node-redis 6"])
+def library(request, run, need, tmp_path_factory):
+    """`title` is its row in the table of retries. Node.js finds the packages from `folder`."""
+    title, name, folder = request.param, request.param.split()[0], tmp_path_factory.mktemp("recipe")
+    if name == "redis-py":
+        program = (debians_python if title == "redis-py 4" else conda_forges_python)(run, need)
+        recipe, caller = folder / "recipe.py", SCRIPTS / "recipe_caller.py"
+    else:
+        (folder / "node_modules").symlink_to(npm_modules(run, need))
+        program, recipe, caller = "node", folder / "recipe.mjs", SCRIPTS / "recipe_caller.js"
+    recipe.write_text(commands_of(PAGE, name))
+    return types.SimpleNamespace(title=title, name=name, folder=folder, program=program, recipe=recipe, caller=caller)
+
+
+@pytest.fixture
+def start_caller(library, nodes):
+    """Returns a function that gives the new program a line, and returns its answer. See recipe_caller.py."""
+    started = []
+
+    def start(port=nodes.ports["redis", 1], settings=()):
+        command = [library.program, library.caller, library.name, library.recipe, str(port), *settings]
+        process = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True,
+                                   env={**os.environ, "NODE_PATH": str(library.folder / "node_modules")})
+        started.append(process)
+
+        def tell(line):
+            print(line, file=process.stdin, flush=True)
+            assert select.select([process.stdout], [], [], 120)[0], f"no answer to {line}"
+            return process.stdout.readline().strip() or pytest.fail(f"the program has ended at {line}")
+
+        return tell
+
+    yield start
+    for process in started:
+        process.kill()
+        process.communicate()
+
+
+def open_accounts(nodes, suffix=""):
+    """Returns the commands of a transfer between two accounts in different regions, and what reads the balances."""
+    source, target = f"alice{suffix}", f"zoe{suffix}"
+    wait_until(lambda: nodes.ask(2, f"MSET {source} 100 {target} 100") == "OK")
+    return [f"DECRBY {source} 30", f"INCRBY {target} 30"], lambda: [number(nodes, source), number(nodes, target)]
+
+
+def number(nodes, key):
+    return int(nodes.ask(2, f"GET {key}"))
+
+
+def test_the_pages_transfer_commits(run, nodes, library):
+    assert nodes.ask(2, "MSET alice 100 bob 100") == "OK"
+    example = library.recipe.with_stem("example")
+    transfer = commands_of(PAGE, f"{library.name}-transfer").replace("6381", str(nodes.ports["redis", 1]))
+    example.write_text(library.recipe.read_text() + transfer)
+    run(library.program, example, timeout=120)
+    assert [number(nodes, "alice"), number(nodes, "bob")] == WHOLE
+
+
+@pytest.mark.parametrize("stop", [signal.SIGTERM, pytest.param(signal.SIGKILL, marks=pytest.mark.full)],
+                         ids=lambda stop: stop.name)
+def test_a_restart_at_any_step_leaves_nothing_of_a_transfer(nodes, start_caller, stop):
+    """One restart meets a program before each step. Another program has no recipe, and shows the danger."""
+    programs = [(done, start_caller(), *open_accounts(nodes, done)) for done in range(3)]
+    for done, tell, steps, _ in programs:
+        assert tell("enter") == "OK"
+        assert [tell(f"tx {step}") for step in steps[:done]] == ["70", "130"][:done]
+    careless, (first, second), careless_balances = start_caller(), *open_accounts(nodes)
+    assert [careless("shared BEGIN"), careless(f"shared {first}")] == ["OK", "70"]
+
+    nodes.running[1].send_signal(stop)
+    nodes.running[1].wait(60)
+    nodes.launch(1, nodes.command(1))
+    wait_until(lambda: nodes.ask(1, "SET is-back 1") == "OK")
+
+    for done, tell, steps, balances in programs:
+        for step in steps[done:] * 2:  # The second attempt comes after the library has seen the loss.
+            assert tell(f"tx {step}").startswith("error:")
+        assert tell("leave").startswith("error:")
+        assert balances() == ABSENT
+        assert [tell("enter"), *(tell(f"tx {step}") for step in steps), tell("leave")] == ["OK", "70", "130", "OK"]
+        assert balances() == WHOLE
+    assert careless(f"shared {second}") == "130"
+    assert careless_balances() == [100, 130]
+
+
+def test_a_transfer_whose_commit_gets_no_reply_is_whole_and_not_repeated(nodes, start_caller):
+    steps, balances = open_accounts(nodes)
+    with losing_reply_to("COMMIT", nodes.ports["redis", 1]) as port:
+        tell = start_caller(port)
+        assert [tell("enter"), *(tell(f"tx {step}") for step in steps)] == ["OK", "70", "130"]
+        assert tell("leave").startswith("error:")
+    assert balances() == WHOLE
+
+
+@pytest.mark.parametrize("mode", ["", " PESSIMISTIC"], ids=["plain", "pessimistic"])
+def test_an_exception_undoes_the_transaction_and_no_other_write(nodes, start_caller, mode):
+    (first, _), balances = open_accounts(nodes)
+    assert nodes.ask(2, "MSET meanwhile 0 later 0") == "OK"
+    tell = start_caller()
+    assert [tell(f"enter{mode}"), tell(f"tx {first}")] == ["OK", "70"]
+    assert tell("tx GET alice FOR UPDATE").startswith("error:") == (mode != " PESSIMISTIC")
+    assert tell("shared SET meanwhile 1") == "OK"
+    assert tell("throw") == "error: thrown"
+    assert [tell("shared INCRBY later 1") for _ in range(3)] == ["1", "2", "3"]
+    assert (balances(), number(nodes, "meanwhile"), number(nodes, "later")) == (ABSENT, 1, 3)
+    assert tell(f"shared {first}") == "70", "the transaction still holds its lock"
+
+
+def test_a_conflict_reaches_the_caller(nodes, start_caller):
+    steps, balances = open_accounts(nodes)
+    tell = start_caller()
+    assert [tell("enter"), *(tell(f"tx {step}") for step in steps)] == ["OK", "70", "130"]
+    assert tell("shared SET zoe 5") == "OK"
+    assert tell("leave").startswith("error: CONFLICT")
+    assert balances() == [100, 5]
+
+
+def test_a_lost_reply_repeats_a_write_as_the_manual_says(run, nodes, library, start_caller):
+    is_debians = library.title == "redis-py 4"
+    if is_debians and run(library.program, "-c", "import redis; print(redis.VERSION[0])").stdout != "4\n":
+        pytest.skip("this system's redis-py is not version 4")
+    default, advice = re.search(rf"^\| {library.title} \| (.*) \| (.*) \|$", (ROOT / "docs/redis.md").read_text(),
+                                re.M).groups()
+    for settings, is_resent in (([], default.startswith("resends")), (re.findall("`(.*)`", advice), False)):
+        assert nodes.ask(2, "SET counter 0") == "OK"
+        with losing_reply_to("INCRBY", nodes.ports["redis", 1]) as port:
+            answer = start_caller(port, settings)("shared INCRBY counter 1")
+        assert (answer.startswith("error:"), number(nodes, "counter")) == ((False, 2) if is_resent else (True, 1))
