@@ -1,12 +1,18 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""The page of benchmarks has every row of every bench, and its tables show where we lose."""
+"""The page of benchmarks has every row of every bench, and its tables show where we lose.
+
+Each core task from lab 02 on has a picture, and the pictures are what their source draws.
+"""
 
 import importlib
 import json
+import re
+import sys
 
 import pytest
+from course_files import TASKS
 
 
 @pytest.fixture
@@ -35,3 +41,19 @@ def test_a_part_replaces_only_its_own_section(write):
         page = write.with_section(page, part, f"new {part}\n")
     assert [line for line in page.splitlines() if line.startswith(("new ", "|"))] == [
         f"new {part}" for part in write.PARTS]
+
+
+def test_the_books_pictures_are_up_to_date(root, run, tmp_path, pytestconfig):
+    book = root / "docs/pictures/book"
+    for folder in (tmp_path, book) if pytestconfig.getoption("rewrite") else (tmp_path,):
+        run(sys.executable, "-B", root / "docs/pictures/source/draw_book.py", folder)
+    drawn, kept = ({path.name: path.read_bytes() for path in folder.iterdir()} for folder in (tmp_path, book))
+    assert [name for name in drawn | kept if drawn.get(name) != kept.get(name)] == [], "run this test with --rewrite"
+
+
+def test_each_core_task_from_lab_02_on_has_a_diagram_or_a_described_picture(root):
+    pages = {name: (root / task["chapter"]).read_text() for name, task in TASKS.items()
+             if task["kind"] == "core" and task["lab"] >= "02"}
+    assert pages
+    assert [name for name, page in pages.items()
+            if not re.search(rf"```mermaid|!\[[^]]{{40,}}\]\(\.\./\.\./pictures/book/{name}\.svg\)", page)] == []
