@@ -8,6 +8,7 @@
 
 #include <fmt/format.h>
 
+#include <cstdlib>
 #include <memory>
 
 namespace grader {
@@ -33,12 +34,35 @@ void remove_all_but_environment(const fs::path& build) {
   fmt::print("{}\n", say("clean.kept-environment"));
 }
 
+// In our containers build/ is a mount point, which cannot be removed. Its links lead to the outputs
+// on the laptop (cmake/examine.sh), and they stay too.
+bool is_volume(const fs::path& build) {
+  const char* const volume = std::getenv("PATINA_VOLUME");
+  return volume != nullptr && build == volume;
+}
+
+void remove_all_but_links(const fs::path& folder) {
+  for (const fs::path& entry : std::vector<fs::path>(fs::directory_iterator(folder), {})) {
+    if (entry.filename() == "site")  // the link is site/dist
+      remove_all_but_links(entry);
+    else if (!fs::is_symlink(entry))
+      fs::remove_all(entry);
+  }
+}
+
+void empty_volume(const fs::path& build) {
+  remove_all_but_links(build);
+  fmt::print("{}\n", say("clean.emptied-volume"));
+}
+
 void clean(Context& context, bool all, bool yes) {
   if (all && !confirm(context, say("clean.ask"), yes)) {
     fmt::print("{}\n", say("clean.left"));
     return;
   }
-  if (all || !fs::exists(context.root / "build/.conda"))
+  if (is_volume(context.root / "build"))
+    empty_volume(context.root / "build");
+  else if (all || !fs::exists(context.root / "build/.conda"))
     remove_folder(context.root, "build");
   else
     remove_all_but_environment(context.root / "build");

@@ -10,8 +10,8 @@ import pytest
 from course_files import ROOT, copy_into
 
 # The pages name these too. They are caches, or programs and logs that are used inside the container.
-CACHES = {".built", ".conda", ".emscripten", ".inputs", "MODE", "asan", "bin", "grader", "library", "plain", "release",
-          "run", "stages", "tsan", "waits"}
+CACHES = {".built", ".conda", ".emscripten", ".foreground", ".inputs", "MODE", "asan", "bin", "grader", "library",
+          "plain", "release", "run", "stages", "tsan", "waits"}
 
 
 @pytest.fixture
@@ -53,3 +53,13 @@ def test_the_links_work_again_after_either_side_was_emptied(start, tmp_path, rem
 @pytest.mark.parametrize("setting", [{"outputs": "not-mounted"}, {"outputs": "course/build"}, {"volume": "of-another"}])
 def test_without_both_mounts_nothing_is_linked(start, setting):
     assert start(**setting) == set()
+
+
+def test_clean_empties_the_volume_and_keeps_the_outputs(start, grade, tmp_path):
+    start()
+    build = tmp_path / "course/build"
+    copy_into(tmp_path / "course", "grader/report/messages", "labs")
+    (build / "plain").mkdir()
+    (build / "submit/a.zip").touch()
+    grade("clean", course=tmp_path / "course", env={"PATINA_VOLUME": build})
+    assert not (build / "plain").exists() and (build / "submit/a.zip").exists()
