@@ -126,7 +126,8 @@ void tell_end(const Catch::Counts& counts) {
 // Ends the program before Catch2's summary, if that would call a failed test passed.
 void correct_summary(const Catch::Counts& tests) {
   if (failed_by_rules == 0) return;
-  std::printf("Test cases: %d passed, %d failed\n", static_cast<int>(tests.passed) - failed_by_rules,
+  std::printf("Test cases: %d passed, %d failed\n",
+              static_cast<int>(tests.passed) - failed_by_rules,
               static_cast<int>(tests.failed) + failed_by_rules);
   std::exit(EXIT_FAILURE);
 }

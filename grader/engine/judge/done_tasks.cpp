@@ -23,12 +23,14 @@ std::string state_of_given(const Course& course, const Task& task, FileStates& f
   const Lab& own = course.lab_of(task);
   for (const Lab& lab : course.labs) {
     if (lab.id > own.id) break;
-    for (const char* part : {"include", "given", "server"}) add(fs::path("labs") / lab.folder / part);
+    for (const char* part : {"include", "given", "server"})
+      add(fs::path("labs") / lab.folder / part);
     add(fs::path("solutions") / lab.folder / "src");
   }
   std::set<fs::path> tests;  // the task's own, and what the lab's tasks share
   std::error_code absent;
-  for (const auto& entry : fs::directory_iterator(course.root / "labs" / own.folder / "tests", absent))
+  const fs::path folder = course.root / "labs" / own.folder / "tests";
+  for (const auto& entry : fs::directory_iterator(folder, absent))
     if (const Task* const owner = course.task(entry.path().filename().string());
         owner == nullptr || owner == &task)
       tests.insert(entry.path());

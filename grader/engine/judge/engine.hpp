@@ -6,7 +6,7 @@
 // Interface:
 //   judge(course, request, progress)     everything that `grader run` does between reading its
 //                                        arguments and writing its report
-//   build_ahead(course, request)         only builds what a later judge() of the learner's tree needs
+//   build_ahead(course, request)         builds the learner's programs, and runs none
 //
 // A fault of the grader is never blamed on the learner: it comes out as GRADER_ERROR.
 // Thread rule: one judge() at a time in a process; it uses threads of its own.

@@ -172,9 +172,10 @@ TEST_CASE("An error in a header fails only the tests that would fail by themselv
   course.folder.write(learners_file, value_header("Needed::one"));
   course.folder.write("labs/01-a/include/patina/needed.hpp",
                       "struct Needed { enum { one = 1 }; };\n");
-  course.add_test("1a.04", "needed", "value()", "#include <patina/value.hpp>\n#define ALONE\n");
+  // The headers of public tests are in the prelude of all.
+  course.add_test("1a.h01", "needed", "value()", "#include <patina/value.hpp>\n");
   course.add_test("1a.05", "value", "value()");
-  CHECK(course.run({"1a.04", "1a.01", "1a.05"}) == 1);
+  CHECK(course.run({"1a.h01", "1a.01", "1a.05"}) == 1);
   for (const char* id : {"1a.01", "1a.05"})
     CHECK(has(course.result.programs.at(id).output, "value.hpp:2:"));
 }
