@@ -93,6 +93,7 @@ const TestResult* WatchScreen::test_to_show(const RunResult& run) const {
   const auto open = open_tests(run);
   if (open.empty()) return nullptr;
   const TestResult* const same = open_test_of(run, on_screen_->id);
+  if (same != nullptr && same->verdict == Verdict::build) return same;  // a typo loses no place
   const auto was_open = [&](const TestResult* test) { return open_test_of(run_, test->id); };
   if (same != nullptr && same->verdict == Verdict::wrong && std::ranges::all_of(open, was_open))
     return same;

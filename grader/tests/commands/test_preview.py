@@ -98,6 +98,19 @@ def test_an_error_in_a_header_that_the_test_does_not_include_is_shown(course):
         assert re.search(rf"(?s)BUILD.*ref_cell\.hpp:\d+.*{PREVIEW}", watch.screen())
 
 
+def test_a_typo_does_not_move_the_screen_to_another_test(course, run):
+    solve(course, "1a")
+    run("patch", "-p2", "--no-backup-if-mismatch", "--input",
+        ROOT / "grader/mutants/01-ownership/1a-assign-leaks.diff", cwd=course / "labs")
+    wrong = (course / "labs" / BOX).read_text()
+    with Watching(course, "1a") as watch:
+        assert watch.whole_screen().startswith("FAIL 1a.09 WRONG")
+        for text, verdict in ((wrong + "retrun 1;\n", "BUILD"), (wrong, "WRONG")):
+            (course / "labs" / BOX).write_text(text)
+            assert watch.screen().startswith(f"FAIL 1a.09 {verdict}")
+            assert watch.screen().startswith(f"FAIL 1a.09 {verdict}")
+
+
 def test_saves_and_ctrl_c_stop_the_compilers_and_leave_no_wrong_screen(course, grade):
     solve(course, "1a")
     box = course / "labs" / BOX
