@@ -64,7 +64,7 @@ int exit_code_of(const std::vector<JudgedHandedIn>& judged, const ClassOutcome& 
     if (one.judgement.run.exit == exit_fault) return exit_fault;
   for (const ScoreChange& change : outcome.changes)
     if (change.is_held) return exit_failed;
-  return exit_ok;
+  return outcome.conflicts.empty() ? exit_ok : exit_failed;
 }
 
 void judge_and_publish(Context& context, const Request& request, ClassFolder& results,
@@ -112,11 +112,15 @@ void judge_folder(Context& context, ClassOptions& options) {
   const std::vector<std::string> words = listed_words(term.what);
   if (words.empty()) throw UsageError(say("class.no-lab"));
   if (term.publishes_all && !term.publish_only.empty()) throw UsageError(say("class.publish-both"));
+  if (!term.written_points.empty() && !term.publishes_all && term.publish_only.empty())
+    throw UsageError(say("class.written-points-alone"));
   const Assignment* const assignment = assignment_among(course, words);
   if (assignment != nullptr) term.what = assignment->name;
   context.choose_points(words, true);
-  options.request.tests = select(course, words, options.public_only);
-  if (options.request.tests.empty()) throw UsageError(say("class.no-lab"));
+  if (assignment == nullptr || !assignment->tasks.empty()) {
+    options.request.tests = select(course, words, options.public_only);
+    if (options.request.tests.empty()) throw UsageError(say("class.no-lab"));
+  }
   require_listed_tests(course, options.request.tests);
   const Lab lab = graded_lab(course, options.request, assignment);
   if (assignment == nullptr && !course.syllabus.assignments.empty())
@@ -156,6 +160,11 @@ void add_class(Arguments& arguments, Context& context) {
       .option("--out,-o", options->out, say("class.out"))
       .flag("--publish", options->term.publishes_all, say("class.publish"))
       .option("--publish-only", options->term.publish_only, say("class.publish-only"))
+      .choice(
+          "--written-points", {"scale", "keep"},
+          [options](const std::string& word) { options->term.written_points = word; },
+          say("class.written-points"))
+      .option("--merge", options->term.merge, say("class.merge"))
       .option("--again", options->term.again, say("class.again"))
       .option("--drop", options->term.drop, say("class.drop"))
       .option("--encoding", options->term.encoding, say("class.encoding"))

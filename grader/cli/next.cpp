@@ -123,7 +123,7 @@ void next(Context& context, const Words& words) {
     fmt::print("{}\n", say("next.task-done", task->id, task->title));
     if (has_threads(course, *task)) fmt::print("{}\n", say("report.races", task->id));
   }
-  fmt::print("{}\n", say(wanted.empty() ? "standing.all-done" : "next.named-done"));
+  fmt::print("{}\n", after_last_task(course, words));
 }
 
 }  // namespace

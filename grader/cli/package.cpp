@@ -70,8 +70,8 @@ void package(Context& context, const PackageOptions& options) {
   if (leaks.empty()) {
     if (!is_whole)
       for (const std::string& note : plan_notes(course, plan.handout)) fmt::print("{}\n", note);
-    if (plan.assignment != nullptr && plan.assignment->written_points > 0)
-      fmt::print("{}\n", say("package.written", plan.assignment->written_points));
+    if (plan.assignment != nullptr && plan.assignment->written_points() > 0)
+      fmt::print("{}\n", say("package.written", plan.assignment->written_points()));
     fmt::print("{}\n", say("package.made", options.out, options.platform));
     return;
   }

@@ -9,6 +9,7 @@
 #include <grader/course/parts.hpp>
 #include <grader/course/translation.hpp>
 #include <grader/gradebook/standing.hpp>
+#include <grader/gradebook/unanswered.hpp>
 #include <grader/report/terminal/layout.hpp>
 
 #include <fmt/format.h>
@@ -55,8 +56,9 @@ void print_tasks(const std::vector<TaskStanding>& standings, const TaskStanding*
   }
 }
 
-void print_assignment(const Assignment& assignment, const std::vector<TaskStanding>& standings,
-                      const TaskStanding* next, std::size_t title_width) {
+void print_assignment(const Course& course, const Assignment& assignment,
+                      const std::vector<TaskStanding>& standings, const TaskStanding* next) {
+  const std::size_t title_width = width_of_titles(course);
   fmt::print("{}{}{}\n", say("syllabus.assignment", assignment.name, assignment.points()),
              assignment.due.empty() ? "" : say("syllabus.due", assignment.due),
              assignment.title.empty() ? "" : "  " + assignment.title);
@@ -70,9 +72,12 @@ void print_assignment(const Assignment& assignment, const std::vector<TaskStandi
     row.erase(row.find_last_not_of(' ') + 1);
     fmt::print("{}\n", row);
   }
-  if (!assignment.written.empty())
-    fmt::print("  {}\n", say("syllabus.written", assignment.place_of(assignment.written),
-                             assignment.written_points));
+  const std::vector<WrittenPart> open = unanswered_parts(course, assignment);
+  for (const WrittenPart& part : assignment.written) {
+    const bool is_open = std::ranges::count(open, part.file, &WrittenPart::file) > 0;
+    fmt::print("  {}\n", say(is_open ? "syllabus.written-open" : "syllabus.written",
+                             assignment.place_of(part.file), part.points));
+  }
 }
 
 void print_next(const TaskStanding& next) {
@@ -91,6 +96,21 @@ void print_next(const TaskStanding& next) {
 
 }  // namespace
 
+std::string after_last_task(const Course& course, const std::vector<std::string>& words) {
+  const auto is_named = [&](const Assignment& assignment) {
+    return std::ranges::any_of(
+        words, [&](const std::string& word) { return course.syllabus.named(word) == &assignment; });
+  };
+  std::string text;
+  for (const Assignment& assignment : course.syllabus.assignments) {
+    if (!words.empty() && !is_named(assignment)) continue;
+    for (const WrittenPart& part : unanswered_parts(course, assignment))
+      text += "\n  " + say("syllabus.written", assignment.place_of(part.file), part.points);
+  }
+  if (!text.empty()) return say("syllabus.still-to-write") + text;
+  return say(words.empty() ? "standing.all-done" : "next.named-done");
+}
+
 void show_standing(Context& context) {
   const Course& course = context.course();
   if (const Lab* const lab = evening_lab(course)) return show_evening(context, *lab);
@@ -99,10 +119,10 @@ void show_standing(Context& context) {
   const TaskStanding* next = next_task(standings, progress.last_task());
   if (course.syllabus.assignments.empty()) print_tasks(standings, next, width_of_titles(course));
   for (const Assignment& assignment : course.syllabus.assignments)
-    print_assignment(assignment, standings, next, width_of_titles(course));
+    print_assignment(course, assignment, standings, next);
   if (!course.syllabus.assignments.empty()) fmt::print("{}\n", say("syllabus.hand-in"));
   if (next == nullptr)
-    fmt::print("\n{}\n", say("standing.all-done"));
+    fmt::print("\n{}\n", after_last_task(course, {}));
   else
     print_next(*next);
   if (!current_translation().is_empty()) fmt::print("{}\n", say("main.translated"));

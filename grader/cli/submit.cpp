@@ -15,6 +15,7 @@
 #include <grader/engine/submission/own_work.hpp>
 #include <grader/engine/submission/written_answers.hpp>
 #include <grader/engine/tools/doctor.hpp>
+#include <grader/gradebook/unanswered.hpp>
 #include <grader/report/formats/report.hpp>
 
 #include <fmt/format.h>
@@ -38,42 +39,83 @@ std::vector<std::string> places_under(const Course& course, const std::string& f
   return places;
 }
 
-// Takes all that the learner has written in the assignment's folder. Returns whether there is any.
-bool add_written_answer(const Course& course, const Assignment& assignment, Texts& files) {
+// Takes all that the learner has written in the assignment's folder.
+void add_written_answer(const Course& course, const Assignment& assignment, Texts& files) {
   HandoutRecord handed = read_record(course.root).value_or(HandoutRecord());
-  const std::size_t before = files.size();
   for (const std::string& place : places_under(course, assignment.place_of(""))) {
     const std::string text = read_text(course.root / place);
     if (!has(place, "/.") && checksum_of(text) != handed.checksums[place]) files[place] = text;
   }
-  return files.size() > before;
 }
 
-Texts work_to_submit(const Course& course, const std::set<const Lab*>& labs, const Request& request,
-                     std::string& warnings) {
+struct Work {
   Texts files;
+  std::string warnings;
+  std::string unanswered;  // a sentence for each written answer that is missing
+};
+
+Work work_to_submit(const Course& course, const std::set<const Lab*>& labs,
+                    const std::set<const Assignment*>& with_written) {
+  Work work;
   for (const Lab* lab : labs) {
-    files.merge(own_work(course, *lab));
+    work.files.merge(own_work(course, *lab));
     for (const std::string& place : places_under(course, "labs/" + lab->folder + "/src"))
-      if (is_document(place) && !files.contains(place))
-        warnings += say("submit.not-packed", place) + "\n";
+      if ((is_document(place) || is_picture(place)) && !work.files.contains(place))
+        work.warnings += say("submit.not-packed", place) + "\n";
   }
-  for (const Assignment* one : with_written_part(course, request.tests))
-    if (!add_written_answer(course, *one, files))
-      warnings += say("submit.unanswered", one->place_of(one->written), one->written_points) + "\n";
-  return files;
+  for (const Assignment* one : with_written) {
+    add_written_answer(course, *one, work.files);
+    for (const WrittenPart& part : unanswered_parts(course, *one))
+      work.unanswered += say("submit.unanswered", one->place_of(part.file), part.points) + "\n";
+  }
+  return work;
+}
+
+// Returns the file to judge: what goes into a pipe can't be read back, so that is a copy.
+fs::path pack_work(const Texts& files, const fs::path& folder, const fs::path& zip) {
+  fs::remove_all(folder);
+  for (const auto& [place, text] : files) write_text(folder / place, text);
+  fs::path packed = is_link_or_stream(zip) ? fs::path(folder.string() + "-copy.zip") : zip;
+  std::vector<std::string> entries;
+  for (const char* entry : {"labs", "assignments"})
+    if (fs::exists(folder / entry)) entries.emplace_back(entry);
+  pack(folder, entries, packed, Archive::zip);
+  if (packed != zip) deliver(read_text(packed), zip.string());
+  return packed;
+}
+
+// The code is the learner's own, so a machine without a sandbox and bsdtar can judge it too.
+int judge_package(Context& context, const Request& request, const fs::path& folder,
+                  const fs::path& packed) {
+  const Course& course = context.course();
+  const bool can_unpack = examine_sandbox(course.root).health == Health::pass;
+  if (!can_unpack) os::trust_container();
+  os::become_subreaper();
+  const RunResult run =
+      judge_submission(course, request, can_unpack ? packed : folder, progress_line(context)).run;
+  clear_progress();
+  const ReportOptions style{context.use_color(), false, context.columns(), !context.is_terminal()};
+  fmt::print("{}\n", text_report(run, course, style));
+  return run.exit;
+}
+
+const char* advice_after(int exit_code, const Work& work) {
+  if (exit_code == exit_fault) return "submit.unjudged";
+  if (!work.unanswered.empty()) return "submit.incomplete";
+  return exit_code == exit_ok ? "submit.passing" : "submit.failing";
 }
 
 void submit(Context& context, const SubmitOptions& options) {
   const Course& course = context.course();
   context.choose_points(options.what, true);
-  Request request;
-  request.jobs = options.jobs;
-  request.tests = select(course, options.what, true);
-  std::set<const Lab*> labs;
-  for (const Test* test : request.tests) labs.insert(&course.lab_of(course.task_of(*test)));
   const Assignment* const assignment =
       options.what.size() == 1 ? course.syllabus.named(options.what.front()) : nullptr;
+  const bool has_tasks = assignment == nullptr || !assignment->tasks.empty();
+  Request request;
+  request.jobs = options.jobs;
+  if (has_tasks) request.tests = select(course, options.what, true);
+  std::set<const Lab*> labs;
+  for (const Test* test : request.tests) labs.insert(&course.lab_of(course.task_of(*test)));
   if (assignment == nullptr && labs.size() != 1) throw UsageError(say("submit.one-lab"));
 
   const std::string name = assignment != nullptr ? assignment->name : (*labs.begin())->id;
@@ -83,35 +125,22 @@ void submit(Context& context, const SubmitOptions& options) {
   if (zip.extension() != ".zip" && !fs::is_other(zip, absent))
     throw UsageError(say("submit.no-zip", options.out));
 
-  std::string warnings;
-  const Texts files = work_to_submit(course, labs, request, warnings);
+  Work work = work_to_submit(
+      course, labs, has_tasks ? with_written_part(course, request.tests) : std::set{assignment});
+  if (!has_tasks && work.files.empty())
+    throw UsageError(work.unanswered.substr(0, work.unanswered.rfind('\n')));
   if (assignment == nullptr && !course.syllabus.assignments.empty())
-    warnings += say("submit.no-assignment") + "\n";
-  fs::remove_all(folder);
-  for (const auto& [place, text] : files) write_text(folder / place, text);
-  // What goes into a pipe can't be read back, so a copy is judged.
-  const fs::path packed = is_link_or_stream(zip) ? fs::path(folder.string() + "-copy.zip") : zip;
-  std::vector<std::string> entries = {"labs"};
-  if (fs::exists(folder / assignments_folder)) entries.emplace_back("assignments");
-  pack(folder, entries, packed, Archive::zip);
-  if (packed != zip) deliver(read_text(packed), zip.string());
-  fmt::print(stderr, "{}\n", say("submit.packed", files.size(), zip.string()));
-  fmt::print(stderr, "{}\n", say("submit.hints"));
-
-  // The code is the learner's own, so a machine without a sandbox and bsdtar can judge it too.
-  const bool can_unpack = examine_sandbox(course.root).health == Health::pass;
-  if (!can_unpack) os::trust_container();
-  os::become_subreaper();
-  const RunResult run =
-      judge_submission(course, request, can_unpack ? packed : folder, progress_line(context)).run;
-  clear_progress();
-  const ReportOptions style{context.use_color(), false, context.columns(), !context.is_terminal()};
-  const char* const advice = run.exit == exit_ok      ? "submit.passing"
-                             : run.exit == exit_fault ? "submit.unjudged"
-                                                      : "submit.failing";
-  fmt::print("{}\n{}\n", text_report(run, course, style), say(advice, zip.string()));
-  fmt::print("{}", warnings);
-  context.exit_code = run.exit;
+    work.warnings += say("submit.no-assignment") + "\n";
+  const fs::path packed = pack_work(work.files, folder, zip);
+  if (has_tasks) {
+    fmt::print(stderr, "{}\n", say("submit.packed", work.files.size(), zip.string()));
+    fmt::print(stderr, "{}\n", say("submit.hints"));
+    context.exit_code = judge_package(context, request, folder, packed);
+  }
+  const char* const advice = has_tasks || !work.unanswered.empty()
+                                 ? advice_after(context.exit_code, work)
+                                 : "submit.only-written";
+  fmt::print("{}{}{}\n", work.warnings, work.unanswered, say(advice, zip.string()));
 }
 
 }  // namespace

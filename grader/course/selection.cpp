@@ -91,6 +91,8 @@ std::vector<const Test*> select(const Course& course, const std::vector<std::str
     const bool is_kind = !word.empty() && without_kind(word).empty();  // as in "run lab 1"
     if (is_kind && &word != &words.back()) continue;
     const std::vector<std::string> meant = ids_meant(course, word);
+    if (meant.empty() && course.syllabus.named(word) != nullptr)
+      throw UsageError(say("syllabus.only-written", word));
     if (meant.empty()) fail_unknown(course, word);
     ids.insert(meant.begin(), meant.end());
   }

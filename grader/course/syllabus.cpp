@@ -3,6 +3,7 @@
 
 #include <grader/course/catalogue.hpp>
 #include <grader/course/selection.hpp>
+#include <grader/course/sha256.hpp>
 #include <grader/course/syllabus.hpp>
 #include <grader/course/text.hpp>
 
@@ -23,14 +24,23 @@ bool read_syllabus_line(const Course& course, const std::string& line, Syllabus&
     words >> test.id >> test.like >> test.weight >> test.place;
     return words && test.weight > 0 && course.test(test.like) != nullptr;
   }
+  if (std::string task; kind == "without-hints" && words >> task) {
+    syllabus.without_hints.insert(task);
+    return true;
+  }
   if (kind == "assignment") words >> syllabus.assignments.emplace_back().name;
   if (syllabus.assignments.empty()) return kind.empty();
   Assignment& assignment = syllabus.assignments.back();
   if (kind == "title") std::getline(words, assignment.title);
   if (kind == "due") std::getline(words, assignment.due);
   if (kind == "file") std::getline(words, assignment.files.emplace_back());
-  if (kind == "written")
-    std::getline(words >> assignment.written_points >> std::ws, assignment.written);
+  if (kind == "written") {
+    WrittenPart& part = assignment.written.emplace_back();
+    std::getline(words >> part.points >> std::ws, part.file);
+  }
+  if (kind == "questions" && !assignment.written.empty())
+    words >> assignment.written.back().checksum;
+  if (std::string task; kind == "given" && words >> task) assignment.given.insert(task);
   if (kind != "task") return true;
   AssignedTask& task = assignment.tasks.emplace_back();
   words >> task.id >> task.points >> task.is_all_or_nothing;
@@ -57,8 +67,14 @@ std::set<std::string> parts_named(const Course& course, const std::vector<std::s
 
 }  // namespace
 
+int Assignment::written_points() const {
+  int sum = 0;
+  for (const WrittenPart& part : written) sum += part.points;
+  return sum;
+}
+
 int Assignment::points() const {
-  int sum = written_points;
+  int sum = written_points();
   for (const AssignedTask& task : tasks) sum += task.points;
   return sum;
 }
@@ -85,6 +101,15 @@ const PrivateTest* Syllabus::private_test(const std::string& id) const {
   for (const PrivateTest& test : tests)
     if (test.id == id) return &test;
   return nullptr;
+}
+
+std::string checksum_of_questions(std::string text) {
+  constexpr std::string_view byte_order_mark = "\xEF\xBB\xBF";
+  if (text.starts_with(byte_order_mark)) text.erase(0, byte_order_mark.size());
+  std::erase_if(text, [](char c) { return c == ' ' || c == '\t' || c == '\r' || c == '\n'; });
+  Sha256 hash;
+  hash.add(text);
+  return hash.hex();
 }
 
 Syllabus read_syllabus(const Course& course) {

@@ -10,6 +10,7 @@
 //   add_private_tests(course, it)  only the tests
 //   use_lab_points(course, words)  a lab that is named as a whole has its own points
 //   count_named_tasks(course, words)   a task that is named counts, whatever its kind
+//   checksum_of_questions(text)    the same for a file that an editor has only saved again
 //
 // Invariant: a task is in one assignment at most. If there are any, other tasks have no points.
 // Thread rule: read only after it is applied.
@@ -34,17 +35,23 @@ struct AssignedTask {
   bool is_all_or_nothing = false;
 };
 
+struct WrittenPart {
+  std::string file;  // with the questions, relative to the teacher's folder
+  int points = 0;
+  std::string checksum;  // of the questions alone
+};
+
 struct Assignment {
   std::string name;
   std::string title;
   std::string due;
   std::string reading;
   std::vector<AssignedTask> tasks;
-  std::string written;  // the file with the questions, relative to the teacher's folder
-  int written_points = 0;
+  std::vector<WrittenPart> written;
   std::vector<std::string> files;  // further files for learners, likewise
   std::set<std::string> given;     // tasks that are handed out complete with it
 
+  int written_points() const;
   int points() const;                                   // in all
   std::string place_of(const std::string& file) const;  // in a handout
 };
@@ -60,9 +67,9 @@ struct PrivateTest {
 struct Syllabus {
   std::vector<Assignment> assignments;
   std::vector<PrivateTest> tests;
+  std::set<std::string> without_hints;  // tasks
   // Only the teacher's clone knows the rest.
   std::map<std::string, std::string> hidden_files;  // the texts that private tests need, by place
-  std::set<std::string> without_hints;              // tasks
   std::set<std::string> without_answers;
 
   // Null if there is none.
@@ -71,6 +78,7 @@ struct Syllabus {
   const PrivateTest* private_test(const std::string& id) const;
 };
 
+std::string checksum_of_questions(std::string text);
 Syllabus read_syllabus(const Course& course);
 void apply_syllabus(Course& course, const Syllabus& syllabus);
 void add_private_tests(Course& course, const Syllabus& syllabus);

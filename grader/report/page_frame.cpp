@@ -10,7 +10,7 @@
 namespace grader {
 
 std::string page_head(const std::string& title, const std::vector<std::string_view>& styles,
-                      bool has_script) {
+                      bool has_script, bool has_pictures) {
   std::string style(page_file("base.css"));
   for (const std::string_view name : styles) style += page_file(name);
   return fmt::format(R"(<!DOCTYPE html>
@@ -18,7 +18,7 @@ std::string page_head(const std::string& title, const std::vector<std::string_vi
 <head>
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
-<meta http-equiv="Content-Security-Policy" content="default-src 'none'; {}{}">
+<meta http-equiv="Content-Security-Policy" content="default-src 'none'; {}{}{}">
 <title>{}</title>
 <style>
 {}</style>
@@ -26,7 +26,8 @@ std::string page_head(const std::string& title, const std::vector<std::string_vi
 <body>
 )",
                      markup_of(catalogue_language()), "style-src 'unsafe-inline'",
-                     has_script ? "; script-src 'unsafe-inline'" : "", title, style);
+                     has_script ? "; script-src 'unsafe-inline'" : "",
+                     has_pictures ? "; img-src 'self' file:" : "", title, style);
 }
 
 std::string page_header(const std::string& heading) {

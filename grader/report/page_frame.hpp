@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What the pages that the grader writes have in common. Each is one file that loads nothing.
+// What the pages that the grader writes have in common. Each is one file, and loads nothing
+// but, if it `has_pictures`, those in the folders beside it.
 //
 // Interface:
 //   page_file("show.js")        a file of pages/, which the build embeds; empty if there is none
@@ -19,7 +20,7 @@ namespace grader {
 
 std::string_view page_file(std::string_view name);
 std::string page_head(const std::string& title, const std::vector<std::string_view>& styles,
-                      bool has_script = false);
+                      bool has_script = false, bool has_pictures = false);
 std::string page_header(const std::string& heading);
 
 }  // namespace grader

@@ -5,7 +5,7 @@
 //
 // Interface:
 //   attention_of(run)    why a teacher should look at it: "refused", "ambiguous", "nothing-found",
-//                        "out-of-time" or "does-not-build". Empty if its score is an ordinary one
+//                        "given", "out-of-time" or "does-not-build". Empty for an ordinary score
 //   receipt_lines(run)   sentences: which file was taken for which, which are missing, the notes,
 //                        and which tasks ran on the learner's own earlier files
 //   receipt_text(run)    the same as a paragraph

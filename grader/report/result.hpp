@@ -167,6 +167,8 @@ struct TaskResult {
   std::string base;  // "solutions" if any earlier task that it ran on came from there, or "labs"
   // Judge mode: it did not build on the reference, and ran on the learner's files of these tasks.
   std::vector<std::string> own_base;
+  // All or nothing, and no test has failed. The score holds only if those that did not run pass.
+  bool is_undecided = false;
   std::vector<TestResult> tests;
 };
 
@@ -191,7 +193,7 @@ struct Receipt {
   std::vector<std::string> left_out;         // names
   std::vector<std::string> doubted;          // tasks for which a file left out may have been meant
   std::vector<std::string> notes;            // sentences
-  std::string problem;  // empty, or "refused", "ambiguous", "nothing-found", "out-of-time"
+  std::string problem;  // empty, "refused", "ambiguous", "nothing-found", "given", "out-of-time"
 };
 
 struct RunResult {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
+#include <grader/course/catalogue.hpp>
 #include <grader/report/tally.hpp>
 #include <grader/report/told.hpp>
 
@@ -32,6 +33,23 @@ Verdict verdict_of(const TaskResult& task) {
   if (any(is(Verdict::grader_error))) return Verdict::grader_error;
   if (any(is(Verdict::not_implemented))) return Verdict::not_implemented;
   return any(is(Verdict::pass)) ? Verdict::pass : Verdict::skipped;
+}
+
+std::string points_text(const TaskResult& task) {
+  if (task.is_undecided) return say("syllabus.all-or-zero", task.max.text());
+  return task.score.text() + "/" + task.max.text();
+}
+
+std::string points_text(const LabResult& lab) {
+  const std::string text = lab.score.text() + "/" + lab.max.text();
+  return undecided_notes(lab).empty() ? text : say("syllabus.at-most", text);
+}
+
+std::vector<std::string> undecided_notes(const LabResult& lab) {
+  std::vector<std::string> notes;
+  for (const TaskResult& task : lab.tasks)
+    if (task.is_undecided) notes.push_back(say("syllabus.undecided", task.id, task.max.text()));
+  return notes;
 }
 
 std::vector<const TestResult*> tests_of(const RunResult& run) {

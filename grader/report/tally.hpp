@@ -6,6 +6,8 @@
 // Interface:
 //   count(course, task, visibility)   how many tests passed, were judged, and are there in all
 //   verdict_of(task)                  the verdict that stands for the task: the worst there is
+//   points_text(task), points_text(lab)   "12/20", in words that allow for an undecided task
+//   undecided_notes(lab)              a sentence for each such task
 //   tests_of(run)                     every test, in order
 //
 // Invariants: passed <= judged <= all. A test that this mode skips was not judged.
@@ -27,6 +29,10 @@ struct Count {
 
 Count count(const Course& course, const TaskResult& task, Visibility visibility);
 Verdict verdict_of(const TaskResult& task);
+
+std::string points_text(const TaskResult& task);
+std::string points_text(const LabResult& lab);
+std::vector<std::string> undecided_notes(const LabResult& lab);
 
 // Every test of the run, in order.
 std::vector<const TestResult*> tests_of(const RunResult& run);

@@ -5,7 +5,6 @@
 #include <grader/course/syntax/pattern.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/class/class_folder.hpp>
-#include <grader/engine/class/feedback.hpp>
 #include <grader/engine/class/roster.hpp>
 #include <grader/engine/class/worksheet.hpp>
 #include <grader/report/printable.hpp>
@@ -47,14 +46,18 @@ std::string deadline_in(const std::string& due) {
   return (*found)[1] + " " + ((*found)[2].empty() ? "23:59" : (*found)[2]) + ":59";
 }
 
-void require_possible_score(const ClassRow& row) {
-  const std::string& score = row.decision.score;
-  if (!score.empty() && !row.max.empty() && std::stod(score) > std::stod(row.max))
-    throw UsageError(say("class.decisions-max", row.label(), score, row.max));
-  const std::string& written = row.decision.written;
-  if (!written.empty() && !row.written_max.empty() &&
-      std::stod(written) > std::stod(row.written_max))
-    throw UsageError(say("class.decisions-written", row.label(), written, row.written_max));
+// Before 0.5.0, only the reports told which tests the last run had dropped.
+std::set<std::string> dropped_in_reports(const ClassRows& rows) {
+  const std::string start = "\n" + say("class.dropped", "");
+  std::set<std::string> dropped;
+  for (const auto& [key, row] : rows) {
+    const std::size_t at = row.findings.rfind(start);
+    if (at == std::string::npos) continue;
+    const std::string list = row.findings.substr(at + start.size());
+    for (const std::string& test : listed_words(list.substr(0, list.find('\n'))))
+      dropped.insert(test);
+  }
+  return dropped;
 }
 
 }  // namespace
@@ -70,16 +73,25 @@ ClassFolder::ClassFolder(fs::path folder, const Course& course, const Lab& lab, 
       ledger_(read_ledger(folder_, lab)) {
   if (ledger_.written.empty() && !ledger_.rows.empty()) adopt_older_results();
   follow_entries(ledger_.rows, submissions_);
+  plan_.assignment = course.syllabus.named(lab.id);
+  if (plan_.assignment != nullptr)
+    for (const WrittenPart& part : plan_.assignment->written)
+      written_maxima_.push_back(part.points);
+  if (ledger_.decisions.empty())
+    ledger_.decisions =
+        decision_table(ledger_.rows, dropped_in_reports(ledger_.rows), written_parts());
   learners_ = ledger_.rows;
   for (const HandedIn& one : submissions_) learners_[one.key()] = identity_of(one);
   note_filled_lines();  // an older grader has not
   remember_options();
   check_roster();
   mark_late_work();
-  const Decisions decisions = read_decisions();
+  std::vector<std::string> conflicts;  // publish_results() tells them
+  const Decisions decisions = read_decisions(conflicts);
   for (HandedIn& one : submissions_)
     if (decisions.of(one.key()).word == "keep") restore_upload(one);
-  plan_ = {keys_for(learners_, options_.again), decisions.dropped()};
+  plan_.again = keys_for(learners_, options_.again);
+  plan_.dropped = decisions.dropped();
   agreed_ = keys_for(learners_, options_.publish_only);
   if (options_.publishes_all)
     for (const auto& [key, row] : learners_) agreed_.insert(key);
@@ -157,15 +169,18 @@ std::vector<std::string> ClassFolder::note_filled_lines() {
   return regraded;
 }
 
-int ClassFolder::written_max() const {
-  const Assignment* const assignment = course_.syllabus.named(lab_.id);
-  return assignment != nullptr ? assignment->written_points : 0;
+// A published row may still have a part that the assignment has lost.
+std::size_t ClassFolder::written_parts() const {
+  std::size_t parts = written_maxima_.size();
+  for (const auto& [key, row] : ledger_.rows) parts = std::max(parts, row.written_maxima.size());
+  return parts;
 }
 
 void ClassFolder::mark_late_work() {
   bool has_times = false;
   for (HandedIn& one : submissions_) {
     has_times = has_times || !one.time.empty();
+    if (!written_maxima_.empty() && one.is_typed_late) one.is_late = true;
     if (!ledger_.due.empty() && one.time > ledger_.due) one.is_late = true;
   }
   if (has_times && ledger_.due.empty()) notes_.push_back(say("class.due-missing"));
@@ -180,29 +195,23 @@ void ClassFolder::restore_upload(HandedIn& submission) const {
   if (!ledger_.rows.contains(submission.key())) return;
   const ClassRow& row = ledger_.rows.at(submission.key());
   const fs::path stored = records() / "uploads" / row.submission;
-  if (!fs::is_directory(stored)) return;
-  submission.uploads = {{"", stored}};
+  const bool has_code = !lab_.tests.empty();
+  if (has_code && !fs::is_directory(stored)) return;
+  if (has_code) submission.uploads = {{"", stored}};
   submission.superseded.clear();
   submission.is_late = row.is_late;
   submission.time = row.time;
   submission.doubt = row.review == "does-not-build" || row.review == "refused" ? "" : row.review;
 }
 
-void ClassFolder::store_uploads(const std::vector<JudgedHandedIn>& judged) const {
-  const fs::path unfinished = records() / "uploads/unfinished";
-  for (const JudgedHandedIn& one : judged) {
-    const fs::path stored = records() / "uploads" / one.judgement.submission;
-    if (one.files.empty() || fs::exists(stored)) continue;
-    fs::remove_all(unfinished);
-    for (const auto& [place, text] : one.files) write_synced(unfinished / place, text);
-    fs::rename(unfinished, stored);
-  }
-}
-
-Decisions ClassFolder::read_decisions() const {
-  const auto has_written_part = [](const auto& row) { return !row.second.written_max.empty(); };
+Decisions ClassFolder::read_decisions(std::vector<std::string>& conflicts) const {
   Decisions decisions(folder_ / "decisions.csv", lab_, learners_, options_.encoding,
-                      written_max() > 0 || std::ranges::any_of(ledger_.rows, has_written_part));
+                      written_parts());
+  if (!options_.merge.empty()) {
+    if (!fs::exists(options_.merge)) throw UsageError(say("class.merge-absent", options_.merge));
+    conflicts =
+        decisions.merge({options_.merge, lab_, learners_, options_.encoding, written_parts()});
+  }
   for (const std::string& key : keys_for(learners_, options_.reviewed)) decisions.accept(key);
   for (const CsvRow& tests : read_csv(options_.drop))
     for (const std::string& test : tests) decisions.drop(without_margins(test));
@@ -211,54 +220,6 @@ Decisions ClassFolder::read_decisions() const {
 
 ImportPlan ClassFolder::import_plan() const {
   return {ledger_.platform, options_.what, ledger_.column, ledger_.worksheet};
-}
-
-// The ledger goes first: after a stop, no file shows a grade that is not published.
-void ClassFolder::write_outputs(const OutputFiles& files) {
-  const SavedEdits saved = save_edits(folder_, ledger_.written, files);
-  if (!saved.names.empty())
-    notes_.push_back(say(is_of_older_grader_ ? "class.saved-older" : "class.saved-edits",
-                         saved.folder.string(), fmt::format("{}", fmt::join(saved.names, ", "))));
-  for (const auto& [name, text] : files) ledger_.written.emplace(name, "");
-  write_ledger(folder_, lab_, ledger_);
-  ledger_.written = replace_outputs(folder_, ledger_.written, files);
-  write_ledger(folder_, lab_, ledger_);
-}
-
-ClassOutcome ClassFolder::publish_results(const std::vector<JudgedHandedIn>& judged) {
-  Decisions decisions = read_decisions();  // again: the teacher may have gone on during the judging
-  if (decisions.dropped() != plan_.dropped) throw UsageError(say("class.drop-meanwhile"));
-  if (!plan_.dropped.empty())
-    notes_.push_back(say("class.dropped", fmt::format("{}", fmt::join(plan_.dropped, ", "))));
-  for (auto& [key, row] : ledger_.rows) {
-    const std::string before = grade_words(row);
-    row.decision = decisions.of(key);
-    if (grade_words(row) != before)
-      notes_.push_back(say("class.decided", row.label(), before, grade_words(row)));
-  }
-  ClassRows rows;
-  for (const JudgedHandedIn& one : judged) {
-    ClassRow& row = rows[one.from.key()] = row_of(one, written_max());
-    row.findings = findings_of(course_, one.judgement.run, plan_.dropped);
-    row.decision = decisions.of(one.from.key());
-    if (row.decision.word == "keep" && ledger_.rows.contains(one.from.key())) {
-      row.hints = ledger_.rows.at(one.from.key()).hints;  // the stored files don't tell them
-      row.answers = ledger_.rows.at(one.from.key()).answers;
-    }
-    if (!row.decision.score.empty()) row.max = max_of(one.judgement.run, written_max());
-  }
-  Publication now = publish(ledger_.rows, rows, agreed_);
-  ledger_.rows = std::move(now.rows);
-  for (auto& [key, row] : ledger_.rows) {
-    require_possible_score(row);
-    if (!row.needs_review()) row.exported.insert({row.grade(), worksheet_comment(row)});
-  }
-  ClassOutputs outputs = outputs_of(course_, lab_, ledger_, import_plan());
-  const std::vector<std::string> regraded = note_filled_lines();
-  store_uploads(judged);
-  decisions.save(ledger_.rows);
-  write_outputs(outputs.files);
-  return {ledger_, std::move(now.changes), std::move(outputs), notes_, regraded};
 }
 
 }  // namespace grader

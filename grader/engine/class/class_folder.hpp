@@ -4,7 +4,8 @@
 // The folder of a class's results, through one run of `class` (docs/decisions/0061).
 //
 //   decisions.csv     the teacher's (decisions.hpp)
-//   records/          the grader's: verdicts, the published uploads, and the ledger (ledger.hpp)
+//   backups/          earlier states of it (lost_decisions.hpp)
+//   records/          the grader's: verdicts, uploads, written answers, and the ledger (ledger.hpp)
 //   everything else   derived from the ledger, all of it in each run (outputs.hpp)
 //
 // Interface:
@@ -18,6 +19,7 @@
 #pragma once
 
 #include <grader/engine/class/decisions.hpp>
+#include <grader/engine/class/lost_decisions.hpp>
 #include <grader/engine/class/outputs.hpp>
 #include <grader/engine/class/publication.hpp>
 
@@ -36,6 +38,8 @@ struct TermOptions {
   std::string reviewed;
   std::string again;
   std::string publish_only;
+  std::string merge;
+  std::string written_points;  // "scale", "keep" or empty
   bool publishes_all = false;
 };
 
@@ -45,6 +49,8 @@ struct ClassOutcome {
   ClassOutputs outputs;
   std::vector<std::string> notes;
   std::vector<std::string> regraded;  // learners whose new grade Moodle may skip
+  LostDecisions lost;
+  std::vector<std::string> conflicts;  // cells that --merge has not taken
 };
 
 class ClassFolder {
@@ -62,12 +68,16 @@ class ClassFolder {
   void remember_options();
   void check_roster();
   std::vector<std::string> note_filled_lines();
-  int written_max() const;
+  std::size_t written_parts() const;
   void mark_late_work();
   void restore_upload(HandedIn& submission) const;
   void store_uploads(const std::vector<JudgedHandedIn>& judged) const;
   void write_outputs(const OutputFiles& files);
-  Decisions read_decisions() const;
+  Decisions read_decisions(std::vector<std::string>& conflicts) const;
+  void apply_to_published(const Decisions& decisions);
+  ClassRows rows_of(const std::vector<JudgedHandedIn>& judged, const Decisions& decisions);
+  void settle_written_points(ClassRows& rows, Decisions& decisions);
+  LostDecisions remember(const Decisions& decisions);
   ImportPlan import_plan() const;
 
   const std::filesystem::path folder_;
@@ -79,6 +89,7 @@ class ClassFolder {
   Ledger ledger_;
   ClassRows learners_;  // who is published or has handed in
   ClassPlan plan_;
+  std::vector<int> written_maxima_;  // as the assignment has them now
   std::set<std::string> agreed_;
   std::vector<std::string> notes_;
   bool is_of_older_grader_ = false;

@@ -5,7 +5,6 @@
 #include <grader/course/catalogue.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/class/class_sheet.hpp>
-#include <grader/engine/submission/source_text.hpp>
 #include <grader/report/page_frame.hpp>
 #include <grader/report/printable.hpp>
 
@@ -18,16 +17,6 @@ namespace grader {
 namespace {
 
 constexpr std::size_t rules_shown_max = 8;
-
-std::string address_of(const std::string& name) {
-  std::string address;
-  for (const char c : name) {
-    const auto byte = static_cast<unsigned char>(c);
-    const bool is_plain = std::isalnum(byte) != 0 || c == '-' || c == '_' || c == '.';
-    address += is_plain ? std::string(1, c) : fmt::format("%{:02X}", byte);
-  }
-  return address;
-}
 
 std::string score_cell(const std::string& score, const std::string& max) {
   const bool is_whole = score == max && score != "0";
@@ -86,7 +75,7 @@ std::string row_for(const ClassRow& row, const std::vector<std::string>& tasks, 
     const TaskScore* const score = score_in(row, task);
     text += score == nullptr ? "<td></td>" : score_cell(score->score, score->max);
   }
-  if (has.written) text += "<td>" + row.decision.written + "</td>";
+  if (has.written) text += "<td>" + row.written_points() + "</td>";
   if (has.hints)
     text += "<td>" + (row.hints < 0 ? std::string() : std::to_string(row.hints)) + "</td>";
   return text + note_cell(row);
@@ -163,37 +152,16 @@ std::string absent_list(const std::vector<std::string>& absent) {
   return text + "</ul>\n";
 }
 
-std::string answer_section(const ClassRow& row, const std::string& questions) {
-  std::string text = fmt::format("<h2 id=\"{}\">{}</h2>\n<p>{}</p>\n", address_of(row.report),
-                                 markup_of(row.label()),
-                                 say(row.decision.written.empty() ? "class.answer-open"
-                                                                  : "class.report-written",
-                                     row.decision.written, row.written_max));
-  if (!row.pending.empty()) text += "<p class=\"review\">" + markup_of(row.pending) + "</p>\n";
-  if (row.answers.empty()) text += "<p class=\"review\">" + say("class.answer-none") + "</p>\n";
-  for (const std::string& answer : row.answers)
-    text += is_same_code(answer, questions)
-                ? "<p class=\"review\">" + say("class.answer-unchanged") + "</p>\n"
-                : "<pre class=\"answer\">" + markup_of(answer) + "</pre>\n";
-  if (!row.pending_answers.empty()) text += "<h3>" + say("class.answer-held") + "</h3>\n";
-  for (const std::string& answer : row.pending_answers)
-    text += "<pre class=\"answer\">" + markup_of(answer) + "</pre>\n";
-  return text;
-}
-
 }  // namespace
 
-std::string answers_page(const Course& course, const Lab& lab, const ClassRows& rows) {
-  const Assignment* const assignment = course.syllabus.named(lab.id);
-  const auto file = course.root / teacher_folder / (assignment ? assignment->written : "");
-  const std::string questions = is_regular_file(file) ? as_source(read_text(file)) : "";
-  std::multimap<std::string, const ClassRow*> by_label;  // the order of decisions.csv
-  for (const auto& [key, row] : rows)
-    if (!row.written_max.empty()) by_label.emplace(row.label(), &row);
-  const std::string title = markup_of(say("class.answers-title", lab.id));
-  std::string text = page_head(title, {"show.css", "class.css"}) + page_header(title) + "<main>\n";
-  for (const auto& [label, row] : by_label) text += answer_section(*row, questions);
-  return text + "</main>\n</body>\n</html>\n";
+std::string address_of(const std::string& name) {
+  std::string address;
+  for (const char c : name) {
+    const auto byte = static_cast<unsigned char>(c);
+    const bool is_plain = std::isalnum(byte) != 0 || c == '-' || c == '_' || c == '.';
+    address += is_plain ? std::string(1, c) : fmt::format("%{:02X}", byte);
+  }
+  return address;
 }
 
 std::string class_page(const Course& course, const Lab& lab, const ClassRows& rows,

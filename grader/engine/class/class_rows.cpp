@@ -14,6 +14,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <numeric>
 
 namespace grader {
 namespace {
@@ -103,6 +104,16 @@ std::string report_of(const HandedIn& submission, const ClassRow& row) {
 
 }  // namespace
 
+std::string Decision::written_for(std::size_t part) const {
+  return part < written.size() ? written[part] : "";
+}
+
+void Decision::set_written(std::size_t part, const std::string& points) {
+  written.resize(std::max(written.size(), part + 1));
+  written[part] = points;
+  while (!written.empty() && written.back().empty()) written.pop_back();
+}
+
 bool ClassRow::is_provisional() const {
   return decision.score.empty() && (score.empty() || (!review.empty() && !decision.settles()));
 }
@@ -111,8 +122,17 @@ std::string ClassRow::grade() const {
   if (!decision.score.empty()) return decision.score;
   if (is_provisional()) return "";
   if (written_max.empty()) return score;
-  if (decision.written.empty()) return "";
-  return (exact_points(score) += exact_points(decision.written)).text();
+  if (written_points().empty()) return "";
+  return (exact_points(score) += exact_points(written_points())).text();
+}
+
+std::string ClassRow::written_points() const {
+  Points sum;
+  for (std::size_t part = 0; part < written_maxima.size(); ++part) {
+    if (decision.written_for(part).empty()) return "";
+    sum += exact_points(decision.written_for(part));
+  }
+  return written_maxima.empty() ? "" : sum.text();
 }
 
 std::string ClassRow::reason() const {
@@ -133,19 +153,21 @@ ClassRow identity_of(const HandedIn& submission) {
   return row;
 }
 
-std::string max_of(const RunResult& run, int written_max) {
+std::string max_of(const RunResult& run, const std::vector<int>& written_maxima) {
+  const int written_max = std::accumulate(written_maxima.begin(), written_maxima.end(), 0);
   return (sum_of_labs(run).max += Points(written_max)).text();
 }
 
-ClassRow row_of(const JudgedHandedIn& judged, int written_max) {
+ClassRow row_of(const JudgedHandedIn& judged, const std::vector<int>& written_maxima) {
   const LabResult lab = sum_of_labs(judged.judgement.run);
   ClassRow row = identity_of(judged.from);
   row.submission = judged.judgement.submission;
   row.hints = judged.judgement.hints;
   row.note = remarks_on(judged);
-  if (written_max > 0) {
-    row.written_max = std::to_string(written_max);
-    row.answers = judged.answers;
+  if (!written_maxima.empty()) {
+    row.written_max = max_of({}, written_maxima);
+    row.written_maxima = written_maxima;
+    row.files = judged.written;
   }
   for (const TestResult* test : tests_of(judged.judgement.run)) {
     row.verdicts[test->id] = to_string(test->verdict);
@@ -155,7 +177,7 @@ ClassRow row_of(const JudgedHandedIn& judged, int written_max) {
   }
   row.review = review_of(judged);
   row.score = lab.score.text();
-  row.max = max_of(judged.judgement.run, written_max);
+  row.max = max_of(judged.judgement.run, written_maxima);
   row.bonus = lab.bonus.text();
   for (const TaskResult& task : lab.tasks)
     row.tasks.push_back({task.id, task.score.text(), task.max.text()});

@@ -37,9 +37,11 @@ struct Decision {
   std::string word;   // empty, "accept" (the provisional score) or "keep" (the published upload)
   std::string score;  // replaces the whole grade
   std::string remark;
-  std::string written = {};  // the points for the written answer
+  std::vector<std::string> written = {};  // points, by written part; no empty ones at the end
   bool operator==(const Decision&) const = default;
   bool settles() const { return word == "accept" || !score.empty(); }
+  std::string written_for(std::size_t part) const;  // empty if it has no points
+  void set_written(std::size_t part, const std::string& points);
 };
 
 struct ClassRow {
@@ -68,12 +70,18 @@ struct ClassRow {
   std::set<std::string> exported;  // all grades and comments that a worksheet may have from us
 
   std::string written_max;           // its part of `max`; empty if nothing is asked in writing
-  std::vector<std::string> answers;  // the written ones
+  std::vector<int> written_maxima;   // of each written part
+  std::vector<WrittenFile> files;    // the written answer, and what was not used
   std::string hidden_failures;       // for the teacher alone
-  std::vector<std::string> pending_answers;  // of the upload that is held back, if they differ
+  std::vector<WrittenFile> pending_files;  // of the upload that is held back, if they differ
+
+  // Version 0.4.0 kept only texts, and the names of other documents (older_answers.hpp).
+  std::vector<std::string> answers;
+  bool has_older_answers = false;
 
   bool is_provisional() const;  // are the tests' points still to be reviewed?
   std::string grade() const;  // empty while it needs review, or points for its written answer
+  std::string written_points() const;  // their sum; empty until each part has some
   std::string reason() const;  // why it has no grade, as in results.csv
   bool needs_review() const { return grade().empty(); }
   std::string label() const { return id.empty() || id == name ? name : name + " (" + id + ")"; }
@@ -82,8 +90,8 @@ struct ClassRow {
 using ClassRows = std::map<std::string, ClassRow>;  // by HandedIn::key()
 
 ClassRow identity_of(const HandedIn& submission);
-ClassRow row_of(const JudgedHandedIn& judged, int written_max = 0);
-std::string max_of(const RunResult& run, int written_max);
+ClassRow row_of(const JudgedHandedIn& judged, const std::vector<int>& written_maxima = {});
+std::string max_of(const RunResult& run, const std::vector<int>& written_maxima);
 std::string review_words(const ClassRow& row);
 std::string grade_words(const ClassRow& row);
 std::set<std::string> keys_named(const ClassRows& rows, const std::string& word);

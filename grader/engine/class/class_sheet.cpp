@@ -39,7 +39,7 @@ CsvRow cells_of(const ClassRow& row, const std::vector<std::string>& tasks) {
   cells.push_back(is_open ? row.score : "");
   cells.insert(cells.end(), {row.score, row.decision.word, csv_text(one_line(row.decision.remark)),
                              csv_text(row.pending), row.time});
-  cells.push_back(row.written_max.empty() ? "" : row.decision.written);
+  cells.push_back(row.written_points());
   return cells;
 }
 

@@ -6,7 +6,7 @@
 // Interface:
 //   class_csv(rows)                CSV (RFC 4180) in UTF-8, with the mark by which Excel knows it
 //   class_page(course, lab, ..)    one HTML page, which works offline and on a phone
-//   answers_page(course, lab, rows)   another, with the written answers
+//   address_of(name)               a file's name as a part of a link
 //   broken_rules(course, rows)     the rules that submissions break, and how many do; most first
 //   rows_by_name, tasks_in, score_in   what both of them are made of
 //
@@ -27,7 +27,7 @@ std::string class_csv(const ClassRows& rows);
 std::string class_page(const Course& course, const Lab& lab, const ClassRows& rows,
                        const std::vector<std::string>& absent);
 
-std::string answers_page(const Course& course, const Lab& lab, const ClassRows& rows);
+std::string address_of(const std::string& name);
 
 struct BrokenRule {
   const Rule* rule;

@@ -21,15 +21,18 @@ std::string counted_list(const char* heading, const std::vector<std::string>& li
 std::string changes_part(const std::vector<ScoreChange>& changes, bool is_held) {
   std::vector<std::string> lines;
   bool has_late_work = false;
+  bool has_older_points = false;
   for (const ScoreChange& change : changes) {
     if (change.is_held != is_held) continue;
     lines.push_back(say(change.to.empty() ? "class.change-gone" : "class.change", change.name,
                         change.from, change.to, change.why));
     has_late_work = has_late_work || change.is_late;
+    has_older_points = has_older_points || change.has_older_points;
   }
   if (!is_held || lines.empty()) return counted_list("class.changed", lines);
   return counted_list("class.would-change", lines) + say("class.agree") + "\n" +
-         (has_late_work ? say("class.agree-late") + "\n" : "");
+         (has_late_work ? say("class.agree-late") + "\n" : "") +
+         (has_older_points ? say("class.agree-written") + "\n" : "");
 }
 
 std::string gradebook_part(const ClassOutcome& outcome, const std::filesystem::path& folder) {
@@ -52,10 +55,17 @@ std::string gradebook_part(const ClassOutcome& outcome, const std::filesystem::p
   return text + "\n" + counted_list("class.feedback-by-hand", by_hand);
 }
 
+std::string decisions_part(const ClassOutcome& outcome) {
+  const LostDecisions& lost = outcome.lost;
+  std::string text = counted_list("class.decisions-lost", lost.lines);
+  if (!lost.lines.empty()) text += say("class.decisions-backup", lost.backup.string()) + "\n";
+  return text + counted_list("class.merge-conflicts", outcome.conflicts);
+}
+
 std::string answers_part(const ClassOutcome& outcome, const std::filesystem::path& folder) {
   const auto open = std::ranges::count_if(outcome.ledger.rows, [](const auto& entry) {
     const ClassRow& row = entry.second;
-    return !row.written_max.empty() && row.decision.written.empty() && row.decision.score.empty();
+    return !row.written_max.empty() && row.written_points().empty() && row.decision.score.empty();
   });
   if (open == 0) return "";
   return say("class.answers-open", open, (folder / "answers.html").string()) + "\n";
@@ -86,7 +96,8 @@ std::string class_summary(const ClassOutcome& outcome, const std::filesystem::pa
       "\n";
   text += say("class.decisions", (folder / "decisions.csv").string()) + "\n";
   return text + gradebook_part(outcome, folder) + learners_part(outcome) +
-         answers_part(outcome, folder) + changes_part(outcome.changes, true) +
+         answers_part(outcome, folder) + decisions_part(outcome) +
+         changes_part(outcome.changes, true) +
          counted_list("class.worksheet-stale", outcome.regraded);
 }
 

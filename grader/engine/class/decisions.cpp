@@ -17,14 +17,24 @@ std::string as_text_cell(const std::string& text) {
   return text.empty() ? "" : read_csv(csv_text(text)).front().front();
 }
 
+// Each column that holds a decision, with its cell.
+std::vector<std::pair<std::string, std::string>> decided_cells(const Decision& decision,
+                                                               std::size_t written_parts) {
+  std::vector<std::pair<std::string, std::string>> cells = {
+      {"decision", decision.word}, {"score", decision.score}, {"remark", decision.remark}};
+  for (std::size_t part = 0; part < written_parts; ++part)
+    cells.emplace_back(written_heading(part), decision.written_for(part));
+  return cells;
+}
+
 }  // namespace
 
 Decisions::Decisions(std::filesystem::path file, const Lab& lab, const ClassRows& learners,
-                     const std::string& encoding, bool has_written_part)
+                     const std::string& encoding, std::size_t written_parts)
     : file_(std::move(file)),
       lab_(lab),
       learners_(learners),
-      has_written_part_(has_written_part),
+      written_parts_(written_parts),
       table_(1, decision_headings) {
   std::vector<std::string> names;
   for (const auto& [key, row] : learners) names.push_back(row.name);
@@ -33,7 +43,7 @@ Decisions::Decisions(std::filesystem::path file, const Lab& lab, const ClassRows
   for (const std::string& heading : decision_headings)
     if (column_in(table_.front(), heading) == table_.front().size())
       throw UsageError(say("class.decisions-column", file_.string(), heading));
-  if (has_written_part_) add_written_column();
+  for (std::size_t part = 0; part < written_parts_; ++part) add_column(written_heading(part));
   for (std::size_t line = 1; line < table_.size(); ++line) {
     try {
       read_line(line);
@@ -44,18 +54,18 @@ Decisions::Decisions(std::filesystem::path file, const Lab& lab, const ClassRows
   }
 }
 
-void Decisions::add_written_column() {
-  if (column_in(table_.front(), "written") < table_.front().size()) return;
+void Decisions::add_column(const std::string& heading) {
+  if (column_in(table_.front(), heading) < table_.front().size()) return;
   for (CsvRow& cells : table_) cells.emplace_back();
-  table_.front().back() = "written";
+  table_.front().back() = heading;
   is_changed_ = true;
 }
 
-std::string Decisions::cell(std::size_t line, const char* heading) const {
+std::string Decisions::cell(std::size_t line, const std::string& heading) const {
   return without_margins(table_[line][column_in(table_.front(), heading)]);
 }
 
-void Decisions::set_cell(std::size_t line, const char* heading, const std::string& text) {
+void Decisions::set_cell(std::size_t line, const std::string& heading, const std::string& text) {
   table_[line][column_in(table_.front(), heading)] = text;
   is_changed_ = true;
 }
@@ -69,10 +79,12 @@ Decision Decisions::decision_in(std::size_t line) const {
     throw UsageError(say("class.decisions-word", word));
   if (decision.score.empty() && !score.empty())
     throw UsageError(say("class.decisions-score", score));
-  const std::string written = has_written_part_ ? cell(line, "written") : "";
-  decision.written = points_in(written);
-  if (decision.written.empty() && !written.empty())
-    throw UsageError(say("class.decisions-score", written));
+  for (std::size_t part = 0; part < written_parts_; ++part) {
+    const std::string written = cell(line, written_heading(part));
+    if (points_in(written).empty() && !written.empty())
+      throw UsageError(say("class.decisions-score", written));
+    decision.set_written(part, points_in(written));
+  }
   return decision;
 }
 
@@ -150,6 +162,30 @@ void Decisions::drop(const std::string& test) {
   set_cell(line, "decision", "drop");
 }
 
+void Decisions::set_written(const std::string& key, std::size_t part, const std::string& points) {
+  set_cell(line_for(key), written_heading(part), points);
+}
+
+std::vector<std::string> Decisions::merge(const Decisions& copy) {
+  std::vector<std::string> conflicts;
+  for (const auto& [key, learner] : learners_) {
+    const auto ours = decided_cells(of(key), written_parts_);
+    const auto theirs = decided_cells(copy.of(key), written_parts_);
+    for (std::size_t i = 0; i < ours.size(); ++i) {
+      const auto& [heading, text] = theirs[i];
+      if (text.empty() || text == ours[i].second) continue;
+      if (ours[i].second.empty())
+        set_cell(line_for(key), heading, text);
+      else
+        conflicts.push_back(
+            one_line(say("class.merge-conflict", learner.label(), heading, ours[i].second, text)));
+    }
+  }
+  for (const std::string& test : copy.dropped()) drop(test);
+  std::ranges::sort(conflicts);
+  return conflicts;
+}
+
 Decision Decisions::of(const std::string& key) const {
   return lines_.contains(key) ? decision_in(lines_.at(key)) : Decision();
 }
@@ -161,6 +197,27 @@ void Decisions::save(const ClassRows& rows) {
   CsvTable whole = titles_;
   whole.insert(whole.end(), table_.begin(), table_.end());
   if (is_changed_) write_synced(file_, csv_of(whole));
+}
+
+std::string written_heading(std::size_t part) {
+  return part == 0 ? "written" : "written " + std::to_string(part + 1);
+}
+
+CsvTable decision_table(const ClassRows& rows, const std::set<std::string>& dropped,
+                        std::size_t written_parts) {
+  CsvTable table(1, CsvRow{"key", "submission", "id"});
+  for (const auto& [heading, text] : decided_cells({}, written_parts)) table[0].push_back(heading);
+  for (const auto& [key, row] : rows) {
+    if (row.decision == Decision()) continue;
+    table.push_back({key_mark + key, as_text_cell(row.name), as_text_cell(row.id)});
+    for (const auto& [heading, text] : decided_cells(row.decision, written_parts))
+      table.back().push_back(text);
+  }
+  for (const std::string& test : dropped) {
+    table.push_back({"", "", test, "drop"});
+    table.back().resize(table.front().size());
+  }
+  return table;
 }
 
 }  // namespace grader

@@ -6,8 +6,13 @@
 // Interface:
 //   Decisions(file, lab, learners, ..)         reads it; a UsageError names a row that is wrong
 //   accept(key), drop(test)                    what --reviewed and --drop add to it
+//   set_written(key, part, points)             what --written-points scale changes in it
+//   merge(copy)                                fills its empty cells from another grader's copy;
+//                                              returns a sentence for each cell that conflicts
 //   of(key), dropped()                         what it says
 //   save(rows)                                 with an empty line for each learner who has none
+//   written_heading(part)                      "written", "written 2", ..
+//   decision_table(rows, dropped, parts)       a file of this kind, with only what is decided
 //
 // A line is found by its column `key`, because a spreadsheet turns the id 0012345 into 12345 and
 // may lose the letters of a name. A line without a key is found by its id or name.
@@ -23,20 +28,22 @@ namespace grader {
 class Decisions {
  public:
   Decisions(std::filesystem::path file, const Lab& lab, const ClassRows& learners,
-            const std::string& encoding, bool has_written_part);
+            const std::string& encoding, std::size_t written_parts);
 
   void accept(const std::string& key);
   void drop(const std::string& test);
+  void set_written(const std::string& key, std::size_t part, const std::string& points);
+  std::vector<std::string> merge(const Decisions& copy);
   [[nodiscard]] Decision of(const std::string& key) const;
   [[nodiscard]] const std::set<std::string>& dropped() const { return dropped_; }
   void save(const ClassRows& rows);
 
  private:
-  [[nodiscard]] std::string cell(std::size_t line, const char* heading) const;
-  void set_cell(std::size_t line, const char* heading, const std::string& text);
+  [[nodiscard]] std::string cell(std::size_t line, const std::string& heading) const;
+  void set_cell(std::size_t line, const std::string& heading, const std::string& text);
   [[nodiscard]] Decision decision_in(std::size_t line) const;
   [[nodiscard]] std::set<std::string> learners_in(std::size_t line) const;
-  void add_written_column();
+  void add_column(const std::string& heading);
   void read_line(std::size_t line);
   void note_dropped(const std::string& test);
   std::size_t add_line();
@@ -45,12 +52,16 @@ class Decisions {
   std::filesystem::path file_;
   const Lab& lab_;
   const ClassRows& learners_;
-  const bool has_written_part_;  // otherwise a column `written` is one of the teacher's own
+  const std::size_t written_parts_;  // without any, a column `written` is the teacher's own
   CsvTable titles_;
   CsvTable table_;
   std::map<std::string, std::size_t> lines_;  // by the learner's key
   std::set<std::string> dropped_;
   bool is_changed_ = false;
 };
+
+std::string written_heading(std::size_t part);
+CsvTable decision_table(const ClassRows& rows, const std::set<std::string>& dropped,
+                        std::size_t written_parts);
 
 }  // namespace grader

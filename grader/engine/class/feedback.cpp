@@ -5,6 +5,7 @@
 #include <grader/engine/class/feedback.hpp>
 #include <grader/report/formats/report.hpp>
 #include <grader/report/printable.hpp>
+#include <grader/report/receipt.hpp>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -64,6 +65,7 @@ std::string addressee(const ClassRow& row) {
 
 std::string findings_of(const Course& course, const RunResult& run,
                         const std::set<std::string>& dropped) {
+  if (run.labs.empty()) return receipt_text(run);  // the assignment has no task
   ReportOptions options;
   options.is_plain = true;
   std::string text = write_report(Format::text, run, course, options);
@@ -80,7 +82,11 @@ std::string learner_report(const ClassRow& row) {
                              : say("class.report-grade", row.grade(), row.max);
   if (!row.decision.score.empty()) text += " " + say("class.report-overridden");
   if (!row.written_max.empty() && !row.needs_review() && row.decision.score.empty())
-    text += "\n" + say("class.report-written", row.decision.written, row.written_max);
+    text += "\n" + say("class.report-written", row.written_points(), row.written_max);
+  if (row.written_maxima.size() > 1 && !row.needs_review() && row.decision.score.empty())
+    for (std::size_t part = 0; part < row.written_maxima.size(); ++part)
+      text += "\n  " + say("class.written-part", part + 1, row.decision.written_for(part),
+                           row.written_maxima[part]);
   if (row.is_late) text += "\n" + say("class.report-late");
   if (row.decision.word == "keep") text += "\n" + say("class.report-kept");
   if (!row.decision.remark.empty()) text += "\n" + say("class.report-remark", row.decision.remark);

@@ -7,6 +7,8 @@
 #include <grader/engine/class/grade_import.hpp>
 #include <grader/engine/class/worksheet.hpp>
 
+#include <algorithm>
+
 namespace grader {
 namespace {
 
@@ -38,12 +40,27 @@ std::string blackboard_import(const ImportPlan& plan, const GradedRows& rows) {
   return text;
 }
 
+// The one that most grades have. In a tie, a change that is held back leaves the column as it is.
+std::string maximum_of_column(const ClassRows& rows) {
+  std::map<std::string, std::pair<int, int>> counts;  // of the grades, and of those with a change
+  for (const auto& [key, row] : rows) {
+    if (row.needs_review() || row.max.empty()) continue;
+    ++counts[row.max].first;
+    if (!row.pending.empty()) ++counts[row.max].second;
+  }
+  const auto most =
+      std::ranges::max_element(counts, {}, [](const auto& one) { return one.second; });
+  return most == counts.end() ? "" : most->first;
+}
+
 // Empty if it is imported.
-std::string why_not_imported(const ImportPlan& plan, const ClassRow& row) {
+std::string why_not_imported(const ImportPlan& plan, const ClassRow& row, const std::string& max) {
   if (row.score.empty() && row.needs_review()) return say("class.out-fault", row.label());
   if (row.platform != plan.platform || (!row.is_importable && plan.worksheet.empty()))
     return say("class.out-no-id", row.label());
   if (row.needs_review()) return say("class.out-review", row.label(), review_words(row));
+  if (!row.max.empty() && row.max != max)
+    return say("class.out-maximum", row.label(), row.grade(), row.max, max);
   return "";
 }
 
@@ -57,9 +74,10 @@ std::string import_heading(const ImportPlan& plan) {
 GradeImport grade_import(const ImportPlan& plan, const ClassRows& rows) {
   GradeImport result;
   GradedRows graded;
+  const std::string max = maximum_of_column(rows);
   for (const ClassRow* row : rows_by_name(rows)) {
     if (row->needs_review() && !row->is_provisional()) continue;  // the summary counts these
-    const std::string why = why_not_imported(plan, *row);
+    const std::string why = why_not_imported(plan, *row, max);
     if (why.empty())
       graded.push_back(row);
     else

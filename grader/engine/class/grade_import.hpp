@@ -8,7 +8,8 @@
 //   grade_import(plan, rows)  the file's text, and a sentence for each row that is not in it
 //
 // Invariant: a row without a grade is left out, not left blank, because a blank cell
-// would erase a grade in Canvas. So is a row whose id is not one of this platform's.
+// would erase a grade in Canvas. So is a row whose id is not one of this platform's. All grades in
+// the file are out of the same maximum.
 // Thread rule: pure.
 #pragma once
 

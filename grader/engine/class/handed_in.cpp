@@ -90,6 +90,10 @@ HandedIn joined_entries(const std::vector<ExportEntry>& entries) {
   one.id = first.id;
   one.is_importable = first.is_importable;
   for (const ExportEntry& entry : entries) {
+    if (!entry.is_work && entry.platform != "blackboard") {  // which has receipts instead
+      one.typed.push_back({entry.path.filename().string(), entry.path});
+      one.is_typed_late = one.is_typed_late || entry.is_late;
+    }
     if (!entry.is_work) continue;
     if (std::any_of(entries.begin(), entries.end(),
                     [&](const ExportEntry& other) { return supersedes(other, entry); })) {

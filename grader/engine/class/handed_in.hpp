@@ -36,6 +36,8 @@ struct HandedIn {
   std::string time;                     // "2026-10-01 09:15:00", if the export tells it
   std::string doubt;                    // why it needs review, whatever its files are: "draft"
   std::string reply_to;  // how the name of its feedback has to end, for the platform to deliver it
+  std::vector<Upload> typed;  // texts from the platform's editor: they count as written answers
+  bool is_typed_late = false;
 
   [[nodiscard]] std::string key() const;  // a plain word for it, the same in a later export
 };

@@ -2,6 +2,7 @@
 // Copyright The Patina Authors
 
 #include <grader/course/catalogue.hpp>
+#include <grader/engine/class/class_intake.hpp>
 #include <grader/engine/class/dependencies.hpp>
 #include <grader/engine/class/hints_taken.hpp>
 #include <grader/engine/class/judge_class.hpp>
@@ -16,30 +17,6 @@
 namespace grader {
 namespace fs = std::filesystem;
 namespace {
-
-Submission refused_for(const std::string& reason, const char* problem = "refused") {
-  Submission refused;
-  refused.refusal = reason;
-  refused.receipt.problem = problem;
-  return refused;
-}
-
-// Whatever is wrong with one submission is said in its row, and the others go on.
-Submission take_in_one(const Course& course, const Request& request, const HandedIn& from) {
-  if (from.uploads.empty()) return refused_for(say("class.no-files"), "nothing-found");
-  for (const Upload& upload : from.uploads) {
-    const fs::file_status status = fs::symlink_status(upload.path);
-    if (!fs::is_regular_file(status) && !fs::is_directory(status))
-      return refused_for(say("intake.link", upload.path.filename().string()));
-  }
-  try {
-    return take_submission(course, request.tests, from.uploads);
-  } catch (const CourseError&) {  // ours, or the machine's
-    throw;
-  } catch (const std::exception& error) {
-    return refused_for(error.what());
-  }
-}
 
 bool has_fault(const TaskResult& task) {
   return std::any_of(task.tests.begin(), task.tests.end(),
@@ -74,18 +51,25 @@ void join(const RunResult& kept, RunResult& fresh) {
   fresh.base.insert(kept.base.begin(), kept.base.end());
 }
 
-Course without_tests(Course course, const std::set<std::string>& dropped) {
-  for (Lab& lab : course.labs)
-    std::erase_if(lab.tests, [&](const Test& test) { return dropped.contains(test.id); });
+// After --public-only, the public tests alone decide a task that is all or nothing.
+Course without_tests(const Course& whole, const Request& request,
+                     const std::set<std::string>& dropped) {
+  Course course = whole;
+  const auto is_left_out = [&](const Test& test) {
+    const bool is_asked = std::ranges::count(request.tests, test.id, &Test::id) > 0;
+    return dropped.contains(test.id) || (!is_asked && whole.task_of(test).is_all_or_nothing);
+  };
+  for (Lab& lab : course.labs) std::erase_if(lab.tests, is_left_out);
   return course;
 }
 
 class ClassJudge {
  public:
   ClassJudge(const Course& course, const Request& request, fs::path records, JudgeOne judge_one,
-             const std::set<std::string>& dropped)
+             const ClassPlan& plan)
       : course_(course),
-        counted_(without_tests(course, dropped)),
+        counted_(without_tests(course, request, plan.dropped)),
+        assignment_(plan.assignment),
         request_(request),
         records_(std::move(records)),
         judge_one_(std::move(judge_one)),
@@ -93,18 +77,21 @@ class ClassJudge {
         lab_(graded_lab(course, request, nullptr)) {}
 
   void forget(const HandedIn& submission) {
-    forgotten_.insert(fingerprint_of(take_in_one(course_, request_, submission)));
+    forgotten_.insert(fingerprint_of(take_in_one(course_, request_.tests, nullptr, submission)));
   }
 
   JudgedHandedIn result_of(const HandedIn& submission) {
     const fs::path record = records_ / (submission.key() + ".json");
-    const Submission taken = take_in_one(course_, request_, submission);
+    Submission taken = take_in_one(course_, request_.tests, assignment_, submission);
     const std::string fingerprint = fingerprint_of(taken);
     JudgedHandedIn judged{submission, read_judgement(record), true};
     if (judged.judgement.submission != fingerprint || forgotten_.contains(fingerprint))
       judged.judgement = {};
     if (taken.refusal.empty() && taken.refused_tasks.empty()) judged.files = taken.files;
-    judged.answers = taken.answers;
+    if (assignment_ != nullptr) {
+      judged.written = std::move(taken.written);
+      store_copies(judged.written, records_ / "answers");
+    }
     keep_current_tasks(asked_, judged.judgement);
     Request request = request_;
     std::erase_if(request.tests,
@@ -155,6 +142,7 @@ class ClassJudge {
 
   const Course& course_;
   const Course counted_;
+  const Assignment* const assignment_;
   const Request& request_;
   const fs::path records_;
   const JudgeOne judge_one_;
@@ -167,11 +155,13 @@ class ClassJudge {
 }  // namespace
 
 Lab graded_lab(const Course& course, const Request& request, const Assignment* assignment) {
+  Lab lab;
+  if (assignment != nullptr) lab.id = assignment->name;
+  if (request.tests.empty()) return lab;  // only a written answer is asked for
   const Lab& first = course.lab_of(course.task_of(*request.tests.front()));
   const Lab& last = course.lab_of(course.task_of(*request.tests.back()));
   if (assignment == nullptr && &first == &last) return first;
-  Lab lab;
-  lab.id = assignment != nullptr ? assignment->name : first.id + "-" + last.id;
+  if (assignment == nullptr) lab.id = first.id + "-" + last.id;
   for (const Lab& part : course.labs) {
     if (part.id < first.id || part.id > last.id) continue;
     lab.tasks.insert(lab.tasks.end(), part.tasks.begin(), part.tasks.end());
@@ -186,7 +176,7 @@ std::vector<JudgedHandedIn> judge_class(const Course& course, const Request& req
                                         const ClassProgress& tell, const ClassPlan& plan) {
   fs::create_directories(records);
   const FileLock lock(records / "lock");
-  ClassJudge judge(course, request, records, judge_one, plan.dropped);
+  ClassJudge judge(course, request, records, judge_one, plan);
   for (const HandedIn& submission : submissions)
     if (plan.again.contains(submission.key())) judge.forget(submission);
   std::vector<JudgedHandedIn> all;

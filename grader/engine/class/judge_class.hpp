@@ -32,12 +32,13 @@ struct JudgedHandedIn {
   Judgement judgement;
   bool is_kept = false;  // from an earlier run, without judging anything
   std::map<std::string, std::string> files = {};  // as in Submission; none if a part is refused
-  std::vector<std::string> answers = {};
+  std::vector<WrittenFile> written = {};          // their copies are in records/answers
 };
 
 struct ClassPlan {
   std::set<std::string> again;    // keys of submissions whose files are judged anew
   std::set<std::string> dropped;  // tests that leave their points to the others of their task
+  const Assignment* assignment = nullptr;  // null if labs or tasks are graded
 };
 
 // The lab of these tests. For an assignment, or tests of several labs, one without a folder that

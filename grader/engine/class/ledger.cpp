@@ -17,16 +17,30 @@ nlohmann::json over_defaults(nlohmann::json defaults, const nlohmann::json& fiel
   return defaults;
 }
 
+// Version 0.4.0 had one written part, and no list of files. Earlier ones had neither.
+void upgrade_row(nlohmann::json& row) {
+  if (row.contains("written_maxima")) return;
+  const std::string max = row.value("written_max", "");
+  row["written_maxima"] = nlohmann::json::array();
+  if (!max.empty()) row["written_maxima"].push_back(nlohmann::json::parse(max));
+  row["has_older_answers"] = !max.empty();
+  if (!row.contains("decision")) return;
+  const std::string points = row["decision"].value("written", "");
+  row["decision"]["written"] = std::vector<std::string>(points.empty() ? 0 : 1, points);
+}
+
 }  // namespace
 
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(TaskScore, id, score, max)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(WrittenFile, name, kind, checksum, text, copy)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Decision, word, score, remark, written)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ClassRow, name, report, submission, score, max, bonus, tasks,
                                    verdicts, note, hints, platform, id, is_importable, is_late,
                                    review, time, reply_to, findings, pending, decision, exported,
-                                   written_max, answers, hidden_failures, pending_answers)
+                                   written_max, answers, hidden_failures, written_maxima, files,
+                                   pending_files, has_older_answers)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Ledger, rows, written, platform, column, due, worksheet, roster,
-                                   filled)
+                                   filled, decisions)
 
 bool has_ledger(const std::filesystem::path& folder) {
   std::error_code unreadable;
@@ -45,6 +59,7 @@ Ledger read_ledger(const std::filesystem::path& folder, const Lab& lab) {
     auto json = nlohmann::json::parse(read_text(folder / ledger_file));
     if (json.value("format", 0) != 1 || json.value("lab", "") != lab.id) throw UsageError(trouble);
     for (nlohmann::json& row : json.at("rows")) {
+      upgrade_row(row);
       row = over_defaults(ClassRow(), row);
       row["decision"] = over_defaults(Decision(), row["decision"]);
     }

@@ -17,6 +17,7 @@ namespace grader {
 struct Ledger {
   ClassRows rows;
   Fingerprints written;  // of each output as the grader left it, by its path in the folder
+  CsvTable decisions;    // as the last run has read them (decision_table() in decisions.hpp)
 
   // Options that stay in force for later runs.
   std::string platform;

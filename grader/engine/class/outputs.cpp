@@ -4,6 +4,7 @@
 #include <grader/course/catalogue.hpp>
 #include <grader/course/sha256.hpp>
 #include <grader/course/text.hpp>
+#include <grader/engine/class/answers_page.hpp>
 #include <grader/engine/class/class_sheet.hpp>
 #include <grader/engine/class/feedback.hpp>
 #include <grader/engine/class/outputs.hpp>

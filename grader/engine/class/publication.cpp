@@ -3,6 +3,7 @@
 
 #include <grader/course/catalogue.hpp>
 #include <grader/engine/class/publication.hpp>
+#include <grader/engine/class/written_points.hpp>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -31,8 +32,17 @@ std::string verdicts_that_changed(const ClassRow& from, const ClassRow& to) {
   return fmt::format("{}", fmt::join(found, ", "));
 }
 
+// A file that is only renamed is the same answer.
+std::set<std::string> answer_checksums(const ClassRow& row) {
+  std::set<std::string> checksums;
+  for (const WrittenFile& file : row.files)
+    if (!file.checksum.empty()) checksums.insert(file.checksum);
+  return checksums;
+}
+
 bool has_other_answer(const ClassRow& from, const ClassRow& to) {
-  return !from.written_max.empty() && !to.written_max.empty() && from.answers != to.answers;
+  return !from.written_max.empty() && !to.written_max.empty() &&
+         answer_checksums(from) != answer_checksums(to);
 }
 
 bool brings_late_work(const ClassRow& from, const ClassRow& to) {
@@ -45,12 +55,17 @@ bool needs_consent(const ClassRow& from, const ClassRow& to) {
   if (brings_late_work(from, to)) return true;
   if (has_other_answer(from, to) && (!from.decision.written.empty() || from.decision.settles()))
     return true;
+  const bool has_other_maxima = from.written_maxima != to.written_maxima;
+  if (has_other_maxima && !from.decision.written.empty()) return true;
   if (from.is_provisional()) return false;
   if (from.submission != to.submission && from.decision.settles()) return true;
+  // It has no grade yet, and the teacher has to see the maximum that its points will count out of.
+  if (has_other_maxima && from.needs_review() && !to.written_maxima.empty()) return false;
   return to.is_provisional() || from.score != to.score || from.bonus != to.bonus ||
          from.tasks != to.tasks || from.max != to.max;
 }
 
+// Empty if the tests have no part in it.
 std::string cause_of_change(const ClassRow& from, const ClassRow& to) {
   const std::string verdicts = verdicts_that_changed(from, to);
   if (from.submission != to.submission)
@@ -58,15 +73,23 @@ std::string cause_of_change(const ClassRow& from, const ClassRow& to) {
                verdicts.empty() ? say("class.why-same") : verdicts);
   if (brings_late_work(from, to)) return say("class.why-late");
   if (!verdicts.empty()) return say("class.why-course", verdicts);
-  return say(from.tasks == to.tasks && from.max == to.max ? "class.why-same" : "class.why-weights");
+  return from.tasks != to.tasks ? say("class.why-weights") : "";
 }
 
 ScoreChange change_between(const ClassRow& from, const ClassRow& to) {
-  std::string why = cause_of_change(from, to);
+  std::vector<std::string> causes = maxima_in_words(from, to);
+  causes.insert(causes.begin(), cause_of_change(from, to));
+  if (has_other_answer(from, to)) causes.push_back(say("class.why-answer"));
+  if (to.review == "given" && from.review != to.review) causes.push_back(say("class.why-given"));
+  std::erase(causes, "");
+  if (causes.empty()) causes.push_back(say("class.why-same"));
+  std::string why = fmt::format("{}", fmt::join(causes, "; "));
   if (from.max != to.max && !from.max.empty()) why = say("class.why-max", why, from.max, to.max);
-  if (has_other_answer(from, to)) why = say("class.why-answer", why);
   if (!to.decision.score.empty()) why = say("class.why-overridden", why, to.score);
-  return {to.label(), grade_words(from), grade_words(to), why, false, brings_late_work(from, to)};
+  ScoreChange change{to.label(), grade_words(from), grade_words(to), why};
+  change.is_late = brings_late_work(from, to);
+  change.has_older_points = !older_parts(from, to).empty();
+  return change;
 }
 
 // A late newcomer counts as published without a grade, so that getting one is a change.
@@ -77,6 +100,8 @@ ClassRows with_late_newcomers(ClassRows published, const ClassRows& judged) {
     const bool is_new =
         old == published.end() || (old->second.review == "late" && old->second.is_provisional());
     if (!is_new || !row.is_late || !row.review.empty()) continue;
+    // Written points stay with the answer and the maximum that they were given for.
+    if (old != published.end() && !old->second.decision.written.empty()) continue;
     published[key] = row;
     published[key].review = "late";
   }
@@ -95,8 +120,8 @@ Publication publish(const ClassRows& published, const ClassRows& judged,
     const auto hold = [&](const std::string& why) {
       ClassRow& row = now.rows[key] = old;
       row.pending = why;
-      row.pending_answers.clear();
-      if (fresh != nullptr && has_other_answer(old, *fresh)) row.pending_answers = fresh->answers;
+      row.pending_files.clear();
+      if (fresh != nullptr && has_other_answer(old, *fresh)) row.pending_files = fresh->files;
       if (fresh != nullptr) row.reply_to = fresh->reply_to;  // Canvas knows only the last upload
     };
     const auto propose = [&](ScoreChange change) {

@@ -23,6 +23,7 @@ struct ScoreChange {
   std::string why;
   bool is_held = false;
   bool is_late = false;
+  bool has_older_points = false;  // written ones, which were given out of another maximum
 };
 
 struct Publication {

@@ -13,6 +13,15 @@
 #include <fmt/format.h>
 
 namespace grader {
+namespace {
+
+// A learner is told to check their last edit. The reference has none.
+std::string without_learners_advice(const std::string& message) {
+  const std::string& advice = sentence("cause.unknown");
+  return without_margins(message.substr(0, message.find(advice.substr(0, advice.find('{')))));
+}
+
+}  // namespace
 
 ReferenceCheck::ReferenceCheck(const Course& course, const Request& request,
                                const std::filesystem::path& records, JudgeOne judge_one)
@@ -33,8 +42,8 @@ void ReferenceCheck::confirm(const RunResult& run) {
     if (is_red(test->verdict) && test->verdict != Verdict::refused &&
         !has(passed_, line_for(*test)))
       doubted.insert({test->id, test->task});
-  const Lab& lab = course_.lab_of(course_.task_of(*request_.tests.front()));
-  if (doubted.empty() || !has_solutions(course_, lab)) return;
+  if (doubted.empty()) return;
+  if (!has_solutions(course_, course_.lab_of(course_.task_of(*request_.tests.front())))) return;
   Request request = request_;
   std::erase_if(request.tests, [&](const Test* test) { return !doubted.contains(test->task); });
   std::vector<Upload> solutions;
@@ -54,7 +63,8 @@ void ReferenceCheck::confirm(const RunResult& run) {
         if (failure.file == added.place) failure.file = added.file;
       const std::string place =
           failure.file.empty() ? "" : fmt::format("{}:{}: ", failure.file, failure.line);
-      std::string message = say("class.faulty-test", test->id, one_line(place + test->message));
+      std::string message = say("class.faulty-test", test->id,
+                                one_line(place + without_learners_advice(test->message)));
       if (test->verdict != Verdict::build) message += " " + say("class.faulty-test-drop", test->id);
       throw FaultyTest(message);
     }

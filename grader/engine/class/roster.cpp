@@ -50,9 +50,27 @@ bool is_all_digits(const std::string& word) {
   return word.find_first_not_of("0123456789") == std::string::npos;
 }
 
+// By a heading. Otherwise it is the column with the most different cells that could be names.
+std::size_t column_of_names(const CsvTable& roster) {
+  for (const char* heading : {"Student", "Students", "Full name", "Name", "Names", "Learner",
+                              "姓名", "Last name", "Surname", "First name"})
+    if (const std::size_t column = column_in(roster[0], heading); column < roster[0].size())
+      return column;
+  std::pair<std::size_t, std::size_t> best;  // the count of names, and the column
+  for (std::size_t column = 0; column < roster[0].size(); ++column) {
+    std::set<std::string> names;
+    for (const CsvRow& cells : roster)
+      if (cells[column].find_first_of("0123456789@") == std::string::npos)
+        names.insert(cells[column]);
+    if (names.size() > best.first) best = {names.size(), column};
+  }
+  return 2 * best.first > roster.size() + 1 ? best.second : roster[0].size();
+}
+
 class RosterMatcher {
  public:
-  RosterMatcher(const CsvTable& roster, const ClassRows& rows) : roster_(roster), rows_(rows) {
+  RosterMatcher(const CsvTable& roster, const ClassRows& rows)
+      : roster_(roster), rows_(rows), names_(column_of_names(roster)) {
     for (const auto& [key, row] : rows) {
       by_name_[letters_of_name(row.name)].insert(key);
       if (row.id.empty())
@@ -78,7 +96,8 @@ class RosterMatcher {
       const std::size_t count = namesakes[who].size();
       if (count == 1 && !keys.empty()) ++result.present;
       if (count <= keys.size() || (count > 1 && is_all_digits(who))) continue;
-      std::string label = first == 0 ? who : without_margins(cells[0]) + " (" + who + ")";
+      const bool is_name = names_ == cells.size() || (first <= names_ && names_ <= last);
+      std::string label = is_name ? who : without_margins(cells[names_]) + " (" + who + ")";
       if (!keys.empty()) label = say("class.roster-namesake", who);
       if (&cells == &roster_.front() && !is_all_digits(who)) {
         if (is_all_digits(id_in(roster_.back()[first]))) continue;  // a heading above numbers
@@ -94,8 +113,8 @@ class RosterMatcher {
  private:
   // "Student, Test" is Canvas' account for its student view.
   bool is_no_learner(const CsvRow& cells) const {
-    const std::string first = in_lower_case(without_margins(cells[0]));
-    if (first == "student, test" || first == "points possible") return true;
+    for (const char* name : {"Student, Test", "Points Possible"})
+      if (column_in(cells, name) < cells.size()) return true;
     return cells == roster_.front() && std::ranges::any_of(roster_headings, [&](const auto& word) {
              return column_in(cells, word) < cells.size();
            });
@@ -116,6 +135,7 @@ class RosterMatcher {
 
   const CsvTable& roster_;
   const ClassRows& rows_;
+  const std::size_t names_;  // the column; past the last one if there is none
   std::map<std::string, std::set<std::string>> by_id_;  // keys of rows
   std::map<std::u32string, std::set<std::string>> by_name_;
 };

@@ -148,16 +148,18 @@ void Worksheet::compare_maxima(const ClassRow& row, GradeImport& result) const {
   result.notes.push_back(say("class.worksheet-max-high", max, row.max));
 }
 
-// In any language, the grade is followed by its maximum or the lines of its scale, and then by
-// whether it can be changed. Empty if Moodle takes the line.
+// In any language, the grade is followed by its maximum or the lines of its scale, by the state of
+// a marking workflow if there is one, and then by whether it can be changed.
+// Empty if Moodle takes the line.
 std::string Worksheet::why_skipped(std::size_t line, const ClassRow& row) const {
   CsvRow cells = table_[line];
-  cells.resize(cells.size() + 2);
+  cells.resize(cells.size() + 3);
   const bool has_scale = has(cells[grade_ + 1], "\n") &&  // a comment has lines too, but differs
                          table_[1][grade_ + 1] == table_.back()[grade_ + 1];
   if (has_scale || !cell(line, "Scale").empty())
     return say("class.out-scale", label(line), row.grade());
-  for (const std::string& word : {cell(line, "Grade can be changed"), cells[grade_ + 2]})
+  for (const std::string& word :
+       {cell(line, "Grade can be changed"), cells[grade_ + 2], cells[grade_ + 3]})
     if (has("|no|nein|non|nee|nej|nei|nie|ne|não|Нет|否|いいえ|아니오|",
             "|" + in_lower_case(word) + "|"))
       return say("class.out-locked", label(line), row.grade());

@@ -17,7 +17,8 @@ std::string section_for(const Course& course, const Assignment& assignment) {
   };
   std::string text = "\n## " + assignment.name;
   if (!assignment.title.empty()) text += ": " + assignment.title;
-  text += "\n\n" + say("handout.assignment", assignment.points(), assignment.name) + "\n\n";
+  const char* const how = assignment.tasks.empty() ? "handout.essay" : "handout.assignment";
+  text += "\n\n" + say(how, assignment.points(), assignment.name) + "\n\n";
   if (!assignment.due.empty()) text += say("handout.assignment-due", assignment.due) + "\n";
   if (!assignment.reading.empty())
     text += say("handout.assignment-read", assignment.reading) + "\n";
@@ -28,9 +29,9 @@ std::string section_for(const Course& course, const Assignment& assignment) {
     text +=
         say("handout.assignment-task", task.id, task.title, task.chapter, assigned.points) + "\n";
   }
-  if (assignment.written.empty()) return text;
-  return text + "- " +
-         say("syllabus.written", link(assignment.written), assignment.written_points) + "\n";
+  for (const WrittenPart& part : assignment.written)
+    text += "- " + say("syllabus.written", link(part.file), part.points) + "\n";
+  return text;
 }
 
 }  // namespace
@@ -45,9 +46,12 @@ HandoutFile derived_syllabus(const Syllabus& syllabus) {
     for (const AssignedTask& task : one.tasks)
       text += fmt::format("task {} {} {:d}\n", task.id, task.points, task.is_all_or_nothing);
     for (const std::string& file : one.files) text += "file " + name_of_file(file) + "\n";
-    if (!one.written.empty())
-      text += fmt::format("written {} {}\n", one.written_points, name_of_file(one.written));
+    for (const WrittenPart& part : one.written)
+      text += fmt::format("written {} {}\nquestions {}\n", part.points, name_of_file(part.file),
+                          part.checksum);
+    for (const std::string& task : one.given) text += "given " + task + "\n";
   }
+  for (const std::string& task : syllabus.without_hints) text += "without-hints " + task + "\n";
   for (const PrivateTest& test : syllabus.tests)
     text += fmt::format("test {} {} {} {}\n", test.id, test.like, test.weight, test.place);
   return {syllabus_file, text};
@@ -57,7 +61,8 @@ std::map<std::string, std::string> files_for_learners(const Syllabus& syllabus) 
   std::map<std::string, std::string> files;
   for (const Assignment& one : syllabus.assignments) {
     for (const std::string& file : one.files) files[one.place_of(file)] = teacher_folder + file;
-    if (!one.written.empty()) files[one.place_of(one.written)] = teacher_folder + one.written;
+    for (const WrittenPart& part : one.written)
+      files[one.place_of(part.file)] = teacher_folder + part.file;
   }
   return files;
 }

@@ -9,6 +9,7 @@
 #include <grader/engine/handout/open_regions.hpp>
 #include <grader/engine/handout/record.hpp>
 #include <grader/engine/handout/repository.hpp>
+#include <grader/engine/submission/given_reference.hpp>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -29,7 +30,7 @@ const Lab* handed_lab(const Course& course, const std::string& word) {
 const Lab* last_lab_of(const Course& course, const Assignment& assignment) {
   std::set<std::string> tasks = assignment.given;
   for (const AssignedTask& task : assignment.tasks) tasks.insert(task.id);
-  return &course.lab_of(*course.task(*tasks.rbegin()));
+  return tasks.empty() ? &course.labs.front() : &course.lab_of(*course.task(*tasks.rbegin()));
 }
 
 // A lab's number never brings an assignment that gives away the answers of an earlier one.
@@ -113,10 +114,15 @@ Handout make_handout(const Course& course, const HandoutPlan& plan, const fs::pa
   write_record(aside, record_of(plan, files));
   commit_all(aside, say("handout.commit", plan.through->id));
   Handout handout{files.size() + 1, leaks_in_folder(course, plan, aside, files)};
-  if (handout.leaks.empty())
-    fs::rename(aside, folder);
-  else
+  if (!handout.leaks.empty()) {
     fs::remove_all(aside);
+    return handout;
+  }
+  fs::rename(aside, folder);
+  std::set<std::string> given = plan.given_tasks;
+  for (const std::string& lab : plan.given)
+    for (const Task& task : course.lab(lab)->tasks) given.insert(task.id);
+  remember_given(course, given);
   return handout;
 }
 

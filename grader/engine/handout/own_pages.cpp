@@ -117,7 +117,10 @@ std::string from_template(const Course& course, const HandoutPlan& plan, const s
                                               {"@FIRST@", first.tasks.front().id},
                                               {"@LAB@", first.id}};
   if (!plan.syllabus.assignments.empty()) {
-    words["@FIRST@"] = plan.syllabus.assignments.front().tasks.front().id;
+    const auto with_task = std::ranges::find_if(
+        plan.syllabus.assignments, [](const Assignment& one) { return !one.tasks.empty(); });
+    if (with_task != plan.syllabus.assignments.end())
+      words["@FIRST@"] = with_task->tasks.front().id;
     words["@LAB@"] = plan.syllabus.assignments.front().name;
     words["@LABS@"].insert(0, say("handout.see-assignments") + "\n\n");
   }

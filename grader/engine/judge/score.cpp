@@ -14,18 +14,38 @@ int weight_of(const Course& course, const Task& task) {
   return total;
 }
 
+// Of the tests that gave a verdict.
+int judged_weight(const Course& course, const TaskResult& task) {
+  int total = 0;
+  for (const TestResult& test : task.tests)
+    if (test.verdict != Verdict::skipped) total += course.test(test.id)->weight;
+  return total;
+}
+
+// A test that needs a sanitizer is part of no ordinary grade.
+bool has_unjudged_test(const Course& course, const TaskResult& task) {
+  return std::ranges::any_of(course.tests_of(*course.task(task.id)), [&](const Test* test) {
+    const auto result = std::ranges::find(task.tests, test->id, &TestResult::id);
+    return (test->modes.empty() || std::ranges::count(test->modes, "none") > 0) &&
+           (result == task.tests.end() || result->verdict == Verdict::skipped);
+  });
+}
+
 void score_task(const Course& course, LabResult& lab, TaskResult& task) {
   const Task& entry = *course.task(task.id);
-  const int weights = weight_of(course, entry);
   const auto has_failed = [](const TestResult& test) {
     return test.verdict != Verdict::pass && test.verdict != Verdict::skipped;
   };
-  const bool is_forfeit = entry.is_all_or_nothing && std::ranges::any_of(task.tests, has_failed);
+  const bool is_indivisible = entry.is_all_or_nothing && judged_weight(course, task) > 0;
+  const bool is_forfeit = is_indivisible && std::ranges::any_of(task.tests, has_failed);
+  const int weights = is_indivisible ? judged_weight(course, task) : weight_of(course, entry);
   task.title = entry.title;  // a stored result has those of its day
   task.is_core = entry.is_core;
+  task.is_undecided = is_indivisible && !is_forfeit && has_unjudged_test(course, task);
   task.score = task.max = {};
   for (TestResult& test : task.tests) {
-    const int weight = course.test(test.id)->weight;
+    const bool has_share = !is_indivisible || test.verdict != Verdict::skipped;
+    const int weight = has_share ? course.test(test.id)->weight : 0;
     test.max = Points(static_cast<std::int64_t>(entry.points) * weight, weights);
     test.score = test.verdict == Verdict::pass && !is_forfeit ? test.max : Points();
     if (test.verdict == Verdict::skipped) {

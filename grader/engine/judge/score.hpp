@@ -6,7 +6,7 @@
 // A task's points are shared among its tests by weight. A lab's score is the sum over its core
 // tasks, its bonus that over its stretch tasks; tests that this mode does not judge are counted
 // apart. Nothing is rounded here (Points::rounded does it, once).
-// A task that is all or nothing has no points if one of its tests does not pass.
+// A task that is all or nothing has all of its points or none, however few of its tests were run.
 // Thread rule: pure.
 #pragma once
 

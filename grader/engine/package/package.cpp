@@ -46,8 +46,8 @@ std::string problems_of(const PackagePlan& plan) {
   std::string text;
   for (const Task* task : plan.tasks)
     if (task->is_core) text += fmt::format(problem, task->id, task->title, task->points);
-  if (plan.assignment != nullptr && plan.assignment->written_points > 0)
-    text += fmt::format(problem, "written", "Written answer", plan.assignment->written_points);
+  if (plan.assignment != nullptr && plan.assignment->written_points() > 0)
+    text += fmt::format(problem, "written", "Written answer", plan.assignment->written_points());
   return text;
 }
 
@@ -184,6 +184,7 @@ PackagePlan plan_package(const Course& course, Platform platform, const std::str
   plan.assignment = course.syllabus.named(lab);
   if (plan.assignment != nullptr) {
     if (!tasks.empty()) throw UsageError(say("class.one-assignment", lab));
+    if (plan.assignment->tasks.empty()) throw UsageError(say("package.only-written", lab));
     for (const AssignedTask& task : plan.assignment->tasks)
       plan.tasks.push_back(course.task(task.id));
     return plan;

@@ -72,6 +72,11 @@ bool starts_as_archive(std::string_view bytes) {
          (bytes.size() > tar_signature_at && bytes.substr(tar_signature_at).starts_with("ustar"));
 }
 
+// These are zips too, but each is one document.
+bool is_office_name(std::string_view name) {
+  return has(" docx odt pages pptx odp xlsx ods epub ", " " + FileName(name).ending + " ");
+}
+
 // bsdtar reads a zip from its end, so an archive inside another one needs a file.
 class SpilledArchive {
  public:
@@ -103,7 +108,8 @@ class UploadReader {
     if (!fs::exists(status)) throw UsageError(say("intake.absent", upload.path.string()));
     if (fs::is_directory(status)) return read_folder(upload.path, prefix);
     const fs::path file = fs::canonical(upload.path);
-    if (is_archive_name(upload.name) || starts_as_archive(read_file(file, 1)))
+    if (is_archive_name(upload.name) ||
+        (!is_office_name(upload.name) && starts_as_archive(read_file(file, 1))))
       return read_archive(file, upload.name, prefix, 1);
     read_plain_file(file, upload.name);
   }
@@ -122,9 +128,17 @@ class UploadReader {
       throw RefusedError(say("intake.large-archive", archive_bytes_max >> 20U));
   }
 
+  Entry large_entry(const fs::path& file, const std::string& name) {
+    Entry entry{name, Entry::Kind::large, "", "", fs::file_size(file)};
+    if (large_bytes_ + entry.large_size <= archive_bytes_max)
+      entry.large_bytes = read_file(file, entry.large_size);
+    large_bytes_ += entry.large_bytes.size();
+    return entry;
+  }
+
   void read_plain_file(const fs::path& file, const std::string& name) {
     Entry entry{name, Entry::Kind::file, is_wanted_(name) ? read_file(file, file_bytes_max) : ""};
-    if (entry.text.size() > file_bytes_max) entry = {name, Entry::Kind::large, ""};
+    if (entry.text.size() > file_bytes_max) entry = large_entry(file, name);
     charge(entry.text.size());
     add(std::move(entry));
   }
@@ -184,6 +198,7 @@ class UploadReader {
   UnpackingTimer::Clock::duration unpacking_time_{};
   std::vector<Entry> entries_;
   std::size_t bytes_ = 0;
+  std::size_t large_bytes_ = 0;
   int archives_ = 0;
 };
 

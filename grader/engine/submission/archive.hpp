@@ -57,6 +57,9 @@ struct Entry {
   std::string name;
   Kind kind = Kind::file;
   std::string text;  // of a wanted file; of a broken archive, the sentence that says why
+  // Of a large file, such as a scan. Past archive_bytes_max of them, only their sizes are known.
+  std::string large_bytes = {};
+  std::size_t large_size = 0;
 };
 
 using IsWanted = std::function<bool(std::string_view name)>;

@@ -39,6 +39,7 @@ Submission repaired(Submission submission, const std::string& names) {
     for (auto& [key, text] : *texts) text = decoded_words(text, names);
   for (auto* texts : {&submission.left_out, &receipt.left_out, &receipt.notes})
     for (std::string& text : *texts) text = decoded_words(text, names);
+  for (WrittenFile& file : submission.written) file.name = decoded_words(file.name, names);
   return submission;
 }
 

@@ -6,6 +6,7 @@
 #include <grader/course/starters/added_files.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/submission/code_page_repair.hpp>
+#include <grader/engine/submission/given_reference.hpp>
 #include <grader/engine/submission/lab_files.hpp>
 #include <grader/engine/submission/source_text.hpp>
 #include <grader/engine/submission/submission.hpp>
@@ -141,8 +142,9 @@ class Intake {
   // No file of a task is there. What stands in their place may say why.
   void explain_absence() {
     for (const HandedFile& file : files_) {
-      const auto& [name, kind, text] = file.entry;
-      if (kind == Entry::Kind::broken) throw RefusedError(text);
+      const std::string& name = file.entry.name;
+      const Entry::Kind kind = file.entry.kind;
+      if (kind == Entry::Kind::broken) throw RefusedError(file.entry.text);
       if (file.location.is_foreign) continue;
       const bool is_in_src = labs_.contains(file.location.lab);
       if ((kind == Entry::Kind::link || kind == Entry::Kind::other) &&
@@ -245,7 +247,8 @@ Submission unless_refused(Submission submission) {
 Submission submission_of(const Course& course, const std::vector<const Test*>& tests,
                          std::vector<Entry> entries) {
   const std::string names = encoding_of_names(entries);
-  const std::vector<Entry> documents = documents_among(course, tests, entries);
+  const std::set<const Assignment*> with_written = with_written_part(course, tests);
+  const std::vector<Entry> all = with_written.empty() ? std::vector<Entry>() : entries;
   Submission submission;
   try {
     submission = Intake(course, tests, std::move(entries)).take_in();
@@ -254,7 +257,8 @@ Submission submission_of(const Course& course, const std::vector<const Test*>& t
   } catch (const RefusedError& error) {
     submission = refused_submission("refused", error.what());
   }
-  take_answers(documents, submission);
+  take_answers(course, with_written, all, submission);
+  note_given_reference(course, tests, submission);
   return repaired(std::move(submission), names);
 }
 

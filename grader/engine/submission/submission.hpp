@@ -21,6 +21,7 @@
 
 #include <grader/course/manifest.hpp>
 #include <grader/engine/submission/archive.hpp>
+#include <grader/engine/submission/written_file.hpp>
 #include <grader/report/result.hpp>
 
 #include <cstddef>
@@ -43,7 +44,7 @@ struct Submission {
   std::map<std::string, std::string> refused_tasks;  // why one task is not, by its id
   std::vector<std::string> left_out;  // as they were named; the receipt omits the course's own
   Receipt receipt;
-  std::vector<std::string> answers;  // written ones, as texts for the teacher
+  std::vector<WrittenFile> written;  // all that is not judged, if a written answer is asked for
 };
 
 Submission take_submission(const Course& course, const std::vector<const Test*>& tests,

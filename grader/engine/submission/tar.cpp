@@ -67,7 +67,7 @@ std::vector<Entry> entries_of_tar(std::string_view bytes, const IsWanted& is_wan
     if (entries.size() >= entries_max) throw RefusedError(say("intake.many", entries_max));
     if (entry.kind == Entry::Kind::file && is_wanted(entry.name)) {
       if (size > file_bytes_max && !is_archive_name(entry.name))
-        entry.kind = Entry::Kind::large;
+        entry = {entry.name, Entry::Kind::large, "", std::string(body), size};
       else
         entry.text = body;
     }

@@ -2,59 +2,139 @@
 // Copyright The Patina Authors
 
 #include <grader/course/catalogue.hpp>
+#include <grader/course/sha256.hpp>
 #include <grader/course/text.hpp>
-#include <grader/engine/submission/encoding.hpp>
 #include <grader/engine/submission/file_name.hpp>
 #include <grader/engine/submission/location.hpp>
 #include <grader/engine/submission/source_text.hpp>
 #include <grader/engine/submission/written_answers.hpp>
-#include <grader/report/printable.hpp>
 
 #include <algorithm>
+#include <iterator>
 
 namespace grader {
-
 namespace {
 
-constexpr std::size_t answers_shown_max = 8;
+constexpr std::size_t texts_shown_max = 8;  // further ones are linked to
+constexpr std::size_t files_listed_max = 200;
 
-bool is_plain_document(const std::string& name) {
-  return has(" md markdown txt tex ", " " + FileName(name).ending + " ");
+// In the order of the page.
+enum class Authorship { expected, own, beside_the_answer, course_or_tool };
+
+// Paths begin with a slash. A whole course folder has the course's pages, and other answers.
+class AnswerFinder {
+ public:
+  AnswerFinder(const Course& course, const std::set<const Assignment*>& assignments,
+               const std::vector<Entry>& entries)
+      : course_(course), assignments_(assignments) {
+    for (const Entry& entry : entries) {
+      const std::string path = "/" + locate(course, entry.name).path;
+      if (path.ends_with("/grade") || path.ends_with("/lab.json"))
+        course_folders_.insert(path.substr(0, path.rfind('/')));
+    }
+  }
+
+  [[nodiscard]] Authorship authorship_of(const Entry& entry) const {
+    const Location location = locate(course_, entry.name);
+    const std::string path = "/" + location.path;
+    const bool is_readable = is_document(path) || is_picture(path);
+    if (!is_readable && (has(path, "/.") || has(path, "/build/")))
+      return Authorship::course_or_tool;
+    if (const std::string original = original_of(path); !original.empty())
+      return location.is_foreign || is_copy_of(original, entry) ? Authorship::course_or_tool
+                                                                : Authorship::beside_the_answer;
+    if (location.is_foreign || FileName(path).is_cxx() || is_of_other_assignment(path) ||
+        is_made_by_tool(path))
+      return Authorship::beside_the_answer;
+    return has_name_of_answer(path) ? Authorship::expected : Authorship::own;
+  }
+
+ private:
+  static bool is_made_by_tool(const std::string& path) {
+    return path.ends_with('~') || path.ends_with("/Thumbs.db") || path.ends_with("/desktop.ini") ||
+           path.ends_with(syllabus_file) || path.ends_with("/grader/handout.json") ||
+           path.ends_with("/assignments/README.md");
+  }
+
+  static bool is_copy_of(const std::string& original, const Entry& entry) {
+    const std::string& bytes = entry.kind == Entry::Kind::large ? entry.large_bytes : entry.text;
+    return is_same_code(as_source(read_text(original)), as_source(bytes));
+  }
+
+  [[nodiscard]] bool has_name_of_answer(const std::string& path) const {
+    for (const Assignment* assignment : assignments_)
+      for (const WrittenPart& part : assignment->written)
+        if (FileName(path).is_renamed(FileName(part.file))) return true;
+    return false;
+  }
+
+  [[nodiscard]] bool is_of_other_assignment(const std::string& path) const {
+    return std::ranges::any_of(course_.syllabus.assignments, [&](const Assignment& one) {
+      if (!assignments_.contains(&one)) return has(path, one.place_of(""));
+      return std::ranges::any_of(
+          one.files, [&](const std::string& file) { return path.ends_with(one.place_of(file)); });
+    });
+  }
+
+  // The course's or the teacher's file that was handed out under this name; empty if none was.
+  [[nodiscard]] std::string original_of(const std::string& path) const {
+    const std::string root = course_.root.string();
+    std::vector<std::string> candidates;
+    for (const Assignment& one : course_.syllabus.assignments)
+      for (const std::string& file : one.files)
+        if (path.ends_with(one.place_of(file)))
+          candidates.push_back(course_.root / teacher_folder / file);
+    const bool is_own_readme =
+        path.ends_with("/README.md") && !course_folders_.contains(path.substr(0, path.rfind('/')));
+    const bool is_in_assignment = has(path, std::string("/") + assignments_folder);
+    for (std::size_t at = 0; at != std::string::npos; at = path.find('/', at + 1)) {
+      const bool is_bare_name = at == path.rfind('/');
+      if (is_in_assignment || (is_bare_name && (is_own_readme || has_name_of_answer(path)))) break;
+      candidates.push_back(root + path.substr(at));
+      candidates.push_back(root + "/labs" + path.substr(at));
+    }
+    std::error_code absent;
+    const auto found = std::ranges::find_if(candidates, [&](const std::string& file) {
+      return std::filesystem::is_regular_file(file, absent);
+    });
+    return found == candidates.end() ? "" : *found;
+  }
+
+  const Course& course_;
+  const std::set<const Assignment*>& assignments_;
+  std::set<std::string> course_folders_;  // of the submission: a whole course, or a whole lab
+};
+
+WrittenFile listed_file(const Course& course, const Entry& entry, Authorship authorship) {
+  WrittenFile file = written_file(entry);
+  if (authorship != Authorship::beside_the_answer) return file;
+  if (locate(course, entry.name).is_foreign) file.copy.clear();  // it has not been read
+  return {file.name, "unused", "", "", file.copy, file.bytes};
 }
 
-bool has_name_of_answer(const Assignment& assignment, const std::string& path) {
-  return FileName(path).is_renamed(FileName(assignment.written));
+// Too many files share one line, which changes if one of them does.
+void shorten_list(std::vector<WrittenFile>& files) {
+  if (files.size() <= files_listed_max) return;
+  Sha256 hash;
+  for (std::size_t i = files_listed_max; i < files.size(); ++i) hash.add(files[i].checksum);
+  const std::string name = say("syllabus.more-files", files.size() - files_listed_max);
+  files.resize(files_listed_max);
+  files.push_back({name, "unused", hash.hex(), "", "", ""});
 }
 
-// `path` begins with a slash. A whole course folder has the course's pages, and other answers.
-bool may_answer(const Course& course, const Assignment& assignment, const std::string& path) {
-  for (const Assignment& other : course.syllabus.assignments)
-    if (&other != &assignment && has(path, other.place_of(""))) return false;
-  for (const std::string& file : assignment.files)
-    if (path.ends_with(assignment.place_of(file))) return false;
-  if (has(path, assignment.place_of("")) || has_name_of_answer(assignment, path)) return true;
-  std::error_code absent;
-  for (std::size_t at = 0; at != std::string::npos; at = path.find('/', at + 1))
-    if (std::filesystem::exists(course.root / path.substr(at + 1), absent)) return false;
-  return !path.ends_with(syllabus_file);
-}
-
-std::string text_of_answer(const Entry& entry) {
-  if (entry.kind != Entry::Kind::file || !is_plain_document(entry.name))
-    return say("syllabus.answer-elsewhere", one_line(entry.name));
-  const std::string text = as_source(entry.text);
-  if (is_valid_utf8(text)) return printable(text);
-  const std::vector<TextReading> readings = readings_of(text, Saved::text);
-  return printable(readings.empty() ? text : readings.front().text);
+void note_answers(std::vector<WrittenFile>& files, Receipt& receipt) {
+  std::size_t texts = 0;
+  for (WrittenFile& file : files) {
+    if (file.kind == "unused") continue;
+    std::erase(receipt.left_out, file.name);
+    receipt.notes.push_back(say("syllabus.answer-taken", file.name));
+    if (file.text.empty() || ++texts <= texts_shown_max) continue;
+    file.kind = "document";
+    file.text.clear();
+  }
 }
 
 }  // namespace
-
-bool is_document(const std::string& name) {
-  return !FileName(name).whole.starts_with('.') && !name.ends_with('~') &&
-         (is_plain_document(name) ||
-          has(" pdf doc docx odt rtf pages ", " " + FileName(name).ending + " "));
-}
 
 std::set<const Assignment*> with_written_part(const Course& course,
                                               const std::vector<const Test*>& tests) {
@@ -65,35 +145,29 @@ std::set<const Assignment*> with_written_part(const Course& course,
   return found;
 }
 
-std::vector<Entry> documents_among(const Course& course, const std::vector<const Test*>& tests,
-                                   const std::vector<Entry>& entries) {
-  std::multimap<std::pair<bool, std::string>, const Entry*> found;  // the expected name first
-  for (const Assignment* assignment : with_written_part(course, tests)) {
-    for (const Entry& entry : entries) {
-      // A word processor's file that was uploaded by itself has been unpacked.
-      if (!is_document(entry.name) && !entry.name.ends_with("word/document.xml") &&
-          !entry.name.ends_with(".odt/content.xml"))
-        continue;
-      const Location location = locate(course, entry.name);
-      if (!location.is_foreign && may_answer(course, *assignment, "/" + location.path))
-        found.emplace(std::pair(!has_name_of_answer(*assignment, entry.name), entry.name), &entry);
-    }
+void take_answers(const Course& course, const std::set<const Assignment*>& assignments,
+                  const std::vector<Entry>& entries, Submission& submission) {
+  std::set<std::string> judged;
+  for (const auto& [place, name] : submission.receipt.taken) judged.insert(name);
+  const AnswerFinder finder(course, assignments, entries);
+  std::multimap<std::pair<Authorship, std::string>, const Entry*> sorted;
+  for (const Entry& entry : entries)
+    if (!judged.contains(entry.name))
+      sorted.emplace(std::pair(finder.authorship_of(entry), entry.name), &entry);
+  std::vector<WrittenFile> files;
+  std::size_t unlisted = 0;
+  for (const auto& [rank, entry] : sorted) {
+    if (rank.first == Authorship::course_or_tool)
+      ++unlisted;
+    else
+      files.push_back(listed_file(course, *entry, rank.first));
   }
-  std::vector<Entry> documents;
-  for (const auto& [rank, entry] : found) documents.push_back(*entry);
-  return documents;
-}
-
-void take_answers(const std::vector<Entry>& documents, Submission& submission) {
-  Receipt& receipt = submission.receipt;
-  for (const Entry& entry : documents) {
-    const auto is_it = [&](const auto& taken) { return taken.second == entry.name; };
-    if (std::ranges::any_of(receipt.taken, is_it)) continue;
-    if (submission.answers.size() == answers_shown_max) return;
-    submission.answers.push_back(text_of_answer(entry));
-    std::erase(receipt.left_out, entry.name);
-    receipt.notes.push_back(say("syllabus.answer-taken", entry.name));
-  }
+  std::ranges::stable_partition(files, [](const auto& file) { return file.kind != "unused"; });
+  shorten_list(files);
+  note_answers(files, submission.receipt);
+  if (unlisted > 0)
+    files.push_back({say("syllabus.course-files", unlisted), "unused", "", "", "", ""});
+  std::ranges::move(files, std::back_inserter(submission.written));
 }
 
 }  // namespace grader

@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The prose in a submission, which a teacher reads and no test does.
+// The written answer in a submission, and every other file of it that is not judged.
 //
 // Interface:
-//   is_document(name)                  has it the ending of a text, a PDF or a word processor?
 //   with_written_part(course, tests)   the assignments of these tests that ask for a written answer
-//   documents_among(course, tests, entries)   the entries that may be such an answer
-//   take_answers(documents, submission)       those of them that are not judged as code
+//   take_answers(course, assignments, entries, submission)   adds the entries that are not judged
+//                                      as code to its written files, the answer first
 //
-// Learners rename an answer or export it, so every document of their own counts. Of one that is no
-// plain text, the teacher gets only the name.
+// Learners rename an answer, export it or photograph it, so every document and picture of their
+// own is shown. Any other file of their own, except C++, is listed and may be the answer too.
+// Invariant: each entry is taken as code, listed, or counted among the course's and tools' files.
 // Thread rule: reads only.
 #pragma once
 
@@ -18,11 +18,9 @@
 
 namespace grader {
 
-bool is_document(const std::string& name);
 std::set<const Assignment*> with_written_part(const Course& course,
                                               const std::vector<const Test*>& tests);
-std::vector<Entry> documents_among(const Course& course, const std::vector<const Test*>& tests,
-                                   const std::vector<Entry>& entries);
-void take_answers(const std::vector<Entry>& documents, Submission& submission);
+void take_answers(const Course& course, const std::set<const Assignment*>& assignments,
+                  const std::vector<Entry>& entries, Submission& submission);
 
 }  // namespace grader

@@ -80,7 +80,7 @@ class AssignmentsReader {
 
   void finish() {
     if (syllabus_.assignments.empty()) return;
-    if (current().tasks.empty())
+    if (current().tasks.empty() && current().written.empty())
       throw mistake_at(assignments_file, first_line_, say("teacher.no-tasks", current().name));
     for (const AssignedTask& task : current().tasks)
       if (given_at_.contains(task.id))
@@ -89,7 +89,7 @@ class AssignmentsReader {
   }
 
   void set(const std::string& key, const std::string& value) {
-    if (!keys_.insert(key).second) fail(say("teacher.key-twice", key));
+    if (!keys_.insert(key).second && key != "written") fail(say("teacher.key-twice", key));
     if (course_.task(key) != nullptr)
       assign(key, value);
     else if (key == "title")
@@ -125,9 +125,11 @@ class AssignmentsReader {
   void ask_in_writing(const std::string& value) {
     const std::size_t comma = value.rfind(',');
     const std::string name = without_margins(value.substr(0, comma));
-    current().written_points = small_number_in(without_margins(value.substr(comma + 1)));
-    if (!name.ends_with(".md") || current().written_points == 0) fail(say("teacher.bad-written"));
-    current().written = file_named(name);
+    const int points = small_number_in(without_margins(value.substr(comma + 1)));
+    if (!name.ends_with(".md") || points == 0) fail(say("teacher.bad-written"));
+    const std::string file = file_named(name);
+    const std::string questions = read_text(course_.root / teacher_folder / file);
+    current().written.push_back({file, points, checksum_of_questions(questions)});
   }
 
   void add_files(const std::string& value) {

@@ -98,20 +98,20 @@ std::string ratio(const Count& count) {
 std::string summary(const Teller& teller) {
   std::string text;
   for (const LabResult& lab : teller.run.labs) {
-    text += fmt::format("\n## {} {}  {}/{}", escape_markdown(lab.id), escape_markdown(lab.title),
-                        lab.score.text(), lab.max.text());
+    text += fmt::format("\n## {} {}  {}", escape_markdown(lab.id), escape_markdown(lab.title),
+                        points_text(lab));
     if (!lab.bonus_max.is_zero())
       text += "  " + say("report.bonus", lab.bonus.text(), lab.bonus_max.text());
     text += fmt::format("\n\n| | {} | {} | {} | {} |\n|---|---|---:|---:|---:|\n",
                         say("report.column-task"), say("report.column-tests"),
                         say("report.column-hidden"), say("report.column-points"));
     for (const TaskResult& task : lab.tasks)
-      text += fmt::format("| {} | {} {} | {} | {} | {}/{} |\n",
+      text += fmt::format("| {} | {} {} | {} | {} | {} |\n",
                           one_line(mark(teller, verdict_of(task))), escape_markdown(task.id),
                           escape_markdown(task.title),
                           ratio(count(teller.course, task, Visibility::open)),
-                          ratio(count(teller.course, task, Visibility::hidden)), task.score.text(),
-                          task.max.text());
+                          ratio(count(teller.course, task, Visibility::hidden)), points_text(task));
+    for (const std::string& note : undecided_notes(lab)) text += "\n" + note + "\n";
     if (!lab.not_judged.is_zero())
       text += "\n" + say("github.not-judged", lab.not_judged.text()) + "\n";
   }

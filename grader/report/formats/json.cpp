@@ -88,6 +88,7 @@ Json json_of(const TaskResult& task) {
           {"kind", task.is_core ? "core" : "stretch"},
           {"score", task.score.rounded()},
           {"max", task.max.rounded()},
+          {"undecided", task.is_undecided},
           {"base", text_or_null(task.base)},
           {"tests", list_of(task.tests)}};
 }

@@ -169,7 +169,7 @@ std::vector<AgainCommand> commands_for(const Teller& teller, const TestResult& t
   if (!is_hidden && has_run && !is_compiled_only)
     add("debug", is_rare ? "replay " + test.capsule + " --gdb" : "debug " + test.id + code);
   if (!test.capsule.empty()) add("replay", "replay " + test.capsule);
-  add("hint", "hint " + test.task);
+  if (!teller.course.syllabus.without_hints.contains(test.task)) add("hint", "hint " + test.task);
   return commands;
 }
 

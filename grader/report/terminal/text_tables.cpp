@@ -30,7 +30,7 @@ struct TableRow {
 TableRow row_of(const Teller& teller, const TaskResult& task) {
   const Count open = count(teller.course, task, Visibility::open);
   const Count hidden = count(teller.course, task, Visibility::hidden);
-  std::string points = task.score.text() + "/" + task.max.text();
+  std::string points = points_text(task);
   const Task* entry = teller.course.task(task.id);
   const bool are_points_part = entry != nullptr && !(task.max == Points(entry->points));
   if (are_points_part) points = say("report.of-all", points, entry->points);
@@ -120,7 +120,7 @@ std::string lab_line(const Teller& teller, const LabResult& lab) {
     line += "  " + say("report.part-of-lab", lab.score.text(), lab.max.text(),
                        core_points(*teller.course.lab(lab.id)));
   else if (!is_part)
-    line += "  " + lab.score.text() + "/" + lab.max.text();
+    line += "  " + points_text(lab);
   if (!lab.bonus_max.is_zero())
     line += "  " + say("report.bonus", lab.bonus.text(), lab.bonus_max.text());
   return teller.paint.strong(line) + "\n";
@@ -134,6 +134,7 @@ std::string notes_of(const Teller& teller, const LabResult& lab) {
     for (const TestResult& test : task.tests)
       if (test.verdict == Verdict::skipped)
         (is_teachers(test) ? hidden : of_other_modes) += test.max;
+  for (const std::string& note : undecided_notes(lab)) text += "  " + note + "\n";
   if (!hidden.is_zero()) text += "  " + say("report.not-judged-hidden", hidden.text()) + "\n";
   if (!of_other_modes.is_zero())
     text += "  " + say("report.not-judged", of_other_modes.text(), modes_of_skipped(teller, lab)) +

@@ -22,6 +22,18 @@ GOOD = (ROOT / "solutions" / BOX).read_text()
 TAKES_NULL = GOOD.replace("if (raw == nullptr)", "if (false)")
 LEAKS = GOOD.replace("delete pointer_;", "")
 BROKEN = GOOD + "#error unfinished\n"
+# It gets 10 points, and stays the same when the reference changes.
+OWN_BOX = """#pragma once
+#include <memory>
+namespace patina {
+template <class T> struct Box : std::unique_ptr<T> {
+  static Box make(T value) { return {std::make_unique<T>(value)}; }
+  static Box from_raw(T* raw) { return {std::unique_ptr<T>(raw)}; }
+};
+}
+"""
+
+QUESTIONS = "# On Box\n\n## 1. Why is the old value destroyed last?\n\n## 2. Why is there no empty Box?\n"
 
 
 def as_bytes(data):
@@ -115,6 +127,15 @@ class Results:
 
     def report(self, who):
         return (self.folder / self.column("report")[who]).read_text()
+
+    def card(self, who):
+        """The part of answers.html that is about this learner."""
+        cards = re.findall(r"<article.*?</article>", (self.folder / "answers.html").read_text(), re.S)
+        return next(card for card in cards if f"({who})</h2>" in card)
+
+    def linked(self, who):
+        """The bytes of each file that this card shows or links to."""
+        return {(self.folder / path).read_bytes() for path in re.findall(r'"(records/.*?)"', self.card(who))}
 
     def decide(self, who, **cells):
         rows = self.table("decisions.csv")

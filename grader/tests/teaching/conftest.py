@@ -9,7 +9,7 @@ import shutil
 import pytest
 
 pytest.register_assert_rewrite("classroom")
-from classroom import GOOD, Results, write  # noqa: E402
+from classroom import GOOD, QUESTIONS, Results, write  # noqa: E402
 
 LAB = {
     "include/patina/sample.hpp": "#pragma once\nint sample();\n",
@@ -80,6 +80,22 @@ def judge(grade, small_course, lab):
         return results
 
     return judge_class
+
+
+@pytest.fixture
+def graded(grade, small_course):
+    def judge_assignment(source, *words, name="one", status=0):
+        done = grade("class", source, "--assignment", name, *words, course=small_course, status=status, merged=True)
+        return Results(source.with_name(f"{source.stem}-{name}"), done.stdout)
+
+    return judge_assignment
+
+
+@pytest.fixture
+def essay(teacher):
+    """The file of an assignment "one" that has no task, so that nothing is compiled."""
+    write(teacher, {"assignments.ini": "[one]\nwritten = why.md, 10\n", "why.md": QUESTIONS})
+    return teacher / "assignments.ini"
 
 
 @pytest.fixture(scope="session")

@@ -16,15 +16,6 @@ PRIVATE = (ROOT / "grader/example-term/tests/refill.cpp").read_text().replace("1
 ATTACKS = (ROOT / "solutions/03-raft/src/attacks.txt").read_text()
 
 
-@pytest.fixture
-def graded(grade, small_course):
-    def judge_assignment(source, *words, name="one", status=0):
-        done = grade("class", source, "--assignment", name, *words, course=small_course, status=status, merged=True)
-        return Results(source.with_name(f"{source.stem}-{name}"), done.stdout)
-
-    return judge_assignment
-
-
 def test_a_named_task_counts_whatever_its_kind(judge, grade, small_course, lab, request, tmp_path):
     original = (lab / "lab.json").read_text()
     request.addfinalizer(lambda: write(lab / "lab.json", original))

@@ -28,8 +28,10 @@ def untidy(text):
     (CANVAS, 'Name\n"Falk, Finn"\nGil Émond\n"Lund, Lea"\n', "Lund, Lea"),
     (CANVAS, "48107\n48101\n48102\n", "48107"), (CANVAS, "Matrikel\n48107\n48101\n48102\n", "48107"),
     (CANVAS, untidy("Student,ID,Section\nPoints Possible,,\nF,48101,S\nG,48102,S\nL,48107,S\n"), "L (48107)"),
-    (MOODLE, "First name,Last name,ID number\nFinn,Falk,007\nHana,O'Holt,008\nFinn,June,009\n", "Finn June")],
-    ids=["names", "no heading", "unknown heading", "untidy", "moodle"])
+    (MOODLE, "First name,Last name,ID number\nFinn,Falk,007\nHana,O'Holt,008\nFinn,June,009\n", "Finn June"),
+    (CANVAS, "Section,ID,Student\n,,Points Possible\nS,48101,F\nS,48102,G\nS,48107,L\n", "L (48107)"),
+    (CANVAS, "Gruppe,Matrikel,Wer\nS,48101,F\nS,48102,G\nS,48107,L\n", "L (48107)")],
+    ids=["names", "no heading", "unknown heading", "untidy", "moodle", "reordered", "reordered and unknown"])
 def test_a_roster_names_who_is_absent(judge, tmp_path, uploads, roster, absent):
     said = judge(write(tmp_path / "in", uploads), "--roster", write(tmp_path / "roster.csv", roster)).said
     assert f"nothing: 1\n  {absent}\n" in said
@@ -70,3 +72,15 @@ def test_rows_that_moodle_would_skip_are_named(judge, tmp_path):
         assert "fresh grading worksheet" in said and said.endswith("again.\n  Finn Falk (48101)\n")
     assert "fresh" not in fill(SHEET.replace(",,15.00,Yes,-", ",0.00,15.00,Yes,Monday")).said
     assert results.gradebook() == {"48101": "9", "48102": "0"}
+
+
+def test_a_locked_row_is_found_behind_the_marking_workflow(graded, essay, tmp_path):
+    sheet = write(tmp_path / "sheet.csv", "ID,Name,Status,Bewertung,Bestwertung,Workflow,Änderbar,Geändert\n"
+                  'Teilnehmer/in48101,Finn Falk,Abgegeben,,"10,00",Unbewertet,Nein,-\n'
+                  'Teilnehmer/in48102,Hana OHolt,Abgegeben,,"10,00",Unbewertet,Ja,-\n')
+    results = graded(write(tmp_path / "in", MOODLE), "--for", "moodle", "--worksheet", sheet, "--column", "Bewertung")
+    for who in ("48101", "48102"):
+        results.decide(who, written="5")
+    results = graded(tmp_path / "in")
+    assert "(48101): Moodle has locked" in results.said
+    assert [row["ID"] for row in results.table("moodle.csv")] == ["Teilnehmer/in48102"]

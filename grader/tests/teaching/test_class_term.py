@@ -49,6 +49,7 @@ def test_a_term(judge, lab, tmp_path):
         replace(lab / "tests/1a/three.cpp", old, new)
         said = step(first, "--publish", status=70).said
         assert "reference solution also fails test 1a.01" in said and "three.cpp:6" in said
+        assert "last edit" not in said
     replace(lab / "tests/1a/three.cpp", "== 8)", "== 7)")
     replace(lab / "tests/1a/three.cpp", "== testkit::this_line()", '!= "anywhere"')
     assert "b (102): 10 -> 15" in step(first, status=1).said

@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// answers.html: the questions once, and then a card for each learner, in the order of
+// decisions.csv.
+//
+// Interface: answers_page(course, lab, rows). The page has no script, and loads only the pictures
+// in records/answers.
+// Thread rule: pure, but for reading the questions.
+#pragma once
+
+#include <grader/engine/class/class_rows.hpp>
+
+namespace grader {
+
+std::string answers_page(const Course& course, const Lab& lab, const ClassRows& rows);
+
+}  // namespace grader

@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// One learner's uploads as a submission.
+//
+// Interface:
+//   take_in_one(course, tests, assignment, from)   `assignment` may be null. If it asks for a
+//                                written answer, typed-in texts count, and `tests` may be empty
+//   store_copies(files, folder)  moves the bytes of written files into this folder
+//
+// Whatever is wrong with one submission is said in its row, and the others go on.
+// Thread rule: as the file system.
+#pragma once
+
+#include <grader/engine/class/handed_in.hpp>
+#include <grader/engine/submission/submission.hpp>
+
+namespace grader {
+
+Submission take_in_one(const Course& course, const std::vector<const Test*>& tests,
+                       const Assignment* assignment, const HandedIn& from);
+void store_copies(std::vector<WrittenFile>& files, const std::filesystem::path& folder);
+
+}  // namespace grader

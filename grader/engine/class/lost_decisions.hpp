@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// No decision that a run has read goes away without a backup, whoever has overwritten the file.
+//
+// Interface:
+//   back_up_lost(folder, before, now)   compares two tables of decision_table(). If a cell is gone
+//                                       or differs, it writes `before` to backups/
+//   unread_copies(folder)               other files there that are named like decisions.csv
+//
+// Thread rule: one writer a folder.
+#pragma once
+
+#include <grader/engine/class/csv.hpp>
+
+namespace grader {
+
+struct LostDecisions {
+  std::filesystem::path backup;
+  std::vector<std::string> lines;  // one for each cell; if there is none, there is no backup
+};
+
+LostDecisions back_up_lost(const std::filesystem::path& folder, const CsvTable& before,
+                           const CsvTable& now);
+std::vector<std::filesystem::path> unread_copies(const std::filesystem::path& folder);
+
+}  // namespace grader

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// The part of Markdown that answers are written in (docs/decisions/0081).
+//
+// Interface:
+//   markdown_blocks(text)           headings, paragraphs, list items, quotes, code, tables, rules
+//   html_of_blocks(blocks, picture) also with `code`, **bold**, one *emphasised* word, and pictures
+//
+// Invariant: all else stays text as it was typed, HTML and links included. So Box<T> and *this
+// survive, and the only markup that is not made here is what `picture` returns.
+// Thread rule: pure.
+#pragma once
+
+#include <cstddef>
+#include <functional>
+#include <string>
+#include <vector>
+
+namespace grader {
+
+struct MarkdownBlock {
+  enum class Kind { heading, paragraph, item, quote, code, table, rule };
+  Kind kind = Kind::paragraph;
+  std::string text;
+  std::string marker = {};  // of an item: "-", "2."
+  std::size_t indent = 0;
+};
+
+// Gets the address and the description of ![description](address), and returns markup.
+using PictureMarkup = std::function<std::string(const std::string&, const std::string&)>;
+
+std::vector<MarkdownBlock> markdown_blocks(const std::string& text);
+std::string html_of_blocks(const std::vector<MarkdownBlock>& blocks, const PictureMarkup& picture);
+
+}  // namespace grader

@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <grader/course/text.hpp>
+#include <grader/engine/class/markdown.hpp>
+
+#include <algorithm>
+
+namespace grader {
+namespace {
+
+constexpr std::size_t code_indent = 4;
+
+// The run of `signs` that begins the line, and then one of `ends` if there are any, before a blank.
+std::string marker_of(const std::string& line, const char* signs, std::string_view ends = "") {
+  std::size_t size = std::min(line.find_first_not_of(signs), line.size());
+  if (size == 0 || (!ends.empty() && ends.find(line[size++]) == std::string_view::npos)) return "";
+  return size == line.size() || line[size] == ' ' ? line.substr(0, size) : "";
+}
+
+// An editor has broken a long line of prose. Short lines, and code without a fence, stay apart.
+bool is_wrapped_prose(const std::string& text) {
+  constexpr std::size_t wrapped_line_bytes_min = 60;
+  return text.size() - (text.rfind('\n') + 1) >= wrapped_line_bytes_min &&
+         !has(";{}", text.substr(text.size() - 1));
+}
+
+class BlockReader {
+ public:
+  std::vector<MarkdownBlock> read(const std::string& text) {
+    for (const std::string& line : lines_of(text)) read_line(line);
+    return std::move(blocks_);
+  }
+
+ private:
+  using Kind = MarkdownBlock::Kind;
+
+  [[nodiscard]] bool is_in(Kind kind) const { return is_open_ && blocks_.back().kind == kind; }
+
+  void begin(MarkdownBlock block) {
+    is_open_ = block.kind != Kind::heading && block.kind != Kind::rule;
+    blocks_.push_back(std::move(block));
+  }
+
+  void add_line(Kind kind, const std::string& line) {
+    if (!is_in(kind)) return begin({kind, line});
+    blocks_.back().text += "\n" + line;
+  }
+
+  // Anything but a language's name behind the fence is the first line of the code.
+  void begin_fence(const std::string& words) {
+    constexpr std::size_t language_bytes_max = 10;
+    fence_ = words.substr(0, words.find_first_not_of(words[0]));
+    is_open_ = false;
+    const std::string rest = without_margins(words.substr(fence_.size()));
+    if (rest.size() > language_bytes_max ||
+        in_lower_case(rest).find_first_not_of("abcdefghijklmnopqrstuvwxyz+") != std::string::npos)
+      add_line(Kind::code, rest);
+  }
+
+  void read_fenced(const std::string& line, const std::string& words) {
+    if (!words.starts_with(fence_) || words.find_first_not_of(fence_[0]) != std::string::npos)
+      return add_line(Kind::code, line);
+    fence_.clear();
+    is_open_ = false;
+  }
+
+  void read_line(const std::string& line) {
+    const std::size_t start = std::min(line.find_first_not_of(" \t"), line.size());
+    const std::string words = without_margins(line.substr(start));
+    const std::size_t indent = line.starts_with('\t') ? code_indent : start;
+    const bool is_in_list =
+        !blocks_.empty() && (blocks_.back().kind == Kind::item || blocks_.back().indent > 0);
+    if (!fence_.empty()) return read_fenced(line, words);
+    if (words.empty()) {
+      is_open_ = false;
+    } else if (words.starts_with("~~~") || (words.starts_with("```") && words.rfind("```") < 3)) {
+      begin_fence(words);
+    } else if (indent >= code_indent && !is_in_list && !is_in(Kind::paragraph)) {
+      add_line(Kind::code, line.substr(line.starts_with('\t') ? 1 : code_indent));
+    } else {
+      read_prose(line, words, indent);
+    }
+  }
+
+  void read_prose(const std::string& line, const std::string& words, std::size_t indent) {
+    const auto after = [&](const std::string& marker) {
+      return without_margins(words.substr(marker.size()));
+    };
+    std::string marker = marker_of(words, "0123456789", ".)");
+    if (marker.empty() && marker_of(words, "-*+").size() == 1) marker = words.substr(0, 1);
+    if (const std::string signs = marker_of(words, "#"); !signs.empty())
+      return begin({Kind::heading, after(signs)});
+    if (words.size() >= 3 && words.find_first_not_of("-=*_") == std::string::npos)
+      return begin({Kind::rule, ""});
+    if (words.starts_with('|')) return add_line(Kind::table, words);
+    if (!marker_of(words, ">").empty()) return add_line(Kind::quote, after(">"));
+    if (!marker.empty()) return begin({Kind::item, after(marker), marker, indent});
+    if (!is_in(Kind::paragraph) && !is_in(Kind::item))
+      return begin({Kind::paragraph, words, "", indent});
+    std::string& text = blocks_.back().text;
+    const std::string& as_typed = is_in(Kind::item) ? words : line;
+    text += is_wrapped_prose(text) ? " " + words : "\n" + as_typed;
+  }
+
+  std::vector<MarkdownBlock> blocks_;
+  std::string fence_;     // that has begun the current code; empty outside of it
+  bool is_open_ = false;  // may the last block get another line?
+};
+
+}  // namespace
+
+std::vector<MarkdownBlock> markdown_blocks(const std::string& text) {
+  return BlockReader().read(text);
+}
+
+}  // namespace grader

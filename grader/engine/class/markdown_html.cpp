@@ -1,0 +1,146 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <grader/course/text.hpp>
+#include <grader/engine/class/markdown.hpp>
+#include <grader/report/printable.hpp>
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cctype>
+#include <optional>
+
+namespace grader {
+namespace {
+
+constexpr std::size_t span_bytes_max = 600;  // so that reading a text takes linear time
+
+struct InlineSpan {
+  std::string html;
+  std::size_t size = 0;  // of its source
+};
+
+bool is_word_byte(char c) {
+  const auto byte = static_cast<unsigned char>(c);
+  return byte >= 0x80 || std::isalnum(byte) != 0;
+}
+
+std::string html_of_inline(std::string_view text, const PictureMarkup& picture);
+
+std::optional<InlineSpan> code_span(std::string_view rest) {
+  const std::string_view ticks = rest.substr(0, rest.find_first_not_of('`'));
+  const std::size_t end = rest.find(ticks, ticks.size());
+  if (end == std::string_view::npos) return InlineSpan{std::string(ticks), ticks.size()};
+  const std::string_view code = rest.substr(ticks.size(), end - ticks.size());
+  return InlineSpan{"<code>" + escape_markup(code) + "</code>", end + ticks.size()};
+}
+
+std::optional<InlineSpan> picture_span(std::string_view rest, const PictureMarkup& picture) {
+  const std::size_t middle = rest.find(']');
+  if (!rest.starts_with("![") || middle == std::string_view::npos) return std::nullopt;
+  if (!rest.substr(middle).starts_with("](")) return std::nullopt;
+  const std::size_t end = rest.find(')', middle);
+  if (end == std::string_view::npos) return std::nullopt;
+  const std::string_view target = rest.substr(middle + 2, end - middle - 2);
+  if (target.find_first_of("[(\n") != std::string_view::npos) return std::nullopt;
+  const std::size_t title = std::min(target.find(" \""), target.size());
+  std::string address = without_margins(target.substr(0, title));
+  if (address.starts_with('<') && address.ends_with('>'))
+    address = address.substr(1, address.size() - 2);
+  const std::string description =
+      std::string(rest.substr(2, middle - 2)) + std::string(target.substr(title));
+  return InlineSpan{picture(address, description), end + 1};
+}
+
+// In C++ a star is mostly a pointer, so one star marks a single word and nothing longer.
+std::optional<InlineSpan> emphasis_span(std::string_view rest, const PictureMarkup& picture) {
+  const std::string_view mark = rest.substr(0, rest.starts_with("**") ? 2 : 1);
+  const std::size_t end = rest.find(mark, mark.size());
+  if (end == std::string_view::npos || end == mark.size()) return std::nullopt;
+  const std::string_view inside = rest.substr(mark.size(), end - mark.size());
+  const std::size_t size = end + mark.size();
+  if (size < rest.size() && is_word_byte(rest[size])) return std::nullopt;
+  if (inside.front() == ' ' || inside.back() == ' ') return std::nullopt;
+  if (mark.size() == 1 && !std::ranges::all_of(inside, is_word_byte)) return std::nullopt;
+  const char* const tag = mark.size() == 1 ? "em" : "strong";
+  return InlineSpan{fmt::format("<{0}>{1}</{0}>", tag, html_of_inline(inside, picture)), size};
+}
+
+std::optional<InlineSpan> span_at(std::string_view text, std::size_t at,
+                                  const PictureMarkup& picture) {
+  const std::string_view rest = text.substr(at, span_bytes_max);
+  const bool begins_word = at == 0 || has(" \n(\"", text.substr(at - 1, 1));
+  if (rest[0] == '`') return code_span(rest);
+  if (rest[0] == '!') return picture_span(rest, picture);
+  if ((rest[0] == '*' || rest[0] == '_') && begins_word) return emphasis_span(rest, picture);
+  if (rest[0] == '\\' && rest.size() > 1 && has("*_`<>|#", rest.substr(1, 1)))
+    return InlineSpan{escape_markup(rest.substr(1, 1)), 2};
+  return std::nullopt;
+}
+
+std::string html_of_inline(std::string_view text, const PictureMarkup& picture) {
+  std::string html;
+  std::size_t plain = 0;  // where the text begins that is not in `html` yet
+  for (std::size_t at = 0; (at = text.find_first_of("`!*_\\", at)) != std::string_view::npos;) {
+    if (const std::optional<InlineSpan> span = span_at(text, at, picture)) {
+      html += escape_markup(text.substr(plain, at - plain)) + span->html;
+      plain = at += span->size;
+    } else {
+      ++at;
+    }
+  }
+  return html + escape_markup(text.substr(plain));
+}
+
+std::string html_of_table_row(const std::string& line, const char* tag,
+                              const PictureMarkup& picture) {
+  std::vector<std::string> cells;
+  bool is_code = false;
+  for (const char c : line) {
+    is_code = is_code != (c == '`');
+    if (c == '|' && !is_code && (cells.empty() || !cells.back().ends_with('\\')))
+      cells.emplace_back();
+    else
+      cells.back() += c;
+  }
+  if (cells.back().empty()) cells.pop_back();
+  std::string html = "<tr>";
+  for (const std::string& cell : cells)
+    html += fmt::format("<{0}>{1}</{0}>", tag, html_of_inline(without_margins(cell), picture));
+  return html + "</tr>";
+}
+
+std::string html_of_table(const std::string& text, const PictureMarkup& picture) {
+  std::string rows;
+  for (const std::string& line : lines_of(text))
+    if (!has(line, "--") || line.find_first_not_of("|-: ") != std::string::npos)
+      rows += html_of_table_row(line, rows.empty() ? "th" : "td", picture);
+  return R"(<div class="wide" tabindex="0"><table>)" + rows + "</table></div>";
+}
+
+std::string html_of_block(const MarkdownBlock& block, const PictureMarkup& picture) {
+  using Kind = MarkdownBlock::Kind;
+  if (block.kind == Kind::rule) return "<hr>";
+  if (block.kind == Kind::code) return "<pre>" + escape_markup(block.text) + "</pre>";
+  if (block.kind == Kind::table) return html_of_table(block.text, picture);
+  const std::string words = html_of_inline(block.text, picture);
+  if (block.kind == Kind::heading) return "<h3>" + words + "</h3>";
+  if (block.kind == Kind::quote) return "<blockquote>" + words + "</blockquote>";
+  const std::string indented = block.indent > 1 ? " indented" : "";
+  if (block.kind == Kind::paragraph)
+    return (indented.empty() ? "<p>" : R"(<p class="indented">)") + words + "</p>";
+  // A number stays as it was typed, since it may be that of a question.
+  return fmt::format(R"(<p class="item{}"><span>{}</span> <span>{}</span></p>)", indented,
+                     block.marker.size() == 1 ? "&bull;" : block.marker, words);
+}
+
+}  // namespace
+
+std::string html_of_blocks(const std::vector<MarkdownBlock>& blocks, const PictureMarkup& picture) {
+  std::string html;
+  for (const MarkdownBlock& block : blocks) html += html_of_block(block, picture) + "\n";
+  return html;
+}
+
+}  // namespace grader

@@ -1,0 +1,157 @@
+# SPDX-License-Identifier: Apache-2.0
+# Copyright The Patina Authors
+
+"""No points for a written answer change or get lost without a word."""
+
+import shutil
+
+import pytest
+
+from classroom import OWN_BOX, QUESTIONS, ROOT, Results, csv_of, replace, write, zip_of
+
+# Version 0.4.0 has graded these, with `--for canvas --drop 1a.03`, in data/class-0.4.0.
+OLDER_TERM = {"assignments.ini": "[one]\n1a = 30\nwritten = why.md, 10\n", "why.md": QUESTIONS}
+OLDER_UPLOADS = {
+    **{f"{who}_box.hpp": OWN_BOX for who in ("a_101_5001", "b_102_5002", "c_103_5003", "d_104_5004", "e_105_5005")},
+    "a_101_6001_why.md": QUESTIONS + "\r\nÇa va.\r\n", "b_102_6002_essay.pdf": "%PDF", "c_103_6003_README.md": "Mine",
+    "d_104_6004_essay.docx": zip_of({"word/document.xml": "<w/>"}), "e_105_6005_photo.jpg": "JFIF"}
+
+
+@pytest.fixture
+def results(graded, essay, tmp_path):
+    """Of three learners. The last one has no points yet."""
+    source = write(tmp_path / "in", {f"a_{who}_5{who}_why.md": "So." for who in (101, 102, 103)})
+    first = graded(source, "--for", "canvas")
+    first.decide("101", written="10")
+    first.decide("102", written="2.5", remark="Short")
+    return graded(source)
+
+
+@pytest.fixture
+def again(graded, results, tmp_path):
+    return lambda *words, status=0: graded(tmp_path / "in", *words, status=status)
+
+
+@pytest.mark.parametrize("maximum, choice, grades", [
+    ("20", "scale", {"101": "20", "102": "5"}), ("20", "keep", {"101": "10", "102": "2.5"}),
+    ("7", "scale", {"101": "7", "102": "1.75"})])
+def test_a_changed_maximum_asks_about_the_points(again, essay, maximum, choice, grades):
+    replace(essay, "10", maximum)
+    for words in ([], ["--publish"]):
+        held = again(*words, status=1)
+        assert "were given out of 10" in held.said and "--written-points scale" in held.said
+        assert "tests are worth" not in held.said
+        assert held.gradebook() == {"101": "10", "102": "2.5"}
+        assert held.column("max") == {"101": "10", "102": "10", "103": maximum}
+    assert "Add --publish" in again("--written-points", choice, status=2).said
+    for _ in range(2):
+        published = again("--publish", "--written-points", choice)
+        assert published.gradebook() == grades and set(published.column("max").values()) == {maximum}
+
+
+def test_kept_points_must_fit_a_lower_maximum(again, results, essay):
+    replace(essay, "10", "5")
+    assert "the maximum is 5" in again("--publish", "--written-points", "keep", status=2).said
+    assert results.gradebook() == {"101": "10", "102": "2.5"}
+
+
+def test_points_that_are_entered_anew_wait_and_are_not_scaled(again, results, essay):
+    replace(essay, "10", "20")
+    results.decide("102", written="6")
+    results.decide("103", written="15")
+    assert "from 2.5 of 10 to 6 of 20" in again(status=1).said
+    assert results.scores == {"101": "10", "102": "2.5", "103": "15"}
+    assert again("--publish", "--written-points", "scale").gradebook() == {"101": "20", "102": "6", "103": "15"}
+
+
+def test_a_gradebook_has_one_maximum(again, results, essay):
+    replace(essay, "10", "20")
+    said = again("--publish-only", "101", "--written-points", "scale", status=1).said
+    assert "(101): its grade 20 is out of 20" in said
+    assert [row["Patina one"] for row in results.table("canvas.csv")] == ["10", "2.5"]
+
+
+def test_each_written_part_has_a_column(again, results, essay):
+    write(essay.parent, {"more.md": "And?\n", "assignments.ini": essay.read_text() + "written = more.md, 5\n"})
+    assert "in part 2, a written answer of 5 points is new" in again(status=1).said
+    assert again("--publish").gradebook() == {}
+    results.decide("101", **{"written 2": "6"})
+    assert '"written 2", but the maximum is 5' in again(status=2).said
+    results.decide("101", **{"written 2": "4"})
+    results.decide("103", **{"written 2": "1"})
+    assert again().gradebook() == {"101": "14"}
+    assert "14 of 15 points.\n  Part 1: 10 of 10 points.\n  Part 2: 4 of 5" in results.report("101")
+
+
+def copy_with(results, file, **written):
+    """Another grader's copy, made before anybody had points, and saved by a German Excel."""
+    rows = [{**row, "remark": "", "written": written.get("of_" + row["id"], "")}
+            for row in results.table("decisions.csv")]
+    return write(file, csv_of(rows, "cp1252", ";"))
+
+
+def test_two_graders_merge_their_copies(again, results):
+    copy = copy_with(results, results.folder / "decisions (1).csv", of_101="10", of_103="7,5")
+    assert "(1).csv does not count" in again().said
+    merged = again("--merge", copy)
+    assert merged.gradebook() == again().gradebook() == {"101": "10", "102": "2.5", "103": "7.5"}
+    assert "no longer has" not in merged.said and merged.column("remark")["102"] == "Short"
+
+    conflict = again("--merge", copy_with(results, copy, of_102="3"), status=1)
+    assert '(102): written is "2.5" in decisions.csv, and "3" in the copy' in conflict.said
+    assert conflict.scores["102"] == "2.5"
+    assert "There is no file" in again("--merge", copy.with_name("absent.csv"), status=2).said
+
+
+def test_overwritten_decisions_are_kept_and_named(again, results):
+    copy_with(results, results.folder / "decisions.csv", of_101="9", of_103="7")
+    said, backup = again().said, results.folder / "backups/decisions-1.csv"
+    assert "no longer has: 3" in said and f'--merge "{backup}"' in said
+    assert '(101): written was "10", and is now "9"' in said and '(102): remark was "Short"' in said
+    assert "no longer has" not in again().said
+    restored = again("--merge", backup, status=1)
+    assert restored.gradebook() == {"101": "9", "102": "2.5", "103": "7"}
+    assert restored.column("remark")["102"] == "Short"
+
+    (results.folder / "decisions.csv").unlink()
+    assert again().gradebook() == {}
+    assert again("--merge", backup.with_name("decisions-2.csv")).gradebook() == {"101": "9", "102": "2.5", "103": "7"}
+
+
+@pytest.fixture
+def older(teacher, tmp_path):
+    write(teacher, OLDER_TERM)
+    write(tmp_path / "in", OLDER_UPLOADS)
+    shutil.copytree(ROOT / "grader/tests/data/class-0.4.0", tmp_path / "in-one")
+    return Results(ROOT / "grader/tests/data/class-0.4.0")
+
+
+def test_results_of_0_4_0_open_whole(graded, older, tmp_path):
+    results = graded(tmp_path / "in")
+    for heading in set(older.table("results.csv")[0]) - {"note"}:
+        assert results.column(heading) == older.column(heading)
+    assert results.gradebook() == older.gradebook() == {"101": "37.5", "102": "34", "103": "30", "104": "35"}
+    assert results.table("decisions.csv") == older.table("decisions.csv") and "no longer has" not in results.said
+    assert results.report("101").split("\n\n")[0] == older.report("101").split("\n\n")[0]
+    assert "you graded, for: b (102), d (104)\n" in results.said and "points of: c (103)\n" in results.said
+    assert "Ça va." in results.card("101") and "Mine" in results.card("103") and "<img" in results.card("105")
+
+    write(tmp_path / "in/b_102_6002_essay.pdf", "%PDF, but another")
+    assert "(102): 34 -> 34" in graded(tmp_path / "in", status=1).said
+
+
+def test_no_grade_of_0_4_0_changes_unasked(graded, older, teacher, tmp_path):
+    write(tmp_path / "in", {"a_101_6001_why.md": "Else", "b_LATE_102_7001_box.hpp": OWN_BOX,
+                            "b_LATE_102_7002_essay.pdf": "%PDF, but another"})
+    replace(teacher / "assignments.ini", ", 10", ", 20")
+    for _ in range(2):
+        results = graded(tmp_path / "in", status=1)
+        assert results.gradebook() == older.gradebook() and results.said.count("answer has changed") == 2
+        assert "Ça va." in results.card("101") and "Else" in results.card("101")
+
+
+def test_decisions_of_0_4_0_are_kept_when_a_copy_replaces_them(graded, older, tmp_path):
+    (tmp_path / "in-one/decisions.csv").unlink()
+    assert '1a.03: decision was "drop"' in graded(tmp_path / "in", status=1).said
+    results = graded(tmp_path / "in", "--merge", tmp_path / "in-one/backups/decisions-1.csv")
+    assert results.gradebook() == older.gradebook() and results.column("remark") == older.column("remark")
