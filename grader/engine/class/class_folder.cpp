@@ -209,8 +209,11 @@ Decisions ClassFolder::read_decisions(std::vector<std::string>& conflicts) const
                       written_parts());
   if (!options_.merge.empty()) {
     if (!fs::exists(options_.merge)) throw UsageError(say("class.merge-absent", options_.merge));
-    conflicts =
-        decisions.merge({options_.merge, lab_, learners_, options_.encoding, written_parts()});
+    const Decisions copy(options_.merge, lab_, learners_, options_.encoding, written_parts());
+    const auto is_open = [&](const auto& learner) { return copy.of(learner.first) == Decision(); };
+    if (copy.dropped().empty() && std::ranges::all_of(learners_, is_open))
+      throw UsageError(say("class.merge-empty", options_.merge));
+    conflicts = decisions.merge(copy);
   }
   for (const std::string& key : keys_for(learners_, options_.reviewed)) decisions.accept(key);
   for (const CsvRow& tests : read_csv(options_.drop))

@@ -100,6 +100,7 @@ def test_two_graders_merge_their_copies(again, results):
     conflict = again("--merge", copy_with(results, copy, of_102="3"), status=1)
     assert '(102): written is "2.5" in decisions.csv, and "3" in the copy' in conflict.said
     assert conflict.scores["102"] == "2.5"
+    assert "has no decision" in again("--merge", copy_with(results, copy), status=2).said
     assert "There is no file" in again("--merge", copy.with_name("absent.csv"), status=2).said
 
 
@@ -134,6 +135,7 @@ def test_results_of_0_4_0_open_whole(graded, older, tmp_path):
     assert results.table("decisions.csv") == older.table("decisions.csv") and "no longer has" not in results.said
     assert results.report("101").split("\n\n")[0] == older.report("101").split("\n\n")[0]
     assert "you graded, for: b (102), d (104)\n" in results.said and "points of: c (103)\n" in results.said
+    assert not (results.folder / "edited").exists()
     assert "Ça va." in results.card("101") and "Mine" in results.card("103") and "<img" in results.card("105")
 
     write(tmp_path / "in/b_102_6002_essay.pdf", "%PDF, but another")
