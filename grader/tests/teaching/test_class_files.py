@@ -37,7 +37,7 @@ def test_a_class_from_chinese_windows(judge, tmp_path):
         "吴九.zip": (zip_of({"第一版/box.hpp": LEAKS, "最终版/box.hpp": GOOD}, "gbk"), "", "最终版"),
         "郑十.zip": (zip_of({"box.hpp": LEAKS, "box（最终版）.hpp": GOOD}, "gbk"), "", "（最终版）"),
         "王五.hpp": (GOOD.replace("delete pointer_;", "delete pointer_；").encode("gbk"), "", "compile"),
-        "名单.xlsx": (DOCX, "", "word/document.xml")}
+        "名单.xlsx": (DOCX, "", "among others: 名单.xlsx")}
     source = write(tmp_path / "in.zip", zip_of({"一班/" + name: row[0] for name, row in expected.items()}, "gbk"))
     results = judge(source, "--roster", write(tmp_path / "roster.csv", "姓名\n张三\n张\n"))
     assert results.scores == {name: row[1] for name, row in expected.items()}

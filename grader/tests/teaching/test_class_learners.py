@@ -20,9 +20,9 @@ HANDED_OUT = re.sub(r"(?m)^ *// (BEGIN SOLUTION|END SOLUTION|STUB).*\n", "", GOO
 def own_box(small_course):
     """The learner's file in the small course, whose progress is forgotten afterwards."""
     file = small_course / "labs" / BOX
-    starter = file.read_text()
+    before = file.read_bytes()
     yield file
-    write(file, starter)
+    write(file, before)
     shutil.rmtree(small_course / ".grader", ignore_errors=True)
 
 
