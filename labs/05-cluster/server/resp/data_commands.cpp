@@ -69,9 +69,10 @@ constexpr DataHandler data_handlers[] = {
 };
 
 std::optional<std::string> oversized_word(const CommandRow& row, const Words& words) {
-  const KeyPositions keys = row.name == "RANGE" ? detail::two_keys : row.keys;
+  const bool is_range = row.name == "RANGE";  // it goes on at the last key and a zero byte
+  const KeyPositions keys = is_range ? detail::two_keys : row.keys;
   for (std::size_t i = 1; i < words.size(); ++i) {
-    if (words[i].size() <= key_bytes_max) continue;
+    if (words[i].size() <= key_bytes_max + (is_range ? 1 : 0)) continue;
     const bool is_key = keys.first != 0 && i >= keys.first && (keys.last == 0 || i <= keys.last) &&
                         (i - keys.first) % keys.step == 0;
     if (is_key) return detail::too_long("key", key_bytes_max);

@@ -119,7 +119,8 @@ ValueEdit edit_incrbyfloat(const Words& words, OldValue& old, Protocol /*protoco
 ValueEdit overwrite_at(OldValue& old, std::int64_t offset, const std::string& bytes) {
   const auto begin = static_cast<std::uint64_t>(offset);
   if (begin + bytes.size() > value_bytes_max)
-    return {error(detail::too_long("value", value_bytes_max))};
+    return {error("ERR string exceeds maximum allowed size (a value has at most " +
+                  std::to_string(value_bytes_max) + " bytes)")};
   std::string value = std::move(old).value_or("");
   if (value.size() < begin) value.resize(begin);
   value.replace(begin, bytes.size(), bytes);

@@ -48,7 +48,8 @@ TEST_CASE("Parts of a value are read and written by their offsets") {
   CHECK(world.ann("SETRANGE k -1 x") == "-ERR offset is out of range");
   CHECK(world.ann("SETRANGE k 4194303 x") == ":4194304");
   for (const char* const command : {"APPEND k x", "SETRANGE k 9223372036854775807 x"})
-    CHECK(world.ann(command) == "-ERR a value has at most 4194304 bytes");
+    CHECK(world.ann(command) ==
+          "-ERR string exceeds maximum allowed size (a value has at most 4194304 bytes)");
 }
 
 TEST_CASE("An integer is accepted only in its shortest form, as a value and as an argument") {

@@ -87,9 +87,11 @@ TEST_CASE("A reply beyond the limit is refused early, and its EXEC commits nothi
 TEST_CASE("Keys, patterns, bounds and node ids are checked in every command") {
   World world;
   const std::string huge(resp::key_bytes_max + 1, 'k');
-  for (const char* const name : {"SPLIT", "LEADER", "RANGE", "DEL", "MGET", "INCR"})
+  for (const char* const name : {"SPLIT", "LEADER", "DEL", "MGET", "INCR"})
     CHECK_THAT(world.say({name, huge}), StartsWith("-ERR a key has at most 4096"));
   CHECK_THAT(world.say({"SCAN", "0", "MATCH", huge}), StartsWith("-ERR a pattern has at most"));
+  CHECK_THAT(world.say({"RANGE", huge + 'k'}), StartsWith("-ERR a key has at most 4096"));
+  CHECK(world.say({"RANGE", huge, huge}) == "*0\r\n");
   CHECK(world.say({"RANGE", "z", "a"}) == "*0\r\n");
   for (const char* const id : {"0", "-1", "", "3x", "99999999999999999999"})
     CHECK_THAT(world.say({"REMOVE", id}), StartsWith("-ERR REMOVE takes"));

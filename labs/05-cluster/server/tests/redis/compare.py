@@ -67,7 +67,7 @@ def listed_difference(words, theirs, ours):
         return "Before AUTH"
     if asks_for_expiry(words):
         return "Expiry" if is_error(ours, b"ERR keys do not expire") else None
-    if is_error(theirs, b"ERR string exceeds") and is_error(ours, b"ERR a value has at most"):
+    if all(is_error(reply, b"ERR string exceeds maximum allowed size") for reply in (theirs, ours)):
         return "Sizes"
     if name == b"SCAN" and theirs[0] == b"*":
         return scan_difference(words, theirs, ours)
