@@ -3,6 +3,7 @@
 
 #include <server/resp/batch.hpp>
 
+#include <patina/async/patience.hpp>
 #include <patina/mvcc/transaction.hpp>
 #include <server/client/cluster_service.hpp>
 #include <server/resp/data_commands.hpp>
@@ -43,6 +44,12 @@ Task<void> Batch::run_borrowed(Borrowed submissions) {
     scope.protocol = submissions[i]->protocol;
     co_await run_commands(scope, submissions.subspan(i), stops_[i]);
     if (outcome_ != Outcome::committed) co_return;
+  }
+  const Time now = co_await time_now();
+  const auto is_given_up = [now](const Submission* each) { return each->is_given_up(now); };
+  if (std::ranges::any_of(submissions, is_given_up)) {
+    outcome_ = Outcome::contended;
+    co_return;
   }
   const mvcc::TransactionOutcome outcome = co_await transaction->commit();
   conclude(outcome);

@@ -66,7 +66,8 @@ class Batch {
   };
   enum class Outcome : std::uint8_t {
     committed,
-    contended,  // nothing has happened: contended_keys() are locked, or were written meanwhile
+    contended,  // nothing has happened: contended_keys() are locked, or were written meanwhile.
+                // Without any, a submission was abandoned, and the others have to run without it
     refused,    // nothing has happened, and the same batch would fail again
     failed,     // error() is the reply to each command that took part
   };

@@ -62,6 +62,8 @@ Task<void> Batcher::run_shared(SharedSubmission shared) {
     const bool may_share = slow_batches_ == 0 && now >= unshared_until_;
     if (may_share && submission->count > 1 && lane.regions.size() > 1) lane = shared_lane();
     enqueue(std::move(lane), shared);
+    if (submission->abandonment && !std::exchange(is_sweeping_, true))
+      context_.executor.spawn(sweep_lanes()).detach();
   }
   co_await done->wait();
 }
@@ -132,6 +134,8 @@ Task<void> Batcher::run_round(Round& round, Batch& batch) {
   Queue& waiting = lanes_.at(round.lane);
   if (round.lane.regions.empty() && !round.lane.is_of_readers)
     co_await lock_contended_keys(batch, waiting);
+  const Time now = co_await time_now();
+  drop_abandoned(waiting, now);
   round.taken = std::exchange(waiting, {});
   if (round.lane.regions.size() < 2) co_return co_await borrow_and_run(batch, round.taken);
   bool is_slow = false;
@@ -237,6 +241,8 @@ void Batcher::after_failure(Round& round, const Batch& batch) const {
     if (batch.outcome() == Batch::Outcome::failed) {
       if (batch.may_have_committed() && ran > 0) {
         each->replies.assign(ran, batch.error());
+      } else if (each->is_given_up(round.now)) {
+        each->replies.assign(1, abandoned_reply());
       } else if (round.now - each->arrived >= context_.options.patience / 2) {
         each->replies.assign(each->count, batch.error_if_not_run());
       } else {

@@ -7,7 +7,8 @@
 // Interface:
 //   Batcher batcher(service, executor, cursors, cluster)
 //   batcher.route_by(function)          the region of a key, as far as the node knows it
-//   co_await batcher.run_shared(queue)  then it has replies, or its first command has to run alone
+//   co_await batcher.run_shared(queue)  then it has replies, or its first command has to run alone,
+//                                       or it is abandoned (abandonment.hpp)
 //
 // Submissions wait in lanes, in the order of their arrival, and a lane runs one batch at a time.
 // Each region has a lane, whose batches commit in one phase. A pipeline over several regions
@@ -68,6 +69,8 @@ class Batcher {
   Task<void> run_round(Round& round, Batch& batch);
   void after_shared_setback(Round& round);
   void enqueue(LaneId id, SharedSubmission submission);
+  static void drop_abandoned(Queue& waiting, Time now);
+  Task<void> sweep_lanes();
   Task<void> drive(LaneId id);
   void after_commit(Round& round, const Batch& batch);
   void after_contention(Round& round, const Batch& batch, bool is_repeated);
@@ -82,6 +85,7 @@ class Batcher {
   int slow_batches_ = 0;           // over several regions, and still running
   int shared_setbacks_ = 0;        // batches of the shared lane in a row that did not commit
   Time unshared_until_{};
+  bool is_sweeping_ = false;
 };
 
 }  // namespace patina::resp

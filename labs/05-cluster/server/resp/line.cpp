@@ -12,6 +12,7 @@
 
 #include <linux/sockios.h>
 #include <netinet/tcp.h>
+#include <poll.h>
 #include <sys/ioctl.h>
 
 #include <algorithm>
@@ -152,6 +153,13 @@ bool Line::is_settled() {
   ::ioctl(socket_.native_handle(), SIOCOUTQ, &unsent);
   if (::getsockopt(socket_.native_handle(), IPPROTO_TCP, TCP_INFO, &info, &size) != 0) return true;
   return unsent == 0 && info.tcpi_last_data_recv >= quiet_ms;
+}
+
+// POLLRDHUP reports the client's FIN even while earlier bytes are unread.
+bool Line::has_input_ended() {
+  if (tls_ && tls_->has_peer_closed()) return true;
+  pollfd closed{socket_.native_handle(), POLLRDHUP, 0};
+  return ::poll(&closed, 1, 0) > 0;
 }
 
 Task<void> Line::end() {

@@ -15,6 +15,7 @@
 //   co_await line.say(replies)       false: the client has gone
 //   co_await line.end()              all is said: waits for the client to close
 //   line.is_settled()                the client's kernel has all replies, and nothing is arriving
+//   line.has_input_ended()           the client has closed its side; hear() may still have more
 //   line.trouble()                   why the client did not get in; empty: it did
 //
 // Between two commands a client may be silent for as long as it likes. What it has begun it has to
@@ -68,6 +69,7 @@ class Line {
   // reply would be lost on its way.
   Task<void> end();
   bool is_settled();
+  bool has_input_ended();
 
   const std::string& trouble() const { return trouble_; }
 

@@ -4,6 +4,7 @@
 #include <server/resp/pipeline.hpp>
 
 #include <patina/async/patience.hpp>
+#include <server/resp/abandoning_service.hpp>
 #include <server/resp/batcher.hpp>
 #include <server/resp/session.hpp>
 
@@ -14,6 +15,14 @@ namespace patina::resp {
 
 Pipeline::Pipeline(Session& session, Batcher& batcher, std::shared_ptr<MemoryBudget> budget)
     : session_(session), batcher_(batcher), share_(std::move(budget)), window_(Batch::keys_max) {}
+
+void Pipeline::abandon_by(std::shared_ptr<Abandonment> abandonment, AbandoningService& service) {
+  abandonment_ = std::move(abandonment);
+  abandoning_ = &service;
+  session_.abandon_by(abandonment_.get());
+  const auto queue = queue_.borrow_mut();
+  queue->abandonment = abandonment_;
+}
 
 // Only the last command can be one for the Session, which may change how later ones are to be read.
 bool Pipeline::wants_more() const {
@@ -58,7 +67,7 @@ std::size_t Pipeline::batchable_count() const {
   const auto queue = queue_.borrow();
   const auto& commands = queue->commands;
   const std::size_t count = commands.size() - (commands.back().row == nullptr ? 1 : 0);
-  if (count == 0) return 0;
+  if (count == 0 || (abandonment_ && abandonment_->is_abandoned())) return 0;
   const ParsedCommand& first = commands.front();
   if (count == 1 && first.row->name == "GET") return 0;
   if (has_read_large_value_ && needs_values(*first.row, first.words)) return 0;
@@ -66,6 +75,7 @@ std::size_t Pipeline::batchable_count() const {
 }
 
 Task<Pipeline::Replies> Pipeline::step() {
+  if (abandonment_) abandonment_->begin_step();
   const std::size_t count = batchable_count();
   if (count == 0) co_return co_await run_alone();
   {
@@ -110,13 +120,24 @@ Task<Pipeline::Replies> Pipeline::run_alone() {
   }
   Served served = is_heard() ? begin_served(words) : Served();
   const Time begun = co_await time_now();
-  std::string reply = co_await session_.run(std::move(words));
+  std::string reply = co_await run_in_session(std::move(words));
   const Time ended = co_await time_now();
   if (reads) has_read_large_value_ = reply.size() > BatchService::value_bytes_max;
   served.transaction = session_.transaction();
   if (is_heard()) tell(std::move(served), begun, ended, reply);
   replies.push_back(std::move(reply));
   co_return replies;
+}
+
+Task<std::string> Pipeline::run_in_session(Words words) {
+  return abandonment_ ? run_unless_abandoned(std::move(words)) : session_.run(std::move(words));
+}
+
+Task<std::string> Pipeline::run_unless_abandoned(Words words) {
+  if (abandonment_->is_abandoned()) co_return abandoned_reply();
+  auto attended = abandoning_->attend(abandonment_, session_.run(std::move(words)));
+  std::string reply = co_await std::move(attended);
+  co_return abandonment_->final_reply(std::move(reply));
 }
 
 void Pipeline::release() {

@@ -12,6 +12,7 @@
 //   co_await pipeline.step()    the replies to one or more of the first commands
 //   pipeline.release()          the caller has counted the replies' memory
 //   pipeline.on_served(hear)    calls it after each command
+//   pipeline.abandon_by(abandonment, service)   REQUIRES: the session runs on that service
 //
 // Invariant: a command never takes effect before an earlier one, unless that one's outcome is
 // undetermined.
@@ -33,6 +34,7 @@
 
 namespace patina::resp {
 
+class AbandoningService;
 class Batcher;
 class Session;
 
@@ -44,6 +46,7 @@ class Pipeline {
 
   void on_served(const std::function<void(const Served&)>& hear) { hear_ = &hear; }
   void set_refusal(std::string sentence) { refusal_ = std::move(sentence); }  // for no words
+  void abandon_by(std::shared_ptr<Abandonment> abandonment, AbandoningService& service);
 
   [[nodiscard]] bool wants_more() const;
   [[nodiscard]] bool is_empty() const;
@@ -60,6 +63,8 @@ class Pipeline {
   [[nodiscard]] bool is_heard() const { return hear_ != nullptr && *hear_; }
   Replies take_replies(std::size_t count, Time ended);
   Task<Replies> run_alone();
+  Task<std::string> run_in_session(Words words);
+  Task<std::string> run_unless_abandoned(Words words);
   void tell(Served served, Time begun, Time ended, const std::string& reply) const;
   ParsedCommand pop(const aliases::RefMut<Submission>& queue);
 
@@ -70,6 +75,8 @@ class Pipeline {
   std::size_t bytes_ = 0;
   std::size_t window_;  // twice what the last batch took, if it did not take all
   const std::function<void(const Served&)>* hear_ = nullptr;
+  std::shared_ptr<Abandonment> abandonment_;  // null: no command is given up
+  AbandoningService* abandoning_ = nullptr;
   std::string refusal_;
   bool has_read_large_value_ = false;
 };

@@ -4,6 +4,7 @@
 #include <server/resp/retry_loop.hpp>
 
 #include <patina/async/patience.hpp>
+#include <server/resp/abandonment.hpp>
 #include <server/resp/explicit_mode.hpp>
 #include <server/resp/retry_locks.hpp>
 #include <server/resp/transaction_errors.hpp>
@@ -12,6 +13,18 @@
 
 namespace patina::resp {
 
+namespace {
+
+Task<void> wait_unless_abandoned(Task<void> waiting, Abandonment* abandonment) {
+  if (abandonment == nullptr) co_return co_await std::move(waiting);
+  for (Time now = co_await time_now(); !abandonment->gives_up(now); now = co_await time_now()) {
+    const auto ended = co_await timeout(Abandonment::check_period, waiting);
+    if (ended.has_value()) co_return;
+  }
+}
+
+}  // namespace
+
 Task<ErrorReply> commit_with_retries(const Retries& retries, const RunAttempt& attempt) {
   std::set<std::string> contended(retries.validated.begin(), retries.validated.end());
   mvcc::Patience backoff(cluster::transaction_age_max);
@@ -19,7 +32,8 @@ Task<ErrorReply> commit_with_retries(const Retries& retries, const RunAttempt& a
   for (int conflicts = 0;; ++conflicts) {
     if (conflicts > 0) static_cast<void>(co_await backoff.pause());
     RetryLocks locks(retries.cluster, retries.executor);
-    if (conflicts > 1) co_await locks.acquire(contended, deadline);
+    if (conflicts > 1)
+      co_await wait_unless_abandoned(locks.acquire(contended, deadline), retries.abandonment);
     auto transaction = co_await mvcc::Transaction::begin(retries.service, retries.options);
     if (!transaction.has_value())
       co_return unreachable_reply(retries.commands, transaction.error());

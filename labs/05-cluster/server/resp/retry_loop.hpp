@@ -26,6 +26,7 @@ class ClusterService;
 
 namespace patina::resp {
 
+class Abandonment;
 class ClusterCommands;
 
 struct Retries {
@@ -36,6 +37,7 @@ struct Retries {
   cluster::ClusterService* cluster = nullptr;       // null: it takes no locks
   const cluster::OpenTransaction* entry = nullptr;  // knows why an RPC has failed
   std::span<const std::string_view> validated{};    // keys that conflict without being written
+  Abandonment* abandonment = nullptr;               // may end the wait for locks
 };
 
 using ErrorReply = std::optional<std::string>;

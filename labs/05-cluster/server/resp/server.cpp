@@ -16,16 +16,22 @@ struct Server::Connection {
   Connection(Server& server, Line& own, Drain::Member& drained)
       : line(own),
         member(drained),
-        session(server.service_, server.executor_, server.cursors_, server.cluster_,
+        abandonment(std::make_shared<Abandonment>([&own] { return own.has_input_ended(); })),
+        session(server.abandoning_, server.executor_, server.cursors_, server.cluster_,
                 server.guards_->password(), server.budget_),
         pipeline(session, server.batcher_, server.budget_),
         input(server.budget_),
         output(server.budget_) {
     pipeline.on_served(server.hear_served_);
+    pipeline.abandon_by(abandonment, server.abandoning_);
   }
+  Connection(const Connection&) = delete;
+  Connection& operator=(const Connection&) = delete;
+  ~Connection() { abandonment->disconnect(); }
 
   Line& line;
   Drain::Member& member;
+  std::shared_ptr<Abandonment> abandonment;  // a batch may keep it longer than `line` lives
   Session session;
   Pipeline pipeline;
   Parser parser;
@@ -80,8 +86,8 @@ Task<void> Server::serve(Socket socket) {
   --clients_;
 }
 
-// Only a Drain cancels a command: a commit runs to its end even if its client has gone. All that
-// the client holds is freed on return. Returns true iff the client may still be sending.
+// Only a Drain cancels a commit: it runs to its end even if its client has gone. All that the
+// client holds is freed on return. Returns true iff the client may still be sending.
 Task<bool> Server::converse(Line& line, Drain::Member& member) {
   Connection client(*this, line, member);
   client.parser.distrust(!client.session.is_admitted());

@@ -38,6 +38,7 @@
 #include <server/net/guards.hpp>
 #include <server/net/port.hpp>
 #include <server/net/rate_limit.hpp>
+#include <server/resp/abandoning_service.hpp>
 #include <server/resp/batcher.hpp>
 #include <server/resp/drain.hpp>
 #include <server/resp/memory_budget.hpp>
@@ -99,6 +100,7 @@ class Server {
   asio::ip::tcp::acceptor acceptor_;
   Executor& executor_;
   mvcc::Service& service_;
+  AbandoningService abandoning_{service_};
   ClusterCommands& cluster_;
   access::Guards no_guards_;
   const access::Guards* guards_ = &no_guards_;

@@ -25,6 +25,10 @@ Task<std::string> ClusterCommands::remove_node(std::uint64_t) {
   co_return error("ERR this cluster cannot remove nodes");
 }
 
+Task<std::string> ClusterCommands::ready() {
+  co_return error("ERR this cluster does not know how far its replicas are");
+}
+
 Task<std::string> ClusterCommands::query(const Words&, mvcc::Service&, Footprint&, Protocol) {
   co_return error("ERR this cluster runs no queries");
 }
@@ -122,6 +126,7 @@ Task<std::string> Session::run_cluster(std::string_view name, const Words& words
   if (name == "QUERY") co_return co_await cluster_.query(words, service_, footprint_, protocol);
   if (name == "SNAPSHOT") co_return co_await run_snapshot(words, cluster_, footprint_, protocol);
   if (name == "STATUS") co_return bulk(co_await cluster_.status());
+  if (name == "READY") co_return co_await cluster_.ready();
   if (name == "INFO") co_return verbatim(cluster_.info(), protocol);
   if (name == "REMOVE") {
     std::uint64_t id = 0;

@@ -15,7 +15,8 @@
 //   co_await session.expire_in_time()   between commands: frees a transaction once it is too old
 //   session.take_over(words), release()   around run(): the budget counts the command, and then
 //                                    its reply until the caller has counted that
-//   ClusterCommands                  answers STATUS, INFO, SPLIT, LEADER, REMOVE and QUERY
+//   session.abandon_by(abandonment)  its retries stop waiting for locks once that gives up
+//   ClusterCommands                  answers STATUS, READY, INFO, SPLIT, LEADER, REMOVE and QUERY
 //
 // Each single command is a transaction, and so are all commands between MULTI and EXEC. After a
 // conflict these run again, because the client has not seen any result yet. Between BEGIN and
@@ -25,6 +26,7 @@
 //   UNDETERMINED   no answer came: it may have happened, or may still happen
 //   UNREACHABLE    nothing has happened: too few nodes answer
 //   TRYAGAIN       nothing has happened: the node is short of memory (memory_budget.hpp)
+//   ABANDONED      nothing has happened: the client has ended its input (abandonment.hpp)
 // A transaction of BEGIN or MULTI expires after transaction_age_max. Its commands then fail until
 // the client ends it, so that none of them commits by itself.
 // A WATCH expires as well, and its EXEC then replies with null.
@@ -52,6 +54,8 @@ class ClusterService;
 
 namespace patina::resp {
 
+class Abandonment;
+
 class ClusterCommands {
  public:
   virtual ~ClusterCommands() = default;
@@ -69,6 +73,8 @@ class ClusterCommands {
   // A reply: OK once the node is out of all Raft groups, and an error that begins with PENDING
   // while it is being moved out. Any other error is final.
   virtual Task<std::string> remove_node(std::uint64_t id);
+  // A reply: OK if a node may be stopped now, and otherwise an error that begins with PENDING.
+  virtual Task<std::string> ready();
   // The reply to QUERY (server/query/). The arguments are the session's, and outlive the task.
   virtual Task<std::string> query(const Words& words, mvcc::Service& service, Footprint& footprint,
                                   Protocol protocol);
@@ -97,6 +103,7 @@ class Session {
   void release() { footprint_.end_command(kept_bytes()); }
 
   Task<void> expire_in_time();
+  void abandon_by(Abandonment* abandonment) { abandonment_ = abandonment; }
 
  private:
   using Outcome = Result<void, mvcc::Unreachable>;
@@ -139,6 +146,7 @@ class Session {
   mvcc::Service& service_;
   ScanCursors& cursors_;
   ClusterCommands& cluster_;
+  Abandonment* abandonment_ = nullptr;
   ConnectionState connection_;
   mvcc::TransactionOptions options_;
   mvcc::Timestamp transaction_;              // of the last command

@@ -159,6 +159,7 @@ Task<Session::Failure> Session::transact(mvcc::Service& service, const Body& bod
   Retries retries{service, options, *options_.background, cluster_, cluster_.cluster_service()};
   if (entry_) retries.entry = &*entry_;
   retries.validated = validated;
+  retries.abandonment = abandonment_;
   const RunAttempt run_body = [&](mvcc::Transaction& each) { return attempt(each, body); };
   Failure failure = co_await commit_with_retries(retries, run_body);
   end_transaction();

@@ -10,11 +10,13 @@
 #include <patina/async/driver.hpp>
 #include <patina/mvcc/timestamp.hpp>
 #include <server/raftstore/signal.hpp>
+#include <server/resp/abandonment.hpp>
 #include <server/resp/command_table.hpp>
 #include <server/resp/reply.hpp>
 
 #include <cstddef>
 #include <deque>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
@@ -41,7 +43,15 @@ struct Submission {
 
   Time arrived{};
   std::optional<Time> contended_since;
-  std::set<std::string> contended_keys{};  // on which the first command has lost to others
+  std::set<std::string> contended_keys{};      // on which the first command has lost to others
+  std::shared_ptr<Abandonment> abandonment{};  // null: it is never given up
+
+  // All its time in the Batcher counts as waiting, because a batch has little work.
+  [[nodiscard]] bool is_given_up(Time now) const {
+    if (abandonment == nullptr) return false;
+    abandonment->on_wait(now - arrived);
+    return abandonment->gives_up(now);
+  }
 };
 
 }  // namespace patina::resp

@@ -7,13 +7,14 @@
 //   RespFront front(node, executor)
 //   front.session(number)      of that connection, which its first use opens
 //   front.disconnect(number)
-//   front.batcher()            for a Pipeline
+//   front.batcher(), abandoning()   for a Pipeline
 // Lifetime: the node outlives it, and it outlives the executor's tasks. Thread rule: one thread.
 #pragma once
 
 #include <patina/cluster/region_map.hpp>
 #include <server/node/node.hpp>
 #include <server/query/run_query.hpp>
+#include <server/resp/abandoning_service.hpp>
 #include <server/resp/batcher.hpp>
 #include <server/resp/session.hpp>
 
@@ -36,9 +37,10 @@ class RespFront final : public patina::resp::ClusterCommands {
   }
 
   patina::resp::Session& session(int number) {
-    return sessions_.try_emplace(number, service_, executor_, cursors_, *this).first->second;
+    return sessions_.try_emplace(number, abandoning_, executor_, cursors_, *this).first->second;
   }
   patina::resp::Batcher& batcher() { return batcher_; }
+  patina::resp::AbandoningService& abandoning() { return abandoning_; }
   void disconnect(int number) { sessions_.erase(number); }
 
   patina::Task<std::string> status() override { co_return ""; }
@@ -58,6 +60,7 @@ class RespFront final : public patina::resp::ClusterCommands {
 
  private:
   patina::cluster::ClusterService& service_;
+  patina::resp::AbandoningService abandoning_{service_};
   patina::Executor& executor_;
   patina::resp::ScanCursors cursors_;
   patina::resp::Batcher batcher_;

@@ -55,6 +55,11 @@ void ScriptedCluster::start(NodeId id, const Client& task) {
 Task<ScriptedCluster::Exchange> ScriptedCluster::send(Host& host, std::string script) {
   const int connection = ++connections_;
   patina::resp::Pipeline pipeline(host.front().session(connection), host.front().batcher());
+  if (const std::optional<sim::Time> end = std::exchange(input_ends, std::nullopt)) {
+    const auto has_ended = [this, end] { return world().now() >= *end; };
+    pipeline.abandon_by(std::make_shared<patina::resp::Abandonment>(has_ended),
+                        host.front().abandoning());
+  }
   Exchange exchange;
   exchange.sent = world().now();
   std::istringstream lines(script + "; SLEEP 0");

@@ -15,6 +15,7 @@
 
 #include <server/node/tests/faulty_cluster.hpp>
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -39,6 +40,7 @@ class ScriptedCluster : public FaultyCluster {
 
   NodeId distant;
   std::vector<NodeId> nearby;
+  std::optional<sim::Time> input_ends;  // for the next connection, which takes it
 
  private:
   int connections_ = 0;

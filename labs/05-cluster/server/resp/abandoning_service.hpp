@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// AbandoningService: the Service of a server's sessions. It tells a connection's Abandonment how
+// the requests of its command fare, and fails them once that gives up.
+//
+// Interface:
+//   AbandoningService service(cluster)
+//   co_await service.attend(abandonment, command)   the command's reply
+//
+// A request belongs to the command that is being polled. So tasks that outlive a connection, such
+// as the cleanup after a commit, can use the same service, and none of their requests is failed.
+// Invariant: it fails only timestamps, reads, lock requests and prewrites, and only before they are
+// sent. A Transaction (4e) reports a true outcome whichever requests fail.
+// Lifetime: it outlives the executor's tasks, or these do not run again.
+// Thread rule: the executor's thread.
+#pragma once
+
+#include <patina/async/context.hpp>
+#include <patina/mvcc/service.hpp>
+#include <server/resp/abandonment.hpp>
+
+#include <memory>
+#include <string>
+
+namespace patina::resp {
+
+class AbandoningService final : public mvcc::Service {
+ public:
+  using Stamped = Result<mvcc::Timestamp, mvcc::Unreachable>;
+  using Answered = Result<mvcc::Answer, mvcc::Unreachable>;
+
+  struct Attended {
+    Poll<std::string> poll(Context& context);
+
+    AbandoningService* service;
+    std::shared_ptr<Abandonment> abandonment;
+    Task<std::string> command;
+  };
+
+  explicit AbandoningService(mvcc::Service& cluster) : cluster_(cluster) {}
+
+  Attended attend(std::shared_ptr<Abandonment> abandonment, Task<std::string> command);
+  Task<Stamped> timestamp() override;
+  Task<Answered> call(mvcc::Request request) override;
+
+ private:
+  Task<Stamped> timestamp_for(std::shared_ptr<Abandonment> abandonment);
+  Task<Answered> read_for(std::shared_ptr<Abandonment> abandonment, mvcc::Request request);
+  Task<Answered> write_for(std::shared_ptr<Abandonment> abandonment, mvcc::Request request);
+
+  mvcc::Service& cluster_;
+  std::shared_ptr<Abandonment> current_;  // while a command is being polled
+};
+
+}  // namespace patina::resp

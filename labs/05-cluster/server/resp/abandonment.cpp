@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <server/resp/abandonment.hpp>
+
+#include <server/resp/reply.hpp>
+
+namespace patina::resp {
+
+std::string abandoned_reply() {
+  return error(
+      "ABANDONED this command has had no effect: the client ended its input, and a command had "
+      "waited for over a second");
+}
+
+void Abandonment::on_wait(Time::duration time) {
+  if (time > wait_max) step_.is_overdue = true;
+}
+
+void Abandonment::on_progress(Progress progress, Time asked) {
+  switch (progress) {
+    case Progress::read:
+      if (!step_.is_retrying) step_.waiting_since.reset();
+      return;
+    case Progress::lost:
+      step_.is_retrying = true;
+      step_.has_locks = false;
+      [[fallthrough]];
+    case Progress::blocked:
+      if (!step_.waiting_since) step_.waiting_since = asked;
+      return;
+    case Progress::prewriting:
+      step_.has_sent_write = true;
+      return;
+    case Progress::prewritten:
+      step_.has_locks = true;
+      return;
+    case Progress::committed:
+      step_.has_committed = true;
+      return;
+  }
+}
+
+bool Abandonment::gives_up(Time now) {
+  if (step_.has_locks || step_.has_committed) return false;
+  if (step_.waiting_since) on_wait(now - *step_.waiting_since);
+  if (!is_abandoned_ && step_.is_overdue && has_input_ended_) is_abandoned_ = has_input_ended_();
+  return is_abandoned_;
+}
+
+// A prewrite that was on its way may have committed. Only the command's own reply knows.
+std::string Abandonment::final_reply(std::string reply) const {
+  if (!is_abandoned_ || step_.has_committed) return reply;
+  const bool has_failed = reply.starts_with('-') && !reply.starts_with("-UNDETERMINED");
+  if (step_.has_sent_write && !has_failed) return reply;
+  return abandoned_reply();
+}
+
+}  // namespace patina::resp
