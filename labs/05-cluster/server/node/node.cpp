@@ -9,6 +9,7 @@
 #include <server/node/data_folder.hpp>
 #include <server/node/periods.hpp>
 #include <server/node/rpc_dispatcher.hpp>
+#include <server/node/surveyor.hpp>
 #include <server/pd/gc_worker.hpp>
 #include <server/pd/node_changes.hpp>
 #include <server/raftstore/log_compactor.hpp>
@@ -56,6 +57,7 @@ struct Node::Parts final : GroupsPort {
 
   void run() {
     calls.on_question([this](NodeId from, std::string question, Time) {
+      if (Surveyor::is_request(question)) return surveyor.answer(!gate.is_stranger(from));
       if (!gate.may_ask(from, question)) return PeerGate::turn_away();
       return dispatcher.serve(from, std::move(question));
     });
@@ -207,6 +209,7 @@ struct Node::Parts final : GroupsPort {
   GcWorker gc_worker{context, map_server.door()};
   Scheduler scheduler{context, map_server.door(), transport, roster};
   RegionHeartbeats heartbeats{context, replicas, membership, splitter};
+  Surveyor surveyor{context, replicas, map_server, transport};
   RpcDispatcher::Handlers handlers{replicas,  splitter,   receiver, membership, heartbeats,
                                    scheduler, map_server, gate,     roster};
   RpcDispatcher dispatcher{context, handlers};
@@ -253,6 +256,10 @@ Task<void> Node::hand_over() {
 }
 
 Task<Result<bool, mvcc::Unreachable>> Node::remove(NodeId id) { return parts_->roster.remove(id); }
+
+Task<ReplicaSurvey> Node::survey(const std::vector<RegionSeen>& placement) {
+  return parts_->surveyor.survey(placement);
+}
 
 void Node::on_address(std::function<void(NodeId, const std::string&)> hear) {
   parts_->roster.on_address(std::move(hear));

@@ -10,6 +10,7 @@
 //   node.status()                  what it holds, leads and knows
 //   node.view()                    the rows of all its regions, as they are now
 //   node.silent()                  other nodes that have said nothing for an election's time
+//   co_await node.survey(placement)   which replicas of any node are behind (surveyor.hpp)
 //   co_await node.hand_over()      for an orderly end: other nodes take over what it leads, and its
 //                                  rows go to SQLite
 //   co_await node.remove(id)       retires a node; true once it is removed, so ask again until then
@@ -30,6 +31,7 @@
 #include <server/client/cluster_service.hpp>
 #include <server/common/node_config.hpp>
 #include <server/common/node_error.hpp>
+#include <server/node/replica_survey.hpp>
 #include <server/node/served_question.hpp>
 #include <server/node/surroundings.hpp>
 
@@ -55,6 +57,7 @@ class Node final {
   NodeStatus status() const;
   std::unique_ptr<storage::View> view() const;
   std::vector<NodeId> silent() const;
+  Task<ReplicaSurvey> survey(const std::vector<RegionSeen>& placement);
   Task<void> hand_over();
   Task<Result<bool, mvcc::Unreachable>> remove(NodeId id);
   void on_address(std::function<void(NodeId, const std::string&)> hear);

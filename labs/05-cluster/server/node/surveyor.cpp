@@ -1,0 +1,132 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <server/node/surveyor.hpp>
+
+#include <patina/cluster/calls.hpp>
+#include <patina/timer.hpp>
+#include <server/pd/map_server.hpp>
+#include <server/raftstore/raft_transport.hpp>
+#include <server/raftstore/replica_set.hpp>
+
+#include <algorithm>
+#include <iterator>
+#include <limits>
+#include <utility>
+
+namespace patina::cluster {
+
+namespace {
+
+// It is the whole request, and it begins the answer. No Question or Reply begins with its byte.
+constexpr std::string_view survey_tag = "\xff survey 1";
+constexpr std::chrono::milliseconds survey_lag_max{500};
+
+}  // namespace
+
+bool Surveyor::is_request(std::string_view question) { return question == survey_tag; }
+
+Task<std::string> Surveyor::answer(bool is_trusted) {
+  if (!is_trusted) co_return "";
+  co_return std::string(survey_tag) + to_bytes(own_report());
+}
+
+Task<ReplicaSurvey> Surveyor::survey(std::vector<RegionSeen> placement) {
+  std::vector<NodeId> nodes;
+  std::ranges::copy_if(context_.config.nodes, std::back_inserter(nodes),
+                       [this](NodeId node) { return transport_.is_alive(node); });
+  NodeReports reports;
+  co_await collect(reports, nodes);
+  GroupReports goals = goals_of(reports);
+  if (!reports.outdated.empty()) {
+    co_await ask_outdated_leaders(goals, reports);
+    add_unreported(goals, placement);
+  }
+  std::erase_if(nodes, [&reports](NodeId node) { return !reports.current.contains(node); });
+  for (const Time deadline = context_.driver.now() + survey_lag_max;;) {
+    ReplicaSurvey survey = judge_replicas(goals, reports, context_.config);
+    if (!survey.has_laggards() || context_.driver.now() >= deadline) co_return survey;
+    co_await sleep_for(context_.config.tick);
+    co_await collect(reports, nodes);
+  }
+}
+
+std::vector<ReplicaReport> Surveyor::own_report() {
+  std::vector<ReplicaReport> report;
+  for (const auto& [group, node] : context_.groups.all()) {
+    const raft::Status status = node->status();
+    const Replica* const here = replicas_.find(group);
+    ReplicaReport& each = report.emplace_back();
+    each.group = group;
+    if (here != nullptr) each.epoch = here->region().epoch;
+    each.leader = status.leader;
+    each.commit = status.commit;
+    each.applied = here != nullptr ? here->applied().index : status.applied;
+    each.members = status.configuration;
+    for (const raft::PeerStatus& peer : status.peers)
+      each.followers.push_back({peer.id, peer.match_index});
+  }
+  return report;
+}
+
+// Without an answer, it gives no bytes.
+Task<std::string> Surveyor::ask(NodeId node, std::string question) {
+  if (!context_.client.asker().may_call(node)) co_return "";
+  const Time deadline = context_.driver.now() + context_.config.patience.attempt;
+  auto answer = co_await context_.calls.call(node, std::move(question), deadline);
+  if (!answer.has_value()) co_return "";
+  co_return std::move(answer.value());
+}
+
+Task<void> Surveyor::collect(NodeReports& reports, std::vector<NodeId> nodes) {
+  std::map<NodeId, JoinHandle<std::string>> asked;
+  for (const NodeId node : nodes)
+    asked.emplace(node, context_.executor.spawn(ask(node, std::string(survey_tag))));
+  for (auto& [node, handle] : asked) {
+    const std::string bytes = co_await handle;
+    if (!bytes.starts_with(survey_tag)) {
+      if (from_bytes<Reply>(bytes)) reports.outdated.insert(node);
+      continue;
+    }
+    const auto report = from_bytes<std::vector<ReplicaReport>>(bytes.substr(survey_tag.size()));
+    if (!report) continue;
+    GroupReports& groups = reports.current[node];
+    groups.clear();
+    for (const ReplicaReport& each : *report) groups.emplace(each.group, each);
+  }
+}
+
+// A leader refuses if the region has split since, and then no reported replica has caught up.
+Task<void> Surveyor::ask_outdated_leaders(GroupReports& goals, const NodeReports& reports) {
+  std::map<GroupId, JoinHandle<std::string>> asked;
+  for (const auto& [group, goal] : goals) {
+    if (group == map_group || !reports.outdated.contains(goal.leader)) continue;
+    std::string question = to_bytes(Question(AskReadPoint{group, goal.epoch, {}}));
+    asked.emplace(group, context_.executor.spawn(ask(goal.leader, std::move(question))));
+  }
+  for (auto& [group, handle] : asked) {
+    const std::string bytes = co_await handle;
+    const std::optional<Reply> reply = from_bytes<Reply>(bytes);
+    const auto* const point = reply ? std::get_if<ReadPoint>(&*reply) : nullptr;
+    goals.at(group).commit =
+        point != nullptr ? point->index : raft::Index{std::numeric_limits<std::uint64_t>::max()};
+  }
+}
+
+// These are the regions that only outdated nodes hold so far. Without a planner, all nodes should.
+void Surveyor::add_unreported(GroupReports& goals, const std::vector<RegionSeen>& placement) const {
+  const auto add = [&goals](GroupId group, const raft::Configuration& members) {
+    const auto [goal, is_new] = goals.try_emplace(group);
+    if (!is_new) return;
+    goal->second.group = group;
+    goal->second.members = members;
+  };
+  for (const RegionSeen& seen : placement) add(seen.region.group, seen.members);
+  const NodeConfig& config = context_.config;
+  if (config.planner) return;
+  raft::Configuration everywhere;
+  everywhere.voters = config.voters.empty() ? config.nodes : config.voters;
+  for (const Route& route : map_server_.routes()) add(route.region.group, everywhere);
+}
+
+}  // namespace patina::cluster
