@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""What a real node meets around it: its log's reader, the system's limits, TLS clients, copies and SIGTERM."""
+"""What a real node meets around it: its log's reader, the system's limits, TLS clients, copies and signals."""
 
 import contextlib
 import os
@@ -100,12 +100,51 @@ def test_no_port_takes_the_descriptors_of_the_log(lone):
                            for row in Path("/proc/net/tcp").read_text().splitlines()))
 
 
-def test_sigterm_answers_each_transaction_that_commits(lone):
+def test_an_abort_comes_after_the_lines_that_were_waiting(lone):
+    reader, writer = full_pipe()
+    lone.launch(1, ["prlimit", "--core=0", *lone.command(1)], stderr=writer)
+    os.close(writer)
+    lone.running[1].send_signal(signal.SIGABRT)
+    time.sleep(0.1)
+    with open(reader) as log:
+        assert "is up" in log.read()
+    assert lone.running[1].wait(60) == -signal.SIGABRT
+
+
+def test_a_node_tells_its_version_and_outlives_sighup_under_nohup(patina, lone, run):
+    version = run(patina, "--version").stdout.split()[1]
+    lone.launch(1, ["nohup", *lone.command(1)], stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True)
+    lone.running[1].send_signal(signal.SIGHUP)
+    assert lone.ask(1, "SET k v") == "OK"
+    assert f"version: {version}\n" in lone.ask(1, "STATUS") and f"patina_version:{version}" in lone.ask(1, "INFO")
+    assert lone.metric(1, f'patina_build_info{{version="{version}"}}') == 1
+    lone.stop(1)
+    log = lone.running[1].stderr.read()
+    assert f"patina {version}" in log and "stops on SIGTERM" in log
+
+
+def test_the_end_of_its_input_abandons_only_a_client_that_waits(lone):
     lone.start_all()
+    holder, waiting, free = (lone.client(1) for _ in range(3))
+    assert holder("BEGIN", "PESSIMISTIC") == holder("SET", "n", 5) == "OK"
+    for client, key in ((waiting, "n"), (free, "m")):
+        client.link.sendall(packed("INCR", key) + packed("MULTI") + packed("INCR", "m") + packed("EXEC"))
+        client.link.shutdown(socket.SHUT_WR)
+    assert [free.read() for _ in range(4)] == [1, "OK", "QUEUED", [2]]
+    for _ in range(4):
+        with pytest.raises(ReplyError, match=r"^ABANDONED"):
+            waiting.read()
+    holder("ROLLBACK")
+    assert [holder("INCR", key) for key in "nm"] == [1, 3]
+
+
+@pytest.mark.parametrize("how", [signal.SIGTERM, signal.SIGHUP], ids=lambda how: how.name)
+def test_a_stopping_node_answers_each_transaction_that_commits(lone, how):
+    lone.launch(1, ["env", "--default-signal=HUP", *lone.command(1)])
     client, answered = lone.client(1), 0
     client.link.sendall((packed("MULTI") + packed("INCR", "n") + packed("EXEC")) * 2000)
     wait_until(lambda: lone.ask(1, "GET n"))
-    lone.running[1].terminate()
+    lone.running[1].send_signal(how)
     with contextlib.suppress(ConnectionError):
         while True:
             answered += isinstance(client.read(), list)

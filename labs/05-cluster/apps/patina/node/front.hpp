@@ -18,6 +18,7 @@
 #include "measures.hpp"
 #include "status/site.hpp"
 #include "status/status_text.hpp"
+#include "status/survey_text.hpp"
 #include "status/zone_status.hpp"
 
 #include <patina/cluster/region_map.hpp>
@@ -41,8 +42,15 @@ class Commands final : public resp::ClusterCommands {
 
   Task<std::string> status() override {
     const std::string restore = co_await restore_status(node_.service());
-    const cluster::NodeStatus status = co_await cluster_status(node_);
-    co_return status_text(status, node_.silent()) + restore;
+    std::vector<cluster::RegionSeen> placement = co_await ask_placement(node_);
+    const cluster::ReplicaSurvey survey = co_await node_.survey(placement);
+    const cluster::NodeStatus status = placed_status(node_, std::move(placement));
+    co_return status_text(status, node_.silent(), survey) + restore;
+  }
+  Task<std::string> ready() override {
+    const cluster::ReplicaSurvey survey = co_await survey_cluster(node_);
+    if (survey.is_ready()) co_return resp::simple("OK");
+    co_return resp::error("PENDING " + unready_text(survey, node_.silent()));
   }
   std::string info() override {
     return info_text(node_.status(), server_->clients(), blocked_.count());

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// `patina node`: one node of the cluster on a machine. It ends in good order on SIGTERM and SIGINT:
+// `patina node`: one node of the cluster on a machine. It ends in good order on a StopRequest:
 // other nodes take over what it leads, and its rows go to SQLite.
 #include "allocator.hpp"
 #include "cli/addresses.hpp"
@@ -18,6 +18,7 @@
 #include "node_driver.hpp"
 #include "offload/channel_offload.hpp"
 #include "process_setup.hpp"
+#include "stop_request.hpp"
 
 #include <patina/storage/posix.hpp>
 #include <server/net/asio_transport.hpp>
@@ -26,12 +27,8 @@
 #include <server/node/node.hpp>
 #include <server/observability/measured_offload.hpp>
 #include <server/pd/zone_aware_planner.hpp>
-#include <server/raftstore/signal.hpp>
-
-#include <asio/signal_set.hpp>
 
 #include <chrono>
-#include <csignal>
 #include <cstring>
 #include <memory>
 #include <optional>
@@ -43,23 +40,7 @@
 namespace patina::app {
 namespace {
 
-// Ready when the process is told to end, or when the node has failed.
-class Ending {
- public:
-  Ending(asio::io_context& io, cluster::Node& node) : signals_(io, SIGINT, SIGTERM) {
-    signals_.async_wait([this](const asio::error_code& error, int) {
-      if (!error) work_.set();
-    });
-    node.on_failure([this](const cluster::NodeError&) { work_.set(); });
-  }
-  cluster::Signal::Wait wait() { return work_.wait(); }
-
- private:
-  asio::signal_set signals_;
-  cluster::Signal work_;
-};
-
-Task<void> end_in_order(Ending& ending, cluster::Node& node, Front& front, int& kept_port) {
+Task<void> end_in_order(StopRequest& ending, cluster::Node& node, Front& front, int& kept_port) {
   co_await ending.wait();
   if (node.failure() && node.failure()->kind == cluster::NodeError::Kind::damaged_rows)
     kept_port = front.share_port();
@@ -207,7 +188,8 @@ Outcome serve(const Setup& setup, cluster::NodeConfig config, storage::SqliteEng
     stop();
     return end_log(exit_port, addresses.error());
   }
-  Ending ending(io, node);
+  StopRequest ending(io, node, log);
+  log("this is patina " PATINA_VERSION);
   log("node " + std::to_string(options.id) + " is up: " + addresses.value());
   executor->spawn(measures.watch_loop()).detach();
   executor->spawn(watch_members(node, log)).detach();

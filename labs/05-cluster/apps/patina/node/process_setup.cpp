@@ -6,6 +6,8 @@
 #include "cli/options.hpp"
 #include "log.hpp"
 
+#include <patina/base/hooks.hpp>
+
 #include <fcntl.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -51,6 +53,16 @@ void exit_if_limit_was_thrown() {
   }
 }
 
+// The lines that still wait in the log's queue may tell what has led to the bug.
+void flush_log_at_abort() {
+  base::hooks.assertion = [](std::string_view, const std::source_location&) { close_log(); };
+  std::signal(SIGABRT, [](int) {
+    close_log();
+    std::signal(SIGABRT, SIG_DFL);
+    std::raise(SIGABRT);
+  });
+}
+
 }  // namespace
 
 void set_up_process() {
@@ -66,8 +78,10 @@ void set_up_process() {
   static const std::terminate_handler usual = std::get_terminate();
   std::set_terminate([] {
     exit_if_limit_was_thrown();
+    close_log();
     usual();
   });
+  flush_log_at_abort();
 }
 
 void hide_rows(const std::filesystem::path& folder) {

@@ -5,7 +5,8 @@
 //
 // Interface:
 //   set_up_process()           no closed pipe or full file kills it, and its new files are private.
-//                              If it runs out of memory, threads or CPU time, it says so last
+//                              If it runs out of memory, threads or CPU time, it says so last.
+//                              An abort first gives the log a second to be written
 //   hide_rows(folder)          makes an existing rows.db as private as the folder's identity
 // Thread rule: call both before other threads begin.
 #pragma once

@@ -70,6 +70,15 @@ void add_groups(Exposition& metrics, const cluster::NodeStatus& status) {
                   group.raft.last.index - peer.match_index);
 }
 
+void add_survey(Exposition& metrics, const cluster::ReplicaSurvey& survey) {
+  add_number(metrics, survey.under_replicated, "patina_under_replicated_regions",
+             "Regions with too few voters that are up and not behind");
+  metrics.begin("patina_lagging_replicas", Exposition::gauge,
+                "Replicas of a node that are far behind, or still being copied");
+  for (const auto& [node, count] : survey.behind)
+    metrics.add({{"node", raft::to_string(node)}}, count);
+}
+
 void add_disk(Exposition& metrics, const std::string& folder) {
   std::error_code error;
   const std::filesystem::space_info space = std::filesystem::space(folder, error);
@@ -95,8 +104,9 @@ void add_process(Exposition& metrics) {
 
 }  // namespace
 
-std::string metrics_text(const cluster::NodeStatus& status, std::size_t silent, std::size_t clients,
-                         const Measures& measures, const std::string& data_folder) {
+std::string metrics_text(const cluster::NodeStatus& status, const cluster::ReplicaSurvey& survey,
+                         std::size_t silent, std::size_t clients, const Measures& measures,
+                         const std::string& data_folder) {
   Exposition metrics;
   add_book(metrics, measures.commands(), "patina_command_seconds", "patina_command_failures_total",
            "Latency of client commands");
@@ -109,6 +119,8 @@ std::string metrics_text(const cluster::NodeStatus& status, std::size_t silent, 
   add_times(metrics, measures.loop_late(), "patina_loop_late_seconds",
             "Event loop lag: how long a task that is due waits for the running ones");
   add_number(metrics, status.id.value(), "patina_node", "The id of this node");
+  metrics.begin("patina_build_info", Exposition::gauge, "Always 1; the label has the version");
+  metrics.add({{"version", PATINA_VERSION}}, 1);
   metrics.begin("patina_up_seconds_total", Exposition::counter, "Time since this node started");
   metrics.add({}, seeing::seconds_text(measures.uptime()));
   add_groups(metrics, status);
@@ -120,8 +132,7 @@ std::string metrics_text(const cluster::NodeStatus& status, std::size_t silent, 
   add_number(metrics, status.repairing, "patina_repairing_groups", "Raft groups not yet here");
   add_number(metrics, milliseconds_of(status.safepoint) / 1000, "patina_safepoint_seconds",
              "Unix time before which old versions are collected");
-  add_number(metrics, status.under_replicated, "patina_under_replicated_regions",
-             "Regions of this node with too few voters on nodes that are up");
+  add_survey(metrics, survey);
   metrics.begin("patina_log_lines_dropped_total", Exposition::counter,
                 "Lines that standard error did not take");
   metrics.add({}, dropped_log_lines());

@@ -9,13 +9,15 @@
 #include "node/measures.hpp"
 
 #include <server/common/node_config.hpp>
+#include <server/node/replica_survey.hpp>
 
 #include <cstddef>
 #include <string>
 
 namespace patina::app {
 
-std::string metrics_text(const cluster::NodeStatus& status, std::size_t silent, std::size_t clients,
-                         const Measures& measures, const std::string& data_folder);
+std::string metrics_text(const cluster::NodeStatus& status, const cluster::ReplicaSurvey& survey,
+                         std::size_t silent, std::size_t clients, const Measures& measures,
+                         const std::string& data_folder);
 
 }  // namespace patina::app

@@ -58,13 +58,17 @@ Task<http::Reply> Site::answer(http::Request request) {
   if (path == "/page.css") co_return reply("text/css; charset=utf-8", std::string(page_css()));
   if (path == "/page.js")
     co_return reply("text/javascript; charset=utf-8", std::string(page_script()));
-  if (path == "/metrics")
+  if (path == "/metrics") {
+    const cluster::ReplicaSurvey survey = co_await survey_cluster(node_);
     co_return reply(seeing::Exposition::content_type,
-                    metrics_text(node_.status(), node_.silent().size(), clients_.clients(),
+                    metrics_text(node_.status(), survey, node_.silent().size(), clients_.clients(),
                                  measures_, data_folder_));
-  if (path == "/status")
-    co_return reply(json,
-                    status_json(node_.status(), node_.silent(), clients_.clients(), measures_));
+  }
+  if (path == "/status") {
+    const cluster::ReplicaSurvey survey = co_await survey_cluster(node_);
+    co_return reply(
+        json, status_json(node_.status(), survey, node_.silent(), clients_.clients(), measures_));
+  }
   if (path == "/regions") {
     const cluster::NodeStatus status = co_await cluster_status(node_);
     co_return reply(json, regions_json(status));

@@ -99,6 +99,15 @@ std::string zones_json(const cluster::NodeStatus& status) {
   return json::list(zones);
 }
 
+std::string lagging_json(const cluster::ReplicaSurvey& survey) {
+  std::vector<std::string> nodes;
+  for (const auto& [node, count] : survey.behind)
+    if (count > 0)
+      nodes.push_back(
+          json::object({{"node", json::number(node.value())}, {"replicas", json::number(count)}}));
+  return json::list(nodes);
+}
+
 std::string region_json(const cluster::GroupStatus& group, const cluster::Zoning& zones) {
   std::vector<std::string> peers;
   for (const raft::PeerStatus& peer : group.raft.peers) {
@@ -125,12 +134,13 @@ std::string region_json(const cluster::GroupStatus& group, const cluster::Zoning
 
 }  // namespace
 
-std::string status_json(const cluster::NodeStatus& status,
+std::string status_json(const cluster::NodeStatus& status, const cluster::ReplicaSurvey& survey,
                         const std::vector<cluster::NodeId>& silent, std::size_t clients,
                         const Measures& measures) {
   std::vector<std::string> missing;
   for (const cluster::NodeId node : silent) missing.push_back(json::number(node.value()));
   return json::object({{"node", json::number(status.id.value())},
+                       {"version", json::text(PATINA_VERSION)},
                        {"silent", json::list(missing)},
                        {"clients", json::number(clients)},
                        {"log_segments", json::number(status.log_segments)},
@@ -138,7 +148,8 @@ std::string status_json(const cluster::NodeStatus& status,
                        {"clock_ahead_ms", json::number(status.clock_ahead_ms)},
                        {"safepoint_ms", json::number(milliseconds_of(status.safepoint))},
                        {"repairing", json::number(status.repairing)},
-                       {"under_replicated", json::number(status.under_replicated)},
+                       {"under_replicated", json::number(survey.under_replicated)},
+                       {"lagging", lagging_json(survey)},
                        {"bounds_us", bounds_json()},
                        {"commands", kinds_json(measures.commands())},
                        {"questions", kinds_json(measures.questions())},

@@ -13,6 +13,7 @@
 #include "node/measures.hpp"
 
 #include <server/common/node_config.hpp>
+#include <server/node/replica_survey.hpp>
 
 #include <cstddef>
 #include <string>
@@ -20,7 +21,7 @@
 
 namespace patina::app {
 
-std::string status_json(const cluster::NodeStatus& status,
+std::string status_json(const cluster::NodeStatus& status, const cluster::ReplicaSurvey& survey,
                         const std::vector<cluster::NodeId>& silent, std::size_t clients,
                         const Measures& measures);
 std::string regions_json(const cluster::NodeStatus& status);

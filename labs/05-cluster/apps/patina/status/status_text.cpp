@@ -3,6 +3,7 @@
 
 #include "status_text.hpp"
 
+#include "survey_text.hpp"
 #include "zone_status.hpp"
 
 #include <patina/shell/words.hpp>
@@ -38,21 +39,26 @@ std::string node_text(cluster::NodeId node) {
   return node == raft::no_node ? "none" : "node " + raft::to_string(node);
 }
 
-std::string repairing_text(const cluster::NodeStatus& status) {
+std::string repairing_text(const cluster::NodeStatus& status,
+                           const cluster::ReplicaSurvey& survey) {
   std::string text = "repairing: " + std::to_string(status.repairing) +
                      " Raft groups still have to reach this node\n";
   const auto is_copying = [&status](const cluster::GroupStatus& group) {
     return group.group != cluster::map_group && !group.raft.configuration.is_voter(status.id);
   };
-  if (!status.groups.empty() && std::ranges::none_of(status.groups, is_copying))
+  if (survey.is_ready() && !status.groups.empty() &&
+      std::ranges::none_of(status.groups, is_copying))
     text += "  No region is on its way. If this lasts, compare the nodes' flags: all of them need "
             "the same --replicas, and all or none a --zone\n";
   return text;
 }
 
-std::string warnings_text(const cluster::NodeStatus& status) {
+std::string warnings_text(const cluster::NodeStatus& status,
+                          const std::vector<cluster::NodeId>& silent,
+                          const cluster::ReplicaSurvey& survey) {
   std::string text;
-  if (const std::uint64_t count = status.under_replicated; count > 0)
+  for (const std::string& warning : survey_warnings(survey, silent)) text += warning + "\n";
+  if (const std::uint64_t count = survey.under_replicated; count > 0)
     text +=
         "under-replicated: " + std::to_string(count) + (count == 1 ? " region\n" : " regions\n");
   if (!status.strangers.empty())
@@ -120,7 +126,8 @@ std::string lost_quorum_text(const cluster::NodeStatus& status,
 }
 
 std::string status_text(const cluster::NodeStatus& status,
-                        const std::vector<cluster::NodeId>& silent) {
+                        const std::vector<cluster::NodeId>& silent,
+                        const cluster::ReplicaSurvey& survey) {
   std::string text = "seen by node " + raft::to_string(status.id);
   if (!silent.empty()) text += "; " + silent_text(silent);
   text += "\n" + cell("region", 6) + cell("keys", 28) + cell("leader", 8) + cell("committed", 9) +
@@ -146,8 +153,10 @@ std::string status_text(const cluster::NodeStatus& status,
             "no replica here: ask another node\n";
   }
   if (!status.zones.is_empty()) text += zones_text(status.zones, known, silent);
-  text += warnings_text(status);
-  if (status.repairing > 0) text += repairing_text(status);
+  text += "version: " PATINA_VERSION;
+  text += survey.outdated.empty() ? "\n" : "; before 0.5.0: " + nodes_text(survey.outdated) + "\n";
+  text += warnings_text(status, silent, survey);
+  if (status.repairing > 0) text += repairing_text(status, survey);
   if (status.safepoint != mvcc::Timestamp{})
     text += "safepoint: " + seeing::time_text(milliseconds_of(status.safepoint)) + "\n";
   if (std::abs(status.clock_ahead_ms) > 1000)
@@ -163,6 +172,7 @@ std::string info_text(const cluster::NodeStatus& status, std::size_t clients, st
     leads += group.raft.role == raft::Role::leader ? 1 : 0;
   // Clients look at the version to learn which commands they may use.
   std::string text = "# Server\r\nredis_version:7.0.0\r\nredis_mode:standalone\r\n";
+  text += "patina_version:" PATINA_VERSION "\r\n";
   text += "patina_node:" + raft::to_string(status.id) + "\r\n";
   text += "# Clients\r\nconnected_clients:" + std::to_string(clients) + "\r\n";
   text += "blocked_clients:" + std::to_string(blocked) + "\r\n";

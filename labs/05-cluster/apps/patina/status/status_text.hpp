@@ -6,6 +6,7 @@
 #pragma once
 
 #include <server/common/node_config.hpp>
+#include <server/node/replica_survey.hpp>
 
 #include <string>
 #include <vector>
@@ -13,7 +14,8 @@
 namespace patina::app {
 
 std::string status_text(const cluster::NodeStatus& status,
-                        const std::vector<cluster::NodeId>& silent);
+                        const std::vector<cluster::NodeId>& silent,
+                        const cluster::ReplicaSurvey& survey);
 std::string info_text(const cluster::NodeStatus& status, std::size_t clients,
                       std::size_t blocked = 0);
 

@@ -12,16 +12,26 @@
 namespace patina::app {
 
 Task<cluster::NodeStatus> cluster_status(cluster::Node& node) {
-  cluster::NodeStatus status = node.status();
-  if (status.zones.is_empty() && !node.config().planner) co_return status;
+  std::vector<cluster::RegionSeen> regions = co_await ask_placement(node);
+  co_return placed_status(node, std::move(regions));
+}
+
+Task<std::vector<cluster::RegionSeen>> ask_placement(cluster::Node& node) {
+  using Regions = std::vector<cluster::RegionSeen>;
+  if (!node.config().planner && node.status().zones.is_empty()) co_return Regions();
   cluster::Question question = cluster::AskPlacement{};
   const Time now = co_await time_now();
   const Time deadline = now + std::chrono::seconds(1);
   auto reply = co_await node.service().asker().ask_map(std::move(question), deadline);
-  using Regions = std::vector<cluster::RegionSeen>;
   Regions* const regions = reply.has_value() ? std::get_if<Regions>(&reply.value()) : nullptr;
-  if (regions == nullptr) co_return status;
-  for (cluster::RegionSeen& seen : *regions) {
+  if (regions == nullptr) co_return Regions();
+  co_return std::move(*regions);
+}
+
+cluster::NodeStatus placed_status(const cluster::Node& node,
+                                  std::vector<cluster::RegionSeen> regions) {
+  cluster::NodeStatus status = node.status();
+  for (cluster::RegionSeen& seen : regions) {
     const auto here =
         std::ranges::find(status.groups, seen.region.group, &cluster::GroupStatus::group);
     if (here != status.groups.end()) {
@@ -30,8 +40,12 @@ Task<cluster::NodeStatus> cluster_status(cluster::Node& node) {
     }
     status.elsewhere.push_back(std::move(seen));
   }
-  status.under_replicated = cluster::count_under_replicated(status, node.config(), node.silent());
-  co_return status;
+  return status;
+}
+
+Task<cluster::ReplicaSurvey> survey_cluster(cluster::Node& node) {
+  const std::vector<cluster::RegionSeen> regions = co_await ask_placement(node);
+  co_return co_await node.survey(regions);
 }
 
 std::vector<cluster::RegionSeen> all_groups(const cluster::NodeStatus& status) {

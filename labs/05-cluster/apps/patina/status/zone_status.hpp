@@ -6,13 +6,16 @@
 // Interface:
 //   co_await cluster_status(node)    its status. With a planner, `elsewhere` has regions without a
 //                                    replica here, if the placement driver answers within a second
+//   co_await ask_placement(node), placed_status(node, regions)   the two halves of that
+//   co_await survey_cluster(node)    which replicas are behind, with that placement
 //   all_groups(status)               the leader and members of each group, here or elsewhere
 //   shares_of(zones, groups)         what each zone holds, by name
 //   members_text(members, zones)     "north:1,4 south:2 west:+3"; + marks a learner
-// Thread rule: cluster_status on the executor's thread; the others are pure functions.
+// Thread rule: those with a node on the executor's thread; the others are pure functions.
 #pragma once
 
 #include <server/common/node_config.hpp>
+#include <server/node/replica_survey.hpp>
 
 #include <cstddef>
 #include <map>
@@ -34,6 +37,10 @@ struct ZoneShare {
 };
 
 Task<cluster::NodeStatus> cluster_status(cluster::Node& node);
+Task<std::vector<cluster::RegionSeen>> ask_placement(cluster::Node& node);
+cluster::NodeStatus placed_status(const cluster::Node& node,
+                                  std::vector<cluster::RegionSeen> regions);
+Task<cluster::ReplicaSurvey> survey_cluster(cluster::Node& node);
 std::vector<cluster::RegionSeen> all_groups(const cluster::NodeStatus& status);
 std::map<std::string, ZoneShare> shares_of(const cluster::Zoning& zones,
                                            const std::vector<cluster::RegionSeen>& groups);

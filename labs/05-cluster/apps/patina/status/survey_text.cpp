@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include "survey_text.hpp"
+
+#include "status_text.hpp"
+
+#include <algorithm>
+
+namespace patina::app {
+
+namespace {
+
+std::string raft_groups_text(std::uint64_t count) {
+  return std::to_string(count) + (count == 1 ? " Raft group" : " Raft groups");
+}
+
+}  // namespace
+
+std::vector<std::string> survey_warnings(const cluster::ReplicaSurvey& survey,
+                                         const std::vector<cluster::NodeId>& silent) {
+  std::vector<std::string> warnings;
+  for (const auto& [node, count] : survey.behind)
+    if (count > 0)
+      warnings.push_back(nodes_text({node}) + " is behind in " + raft_groups_text(count));
+  for (const cluster::NodeId node : survey.unanswered)
+    if (std::ranges::count(silent, node) == 0)
+      warnings.push_back(nodes_text({node}) + " has not answered, and may be behind");
+  if (survey.leaderless > 0)
+    warnings.push_back("no leader is known for " + raft_groups_text(survey.leaderless) +
+                       ", so replicas may be behind");
+  return warnings;
+}
+
+std::string unready_text(const cluster::ReplicaSurvey& survey,
+                         const std::vector<cluster::NodeId>& silent) {
+  std::string text = silent_text(silent);
+  for (const std::string& warning : survey_warnings(survey, silent))
+    text += (text.empty() ? "" : "; ") + warning;
+  return text;
+}
+
+}  // namespace patina::app

@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// What STATUS and READY say of the replicas that are behind.
+//
+// Interface:
+//   survey_warnings(survey, silent)   a sentence for each finding, except that nodes are silent
+//   unready_text(survey, silent)      all of them in one line. REQUIRES: !survey.is_ready()
+// Thread rule: pure functions.
+#pragma once
+
+#include <server/node/replica_survey.hpp>
+
+#include <string>
+#include <vector>
+
+namespace patina::app {
+
+std::vector<std::string> survey_warnings(const cluster::ReplicaSurvey& survey,
+                                         const std::vector<cluster::NodeId>& silent);
+std::string unready_text(const cluster::ReplicaSurvey& survey,
+                         const std::vector<cluster::NodeId>& silent);
+
+}  // namespace patina::app
