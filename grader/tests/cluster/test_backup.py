@@ -4,19 +4,27 @@
 """`patina backup` and `patina restore`, on real nodes."""
 
 import contextlib
+import fcntl
+import gzip
 import itertools
+import lzma
+import os
 import random
 import re
+import signal
 import subprocess
 import time
 from pathlib import Path
 
 import pytest
 from bank import ACCOUNTS, TOTAL, running_bank
+from old_backups import OLD_ROWS
 from real_nodes import Nodes, wait_until
 
 ODD_ROWS = {b"": b"no name", b"\0\r\n\xff": b"", b"l" * 4096: b"\0", b"large": random.Random(1).randbytes(4 << 20),
             b"\xff\xff": b"last"}
+OLD_BACKUPS = sorted(Path(__file__).parent.glob("old_backups/*.xz"))
+assert OLD_BACKUPS
 
 
 @pytest.fixture
@@ -63,23 +71,28 @@ def test_any_cut_or_flipped_byte_is_refused_before_a_write(patina, run, cluster,
     nodes.ask(1, "FLUSHALL")
     whole = file.read_bytes()
     spoilt = [whole + b"\n", whole.replace(b"\n", b"\r\n"), whole[:-32] + whole[-12:]]  # the last lacks a block
+    spoilt.append(whole.replace(b"backup 2", b"backup 1"))
     for place, byte in enumerate(whole):
         spoilt += [whole[:place], whole[:place] + bytes([byte ^ 4]) + whole[place + 1:]]
     for content in spoilt:
         file.write_bytes(content)
         assert "Nothing was restored" in run(patina, "restore", file, nodes.servers(), status=4).stderr
+    for content in spoilt[:6] + spoilt[-2:]:
+        assert subprocess.run([patina, "verify", "-"], input=content).returncode == 4
+        assert subprocess.run([patina, "restore", "-", nodes.servers()], input=content).returncode == 4
     assert nodes.ask(1, "DBSIZE") == "0"
 
 
 def test_a_failed_backup_keeps_the_last_one(patina, run, cluster, tmp_path):
     nodes, file = cluster(1), tmp_path / "shop"
     nodes.client(1)("SET", "k", b"v" * 9000)
-    file.write_text("the last one")
+    run(patina, "backup", file, nodes.servers())
+    last = file.read_bytes()
     assert "File too large" in run("prlimit", "--fsize=1000", patina, "backup", file, nodes.servers(), status=5).stderr
     assert "no regular file" in run(patina, "backup", tmp_path, nodes.servers(), status=2).stderr
     nodes.stop(1)
     assert "no node answers" in run(patina, "backup", file, nodes.servers(), status=6).stderr
-    assert [each.read_text() for each in tmp_path.iterdir()] == ["the last one"]
+    assert [each.read_bytes() for each in tmp_path.iterdir()] == [last]
 
 
 def test_a_backup_follows_links_and_an_empty_one_replaces_no_keys(patina, run, cluster, tmp_path):
@@ -93,6 +106,110 @@ def test_a_backup_follows_links_and_an_empty_one_replaces_no_keys(patina, run, c
     assert "patina restore" in run(patina, "backup", tmp_path / "shop", nodes.servers(), status=1).stderr
     run(patina, "restore", tmp_path / "shop", nodes.servers())
     assert nodes.ask(1, "GET k") == "v"
+
+
+def contents(folder):
+    return {each.name: each.read_bytes() for each in folder.iterdir()}
+
+
+def test_a_backup_destroys_only_an_earlier_one_of_its_cluster(patina, run, cluster, tmp_path):
+    lost, new, file = cluster(1), cluster(1), tmp_path / "shop"
+    lost.ask(1, "SET k precious")
+    run(patina, "backup", file, lost.servers())
+    only_copy = file.read_bytes()
+    assert "patina restore" in run(patina, "backup", file, new.servers(), status=1).stderr
+    new.ask(1, "INCR visits")
+    for foreign in (gzip.compress(only_copy), b"id = 1\n", b"patina backup shop\n", b"p"):
+        file.write_bytes(foreign)
+        assert "--force" in run(patina, "backup", file, new.servers(), status=1).stderr
+        assert contents(tmp_path) == {"shop": foreign}
+    run(patina, "backup", new.folder / "d1/rows.db", new.servers(), status=1)
+    run(patina, "backup", "--force", file, new.servers())
+    assert list(contents(tmp_path)) == ["shop"]
+
+    others = [only_copy, only_copy, only_copy[:20], b"patina backup 9\n", lzma.decompress(OLD_BACKUPS[0].read_bytes())]
+    for other in others:
+        file.write_bytes(other)
+        kept = Path(run(patina, "backup", file, new.servers()).stderr.split()[-1])
+        assert re.fullmatch(r"shop\.\d{4}-\d\d-\d\dT\d{6}Z(\.\d)?", kept.name) and kept.read_bytes() == other
+        run(patina, "backup", file, new.servers())
+    assert len(contents(tmp_path)) == 1 + len(others)
+    assert "1 key," in run(patina, "verify", file).stdout
+
+
+def test_a_backup_inherits_from_the_last_one_and_not_from_a_leftover(patina, run, cluster, tmp_path):
+    nodes, file, leftover, other = cluster(1), tmp_path / "shop", tmp_path / "shop.partial", tmp_path / "other"
+    other.write_text("another file")
+    other.chmod(0o666)
+    for leave in (lambda: os.link(other, leftover), lambda: leftover.symlink_to(other), lambda: os.mkfifo(leftover)):
+        file.unlink(missing_ok=True)
+        leave()
+        run(patina, "backup", file, nodes.servers())
+        assert file.stat().st_mode & 0o777 == 0o600 and other.read_text() == "another file"
+    owner = (12345, 54321) if os.geteuid() == 0 else (os.geteuid(), os.getegid())
+    with contextlib.suppress(OSError):  # the root of a user namespace may have no other ids
+        os.chown(file, *owner)
+    file.chmod(0o640)
+    before = file.stat()
+    run(patina, "backup", file, nodes.servers())
+    after = file.stat()
+    assert (after.st_mode, after.st_uid, after.st_gid) == (before.st_mode, before.st_uid, before.st_gid)
+    with leftover.open("w") as running:
+        fcntl.flock(running, fcntl.LOCK_EX)
+        assert "another backup" in run(patina, "backup", file, nodes.servers(), status=1).stderr
+    assert sorted(contents(tmp_path)) == ["other", "shop", "shop.partial"]
+
+
+def test_a_backup_goes_through_pipes(patina, run, cluster, tmp_path):
+    source, target = cluster(1), cluster(1)
+    source.client(1).fill(ODD_ROWS)
+
+    def shell(script, **options):
+        return run("bash", "-o", "pipefail", "-c", script, patina, source.servers(), target.servers(), cwd=tmp_path,
+                   **{"env": {"TMPDIR": tmp_path}, **options})
+
+    for name in ("-", "/dev/stdout"):
+        assert "5 keys" in shell(f'"$0" backup {name} "$1" | "$0" verify -').stdout
+    assert "5 keys" in shell('"$0" backup - "$1" | gzip -1 >shop.gz').stderr
+    for lost in ("| true", ">/dev/full"):
+        assert "cannot write standard output" in shell(f'"$0" backup - "$1" {lost}', status=5).stderr
+    shell('"$0" backup - "$1" >&-', status=2)
+    restore = 'gunzip <shop.gz | "$0" restore - "$2"'
+    assert "TMPDIR" in shell(restore, env={"TMPDIR": tmp_path / "none"}, status=5).stderr
+    assert "no backup" in shell('yes | "$0" restore - "$2"', status=4).stderr
+    shell(restore)
+    assert target.client(1).everything() == ODD_ROWS
+    assert list(contents(tmp_path)) == ["shop.gz"]
+
+
+@pytest.mark.parametrize("archive", OLD_BACKUPS, ids=lambda path: path.name)
+def test_an_old_backup_restores_whole(patina, run, cluster, tmp_path, archive):
+    nodes, file = cluster(1), tmp_path / "shop"
+    file.write_bytes(lzma.decompress(archive.read_bytes()))
+    assert f"{len(OLD_ROWS)} keys" in run(patina, "verify", file).stdout
+    run(patina, "restore", file, nodes.servers())
+    assert nodes.client(1).everything() == OLD_ROWS
+
+
+@pytest.mark.parametrize("is_flushed", [False, True])
+def test_a_restore_that_has_lost_its_mark_says_why(patina, run, cluster, tmp_path, is_flushed):
+    nodes, file = cluster(1), tmp_path / "shop"
+    file.write_bytes(lzma.decompress(OLD_BACKUPS[0].read_bytes()))
+    obstacle = nodes.client(1)
+    obstacle("BEGIN", "PESSIMISTIC")
+    obstacle("SET", "k0", "in the way")
+    with subprocess.Popen([patina, "restore", file, nodes.servers()], stderr=subprocess.PIPE, text=True) as second:
+        wait_until(lambda: nodes.ask(1, "GET patina:unfinished-restore"))
+        second.send_signal(signal.SIGSTOP)
+        try:
+            obstacle("ROLLBACK")
+            run(patina, "restore", file, nodes.servers())
+            if is_flushed:
+                obstacle("FLUSHALL")
+        finally:
+            second.send_signal(signal.SIGCONT)
+        assert ("unfinished: run it again" if is_flushed else "has finished first") in second.stderr.read()
+    assert second.returncode == 1
 
 
 def run_while_nodes_die(command, nodes, flags):

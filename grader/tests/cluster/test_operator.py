@@ -3,6 +3,7 @@
 
 """What an operator does with the real program: its files, its disk, removals and upgrades."""
 
+import concurrent.futures
 import itertools
 import os
 import re
@@ -103,6 +104,31 @@ def test_a_node_removes_itself_and_missing_replicas_are_counted(patina, run, tmp
         metrics = direct.open(f"http://{nodes.address('http', 2)}/metrics").read().decode()
         assert "\npatina_under_replicated_regions 1\n" in metrics
         assert re.search(r"^patina_disk_available_bytes [1-9]", metrics, re.M)
+
+
+def test_every_node_shows_a_replica_that_is_behind_and_wait_outlasts_it(patina, run, tmp_path):
+    """The delay makes the copy take some seconds on any machine."""
+    with Nodes(patina, tmp_path) as nodes:
+        nodes.start_all("--delay=3=100")
+        run(patina, "wait", nodes.servers(), timeout=60)
+        nodes.stop(3)
+        assert "node 3 is unreachable" in run(patina, "wait", nodes.servers(), "--timeout=1", status=1).stderr
+        third = "--server=" + nodes.address("redis", 3)
+        assert "no node answers" in run(patina, "wait", third, "--timeout=1", status=6).stderr
+        assert nodes.metric(1, "patina_under_replicated_regions") == 1
+        for number in range(24):
+            nodes.client(1)("SET", f"k{number:02}", b"v" * (1 << 20))
+        nodes.client(1)("SPLIT", "k12")
+        missed = nodes.metric(1, 'patina_region_applied{region="1"}')
+        with subprocess.Popen([patina, "wait", third, "--timeout=120"]) as waiting:
+            nodes.launch(3, nodes.command(3))
+            with concurrent.futures.ThreadPoolExecutor(3) as pool:
+                list(pool.map(wait_until, [lambda: nodes.metric(1, 'patina_lagging_replicas{node="3"}') > 0,
+                                           lambda: "node 3 is behind" in nodes.ask(2, "STATUS"),
+                                           lambda: "node 3 is behind" in nodes.ask(3, "STATUS")]))
+        assert waiting.returncode == 0
+        assert nodes.metric(3, 'patina_region_applied{region="1"}') >= missed
+        assert nodes.ask(3, "STATUS").count(" 1 2 3\n") >= 3
 
 
 def check_whole(nodes):

@@ -35,17 +35,38 @@ def check_reads(nodes):
         assert client("QUERY", "select key from t")[1] == [[b"live"]]
 
 
-def test_a_cluster_is_upgraded_and_rolled_back_one_node_at_a_time(patina, old_patina, tmp_path):
+def test_a_cluster_is_upgraded_and_rolled_back_one_node_at_a_time(patina, old_patina, run, tmp_path):
     with Nodes(old_patina, tmp_path) as nodes:
         nodes.start_all()
         nodes.client(1).fill({f"t/{number}": 1 for number in range(100_000)})
         nodes.client(1)("FLUSHALL")
         nodes.client(1)("SET", "t/live", 1)
         nodes.client(1)("SPLIT", "h")
+        assert "upgraded node" in run(patina, "wait", nodes.servers(), status=1).stderr
         with running_bank(nodes):
+            run(patina, "backup", tmp_path / "shop", nodes.servers())
             for nodes.program in (patina, old_patina):
                 for node in nodes.ids:
                     nodes.stop(node)
                     nodes.launch(node, nodes.command(node))
                     wait_until(lambda: all("unreachable" not in nodes.ask(each, "STATUS") for each in nodes.ids))
+                    if nodes.program == patina or node != nodes.ids[-1]:
+                        run(patina, "wait", nodes.servers(), "--timeout=120")
                     check_reads(nodes)
+                    assert "kept as" not in run(patina, "backup", tmp_path / "shop", nodes.servers()).stderr
+
+
+def test_an_upgraded_node_knows_what_it_lacks_among_old_ones(patina, old_patina, run, tmp_path):
+    with Nodes(old_patina, tmp_path) as nodes:
+        nodes.start_all("--delay=3=100")
+        nodes.client(1)("SET", "k", 1)
+        nodes.stop(3)
+        for number in range(40):
+            nodes.client(1)("SET", f"k{number:02}", b"v" * (1 << 20))
+        for key in ("k10", "k30"):
+            nodes.client(1)("SPLIT", key)
+        regions = nodes.ask(1, "STATUS").count(" 1 2 3\n")
+        nodes.program = patina
+        nodes.launch(3, nodes.command(3))
+        assert "node 3 is behind" in run(patina, "wait", nodes.servers(), "--timeout=200").stderr
+        assert nodes.ask(3, "STATUS").count(" 1 2 3\n") >= regions

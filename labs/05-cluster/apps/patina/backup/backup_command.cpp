@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// `patina backup`: copies all keys at one timestamp into a file, while clients go on writing.
+// `patina backup`: copies all keys of one moment to a file or pipe, while clients go on writing.
+#include "backup_target.hpp"
 #include "cli/addresses.hpp"
 #include "cli/stubs.hpp"
 #include "copy_progress.hpp"
@@ -48,20 +49,9 @@ BackupStep copy_page(const std::vector<resp::Reply>& page, BackupWriter& file,
   return {};
 }
 
-// Somebody who means `restore` and types `backup` would lose the only copy of their data.
-BackupStep check_has_no_keys(const std::string& path) {
-  BackupReader earlier;
-  if (!earlier.open(path).has_value()) return {};
-  const auto rows = earlier.next();
-  if (!rows.has_value() || rows->empty()) return {};
-  return unexpected(CommandFailure{
-      exit_failed, "this cluster is empty, and " + path +
-                       " has keys. To load them, use `patina restore`; or name another file"});
-}
-
 BackupStep back_up(const BackupOptions& options, const access::Guards& guards) {
-  BackupWriter file;
-  PATINA_TRY(file.open(options.file));
+  BackupTarget target(options.file, options.is_forced);
+  PATINA_TRY(target.open());
   FailoverClient nodes(options, guards);
   PATINA_TRY(const resp::Reply snapshot, nodes.insist({"SNAPSHOT", "OPEN"}));
   std::vector<std::jthread> leases;
@@ -70,21 +60,21 @@ BackupStep back_up(const BackupOptions& options, const access::Guards& guards) {
     leases.emplace_back(renew_lease, node, std::cref(guards), snapshot.text);
   }
 
-  PATINA_TRY(file.begin(snapshot.text));
+  const BackupOrigin origin{read_number<std::uint64_t>(snapshot.text).value_or(0),
+                            nodes.cluster_id()};
+  BackupWriter file(target.descriptor(), target.name());
+  PATINA_TRY(file.begin(origin));
   CopyProgress progress("copied");
-  bool has_keys = false;
   for (resp::Words read{"SNAPSHOT", "READ", snapshot.text, ""};;) {
     PATINA_TRY(const resp::Reply page, nodes.insist(read));
     PATINA_TRY(copy_page(page.list, file, progress));
-    has_keys = has_keys || page.list.size() > 1;
     if (page.list.front().kind == resp::Reply::Kind::nothing) break;
     read.back() = page.list.front().text;
   }
-  if (!has_keys) PATINA_TRY(check_has_no_keys(options.file));
   PATINA_TRY(file.finish());
-  const mvcc::Timestamp at{read_number<std::uint64_t>(snapshot.text).value_or(0)};
-  std::cout << options.file << ": " << progress.text() << ", as of "
-            << seeing::time_text(milliseconds_of(at)) << "\n";
+  PATINA_TRY(target.finish(origin.cluster_id, progress.keys() > 0));
+  std::ostream& summary = target.is_streamed() ? std::cerr : std::cout;
+  summary << target.name() << ": " << progress.text() << ", as of " << origin.time_text() << "\n";
   return {};
 }
 
@@ -92,6 +82,7 @@ BackupStep back_up(const BackupOptions& options, const access::Guards& guards) {
 
 int run_backup(const BackupOptions& options) {
   std::signal(SIGXFSZ, SIG_IGN);
+  std::signal(SIGPIPE, SIG_IGN);
   const auto guards = read_guards(options.client.guards);
   if (!guards.has_value()) return complain(exit_usage, guards.error());
   const BackupStep done = back_up(options, guards.value());

@@ -7,18 +7,17 @@
 
 #include <patina/storage/crc32c.hpp>
 #include <patina/try.hpp>
+#include <server/observability/log_line.hpp>
 #include <server/resp/data_commands.hpp>
 
-#include <sys/file.h>
-
-#include <cstring>
+#include <cctype>
 
 namespace patina::app {
 
 namespace {
 
 constexpr std::string_view backup_magic = "patina backup ";
-constexpr std::string_view backup_version = "1\n";
+constexpr std::string_view backup_version = "2\n", backup_version_without_id = "1\n";
 constexpr std::size_t block_head_bytes = 12;
 // A restore writes each block in one transaction. A block ends with the row that reaches these.
 constexpr std::size_t block_bytes = 512 << 10;
@@ -36,57 +35,16 @@ std::string block_head(const std::string& payload, const std::string& head_befor
   return head + four_bytes(storage::crc32c(head + head_before));
 }
 
-unexpected<CommandFailure> system_failure(int code, const char* act, const char* path) {
-  const std::string cause = std::strerror(errno);
-  return unexpected(CommandFailure{code, std::string("cannot ") + act + " " + path + ": " + cause});
-}
-
-unexpected<CommandFailure> no_regular_file(const std::string& path) {
-  return unexpected(CommandFailure{exit_usage, path + " is no regular file: name one"});
-}
-
-// Also to a file that does not exist yet. A loop ends at one of its links.
-std::filesystem::path follow_links(const std::string& name) {
-  constexpr int links_max = 40;
-  std::error_code error;
-  std::filesystem::path path = std::filesystem::absolute(name, error);
-  if (error) return name;
-  for (int links = 0; links < links_max && is_symlink(path, error); ++links)
-    path = path.parent_path() / read_symlink(path, error);
-  return path;
-}
-
 }  // namespace
 
-BackupWriter::~BackupWriter() {
-  if (file_) ::unlink(partial_.c_str());
+std::string BackupOrigin::time_text() const {
+  return seeing::time_text(milliseconds_of(mvcc::Timestamp{timestamp}));
 }
 
-BackupStep BackupWriter::open(const std::string& path) {
-  std::error_code error;
-  path_ = follow_links(path);
-  const std::filesystem::file_status status = std::filesystem::symlink_status(path_, error);
-  if (path.empty() || (exists(status) && !is_regular_file(status))) return no_regular_file(path);
-  partial_ = path_.string() + ".partial";
-  constexpr int flags = O_RDWR | O_CREAT | O_NOFOLLOW | O_CLOEXEC;
-  storage::detail::Descriptor opened(::open(partial_.c_str(), flags, 0600));
-  if (opened.get() < 0) return system_failure(exit_disk, "create", partial_.c_str());
-  // Between open() and flock(), another backup may have finished, and renamed this very file.
-  struct stat locked {};
-  struct stat named {};
-  if ((::flock(opened.get(), LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK) ||
-      ::fstat(opened.get(), &locked) != 0 || ::stat(partial_.c_str(), &named) != 0 ||
-      locked.st_ino != named.st_ino)
-    return unexpected(CommandFailure{exit_failed, "another backup is writing " + path});
-  if (file_.emplace(std::move(opened)).truncate(0) != storage::Errno::none)
-    return system_failure(exit_disk, "write", partial_.c_str());
-  return {};
-}
-
-BackupStep BackupWriter::begin(const std::string& timestamp) {
+BackupStep BackupWriter::begin(const BackupOrigin& origin) {
   PATINA_TRY(write(backup_magic));
   PATINA_TRY(write(backup_version));
-  return write_block(timestamp);
+  return write_block(std::to_string(origin.timestamp) + " " + std::to_string(origin.cluster_id));
 }
 
 BackupStep BackupWriter::add(const std::string& key, const std::string& value) {
@@ -101,20 +59,11 @@ BackupStep BackupWriter::add(const std::string& key, const std::string& value) {
 
 BackupStep BackupWriter::finish() {
   if (row_count_ > 0) PATINA_TRY(write_rows());
-  PATINA_TRY(write_block(""));
-  if (file_->sync() != storage::Errno::none || ::rename(partial_.c_str(), path_.c_str()) != 0)
-    return system_failure(exit_disk, "write", path_.c_str());
-  file_.reset();
-  const storage::detail::Descriptor folder(::open(path_.parent_path().c_str(), O_RDONLY));
-  if (folder.get() >= 0 && ::fsync(folder.get()) != 0 && errno != EINVAL)
-    return system_failure(exit_disk, "sync the folder of", path_.c_str());
-  return {};
+  return write_block("");
 }
 
 BackupStep BackupWriter::write(std::string_view bytes) {
-  if (file_->write(offset_, bytes) != storage::Errno::none)
-    return system_failure(exit_disk, "write", partial_.c_str());
-  offset_ += bytes.size();
+  if (!write_fully(file_, bytes)) return system_failure(exit_disk, "write", name_.c_str());
   return {};
 }
 
@@ -130,33 +79,67 @@ BackupStep BackupWriter::write_rows() {
 }
 
 BackupStep BackupReader::open(const std::string& path) {
-  path_ = path;
-  storage::detail::Descriptor opened(::open(path.c_str(), O_RDONLY | O_NONBLOCK | O_CLOEXEC));
+  PATINA_TRY(open_descriptor(path));
+  return read_origin();
+}
+
+BackupStep BackupReader::open_for_two_passes(const std::string& path) {
+  PATINA_TRY(open_descriptor(path));
+  if (::lseek(file_.get(), 0, SEEK_CUR) != 0) {
+    PATINA_TRY(BackupDescriptor spool, open_spool());
+    spool_ = std::move(spool);
+  }
+  return read_origin();
+}
+
+BackupStep BackupReader::open_descriptor(const std::string& path) {
+  name_ = path == "-" ? "standard input" : path;
+  if (is_stream(path)) {
+    PATINA_TRY(BackupDescriptor stream, open_stream(path, STDIN_FILENO, O_RDONLY));
+    file_ = std::move(stream);
+    return {};
+  }
+  file_ = BackupDescriptor(::open(path.c_str(), O_RDONLY | O_NONBLOCK | O_CLOEXEC));
   struct stat status {};
-  if (opened.get() < 0 || ::fstat(opened.get(), &status) != 0)
+  if (file_.get() < 0 || ::fstat(file_.get(), &status) != 0)
     return system_failure(exit_usage, "open", path.c_str());
   if (!S_ISREG(status.st_mode)) return no_regular_file(path);
-  file_.emplace(std::move(opened));
-  return rewind();
+  return {};
 }
 
 BackupStep BackupReader::rewind() {
+  if (spool_) file_ = *std::exchange(spool_, std::nullopt);
+  if (::lseek(file_.get(), 0, SEEK_SET) != 0)
+    return system_failure(exit_disk, "read", name_.c_str());
   offset_ = 0;
   head_.clear();
+  return read_origin();
+}
+
+BackupStep BackupReader::read_origin() {
   PATINA_TRY(const std::string magic, read(backup_magic.size()));
   if (magic != backup_magic) return refuse("is no backup of Patina, or is still compressed");
   PATINA_TRY(const std::string version, read(backup_version.size()));
-  if (version == "1\r") return refuse("was copied as text, which has changed its line ends");
-  if (version != backup_version) return refuse("is damaged, or needs a newer version of Patina");
-  PATINA_TRY(const std::string digits, read_block());
-  timestamp_ = read_number<std::uint64_t>(digits).value_or(0);
-  if (timestamp_ == 0) return damaged();
+  looks_like_backup_ = std::isdigit(static_cast<unsigned char>(version[0])) != 0 &&
+                       (version[1] == '\n' || version[1] == '\r');
+  if (version[1] == '\r') return refuse("was copied as text, which has changed its line ends");
+  const bool has_id = version == backup_version;
+  if (!has_id && version != backup_version_without_id)
+    return refuse("is damaged, or needs a newer version of Patina");
+  PATINA_TRY(const std::string numbers, read_block());
+  const std::size_t space = numbers.find(' ');
+  if (has_id != (space != std::string::npos)) return damaged();
+  origin_.timestamp = read_number<std::uint64_t>(numbers.substr(0, space)).value_or(0);
+  if (has_id)
+    origin_.cluster_id = read_number<std::uint64_t>(numbers.substr(space + 1)).value_or(0);
+  if (origin_.timestamp == 0) return damaged();
   return {};
 }
 
 Result<std::vector<std::string>, CommandFailure> BackupReader::next() {
   PATINA_TRY(const std::string payload, read_block());
-  if (payload.empty() && offset_ != file_->size()) return refuse("has bytes after its end");
+  if (payload.empty() && !read_up_to(file_.get(), 1).value_or("").empty())
+    return refuse("has bytes after its end");
   std::vector<std::string> words;
   for (storage::ByteReader rows(payload); !rows.is_at_end();) {
     const std::size_t key_bytes = words.emplace_back(rows.text()).size();
@@ -171,12 +154,13 @@ Result<std::vector<std::string>, CommandFailure> BackupReader::next() {
 std::uint32_t BackupReader::checksum() const { return storage::crc32c(head_); }
 
 Result<std::string, CommandFailure> BackupReader::read(std::size_t size) {
-  std::string bytes;
-  if (file_->read(offset_, size, bytes) != storage::Errno::none)
-    return system_failure(exit_disk, "read", path_.c_str());
-  offset_ += bytes.size();
-  if (bytes.size() < size) return refuse("is cut short at byte " + std::to_string(offset_));
-  return bytes;
+  std::optional<std::string> bytes = read_up_to(file_.get(), size);
+  if (!bytes) return system_failure(exit_disk, "read", name_.c_str());
+  if (spool_ && !write_fully(spool_->get(), *bytes))
+    return system_failure(exit_disk, "spool the backup in", "$TMPDIR or /var/tmp");
+  offset_ += bytes->size();
+  if (bytes->size() < size) return refuse("is cut short at byte " + std::to_string(offset_));
+  return std::move(*bytes);
 }
 
 Result<std::string, CommandFailure> BackupReader::read_block() {
@@ -191,7 +175,7 @@ Result<std::string, CommandFailure> BackupReader::read_block() {
 }
 
 unexpected<CommandFailure> BackupReader::refuse(const std::string& why) const {
-  return unexpected(CommandFailure{exit_data, path_ + " " + why + ": use another copy"});
+  return unexpected(CommandFailure{exit_data, name_ + " " + why + ": use another copy"});
 }
 
 unexpected<CommandFailure> BackupReader::damaged() const {

@@ -1,45 +1,45 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The file of `patina backup`, written and read one block at a time.
+// The format of `patina backup`, written and read one block at a time.
 //
-// Format 1 is the line "patina backup 1" and then blocks. Each has three little-endian numbers of
+// Format 2 is the line "patina backup 2" and then blocks. Each has three little-endian numbers of
 // 32 bits, and then its payload: the payload's size, its CRC-32C, and a CRC-32C of these two and
 // the head of the block before. So no block can be lost, repeated or moved unnoticed.
-//   first block   the snapshot's timestamp, in decimal digits
+//   first block   the snapshot's timestamp, a space and the cluster's id, in decimal digits
 //   further ones  keys and values in turn, ascending by key, each behind its size (LEB128)
 //   last block    empty
+// Format 1, of version 0.4.0, differs in its line, and has only the timestamp in its first block.
 //
 // Interface:
-//   writer.open(path), begin(timestamp), add(key, value)..., finish()
-//   reader.open(path), then next() until it has no rows; rewind() starts over
-// Invariant: the writer fills PATH.partial, and renames it only once it is complete and synced.
+//   BackupWriter writer(descriptor, name); begin(origin), add(key, value)..., finish()
+//   reader.open(path), then next() until it has no rows. A path may be "-", or a pipe
+//   reader.open_for_two_passes(path)   the same; after the last block, rewind() starts over
 // Thread rule: one thread.
 #pragma once
 
-#include "cli/connect.hpp"
+#include "backup_io.hpp"
 
 #include <patina/storage/bytes_io.hpp>
-#include <patina/storage/posix.hpp>
 
-#include <filesystem>
 #include <optional>
 #include <string>
 #include <vector>
 
 namespace patina::app {
 
-using BackupStep = Result<void, CommandFailure>;
+struct BackupOrigin {
+  std::uint64_t timestamp = 0;
+  std::uint64_t cluster_id = 0;  // 0: unknown
+
+  std::string time_text() const;
+};
 
 class BackupWriter {
  public:
-  BackupWriter() = default;
-  BackupWriter(const BackupWriter&) = delete;
-  BackupWriter& operator=(const BackupWriter&) = delete;
-  ~BackupWriter();  // removes an unfinished file
+  BackupWriter(int file, std::string name) : file_(file), name_(std::move(name)) {}
 
-  BackupStep open(const std::string& path);
-  BackupStep begin(const std::string& timestamp);
+  BackupStep begin(const BackupOrigin& origin);
   BackupStep add(const std::string& key, const std::string& value);
   BackupStep finish();
 
@@ -48,9 +48,8 @@ class BackupWriter {
   BackupStep write_block(const std::string& payload);
   BackupStep write_rows();
 
-  std::filesystem::path path_, partial_;
-  std::optional<storage::PosixFile> file_;  // while partial_ is this writer's
-  std::uint64_t offset_ = 0;
+  int file_;
+  std::string name_;
   std::string head_;  // of the latest block
   storage::ByteWriter rows_;
   std::size_t row_count_ = 0;
@@ -59,23 +58,30 @@ class BackupWriter {
 class BackupReader {
  public:
   BackupStep open(const std::string& path);
+  BackupStep open_for_two_passes(const std::string& path);
   BackupStep rewind();
   Result<std::vector<std::string>, CommandFailure> next();  // keys and values in turn
 
-  std::uint64_t timestamp() const { return timestamp_; }
+  const std::string& name() const { return name_; }
+  bool looks_like_backup() const { return looks_like_backup_; }  // by its first line alone
+  const BackupOrigin& origin() const { return origin_; }
   std::uint32_t checksum() const;  // of all blocks so far
 
  private:
+  BackupStep open_descriptor(const std::string& path);
+  BackupStep read_origin();
   Result<std::string, CommandFailure> read(std::size_t size);
   Result<std::string, CommandFailure> read_block();
   unexpected<CommandFailure> refuse(const std::string& why) const;
   unexpected<CommandFailure> damaged() const;
 
-  std::string path_;
-  std::optional<storage::PosixFile> file_;
+  std::string name_;
+  BackupDescriptor file_;
+  std::optional<BackupDescriptor> spool_;  // gets a copy of all that is read from a pipe
   std::uint64_t offset_ = 0;
   std::string head_;
-  std::uint64_t timestamp_ = 0;
+  BackupOrigin origin_;
+  bool looks_like_backup_ = false;
 };
 
 }  // namespace patina::app

@@ -37,15 +37,17 @@ BackupStep FailoverClient::connect() {
   PATINA_TRY(resp::Client client, connect_to_node(node, guards_, std::chrono::seconds(30)));
   client_ = std::move(client);
   PATINA_TRY(const resp::Reply info, run({"INFO"}));
-  const std::size_t begin = info.text.find("patina_cluster_id:");
+  constexpr std::string_view field = "patina_cluster_id:";
+  const std::size_t begin = info.text.find(field);
   if (begin == std::string::npos)
     return unexpected(CommandFailure{exit_failed, server() + " is no node of a current Patina"});
-  const std::string id = info.text.substr(begin, info.text.find('\r', begin) - begin);
-  if (id.ends_with(":0")) {
+  const std::string line = info.text.substr(begin, info.text.find('\r', begin) - begin);
+  const std::uint64_t id = read_number<std::uint64_t>(line.substr(field.size())).value_or(0);
+  if (id == 0) {
     is_worth_waiting_ = true;
     return unexpected(CommandFailure{exit_unreachable, server() + " has not had a quorum yet"});
   }
-  if (cluster_id_.empty()) cluster_id_ = id;
+  if (cluster_id_ == 0) cluster_id_ = id;
   if (id == cluster_id_) return {};
   return unexpected(
       CommandFailure{exit_usage, server() + " is of another cluster: check --server"});

@@ -7,12 +7,13 @@
 //   nodes.retry(work)      until it succeeds, fails for good, or no node has served for a minute
 //   nodes.run(words)       within `work`: one command. An error reply is a failure
 //   nodes.insist(words)    both, for one command
+//   nodes.cluster_id()     once a node has served
 // REQUIRES: `work` is idempotent. A retry has a new connection, and so no open transaction.
 // Invariant: all nodes that it uses have the same cluster id.
 // Lifetime: options and guards outlive it. Thread rule: one thread.
 #pragma once
 
-#include "backup_file.hpp"
+#include "backup_io.hpp"
 
 #include <functional>
 
@@ -28,6 +29,7 @@ class FailoverClient {
   BackupStep retry(const std::function<BackupStep()>& work);
   Answer run(const resp::Words& words);
   Answer insist(const resp::Words& words);
+  std::uint64_t cluster_id() const { return cluster_id_; }
 
  private:
   const std::string& server() const { return options_.servers[turn_ % options_.servers.size()]; }
@@ -37,7 +39,7 @@ class FailoverClient {
   const access::Guards& guards_;
   std::optional<resp::Client> client_;
   std::size_t turn_ = 0;
-  std::string cluster_id_;
+  std::uint64_t cluster_id_ = 0;
   bool is_worth_waiting_ = false;  // a node has served, or has said that it may later
 };
 

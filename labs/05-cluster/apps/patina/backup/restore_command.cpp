@@ -5,6 +5,7 @@
 //
 // Each transaction first reads the mark. If a node that was given up for dead commits one late, it
 // conflicts with the retry, and so cannot overwrite what clients have written after the restore.
+#include "backup_file.hpp"
 #include "cli/stubs.hpp"
 #include "copy_progress.hpp"
 #include "failover_client.hpp"
@@ -14,6 +15,7 @@
 #include <patina/shell/words.hpp>
 #include <patina/try.hpp>
 
+#include <csignal>
 #include <iostream>
 
 namespace patina::app {
@@ -26,10 +28,10 @@ class Restore {
       : path_(options.file), nodes_(options, guards) {}
 
   BackupStep run() {
-    PATINA_TRY(file_.open(path_));
+    PATINA_TRY(file_.open_for_two_passes(path_));
     CopyProgress checked("checked");
     PATINA_TRY(read_blocks(checked));
-    const std::string time = seeing::time_text(milliseconds_of(mvcc::Timestamp{file_.timestamp()}));
+    const std::string time = file_.origin().time_text();
     const std::uint32_t checksum = file_.checksum();
     name_ = "the backup of " + time + ", checksum " + std::to_string(checksum);
 
@@ -38,20 +40,31 @@ class Restore {
     CopyProgress restored("restored", checked.keys());
     PATINA_TRY(file_.rewind());
     PATINA_TRY(read_blocks(restored));
-    if (file_.checksum() != checksum) return refuse(path_ + " has changed during the restore");
+    if (file_.checksum() != checksum)
+      return refuse(file_.name() + " has changed during the restore");
     PATINA_TRY(nodes_.retry([this] { return clear_mark(); }));
     std::cout << "restored " << restored.text() << ", as of " << time << "\n";
     return {};
   }
 
-  bool has_begun() const { return has_begun_; }
+  // After a failure.
+  const char* advice() const {
+    if (is_overtaken_)
+      return "Do not run it again, unless the keys were deleted with FLUSHALL meanwhile.";
+    return has_begun_ ? "The restore is unfinished: run it again." : "Nothing was restored.";
+  }
 
  private:
   static unexpected<CommandFailure> refuse(std::string why) {
     return unexpected(CommandFailure{exit_failed, std::move(why)});
   }
-  static unexpected<CommandFailure> lost_mark() {
-    return refuse("another client has flushed the cluster, or has finished this restore");
+
+  // Only FLUSHALL, or the end of another restore of the same backup, takes the mark away.
+  BackupStep lost_mark() {
+    PATINA_TRY(const resp::Reply first, nodes_.run({"RANGE", "", "", "1"}));
+    is_overtaken_ = !first.list.empty();
+    return refuse(is_overtaken_ ? "another restore of this backup has finished first"
+                                : "another client has flushed the cluster");
   }
 
   // Once the restore has begun, it also writes them.
@@ -110,19 +123,19 @@ class Restore {
   std::string name_;  // the mark's value
   bool has_begun_ = false;
   bool may_have_cleared_ = false;
+  bool is_overtaken_ = false;
 };
 
 }  // namespace
 
 int run_restore(const BackupOptions& options) {
+  std::signal(SIGXFSZ, SIG_IGN);
   const auto guards = read_guards(options.client.guards);
   if (!guards.has_value()) return complain(exit_usage, guards.error());
   Restore restore(options, guards.value());
   const BackupStep done = restore.run();
   if (done.has_value()) return exit_done;
-  const char* const state =
-      restore.has_begun() ? "The restore is unfinished: run it again." : "Nothing was restored.";
-  return complain(done.error().code, done.error().what + "\n" + state);
+  return complain(done.error().code, done.error().what + "\n" + restore.advice());
 }
 
 }  // namespace patina::app

@@ -7,6 +7,8 @@
 //   patina node --id 1 ...       one node
 //   patina get KEY, put, ...     one command to a running node
 //   patina backup FILE, restore  one snapshot of a running cluster, and back into an empty one
+//   patina verify FILE           checks a backup, without a cluster
+//   patina wait                  until the next node may be stopped
 //   patina top                   the work of all nodes on this machine, side by side
 //   patina certify FOLDER        certificates, for nodes beyond this machine
 //   patina kv --db FILE          lab 04's prompt, on the rows of a node that is down
@@ -114,16 +116,43 @@ void add_client_flags(CLI::App& verb, ClientOptions& options) {
       ->envname("PATINA_CLUSTER");
 }
 
-void add_backup(CLI::App& app, const std::string& name, const char* about, BackupOptions& options) {
-  CLI::App* const verb = app.add_subcommand(name, about);
-  verb->add_option("file", options.file, "the backup")->required();
-  verb->add_option("--server", options.servers, "nodes' addresses: if one dies, the next goes on")
+void add_servers(CLI::App& verb, std::vector<std::string>& servers) {
+  verb.add_option("--server", servers, "nodes' addresses: if one dies, the next goes on")
       ->delimiter(',')
       ->allow_extra_args(false)
       ->capture_default_str()
       ->envname("PATINA_SERVER");
+}
+
+CLI::App* add_copying(CLI::App& app, const std::string& name, const char* about,
+                      BackupOptions& options) {
+  CLI::App* const verb = app.add_subcommand(name, about);
+  verb->add_option("file", options.file, "the backup, or - for a pipe")->required();
+  add_servers(*verb, options.servers);
   add_client_flags(*verb, options.client);
   verb->footer("Example: patina " + name + " shop.backup --server 127.0.0.1:6381,127.0.0.1:6382");
+  return verb;
+}
+
+void add_backups(CLI::App& app, BackupOptions& options) {
+  add_copying(app, "backup", "Write one consistent snapshot of a running cluster to a file",
+              options)
+      ->add_flag("--force", options.is_forced,
+                 "replace a file that is no backup, or a backup with keys by one without");
+  add_copying(app, "restore", "Load a backup into an empty cluster", options);
+  CLI::App* const verify = app.add_subcommand("verify", "Check a backup, without a cluster");
+  verify->add_option("file", options.file, "the backup, or - for a pipe")->required();
+  verify->footer("Example: patina verify shop.backup");
+}
+
+void add_wait(CLI::App& app, WaitOptions& options) {
+  CLI::App* const wait =
+      app.add_subcommand("wait", "Wait until no replica is behind, so that a node may be stopped");
+  add_servers(*wait, options.servers);
+  wait->add_option("--timeout", options.timeout_s, "give up after so many seconds")
+      ->check(CLI::Range(1, 1'000'000));
+  add_client_flags(*wait, options.client);
+  wait->footer("Example: patina wait --server 127.0.0.1:6381 --timeout 600");
 }
 
 void add_one_shot(CLI::App& app, const OneShot& shot, ClientOptions& options,
@@ -167,8 +196,9 @@ int run_verb(int count, char** arguments) {
   add_kv(app, prompt);
   for (const OneShot& shot : one_shots) add_one_shot(app, shot, client, words);
   BackupOptions backup;
-  add_backup(app, "backup", "Write one consistent snapshot of a running cluster to a file", backup);
-  add_backup(app, "restore", "Load a backup into an empty cluster", backup);
+  add_backups(app, backup);
+  WaitOptions wait;
+  add_wait(app, wait);
   add_config(app);
 
   // As the labs' other programs: a script alone is played.
@@ -191,6 +221,8 @@ int run_verb(int count, char** arguments) {
   if (app.got_subcommand("certify")) return run_certify(certify);
   if (app.got_subcommand("backup")) return run_backup(backup);
   if (app.got_subcommand("restore")) return run_restore(backup);
+  if (app.got_subcommand("verify")) return run_verify(backup.file);
+  if (app.got_subcommand("wait")) return run_wait(wait);
   if (app.got_subcommand("kv")) return kv::run_prompt(prompt);
   for (const OneShot& shot : one_shots) {
     if (!app.got_subcommand(shot.verb)) continue;

@@ -78,7 +78,14 @@ struct ClientOptions {
 struct BackupOptions {  // also of a restore
   std::string file;
   std::vector<std::string> servers = {"127.0.0.1:6381"};
-  ClientOptions client;  // but for its server
+  ClientOptions client;    // but for its server
+  bool is_forced = false;  // a backup may replace a file that is none
+};
+
+struct WaitOptions {
+  std::vector<std::string> servers = {"127.0.0.1:6381"};
+  ClientOptions client;         // but for its server
+  std::uint32_t timeout_s = 0;  // 0: there is none
 };
 
 struct DemoOptions {
@@ -87,11 +94,13 @@ struct DemoOptions {
   bool has_zones = false;  // six nodes in three zones
 };
 
-int run_node(const NodeOptions& options);  // until SIGTERM or SIGINT
+int run_node(const NodeOptions& options);  // until SIGTERM, SIGINT or SIGHUP
 int run_certify(const CertifyOptions& options);
 int run_demo(const DemoOptions& options);
 int run_backup(const BackupOptions& options);
 int run_restore(const BackupOptions& options);
+int run_verify(const std::string& path);
+int run_wait(const WaitOptions& options);
 int run_client(const ClientOptions& options, const std::vector<std::string>& words);
 
 }  // namespace patina::app

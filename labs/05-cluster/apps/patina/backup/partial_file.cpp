@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include "partial_file.hpp"
+
+#include <patina/try.hpp>
+
+#include <sys/file.h>
+
+namespace patina::app {
+
+BackupStep sync_folder_of(const std::filesystem::path& path) {
+  const BackupDescriptor folder(::open(path.parent_path().c_str(), O_RDONLY | O_CLOEXEC));
+  if (folder.get() >= 0 && ::fsync(folder.get()) != 0 && errno != EINVAL)
+    return system_failure(exit_disk, "sync the folder of", path.c_str());
+  return {};
+}
+
+PartialFile::~PartialFile() {
+  if (is_named(file_.get())) ::unlink(partial_.c_str());
+}
+
+BackupStep PartialFile::create(const std::filesystem::path& path) {
+  path_ = path;
+  partial_ = path.string() + ".partial";
+  PATINA_TRY(remove_leftover());
+  constexpr int flags = O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC;
+  BackupDescriptor created(::open(partial_.c_str(), flags, 0600));
+  if (created.get() < 0 && errno == EEXIST) return taken();
+  if (created.get() < 0) return system_failure(exit_disk, "create", partial_.c_str());
+  if (!lock(created.get())) return taken();
+  file_ = std::move(created);
+  return {};
+}
+
+// Others may own a leftover, have it open, or have linked it to another file.
+BackupStep PartialFile::remove_leftover() const {
+  struct stat status {};
+  if (::lstat(partial_.c_str(), &status) != 0) return {};
+  constexpr int flags = O_RDWR | O_NOFOLLOW | O_CLOEXEC;
+  const BackupDescriptor leftover(S_ISREG(status.st_mode) ? ::open(partial_.c_str(), flags) : -1);
+  if (leftover.get() >= 0 && !lock(leftover.get())) return taken();
+  if (::unlink(partial_.c_str()) != 0 && errno != ENOENT)
+    return system_failure(exit_disk, "remove", partial_.c_str());
+  return {};
+}
+
+// Only root may give a file away, and some file systems have no modes. Neither fails a backup.
+BackupStep PartialFile::seal() {
+  if (struct stat old{}; ::stat(path_.c_str(), &old) == 0) {
+    [[maybe_unused]] const int group = ::fchown(file_.get(), static_cast<uid_t>(-1), old.st_gid);
+    ::fchmod(file_.get(), old.st_mode & ACCESSPERMS);
+    [[maybe_unused]] const int owner = ::fchown(file_.get(), old.st_uid, static_cast<gid_t>(-1));
+  }
+  if (::fsync(file_.get()) != 0) return system_failure(exit_disk, "write", partial_.c_str());
+  return {};
+}
+
+BackupStep PartialFile::rename() {
+  if (!is_named(file_.get())) return taken();
+  if (::rename(partial_.c_str(), path_.c_str()) != 0)
+    return system_failure(exit_disk, "write", path_.c_str());
+  return sync_folder_of(path_);
+}
+
+bool PartialFile::is_named(int file) const {
+  struct stat opened {};
+  struct stat named {};
+  return ::fstat(file, &opened) == 0 && ::lstat(partial_.c_str(), &named) == 0 &&
+         opened.st_ino == named.st_ino;
+}
+
+// Between open() and flock(), another backup may have renamed or removed this very file.
+bool PartialFile::lock(int file) const {
+  return (::flock(file, LOCK_EX | LOCK_NB) == 0 || errno != EWOULDBLOCK) && is_named(file);
+}
+
+unexpected<CommandFailure> PartialFile::taken() const {
+  return unexpected(CommandFailure{exit_failed, "another backup is writing " + path_.string()});
+}
+
+}  // namespace patina::app
