@@ -117,24 +117,26 @@ TEST_CASE("A command is not abandoned if it is only slow, waits briefly, or has 
 }
 
 TEST_CASE("The reply to a client that has left is true, whenever an outage begins") {
-  sim::simulate(sim::seeds(6), [](sim::Run& run) {
-    LeavingClients cluster(run);
-    cluster.set_distance(40ms);
-    for (const char* const script : {"INCR a", "MULTI; INCR a; EXEC", "MULTI; INCR a; INCR k; EXEC",
-                                     "BEGIN SERIALIZABLE; GET d; INCR a; INCR k; COMMIT",
-                                     "BEGIN PESSIMISTIC; INCR a; INCR k; COMMIT"}) {
-      const int before = cluster.count("a");
-      const auto& gone = cluster.begin(cluster.distant, script, 0s);
-      run.world().run_for(cluster.draw(0, 500));
-      run.world().isolate(actor(cluster.distant));
-      cluster.run_for(run.world().stream(script).between(0, 1) == 0 ? 3s : 12s);
-      run.world().heal();
-      const std::string reply = cluster.last_reply(gone);
-      const int times = cluster.count("a") - before;
-      check(reply.starts_with("-UNDETERMINED") ? times <= 1 : times == (reply[0] == '-' ? 0 : 1),
-            "the reply says whether the write counts");
-    }
-  });
+  for (auto moment = 0ms; moment < 400ms; moment += 70ms)
+    sim::simulate(sim::seeds(1), [moment](sim::Run& run) {
+      LeavingClients cluster(run);
+      cluster.set_distance(40ms);
+      for (const char* const script :
+           {"INCR a", "MULTI; INCR a; EXEC", "MULTI; INCR a; INCR k; EXEC",
+            "BEGIN SERIALIZABLE; GET d; INCR a; INCR k; COMMIT",
+            "BEGIN PESSIMISTIC; INCR a; INCR k; COMMIT"}) {
+        const int before = cluster.count("a");
+        const auto& gone = cluster.begin(cluster.distant, script, 0s);
+        run.world().run_for(moment);
+        for (const NodeId id : cluster.nearby) run.world().cut(actor(id), actor(cluster.distant));
+        cluster.run_for(12s);  // longer than a request waits for its answer
+        run.world().heal();
+        const std::string reply = cluster.last_reply(gone);
+        const int times = cluster.count("a") - before;
+        check(reply.starts_with("-UNDETERMINED") ? times <= 1 : times == (reply[0] == '-' ? 0 : 1),
+              "the reply says whether the write counts");
+      }
+    });
 }
 
 }  // namespace testkit::cluster
