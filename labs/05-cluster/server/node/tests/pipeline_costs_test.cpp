@@ -73,7 +73,7 @@ TEST_CASE("A pipeline of GETs asks each region once, and again for values that d
       }
       rpcs.clear();
       check(cluster.ask(cluster.distant, script).replies == expected, "each GET has its value");
-      check(rpcs["scan"] == 3 && (rpcs["get"] > 0) == (bytes == 700), "each region is asked once");
+      check(bytes == 700 ? rpcs["get"] > 3 : rpcs["get"] == 3, "each region is asked once");
     }
   });
 }
@@ -97,7 +97,7 @@ TEST_CASE("Single GETs of many clients ask each region once") {
       });
       cluster.run_for(1s);
       check(replies == expected, "each GET has its value");
-      check(rpcs["scan"] == 2 && (rpcs["get"] > 0) == (bytes > 1), "each region is asked once");
+      check(bytes > 1 ? rpcs["get"] > 2 : rpcs["get"] == 2, "each region is asked once");
     }
   });
 }
