@@ -84,6 +84,10 @@ class WatchLoop {
     if (const auto event = files_.wait_for(STDIN_FILENO, patience_ms)) events_.push_back(*event);
   }
 
+  bool has_save() const {
+    return std::ranges::count(events_, WatchEvent::Kind::changed, &WatchEvent::kind) > 0;
+  }
+
   void obey(const WatchEvent& event) {
     saved_.insert(saved_.end(), event.files.begin(), event.files.end());
     if (event.kind == WatchEvent::Kind::changed || event.key == 'r') due_ = Step::preview;
@@ -130,6 +134,9 @@ class WatchLoop {
     } catch (const UsageError& error) {  // a file is gone: it may come back
       screen_.show_message(translated(error.what()));
       due_ = Step::none;
+    } catch (const CourseError&) {  // some editors remove a file for a moment when they save it
+      take_event(300);
+      if (!has_save()) throw;
     }
   }
 
@@ -143,8 +150,7 @@ class WatchLoop {
       if (!request.is_preview) check_library_use(course_, request, run, progress_line(context_));
     }
     take_event(0);
-    if (std::ranges::count(events_, WatchEvent::Kind::changed, &WatchEvent::kind) > 0)
-      throw os::Interrupted();
+    if (has_save()) throw os::Interrupted();
     return run;
   }
 

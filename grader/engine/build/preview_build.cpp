@@ -56,7 +56,10 @@ BuildResult build_preview(const Course& course, const WantedTest& wanted, TestBu
                           const std::vector<fs::path>& saved, const Progress& progress) {
   const Task& task = course.task_of(*wanted.test);
   options.is_preview = true;
-  options.short_cuts = short_cuts_for(course, task, *wanted.test);
+  try {
+    options.short_cuts = short_cuts_for(course, task, *wanted.test);
+  } catch (const CourseError&) {  // if the disk is full, the build says so
+  }
   for (const std::string& name : task.files)
     if (const fs::path header = path_in_lab(course, task, name);
         !is_data_file(name) && std::ranges::count(saved, header) > 0)

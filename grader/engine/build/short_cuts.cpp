@@ -84,7 +84,9 @@ std::string with_one_test(const std::string& text, const std::string& id) {
   return rest.append(text, copied);
 }
 
-std::optional<SplitHeader> split_header(const std::string& text, const std::string& path) {
+std::optional<SplitHeader> split_header(std::string text, const std::string& path) {
+  static constexpr std::string_view byte_order_mark = "\xef\xbb\xbf";
+  if (text.starts_with(byte_order_mark)) text.erase(0, byte_order_mark.size());
   const std::string guard = "PATINA_DEFINES_" + std::filesystem::path(path).stem().string();
   std::string directives;
   std::string declarations;

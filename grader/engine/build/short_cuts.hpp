@@ -25,6 +25,6 @@ struct SplitHeader {
 };
 
 std::string with_one_test(const std::string& text, const std::string& id);
-std::optional<SplitHeader> split_header(const std::string& text, const std::string& path);
+std::optional<SplitHeader> split_header(std::string text, const std::string& path);
 
 }  // namespace grader

@@ -45,6 +45,15 @@ TEST_CASE("The declarations of a split header stay the same when a body is edite
   CHECK(std::ranges::find(lines, "return {};") - first == 10);
 }
 
+TEST_CASE("A header that was saved on Windows has the same declarations") {
+  const std::string text = rules_with("return true;\n");
+  std::string saved = "\xef\xbb\xbf";
+  for (const std::string& line : lines_of(text)) saved += line + "\r\n";
+  const auto split = split_header(saved, "/src/rules.hpp");
+  REQUIRE(split.has_value());
+  CHECK(split->declarations == split_header(text, "/src/rules.hpp")->declarations);
+}
+
 TEST_CASE("A header is not split if any of its code would lose its line or its meaning") {
   const std::string more = GENERATE(
       "struct Log { int size() const { return 0; } };\n",
