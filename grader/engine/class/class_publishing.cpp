@@ -75,8 +75,10 @@ void ClassFolder::settle_written_points(ClassRows& rows, Decisions& decisions) {
 LostDecisions ClassFolder::remember(const Decisions& decisions) {
   ClassRows decided = learners_;
   for (auto& [key, row] : decided) row.decision = decisions.of(key);
-  const CsvTable table = decision_table(decided, decisions.dropped(), written_parts());
+  CsvTable table = decision_table(decided, decisions.dropped(), written_parts());
   LostDecisions lost = back_up_lost(folder_, ledger_.decisions, table);
+  lost.has_scaled = options_.written_points == "scale";
+  decisions.add_revisions_to(table);
   ledger_.decisions = table;
   std::error_code no_merge;
   for (const fs::path& copy : unread_copies(folder_))
@@ -119,6 +121,8 @@ ClassOutcome ClassFolder::publish_results(const std::vector<JudgedHandedIn>& jud
   ClassRows rows = rows_of(judged, decisions);
   settle_written_points(rows, decisions);
   Publication now = publish(ledger_.rows, rows, agreed_);
+  for (const auto& [key, row] : now.rows)
+    if (ledger_.rows.contains(key) && is_revised(ledger_.rows.at(key), row)) decisions.revise(key);
   ledger_.rows = std::move(now.rows);
   for (auto& [key, row] : ledger_.rows) {
     require_possible_score(row);

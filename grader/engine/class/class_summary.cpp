@@ -58,7 +58,10 @@ std::string gradebook_part(const ClassOutcome& outcome, const std::filesystem::p
 std::string decisions_part(const ClassOutcome& outcome) {
   const LostDecisions& lost = outcome.lost;
   std::string text = counted_list("class.decisions-lost", lost.lines);
-  if (!lost.lines.empty()) text += say("class.decisions-backup", lost.backup.string()) + "\n";
+  if (!lost.lines.empty())
+    text += say(lost.has_scaled ? "class.decisions-scaled" : "class.decisions-backup",
+                lost.backup.string()) +
+            "\n";
   return text + counted_list("class.merge-conflicts", outcome.conflicts);
 }
 

@@ -7,6 +7,8 @@
 #include <grader/report/printable.hpp>
 
 #include <algorithm>
+#include <charconv>
+
 namespace grader {
 namespace {
 
@@ -166,15 +168,39 @@ void Decisions::set_written(const std::string& key, std::size_t part, const std:
   set_cell(line_for(key), written_heading(part), points);
 }
 
+std::string Decisions::revision_of(const std::string& key) const {
+  const bool has_column = column_in(table_.front(), revision_heading) < table_.front().size();
+  return has_column && lines_.contains(key) ? cell(lines_.at(key), revision_heading) : "";
+}
+
+void Decisions::revise(const std::string& key) {
+  const std::string text = revision_of(key);
+  std::uint32_t revision = 0;
+  std::from_chars(text.data(), text.data() + text.size(), revision);
+  add_column(revision_heading);
+  set_cell(line_for(key), revision_heading, std::to_string(revision + 1));
+}
+
+void Decisions::add_revisions_to(CsvTable& table) const {
+  table.front().emplace_back(revision_heading);
+  for (std::size_t line = 1; line < table.size(); ++line) {
+    const std::string& key = table[line].front();
+    table[line].push_back(key.empty() ? "" : revision_of(key.substr(1)));
+  }
+}
+
 std::vector<std::string> Decisions::merge(const Decisions& copy) {
   std::vector<std::string> conflicts;
   for (const auto& [key, learner] : learners_) {
     const auto ours = decided_cells(of(key), written_parts_);
     const auto theirs = decided_cells(copy.of(key), written_parts_);
+    const bool is_outdated = revision_of(key) != copy.revision_of(key);
     for (std::size_t i = 0; i < ours.size(); ++i) {
       const auto& [heading, text] = theirs[i];
       if (text.empty() || text == ours[i].second) continue;
-      if (ours[i].second.empty())
+      if (is_outdated && heading != "decision")
+        conflicts.push_back(one_line(say("class.merge-outdated", learner.label(), heading, text)));
+      else if (ours[i].second.empty())
         set_cell(line_for(key), heading, text);
       else
         conflicts.push_back(

@@ -7,6 +7,9 @@
 //   Decisions(file, lab, learners, ..)         reads it; a UsageError names a row that is wrong
 //   accept(key), drop(test)                    what --reviewed and --drop add to it
 //   set_written(key, part, points)             what --written-points scale changes in it
+//   revise(key)                                the answer or a maximum has changed, so the points
+//   in
+//                                              a copy that was made before are no longer taken
 //   merge(copy)                                fills its empty cells from another grader's copy;
 //                                              returns a sentence for each cell that conflicts
 //   of(key), dropped()                         what it says
@@ -25,6 +28,8 @@
 
 namespace grader {
 
+inline constexpr const char* revision_heading = "revision";
+
 class Decisions {
  public:
   Decisions(std::filesystem::path file, const Lab& lab, const ClassRows& learners,
@@ -33,6 +38,8 @@ class Decisions {
   void accept(const std::string& key);
   void drop(const std::string& test);
   void set_written(const std::string& key, std::size_t part, const std::string& points);
+  void revise(const std::string& key);
+  void add_revisions_to(CsvTable& table) const;  // of decision_table(), for its use as a copy
   std::vector<std::string> merge(const Decisions& copy);
   [[nodiscard]] Decision of(const std::string& key) const;
   [[nodiscard]] const std::set<std::string>& dropped() const { return dropped_; }
@@ -43,6 +50,7 @@ class Decisions {
   void set_cell(std::size_t line, const std::string& heading, const std::string& text);
   [[nodiscard]] Decision decision_in(std::size_t line) const;
   [[nodiscard]] std::set<std::string> learners_in(std::size_t line) const;
+  [[nodiscard]] std::string revision_of(const std::string& key) const;  // empty before the first
   void add_column(const std::string& heading);
   void read_line(std::size_t line);
   void note_dropped(const std::string& test);

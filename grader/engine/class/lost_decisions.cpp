@@ -3,6 +3,7 @@
 
 #include <grader/course/catalogue.hpp>
 #include <grader/course/text.hpp>
+#include <grader/engine/class/decisions.hpp>
 #include <grader/engine/class/lost_decisions.hpp>
 #include <grader/report/printable.hpp>
 
@@ -40,6 +41,7 @@ std::vector<std::string> lost_cells(const CsvTable& before, const CsvTable& now)
     // The column of a written part that no longer counts is not read.
     const std::size_t columns = std::min(old.size(), now.front().size());
     for (std::size_t column = first_decided_column; column < columns; ++column) {
+      if (before.front()[column] == revision_heading) break;
       const std::string text = same == current.end() ? "" : same->second->at(column);
       if (old[column].empty() || old[column] == text) continue;
       lines.push_back(one_line(say(text.empty() ? "class.cell-cleared" : "class.cell-changed",

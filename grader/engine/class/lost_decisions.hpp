@@ -18,6 +18,7 @@ namespace grader {
 struct LostDecisions {
   std::filesystem::path backup;
   std::vector<std::string> lines;  // one for each cell; if there is none, there is no backup
+  bool has_scaled = false;         // the command itself has changed written points
 };
 
 LostDecisions back_up_lost(const std::filesystem::path& folder, const CsvTable& before,

@@ -110,6 +110,12 @@ ClassRows with_late_newcomers(ClassRows published, const ClassRows& judged) {
 
 }  // namespace
 
+bool is_revised(const ClassRow& from, const ClassRow& to) {
+  const auto differ = std::ranges::mismatch(from.written_maxima, to.written_maxima);
+  return has_other_answer(from, to) ||
+         (differ.in1 != from.written_maxima.end() && differ.in2 != to.written_maxima.end());
+}
+
 Publication publish(const ClassRows& published, const ClassRows& judged,
                     const std::set<std::string>& agreed) {
   Publication now{judged, {}};

@@ -31,6 +31,9 @@ struct Publication {
   std::vector<ScoreChange> changes;
 };
 
+// Is the written answer another, or the maximum of one of its parts?
+bool is_revised(const ClassRow& from, const ClassRow& to);
+
 Publication publish(const ClassRows& published, const ClassRows& judged,
                     const std::set<std::string>& agreed);
 

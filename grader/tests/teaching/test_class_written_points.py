@@ -104,6 +104,26 @@ def test_two_graders_merge_their_copies(again, results):
     assert "There is no file" in again("--merge", copy.with_name("absent.csv"), status=2).said
 
 
+@pytest.mark.parametrize("change", ["answer", "maximum"])
+def test_points_of_an_outdated_copy_are_not_taken(again, results, essay, tmp_path, change):
+    outdated = copy_with(results, tmp_path / "outdated.csv", of_103="7")
+    if change == "answer":
+        write(tmp_path / "in/a_103_5103_why.md", "Not so.")
+        again()
+    else:
+        replace(essay, "10", "20")
+        said = again("--publish", "--written-points", "scale").said
+        assert "has the scaled points" in said and "--merge" not in said
+    refused = again("--merge", outdated, status=1)
+    assert '(103): written is "7" in the copy, but the answer or its maximum' in refused.said
+    assert "103" not in refused.gradebook()
+    assert again("--merge", copy_with(results, tmp_path / "new.csv", of_103="8")).gradebook()["103"] == "8"
+
+    copy_with(results, results.folder / "decisions.csv")
+    assert "103" not in again().gradebook()
+    assert again("--merge", max(results.folder.glob("backups/*"))).gradebook()["103"] == "8"
+
+
 def test_overwritten_decisions_are_kept_and_named(again, results):
     copy_with(results, results.folder / "decisions.csv", of_101="9", of_103="7")
     said, backup = again().said, results.folder / "backups/decisions-1.csv"
