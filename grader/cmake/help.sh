@@ -50,7 +50,7 @@ patina_help() {
 
 # The page of the task that was named, or of the first task. Where a handout begins, only its README says.
 patina_name_first_page() {
-  [ ! -e "$patina_build_folder" ] && [ ! -e "$PATINA_ROOT/.grader/progress.sqlite3" ] || return 0
+  [ ! -e "$PATINA_ROOT/build/grader" ] && [ ! -e "$PATINA_ROOT/.grader/progress.sqlite3" ] || return 0
   pages=$(cat "$PATINA_ROOT"/labs/*/lab.json 2>/dev/null | grep -o '"chapter": *"[^"]*"' | cut -d '"' -f 4) || :
   first=$pages
   [ ! -d "$PATINA_ROOT/grader/starters" ] || first=README.md

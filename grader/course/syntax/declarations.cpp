@@ -13,15 +13,15 @@ class DeclarationReader {
   explicit DeclarationReader(std::string_view text) : lexer_(text) {}
 
   // Its tokens are empty at the end of the text.
-  Declaration next() {
-    Declaration read;
+  OuterDeclaration next() {
+    OuterDeclaration read;
     const Token first = next_code();
     if (!first) return read;
     add(first, read);
     if (first.kind == TokenKind::directive)
       read_directive(read);
     else if (first.text == "}")
-      read.kind = Declaration::Kind::scope;
+      read.kind = OuterDeclaration::Kind::scope;
     else if (first.text != ";")
       read_rest(read);
     return read;
@@ -34,7 +34,7 @@ class DeclarationReader {
     return token;
   }
 
-  static void add(const Token& token, Declaration& read) {
+  static void add(const Token& token, OuterDeclaration& read) {
     read.tokens.push_back(token);
     read.end = token.offset + token.text.size();
   }
@@ -44,14 +44,14 @@ class DeclarationReader {
     return token.text == ")" || token.text == "]" || token.text == "}" ? -1 : 0;
   }
 
-  void read_directive(Declaration& read) {
-    read.kind = Declaration::Kind::directive;
+  void read_directive(OuterDeclaration& read) {
+    read.kind = OuterDeclaration::Kind::directive;
     for (Token token = lexer_.next(); token && token.kind != TokenKind::newline;
          token = lexer_.next())
       if (token.is_code()) add(token, read);
   }
 
-  void read_rest(Declaration& read) {
+  void read_rest(OuterDeclaration& read) {
     int depth = depth_change(read.tokens.front());
     bool has_parameters = false;
     bool is_data = is_type_keyword(read.tokens.front().text);
@@ -59,7 +59,7 @@ class DeclarationReader {
       if (depth == 0 && token.text == "{") {
         if (has_parameters && !is_data) return skip_body(read);
         if (read.has_token("namespace")) {
-          read.kind = Declaration::Kind::scope;
+          read.kind = OuterDeclaration::Kind::scope;
           return add(token, read);
         }
         is_data = true;
@@ -73,13 +73,13 @@ class DeclarationReader {
   }
 
   // A body that never ends leaves the kind `other`.
-  void skip_body(Declaration& read) {
+  void skip_body(OuterDeclaration& read) {
     int depth = 1;
     while (const Token token = next_code()) {
       depth += depth_change(token);
       read.end = token.offset + token.text.size();
       if (depth > 0) continue;
-      read.kind = Declaration::Kind::function;
+      read.kind = OuterDeclaration::Kind::function;
       return;
     }
   }
@@ -93,14 +93,14 @@ class DeclarationReader {
 
 }  // namespace
 
-bool Declaration::has_token(std::string_view text) const {
+bool OuterDeclaration::has_token(std::string_view text) const {
   return std::ranges::find(tokens, text, &Token::text) != tokens.end();
 }
 
-std::vector<Declaration> declarations_of(std::string_view text) {
-  std::vector<Declaration> all;
+std::vector<OuterDeclaration> declarations_of(std::string_view text) {
+  std::vector<OuterDeclaration> all;
   DeclarationReader reader(text);
-  for (Declaration read = reader.next(); !read.tokens.empty(); read = reader.next())
+  for (OuterDeclaration read = reader.next(); !read.tokens.empty(); read = reader.next())
     all.push_back(std::move(read));
   return all;
 }

@@ -20,7 +20,7 @@
 
 namespace grader {
 
-struct Declaration {
+struct OuterDeclaration {
   enum class Kind : std::uint8_t {
     directive,
     scope,  // the line that opens a namespace, or the brace that closes it
@@ -36,6 +36,6 @@ struct Declaration {
   bool has_token(std::string_view text) const;
 };
 
-std::vector<Declaration> declarations_of(std::string_view text);
+std::vector<OuterDeclaration> declarations_of(std::string_view text);
 
 }  // namespace grader

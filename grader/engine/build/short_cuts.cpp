@@ -18,7 +18,7 @@ std::string line_breaks_of(std::string_view text) {
 }
 
 // The tokens on one line, with a blank wherever the text has a gap.
-std::string on_one_line(const Declaration& declaration) {
+std::string on_one_line(const OuterDeclaration& declaration) {
   std::string line;
   std::size_t end = declaration.begin();
   for (const Token& token : declaration.tokens) {
@@ -29,32 +29,32 @@ std::string on_one_line(const Declaration& declaration) {
   return line;
 }
 
-bool has_any_token(const Declaration& declaration, const std::string& words) {
+bool has_any_token(const OuterDeclaration& declaration, const std::string& words) {
   return std::ranges::any_of(listed_words(words),
                              [&](const std::string& word) { return declaration.has_token(word); });
 }
 
 // A member that is defined outside of its class has been declared there.
-bool has_qualified_name(const Declaration& function) {
+bool has_qualified_name(const OuterDeclaration& function) {
   const auto parameters = std::ranges::find(function.tokens, "(", &Token::text);
   return parameters - function.tokens.begin() >= 2 && (parameters - 2)->text == "::";
 }
 
 // What takes its place among the declarations; nothing if it needs its text to stay as it is.
-std::optional<std::string> declared(const Declaration& declaration) {
+std::optional<std::string> declared(const OuterDeclaration& declaration) {
   const std::string line = on_one_line(declaration);
   switch (declaration.kind) {
-    case Declaration::Kind::directive:
+    case OuterDeclaration::Kind::directive:
       if (!line.starts_with("#include <") && line != "#pragma once") return std::nullopt;
       return line + "\n";
-    case Declaration::Kind::scope:
+    case OuterDeclaration::Kind::scope:
       return line + "\n";
-    case Declaration::Kind::function:
+    case OuterDeclaration::Kind::function:
       if (!declaration.has_token("inline") ||
           has_any_token(declaration, "template auto constexpr consteval static"))
         return std::nullopt;
       return has_qualified_name(declaration) ? "" : line + ";\n";
-    case Declaration::Kind::other:
+    case OuterDeclaration::Kind::other:
       if (line.starts_with("PATINA_TODO(")) return "";
       if (!line.ends_with(';') || (declaration.has_token("(") && declaration.has_token("{")))
         return std::nullopt;
@@ -68,8 +68,8 @@ std::optional<std::string> declared(const Declaration& declaration) {
 std::string with_one_test(const std::string& text, const std::string& id) {
   std::string rest;
   std::size_t copied = 0;
-  for (const Declaration& function : declarations_of(text)) {
-    if (function.kind != Declaration::Kind::function) continue;
+  for (const OuterDeclaration& function : declarations_of(text)) {
+    if (function.kind != OuterDeclaration::Kind::function) continue;
     rest.append(text, copied, function.begin() - copied);
     copied = function.begin();
     const std::string head = on_one_line(function);
@@ -93,13 +93,13 @@ std::optional<SplitHeader> split_header(std::string text, const std::string& pat
   std::string definitions = "#define " + guard + "\n" + line_directive(1, path);
   std::size_t copied = 0;
   bool has_function = false;
-  for (const Declaration& declaration : declarations_of(text)) {
+  for (const OuterDeclaration& declaration : declarations_of(text)) {
     const std::optional<std::string> line = declared(declaration);
     if (!line) return std::nullopt;
-    (declaration.kind == Declaration::Kind::directive ? directives : declarations) += *line;
+    (declaration.kind == OuterDeclaration::Kind::directive ? directives : declarations) += *line;
     definitions.append(text, copied, declaration.begin() - copied);
     copied = *line == "#pragma once\n" ? declaration.end : declaration.begin();
-    if (declaration.kind != Declaration::Kind::function) continue;
+    if (declaration.kind != OuterDeclaration::Kind::function) continue;
     definitions += "[[gnu::used]] ";
     has_function = true;
   }

@@ -41,7 +41,7 @@ def versions_of(task, run, course, mutants):
     solve(course, task)
     yield "the reference"
     patches = sorted((ROOT / "grader/mutants" / TASKS[task]["lab"]).glob(f"{task}-*.diff"))
-    patches = [patch for patch in patches if re.search(r"^mode: plain\n(?s:.*)^verdict: WRONG", patch.read_text(), re.M)]
+    patches = [patch for patch in patches if {"mode: plain", "verdict: WRONG"} <= set(patch.read_text().splitlines())]
     for patch in patches[::len(patches) // mutants][:mutants]:
         solve(course, task)
         run("patch", "-p2", "--no-backup-if-mismatch", "--input", patch, cwd=course / "labs")
@@ -52,7 +52,8 @@ def versions_of(task, run, course, mutants):
     ("1a", True), ("3a", True), *(pytest.param(task, False, marks=pytest.mark.full) for task in COMPARED)])
 def test_a_preview_has_the_verdict_of_the_whole_run(course, grade, run, task, is_sample):
     deterministic = {test["id"] for test in TESTS if test["flavour"] not in ("threads", "process")}
-    asked = [test["id"] for test in TESTS if test["task"] == task and test["flavour"] == "plain"] if is_sample else [task]
+    plain = [test["id"] for test in TESTS if test["task"] == task and test["flavour"] == "plain"]
+    asked = plain if is_sample else [task]
     for version in versions_of(task, run, course, mutants=1 if is_sample else 3):
         results = results_of(grade("run", *asked, "--format", "json", course=course, status=None))
         whole = {test["id"]: test["verdict"] for test in results

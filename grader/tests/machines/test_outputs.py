@@ -58,7 +58,7 @@ def test_without_both_mounts_nothing_is_linked(start, setting):
 def test_clean_empties_the_volume_and_keeps_the_outputs(start, grade, tmp_path):
     start()
     build = tmp_path / "course/build"
-    copy_into(tmp_path / "course", "grader/report/messages", "labs")
+    copy_into(tmp_path / "course", "grade", "grader/report/messages", "labs")
     (build / "plain").mkdir()
     (build / "submit/a.zip").touch()
     grade("clean", course=tmp_path / "course", env={"PATINA_VOLUME": build})

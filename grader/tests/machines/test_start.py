@@ -76,7 +76,8 @@ def test_help_names_the_commands_and_builds_nothing(course):
     assert not (course.folder / "build").exists()
 
 
-@pytest.mark.parametrize("words, page", [("", "1a-box.md"), ("watch 3a", "3a-election.md"), ("run 2b.01", "2b-mutex.md")])
+@pytest.mark.parametrize("words, page", [
+    ("", "1a-box.md"), ("watch 3a", "3a-election.md"), ("run 2b.01", "2b-mutex.md")])
 def test_the_first_start_names_a_page_before_it_builds(course, words, page):
     copy_into(course.folder, *(f"labs/{lab}/lab.json" for lab in LABS))
     assert course.type(f"./grade {words}").splitlines()[0].endswith(page)

@@ -38,7 +38,8 @@ class Watching:
         fcntl.ioctl(inside, termios.TIOCSWINSZ, struct.pack("4H", 40, 100, 0, 0))
         self.process = subprocess.Popen(
             ["setsid", "--ctty", ROOT / "build/grader/grader", "watch", *words], cwd=course, stdin=inside,
-            stdout=inside, stderr=inside, env=os.environ | {"TERM": "xterm", "NO_COLOR": "1", "PATINA_ROOT": str(course)})
+            stdout=inside, stderr=inside,
+            env=os.environ | {"TERM": "xterm", "NO_COLOR": "1", "PATINA_ROOT": str(course)})
         os.close(inside)
         self.unread = b""
 
