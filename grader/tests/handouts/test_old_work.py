@@ -152,7 +152,9 @@ class OldClone:
             if file == SEND:  # its other comments explain given code, which this learner had to write
                 contract &= comments_of(self.git(ROOT, "show", f"{commit_of('0.3.0')}:{file}"))
             assert contract <= comments_of(mine), f"{file} lacks a part of today's contract"
-            assert not (comments_of(old) - today) & comments_of(mine), f"{file} keeps a part of the old contract"
+            placeholders = comments_of(new) & comments_of(self.work[file])  # that the learner has not replaced yet
+            outdated = comments_of(old) - today - placeholders
+            assert not outdated & comments_of(mine), f"{file} keeps a part of the old contract"
 
 
 @pytest.fixture
