@@ -34,7 +34,7 @@ target_link_libraries(sim_tests PRIVATE testkit_03 testkit_isolation)
 set_target_properties(sim_tests PROPERTIES PATINA_IS_SIMULATED ON)
 
 # Tests that must fail, under each of the two main functions (grader/tests/stages/test_broken_rules.py).
-add_library(planted OBJECT EXCLUDE_FROM_ALL "${CMAKE_SOURCE_DIR}/grader/tests/main/planted.cpp")
+add_library(planted OBJECT EXCLUDE_FROM_ALL "${CMAKE_SOURCE_DIR}/grader/tests/stages/planted.cpp")
 target_link_libraries(planted PUBLIC testkit_sim PRIVATE patina_strict)
 foreach(main catch_main testkit_runner)
   add_executable(planted_${main} EXCLUDE_FROM_ALL)

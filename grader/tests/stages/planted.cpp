@@ -2,7 +2,7 @@
 // Copyright The Patina Authors
 
 // Tests that break a rule in each way that Catch2 cannot see, and one that passes after them.
-// grader/tests/stages/test_broken_rules.py expects each to get its own verdict.
+// test_broken_rules.py expects each to get its own verdict.
 #include <testkit/catch.hpp>
 #include <testkit/sim/run.hpp>
 
