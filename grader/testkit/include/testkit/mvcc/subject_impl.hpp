@@ -8,6 +8,7 @@
 #pragma once
 
 #include <patina/mvcc/transaction.hpp>
+#include <testkit/mvcc/asking.hpp>
 #include <testkit/mvcc/subject.hpp>
 
 #include <optional>
