@@ -156,8 +156,8 @@ SourceList UnitPlanner::given_for(Flavour flavour, const SourceList& tests,
 }
 
 // More than `tests` need, so that other programs find the same units: whole rooms for a whole lab,
-// and otherwise what the task's other tests need. Of that, only what no edit touches is added to a
-// few tests.
+// and otherwise what the task's other tests need. A few tests get of that only what no edit
+// touches, and what calls nothing that an edit touches.
 SourceList UnitPlanner::shared_given_for(Flavour flavour, const SourceList& tests) {
   SourceList wanted;
   if (toolchain(flavour).recipe.has_given) return wanted;
@@ -177,7 +177,13 @@ SourceList UnitPlanner::shared_given_for(Flavour flavour, const SourceList& test
     append_sources(all, files_in(test_folder(course_, *task_, is_hidden, flavour)));
   wanted = given_for(flavour, all);
   if (tests.size() >= files_in(folder_of_source(*tests.front())).size()) return wanted;
-  std::erase_if(wanted, [&](const SourceFile* source) { return sees_task(flavour, *source); });
+  const auto is_edited = [&](const SourceFile* source) { return sees_task(flavour, *source); };
+  std::erase_if(wanted, is_edited);
+  const auto edited_with = [&](const SourceList& more) {
+    return std::ranges::count_if(given_for(flavour, tests, more), is_edited);
+  };
+  if (const auto needed = edited_with({}); edited_with(wanted) > needed)
+    std::erase_if(wanted, [&](const SourceFile* source) { return edited_with({source}) > needed; });
   return given_for(flavour, tests, wanted);
 }
 

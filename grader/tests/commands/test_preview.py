@@ -80,6 +80,17 @@ def test_an_edit_of_a_body_compiles_only_its_own_header(course, task):
     assert last.split()[1:] == ["edited", f"{task}/{header.stem}.cpp"]
 
 
+@pytest.mark.full
+def test_an_edit_compiles_no_given_code_that_the_test_on_screen_does_not_call(course):
+    """Other tests of 4f call the store, which includes the learner's latches."""
+    with Watching(course, "4f.01") as watch:
+        watch.screen()
+        before = len(compiled_units(course))
+        append(course / "labs/04-mvcc/src/patina/mvcc/latches.hpp", f"// {before}")
+        watch.screen_with(PREVIEW)
+        assert [unit.split()[1:] for unit in compiled_units(course)[before:]] == [["edited", "4f/latches.cpp"]]
+
+
 def test_a_preview_is_not_recorded_and_keys_work_before_the_whole_run_ends(course):
     solve(course, "1a")
     edit(course / "labs" / BOX, r"^  T& leak\(.*\{", r"\g<0> for (volatile int i = 1; i;) {}")
