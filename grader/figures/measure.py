@@ -69,6 +69,17 @@ def bench(*words: str) -> Result:
     return result
 
 
+def waits() -> Result:
+    tasks = [task for lab in sorted(ROOT.glob("labs/*/lab.json")) for task in json.loads(lab.read_text())["tasks"]]
+    edits = bench("waits", *(task["id"] for task in tasks if task["kind"] == "core"))
+    firsts = bench("waits", "--first")
+    return edits | {"first": firsts["first"], "goals": edits["goals"] + firsts["goals"], "versions": versions()}
+
+
+def versions() -> str:
+    return f"{output('./grade', '--version').strip()} and GCC {output('g++', '-dumpfullversion').strip()}"
+
+
 def explorer() -> Result:
     """For each test and program: million random runs a second in each round, and the runs of a complete search."""
     programs = ("explorer_bench", "relacy_bench")
@@ -110,7 +121,7 @@ def part(name: str) -> Result:
     if name in LABS:
         return bench(name, "--peers")
     if name == "waits":
-        return {"tasks": bench("waits")["tasks"], "first": bench("waits", "--first")["first"]}
+        return waits()
     if name == "judge":
         return {lab: judge(lab) for lab in LABS}
     return explorer() if name == "explorer" else room()

@@ -14,6 +14,13 @@ GROWTH = {
     "key_bytes": "bytes that a node writes for a late SET",
     "memory_mib": "a node's peak resident memory, MiB",
 }
+WAITS = {
+    "watch": ("`watch`: from a wrong edit to its verdict", "watch", "wrong_edit_s"),
+    "typo": ("`watch`: from a typo to the compiler's error", "watch", "typo_s"),
+    "test": ("`run`: one test, after an edit", "one_test", "wall_s"),
+    "task": ("`run`: the whole task, after an edit", "whole_task", "wall_s"),
+    "first": ("`run`: the task's first run", "first_run", "wall_s"),
+}
 FIRST_BUILDS = {"lab-03": "the tests of lab 03's workshop", "demo": "`./grade demo`", "kv": "`./grade play 04 kv`"}
 
 
@@ -86,17 +93,30 @@ def explorer(tests: Result) -> str:
     return table(heads, rows)
 
 
+def against_goal(seconds: float, goal: Result | None) -> str:
+    figure = f"{seconds:.2f} s" if seconds < 2 else f"{seconds:.1f} s"
+    if goal is None:
+        return figure
+    return f"{figure if goal['met'] else f'**{figure}**'}, goal {goal['goal_s']:g} s"
+
+
 def waits(result: Result) -> str:
-    kinds = {"first_run": "first run", "one_test": "one test, after an edit", "whole_task": "whole task, after an edit"}
+    goals = {goal["id"]: goal for goal in result["goals"]}
     rows = []
-    for kind, text in kinds.items():
-        seconds = [(task[kind]["wall_s"], task["id"]) for task in result["tasks"]]
-        median = statistics.median_low(wait for wait, _ in seconds)
+    for name, (text, part, field) in WAITS.items():
+        seconds = [(task[part][field], task["id"]) for task in result["tasks"] if task[part]]
         slowest, task = max(seconds)
-        rows.append([text, f"{median:.1f} s", f"{slowest:.1f} s ({task})"])
-    firsts = [[FIRST_BUILDS[first["id"]], *(f"{first['wait'][clock]:.0f} s" for clock in ("wall_s", "cpu_s"))]
-              for first in result["first"]]
-    return table(["Wait", "Median task", "Slowest"], rows) + "\n" + table(["First build", "Wall", "CPU"], firsts)
+        median = statistics.median_low(wait for wait, _ in seconds)
+        rows.append([f"{text} (n={len(seconds)})", against_goal(median, goals.get(f"{name}-median")),
+                     f"{task}: {against_goal(slowest, goals.get(f'{name}-max'))}"])
+    firsts = []
+    for first in result["first"]:
+        goal = goals[first["id"]]
+        clocks = [first["wait"]["wall_s"], first["wait"]["cpu_s"]]
+        firsts.append([FIRST_BUILDS[first["id"]],
+                       *(against_goal(clock, goal if clock == goal["seconds"] else None) for clock in clocks)])
+    return (table(["Wait", "Median task", "Slowest"], rows) + "\n" + table(["First build", "Wall", "CPU"], firsts)
+            + f"\nMeasured with {result['versions']}, on {result['processors']} cores of an {result['processor']}.\n")
 
 
 def judge(labs: Result) -> str:

@@ -47,8 +47,9 @@ def main() -> None:
     parser.add_argument("--resume", action="store_true", help="keep what build/figures has of an interrupted run")
     options = parser.parse_args()
     try:
-        machine = measure.machine()
-        if options.only and machine not in PAGE.read_text():
+        names_own_machine = options.only == ["waits"]
+        machine = "" if names_own_machine else measure.machine()
+        if options.only and not names_own_machine and machine not in PAGE.read_text():
             sys.exit("The page is from another machine or version. Leave out --only, to measure all of it here.")
         measure.WORK.mkdir(parents=True, exist_ok=True)
         if not options.resume:
@@ -56,7 +57,8 @@ def main() -> None:
                 (measure.WORK / f"{part}.json").unlink(missing_ok=True)
         for part in options.only or PARTS:
             write(part)
-        PAGE.write_text(with_section(PAGE.read_text(), "machine", machine))
+        if not names_own_machine:
+            PAGE.write_text(with_section(PAGE.read_text(), "machine", machine))
     except (measure.NotMeasured, subprocess.CalledProcessError, OSError) as error:
         sys.exit(f"{error}\nOnce that is fixed, --resume goes on from here.")
 

@@ -10,6 +10,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <thread>
 
 namespace grader {
 namespace fs = std::filesystem;
@@ -23,19 +24,19 @@ struct WrongEdit {
   std::string wrong_text;
 };
 
-const Test* plain_public_killer(const Course& course, const Mutant& mutant) {
-  if (mutant.mode != "plain" || mutant.verdict != "WRONG" || !has_content(mutant.patch))
+const Test* public_killer(const Course& course, const Mutant& mutant, Flavour flavour) {
+  if (mutant.mode != to_string(flavour) || mutant.verdict != "WRONG" || !has_content(mutant.patch))
     return nullptr;
   for (const std::string& id : mutant.killed_by)
-    if (const Test* test = course.test(id); !test->is_hidden && test->flavour == Flavour::plain)
+    if (const Test* test = course.test(id); !test->is_hidden && test->flavour == flavour)
       return test;
   return nullptr;
 }
 
 std::optional<WrongEdit> wrong_edit_for(const Course& course, const Task& task,
-                                        const fs::path& copy) {
+                                        const fs::path& copy, Flavour flavour) {
   for (const Mutant& mutant : load_mutants(course, &task)) {
-    const Test* const test = plain_public_killer(course, mutant);
+    const Test* const test = public_killer(course, mutant, flavour);
     if (test == nullptr) continue;
     const std::vector<std::string> files = files_of(mutant.patch);
     if (files.size() != 1) continue;
@@ -61,7 +62,8 @@ std::string with_typo(const WrongEdit& edit) {
 
 class WatchedTerminal {
  public:
-  explicit WatchedTerminal(const os::Command& command) : terminal_(command) {}
+  WatchedTerminal(const os::Command& command, const std::string& test)
+      : terminal_(command), preview_mark_(say("watch.preview", test)) {}
 
   // Returns false if it never comes. What was printed up to it is forgotten.
   bool await(const std::string& text) {
@@ -76,21 +78,16 @@ class WatchedTerminal {
     return true;
   }
 
-  // The next screen with keys must have this verdict. It is a preview.
-  bool await_verdict(const std::string& verdict) {
-    return await(say("watch.keys")) && has(screen_, verdict);
-  }
-
-  // The whole run draws a second screen, and then `watch` builds ahead.
-  bool await_idle() {
-    if (!await(say("watch.keys"))) return false;
-    for (int idle_ms = 0; idle_ms < 1000; idle_ms = terminal_.has_children() ? 0 : idle_ms + 20)
-      if (!terminal_.read(20)) return false;
-    return true;
+  // Returns whether the next preview has this verdict. Screens of the whole task are skipped.
+  bool await_preview(const std::string& verdict) {
+    while (await(say("watch.keys")))
+      if (has(screen_, preview_mark_)) return has(screen_, verdict);
+    return false;
   }
 
  private:
   os::PseudoTerminal terminal_;
+  const std::string preview_mark_;
   std::string printed_;
   std::string screen_;
 };
@@ -99,7 +96,8 @@ class WatchedTerminal {
 
 std::optional<WatchWaits> measure_watch(const Course& course, const Task& task,
                                         const LearnerCopy& copy, const fs::path& grader) {
-  const std::optional<WrongEdit> edit = wrong_edit_for(course, task, copy.root());
+  std::optional<WrongEdit> edit = wrong_edit_for(course, task, copy.root(), Flavour::plain);
+  if (!edit) edit = wrong_edit_for(course, task, copy.root(), Flavour::explore);
   if (!edit) return std::nullopt;
   WatchWaits waits{edit->test, edit->mutant, 0, 0, ""};
   write_text(edit->file, edit->wrong_text);
@@ -107,18 +105,19 @@ std::optional<WatchWaits> measure_watch(const Course& course, const Task& task,
                             copy.root(),
                             {"CCACHE_DISABLE=1", "PATINA_ROOT=" + copy.root().string(),
                              "PATINA_LANG=en", "TERM=xterm", "NO_COLOR=1"},
-                            {}});
+                            {}},
+                           edit->test);
   const auto time_save = [&](const std::string& text, const char* verdict, double& seconds) {
-    if (!terminal.await_idle()) return false;
+    std::this_thread::sleep_for(std::chrono::seconds(1));
     const auto start = std::chrono::steady_clock::now();
     write_text(edit->file, text);
-    const bool is_shown = terminal.await_verdict(edit->test + " " + verdict);
+    const bool is_shown = terminal.await_preview(edit->test + " " + verdict);
     seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - start).count();
     return is_shown;
   };
   // The store knows a file by its text, so a comment is enough to compile it again.
   const bool is_measured =
-      terminal.await_verdict(edit->test + " WRONG") &&
+      terminal.await_preview(edit->test + " WRONG") &&
       time_save(edit->wrong_text + "// Edited.\n", "WRONG", waits.wrong_edit_s) &&
       time_save(with_typo(*edit), "BUILD", waits.typo_s);
   if (!is_measured) waits.error = say("waits.no-screen", edit->mutant);

@@ -4,8 +4,9 @@
 // How long `watch` takes from a save to a new screen, in a real terminal.
 //
 // Interface: measure_watch(course, task, copy, grader). The wrong edit is the task's first mutant
-// that a plain public test kills, and that test is on screen. The typo is a stray line where the
-// mutant differs. Each is saved when `watch` has been idle for a second.
+// that a plain public test kills, or else an explorer test, and that test is on screen. The typo is
+// a stray line where the mutant differs. Each is saved a second after a preview, so the save has to
+// stop the whole task.
 //
 // Invariant: a screen that lacks the expected verdict gives an error and no figure. The task's file
 // stays broken, so the caller writes it again.

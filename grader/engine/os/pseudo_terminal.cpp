@@ -2,7 +2,6 @@
 // Copyright The Patina Authors
 
 #include <grader/engine/os/own_children.hpp>
-#include <grader/engine/os/process_tree.hpp>
 #include <grader/engine/os/pseudo_terminal.hpp>
 
 #include <fcntl.h>
@@ -61,7 +60,5 @@ std::optional<std::string> PseudoTerminal::read(int patience_ms) const {
   if (count <= 0) return std::nullopt;
   return std::string(buffer.data(), static_cast<std::size_t>(count));
 }
-
-bool PseudoTerminal::has_children() const { return child_ > 0 && !children(child_).empty(); }
 
 }  // namespace grader::os

@@ -7,7 +7,6 @@
 //   PseudoTerminal terminal(command)   starts it; the destructor ends it
 //   terminal.read(patience_ms)         what it has printed since the last call; nothing once it has
 //                                      closed the terminal
-//   terminal.has_children()            does it run a compiler or a test right now?
 //
 // Thread rule: one thread.
 #pragma once
@@ -29,7 +28,6 @@ class PseudoTerminal {
   PseudoTerminal& operator=(const PseudoTerminal&) = delete;
 
   std::optional<std::string> read(int patience_ms) const;
-  bool has_children() const;
 
  private:
   int master_;

@@ -35,6 +35,18 @@ def test_a_table_has_the_spread_and_marks_a_loss(write):
     assert table.endswith("| Put (n=3) | 12.3 µs wall | slow: 0.50 (0.41–1.10), **fast: 1.23 (0.90–20.0)** |\n")
 
 
+def test_the_waits_stand_beside_their_goals_and_a_miss_is_bold(write):
+    wait = {"wall_s": 4.0, "cpu_s": 7.0}
+    tasks = [{"id": task, "watch": {"wrong_edit_s": seconds, "typo_s": 0.5}, "one_test": wait, "whole_task": wait,
+              "first_run": wait} for task, seconds in (("1a", 0.9), ("4e", 8.0))]
+    goals = [{"id": "watch-median", "goal_s": 1.2, "met": True}, {"id": "watch-max", "goal_s": 5, "met": False},
+             {"id": "lab-03", "seconds": 7.0, "goal_s": 60, "met": True}]
+    table = write.tables.waits({"tasks": tasks, "goals": goals, "first": [{"id": "lab-03", "wait": wait}],
+                                "versions": "v", "processors": 2, "processor": "p"})
+    assert "(n=2) | 0.90 s, goal 1.2 s | 4e: **8.0 s**, goal 5 s |" in table
+    assert "workshop | 4.0 s | 7.0 s, goal 60 s |" in table
+
+
 def test_a_part_replaces_only_its_own_section(write):
     page = write.PAGE.read_text()
     for part in write.PARTS:
