@@ -4,7 +4,7 @@
 // How long `watch` takes from a save to a new screen, in a real terminal.
 //
 // Interface: measure_watch(course, task, copy, grader). The wrong edit is the task's first mutant
-// that a plain public test kills, or else an explorer test, and that test is on screen. The typo is
+// that a plain public test kills (in 2d, an explorer test), and that test is on screen. The typo is
 // a stray line where the mutant differs. Each is saved a second after a preview, so the save has to
 // stop the whole task.
 //
