@@ -7,6 +7,7 @@
 #include <grader/cli/context.hpp>
 #include <grader/cli/own_run.hpp>
 #include <grader/cli/progress.hpp>
+#include <grader/cli/recheck.hpp>
 #include <grader/course/catalogue.hpp>
 #include <grader/course/selection.hpp>
 #include <grader/engine/judge/diagnosis.hpp>
@@ -136,6 +137,7 @@ int run_own_tests(Context& context, const RunOptions& options, const OwnRun& own
     const ReportOptions style{context.use_color(), options.verbose, context.columns(),
                               !context.is_terminal()};
     deliver(text_report(result, own.course, style), "");
+    recheck_after_report(context, own.course, request, result, options.is_checked);
     exit_code = result.exit;
   }
   fmt::print(stderr, "{}", own.mistakes);
@@ -166,6 +168,8 @@ void run_course_tests(Context& context, RunOptions& options) {
   tell_private_tests(course, options.request);
   const std::string notice = record_run(course.root, result, files);
   if (!notice.empty()) fmt::print(stderr, "{}\n", notice);
+  if (options.format == Format::text && options.out.empty())
+    recheck_after_report(context, course, options.request, result, options.is_checked);
 }
 
 void run(Context& context, RunOptions& options) {

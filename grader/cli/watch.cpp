@@ -3,9 +3,9 @@
 
 // ./grade watch: judges anew whenever a file is saved, and shows the next test that does not pass.
 //
-// A save starts three steps: a preview of the test on screen, the whole task, and building ahead.
-// Only the whole task is recorded. This file decides which step is due and what interrupts it;
-// watch_screen.hpp has what is shown.
+// A save starts a preview of the test on screen, and then the whole task, which alone is recorded.
+// The later steps use idle time: they build ahead, and look for undefined behaviour. This file
+// decides which step is due and what interrupts it; watch_screen.hpp has what is shown.
 #include <grader/cli/arguments.hpp>
 #include <grader/cli/context.hpp>
 #include <grader/cli/progress.hpp>
@@ -70,7 +70,7 @@ class WatchLoop {
       }
       if (due_ == Step::none)
         events_.push_back(files_.wait(STDIN_FILENO));
-      else if (due_ == Step::ahead && os::has_foreground(course_.root))
+      else if (is_idle_step() && os::has_foreground(course_.root))
         take_event(300);
       else
         take_step();
@@ -78,10 +78,13 @@ class WatchLoop {
   }
 
  private:
-  enum class Step { preview, whole, ahead, none };  // in the order in which they become due
+  // In the order in which they become due. The sanitizer comes last, because its build is slowest.
+  enum class Step { preview, whole, next_preview, assertions, next_task, sanitizer, none };
+
+  bool is_idle_step() const { return due_ > Step::whole; }
 
   void take_event(int patience_ms) {
-    if (const auto event = files_.wait_for(STDIN_FILENO, patience_ms)) events_.push_back(*event);
+    if (const auto event = files_.wait_for(STDIN_FILENO, patience_ms)) enqueue(events_, *event);
   }
 
   bool has_save() const {
@@ -97,14 +100,14 @@ class WatchLoop {
     if (due_ == Step::whole) return;
     if (event.key == 'l') screen_.list();
     if (event.key != 'n') return;
-    due_ = screen_.next() ? Step::preview : Step::ahead;
+    due_ = screen_.next() ? Step::preview : Step::next_preview;
     if (due_ == Step::preview)
       files_ = FileWatch(folders_to_watch(course_, screen_.tests()), wants_polling_);
   }
 
   // What does not stop the step waits for its end, as `n` and `l` wait for the whole task.
   os::Stop urgency_of(const WatchEvent& event) const {
-    if (ends_watch(event) || due_ == Step::ahead) return os::Stop::all_work;
+    if (ends_watch(event) || is_idle_step()) return os::Stop::all_work;
     const bool is_save = event.kind == WatchEvent::Kind::changed;
     // The next preview needs the same given code as this one.
     if (due_ == Step::preview) return is_save ? os::Stop::outdated_work : os::Stop::nothing;
@@ -114,7 +117,7 @@ class WatchLoop {
   // It runs on the thread of an Interruption. The main thread reads events_ only after that ends.
   os::Stop what_to_stop() {
     take_event(0);
-    if (due_ == Step::ahead && os::has_foreground(course_.root)) return os::Stop::all_work;
+    if (is_idle_step() && os::has_foreground(course_.root)) return os::Stop::all_work;
     os::Stop stop = os::Stop::nothing;
     for (const WatchEvent& event : events_) stop = std::max(stop, urgency_of(event));
     return stop;
@@ -126,6 +129,10 @@ class WatchLoop {
         preview();
       else if (due_ == Step::whole)
         judge_whole();
+      else if (due_ == Step::assertions)
+        recheck(Recheck::library_assertions);
+      else if (due_ == Step::sanitizer)
+        recheck(Recheck::address_sanitizer);
       else
         build_next();
       due_ = static_cast<Step>(static_cast<int>(due_) + 1);
@@ -176,15 +183,34 @@ class WatchLoop {
     screen_.show_run(std::move(run), std::move(notice));
   }
 
-  // What the next save needs, and what `n` needs. One compiler leaves the machine to the learner.
+  void recheck(Recheck check) {
+    Request request;
+    request.tests = screen_.tests_to_recheck();
+    request.jobs = 1;
+    if (request.tests.empty() || !is_recheck_wanted()) return;
+    std::optional<RunResult> found;
+    {
+      const os::Interruption interruption([this] { return what_to_stop(); });
+      found = find_undefined(course_, request, screen_.whole_run(), check, [](auto&&...) {});
+    }
+    take_event(0);
+    if (has_save()) throw os::Interrupted();
+    if (found)
+      screen_.show_undefined(std::move(*found));
+    else if (check == Recheck::address_sanitizer)
+      screen_.note_rechecked();
+  }
+
+  // What the next save needs, or what `n` needs. One compiler leaves the machine to the learner.
   void build_next() {
     const Task* const task = screen_.task_ahead();
     const auto tests = task != nullptr ? course_.tests_of(*task) : std::vector<const Test*>();
     const os::Interruption interruption([this] { return what_to_stop(); });
     try {
-      build_tests_ahead({&screen_.test_on_screen()}, true);
-      if (task != nullptr) build_tests_ahead({tests.front()}, true);
-      if (task != nullptr) build_tests_ahead(tests, false);
+      if (due_ == Step::next_preview) return build_tests_ahead({&screen_.test_on_screen()}, true);
+      if (task == nullptr) return;
+      build_tests_ahead({tests.front()}, true);
+      build_tests_ahead(tests, false);
     } catch (const std::exception&) {  // it fails again when it is needed, and says why then
     }
   }

@@ -16,6 +16,7 @@
 #include <grader/report/terminal/focus.hpp>
 #include <grader/report/terminal/layout.hpp>
 #include <grader/report/terminal/screen.hpp>
+#include <grader/report/terminal/undefined.hpp>
 #include <grader/report/told.hpp>
 
 #include <fmt/format.h>
@@ -55,6 +56,7 @@ void WatchScreen::stand_at(const Task& task) {
   label_ = task.id;
   tests_ = course_.tests_of(task);
   run_ = {};
+  is_green_rechecked_ = false;
   choose_first_test();
 }
 
@@ -79,8 +81,20 @@ const Task* WatchScreen::task_after() const {
   return nullptr;
 }
 
-const Task* WatchScreen::task_ahead() const {
-  return !run_.labs.empty() && open_tests(run_).empty() ? task_after() : nullptr;
+bool WatchScreen::is_green() const { return !run_.labs.empty() && open_tests(run_).empty(); }
+
+const Task* WatchScreen::task_ahead() const { return is_green() ? task_after() : nullptr; }
+
+bool WatchScreen::is_undefined_shown() const {
+  return undefined_ && (is_green() || tests_of(*undefined_).front()->id == on_screen_->id);
+}
+
+std::vector<const Test*> WatchScreen::tests_to_recheck() const {
+  if (is_undefined_shown() || is_green_rechecked_) return {};
+  if (is_green()) return tests_;
+  const TestResult* const test = open_test_on_screen();
+  if (test == nullptr || test->verdict != Verdict::wrong) return {};
+  return {on_screen_};
 }
 
 const TestResult* WatchScreen::open_test_on_screen() const {
@@ -103,6 +117,7 @@ const TestResult* WatchScreen::test_to_show(const RunResult& run) const {
 
 void WatchScreen::show_checking() {
   preview_.reset();
+  undefined_.reset();
   draw(View::checking);
 }
 
@@ -117,9 +132,17 @@ void WatchScreen::show_run(RunResult run, std::string notice) {
   const TestResult* const shown = test_to_show(run);
   on_screen_ = shown != nullptr ? course_.test(shown->id) : tests_.front();
   run_ = std::move(run);
+  is_green_rechecked_ = is_green_rechecked_ && is_green();
   notice_ = std::move(notice);
   preview_.reset();
   draw(view_ == View::message ? View::message : View::story);  // a hint is still being read
+}
+
+// A hint that is being read stays on screen.
+void WatchScreen::show_undefined(RunResult found) {
+  undefined_ = std::move(found);
+  if (view_ != View::message) return draw(View::story);
+  show_message(say("watch.undefined") + "\n\n" + message_);
 }
 
 void WatchScreen::show_message(std::string message) {
@@ -148,8 +171,20 @@ std::string WatchScreen::preview_story() const {
   return evening_story(context_, *preview_, test.id, rows_beside("\n" + line)) + "\n" + line;
 }
 
+std::string WatchScreen::undefined_story() const {
+  std::string line = "\n";
+  if (!is_green())
+    line += progress_of_task();
+  else
+    line += evening_ != nullptr ? evening_report(context_, *evening_, run_, 0) : done_line();
+  ReportOptions options{context_.use_color(), false, context_.columns(), false};
+  options.rows = rows_beside(line);
+  return undefined_report(*undefined_, is_green(), course_, options) + line + notice_;
+}
+
 std::string WatchScreen::story() const {
   if (preview_) return preview_story();
+  if (is_undefined_shown()) return undefined_story();
   const auto open = open_tests(run_);
   const TestResult* const test = open_test_on_screen();
   if (evening_ != nullptr) {
@@ -160,10 +195,14 @@ std::string WatchScreen::story() const {
     const ReportOptions options{context_.use_color(), false, context_.columns(), false};
     return write_report(Format::text, run_, course_, options) + done_line() + notice_;
   }
+  return story_of(*test, progress_of_task()) + notice_;
+}
+
+std::string WatchScreen::progress_of_task() const {
   const auto passed = static_cast<std::size_t>(
       std::ranges::count(tests_of(run_), Verdict::pass, &TestResult::verdict));
-  const std::string line = say("watch.progress", label_, passed, passed + open.size(), test->id);
-  return story_of(*test, line + "\n") + notice_;
+  const std::size_t all = passed + open_tests(run_).size();
+  return say("watch.progress", label_, passed, all, on_screen_->id) + "\n";
 }
 
 std::string WatchScreen::done_line() const {

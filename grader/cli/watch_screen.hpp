@@ -9,6 +9,9 @@
 //   show_checking()               after a save: the old results are off the screen
 //   show_preview(run)             the test on screen alone, until show_run() replaces it
 //   show_run(run, notice)         all tests
+//   tests_to_recheck()            the wrong answer on screen, or all tests once they have turned
+//                                 green; none after show_undefined(), or note_rechecked() of all
+//   show_undefined(found)         takes the place of its test's report until the next save
 //   next(), list(), hint()        the keys. next() returns true iff it has moved to another task
 //
 // It moves forward only, and only when asked: a change in an earlier file is judged where we stand.
@@ -32,10 +35,14 @@ class WatchScreen {
   const std::vector<const Test*>& tests() const { return tests_; }
   const Test& test_on_screen() const { return *on_screen_; }
   const Task* task_ahead() const;
+  const RunResult& whole_run() const { return run_; }
+  std::vector<const Test*> tests_to_recheck() const;
+  void note_rechecked() { is_green_rechecked_ = is_green(); }
 
   void show_checking();
   void show_preview(RunResult run);
   void show_run(RunResult run, std::string notice);
+  void show_undefined(RunResult found);
   void show_message(std::string message);
   void redraw() { draw(view_); }
 
@@ -49,12 +56,16 @@ class WatchScreen {
   void stand_at(const Task& task);
   void choose_first_test();
   const Task* task_after() const;
+  bool is_green() const;
+  bool is_undefined_shown() const;
   const RunResult& newest_run() const { return preview_ ? *preview_ : run_; }
   const TestResult* open_test_on_screen() const;
   const TestResult* test_to_show(const RunResult& run) const;
   std::string story() const;
   std::string story_of(const TestResult& test, const std::string& last_line) const;
   std::string preview_story() const;
+  std::string undefined_story() const;
+  std::string progress_of_task() const;
   std::string done_line() const;
   std::size_t page_size() const;
   std::size_t columns() const;
@@ -70,6 +81,8 @@ class WatchScreen {
   const Test* on_screen_ = nullptr;
   RunResult run_;  // empty until all of tests_ have been judged once
   std::optional<RunResult> preview_;
+  std::optional<RunResult> undefined_;
+  bool is_green_rechecked_ = false;  // since the tests last turned green, and nothing was found
   View view_ = View::checking;
   std::size_t listed_from_ = 0;
   std::string message_;

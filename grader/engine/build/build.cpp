@@ -69,7 +69,9 @@ os::Completed configure(const fs::path& root, std::string_view mode, const fs::p
   std::vector<std::string> arguments = {
       "cmake", "-S", root.string(), "-B", folder.string(), "-DPATINA_MODE=" + std::string(mode)};
   if (has_ninja()) arguments.insert(arguments.end(), {"-G", "Ninja"});
-  return os::run_process({arguments, root, build_environment(root, !sandbox.empty()), {}, sandbox});
+  os::Command command{arguments, root, build_environment(root, !sandbox.empty()), {}, sandbox};
+  command.stopped_with = os::Stop::all_work;
+  return os::run_process(command);
 }
 
 BuildResult not_configured(std::string trouble, std::string output) {

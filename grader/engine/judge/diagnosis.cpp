@@ -4,6 +4,7 @@
 #include <grader/engine/judge/diagnosis.hpp>
 
 #include <grader/course/catalogue.hpp>
+#include <grader/course/parts.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/build/object_store.hpp>
 #include <grader/engine/judge/engine.hpp>
@@ -11,6 +12,7 @@
 #include <grader/report/told.hpp>
 
 #include <algorithm>
+#include <cstdlib>
 
 namespace grader {
 namespace {
@@ -48,6 +50,33 @@ TestResult with_allocation(TestResult plain, const TestResult& sanitized) {
   if (sanitized.verdict == Verdict::leak && sanitized.failure && plain.failure)
     plain.failure->detail = sanitized.failure->detail;
   return plain;
+}
+
+// Otherwise every earlier task would be judged under the sanitizer first.
+void keep_base_of(const Course& course, const RunResult& run, Request& request) {
+  const Lab& lab = course.lab_of(course.task_of(*request.tests.front()));
+  if (request.base != Base::automatic || !has_solutions(course, lab)) return;
+  request.base = Base::solutions;
+  for (const auto& [task, tree] : run.base)
+    if (tree == "labs") request.own_tasks.insert(task);
+}
+
+// If a test itself reads an empty optional, the learner's wrong answer is the better explanation.
+bool explain_undefined(TestResult& test, Recheck check) {
+  if (!test.failure) return false;
+  if (check == Recheck::address_sanitizer) return test.verdict == Verdict::ub;
+  test.needs_checked = true;
+  return explain_library_stop(test) && is_learners_file(test.failure->file);
+}
+
+std::optional<RunResult> first_undefined(RunResult run, Recheck check) {
+  for (const Visibility visibility : {Visibility::open, Visibility::hidden})
+    for (LabResult& lab : run.labs)
+      for (TaskResult& task : lab.tasks)
+        for (TestResult& test : task.tests)
+          if (test.visibility == visibility && explain_undefined(test, check))
+            return only_test(run, test.id);
+  return std::nullopt;
 }
 
 }  // namespace
@@ -91,6 +120,33 @@ void check_library_use(const Course& course, Request request, RunResult& run,
     for (TaskResult& task : lab.tasks)
       for (TestResult& test : task.tests)
         if (&test == shown) test = checked;
+}
+
+std::optional<RunResult> find_undefined(const Course& course, Request request, const RunResult& run,
+                                        Recheck check, const Progress& progress) {
+  const InEnglish stored;
+  std::erase_if(request.tests, [](const Test* test) { return test->flavour == Flavour::compile; });
+  if (request.tests.empty()) return std::nullopt;
+  request.checks_library = check == Recheck::library_assertions;
+  request.sanitize = request.checks_library ? Sanitize::none : Sanitize::asan;
+  if (!request.checks_library) keep_base_of(course, run, request);
+  request.is_preview = request.tests.size() == 1 && !request.tests.front()->is_own();
+  request.keep_capsules = false;
+  request.wants_shrinking = false;
+  request.is_being_edited = false;
+  request.tells_errors = false;
+  try {
+    RunResult again = judge(course, request, progress);
+    again.asked_base = run.asked_base;
+    return first_undefined(std::move(again), check);
+  } catch (const std::exception&) {  // the verdict is out, and no trouble here may change it
+    return std::nullopt;
+  }
+}
+
+bool is_recheck_wanted() {
+  const char* const setting = std::getenv("PATINA_RECHECK");
+  return setting == nullptr || std::string_view(setting) != "0";
 }
 
 }  // namespace grader

@@ -8,6 +8,9 @@
 //                                      learner's files
 //   check_library_use(..., run, ...)   runs the failure that a report shows once more, with the
 //                                      library's assertions. If one stops it, that is the failure
+//   find_undefined(..., run, check, ...)   runs tests of a finished run once more, to look for
+//                                      undefined behaviour. The run itself stays as it is
+//   is_recheck_wanted()                false iff PATINA_RECHECK=0: then nobody looks unasked
 //
 // Invariant: no passing test fails by them, and no points change.
 // Thread rule: as judge().
@@ -17,6 +20,9 @@
 #include <grader/engine/build/program.hpp>
 #include <grader/report/result.hpp>
 
+#include <cstdint>
+#include <optional>
+
 namespace grader {
 
 void attach_warnings(const Course& course, const Program& program);
@@ -25,5 +31,14 @@ void attach_warnings(const Course& course, const Program& program);
 // has measured a leak runs under LeakSanitizer instead, which names the allocation.
 void check_library_use(const Course& course, Request request, RunResult& run,
                        const Progress& progress, bool is_asked = false);
+
+enum class Recheck : std::uint8_t { library_assertions, address_sanitizer };
+
+// Returns a run that holds one of the request's tests, with the undefined behaviour as its failure.
+// Returns nothing if there is none, or if the tests could not run.
+std::optional<RunResult> find_undefined(const Course& course, Request request, const RunResult& run,
+                                        Recheck check, const Progress& progress);
+
+bool is_recheck_wanted();
 
 }  // namespace grader

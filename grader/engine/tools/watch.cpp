@@ -113,6 +113,19 @@ std::optional<WatchEvent> FileWatch::wait_for(int input_fd, int patience_ms) {
   return std::nullopt;
 }
 
+void enqueue(std::deque<WatchEvent>& queue, const WatchEvent& event) {
+  const auto is_equal = [&](const WatchEvent& waiting) {
+    return waiting.kind == event.kind && waiting.key == event.key;
+  };
+  const auto first = std::ranges::find_if(queue, is_equal);
+  if (event.kind == WatchEvent::Kind::changed && first != queue.end()) {
+    for (const std::filesystem::path& file : event.files)
+      if (std::ranges::count(first->files, file) == 0) first->files.push_back(file);
+  } else if (std::ranges::count_if(queue, is_equal) < equal_events_max) {
+    queue.push_back(event);
+  }
+}
+
 WatchEvent FileWatch::wait(int input_fd) {
   for (;;)
     if (std::optional<WatchEvent> event = wait_for(input_fd, polling_ms)) return *event;

@@ -20,6 +20,7 @@
 
 #include <chrono>
 #include <cstdint>
+#include <deque>
 #include <filesystem>
 #include <map>
 #include <optional>
@@ -34,6 +35,11 @@ struct WatchEvent {
   char key = 0;
   std::vector<std::filesystem::path> files;  // what changed, came or went
 };
+
+// Keeps a queue small, whatever is typed or saved: it holds one save, with all changed files, and
+// at most this many of any other event, such as presses of one key.
+inline constexpr int equal_events_max = 16;
+void enqueue(std::deque<WatchEvent>& queue, const WatchEvent& event);
 
 class FileWatch {
  public:

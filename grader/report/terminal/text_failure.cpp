@@ -160,8 +160,8 @@ std::vector<AgainCommand> commands_for(const Teller& teller, const TestResult& t
   }
   add("run", run);
   if (test.verdict == Verdict::wrong && teller.run.tree == "labs" && !is_handed_in &&
-      !is_compiled_only)
-    commands.push_back({"./grade " + run + " --checked", say("checked.offer")});
+      !is_compiled_only && teller.run.sanitize == "none")
+    commands.push_back({"./grade " + run + " --sanitize asan", say("recheck.offer-asan")});
   const std::string show = "show " + (is_rare ? test.capsule : test.id + options);
   if (!is_hidden && has_run) add("show", show);
   if (!is_hidden && !test.moments.empty())
@@ -181,6 +181,11 @@ std::string headline(const Teller& teller, const TestResult& test) {
   return test.rule;
 }
 
+std::string detail_block(const Teller& teller, const TestResult& test) {
+  return quoted(teller, say(test.verdict == Verdict::build ? "report.compiler" : "report.detail"),
+                test.failure ? test.failure->detail : "", detail_head_lines, detail_tail_lines);
+}
+
 std::string failure_story(const Teller& teller, const TestResult& test) {
   std::string text = fmt::format("{} {} {}  ", mark(teller, test.verdict),
                                  teller.paint.strong(test.id), to_string(test.verdict));
@@ -195,10 +200,7 @@ std::string failure_story(const Teller& teller, const TestResult& test) {
   const std::string steps = steps_block(teller, test);
   const std::string life = life_block(teller, test);
   const std::string fields = "\n" + facts(teller, test);
-  const bool is_build = test.verdict == Verdict::build;
-  const std::string detail =
-      quoted(teller, say(is_build ? "report.compiler" : "report.detail"),
-             test.failure ? test.failure->detail : "", detail_head_lines, detail_tail_lines);
+  const std::string detail = detail_block(teller, test);
   const std::string warnings =
       quoted(teller, say("report.warnings"), test.warnings, output_head_lines, output_tail_lines);
   const std::string printed =

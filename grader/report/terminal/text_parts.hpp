@@ -54,5 +54,6 @@ std::string headline(const Teller& teller, const TestResult& test);
 // Steps and life of a failure, each a block of lines; empty if there is nothing to tell.
 std::string steps_block(const Teller& teller, const TestResult& test);
 std::string life_block(const Teller& teller, const TestResult& test);
+std::string detail_block(const Teller& teller, const TestResult& test);  // stacks, or the compiler
 
 }  // namespace grader

@@ -170,3 +170,15 @@ TEST_CASE("The terminal gets its manners back, by return and by signal") {
     ::close(slave);
   }
 }
+
+TEST_CASE("watch: a flood of keys and saves keeps the queue small, and loses no other key") {
+  std::deque<WatchEvent> queue;
+  for (int i = 0; i < 10'000; ++i) {
+    grader::enqueue(queue, {WatchEvent::Kind::key, 'n', {}});
+    grader::enqueue(queue, {WatchEvent::Kind::changed, 0, {i % 2 == 0 ? "a.hpp" : "b.hpp"}});
+  }
+  grader::enqueue(queue, {WatchEvent::Kind::key, 'q', {}});
+  CHECK(queue.size() == grader::equal_events_max + 2);
+  CHECK(queue[1].files == std::vector<fs::path>{"a.hpp", "b.hpp"});
+  CHECK(queue.back().key == 'q');
+}

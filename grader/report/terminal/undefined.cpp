@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <grader/report/terminal/undefined.hpp>
+
+#include <grader/course/catalogue.hpp>
+#include <grader/course/text.hpp>
+#include <grader/report/printable.hpp>
+#include <grader/report/tally.hpp>
+#include <grader/report/terminal/screen.hpp>
+#include <grader/report/terminal/text_parts.hpp>
+#include <grader/report/told.hpp>
+#include <grader/report/translated.hpp>
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace grader {
+namespace {
+
+std::string indented_paragraph(const Teller& teller, const std::string& words) {
+  std::string text = "\n";
+  for (const std::string& line : wrap(words, teller.columns - 2)) text += "  " + line + "\n";
+  return text;
+}
+
+std::string blamed_code(const Teller& teller, const Failure& failure) {
+  const std::filesystem::path file = teller.course.root / failure.file;
+  if (!is_learners_file(failure.file) || !std::filesystem::is_regular_file(file)) return "";
+  const std::vector<std::string> lines = lines_of(read_text(file));
+  if (failure.line == 0 || failure.line > lines.size()) return "";
+  const std::string line = fmt::format("  {:>5} | {}", failure.line, lines[failure.line - 1]);
+  return "\n" + shorten(one_line(printable(line)), teller.columns) + "\n";
+}
+
+}  // namespace
+
+std::string undefined_report(const RunResult& found, bool has_passed, const Course& course,
+                             const ReportOptions& options) {
+  constexpr int unwrapped_columns = 100000;
+  const RunResult clean = translated(told(found));
+  const int columns = options.is_plain ? unwrapped_columns : std::max(options.columns, 40);
+  const Teller teller{clean, course, options, Paint(options.color),
+                      static_cast<std::size_t>(columns)};
+  const TestResult& test = *tests_of(clean).front();
+  const Failure failure = test.failure.value_or(Failure());
+  const std::string title = is_learners_file(failure.file)
+                                ? say("recheck.found-at", failure.file, failure.line)
+                                : say("recheck.found");
+  const std::string cause = teller.paint.bad(title) + "\n" +
+                            indented_paragraph(teller, test.message) + blamed_code(teller, failure);
+  const std::string detail = detail_block(teller, test);
+  const std::string advice =
+      indented_paragraph(teller, say(has_passed ? "recheck.passed" : "recheck.failed", test.id,
+                                     commands_for(teller, test).front().command));
+  if (options.rows == 0) return without_workflow_commands(cause + detail + advice);
+  return fit_screen({{cause, 0, 6}, {detail, 2, 3}, {advice, 1, 4}},
+                    static_cast<std::size_t>(options.rows), teller.columns);
+}
+
+}  // namespace grader
