@@ -11,6 +11,7 @@
 #include <grader/engine/judge/capsules.hpp>
 #include <grader/engine/os/os.hpp>
 #include <grader/report/capsules/kept_test.hpp>
+#include <grader/report/drawings/drawing.hpp>
 #include <grader/report/drawings/show.hpp>
 #include <grader/report/drawings/sim_drawing.hpp>
 #include <grader/report/formats/report.hpp>
@@ -86,6 +87,12 @@ std::optional<ShownRun> open_capsule(Context& context, ShowOptions& options) {
   return again;
 }
 
+// Alone, the text of an assertion would read as if it were what happened.
+void spell_out_failure(Capsule& capsule) {
+  for (CapsuleEvent& event : capsule.events)
+    if (event.kind == "fail" && capsule.message.ends_with(event.text)) event.text = capsule.message;
+}
+
 void show(Context& context, ShowOptions& options) {
   if (options.wants_all && (options.wants_script || options.wants_shiviz))
     throw UsageError(say("show.all-alone"));
@@ -102,7 +109,10 @@ void show(Context& context, ShowOptions& options) {
   if (options.wants_script) return deliver(kept_test(capsule, course), "");
   if (options.wants_shiviz) return deliver(shiviz_log(capsule), "");
   place_failure(capsule.events);
+  spell_out_failure(capsule);
   capsule = translated(capsule);
+  if (options.wants_all && run->event_log.empty() && !is_simulated(capsule))
+    fmt::print(stderr, "{}\n", say("show.not-simulated", capsule.test));
   if (options.wants_text || options.wants_all)
     return deliver(show_text(capsule, course, run->event_log), "");
   const bool is_known = course.test(capsule.test) != nullptr;  // its id becomes a file's name
@@ -111,7 +121,9 @@ void show(Context& context, ShowOptions& options) {
   write_text(context.root / page, show_page(capsule, course));
   const char* const host_root = std::getenv("PATINA_HOST_ROOT");  // outside our container
   const auto shown = (host_root != nullptr ? host_root : context.root) / page;
-  fmt::print("{}\n", say("show.written", capsule.test, capsule.verdict, shown.string()));
+  const bool has_drawing = is_simulated(capsule) || !draw(capsule).lanes.empty();
+  fmt::print("{}\n", say(has_drawing ? "show.written" : "show.no-drawing", capsule.test,
+                         capsule.verdict, shown.string()));
 }
 
 }  // namespace

@@ -182,9 +182,15 @@ std::string wrong_sentence(const Story& story) {
   return say("judge.check", first.failure.expression);
 }
 
+// The explorer sends the bare text of an assertion, which says what should have been true.
+std::string explored_sentence(const Explored& found) {
+  const std::string& text = found.failure.sentence;
+  return found.kind == "failed assertion" ? say("judge.assertion", text) : text;
+}
+
 std::string sentence_for(const Evidence& evidence, Verdict verdict) {
   const os::Ended& ended = evidence.ended;
-  if (const Explored* found = explored(evidence, verdict)) return found->failure.sentence;
+  if (const Explored* found = explored(evidence, verdict)) return explored_sentence(*found);
   const std::string place = ended_before_main(evidence) ? say("judge.before-main") : "";
   switch (verdict) {
     case Verdict::pass:

@@ -46,11 +46,14 @@ const TestResult* most_direct_failure(const RunResult& run) {
     if (is_red(test->verdict) && (best == nullptr || distance(*test) < distance(*best)))
       best = test;
   if (best == nullptr || best->verdict != Verdict::timeout) return best;
-  for (const TestResult* test : open_tests(run))
-    if (test->task == best->task && test->visibility == best->visibility &&
-        breaks_rule_of_cost(*test))
-      return test;
-  return best;
+  const TestResult* with_cause = nullptr;
+  for (const TestResult* test : open_tests(run)) {
+    if (test->task != best->task || test->visibility != best->visibility) continue;
+    if (breaks_rule_of_cost(*test)) return test;
+    if (!is_red(test->verdict) || test->verdict == Verdict::timeout) continue;
+    if (with_cause == nullptr || distance(*test) < distance(*with_cause)) with_cause = test;
+  }
+  return with_cause != nullptr ? with_cause : best;
 }
 
 RunResult only_test(const RunResult& run, const std::string& id) {

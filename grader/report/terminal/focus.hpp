@@ -8,7 +8,8 @@
 //   only_test(run, id)     the same run with nothing in it but that test
 //   most_direct_failure(run)   the failing test with the fewest simulated events; a public one if
 //                          there is any, and the first of equals. In place of a TIMEOUT, a failed
-//                          cost test of its task, which names the slow call. Null if none fails
+//                          cost test of its task, which names the slow call; otherwise any failure
+//                          of that task which has a cause. Null if none fails
 //   page_of_tests(run, first, count, columns)   a line for each, and one more if others exist
 //
 // Thread rule: pure.

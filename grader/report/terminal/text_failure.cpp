@@ -118,6 +118,15 @@ std::string facts(const Teller& teller, const TestResult& test) {
   return fields.text();
 }
 
+// The stored message stays as it is, because capsules and the kill matrix hold it. A check without
+// an expected value, such as CHECK_THROWS, is no condition.
+std::string first_sentence(const TestResult& test) {
+  if (!test.failure || test.failure->expected.empty()) return test.message;
+  const std::string& check = test.failure->expression;
+  return test.message == say("judge.check", check) ? say("report.expected-check", check)
+                                                   : test.message;
+}
+
 std::string again(const Teller& teller, const TestResult& test) {
   const auto commands = commands_for(teller, test);
   if (commands.empty()) return "";
@@ -163,7 +172,8 @@ std::vector<AgainCommand> commands_for(const Teller& teller, const TestResult& t
       !is_compiled_only && teller.run.sanitize == "none")
     commands.push_back({"./grade " + run + " --sanitize asan", say("recheck.offer-asan")});
   const std::string show = "show " + (is_rare ? test.capsule : test.id + options);
-  if (!is_hidden && has_run) add("show", show);
+  const bool has_drawing = !test.life.empty() || !test.threads.empty() || !test.moments.empty();
+  if (!is_hidden && has_drawing) add("show", show);
   if (!is_hidden && !test.moments.empty())
     commands.push_back({"./grade " + show + " --all", say("report.again-all")});
   if (!is_hidden && has_run && !is_compiled_only)
@@ -195,7 +205,8 @@ std::string failure_story(const Teller& teller, const TestResult& test) {
   for (std::size_t i = 0; i < title.size(); ++i)
     text += (i == 0 ? "" : std::string(indent, ' ')) + teller.paint.strong(title[i]) + "\n";
   text += "\n";
-  for (const std::string& line : wrap(test.message, std::max<std::size_t>(teller.columns - 2, 20)))
+  const std::size_t columns = std::max<std::size_t>(teller.columns - 2, 20);
+  for (const std::string& line : wrap(first_sentence(test), columns))
     text += "  " + line + "\n";
   const std::string steps = steps_block(teller, test);
   const std::string life = life_block(teller, test);

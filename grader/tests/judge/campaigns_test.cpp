@@ -95,6 +95,7 @@ TEST_CASE("campaigns: one that failed proves nothing, and neither does a test th
 TEST_CASE("campaigns: what more seeds than usual have found is seen again in its capsule") {
   RunResult run = run_with({{37, true, true}});
   run.labs[0].tasks[0].tests[0].capsule = ".grader/capsules/x.jsonl";
+  run.labs[0].tasks[0].tests[0].moments.emplace_back();
   const std::string text = tell(run, false);
   CHECK(has(text, " --seeds 37 "));
   CHECK(has(text, "./grade show .grader/capsules/x.jsonl "));

@@ -78,6 +78,16 @@ TEST_CASE("judged: a check may name another rule than its test's, and then that 
   CHECK(result.message == "too early");
 }
 
+TEST_CASE("explored: the text of an assertion is told as what is not true") {
+  const TestResult result = judged(R"({"t":"hello","nonce":"n"}
+{"t":"begin","id":"2a.01","title":"2a.01 Two owners"}
+{"t":"explored","verdict":"WRONG","kind":"failed assertion","text":"this Result holds a value"}
+{"t":"end","id":"2a.01","assertions":1,"failed":1}
+)");
+  CHECK(result.message == say("judge.assertion", "this Result holds a value"));
+  CHECK(result.failure->sentence == "this Result holds a value");  // as in older capsules
+}
+
 TEST_CASE("explored: the explorer's verdict is the test's, and its events are the steps") {
   const TestResult result = judged(records);
   CHECK(result.verdict == Verdict::race);

@@ -36,10 +36,11 @@ TEST_CASE("focus: a failed cost test is shown in place of its task's TIMEOUT") {
   cost.rule = GENERATE("own.cost", "raft.cost", "mvcc.read-work", "mvcc.request-work");
   CHECK(most_direct_failure(run) == &cost);
   SECTION("the rule that broke counts, and not the test's own") {
-    cost.broken_rule = "chan.in-order";
-    CHECK(most_direct_failure(run) == &slow);
-    std::swap(cost.rule, cost.broken_rule);
-    CHECK(most_direct_failure(run) == &cost);
+    results.push_back(TestResult(cost));
+    results[1].broken_rule = "chan.in-order";
+    CHECK(most_direct_failure(run) == &results[2]);
+    std::swap(results[1].rule, results[1].broken_rule);
+    CHECK(most_direct_failure(run) == &results[1]);
   }
   SECTION("the first failure stays") {
     SECTION("if it is no TIMEOUT") { slow.verdict = Verdict::wrong; }
@@ -48,6 +49,19 @@ TEST_CASE("focus: a failed cost test is shown in place of its task's TIMEOUT") {
     SECTION("if the cost test is another task's") { cost.task = "2d"; }
     CHECK(most_direct_failure(run) == &slow);
   }
+}
+
+TEST_CASE("focus: the shortest failure with a cause is shown in place of a TIMEOUT") {
+  RunResult run;
+  auto& results = run.labs.emplace_back().tasks.emplace_back().tests;
+  results.resize(4);
+  results[0].verdict = Verdict::timeout;
+  results[1].verdict = Verdict::not_implemented;
+  results[2].verdict = Verdict::wrong;
+  results[2].options["events"] = "900";
+  results[3].verdict = GENERATE(Verdict::wrong, Verdict::crash, Verdict::deadlock);
+  results[3].options["events"] = "40";
+  CHECK(most_direct_failure(run) == &results[3]);
 }
 
 TEST_CASE("focus: a screen of any height keeps the title and the failing step") {
