@@ -16,6 +16,9 @@
 #include <testkit/rule.hpp>
 #include <testkit/stack.hpp>
 
+#include <cxxabi.h>
+#include <dlfcn.h>
+
 #include <array>
 #include <cstdio>
 #include <cstdlib>
@@ -95,6 +98,7 @@ void tell_if_failed(const Catch::AssertionResult& result) {
   if (result.isOk()) return;
   const bool threw = result.getResultType() == Catch::ResultWas::ThrewException;
   if (!threw && is_taken(result)) return;
+  if (threw) testkit::tell_throw();
   testkit::send_notes();
   testkit::Record record("fail");
   record.add("kind", threw ? "exception" : "check");
@@ -155,4 +159,22 @@ int run(int count, char** arguments) {
   return run_catch(count, arguments);
 }
 
+using AllocateException = void* (*)(std::size_t);
+
+AllocateException find_allocate_exception() {
+  return reinterpret_cast<AllocateException>(::dlsym(RTLD_NEXT, "__cxa_allocate_exception"));
+}
+
+// Found before any test counts memory. It is still null for a static object that throws earlier.
+const AllocateException allocate_exception = find_allocate_exception();
+
 }  // namespace
+
+// Every throw begins here, also one inside the standard library, while its stack is still whole.
+// The sanitizers replace __cxa_throw, but leave this function alone.
+void* abi::__cxa_allocate_exception(std::size_t size) noexcept {
+  void* const exception =
+      allocate_exception != nullptr ? allocate_exception(size) : find_allocate_exception()(size);
+  testkit::note_throw(exception);
+  return exception;
+}

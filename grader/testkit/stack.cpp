@@ -10,15 +10,18 @@
 #include <unwind.h>
 
 #include <array>
+#include <atomic>
 #include <cerrno>
 #include <cstddef>
 #include <cstdint>
+#include <cstring>
+#include <exception>
 #include <string_view>
 
 namespace testkit {
 namespace {
 
-constexpr int frames_max = 64;
+constexpr std::size_t frames_max = 64;
 constexpr std::array deaths = {SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGABRT};
 constexpr int question = SIGUSR2;  // the supervisor's, before it ends the process
 constexpr int sampling = SIGURG;   // the supervisor's too, many times, at the time limit
@@ -67,44 +70,79 @@ int mark_if_in_plugin(dl_phdr_info* info, std::size_t size, void* data) {
   return 1;
 }
 
+struct Callers {
+  std::array<std::uintptr_t, frames_max> addresses{};
+  std::size_t count = 0;
+
+  void add(std::uintptr_t address) { addresses[count++] = address; }
+};
+
 struct Addresses {
   std::array<char, frames_max * 17> text{};
   std::size_t size = 0;
-  int count = 0;
+
+  explicit Addresses(const Callers& callers) {
+    for (std::size_t i = 0; i < callers.count; ++i) add(callers.addresses[i]);
+  }
 
   void add(std::uintptr_t address) {
     if (size > 0) text[size++] = ' ';
     int shift = 60;
     while (shift > 0 && (address >> shift) == 0) shift -= 4;
     for (; shift >= 0; shift -= 4) text[size++] = "0123456789abcdef"[(address >> shift) & 15];
-    ++count;
   }
 };
 
 _Unwind_Reason_Code take_frame(_Unwind_Context* context, void* data) {
-  Addresses& addresses = *static_cast<Addresses*>(data);
+  Callers& callers = *static_cast<Callers*>(data);
   int is_interrupted = 0;  // else a call, after which the address stands
   std::uintptr_t address = _Unwind_GetIPInfo(context, &is_interrupted);
   if (address == 0) return _URC_END_OF_STACK;
   if (is_interrupted == 0) --address;
   if (address >= image().begin && address < image().end)
-    addresses.add(address - image().base);
+    callers.add(address - image().base);
   else if (has_plugin && ::dl_iterate_phdr(mark_if_in_plugin, &address) != 0)
-    addresses.add(address);
-  return addresses.count < frames_max ? _URC_NO_REASON : _URC_END_OF_STACK;
+    callers.add(address);
+  return callers.count < frames_max ? _URC_NO_REASON : _URC_END_OF_STACK;
 }
 
-void tell_stack(bool is_sample = false) {
-  Addresses addresses;
-  _Unwind_Backtrace(take_frame, &addresses);
+constexpr std::string_view plain_end = "\"}\n";
+constexpr std::string_view sample_end = "\",\"sample\":1}\n";
+constexpr std::string_view thrown_end = "\",\"thrown\":1}\n";
+static_assert(thrown_end.size() <= sample_end.size());
+
+void send_stack(const Callers& callers, std::string_view end) {
+  const Addresses addresses(callers);
   constexpr std::string_view begin = R"({"t":"stack","callers":")";
-  constexpr std::string_view sample_end = "\",\"sample\":1}\n";
-  const std::string_view end = is_sample ? sample_end : "\"}\n";
   std::array<char, begin.size() + addresses.text.size() + sample_end.size()> line{};
   std::size_t size = begin.copy(line.data(), begin.size());
   size += std::string_view(addresses.text.data(), addresses.size).copy(&line[size], addresses.size);
   size += end.copy(&line[size], end.size());
   send_line({line.data(), size});
+}
+
+void tell_stack(bool is_sample = false) {
+  Callers callers;
+  _Unwind_Backtrace(take_frame, &callers);
+  send_stack(callers, is_sample ? sample_end : plain_end);
+}
+
+// Threads share these, because a future may carry an exception to another thread. All accesses are
+// relaxed: a lock would order the threads, and so hide the learner's races from ThreadSanitizer.
+struct Throw {
+  std::atomic<const void*> exception;
+  std::array<std::atomic<std::uintptr_t>, frames_max> addresses;  // 0 after the last one
+};
+constinit std::array<Throw, 16> last_throws{};
+constinit std::atomic<std::size_t> throw_count{0};
+
+// An exception_ptr holds nothing but the address of its exception.
+const void* handled_exception() {
+  const std::exception_ptr handled = std::current_exception();
+  const void* address = nullptr;
+  static_assert(sizeof handled == sizeof address);
+  std::memcpy(&address, static_cast<const void*>(&handled), sizeof address);
+  return address;
 }
 
 void on_death(int signal, siginfo_t*, void*) {
@@ -127,9 +165,37 @@ void on_question(int, siginfo_t*, void*) {
 }  // namespace
 
 std::string addresses_here() {
-  Addresses addresses;
-  _Unwind_Backtrace(take_frame, &addresses);
+  Callers callers;
+  _Unwind_Backtrace(take_frame, &callers);
+  const Addresses addresses(callers);
   return {addresses.text.data(), addresses.size};
+}
+
+void note_throw(const void* exception) {
+  constexpr auto relaxed = std::memory_order_relaxed;
+  if (!is_connected()) return;
+  Callers callers;
+  _Unwind_Backtrace(take_frame, &callers);
+  Throw& noted = last_throws[throw_count.fetch_add(1, relaxed) % last_throws.size()];
+  for (std::size_t i = 0; i < frames_max; ++i)
+    noted.addresses[i].store(callers.addresses[i], relaxed);
+  noted.exception.store(exception, relaxed);
+}
+
+// The newest comes first, since an older exception may have had the same address.
+void tell_throw() {
+  constexpr auto relaxed = std::memory_order_relaxed;
+  if (!is_connected()) return;
+  const void* const exception = handled_exception();
+  const std::size_t count = throw_count.load(relaxed);
+  for (std::size_t age = 1; age <= last_throws.size() && exception != nullptr; ++age) {
+    const Throw& noted = last_throws[(count - age) % last_throws.size()];
+    if (noted.exception.load(relaxed) != exception) continue;
+    Callers callers;
+    for (const auto& stored : noted.addresses)
+      if (const std::uintptr_t address = stored.load(relaxed); address != 0) callers.add(address);
+    return send_stack(callers, thrown_end);
+  }
 }
 
 void answer_signals() {

@@ -147,7 +147,8 @@ Failure failure_from(const Evidence& evidence, Verdict verdict) {
     failure.line = 0;
   }
   blame_own_line(failure.detail.empty() ? story.stack : failure.detail, failure);
-  if (verdict == Verdict::wrong && failure.detail.empty()) failure.detail = story.notes;
+  if (verdict == Verdict::wrong && failure.detail.empty())
+    failure.detail = (story.thrown.empty() ? "" : plain_stacks(story.stack)) + story.notes;
   return failure;
 }
 

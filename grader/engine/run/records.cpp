@@ -120,6 +120,22 @@ void read_explored(const Json& record, const fs::path& root, Story& story) {
   story.explored = std::move(explored);
 }
 
+// Of the executions that a search plays, the last one is told.
+void read_stack(const Json& record, Story& story) {
+  const std::string callers = record.value("callers", "");
+  if (!record.contains("thrown"))
+    (record.contains("sample") ? story.samples : story.stacks).push_back(callers);
+  else if (story.failures.empty())
+    story.thrown = callers;
+}
+
+// A stub throws too, but it says where it is.
+bool has_failed_by_exception(const Story& story) {
+  if (!story.todos.empty() || story.assertion) return false;
+  if (story.explored) return story.explored->kind.ends_with("exception");
+  return !story.failures.empty() && story.failures.front().kind == "exception";
+}
+
 void read_record(const Json& record, const std::string& test, const fs::path& root, Story& story) {
   const std::string type = record.value("t", "");
   if (type != "hello" && !story.said_hello) story.tampering = "the program spoke before it greeted";
@@ -148,8 +164,7 @@ void read_record(const Json& record, const std::string& test, const fs::path& ro
   } else if (type == "note") {
     if (story.failures.empty()) story.notes += record.value("text", "") + "\n";
   } else if (type == "stack") {
-    auto& stacks = record.contains("sample") ? story.samples : story.stacks;
-    stacks.push_back(record.value("callers", ""));
+    read_stack(record, story);
   } else if (type == "fail") {
     story.failures.push_back(read_failure(record, record.value("kind", "check"), root));
   } else if (type == "event") {
@@ -225,6 +240,8 @@ Story parse_records(const std::string& lines, const std::string& test, const fs:
       story.tampering = "a line that is no record: " + line;
     }
   }
+  if (!has_failed_by_exception(story)) story.thrown.clear();
+  if (!story.thrown.empty() && story.stacks.empty()) story.stacks = {story.thrown};
   name_objects(story, root);
   return story;
 }

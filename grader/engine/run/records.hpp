@@ -67,6 +67,7 @@ struct Story {
   std::vector<std::string> stacks;        // of a process that died or was ended: addresses, and
   std::string stack;                      // what run/callers.hpp makes of them
   std::vector<std::string> samples;       // of the stacks of running threads, at the time limit
+  std::string thrown;                     // the addresses of the throw that made the test fail
   std::string step_rule;                  // that the last step named (testkit/rule.hpp)
   std::vector<StateChange> timeline;      // of the simulated run that is told
   std::string tampering;                  // what was wrong with the records; empty if nothing was

@@ -112,6 +112,7 @@ std::vector<CapsuleEvent> merge(const TestResult& result) {
 
 bool is_same_event(CapsuleEvent a, CapsuleEvent b) {
   a.line = b.line = 0;
+  if (a.kind == "fail") a.file = b.file;  // older capsules blame the test for an exception
   return a == b;
 }
 

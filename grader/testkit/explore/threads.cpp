@@ -4,6 +4,7 @@
 #include "threads.hpp"
 
 #include <testkit/arena.hpp>
+#include <testkit/stack.hpp>
 
 #include <cxxabi.h>
 #include <exception>
@@ -25,6 +26,7 @@ namespace {
 
 [[noreturn]] void fail_escaped(const char* what) {
   const OutsideArena outside;
+  tell_throw();
   fail(Kind::exception, "an exception left thread " + std::to_string(world.current) + ": " + what,
        Where());
 }

@@ -6,6 +6,7 @@
 #include <patina/base/not_implemented.hpp>
 #include <testkit/rule.hpp>
 #include <testkit/sim/excerpt.hpp>
+#include <testkit/stack.hpp>
 
 #include <exception>
 
@@ -84,6 +85,7 @@ class Play final : public Run {
     if (recorder_ != nullptr && !breach_) recorder_->step(text);
   }
   ExcerptOptions& excerpt() { return excerpt_; }
+  bool is_recorded() const { return recorder_ != nullptr; }
   bool has_failed() const { return breach_.has_value(); }
   bool has_run_away(const Options& options) const { return world_.events() >= options.events_max; }
 
@@ -120,6 +122,7 @@ class Stage {
 };
 
 void note_escaped(Play& play, std::string_view what) {
+  if (play.is_recorded() && !play.has_failed()) tell_throw();
   Breach breach;
   breach.kind = "exception";
   breach.sentence = what;
