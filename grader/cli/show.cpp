@@ -12,6 +12,7 @@
 #include <grader/engine/os/os.hpp>
 #include <grader/report/capsules/kept_test.hpp>
 #include <grader/report/drawings/drawing.hpp>
+#include <grader/report/drawings/idle_steps.hpp>
 #include <grader/report/drawings/show.hpp>
 #include <grader/report/drawings/sim_drawing.hpp>
 #include <grader/report/formats/report.hpp>
@@ -108,6 +109,7 @@ void show(Context& context, ShowOptions& options) {
   if (options.wants_script) context.admit_own_test(capsule.test);
   if (options.wants_script) return deliver(kept_test(capsule, course), "");
   if (options.wants_shiviz) return deliver(shiviz_log(capsule), "");
+  if (!options.wants_all) drop_idle_steps(capsule);
   place_failure(capsule.events);
   spell_out_failure(capsule);
   capsule = translated(capsule);

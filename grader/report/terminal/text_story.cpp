@@ -3,6 +3,7 @@
 
 // The steps of a test and the lives of its objects, with the one that broke the rule marked.
 #include <grader/course/catalogue.hpp>
+#include <grader/report/drawings/idle_steps.hpp>
 #include <grader/report/drawings/life_words.hpp>
 #include <grader/report/drawings/moment_words.hpp>
 #include <grader/report/terminal/text_parts.hpp>
@@ -152,14 +153,24 @@ bool has_all_events(const TestResult& test) {
   return left_out != test.options.end() && left_out->second == "0";
 }
 
+// Removes them, and returns a line that says so.
+std::string fold_idle_steps(const TestResult& test, int failing, std::vector<Step>& steps) {
+  const std::set<int> idle = idle_steps(test.moments, test.choices);
+  const std::size_t count = std::erase_if(steps, [&](const Step& step) {
+    return step.number != failing && idle.contains(step.number);
+  });
+  return count == 0 ? "" : "     " + say("report.idle-steps", count) + "\n";
+}
+
 }  // namespace
 
 std::string steps_block(const Teller& teller, const TestResult& test) {
   const bool has_failed = test.failure.has_value();
-  const std::vector<Step>& steps =
+  std::vector<Step> steps =
       has_failed && !test.failure->steps.empty() ? test.failure->steps : test.steps;
-  if (steps.empty()) return "";
   const int failing = has_failed ? test.failure->failing_step : 0;
+  const std::string folded = teller.options.verbose ? "" : fold_idle_steps(test, failing, steps);
+  if (steps.empty()) return "";
   std::set<std::size_t> wanted;
   const auto is_failing = [&](std::size_t i) {
     return has_failed && steps[i].number == failing && failing != 0;
@@ -185,7 +196,8 @@ std::string steps_block(const Teller& teller, const TestResult& test) {
   if (!has_time && has_all_events(test)) most = steps.size();
   std::set<std::size_t> shown = wanted;
   if (wanted == std::set{steps.size() - 1}) shown.merge(start_of_spin(steps));
-  return heading + block(teller, steps.size(), shown, line_of, most) + events_left_out(test);
+  return heading + block(teller, steps.size(), shown, line_of, most) + events_left_out(test) +
+         folded;
 }
 
 std::string life_block(const Teller& teller, const TestResult& test) {

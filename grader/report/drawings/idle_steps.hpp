@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// Which events of a walk (testkit/store/walk.hpp) a reader can do without.
+//
+// Interface:
+//   idle_steps(moments, choices)   their numbers; none if the run is not a walk
+//   drop_idle_steps(capsule)       removes them; the other events keep their numbers
+//
+// An event is idle if it broke no rule, changed no state that is shown, and is one of these:
+//   - the sending of a message that never arrives;
+//   - the sending of a message to the sender itself, since its arrival says the same;
+//   - a write or a sync of a node that does not crash later, and so never reads its disk again.
+// Thread rule: pure functions.
+#pragma once
+
+#include <grader/report/capsules/capsule.hpp>
+
+#include <set>
+#include <string>
+#include <vector>
+
+namespace grader {
+
+std::set<int> idle_steps(const std::vector<Moment>& moments, const std::string& choices);
+void drop_idle_steps(Capsule& capsule);
+
+}  // namespace grader
