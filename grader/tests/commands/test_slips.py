@@ -8,19 +8,10 @@ import sqlite3
 import time
 
 import pytest
-from course_files import TASKS, edit, solve
+from course_files import edit, slip, solve
 
 pytestmark = pytest.mark.full
 MAKE = r"return Box\(new T"
-
-
-def slip(course, task, name, pattern, replacement):
-    """Solves the task but for one edit, and returns the edit's place as a report names it."""
-    solve(course, task)
-    file = next((course / "labs" / TASKS[task]["lab"]).glob(f"src/**/{name}"))
-    line = re.split(pattern, file.read_text())[0].count("\n") + 1
-    edit(file, pattern, replacement)
-    return f"{name}:{line}"
 
 
 @pytest.fixture
@@ -77,7 +68,7 @@ def test_an_index_out_of_range(course, report):
 def test_checked_explains_a_wrong_answer(course, report):
     slip(course, "1a", "box.hpp", MAKE, r"std::optional<int> none; *none = 1; throw 1; \g<0>")
     plain, checked = report("1a.01"), report("1a.01", "--checked")
-    assert "empty std::optional" not in plain and "./grade run 1a.01 --checked" in plain
+    assert "empty std::optional" not in plain and "./grade run 1a.01 --sanitize asan" in plain
     assert "empty std::optional" in checked and "./grade run 1a.01 --checked" in checked and "replay" not in checked
 
 

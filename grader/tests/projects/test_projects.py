@@ -92,6 +92,7 @@ def test_a_raft_that_forgets_its_vote_fails_in_a_walk_that_replays(judge, grade,
     request, client = re.search(r"or any other: (request \d+) of client (\d+)", report).groups()
     assert re.search(rf"c{client} gets from n\d: {request}: ", report)
     assert "crashes" in report and "left out" not in report
+    assert "played no part" in report
 
 
 @pytest.mark.parametrize("variable", ["int starts[1];", "std::vector<int> starts(1);"])

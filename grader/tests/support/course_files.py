@@ -43,6 +43,15 @@ def edit(path, pattern, replacement):
     path.write_text(text)
 
 
+def slip(course, task, name, pattern, replacement):
+    """Solves the task but for one edit, and returns the edit's place as a report names it."""
+    solve(course, task)
+    file = next((course / "labs" / TASKS[task]["lab"]).glob(f"src/**/{name}"))
+    line = re.split(pattern, file.read_text())[0].count("\n") + 1
+    edit(file, pattern, replacement)
+    return f"{name}:{line}"
+
+
 def append(path, line):
     path.write_text(f"{path.read_text()}{line}\n")
 

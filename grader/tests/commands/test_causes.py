@@ -1,0 +1,123 @@
+# SPDX-License-Identifier: Apache-2.0
+# Copyright The Patina Authors
+
+"""A report finds the learner's line: of undefined behaviour, after the verdict (decision 0065), and of a throw."""
+
+import re
+import sqlite3
+
+import pytest
+from course_files import BOX, TESTS, edit, slip, solve
+from watching import PREVIEW, Watching, until
+
+MAKE = r"return Box\(new T"
+READ_EMPTY = "std::optional<int> none; *none = 1;"
+TIMES = r"Built in .*\n"
+full = pytest.mark.full
+
+
+@pytest.fixture
+def rechecks(monkeypatch):
+    monkeypatch.delenv("PATINA_RECHECK", raising=False)
+
+
+def verdicts_recorded(course):
+    with sqlite3.connect(course / ".grader/progress.sqlite3") as progress:
+        return set(re.findall(r"'(PASS|WRONG|CRASH|UB)'", "\n".join(progress.iterdump())))
+
+
+def test_run_names_the_line_below_its_unchanged_report(course, grade, rechecks):
+    place = slip(course, "1a", "box.hpp", MAKE, rf"{READ_EMPTY} throw 1; \g<0>")
+    plain = grade("run", "1a.01", course=course, status=1, env={"PATINA_RECHECK": 0}).stdout
+    capsule = (course / ".grader/capsules/1a.01.jsonl").read_text()
+    printed = grade("run", "1a.01", course=course, status=1).stdout
+    print(printed)
+    report, finding = re.split(TIMES, printed)
+    assert re.split(TIMES, plain) == [report, ""]
+    assert re.match(rf"(?s)\nUndefined behaviour at \S+{place}\n.*empty std::optional.*none = 1.*--checked", finding)
+    assert verdicts_recorded(course) == {"WRONG"}
+    assert (course / ".grader/capsules/1a.01.jsonl").read_text() == capsule
+    for options in (["--format", "json"], ["--out", course / ".grader/report.txt"]):
+        done = grade("run", "1a.01", *options, course=course, status=1)
+        assert "optional or a bad index" not in done.stderr and "Undefined" not in done.stdout
+
+
+def test_watch_shows_the_verdict_first_and_then_the_line(course, rechecks):
+    place = slip(course, "1a", "box.hpp", MAKE, rf"{READ_EMPTY} throw 1; \g<0>")
+    with Watching(course, "1a.01") as watch:
+        assert watch.whole_screen().startswith("FAIL 1a.01 WRONG")
+        assert re.match(rf"(?s)Undefined behaviour at \S+{place}\n.*why 1a.01 fails.*0 of 1 tests", watch.screen())
+        assert verdicts_recorded(course) == {"WRONG"}
+        edit(course / "labs" / BOX, " throw 1;", "")
+        assert re.match(rf"(?s)1a.01 passes.*{PREVIEW}", watch.screen())
+        assert "Undefined" not in watch.screen()
+        assert re.match(rf"(?s)Undefined behaviour at \S+{place}\n.*passes only by luck", watch.screen())
+    assert not verdicts_recorded(course) & {"CRASH", "UB"}
+
+
+@full
+def test_a_task_that_passes_by_luck(course, grade, rechecks):
+    place = slip(course, "4d", "status.hpp", r"!lock \|\| (lock->start != request.start\) return \{\};)", r"\1")
+    assert "./grade run 4d --checked --sanitize asan" in grade("run", "4d", course=course).stderr
+    with Watching(course, "4d") as watch:
+        assert "4d is done" in watch.whole_screen()
+        screen = watch.screen()
+    print(screen)
+    assert re.match(rf"(?s)Undefined behaviour at \S+{place}\n.*empty std::optional.*4d is done", screen)
+    assert re.search(rf"Undefined behaviour at \S+{place}\n", grade("run", "4d", "--checked", course=course).stdout)
+
+
+@full
+def test_idle_watch_goes_on_with_the_sanitizer_and_a_save_ends_it(course, rechecks):
+    code = "int* volatile gone = new int; delete gone; if (*gone != 1) throw 1;"
+    place = slip(course, "1a", "box.hpp", MAKE, rf"{code} \g<0>")
+    box = course / "labs" / BOX
+    with Watching(course, "1a.01") as watch:
+        watch.whole_screen()
+        until(lambda: (course / "build/asan").exists() and watch.compilers())
+        box.write_text(f"{box.read_text()}// Saved.\n")
+        assert PREVIEW in watch.screen()
+        assert watch.screen().startswith("FAIL 1a.01 WRONG")
+        screen = watch.screen()
+    print(screen)
+    assert re.match(rf"(?s)Undefined behaviour at \S+{place}\n.*freed.*run 1a.01 --sanitize asan", screen)
+    assert verdicts_recorded(course) == {"WRONG"}
+
+
+@pytest.mark.parametrize("task, flavour, file, pattern", [
+    ("1a", "plain", "box.hpp", MAKE),
+    pytest.param("2a", "explore", "arc.hpp", r"return Arc\(new", marks=full),
+    pytest.param("3a", "sim", "election.hpp", r"(?<=inline void become_leader\(State& state\) \{)", marks=full)])
+def test_an_exception_names_the_line_that_threw_it(course, grade, task, flavour, file, pattern):
+    """The standard library throws, and another exception comes and goes while the stack unwinds."""
+    code = "struct Late { ~Late() { try { throw 1; } catch (int) {} } } late; (void)std::string().substr(1);"
+    place = slip(course, task, file, pattern, rf"{code} \g<0>")
+    test = next(test["id"] for test in TESTS if (test["task"], test["flavour"]) == (task, flavour))
+    printed = grade("run", test, course=course, status=1).stdout
+    print(printed)
+    assert re.search(rf"(?s)basic_string::substr.*where +\S+{place}\n", printed) and "~Late" not in printed
+
+
+def test_show_promises_no_drawing_of_a_test_without_one(course, grade):
+    slip(course, "1a", "box.hpp", MAKE, r'PATINA_ASSERT(false, "the Box is full"); \g<0>')
+    assert "./grade show" not in grade("run", "1a.01", course=course, status=1).stdout
+    capsule = course / ".grader/capsules/1a.01.jsonl"
+    assert "nothing to draw" in grade("show", capsule, course=course).stdout
+    shown = grade("show", capsule, "--all", course=course)
+    assert "not a simulated test" in shown.stderr
+    assert re.search("failed here: .*not true: the Box is full", shown.stdout)
+
+
+@full
+@pytest.mark.parametrize("program, script, answer", [
+    ("kv", "lock apple 7 pear 8\n", "locked by"), ("script", "prewrite 4 a=x; commit 4@6 a; get 8 a", "committed")])
+def test_a_program_of_lab_04_fills_in_skipped_tasks(course, grade, tmp_path, program, script, answer):
+    solve(course, "4c")
+    file = tmp_path / "script.txt"
+    file.write_text(script)
+    done = grade("play", "04", program, file if program == "kv" else script, course=course)
+    print(done.stdout)
+    assert "still to do: 4a, 4b, 4d" in done.stderr
+    assert answer in done.stdout and "still to do" not in done.stdout
+    overlay = course / "build/plain/overlay/04-mvcc" / program / "patina/mvcc"
+    assert "/labs/" in (overlay / "prewrite.hpp").read_text() and "/solutions/" in (overlay / "read.hpp").read_text()
