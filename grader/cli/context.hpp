@@ -61,6 +61,7 @@ void add_clean(Arguments& arguments, Context& context);
 void add_course_check(Arguments& arguments, Context& context);
 void add_debug(Arguments& arguments, Context& context);
 void add_doctor(Arguments& arguments, Context& context);
+void add_drill(Arguments& arguments, Context& context);
 void add_explain(Arguments& arguments, Context& context);
 void add_handout(Arguments& arguments, Context& context);
 void add_take_home(Arguments& arguments, Context& context);

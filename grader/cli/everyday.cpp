@@ -62,6 +62,9 @@ void hand_over(Arguments& arguments, const char* verb, const char* about, const 
 [[gnu::weak]] void add_doctor(Arguments& arguments, Context&) {
   hand_over(arguments, "doctor", "doctor.about", for_learner);
 }
+[[gnu::weak]] void add_drill(Arguments& arguments, Context&) {
+  hand_over(arguments, "drill", "drill.about", for_learner);
+}
 [[gnu::weak]] void add_lint(Arguments& arguments, Context&) {
   hand_over(arguments, "lint", "lint.about", for_learner);
 }

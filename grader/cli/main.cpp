@@ -86,6 +86,7 @@ void add_verbs(Arguments& arguments, Context& context) {
   arguments.group(say("help.more"));
   add_demo(arguments, context);
   add_play(arguments, context);
+  add_drill(arguments, context);
   add_lint(arguments, context);
   add_bench(arguments, context);
   add_submit(arguments, context);

@@ -11,7 +11,8 @@ find_package(Iconv REQUIRED)  # a part of glibc, but a library of its own in a c
 # A file belongs to the first part that lists it, and otherwise to the everyday program. If the linker misses a function,
 # move its file to a smaller program, or give it a stand-in in cli/everyday.cpp.
 set(files_of_tools  # a learner's other commands
-    "cli/(bench|debug|debugger|doctor|lint|submit|update)"
+    "cli/(bench|debug|debugger|doctor|drill|lint|submit|update)"
+    "engine/(build/variant|drill/.*|prove/(schema|shared_build|variant_run))"
     "engine/(bench/.*|handout/record|os/pseudo_terminal|package/pack|tools/(debug|doctor|lint|practice))"
     "report/formats/.*")
 set(files_of_work  # reads a learner's work, for submit, judge mode and update
@@ -22,7 +23,7 @@ set(files_of_checks  # for teachers and authors: reads every line of the course
     "engine/handout/leaks")
 set(files_of_staff  # their other code
     "cli/(class|course_check|handout|package|prove|starter)"
-    "engine/(build/variant|(class|handout|package|prove|teacher)/.*)")
+    "engine/(class|handout|package|prove|teacher)/.*")
 set(files_of_main "cli/main")
 
 # Code that takes no time to run is not optimised, because that takes time to compile.

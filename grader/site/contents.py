@@ -22,7 +22,7 @@ READERS = {
 GAME = {"link": "/game/index.html", "target": "_self"}
 
 START = ["README", "docs/README", "docs/book/README", "docs/install", "docs/containers", "docs/00-before-you-start",
-         "docs/book/cpp-for-raft", "docs/student", "docs/game"]
+         "docs/book/cpp-for-raft", "docs/student", "docs/book/writing-tests", "docs/game"]
 AFTER_THE_TASKS = ["tools", "review"]
 AFTER_THE_LABS = {
     "Reference": ["docs/glossary", "docs/coroutines", "docs/grader", "docs/library", "docs/benchmarks"],

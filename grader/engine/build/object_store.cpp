@@ -171,6 +171,9 @@ void ObjectStore::precompile(const Prelude& prelude) const {
 
 CompileCommand ObjectStore::command_for(const Unit& unit) const {
   CompileCommand command = unit.toolchain->recipe.compile;
+  // A warning in a learner's own test is only advice, also when it is built with the reference.
+  if (grader::has(unit.files.front()->path, "/my_tests/"))
+    command.arguments.emplace_back("-Wno-error");
   if (unit.checks_library) {  // the precompiled headers have no assertions
     Prelude checked = unit.task == nullptr ? *unit.base : *unit.task;
     checked.key += "-checked";

@@ -35,28 +35,32 @@ TextsByFile texts_for_schema(const Course& course, const Mutant& mutant, const f
 
 }  // namespace
 
-SharedBuild::SharedBuild(const Course& course, const std::vector<Mutant>& mutants,
-                         const TestsByMode& needed, int jobs)
-    : course_(course), task_(mutants.front().task) {
-  if (mutants.size() < shared_mutants_min) return;
-  const Lab& lab = course.lab_of(*course.task(task_));
+SharedSource shared_source(const Course& course, const std::vector<Mutant>& mutants) {
+  if (mutants.size() < shared_mutants_min) return {};
+  const Lab& lab = course.lab_of(*course.task(mutants.front().task));
   const fs::path original = course.root / "solutions" / lab.folder / "src";
+  SharedSource source;
   std::map<fs::path, std::map<int, std::string>> by_file;
   for (const Mutant& mutant : mutants) {
-    const int number = static_cast<int>(numbers_.size()) + 1;
+    const int number = static_cast<int>(source.numbers.size()) + 1;
     for (const auto& [file, text] : texts_for_schema(course, mutant, original)) {
-      numbers_[mutant.id] = number;
+      source.numbers[mutant.id] = number;
       by_file[file][number] = text;
     }
   }
-  if (numbers_.size() < shared_mutants_min) {
-    numbers_.clear();
-    return;
-  }
-  TextsByFile schemata;
+  if (source.numbers.size() < shared_mutants_min) return {};
   for (const auto& [file, texts] : by_file)
-    schemata[file] = schema_of(read_text(original / file), texts);
-  options_.variant = make_source(course, lab, task_, schemata);
+    source.texts[file] = schema_of(read_text(original / file), texts);
+  return source;
+}
+
+SharedBuild::SharedBuild(const Course& course, const std::vector<Mutant>& mutants,
+                         const TestsByMode& needed, int jobs)
+    : course_(course), task_(mutants.front().task) {
+  const SharedSource source = shared_source(course, mutants);
+  if (source.numbers.empty()) return;
+  numbers_ = source.numbers;
+  options_.variant = make_source(course, course.lab_of(*course.task(task_)), task_, source.texts);
   options_.jobs = jobs;
   for (const auto& [sanitize, tests] : needed)
     for (const Test* test : tests)

@@ -4,6 +4,7 @@
 // One build for the mutants of a task that fit a schema (schema.hpp).
 //
 // Interface:
+//   shared_source(course, mutants)       the files of such a build, and the mutants that they hold
 //   SharedBuild build(course, mutants, needed, jobs)
 //   build.holds(mutant)
 //   build.run(mutant, sanitize, tests)   their results, or nothing if this mode has no schema
@@ -26,6 +27,14 @@ using TestsByMode = std::map<Sanitize, std::vector<const Test*>>;
 
 // Fewer are built as quickly one by one.
 constexpr std::size_t shared_mutants_min = 3;
+
+struct SharedSource {
+  std::map<std::filesystem::path, std::string> texts;  // by the path below src/
+  std::map<std::string, int> numbers;                  // by the mutant's id
+};
+
+// `mutants` are of one task. Empty if too few of them fit.
+SharedSource shared_source(const Course& course, const std::vector<Mutant>& mutants);
 
 class SharedBuild {
  public:

@@ -9,7 +9,7 @@ from course_files import ROOT, write_script
 PROGRAMS = ["everyday", "learner", "grader"]
 COMMANDS = {
     "everyday": ["run", "play", "demo", "watch"],
-    "learner": ["bench", "debug", "doctor", "lint", "submit", "update"],
+    "learner": ["bench", "debug", "doctor", "drill", "lint", "submit", "update"],
     "grader": ["class", "course-check", "handout", "package", "prove", "starter"],
 }
 

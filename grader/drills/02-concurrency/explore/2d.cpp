@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// Your tests of 2d. Each needs a title of its own, and a tag of its own: [2d.my7], [2d.my-idea].
+//
+// The explorer runs the body again and again, each time in another order of its threads. It finds
+// deadlocks, lost wake-ups and races on an rt::cell by itself. Make all objects inside the body,
+// and write check(condition, "what must be true") there in place of CHECK. Two or three threads
+// with one or two calls each are enough.
+#include <testkit/catch.hpp>
+#include <testkit/explore.hpp>
+
+#include <patina/lend.hpp>
+#include <patina/rt/cell.hpp>
+#include <patina/scope.hpp>
+
+using namespace testkit;
+
+// The macro lets threads share it. The explorer still reports a race on its cell.
+struct Counter {
+  mutable patina::rt::cell<int> count{0};
+  PATINA_UNSAFE_SYNC(Counter, true);
+};
+
+static void count_one(patina::Lent<Counter> counter) { counter->count.set(1); }
+
+TEST_CASE("A scope ends only after its threads", "[2d.my2]") {
+  explore::explore([] {
+    const Counter counter;
+    patina::scope([&](patina::Scope& scope) { scope.spawn(count_one, patina::lend(counter)); });
+    check(counter.count.get() == 1, "the thread has counted");
+  });
+}

@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// Your tests of 2e. Each needs a title of its own, and a tag of its own: [2e.my7], [2e.my-idea].
+//
+// The explorer runs the body again and again, each time in another order of its threads. It finds
+// deadlocks, lost wake-ups and races on an rt::cell by itself. Make all objects inside the body,
+// and write check(condition, "what must be true") there in place of CHECK. Two or three threads
+// with one or two calls each are enough.
+#include <testkit/catch.hpp>
+#include <testkit/explore.hpp>
+
+#include <patina/ring.hpp>
+#include <patina/rt/cell.hpp>
+#include <patina/rt/thread.hpp>
+
+using namespace testkit;
+
+TEST_CASE("Whoever pops a value sees what was written before its push", "[2e.my2]") {
+  explore::explore([] {
+    patina::rt::cell<int> payload{0};
+    patina::Ring<int> ring(1);
+    patina::rt::thread producer([&] {
+      payload.set(7);
+      check(ring.push(1).has_value(), "there is room");
+    });
+    if (ring.pop().has_value()) check(payload.get() == 7, "the payload is written");
+    producer.join();
+  });
+}

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// Your tests of 3e. Each needs a title of its own, and a tag of its own: [3e.my7], [3e.my-idea].
+//
+// A Solo is one node, and the test plays all the others (testkit/raft/solo.hpp).
+// testkit/raft/messages.hpp makes their messages. testkit/raft/reading.hpp switches on one rule at
+// a time: reading(), pre_voting() or checking(). Its round_to() and echo() let you answer an older
+// heartbeat.
+#include <testkit/catch.hpp>
+#include <testkit/raft/print.hpp>
+#include <testkit/raft/reading.hpp>
+#include <testkit/raft/solo.hpp>
+
+using namespace testkit;
+using namespace testkit::raft;
+
+TEST_CASE("A read waits until a majority confirms the leader", "[3e.my1]") {
+  Solo node = reading_leader(3);
+  node->read_index(7);
+  node.pump();
+  CHECK(node.reads.empty());
+  step("node 2 answers the newest heartbeat");
+  node.receive(accept(2, node.term().value(), last_of(node)));
+  CHECK(node.reads.size() == 1);
+}
+
+TEST_CASE("A pre-vote leaves the term as it is", "[3e.my2]") {
+  Solo node(1, 3, pre_voting());
+  node.tick_until(Role::pre_candidate);
+  CHECK(node.term() == Term{0});
+  step("node 2 would vote for it in term 1");
+  node.receive(pre_vote(2, 1));
+  CHECK(node.role() == Role::candidate);
+}

@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// Your tests of 5c. Each needs a title of its own, and a tag of its own: [5c.my7], [5c.my-idea].
+//
+// A ScriptedNode is a Raft node that has ready what the test says
+// (testkit/cluster/scripted_node.hpp). next() returns that Ready, so that you can add messages or a
+// hard state. on_disk() lists the Readies that it knows to be persisted. Recovery and the use of
+// the log need no fixture: give them LogRecords, such as those of a turn.
+#include <testkit/catch.hpp>
+#include <testkit/cluster/scripted_node.hpp>
+
+using patina::cluster::GroupId;
+using testkit::step;
+using testkit::cluster::entry;
+using testkit::cluster::ScriptedNode;
+
+TEST_CASE("One turn writes the entries of all groups", "[5c.my1]") {
+  step("group 1 has entry 5 of term 2 ready, and group 2 has entry 1 of term 1");
+  ScriptedNode first;
+  ScriptedNode second;
+  first.next({entry(5, 2)});
+  second.next({entry(1, 1)});
+  patina::cluster::Turns turns;
+  const auto turn = turns.take({{GroupId{1}, &first}, {GroupId{2}, &second}});
+  REQUIRE(turn.write.size() == 2);
+  CHECK(turn.write[0].group == GroupId{1});
+  CHECK(turn.must_sync);
+  CHECK(first.on_disk().empty());
+}

@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// The files with which a learner begins a drill. grader/drills/LAB/TASK.cpp becomes first.cpp in
+// my_tests/TASK/, and one in a subfolder such as explore/ goes to the same subfolder there.
+//
+// Interface: offer_first_tests(course, task) copies them, and returns the lines that say what to do
+// next. Invariant: it overwrites no file.
+// Thread rule: as the file system.
+#pragma once
+
+#include <grader/course/manifest.hpp>
+
+#include <string>
+
+namespace grader {
+
+std::string offer_first_tests(const Course& course, const Task& task);
+
+}  // namespace grader
