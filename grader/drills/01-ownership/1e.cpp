@@ -25,7 +25,8 @@ static Number doubled(const Number& number) {
 }
 
 TEST_CASE("PATINA_TRY names a value, and passes an error on", "[1e.my1]") {
-  CHECK(*doubled(7) == 14);
+  CHECK((doubled(7) == Number(14)));
+  CHECK_FALSE((doubled(7) == Number(7)));
   const Number bad = doubled(patina::unexpected("no number"));
   REQUIRE_FALSE(bad.has_value());
   CHECK(bad.error() == "no number");

@@ -11,6 +11,7 @@
 #include <patina/async/driver.hpp>
 #include <patina/async/flag_waker.hpp>
 #include <patina/executor.hpp>
+#include <patina/future.hpp>
 #include <patina/oneshot.hpp>
 #include <patina/task.hpp>
 #include <patina/timer.hpp>
@@ -32,11 +33,12 @@ TEST_CASE("A receiver that waits is woken by the value", "[2f.my1]") {
 }
 
 static patina::Task<int> seven_after(std::chrono::milliseconds delay) {
+  co_await patina::yield_now();
   co_await patina::sleep_for(delay);
   co_return 7;
 }
 
-TEST_CASE("A task goes on when its sleep is over", "[2f.my2]") {
+TEST_CASE("A task goes on after a yield, and after its sleep", "[2f.my2]") {
   const std::chrono::milliseconds delay(30);
   patina::VirtualTime time;
   patina::Executor executor(time);

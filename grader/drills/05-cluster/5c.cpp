@@ -16,15 +16,15 @@ using testkit::cluster::entry;
 using testkit::cluster::ScriptedNode;
 
 TEST_CASE("One turn writes the entries of all groups", "[5c.my1]") {
-  step("group 1 has entry 5 of term 2 ready, and group 2 has entry 1 of term 1");
+  step("group 8 has entry 5 of term 2 ready, and group 2 has entry 1 of term 1");
   ScriptedNode first;
   ScriptedNode second;
   first.next({entry(5, 2)});
   second.next({entry(1, 1)});
   patina::cluster::Turns turns;
-  const auto turn = turns.take({{GroupId{1}, &first}, {GroupId{2}, &second}});
+  const auto turn = turns.take({{GroupId{8}, &first}, {GroupId{2}, &second}});
   REQUIRE(turn.write.size() == 2);
-  CHECK(turn.write[0].group == GroupId{1});
+  CHECK(turn.write[0].group == GroupId{8});
   CHECK(turn.must_sync);
   CHECK(first.on_disk().empty());
 }

@@ -28,5 +28,5 @@ TEST_CASE("The map finds a region by one of its keys", "[5d.my2]") {
   RegionMap map;
   map.report({{GroupId{3}, {"f", "p"}, Epoch{4}}, patina::raft::NodeId{1}});
   CHECK(map.find("g") != nullptr);
-  CHECK(map.find("z") == nullptr);
+  CHECK(map.find("p") == nullptr);
 }

@@ -19,10 +19,10 @@ TEST_CASE("A request for two regions is divided into two pieces", "[5e.my1]") {
   RegionMap map;
   map.report({{GroupId{1}, {"", "h"}, Epoch{2}}, patina::raft::NodeId{1}});
   map.report({{GroupId{2}, {"h", {}}, Epoch{2}}, patina::raft::NodeId{1}});
-  testkit::step("divide the commit of the keys a and k");
+  testkit::step("divide the commit of the keys a, k and b");
   using patina::mvcc::Commit;
   using patina::mvcc::Timestamp;
-  const Division division = divide(Commit{Timestamp{10}, Timestamp{20}, {"a", "k"}}, map);
+  const Division division = divide(Commit{Timestamp{10}, Timestamp{20}, {"a", "k", "b"}}, map);
   REQUIRE(division.pieces.size() == 2);
   CHECK(division.pieces[1].route.region.group == GroupId{2});
   CHECK(std::get<Commit>(division.pieces[1].request).keys.size() == 1);

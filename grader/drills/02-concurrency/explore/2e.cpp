@@ -16,7 +16,7 @@
 
 using namespace testkit;
 
-TEST_CASE("Whoever pops a value sees what was written before its push", "[2e.my2]") {
+TEST_CASE("A consumer sees what its producer wrote before the push", "[2e.my2]") {
   explore::explore([] {
     patina::rt::cell<int> payload{0};
     patina::Ring<int> ring(1);

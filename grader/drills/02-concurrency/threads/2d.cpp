@@ -9,14 +9,18 @@
 #include <testkit/catch.hpp>
 
 #include <patina/pool.hpp>
+#include <patina/scope.hpp>
 
 #include <stdexcept>
 
 using namespace testkit;
 
-TEST_CASE("install gives back the result or the exception of its function", "[2d.my1]") {
+static void throw_at_once() { throw std::runtime_error("lost"); }
+
+TEST_CASE("A result or an exception comes back from another thread", "[2d.my1]") {
   patina::Pool pool(2);
   CHECK(pool.install([] { return 7; }) == 7);
-  step("throw on a worker");
-  CHECK_THROWS_AS(pool.install([] { throw std::runtime_error("lost"); }), std::runtime_error);
+  step("throw in a thread of a scope");
+  const auto spawn_one = [](patina::Scope& scope) { scope.spawn(throw_at_once); };
+  CHECK_THROWS_AS(patina::scope(spawn_one), std::runtime_error);
 }
