@@ -15,8 +15,8 @@
 //                                may have moved, but each line of its context has to fit
 //   check_patches(folder, all)   does each of them fit by itself?
 //
-// A patch that cannot be read, or does not fit, is a CourseError with git's own words. Learners
-// need no git: mutants and abuses are patches, and they are for those who work on the course.
+// A patch that cannot be read, or does not fit, is a CourseError with git's own words. Mutants
+// and abuses are patches, so a learner needs git only for `drill`.
 // Thread rule: as os::run_process.
 #pragma once
 
