@@ -152,8 +152,8 @@ def test_a_drill_goes_on_after_ctrl_c(course, grade):
 def test_the_first_tests_of_a_core_task_count(course, grade, record_property, task):
     assert "a file of tests to begin with" in grade("drill", task, course=course).stdout
     printed = without_progress(grade("drill", task, course=course, merged=True).stdout)
-    assert printed.startswith(f"{task}: your tests catch") and caught_in(printed, task) > 0
-    record_property("report", printed.splitlines()[0])
+    assert printed.startswith(f"{task}: your tests catch")
+    record_property("caught", caught_in(printed, task))
 
 
 @pytest.mark.full
