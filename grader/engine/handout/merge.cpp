@@ -34,14 +34,40 @@ bool is_safe_addition(const Outline& base, const Outline& newer, const Outline& 
          std::none_of(newer.declarations.begin(), newer.declarations.end(), is_taken);
 }
 
+std::vector<std::string> stub_calls_in(const std::string& text) {
+  std::vector<std::string> calls;
+  for (const std::string& line : lines_of(text))
+    if (std::string call = without_margins(line); call.starts_with("not_implemented(\""))
+      calls.push_back(std::move(call));
+  return calls;
+}
+
+// A stub's sentence is contract and not code, so a reworded one gives a learner nothing to compare.
+std::string with_stub_sentences(std::string text, const std::string& base,
+                                const std::string& newer) {
+  const std::vector<std::string> old_calls = stub_calls_in(base);
+  const std::vector<std::string> new_calls = stub_calls_in(newer);
+  if (old_calls.size() != new_calls.size()) return text;
+  for (std::size_t i = 0; i < old_calls.size(); ++i) {
+    const std::string& from = old_calls[i];
+    const std::string& to = new_calls[i];
+    if (has(newer, from) || has(base, to) || !from.ends_with(");") || !to.ends_with(");")) continue;
+    if (const std::size_t at = text.find(from); at != std::string::npos)
+      text.replace(at, from.size(), to);
+  }
+  return text;
+}
+
 MergedSource merge_plain_text(const fs::path& scratch, const std::string& mine,
                               const std::vector<std::string>& older, const std::string& newer) {
   std::vector<Outline> outlines(older.size());
   std::transform(older.begin(), older.end(), outlines.begin(), outline_of);
   const Outline comes = outline_of(newer);
-  MergedSource merged = with_contracts(mine, outlines, comes);
+  MergedSource merged =
+      with_contracts(with_stub_sentences(mine, older.front(), newer), outlines, comes);
   // With the same comments in the base, git sees only the changes that are left.
-  const std::string base = with_contracts(older.front(), outlines, comes).text;
+  const std::string reworded = with_stub_sentences(older.front(), older.front(), newer);
+  const std::string base = with_contracts(reworded, outlines, comes).text;
   if (base == newer) return merged;
   const Outline was = outline_of(base);
   const auto all = merge_lines(scratch, merged.text, base, newer);

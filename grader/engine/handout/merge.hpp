@@ -10,8 +10,9 @@
 //                                                is a conflict, or no git
 //   with_lf(text)                                the text with LF in the place of each CRLF
 //
-// A learner's file gets the newer comments (contracts.hpp). It gets newer code only where the
-// course has just added some: a name that the course takes away may be one that the learner uses.
+// A learner's file gets the newer comments (contracts.hpp), and the newer sentences of its stubs.
+// It gets newer code only where the course has just added some: a name that the course takes away
+// may be one that the learner uses.
 // Invariants: the learner's code, line ends and byte order mark stay. There are no conflict
 // markers. Thread rule: one caller a scratch folder.
 #pragma once

@@ -104,6 +104,14 @@ TEST_CASE("contracts: changed, new and removed comments reach a solved file") {
   check_follows(mine, "the top is last", "the bottom is first");
 }
 
+TEST_CASE("contracts: a reworded stub replaces the old one, and is no news for a solved function") {
+  check_follows(solved(old_starter), R"("const top")", R"("read the top")");
+  const std::string newer = with(old_starter, R"("push")", R"("put it on top")");
+  const MergedSource merged = merge(solved(old_starter), {old_starter}, newer);
+  CHECK(merged.text == solved(old_starter));
+  CHECK(merged.is_complete);
+}
+
 TEST_CASE("contracts: a comment is found above a changed signature, a new overload or a helper") {
   for (const std::string head :
        {"void push(const int number) noexcept {", "void put(int value) {",
