@@ -91,7 +91,7 @@ void show_standing(Context& context);  // what is done without a verb
 std::string after_last_task(const Course& course, const std::vector<std::string>& words);
 // Both have a line for each paragraph. Only the task's hint counts as taken.
 std::string hint_for_test(const Course& course, const Test& test);
-std::string take_next_hint(const Course& course, const Task& task);
+std::string take_next_hint(const Course& course, const Test& test);
 
 // Can this machine judge code that nobody trusts? If not, says what to do, with exit code 75.
 bool has_sandbox(Context& context);

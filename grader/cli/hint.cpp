@@ -1,21 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// ./grade hint 1b: the next of the three rungs of a task's hints.
+// ./grade hint 1b: the next of the three rungs of a task's hints, about the test that fails.
 #include <grader/cli/arguments.hpp>
 #include <grader/cli/ask.hpp>
 #include <grader/course/catalogue.hpp>
+#include <grader/course/hint_steps.hpp>
 #include <grader/course/hints.hpp>
 #include <grader/course/parts.hpp>
 #include <grader/course/sources.hpp>
 #include <grader/course/text.hpp>
 #include <grader/course/translation.hpp>
+#include <grader/gradebook/hint_ladder.hpp>
 #include <grader/report/terminal/screen.hpp>
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <memory>
+#include <set>
 
 namespace grader {
 
@@ -36,8 +39,9 @@ std::vector<Rung> rungs_of(const Course& course, const Task& task) {
 }
 
 // The line breaks of hints.md suit no terminal, except those in code.
-std::string rung_text(const Task& task, const Rung& rung) {
-  const std::string markdown = current_translation().of_markdown(rung.text);
+std::string rung_text(const Task& task, const Rung& rung, const std::set<std::string>& steps) {
+  const std::string english = steps.empty() ? rung.text : text_about(rung, steps);
+  const std::string markdown = current_translation().of_markdown(english);
   std::string text =
       say("hint.heading", task.id, rung.number, rungs_of_a_task, translated(rung.title)) + "\n\n";
   for (const std::string_view paragraph : paragraphs_of(markdown)) {
@@ -49,32 +53,66 @@ std::string rung_text(const Task& task, const Rung& rung) {
   return text + "\n\n";
 }
 
+// The first test of the task that has not passed; null if all have.
+const Test* test_in_work(const Course& course, LearnerProgress& progress, const Task& task) {
+  const auto known = progress.tests();
+  for (const Test* const test : course.tests_of(task)) {
+    const auto found = known.find(test->id);
+    if (found != known.end() && found->second.last != Verdict::pass) return test;
+  }
+  for (const Test* const test : course.tests_of(task))
+    if (!known.contains(test->id) && test->modes.empty()) return test;
+  return nullptr;
+}
+
+// Without names, for every step.
+std::string hints_seen(const Task& task, const std::vector<Rung>& rungs, const HintLadder& ladder,
+                       const std::set<std::string>& names) {
+  const int count = static_cast<int>(rungs.size());
+  const int taken = std::min(ladder.seen(names), count);
+  std::string text;
+  for (int i = 0; i < taken; ++i) {
+    const Rung& rung = rungs[static_cast<std::size_t>(i)];
+    text += rung_text(task, rung, names.empty() ? ladder.steps_at(i + 1) : names);
+  }
+  return text + say("hint.seen", taken, count, task.id) + "\n";
+}
+
 std::string hints_asked_for(const Course& course, const std::string& word, bool only_seen) {
   LearnerProgress progress(course.root);
   const Task& task = task_meant(course, progress, word);
   const std::vector<Rung> rungs = rungs_of(course, task);
   if (rungs.empty()) return say("syllabus.no-hints", task.id) + "\n";
+  const std::vector<HintStep> steps = read_hint_steps(course.root, course.lab_of(task))[task.id];
+  HintLadder ladder(progress, task.id, steps);
+  const Test* const named = course.test(word);
+  if (only_seen && named == nullptr) return hints_seen(task, rungs, ladder, {});
+
+  const Test* const test = named != nullptr ? named : test_in_work(course, progress, task);
+  const std::set<std::string> names = steps_about(steps, test);
+  const bool is_part = names.size() < steps.size();
+  std::string scope;
+  if (is_part) scope = say("hint.of-step", test->id) + "\n";
+  if (!is_part && named != nullptr) scope = say("hint.of-task", task.id) + "\n";
+  if (only_seen) return scope + hints_seen(task, rungs, ladder, names);
+
   const int count = static_cast<int>(rungs.size());
-  const int taken = std::min(progress.hints_taken(task.id), count);
-  std::string text;
-  if (only_seen) {
-    for (int i = 0; i < taken; ++i) text += rung_text(task, rungs[static_cast<std::size_t>(i)]);
-    return text + say("hint.seen", taken, count, task.id) + "\n";
-  }
-  if (taken == count) return say("hint.no-more", task.id, count) + "\n";
+  const int taken = std::min(ladder.seen(names), count);
+  if (taken == count) return scope + say("hint.no-more", task.id, count) + "\n";
   // A hint is spent only on a task that was named.
   if (word.empty()) return say("hint.ask", task.id, taken, count) + "\n";
-  text = rung_text(task, rungs[static_cast<std::size_t>(taken)]);
-  progress.take_hint(task.id, taken + 1, seconds_now());
-  text += say(taken + 1 < count ? "hint.next" : "hint.last", task.id) + "\n";
+  std::string text = rung_text(task, rungs[static_cast<std::size_t>(taken)], names) + scope;
+  ladder.take(names, taken + 1, seconds_now());
+  text += taken + 1 < count ? say("hint.next", is_part ? word : task.id)
+                            : say("hint.last", task.id);
+  text += "\n";
   return progress.notice().empty() ? text : text + progress.notice() + "\n";
 }
 
 void hint(Context& context, const std::string& word, bool only_seen) {
   const Course& course = context.course();
   std::string text = hints_asked_for(course, word, only_seen);
-  if (const Test* const test = course.test(word))
-    text = hint_for_test(course, *test) + "\n" + say("hint.of-task", test->task) + "\n" + text;
+  if (const Test* const test = course.test(word)) text = hint_for_test(course, *test) + "\n" + text;
   fmt::print("{}", wrap_screen(text, static_cast<std::size_t>(context.columns())));
 }
 
@@ -90,8 +128,8 @@ std::string hint_for_test(const Course& course, const Test& test) {
   return text;
 }
 
-std::string take_next_hint(const Course& course, const Task& task) {
-  return hints_asked_for(course, task.id, false);
+std::string take_next_hint(const Course& course, const Test& test) {
+  return hints_asked_for(course, test.id, false);
 }
 
 void add_hint(Arguments& arguments, Context& context) {

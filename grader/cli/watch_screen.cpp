@@ -201,8 +201,9 @@ void WatchScreen::hint() {
     return show_message(hint_for_test(course_, *on_screen_) + "\n" +
                         say("watch.more-hints", on_screen_->task));
   if (preview_ && !is_open) return;  // the next failure is not known yet
+  if (!is_open) return show_message(say("watch.no-hint", task_->id));
   try {
-    show_message(take_next_hint(course_, is_open ? course_.task_of(*on_screen_) : *task_));
+    show_message(take_next_hint(course_, *on_screen_));
   } catch (const std::exception& error) {  // a task without hints is no reason to leave
     show_message(error.what());
   }

@@ -21,13 +21,21 @@ namespace grader {
 
 inline constexpr int rungs_of_a_task = 3;
 
+// A part of a rung, from one mark to the next (hint_steps.hpp).
+struct HintPassage {
+  std::vector<std::string> steps;  // The text before the first mark has none.
+  std::string text;
+};
+
 struct Rung {
   int number = 0;
   std::string title;
-  std::string text;  // without blank lines around it
+  std::string text;  // all of it, without marks and without blank lines around it
+  std::vector<HintPassage> passages;
 };
 
 std::map<std::string, std::vector<Rung>> read_hints(const std::filesystem::path& root,
                                                     const Lab& lab);
+std::string text_of_passages(const std::vector<HintPassage>& passages);
 
 }  // namespace grader

@@ -4,6 +4,7 @@
 #include <grader/course/catalogue.hpp>
 #include <grader/course/checks/check.hpp>
 #include <grader/course/checks/pages.hpp>
+#include <grader/course/hint_steps.hpp>
 #include <grader/course/hints.hpp>
 #include <grader/course/text.hpp>
 
@@ -28,6 +29,28 @@ void check_hints(const Task& task, const std::vector<Rung>& rungs, const std::st
   for (std::size_t i = 0; i < rungs.size(); ++i)
     is_good = is_good && rungs[i].number == static_cast<int>(i) + 1 && !rungs[i].text.empty();
   if (!is_good) report.add(place, say("check.hints", task.id, rungs_of_a_task));
+}
+
+void check_hint_steps(const Course& course, const Task& task, const std::vector<HintStep>& steps,
+                      const std::vector<Rung>& rungs, CheckReport& report) {
+  const std::string place = "labs/" + course.lab_of(task).folder + "/hints.md";
+  for (const HintStep& step : steps) {
+    if (step.tests.empty()) report.add(place, say("check.hint-step-empty", task.id, step.name));
+    for (const std::string& id : step.tests)
+      if (const Test* const test = course.test(id); test == nullptr || test->is_hidden)
+        report.add(place, say("check.hint-step-test", task.id, step.name, id));
+    for (const Rung& rung : rungs)
+      if (text_about(rung, {step.name}).empty())
+        report.add(place, say("check.hint-step-silent", task.id, step.name, rung.number));
+  }
+  const std::set<std::string> names = steps_about(steps, nullptr);
+  for (const Rung& rung : rungs) {
+    if (!steps.empty() && has(rung.text, "<!--"))
+      report.add(place, say("check.hint-mark", task.id, rung.number));
+    for (const HintPassage& passage : rung.passages)
+      for (const std::string& name : passage.steps)
+        if (!names.contains(name)) report.add(place, say("check.hint-step-unknown", task.id, name));
+  }
 }
 
 void check_lab_page(const Course& course, const Lab& lab, CheckReport& report) {
@@ -75,8 +98,10 @@ void check_chapter(const Course& course, const Task& task, CheckReport& report) 
 void check_pages(const Course& course, CheckReport& report) {
   for (const Lab& lab : course.labs) {
     auto hints = read_hints(course.root, lab);
+    auto steps = read_hint_steps(course.root, lab);
     for (const Task& task : lab.tasks) {
       check_hints(task, hints[task.id], "labs/" + lab.folder + "/hints.md", report);
+      check_hint_steps(course, task, steps[task.id], hints[task.id], report);
       hints.erase(task.id);
       check_chapter(course, task, report);
     }

@@ -8,7 +8,7 @@ import re
 import time
 
 import pytest
-from course_files import BOX, TASKS, edit
+from course_files import BOX, TASKS, edit, solve
 from watching import PREVIEW
 
 pytestmark = pytest.mark.full
@@ -66,3 +66,10 @@ def test_the_first_screens(root, course, grade, reordered, tmux):
 
     edit(course / "labs" / BOX, re.escape(stub), r"\g<0>\n    throw 1;")
     assert "Nothing is wrong" not in tmux("resize-window", "-x", 80, shows=rf"Delete the call.*box\.hpp:{line}")
+
+
+def test_h_spends_no_hint_on_a_finished_task(root, course, grade, tmux):
+    solve(course, "1a")
+    tmux("new-session", "-d", "-x", 80, "-y", 50, root / "build/grader/grader", "watch", "1a", shows="1b")
+    tmux("send-keys", "h", "h", shows="^No test fails")
+    assert "seen 0 of" in grade("hint", "1a", "--seen", course=course).stdout
