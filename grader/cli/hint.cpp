@@ -60,8 +60,11 @@ const Test* test_in_work(const Course& course, LearnerProgress& progress, const 
     const auto found = known.find(test->id);
     if (found != known.end() && found->second.last != Verdict::pass) return test;
   }
-  for (const Test* const test : course.tests_of(task))
-    if (!known.contains(test->id) && test->modes.empty()) return test;
+  // A test that runs only under a sanitizer never has a record.
+  for (const Test* const test : course.tests_of(task)) {
+    const bool is_plain = test->modes.empty() || std::ranges::count(test->modes, "none") > 0;
+    if (is_plain && !known.contains(test->id)) return test;
+  }
   return nullptr;
 }
 
