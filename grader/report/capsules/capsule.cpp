@@ -110,9 +110,15 @@ std::vector<CapsuleEvent> merge(const TestResult& result) {
   return events;
 }
 
+// Older capsules have only the bare text of an assertion that failed in the explorer.
+bool has_same_words(const CapsuleEvent& was, const CapsuleEvent& is) {
+  return is.text == was.text || is.text.ends_with(": " + was.text);
+}
+
 bool is_same_event(CapsuleEvent a, CapsuleEvent b) {
   a.line = b.line = 0;
   if (a.kind == "fail") a.file = b.file;  // older capsules blame the test for an exception
+  if (a.kind == "fail" && has_same_words(a, b)) a.text = b.text;
   return a == b;
 }
 
@@ -184,7 +190,7 @@ Comparison compare(const Capsule& before, const Capsule& after) {
   const CapsuleEvent* const was = failure_of(before);
   const CapsuleEvent* const is = failure_of(after);
   comparison.fails_the_same = was != nullptr && is != nullptr && was->step == is->step &&
-                              was->text == is->text && before.verdict == after.verdict;
+                              has_same_words(*was, *is) && before.verdict == after.verdict;
   return comparison;
 }
 

@@ -111,6 +111,15 @@ TEST_CASE("capsule: two runs are compared by what happened, not by line numbers"
   CHECK_FALSE(compare(before, shorter).fails_the_same);
 }
 
+TEST_CASE("capsule: an assertion whose bare text was stored still fails the same") {
+  Capsule before = sample();
+  Capsule after = sample();
+  before.events.back().text = "this Result holds a value";
+  after.events.back().text = say("judge.assertion", before.events.back().text);
+  CHECK(compare(before, after).is_same);
+  CHECK(compare(before, after).fails_the_same);
+}
+
 TEST_CASE("sha256: the examples of FIPS 180-4") {
   Sha256 empty;
   CHECK(empty.hex() == "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855");
