@@ -45,7 +45,7 @@ std::optional<Timestamp> Console::past_moment(const std::string& word) {
     fail("A moment is written @ and a number, as `history` prints it.");
     return std::nullopt;
   }
-  // A read keeps every commit behind its moment: one of the far future would hide what comes next.
+  // A read forces every commit after its timestamp: one in the far future would hide what follows.
   const std::optional<Timestamp> today = now();
   if (!today || *at <= *today) return today ? at : std::nullopt;
   fail("That moment has not come yet.");

@@ -19,7 +19,7 @@ using patina::Task;
 
 struct Console::Command {
   const char* name;
-  std::size_t words_min, words_max;  // behind the name
+  std::size_t words_min, words_max;  // after the name
   const char* usage;
   const char* about;
   void (Console::*run)(const Words&);

@@ -2,7 +2,7 @@
 // Copyright The Patina Authors
 
 // The code under judgement, as a player of scripts.
-// Interface: play(script) returns the script with what came of each command behind it.
+// Interface: play(script) returns the script with what came of each command after it.
 // Thread rule: one thread.
 #pragma once
 

@@ -25,7 +25,7 @@ Result<Answer, Unreachable> DirectStore::execute_now(const Request& request) {
   if (recovered_.failure) return unexpected(Unreachable{recovered_.failure->what});
   safepoint_ = std::max(safepoint_, safepoint_of(request));
   if (auto why = refusal(request, safepoint_)) return unexpected(Unreachable{*why, true});
-  // Before the view: whoever is committed in one phase from now on comes behind this read.
+  // Before the view: whoever is committed in one phase from now on comes after this read.
   newest_read_ = std::max(newest_read_, timestamp_of(request));
   const std::unique_ptr<storage::View> view = engine_.view();
   Done done = execute(*view, request, newest_read_);

@@ -102,7 +102,7 @@ Timestamp timestamp_of(const Request& request) {
   // It may be told that it can pass a lock, held ones too (4g).
   if (const CheckStatus* const asked = std::get_if<CheckStatus>(&request)) at = asked->reader;
   // A read at `newest` asks for what is committed now, and not for a moment that must stay as it
-  // is. If it counted, no commit could ever come behind it.
+  // is. If it counted, no commit could ever come after it.
   return at == newest ? Timestamp{} : at;
 }
 

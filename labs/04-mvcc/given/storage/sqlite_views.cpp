@@ -39,7 +39,7 @@ std::string sql_numbers(const std::string& hex) {
 std::string sql_number(int nth) { return "json_extract(f,'$[" + std::to_string(nth) + "][0]')"; }
 std::string sql_end_of(int nth) { return "json_extract(f,'$[" + std::to_string(nth) + "][1]')"; }
 
-// Of a put. The number `nth` says whether the value stands in `v`, behind its size; otherwise it
+// Of a put. The number `nth` says whether the value stands in `v`, after its size; otherwise it
 // has a row of its own.
 std::string sql_value(int nth) {
   return "CAST(CASE WHEN kind<>'put' THEN NULL WHEN " + sql_number(nth) + " THEN substr(v," +

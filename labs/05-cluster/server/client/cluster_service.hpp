@@ -111,7 +111,7 @@ class ClusterService final : public mvcc::Service {
   Task<Result<mvcc::Answer, Lost>> ask_side_by_side(std::vector<mvcc::Request> pieces,
                                                     Time deadline, mvcc::Timestamp fresh);
 
-  // One region's part; `next` leads on to the region behind it.
+  // One region's part; `next` leads on to the region after it.
   Task<Result<mvcc::Answer, Lost>> collect_region(mvcc::Collect collect);
 
   // From region to region, in the direction of the scan, until there are rows enough.

@@ -9,7 +9,7 @@
 //                                   has expired, and asks again
 //   waits.on_request(request)       wakes the first waiter of each key that it may unlock. Call it
 //                                   just before the replica computes the request, so that the
-//                                   waiter's lock is proposed right behind the unlocking
+//                                   waiter's lock is proposed right after the unlocking
 //
 // Waiters are served in the order of their arrival. One keeps its place between its rounds, and
 // before any other request can take a free key, the leader repeats the first waiter's request.

@@ -10,7 +10,7 @@
 //   RowsPage                                      the sentences, and the key to go on with
 //   audit_step(...), rows_of_step(...)            the same, but a page may end within a key
 //
-// Both look at whole keys from `from` on, and end behind the one with which they have seen rows_max
+// Both look at whole keys from `from` on, and end after the one with which they have seen rows_max
 // rows. So the caller can let others work between two pages, each with a view of its own. The rules
 // are those of one key, since other nodes may be ahead or behind with other regions:
 //   - each row can be read;

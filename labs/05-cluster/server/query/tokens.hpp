@@ -4,7 +4,7 @@
 // Tokens: the words of a QUERY command, cut into the tokens of SQL.
 //
 // Interface:
-//   tokenize(words)      the tokens behind the command's name, or what is wrong
+//   tokenize(words)      the tokens after the command's name, or what is wrong
 //   excerpt(text)        the beginning of a user's text, in quotes, for an error
 //
 // A statement arrives as one word, or as the words into which redis-cli has split a line. There

@@ -124,7 +124,7 @@ class Groups {
   void end_sync(const LogSync& sync, std::uint64_t turn_number, std::uint64_t cut);
   void write_vote(GroupId group, const raft::HardState& vote);
 
-  // A group with much behind its snapshot is busy: it will be compacted, and needs no help.
+  // A group with much after its snapshot is busy: it will be compacted, and needs no help.
   void write_anew(GroupId group);
 
   bool fail(const StorageError& error);

@@ -33,7 +33,7 @@ namespace patina::cluster {
 class MiddleSearch {
  public:
   static constexpr std::size_t rows_a_step = 512;
-  static constexpr std::size_t bytes_a_step = 256 << 10;  // the step ends with the row behind them
+  static constexpr std::size_t bytes_a_step = 256 << 10;  // the step ends with the row after them
 
   MiddleSearch(KeyRange keys, std::size_t bytes);
   bool look(const storage::View& view);

@@ -7,7 +7,7 @@
 // Interface:
 //   column | upper_half                the upper 32 bits of its integers (evaluate_plan.hpp)
 //   column | null_test                 1 where the column is null, and otherwise 0
-//   digits << 8 | bytes | integer_key  the key behind a prefix of `bytes`, as an integer if it is
+//   digits << 8 | bytes | integer_key  the key after a prefix of `bytes`, as an integer if it is
 //   ... | text_order                   in a condition: the key's text has to compare alike
 //   padded(key, digits)                an integer key as it is stored
 //   integer_in(text, digits)           the reverse; with 0 digits, any padding will do

@@ -17,7 +17,7 @@
 //   it.fail(reply)                 a BEGIN or a write was lost with this error, which it returns
 // To destroy it, as the end of a connection does, rolls the transaction back.
 //
-// Invariants: a client may have sent more commands behind a BEGIN or a write that was lost. So
+// Invariants: a client may have sent more commands after a BEGIN or a write that was lost. So
 // every data command then fails until COMMIT, ROLLBACK or a new BEGIN, and no part commits by
 // itself. Lifetime: all that Env names outlives it. Thread rule: the executor's thread, one command
 // at a time.

@@ -8,7 +8,7 @@
 //   failure_reply(cluster, entry, outcome, conflict)   of a commit. `conflict` is the sentence for
 //                                                      a real conflict; `entry` may be null
 //   expired_reply()                                    it was open for transaction_age_max
-//   aborted_reply(cause)                               to the commands behind that error reply
+//   aborted_reply(cause)                               to the commands after that error reply
 // Thread rule: the executor's thread.
 #pragma once
 

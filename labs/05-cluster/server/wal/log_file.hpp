@@ -56,7 +56,7 @@ struct FrameAt {
 
 FrameAt frame_at(std::string_view text, std::size_t at);
 
-// Is there, behind a break, a mark that speaks of bytes behind it? Records may begin at any byte.
+// Is there, after a break, a mark that speaks of bytes after it? Records may begin at any byte.
 bool is_synced_behind(std::string_view text, std::size_t broken);
 
 }  // namespace detail

@@ -122,7 +122,7 @@ class NodeLog {
   std::uint64_t first_ = 0;
   std::uint64_t segment_ = 0;
   std::uint64_t end_ = 0;       // of what is written in it
-  std::uint64_t room_end_ = 0;  // of the zeros behind that: the size of the file
+  std::uint64_t room_end_ = 0;  // of the zeros after that: the size of the file
   std::uint64_t synced_ = 0;    // of what is written, what is durable
   std::uint64_t marked_ = 0;    // up to which a mark says so
   std::string buffer_;

@@ -75,7 +75,7 @@ inline bool has_room(const State& state, std::span<const Bytes> commands) {
 }
 
 inline void count_uncommitted(State& state) {
-  not_implemented("3g", "count what the log holds behind commit_index");
+  not_implemented("3g", "count what the log holds after commit_index");
 }
 
 inline void on_appended(State& state, const Entry& entry) {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The lock of an async commit (4h) in bytes: what encode() of task 4a writes, and behind it the
+// The lock of an async commit (4h) in bytes: what encode() of task 4a writes, and after it the
 // field that came later. The rules of 4a to 4e read such a lock as an ordinary one.
 //
 // Interface:
@@ -38,8 +38,8 @@ bool is_async_on(const storage::View& view, std::string_view key, Timestamp star
 // For rules that know no async commit, and write a lock with another time to live.
 storage::Batch keep_secondaries(const storage::View& view, const storage::Batch& batch);
 
-// As long as an ordinary lock stands on its primary key, the transaction is not committed: so a Get
-// at `newest` passes it (4b). An async commit may be committed while all its locks stand.
+// As long as an ordinary lock is on its primary key, the transaction is not committed: so a Get
+// at `newest` passes it (4b). An async commit may be committed while all its locks exist.
 std::optional<Blocker> newest_blocker(const storage::View& view, const Get& get);
 
 }  // namespace patina::mvcc

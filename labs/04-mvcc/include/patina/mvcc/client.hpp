@@ -48,7 +48,7 @@ struct Range {
       : begin(std::move(from)), end(std::move(to)), limit(rows_max), is_backward(backward) {}
 
   std::string begin;
-  std::optional<std::string> end;  // the first key behind it; none: to the last key
+  std::optional<std::string> end;  // the first key after it; none: to the last key
   std::size_t limit;
   bool is_backward;  // from the last key to the first
 };

@@ -7,18 +7,18 @@
 //   execute(view, request, newest_read)   what to write, and what to answer once that is durable
 //   keys_of(request)                      the keys that nobody else may change between the view
 //                                         and the write; none for a read, and for a Collect
-//   timestamp_of(request)                 the moment at which it reads; 0: it doesn't
+//   timestamp_of(request)                 the timestamp at which it reads; 0: it doesn't
 //   safepoint_of(request)                 of a Collect: nobody reads before it afterwards; 0
 //   refusal(request, safepoint)           why a node with this safepoint does not serve it
-//   computed_by(answer)                   the moment that a Prewrite has computed, if it has
+//   computed_by(answer)                   the timestamp that a Prewrite has computed, if it has
 //
 // A node does this, in this order:
 //   0. safepoint = max(safepoint, safepoint_of(request)), and it says refusal(request, safepoint);
 //   1. newest_read = max(newest_read, timestamp_of(request)), before it takes the view;
 //   2. it keeps others off keys_of(request), and takes a view;
 //   3. it executes, asks the view for its failure(), writes the batch, and answers.
-// A Prewrite may be committed in one phase, at a moment behind newest_read, or promise to commit at
-// such a moment or later (4h). computed_by(answer) tells the moment. No read at or behind it may
+// A Prewrite may be committed in one phase, at a timestamp after newest_read, or promise to commit
+// at such a timestamp or later (4h). computed_by(answer) returns it. No read at or after it may
 // take its view before the batch can be seen in views: it would read the past without this commit,
 // and then with it.
 //
@@ -64,7 +64,7 @@ Timestamp safepoint_of(const Request& request);
 
 std::optional<std::string> refusal(const Request& request, Timestamp safepoint);
 
-// The moment behind all reads at which a Prewrite has committed its keys, or from which on it may.
+// The timestamp, after all reads, at which a Prewrite has committed its keys, or from which it may.
 std::optional<Timestamp> computed_by(const Answer& answer);
 
 }  // namespace patina::mvcc

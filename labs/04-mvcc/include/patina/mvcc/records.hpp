@@ -49,7 +49,7 @@ struct Lock {
 };
 
 // A transaction may lock a key before it writes to it (4g). Such a held lock is an erase that can't
-// be committed: its min_commit is behind every moment, so readers pass it. It is its own primary.
+// be committed: its min_commit is after every read, so readers pass it. It is its own primary.
 inline bool is_held(const Lock& lock) { return lock.min_commit == newest; }
 
 enum class RecordKind : std::uint8_t { put, erase, rollback };

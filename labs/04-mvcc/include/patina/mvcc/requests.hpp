@@ -8,7 +8,7 @@
 //   Prewrite, Commit             the two phases of a transaction (4c)
 //   Rollback, CheckStatus,       what becomes of a transaction whose client is late or dead (4d)
 //   Resolve, Heartbeat
-//   CheckSecondaries             do all locks of an async commit stand (4h)
+//   CheckSecondaries             do all locks of an async commit exist (4h)
 //   Hold, Release                lock a key before anything is written to it (4g)
 //   Collect                      remove versions that nobody may read any more (4j)
 //
@@ -42,7 +42,7 @@ struct Get {
   std::vector<Timestamp> passes;
 
   struct Answer {
-    std::optional<std::string> value;  // none: there is no such key at that moment
+    std::optional<std::string> value;  // none: there is no such key at that timestamp
     std::optional<Blocker> blocker;    // then `value` says nothing yet
     friend bool operator==(const Answer&, const Answer&) = default;
   };
@@ -92,7 +92,7 @@ struct Prewrite {
   // (4h, async commit). None: it takes two phases.
   std::optional<std::vector<std::string>> secondaries = std::nullopt;
   Timestamp max_commit{};  // of an async commit: if it would be later, it takes two phases
-  // Not 0: the transaction may hold some of the keys (4g), and has read them at this moment.
+  // Not 0: the transaction may hold some of the keys (4g), and has read them at this timestamp.
   Timestamp for_update{};
 
   // Somebody else has committed a key since `start`, or this transaction was rolled back on it.
@@ -106,8 +106,8 @@ struct Prewrite {
     std::vector<Blocker> blockers;     // locks of others: try again when they are gone
     std::optional<Conflict> conflict;  // the transaction can only be rolled back
     std::optional<Timestamp>
-        committed;  // it was committed, at this moment: there is nothing left to do
-    // Of an async commit: these keys are locked, and it commits at this moment or later. None: it
+        committed;  // it was committed, at this timestamp: there is nothing left to do
+    // Of an async commit: these keys are locked, and commit at this timestamp or later. None: it
     // takes two phases.
     std::optional<Timestamp> min_commit = std::nullopt;
     friend bool operator==(const Answer&, const Answer&) = default;
@@ -147,7 +147,7 @@ struct Rollback {
 struct CheckStatus {
   std::string primary;
   Timestamp start;   // of the transaction that is asked about
-  Timestamp reader;  // a moment at which the caller wants to read past it; 0: it doesn't
+  Timestamp reader;  // a timestamp at which the caller wants to read past it; 0: it doesn't
   Timestamp now;     // a fresh timestamp: is the lock older than its time to live?
   // The lock that the caller met has outlived its own time to live. So if the primary key has
   // neither lock nor record, the client died before it came that far: roll back.
@@ -171,7 +171,7 @@ struct CheckStatus {
   };
 };
 
-// Do all locks of an async commit stand (4h)? Asked of its other keys, by whoever met one of them.
+// Do all locks of an async commit exist (4h)? Asked of its other keys, by whoever met one of them.
 struct CheckSecondaries {
   Timestamp start;
   std::vector<std::string> keys;
@@ -243,7 +243,7 @@ struct Hold {
   enum class Outcome : std::uint8_t {
     held,      // with the `value`, which nobody else can change now
     blocked,   // by the lock of somebody else: ask again when it has gone
-    changed,   // at `committed`, behind `for_update`: ask again with a fresh timestamp
+    changed,   // at `committed`, after `for_update`: ask again with a fresh timestamp
     ended,     // the transaction is being committed on this key, or it has ended there
     deadlock,  // whoever has the key waits for this transaction, as `cycle` tells
   };
@@ -273,12 +273,12 @@ struct Collect {
   enum class Step : std::uint8_t {
     close,   // from now on nobody reads before `safepoint`, and nobody who began before it writes
     locks,   // tells the locks of transactions that began at or before it, so that they are settled
-    remove,  // removes the rows that no read at or behind `safepoint` needs
+    remove,  // removes the rows that no read at or after `safepoint` needs
   };
   Step step{};
   Timestamp safepoint;
   std::string begin;               // go on here
-  std::optional<std::string> end;  // the first key behind the range; none: to the last key
+  std::optional<std::string> end;  // the first key after the range; none: to the last key
   std::uint64_t limit = 1024;      // look at about so many rows
 
   struct Answer {

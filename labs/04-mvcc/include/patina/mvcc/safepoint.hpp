@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The safepoint of a store: the oldest moment at which it can still be read. Collect (task 4j)
+// The safepoint of a store: the oldest timestamp at which it can still be read. Collect (task 4j)
 // moves it forward, and it has a row of its own, so that a restart does not forget it.
 //
 // Interface:

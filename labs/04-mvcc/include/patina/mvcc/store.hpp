@@ -14,7 +14,7 @@
 //
 // A read takes no latch, but for one case. A transaction that is committed in one phase, or by
 // async commit (4h), has its commit timestamp before its batch can be seen in a view. A read at or
-// behind that moment would miss it now and see it later, so it waits for the batch.
+// after that timestamp would miss it now and see it later, so it waits for the batch.
 //
 // A Hold waits here until the key is free (hold_desk.hpp).
 //

@@ -4,15 +4,15 @@
 // Timestamp: a moment of the database. It orders transactions, and is made of a time of day.
 //
 // Interface:
-//   Timestamp{n}                       compare, value(); 0 stands before every moment
-//   make_timestamp(ms, count)          the count'th moment of a millisecond since 1970
+//   Timestamp{n}                       compare, value(); 0 is before every other timestamp
+//   make_timestamp(ms, count)          the count'th timestamp of a millisecond since 1970
 //   milliseconds_of(timestamp)         the time of day in it: what the age of a lock is measured by
-//   computed_after(timestamp)          the first moment behind it that no oracle gives
+//   computed_after(timestamp)          the first timestamp after it that no oracle gives
 //   newest                             a read at `newest` sees all that is committed
 //
 // Whoever gives timestamps to clients gives even ones, each once. A node that computes a commit
-// timestamp itself (one phase, 4c) takes an odd one. So no commit record ever stands where another
-// transaction's rollback record does, which bears the start timestamp of that transaction.
+// timestamp itself (one phase, 4c) takes an odd one. So no commit record ever overwrites another
+// transaction's rollback record, which is stored at the start timestamp of that transaction.
 // Thread rule: a value type.
 #pragma once
 

@@ -5,7 +5,7 @@
 // theirs for a while.
 //
 // A cursor steps through one SELECT as long as it goes one way. When it turns, another SELECT
-// begins behind the key that it stands on. Thread rule: one thread.
+// begins after the key that it stands on. Thread rule: one thread.
 #pragma once
 
 #include <patina/base/assert.hpp>

@@ -4,7 +4,7 @@
 // Task 4h, first part: async commit, as the store sees it.
 //
 // In two phases a transaction is committed when its primary key is. An async commit needs no second
-// phase: it is committed as soon as all its locks stand. Each lock has a `min_commit` behind every
+// phase: it is committed as soon as all its locks exist. Each lock has a `min_commit` after every
 // read that was done at its key, and the latest of them is the commit timestamp. The lock on the
 // primary key names all other keys: whoever wants to know what became of the transaction looks at
 // each of them.
@@ -28,7 +28,7 @@
 // Contract of check_secondaries, for each key:
 //   a lock of this transaction with `secondaries`   locked, with its min_commit
 //   another lock of this transaction                two_phase
-//   a record of this transaction                    committed at its moment, or rolled_back
+//   a record of this transaction                    committed at its timestamp, or rolled_back
 //   nothing of this transaction                     missing; but if is_overdue, it is rolled back
 //                                                   (4d), so that a late prewrite is refused
 // both() puts the answers for all keys together.

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Task 4i, first part: which keys of a range have changed between two moments.
+// Task 4i, first part: which keys of a range have changed between two timestamps.
 //
 // Interface: changes(view, scan), the answer to a Scan that has `since`.
 //
 // A serializable transaction asks this about everything that it has read, before it commits.
 //
 // Contract:
-//   - a key of [begin, end) has changed if a put or an erase was committed behind `since`, and at
+//   - a key of [begin, end) has changed if a put or an erase was committed after `since`, and at
 //     or before `at`. It is a row with an empty value, also where the key is gone now;
 //   - a key whose lock is in the way (4b) is a row with its blocker: its transaction may still
 //     commit at or before `at`. A key that has changed for certain has no blocker;

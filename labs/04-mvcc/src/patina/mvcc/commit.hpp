@@ -12,10 +12,10 @@
 //   no such lock, a put or erase of this   committed: this request came before, or somebody else
 //     transaction                          has finished the transaction
 //   no such lock, a rollback or nothing    rolled_back
-// The first key that is not committed decides the answer. Only if every key is committed anything
-// is written. A lock or record of another transaction is never touched, and proves nothing.
+// The first key that is not committed decides the answer. Write nothing unless every key can be
+// committed. A lock or record of another transaction is never touched, and proves nothing.
 // Invariant: the commit timestamp of a record is above its start timestamp; min_commit sees to it.
-// Work: a few rows for each key, and no old records beyond the first one before `start`. If nothing
+// Work: a few rows for each key, and at most one record that is older than `start`. If nothing
 // changes, the batch is empty. A long value stays in its row, and is not written again.
 // Cost: the work for a key does not grow with the number of keys in the request.
 // Thread rule: a pure function of the view.

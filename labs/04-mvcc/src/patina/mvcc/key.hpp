@@ -51,7 +51,7 @@ inline std::optional<std::string> decode_key(std::string_view bytes) {
 }
 
 inline std::string encode_version(std::string_view key, Timestamp at) {
-  not_implemented("4a", "put 8 bytes behind the encoded key that sort the newest first");
+  not_implemented("4a", "put 8 bytes after the encoded key that sort the newest first");
 }
 
 inline std::optional<VersionKey> decode_version(std::string_view bytes) {

@@ -10,7 +10,7 @@
 //     none. The rows afterwards are those that Commit and Rollback leave;
 //   - any other key stays as it is: somebody else has resolved it already. A key may be named
 //     twice.
-// Work: a few rows for each key, and no old records beyond the first one before `start`. If nothing
+// Work: a few rows for each key, and at most one record that is older than `start`. If nothing
 // changes, the batch is empty.
 // Cost: the work for a key does not grow with the number of keys in the request.
 // Thread rule: a pure function of the view.

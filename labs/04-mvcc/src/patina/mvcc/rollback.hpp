@@ -7,14 +7,14 @@
 //
 // Contract, for each key:
 //   a lock of this transaction             the lock goes, with the long value that belongs to it,
-//                                          and a rollback record stands at `start`
+//                                          and a rollback record is written at `start`
 //   a put or erase of this transaction     too late: answer `committed`, and write nothing at all
 //   a rollback of this transaction         it was done before
 //   nothing of this transaction            a rollback record at `start`: its prewrite may still be
 //                                          under way, and must be refused when it arrives
 // Locks and records of other transactions stay as they are.
-// A rollback record cannot stand in the row of somebody's commit: docs/decisions/0030.
-// Work: a few rows for each key, and no old records beyond the first one before `start`. If nothing
+// A rollback record never overwrites another transaction's commit: docs/decisions/0030.
+// Work: a few rows for each key, and at most one record that is older than `start`. If nothing
 // changes, the batch is empty.
 // Cost: the work for a key does not grow with the number of keys in the request.
 // Thread rule: a pure function of the view.

@@ -10,7 +10,7 @@
 //     order if is_backward. Both directions give the same rows;
 //   - if a lock blocks a key, the key gets a row with its `blocker`, and the scan goes on. Such a
 //     key may have no record yet. At `newest` a lock on a primary key blocks, too, unlike in a Get:
-//     otherwise the rows of one answer could show different moments;
+//     otherwise the rows of one answer could show different snapshots;
 //   - the scan stops after `limit` rows. `has_more` must be true if the range has another row.
 //     After `limit` rows it may also be true if there is none: the next scan begins after the last
 //     row, and finds none. After fewer rows it is false;

@@ -170,7 +170,7 @@ class Transaction {
   Timestamp start_;
   Time begun_;                                                // not after `start_` was given
   std::map<std::string, std::optional<std::string>> writes_;  // none: the key is erased
-  std::vector<Timestamp> passes_;  // transactions that commit behind `start_`, or never
+  std::vector<Timestamp> passes_;  // transactions that commit after `start_`, or never
   std::string primary_;            // of commit()
   bool has_locks_ = true;          // of commit(): there may be some to remove
   bool is_over_ = false;

@@ -7,7 +7,7 @@
 // 32 bits, and then its payload: the payload's size, its CRC-32C, and a CRC-32C of these two and
 // the head of the block before. So no block can be lost, repeated or moved unnoticed.
 //   first block   the snapshot's timestamp, a space and the cluster's id, in decimal digits
-//   further ones  keys and values in turn, ascending by key, each behind its size (LEB128)
+//   further ones  keys and values in turn, ascending by key, each after its size (LEB128)
 //   last block    empty
 // Format 1, of version 0.4.0, differs in its line, and has only the timestamp in its first block.
 //

@@ -10,7 +10,7 @@
 //   scrape(page)                the metrics of the node whose pages are at this port, if it answers
 //   top_text(nodes)             the table
 //   slow_requests(pages, columns)     the last ones of all nodes, newest first, a line each; cut
-//                               off behind so many columns, or whole if this is 0
+//                               off after so many columns, or whole if this is 0
 //   verdict(nodes, advice)      the sentence below it, by task 5g: which node is slow, and the
 //                               advice. Without advice it says why, from the profiles
 // Thread rule: one thread; watch() has one for each node.

@@ -102,7 +102,7 @@ struct Plan {
 
   std::vector<Condition> where;        // all of them have to hold
   std::vector<std::uint64_t> columns;  // of the result; with measures: what rows are grouped by
-  std::vector<Measure> measures;       // the cells behind `columns`; none: the rows themselves
+  std::vector<Measure> measures;       // the cells after `columns`; none: the rows themselves
   std::vector<Order> order;            // the first counts most
   std::uint64_t limit = no_limit;      // rows of the result
   friend bool operator==(const Plan&, const Plan&) = default;

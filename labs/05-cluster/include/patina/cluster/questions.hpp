@@ -154,7 +154,7 @@ struct SplitRegion {
 };
 inline auto fields(SplitRegion& s) { return std::tie(s.group, s.epoch, s.at); }
 
-// Timestamps for `count` clients: the first one; each next is 2 behind the one before.
+// Timestamps for `count` clients: the first one; each next is 2 after the one before.
 struct TakeTimestamps {
   std::uint64_t count = 1;
 };

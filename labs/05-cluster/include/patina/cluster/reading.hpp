@@ -42,7 +42,7 @@ class Leadership {
 
 class LeadingReplica {
  public:
-  // Somebody reads at this moment: what is proposed from now on is committed behind it (4h).
+  // Somebody reads at this timestamp: what is proposed from now on is committed after it (4h).
   virtual void note_reader(mvcc::Timestamp at) = 0;
   virtual raft::Index committed() const = 0;  // the last entry that a majority surely has
   virtual raft::Index proposed() const = 0;   // the last entry of the log

@@ -51,7 +51,7 @@ struct KeyRange {
   friend bool operator==(const KeyRange&, const KeyRange&) = default;
 };
 
-// The range that holds `key` and nothing else: a zero byte behind it is the next key there is.
+// The range that holds `key` and nothing else: a zero byte after it is the next key there is.
 inline KeyRange only(std::string_view key) { return {std::string(key), std::string(key) + '\0'}; }
 
 struct Region {

@@ -9,7 +9,7 @@
 //   scrape.all("patina_requests_total")          all samples of a name
 //
 // It reads what exposition.hpp writes, and what other programs write in the same format. Comments
-// and times behind values are left out. A sample's labels are a map, so their order does not count.
+// and times after values are left out. A sample's labels are a map, so their order does not count.
 // Source: prometheus.io, Exposition formats.
 // Thread rule: value types.
 #pragma once

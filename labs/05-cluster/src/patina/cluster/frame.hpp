@@ -9,7 +9,7 @@
 //
 // Grammar. `number` and `text` are those of patina/storage/bytes_io.hpp:
 //
-//   frame   = kind id left payload     and nothing behind it
+//   frame   = kind id left payload     and nothing after it
 //   kind    = one byte, a FrameKind:
 //             1 message    one way, without an answer
 //             2 question   the receiver answers or refuses
@@ -25,7 +25,7 @@
 //
 // Contract: decode(encode(frame)) is the frame. Frames come from other machines, so decode must
 // handle every sequence of bytes. It refuses an unknown kind, a frame that is cut off or has bytes
-// behind its end, and a `left` above time_left_max, with which a deadline could leave the range of
+// after its end, and a `left` above time_left_max, with which a deadline could leave the range of
 // Time. It may accept or refuse a message with an id, and a refusal or a cancel with a payload: no
 // node sends them.
 // Cost: linear in the payload.

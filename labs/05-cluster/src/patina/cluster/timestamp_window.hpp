@@ -49,7 +49,7 @@ class TimestampWindow {
   Timestamp end() const { return end_; }
 
   void lead() {
-    not_implemented("5d", "begin behind all that was given before");
+    not_implemented("5d", "begin after all that was given before");
   }
 
   void applied(Timestamp end) {

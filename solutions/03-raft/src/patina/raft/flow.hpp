@@ -168,7 +168,7 @@ inline bool has_room(const State& state, std::span<const Bytes> commands) {
 
 inline void count_uncommitted(State& state) {
   // BEGIN SOLUTION(3g)
-  // STUB: not_implemented("3g", "count what the log holds behind commit_index");
+  // STUB: not_implemented("3g", "count what the log holds after commit_index");
   state.uncommitted_bytes = 0;
   for (Index index = state.commit_index + 1; index <= state.log.last(); ++index)
     state.uncommitted_bytes += state.log.at(index).data.size();

@@ -12,20 +12,20 @@
 //   quick.timestamp(), call(...)              as Service says
 //
 // This service stands between a Transaction (4e) and the store, and the Transaction need not know.
-// It asks for an async commit where a Prewrite holds all keys. When all locks stand it answers that
+// It asks for an async commit where a Prewrite holds all keys. Once all are locked it answers that
 // the transaction is committed, and turns the locks into records in the background. Whoever meets
 // such a lock before that asks for the status of the transaction (settle, 4e). This service finds
 // it out: it looks at all keys, and does to the primary key what they say.
 //
 // Contract:
 //   - a whole Prewrite of at most keys_max keys asks for an async commit. It must not commit later
-//     than the time to live of its locks: somebody may have read at a moment that is still to come,
-//     and a commit behind that moment would be seen by nobody;
+//     than the time to live of its locks: somebody may have read at a timestamp in the future,
+//     and a commit after that timestamp would be seen by nobody;
 //   - a Prewrite is answered with `committed` if all keys are locked by async commit. In all other
 //     cases the answer is the store's, and a Transaction goes on in two phases;
 //   - a CheckStatus never answers `live` for a transaction that is committed, unless it commits
-//     behind the reader. If a key is missing and the time to live is over, it is rolled back;
-//   - a Rollback of the primary key comes too late if all locks stand: then it tells `committed`;
+//     after the reader. If a key is missing and the time to live is over, it is rolled back;
+//   - a Rollback of the primary key comes too late if all locks exist: then it tells `committed`;
 //   - a transaction with an ordinary lock takes two phases: the lock on its primary key decides
 //     about it, and is asked with is_two_phase.
 // All clients of a store use this service if one of them does: others can't tell whether an async

@@ -8,7 +8,7 @@
 //   collect(view, request)             one page of one step
 //
 // Versions before the safepoint go. So what needs them must be refused, for ever:
-//   Get, Scan                    at a moment before the safepoint
+//   Get, Scan                    at a timestamp before the safepoint
 //   Prewrite, Commit, Rollback,  of a transaction that began at or before it: the record that would
 //   Hold                         tell its outcome may be gone
 // All other requests are served: others settle the locks of such transactions with them.

@@ -12,10 +12,10 @@
 // they are: readers pass it, other writers are blocked, and it can outlive its time to live.
 //
 // Contract of hold: go through these cases from above, and do what the first that fits says.
-//   a held lock of this transaction stands    held: it came before. Its time to live may grow
-//   another lock of this transaction stands   ended: the transaction is being committed
+//   a held lock of this transaction           held: it came before. Its time to live may grow
+//   another lock of this transaction          ended: the transaction is being committed
 //   a record of this transaction              ended
-//   a lock of somebody else stands            blocked
+//   a lock of somebody else                   blocked
 //   a put or erase newer than `for_update`    changed
 //   nothing of all that                       held, with a new lock
 // A lock lives request.ttl_ms from `for_update` on. But a Lock counts from the start of its

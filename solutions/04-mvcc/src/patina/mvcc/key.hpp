@@ -84,7 +84,7 @@ inline std::optional<std::string> decode_key(std::string_view bytes) {
 
 inline std::string encode_version(std::string_view key, Timestamp at) {
   // BEGIN SOLUTION(4a)
-  // STUB: not_implemented("4a", "put 8 bytes behind the encoded key that sort the newest first");
+  // STUB: not_implemented("4a", "put 8 bytes after the encoded key that sort the newest first");
   std::string bytes = encode_key(key);
   for (int shift = 56; shift >= 0; shift -= 8) bytes += static_cast<char>(~at.value() >> shift);
   return bytes;

@@ -22,9 +22,9 @@
 //     all its keys at once, or for each one when it has those that sort before it;
 //   - no two tasks wait for each other, in whatever order they name their keys. A key that is named
 //     twice counts once;
-//   - a task that is dropped while it waits leaves every line in which it stands, and lets the next
+//   - a task that is dropped while it waits leaves every line in which it waits, and lets the next
 //     task in.
-// Cost: no call searches the lines of other keys. A key that no task wants keeps no memory.
+// Cost: no call searches the lines of other keys. Remove a line when it becomes empty.
 // Thread rule: the executor's thread.
 // See also: TiKV's latch.rs, whose tasks take their keys one after the other, in sorted order.
 #pragma once

@@ -19,11 +19,11 @@
 // the same effect as one after the other, in the order of these moments.
 //
 // Contract:
-//   - a Commit is sent on only if nobody else has changed what the transaction has read, behind its
+//   - a Commit is sent on only if nobody else has changed what the transaction has read, after its
 //     start and up to the commit timestamp. Otherwise the transaction is rolled back on its primary
 //     key first, and the answer is rolled_back;
 //   - to read a range is to read all of its keys, also those that are not there: whoever adds one
-//     changes what was read. Of a page only what it shows counts: if there are more rows behind it,
+//     changes what was read. Of a page only what it shows counts: if there are more rows after it,
 //     it ends with its last row;
 //   - a Prewrite of a transaction that has read something is not whole: in one phase nobody could
 //     ask before the commit;

@@ -76,7 +76,7 @@ inline Task<Result<void, Unreachable>> follow(Service& service, const std::vecto
   co_return {};
 }
 
-// `reader` is the moment at which the caller reads; 0 if it wants to write.
+// `reader` is the timestamp at which the caller reads; 0 if it wants to write.
 inline Task<Result<Settled, Unreachable>> settle(Service& service, std::vector<Blocker> blockers,
                                                  Timestamp reader) {
   // BEGIN SOLUTION(4e)

@@ -10,19 +10,19 @@
 //
 // Contract of check_status, for the primary key:
 //   a lock of the transaction, expired      roll it back; answer rolled_back
-//   a lock of the transaction, alive        live. If `reader` is at or behind its min_commit, this
-//                                           is raised above `reader`, who may then pass the locks
+//   a lock of the transaction, alive        live. If `reader` >= its min_commit, raise min_commit
+//                                           above `reader`, who may then ignore the locks
 //   a put or erase of the transaction       committed, at `commit`
 //   a rollback of the transaction           rolled_back
 //   nothing of the transaction, is_overdue  roll it back, so that a late prewrite is refused
 //   nothing of the transaction              unknown
-//   - a reader at `newest` cannot be passed by any commit: for it nothing is raised;
+//   - no commit can come after a reader at `newest`, so do not raise min_commit for it;
 //   - the age of a lock is counted in milliseconds: those of `now` less those of its start. At
 //     exactly ttl_ms it is still alive. `now` may be before the start, because the lock may be
 //     newer than the caller's timestamp: then the lock is alive. ttl_ms may be any 64-bit number.
 // Contract of heartbeat: the time to live of the transaction's lock grows to `ttl_ms`, and never
 // shrinks. Somebody else's lock is left alone.
-// Work: a few rows for each key, and no old records beyond the first one before `start`. If nothing
+// Work: a few rows for each key, and at most one record that is older than `start`. If nothing
 // changes, the batch is empty.
 // Thread rule: pure functions.
 // See also: TiKV's txn/actions/check_txn_status.rs and txn/commands/txn_heart_beat.rs.

@@ -19,7 +19,7 @@
 namespace patina::mvcc {
 
 // Runs `body`, a function Task<Result<void, Unreachable>>(Transaction&), and commits. After a
-// conflict it begins anew with a fresh timestamp, so `body` must not mind to run more than once.
+// conflict it begins again with a new timestamp, so `body` must be safe to run more than once.
 // Never after `undetermined`: what was committed would be done twice.
 // Between two tries it backs off (Patience), and after `options.patience` it gives the last
 // conflict. Each transaction gets `options`.

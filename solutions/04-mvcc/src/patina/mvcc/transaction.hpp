@@ -104,7 +104,7 @@ class Transaction {
     std::map<std::string, std::string> rows;
     Scan page{range.begin, range.end, start_, 0, range.is_backward, {}};
     // So many that the limit is reached even if this transaction has erased some of them, and its
-    // own writes behind the last row do not count yet. (Mutant 4e-counts-erased-rows.)
+    // own writes after the last row do not count yet. (Mutant 4e-counts-erased-rows.)
     const std::size_t enough = std::max(range.limit, range.limit + writes_.size());
     for (bool has_more = true; has_more && rows.size() < enough;) {
       page.limit = std::min(enough - rows.size(), page_rows_max);
@@ -289,7 +289,7 @@ class Transaction {
   Timestamp start_;
   Time begun_;                                                // not after `start_` was given
   std::map<std::string, std::optional<std::string>> writes_;  // none: the key is erased
-  std::vector<Timestamp> passes_;  // transactions that commit behind `start_`, or never
+  std::vector<Timestamp> passes_;  // transactions that commit after `start_`, or never
   std::string primary_;            // of commit()
   bool has_locks_ = true;          // of commit(): there may be some to remove
   bool is_over_ = false;

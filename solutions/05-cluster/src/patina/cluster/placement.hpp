@@ -21,8 +21,8 @@
 // change no member.
 //
 // Contract of halving_key: the smaller half gets as many requests as possible. Those for the key
-// itself are behind the cut. Of equal cuts the lowest counts. If the smaller half would get less
-// than a quarter of the requests, no cut helps.
+// itself count for the right half. Of equal cuts the lowest counts. If the smaller half would get
+// less than a quarter of the requests, no cut helps.
 //
 // Contract of instructions_for: a region is left alone while its members change (is_joint), or
 // while its leader is unknown or not well. For each other one, the first rule that applies counts:

@@ -12,7 +12,7 @@
 //   trouble          what is known then                       next
 //   not_leader       the leader, if the node named one        ask_again; without a name: pause
 //   epoch_changed    the regions that are there now           ask_again, the same node; if they are
-//                                                             old news, it is behind: pause
+//                                                             old news, the node lags: pause
 //   unknown_region   the route is wrong                       pause, and look the region up again
 //   not_ready,       nothing new                              pause
 //   overloaded

@@ -16,7 +16,7 @@
 //     only if it still led after the call. Otherwise the answer is why_not(), asked after the wait:
 //     only then may the node know the next leader;
 //   - the reader sees the past as it will stay. The leader computes at which moment a transaction
-//     commits (4h): behind all readers that were noted before. So this reader is noted, as if the
+//     commits (4h): after all readers that were noted before. So this reader is noted, as if the
 //     leader itself read;
 //   - transactions that were computed before are in entries that may not be committed yet, but will
 //     be. The reader has to see these entries, too. It waits for no entry that is not in the log.

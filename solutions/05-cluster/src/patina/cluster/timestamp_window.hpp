@@ -50,7 +50,7 @@ class TimestampWindow {
 
   void lead() {
     // BEGIN SOLUTION(5d)
-    // STUB: not_implemented("5d", "begin behind all that was given before");
+    // STUB: not_implemented("5d", "begin after all that was given before");
     next_ = end_;
     // END SOLUTION
   }

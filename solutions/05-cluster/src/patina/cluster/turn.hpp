@@ -18,7 +18,7 @@
 //   turns.synced(turn.number)          all turns up to this one are on disk: returns the messages
 //                                      that may be sent now
 //
-// Contract, for each group that of raft/ready.hpp:
+// Contract: do for each group what raft/ready.hpp asks of a host. In detail:
 //   - a group may have several Readys, and persisted() may give it another one. take() goes on
 //     with a group for as long as it has_ready(), and then turns to the next group;
 //   - a Ready's `now` messages are sent at once. Its after_persist messages speak of data on disk,
