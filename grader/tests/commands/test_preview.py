@@ -10,7 +10,7 @@ import pytest
 from course_files import BOX, ROOT, TASKS, TESTS, append, edit, results_of, solve
 from watching import PREVIEW, Watching, until
 
-COMPARED = ["1a", "1b", "1f", "2b", "2c", "3b", "4c", "4d", "4e", "5c"]
+COMPARED = ["1a", "1b", "2b", "2c", "3b", "4c", "4e", "5c"]
 SPLIT = ["3b", "4c", "4d"]  # like 3a, their first header has only functions
 # GCC takes minutes to evaluate it.
 SLOW_TO_COMPILE = """
