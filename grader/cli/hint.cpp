@@ -93,7 +93,7 @@ std::string hints_asked_for(const Course& course, const std::string& word, bool 
 
   const Test* const test = named != nullptr ? named : test_in_work(course, progress, task);
   const std::set<std::string> names = steps_about(steps, test);
-  const bool is_part = names.size() < steps.size();
+  const bool is_part = names != steps_about(steps, nullptr);
   std::string scope;
   if (is_part) scope = say("hint.of-step", test->id) + "\n";
   if (!is_part && named != nullptr) scope = say("hint.of-task", task.id) + "\n";

@@ -60,6 +60,12 @@ def test_hints_without_marks_are_about_the_whole_task(hint, unmarked):
     assert "locked-with-sleepers" in hints[2] and "Condvar" in hints[2]
 
 
+def test_a_step_that_is_declared_twice_is_one_step(hint, course, unmarked):
+    marks = "## 2b\n\n<!-- step lock: 01 -->\n<!-- step lock: 02 -->\n"
+    (course / HINTS).write_text((course / HINTS).read_text().replace("## 2b\n", marks))
+    assert "all of task 2b" in hint("2b.01")
+
+
 def test_every_core_task_has_steps():
     for name, task in TASKS.items():
         hints = (ROOT / "labs" / task["lab"] / "hints.md").read_text()
