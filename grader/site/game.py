@@ -82,13 +82,19 @@ def compile_raft(into: Path) -> None:
     (into / "raft.o").unlink()
 
 
+def copy_page(game: Path, into: Path) -> None:
+    """Makes one flat folder of a game's files and the shell's (grader/workshop/shell/shell.js)."""
+    shutil.rmtree(into, ignore_errors=True)
+    shutil.copytree(game, into)
+    shutil.copytree(ROOT / "grader/workshop/shell", into, dirs_exist_ok=True)
+    for file in SHARED_FILES:
+        shutil.copy(ROOT / file, into)
+    (into / "setup.json").write_text("{}\n")
+
+
 def build() -> None:
     draft = OUTPUT.with_name("game-draft")
-    shutil.rmtree(draft, ignore_errors=True)
-    shutil.copytree(ROOT / "grader/workshop/game", draft)
-    for file in SHARED_FILES:
-        shutil.copy(ROOT / file, draft)
-    (draft / "setup.json").write_text("{}\n")
+    copy_page(ROOT / "grader/workshop/game", draft)
     compile_raft(draft)
     target = OUTPUT.resolve()  # in the dev container it is a link to another file system
     shutil.rmtree(target, ignore_errors=True)

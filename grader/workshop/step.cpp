@@ -17,14 +17,11 @@ namespace {
 
 std::map<std::string, HttpResponse> files_of_stepper(const std::filesystem::path& root,
                                                      const StepOptions& options) {
-  const std::map<std::string, std::string> types = {{".html", "text/html"},
-                                                    {".css", "text/css"},
-                                                    {".js", "text/javascript"},
-                                                    {".json", "application/json"}};
   std::map<std::string, HttpResponse> files;
-  for (const auto& file : files_under(root / "grader/workshop/game"))
-    if (const auto type = types.find(file.extension().string()); type != types.end())
-      files["/" + file.filename().string()] = {200, read_text(file), type->second};
+  for (const auto& folder : {root / options.game, root / "grader/workshop/shell"})
+    for (const auto& file : files_under(folder))
+      if (const std::string type = media_type_of(file); !type.empty())
+        files["/" + file.filename().string()] = {200, read_text(file), type};
   files["/"] = files["/index.html"];
   const Pages shared(root);
   for (const char* const path : {"/base.css", "/dom.js"}) files[path] = shared.get(path, "");
@@ -36,9 +33,11 @@ std::map<std::string, HttpResponse> files_of_stepper(const std::filesystem::path
   return files;
 }
 
-std::string view_from_child(const std::string& program, std::string request) {
+std::string view_from_child(const StepOptions& options, std::string request) {
   std::ranges::replace(request, '\n', '\r');  // the child reads one line
-  Child child({program, "--pipe"});
+  std::vector<std::string> command = {options.program};
+  command.insert(command.end(), options.arguments.begin(), options.arguments.end());
+  Child child(std::move(command));
   if (const std::optional<std::string> view = child.ask(request)) return *view;
   const Json failure = {{"t", "failure"}, {"text", child.fate()}};
   return dump({{"records", Json::array({failure})}});
@@ -52,7 +51,7 @@ int serve_steps(const std::filesystem::path& root, const StepOptions& options) {
     require_own_page(request);
     if (request.method == "POST" && request.path == "/view") {
       const std::string wanted = text_in(parse_object(request.body), "request");
-      return respond({200, view_from_child(options.program, wanted)});
+      return respond({200, view_from_child(options, wanted)});
     }
     if (!files.contains(request.path)) throw Refusal(404, say("workshop.http-unknown"));
     respond(files.at(request.path));

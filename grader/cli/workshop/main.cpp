@@ -79,6 +79,7 @@ int run_command(int count, char** words) {
       .action([&] { code = serve_live(load_course(root), live); });
   StepOptions step;
   arguments.verb("step", "")
+      .option("--game", step.game, "")
       .option("--program", step.program, "")
       .option("--level", step.level, "")
       .option("--script", step.script, "")

@@ -3,10 +3,9 @@
 
 // Draws one frame: the nodes in a ring, and on each link the oldest message in flight. A tap selects either, and a
 // second tap delivers the message.
-import { byId, html, prefersStillness, svg } from "./dom.js";
 import { isOldLeader, majorityOf } from "./engine.js";
-import { button, icon, onLinkOf, operandsOf, sentenceOf, tokenOf } from "./parts.js";
-import { say } from "./words.js";
+import { icon, onLinkOf, operandsOf, sentenceOf, tokenOf } from "./parts.js";
+import { button, byId, html, say, svg } from "./shell.js";
 
 /** @import {Frame, Harm, Message, RaftNode} from "./engine.js" */
 /** @typedef {{x: number, y: number}} Point */
@@ -156,7 +155,6 @@ export function drawBoard(frame, selected, harm, before) {
 
 /** @param {number} id of a node that has lost power */
 export function flicker(id) {
-  if (prefersStillness) return;
   const dark = { filter: "brightness(.2)", scale: 0.8, rotate: "-12deg", offset: 0.3 };
   byId("board").querySelectorAll(".node")[id - 1]?.animate([dark], 2 * flightMs);
 }

@@ -1,12 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The buttons that make moves, and those that go back and forth between them. A move is one command of a script.
-import { html } from "./dom.js";
-import { attacks, isTask } from "./levels.js";
-import { button, icon, operandsOf, sentenceOf, tokenOf } from "./parts.js";
-import { movesOf, setupOf, wantedMove } from "./position.js";
-import { say } from "./words.js";
+// The buttons that make moves. A move is one command of a script.
+import { isTask } from "./levels.js";
+import { icon, operandsOf, sentenceOf, tokenOf } from "./parts.js";
+import { button, html, say } from "./shell.js";
 
 /** @import {Position} from "./position.js" */
 
@@ -66,40 +64,8 @@ export function drawFlight({ level, view }) {
 }
 
 /** @param {Position} position */
-export function drawSteps(position) {
-  const { level, commands, at, view } = position;
-  const moves = movesOf(position);
-  const steps = ["reset", "undo", "redo"].map((name) => {
-    const made = button(name, "", "step", icon(name), html("span", {}, say(`do.${name}`)));
-    made.disabled = name === "redo" ? at === commands.length || view.harm !== undefined : moves === 0;
-    return made;
-  });
-  const shortest = attacks.get(level)?.shortest;
+export function drawDeliverAll({ view }) {
   const all = button("move", "stabilize", "primary", say("do.stabilize"), html("small", {}, say("does.stabilize")));
   all.disabled = view.now.messages.length === 0;
-  return [...steps, html("p", {}, html("b", {}, say("steps.moves", moves)),
-    html("small", { class: "faint" }, shortest ? say("steps.shortest", shortest) : "")), all];
-}
-
-/** @param {Position} position */
-export function drawMoves({ commands, at }) {
-  const first = setupOf(commands);
-  return commands.slice(first).map((command, move) => {
-    const made = button("go", first + move + 1, "", html("code", {}, command));
-    made.setAttribute("aria-current", String(first + move + 1 === at));
-    return html("li", {}, made);
-  });
-}
-
-/** Harm ends the run. The lesson allows one move, and points at it or at what to select first. @param {Position} position */
-export function restrictMoves(position) {
-  const wanted = wantedMove(position);
-  for (const each of document.querySelectorAll("[data-do=move]")) {
-    const isWanted = each.getAttribute("data-with") === wanted;
-    each.classList.toggle("wanted", isWanted);
-    if (position.view.harm || (position.level === "0" && !isWanted)) each.setAttribute("disabled", "");
-  }
-  if (!wanted || document.querySelector("#play .wanted")) return;
-  const subject = wanted.match(/\d( \d)?/)?.[0];
-  document.querySelector(`#board [data-with="${subject}"]`)?.classList.add("wanted");
+  return [all];
 }

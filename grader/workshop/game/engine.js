@@ -2,8 +2,7 @@
 // Copyright The Patina Authors
 
 // Asks the C++ code for the view of a script (testkit/attack/script_view.hpp): in WebAssembly, or through the grader.
-import { post } from "./dom.js";
-import { loadJson, say } from "./words.js";
+import { askProgram, ProgramFailure, say, setup } from "./shell.js";
 
 /**
  * @typedef {{id: number, role: string, term: number, vote: number, votes: number, snapshot: number, log: string,
@@ -19,14 +18,6 @@ import { loadJson, say } from "./words.js";
 
 const scriptBytesMax = 8000;
 
-/** @type {{native?: boolean, course?: string, level?: string, script?: string, language?: string}} */
-export const setup = {};
-
-export const loadSetup = async () => Object.assign(setup, await loadJson("setup.json"));
-
-/** The script is fine, but the nodes have crashed or hung. */
-export class NodeFailure extends Error {}
-
 /** @type {{ccall(name: string, result: string, types: string[], values: string[]): string} | undefined} */
 let compiled;
 
@@ -39,27 +30,19 @@ async function askWebAssembly(request) {
   return JSON.parse(answer);
 }
 
-/** @type {(request: string) => Promise<Answer>} */
-async function askGrader(request) {
-  try {
-    return /** @type {Answer} */ (await post("view", { request }));
-  } catch {
-    throw new Error(say("trouble.server"));
-  }
-}
-
 /** @type {() => Frame} */
 const emptyFrame = () => ({ nodes: [], messages: [], fates: [], reads: [] });
 
 /** Throws an error whose message is for the player. @type {(raft: string, script: string) => Promise<View>} */
 export async function viewOf(raft, script) {
   if (new Blob([script]).size > scriptBytesMax) throw new Error(say("trouble.size", scriptBytesMax));
-  const { records } = await (setup.native ? askGrader : askWebAssembly)(`${raft} ${script.replaceAll("\0", "")}`);
+  const ask = setup.native ? askProgram : askWebAssembly;
+  const { records } = /** @type {Answer} */ (await ask(`${raft} ${script.replaceAll("\0", "")}`));
   /** @type {View} */
   const view = { commands: [], played: 0, frames: [], now: emptyFrame(), right: [] };
   for (const record of records) {
     if (record.t === "error") throw new Error(say("trouble.script", record.text));
-    if (record.t === "failure") throw new NodeFailure(record.text);
+    if (record.t === "failure") throw new ProgramFailure(record.text);
     if (record.t === "command") view.commands.push(record.text);
     if (record.t === "frame") view.frames.push(view.now = emptyFrame());
     if (record.t === "node") view.now.nodes.push(record);

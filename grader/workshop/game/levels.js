@@ -28,22 +28,3 @@ export const isLevel = (level) => /^([0-8]|free)$/.test(level) || isTask(level);
 
 /** @param {string} level */
 export const movesMax = (level) => (isTask(level) ? 200 : 60);
-
-/** The fewest moves with which the player has won each level. @type {Record<string, number>} */
-export const best = {};
-
-try {
-  Object.assign(best, JSON.parse(localStorage.getItem("break-raft") ?? "{}"));
-} catch {
-  // A browser may refuse storage. Then wins last as long as the page.
-}
-
-/** @type {(level: string, moves: number) => void} */
-export function recordWin(level, moves) {
-  best[level] = Math.min(moves, best[level] || moves);
-  try {
-    localStorage.setItem("break-raft", JSON.stringify(best));
-  } catch {
-    // As above.
-  }
-}

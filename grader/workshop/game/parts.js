@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The small parts that the board and the panels share. main.js acts on `data-do` and `data-with`.
-import { html, svg } from "./dom.js";
-import { say } from "./words.js";
+// The small parts that the board and the panels share.
+import { html, iconOf, say } from "./shell.js";
 
 /** @import {Message} from "./engine.js" */
 
@@ -19,19 +18,11 @@ const icons = {
   deliver: "M3 12h17M13 5l7 7-7 7",
   twice: "M9 9h12v12H9zM5 15H3V3h12v2",
   lose: "M4 7h16M9 3h6M6 7l1 14h10l1-14",
-  undo: "M9 4 4 9l5 5M4 9h11a5 5 0 0 1 0 11h-4",
-  redo: "M15 4l5 5-5 5M20 9H9a5 5 0 0 0 0 11h4",
-  reset: "M5 5v14M19 5 9 12l10 7z",
   crown: "M3 19 2 7l6 5 4-8 4 8 6-5-1 12z",
 };
 
 /** @param {string} name */
-export const icon = (name) =>
-  svg("svg", { class: `icon ${name}`, viewBox: "0 0 24 24", "aria-hidden": true }, svg("path", { d: icons[name] }));
-
-/** @type {(action: string, value: string | number, look: string, ...children: (Node | string)[]) => HTMLButtonElement} */
-export const button = (action, value, look, ...children) =>
-  /** @type {HTMLButtonElement} */ (html("button", { "data-do": action, "data-with": value, class: look }, ...children));
+export const icon = (name) => iconOf(icons[name], name);
 
 /** @param {Message} message */
 function kindOf({ type, granted, entries }) {

@@ -1,22 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// A position is a level, a script, and how many of its commands are played. All three are in the page's address.
-import { NodeFailure, viewOf } from "./engine.js";
-import { attacks, isLevel, lesson } from "./levels.js";
-import { say } from "./words.js";
+// Turns a level and a script into a position, and says what the position means for the player.
+import { viewOf } from "./engine.js";
+import { attacks, lesson } from "./levels.js";
+import { ProgramFailure, troubleOf } from "./shell.js";
 
 /** @import {View} from "./engine.js" */
-/** @typedef {{level: string, commands: string[], at: number, view: View, trouble?: string}} Position */
+/** @typedef {import("./shell.js").Position<View>} Position */
 
 /** @param {string} level */
 const raftOf = (level) => (level === "free" ? "0" : level);
 
 /** How many commands set up the nodes. They are no moves. @param {string[]} commands */
 export const setupOf = (commands) => commands.filter((command) => /^(nodes|start)\s/.test(command)).length;
-
-/** @param {Position} position */
-export const movesOf = ({ commands, at }) => Math.max(0, at - setupOf(commands));
 
 /** The move that the lesson asks for. @param {Position} position */
 export const wantedMove = ({ level, at }) => (level === "0" ? lesson[at] : undefined);
@@ -26,6 +23,9 @@ export function isWon({ level, at, view }) {
   if (level === "0") return at === lesson.length;
   return attacks.has(level) && view.harm !== undefined && view.harm.kind !== "unfair";
 }
+
+/** @param {Position} position */
+export const isOver = (position) => position.view.harm !== undefined || isWon(position);
 
 /** @type {(level: string, commands: string[], at: number) => Promise<Position>} */
 export async function positionAt(level, commands, at) {
@@ -48,15 +48,8 @@ async function positionBeforeFailure(level, script) {
   return position;
 }
 
-/** @type {(error: unknown, command?: string) => string} */
-export function troubleOf(error, command) {
-  const text = error instanceof Error ? error.message : String(error);
-  return error instanceof NodeFailure && command ? say("trouble.nodes", command, text) : text;
-}
-
-/** @type {(level: string, script?: string, at?: number) => Promise<Position>} */
-export async function openScript(level, script = "", at = Infinity) {
-  if (!isLevel(level)) throw new Error(say("trouble.level"));
+/** @type {(level: string, script: string, at: number) => Promise<Position>} */
+export async function openScript(level, script, at) {
   try {
     const view = await viewOf(raftOf(level), script || (attacks.get(level)?.opening ?? ""));
     const { commands } = view;
@@ -66,21 +59,13 @@ export async function openScript(level, script = "", at = Infinity) {
     if (played === commands.length && view.played === played) return { level: opened, commands, at: played, view };
     return await positionAt(opened, commands, played);
   } catch (error) {
-    if (error instanceof NodeFailure) return positionBeforeFailure(level, script);
+    if (error instanceof ProgramFailure) return positionBeforeFailure(level, script);
     throw error;
   }
 }
 
-/** @param {Position} position */
-export function addressOf({ level, commands, at }) {
-  const fields = new URLSearchParams({ level });
-  if (commands.length > 0) fields.set("script", commands.join(";"));
-  if (at < commands.length) fields.set("at", String(at));
-  return `#${fields}`.replaceAll("%3B", ";");
-}
-
 /** For a level with a bug, as attacks.txt wants it. @param {Position} position */
-export function scriptOf({ level, commands, at }) {
+export function copyOf({ level, commands, at }) {
   const played = commands.slice(0, at);
   if (!attacks.has(level)) return played.join("; ");
   return `raft_${level}() {\n${played.map((command) => `  ${command}\n`).join("")}}\n`;

@@ -2,9 +2,8 @@
 // Copyright The Patina Authors
 
 // Says what the last move did, by comparing the frames before and after it, and draws the logs.
-import { html } from "./dom.js";
 import { entriesOf, isOldLeader } from "./engine.js";
-import { say } from "./words.js";
+import { html, say } from "./shell.js";
 
 /** @import {Frame, Harm, RaftNode, View} from "./engine.js" */
 

@@ -27,7 +27,9 @@ export const settled = () => page.waitForFunction(() => document.querySelector("
 export const textOf = (selector) => page.evaluate((wanted) => document.querySelector(wanted).textContent, selector);
 export const has = (selector) => page.evaluate((wanted) => document.querySelector(wanted) !== null, selector);
 
+/** As a new player, who has no stored wins or positions. */
 export async function open(fragment = "") {
+  if (page.url() !== "about:blank") await page.evaluate(() => localStorage.clear());
   await page.goto("about:blank");
   await page.goto(given.url + fragment);
   await settled();

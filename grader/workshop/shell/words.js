@@ -14,15 +14,22 @@ const sentences = {};
 /** By language and level. @type {Record<string, Record<string, string[]>>} */
 let hints = {};
 
-export async function loadWords() {
-  [sentences.en, sentences.zh, hints] = await Promise.all(["en.json", "zh.json", "3j-hints.json"].map(loadJson));
+/** @param {string} tag */
+async function loadLanguage(tag) {
+  const [shared, own] = await Promise.all([`shell.${tag}.json`, `${tag}.json`].map(loadJson));
+  sentences[tag] = { ...shared, ...own };
+}
+
+/** @param {string} hintsFile */
+export async function loadWords(hintsFile) {
+  [hints] = await Promise.all([loadJson(hintsFile), loadLanguage("en"), loadLanguage("zh")]);
 }
 
 export const language = () => document.documentElement.lang;
 
 /** @type {(id: string, ...values: unknown[]) => string} */
 export function say(id, ...values) {
-  const sentence = sentences[language()][id] ?? id;
+  const sentence = sentences[language()]?.[id] ?? id;
   return sentence.replace(/\{(\d)\}/g, (_, at) => String(values[at]));
 }
 

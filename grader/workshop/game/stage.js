@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// Draws the board, the logs and the story, and owns the selection. The board plays a move wave by wave.
+import { drawBoard, flicker, flightMs } from "./board.js";
+import { drawActions, drawFlight } from "./controls.js";
+import { operandsOf } from "./parts.js";
+import { byId, keepingFocus, language, prefersStillness, redraw, restrictMoves } from "./shell.js";
+import { drawLogs, drawStory } from "./story.js";
+
+/** @import {Position} from "./position.js" */
+
+/** A node, "2", or a message, "1 2 nth=1". */
+let selected = "1";
+let nextWave = 0;
+
+/** @param {string} subject */
+export function select(subject) {
+  selected = subject;
+}
+
+/** A selected message may be gone: then its receiver is selected. @type {(next: Position, previous?: Position) => void} */
+export function keepSelection(next, previous) {
+  const [node, receiver = node] = next.level === previous?.level ? selected.split(" ") : ["1"];
+  const { nodes, messages } = next.view.now;
+  selected = nodes[Number(receiver) - 1] ? receiver : "1";
+  const duplicated = next.commands[next.at - 1]?.match(/^deliver (.*) twice$/)?.[1];
+  if (duplicated && messages.some((each) => operandsOf(messages, each) === duplicated)) selected = duplicated;
+}
+
+/** The node or the message that offers this move once it is selected. @param {string} command */
+export const wayTo = (command) => document.querySelector(`#board [data-with="${command.match(/\d( \d)?/)?.[0]}"]`);
+
+/** @type {(position: Position, at: number, isMove: boolean, finish?: () => void) => void} */
+function showFrame(position, at, isMove, finish) {
+  const { frames, harm } = position.view;
+  const isLast = at === frames.length - 1;
+  drawBoard(frames[at], selected, isLast ? harm : undefined, isMove ? frames[at - 1] : undefined);
+  byId("logs").replaceChildren(...drawLogs(frames[at], isLast ? harm : undefined));
+  restrictMoves(position);
+  if (isLast) return finish?.();
+  for (const passing of byId("board").querySelectorAll("button.message")) passing.setAttribute("disabled", "");
+  nextWave = setTimeout(() => keepingFocus(() => showFrame(position, at + 1, true, finish)), 2 * flightMs);
+}
+
+/** @type {(position: Position, isMove: boolean) => Promise<void> | void} */
+export function drawStage(position, isMove) {
+  const { level, commands, at, view } = position;
+  const lastFrame = view.frames.length - 1;
+  clearTimeout(nextWave);
+  redraw(byId("story"), [language(), level, view.commands], () => drawStory(view));
+  byId("actions").replaceChildren(...drawActions(position, selected));
+  redraw(byId("flight"), [language(), level, commands, at], () => drawFlight(position));
+  if (!isMove || prefersStillness) return showFrame(position, lastFrame, false);
+  return new Promise((finish) => {
+    showFrame(position, Math.min(1, lastFrame), true, finish);
+    const [verb, node] = commands[at - 1]?.split(/\s+/) ?? [];
+    if (verb === "restart") flicker(Number(node));
+  });
+}

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// Buttons, their icons, and the keyboard's focus on them. play.js acts on `data-do` and `data-with`.
+import { byId, html, svg } from "./dom.js";
+import { say } from "./words.js";
+
+/** @type {(path: string, name?: string) => Element} the path is in a square of 24 units */
+export const iconOf = (path, name = "") =>
+  svg("svg", { class: `icon ${name}`, viewBox: "0 0 24 24", "aria-hidden": true }, svg("path", { d: path }));
+
+/** @type {(action: string, value: string | number, look: string, ...children: (Node | string)[]) => HTMLButtonElement} */
+export const button = (action, value, look, ...children) =>
+  /** @type {HTMLButtonElement} */ (html("button", { "data-do": action, "data-with": value, class: look }, ...children));
+
+/** Drawing replaces the buttons. The focus goes to the one with the same title or action, or to a neighbour.
+ * @param {() => void} draw */
+export function keepingFocus(draw) {
+  const focused = document.activeElement;
+  const holder = focused?.parentElement?.closest("[id]");
+  draw();
+  if (!(focused instanceof HTMLElement) || focused.isConnected || document.activeElement !== document.body) return;
+  const near = [...holder?.querySelectorAll("button") ?? []].filter((each) => !each.disabled);
+  const alike = near.filter(({ dataset }) => dataset.do === focused.dataset.do);
+  const sameTitle = near.find(({ title }) => title !== "" && title === focused.title);
+  const heir = sameTitle ?? alike.find(({ dataset }) => dataset.with === focused.dataset.with) ?? alike[0];
+  (heir ?? [...byId("stage").querySelectorAll("button")].find((each) => !each.disabled))?.focus({ preventScroll: true });
+}
+
+/** Copies the text, and says so on the button. @type {(text: string, pressed: HTMLElement) => Promise<void>} */
+export async function copy(text, pressed) {
+  try {
+    await navigator.clipboard.writeText(text);
+  } catch { // a room's page comes over plain HTTP, where only the older way works
+    const field = /** @type {HTMLTextAreaElement} */ (html("textarea", { readonly: "" }, text));
+    pressed.after(field);
+    field.select();
+    if (!document.execCommand("copy")) throw new Error(say("trouble.copy"));
+    field.remove();
+    pressed.focus();
+  }
+  const note = html("span", { role: "status" }, ` ✓ ${say("script.copied")}`);
+  pressed.append(note);
+  setTimeout(() => note.remove(), 1500);
+}

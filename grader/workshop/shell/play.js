@@ -1,0 +1,178 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// Turns clicks and addresses into positions, one at a time. It owns the current position.
+import { addressOf, fieldsOf } from "./address.js";
+import { copy } from "./buttons.js";
+import { byId } from "./dom.js";
+import { firstMoveOf, game, movesOf, scriptOf, setGame } from "./game.js";
+import { chooseLanguage, show, showLevels, showTrouble } from "./screen.js";
+import { loadSetup, setup, troubleOf } from "./setup.js";
+import { mergeWins, recordWin, rememberedPosition, rememberPosition } from "./store.js";
+import { language, loadWords, say } from "./words.js";
+
+/** @import {Game, Position} from "./game.js" */
+
+/** @type {Position} */
+let position;
+let hintsShown = 0;
+let isLanguageChosen = false;
+let queue = Promise.resolve();
+
+export const currentPosition = () => position;
+
+/** For an action of the game that changes the picture, but not the position. */
+export const showAgain = () => show(position, hintsShown, false);
+
+const editor = () => /** @type {HTMLTextAreaElement | null} */ (document.getElementById("script"));
+
+/** The state marks the entry as the page's own, so that Back to a level's start does not resume the level.
+ * @param {"pushState" | "replaceState"} how */
+const writeAddress = (how) => history[how]("own", "", addressOf(position) + (isLanguageChosen ? `&lang=${language()}` : ""));
+
+/** A link that is only looked at does not replace the stored position, and the learner's own code has none.
+ * @param {boolean} isPlayed */
+function remember(isPlayed) {
+  const { level, commands } = position;
+  const isOwnCode = setup.native && level !== "0" && !game.levels.includes(game.listedAs?.(level) ?? level);
+  if (isPlayed || commands.length > firstMoveOf(commands)) rememberPosition(level, addressOf(position), isPlayed && !isOwnCode);
+}
+
+/** @param {Position} next */
+function arrive(next, isMove = false) {
+  if (next.level !== position?.level) hintsShown = 0;
+  if (game.isWon(next)) recordWin(next.level, movesOf(next));
+  game.onArrival?.(next, position);
+  position = next;
+  remember(false);
+  const field = editor();
+  if (field) field.value = game.scriptOf?.(next.commands) ?? next.commands.join("\n");
+  show(position, hintsShown, isMove);
+}
+
+/** Shows the position, and adds it to the browser's history. @param {Position} next */
+export function navigate(next, isMove = false) {
+  arrive(next, isMove);
+  remember(true);
+  writeAddress("pushState");
+}
+
+/** @param {number} at */
+async function goTo(at) {
+  navigate(await game.positionAt(position.level, position.commands, at), at === position.at + 1);
+}
+
+/** @param {string} command */
+export async function makeMove(command) {
+  const { level, commands, at } = position;
+  if (movesOf(position) >= game.movesMax(level)) throw new Error(say("trouble.moves", game.movesMax(level)));
+  const isRedo = commands[at] === command;
+  navigate(await game.positionAt(level, isRedo ? commands : [...commands.slice(0, at), command], at + 1), true);
+}
+
+/** Where the player left the level, or else its start. @param {string} level */
+async function resume(level) {
+  const { script, at } = fieldsOf(rememberedPosition(level));
+  const left = script ? await game.open(level, script, at).catch(() => undefined) : undefined;
+  return left?.level === level ? left : game.open(level, "", Infinity);
+}
+
+/** @type {Record<string, (value: string, pressed: HTMLElement) => unknown>} */
+const actions = {
+  move: makeMove,
+  go: (at) => goTo(Number(at)),
+  undo: () => goTo(position.at - 1),
+  redo: () => goTo(position.at + 1),
+  reset: () => goTo(firstMoveOf(position.commands)),
+  run: async () => navigate(await game.open(position.level, editor()?.value ?? "", Infinity)),
+  "copy-script": (_, pressed) => copy(game.copyOf?.(position) ?? scriptOf(position.commands.slice(0, position.at)), pressed),
+  "copy-link": (_, pressed) => copy(new URL(addressOf(position), location.href).href, pressed),
+  challenge(_, pressed) {
+    const link = new URL(`#level=${position.level}`, setup.address ?? location.href);
+    return copy(say("win.boast", position.level, movesOf(position), link), pressed);
+  },
+  async level(level) {
+    arrive(await resume(level));
+    writeAddress("pushState");
+    scrollTo(0, 0);
+  },
+  hint() {
+    ++hintsShown;
+    showAgain();
+  },
+  language() {
+    isLanguageChosen = true;
+    chooseLanguage(language() === "zh" ? "en" : "zh");
+    showAgain();
+    writeAddress("replaceState");
+  },
+};
+
+/** A script that is refused opens its level without it, and waits in the editor. */
+async function openAddress() {
+  const fields = fieldsOf(location.hash);
+  const isNamed = Boolean(fields.level || fields.script);
+  const { level = "0", script = "" } = isNamed ? fields : setup;
+  if (fields.lang) {
+    isLanguageChosen = true;
+    chooseLanguage(fields.lang);
+  }
+  const field = editor();
+  try {
+    if (!game.isLevel(level)) throw new Error(say("trouble.level"));
+    arrive(await (script || history.state === "own" ? game.open(level, script, fields.at) : resume(level)));
+    // At home a reload without an address opens what the command has named, which may have changed.
+    if (!script && (isNamed || !setup.native)) writeAddress("replaceState");
+  } catch (error) {
+    arrive({ ...await game.open(game.isLevel(level) ? level : "0", "", Infinity), trouble: troubleOf(error) });
+    if (field) field.value = script;
+  }
+  const isListed = level === "0" || game.levels.includes(game.listedAs?.(level) ?? level);
+  if (script && (position.trouble || (setup.native && !isListed))) field?.closest("details")?.setAttribute("open", "");
+}
+
+/** Runs one piece of work at a time. If it fails, the position stays.
+ * @type {(work: () => unknown, command?: string) => void} */
+export function attempt(work, command) {
+  queue = queue.then(async () => {
+    byId("game").setAttribute("aria-busy", "true");
+    try {
+      await work();
+    } catch (error) {
+      showTrouble(troubleOf(error, command));
+      byId("loading").textContent = troubleOf(error);
+    }
+    byId("game").setAttribute("aria-busy", "false");
+  });
+}
+
+/** @param {MouseEvent} event */
+function onClick({ target }) {
+  const pressed = target instanceof Element ? target.closest("button") : null;
+  const { do: action, with: value = "" } = pressed?.dataset ?? {};
+  // While a move is under way, the buttons are still those of the position before it.
+  if (!pressed || !action || !position || byId("game").getAttribute("aria-busy") === "true") return;
+  attempt(() => (game.actions?.[action] ?? actions[action])(value, pressed), action === "move" ? value : undefined);
+}
+
+/** @param {StorageEvent} event */
+function onOtherTab({ key }) {
+  if (key !== game.key) return;
+  mergeWins();
+  if (position) showLevels(position.level);
+}
+
+/** @type {<View>(chosen: Game<View>) => void} */
+export function startGame(chosen) {
+  setGame(chosen);
+  mergeWins();
+  document.addEventListener("click", onClick);
+  addEventListener("hashchange", () => attempt(openAddress));
+  addEventListener("storage", onOtherTab);
+  attempt(async () => {
+    await Promise.all([loadSetup(), loadWords(game.hintsFile)]);
+    chooseLanguage(setup.language ?? navigator.language);
+    await game.load?.();
+    await openAddress();
+  });
+}
