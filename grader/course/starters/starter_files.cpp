@@ -36,11 +36,23 @@ bool is_ours(const fs::path& root, const Starter& starter, const std::string& te
          is_committed_starter(root, starter, text);
 }
 
+// What an editor, a file manager or `patch` leaves behind is no part of the course.
+std::vector<fs::path> sources_of_starters(const fs::path& folder) {
+  std::vector<fs::path> files = files_under(folder);
+  std::erase_if(files, [](const fs::path& file) {
+    const std::string name = file.filename().string();
+    for (const char* const ending : {"~", ".bak", ".orig", ".rej", ".save", ".swp", ".tmp"})
+      if (name.ends_with(ending)) return true;
+    return name.starts_with('.') || name.starts_with('#');
+  });
+  return files;
+}
+
 // A handout has no solutions to derive them from, and brings them as they are.
 std::vector<Starter> handed_starters(const fs::path& root, const Lab& lab) {
   const fs::path folder = root / starters_of_handouts / lab.folder / "src";
   std::vector<Starter> starters;
-  for (const fs::path& file : files_under(folder)) {
+  for (const fs::path& file : sources_of_starters(folder)) {
     const std::string inside = file.lexically_relative(folder).generic_string();
     starters.push_back({"labs/" + lab.folder + "/src/" + inside, "", read_text(file), {}});
   }
@@ -53,7 +65,7 @@ std::vector<Starter> derive_starters(const fs::path& root, const Lab& lab) {
   const fs::path folder = root / "solutions" / lab.folder / "src";
   if (!fs::exists(folder)) return handed_starters(root, lab);
   std::vector<Starter> starters;
-  for (const fs::path& file : files_under(folder)) {
+  for (const fs::path& file : sources_of_starters(folder)) {
     Starter starter;
     const std::string inside = file.lexically_relative(folder).generic_string();
     starter.solution = "solutions/" + lab.folder + "/src/" + inside;

@@ -177,6 +177,20 @@ TEST_CASE("Writing starters never overwrites what a learner edited") {
   CHECK(folder.read("backup/" + file) == "my own work\n");
 }
 
+TEST_CASE("A backup file among the solutions is no starter") {
+  load_catalogue(PATINA_ROOT);
+  const TempFolder folder;
+  const std::string sources = "solutions/03-raft/src/";
+  for (const char* name : {"log.hpp", "log.hpp.orig", "log.hpp.rej", "log.hpp~", "log.hpp.bak",
+                           ".log.hpp.swp", "#log.hpp#", ".DS_Store"})
+    folder.write(sources + name, solution);
+  Lab lab;
+  lab.folder = "03-raft";
+  const auto starters = derive_starters(folder.path(), lab);
+  REQUIRE(starters.size() == 1);
+  CHECK(starters[0].path == "labs/03-raft/src/log.hpp");
+}
+
 TEST_CASE("Work that a learner has committed is no starter") {
   load_catalogue(PATINA_ROOT);
   const TempFolder folder;
