@@ -18,6 +18,7 @@
 #include <grader/engine/judge/misconceptions.hpp>
 #include <grader/engine/judge/run_program.hpp>
 #include <grader/engine/judge/score.hpp>
+#include <grader/engine/judge/step_commands.hpp>
 #include <grader/engine/judge/symbol_gate.hpp>
 #include <grader/engine/os/os.hpp>
 #include <grader/engine/os/workers.hpp>
@@ -253,6 +254,7 @@ RunResult judge(const Course& course, const Request& request, const Progress& pr
   const auto run_start = Clock::now();
   if (is_configured) run_all(course, request, programs, progress);
   run.run_ms = ms_since(run_start);
+  complete_step_commands(run);
   for (const Program& program : programs) attach_warnings(course, program);
   const bool are_own = !request.tests.empty() && request.tests.front()->is_own();
   if (request.tree == Tree::labs && !are_own) {

@@ -29,7 +29,7 @@ using testkit::Lines;
 
 constexpr const char* usage = R"(usage: ./grade play 03 step [WHAT] [-- --port NUMBER]
   (nothing), or 3j                 the game Break Raft
-  3j.01 to 3j.08                   a level, with your script from attacks.txt
+  3j.01 to 3j.08 [FILE]            a level, with its script from your attacks.txt or from FILE
   3a to 3i                         your own Raft, with the rules up to this task
   FILE|COMMANDS [TASK] [until=N]   the same, after a script or its first N commands)";
 
@@ -61,13 +61,20 @@ int serve_pipe() {
   return 0;
 }
 
-Opening open_attack(const std::string& root, const std::string& test) {
-  if (test.size() != 5 || test < "3j.01" || test > "3j.08") throw std::invalid_argument(usage);
+Opening open_attack(const std::string& root, const Lines& words) {
+  const std::string& test = words[0];
+  if (words.size() > 2 || test.size() != 5 || test < "3j.01" || test > "3j.08")
+    throw std::invalid_argument(usage);
+  const std::filesystem::path file =
+      words.size() == 2 ? words[1] : root + "/labs/03-raft/src/attacks.txt";
+  if (!std::filesystem::is_regular_file(file))
+    throw std::invalid_argument(file.string() + ": there is no such file");
   std::ostringstream text;
-  text << std::ifstream(root + "/labs/03-raft/src/attacks.txt").rdbuf();
+  text << std::ifstream(file).rdbuf();
   const Script script = read_script(text.str(), test.back() - '0');
   if (!script.error.empty())
-    throw std::invalid_argument("attacks.txt:" + std::to_string(script.line) + ": " + script.error);
+    throw std::invalid_argument(file.filename().string() + ":" + std::to_string(script.line) +
+                                ": " + script.error);
   return {test.substr(4), script};
 }
 
@@ -89,7 +96,7 @@ Opening open_script(Lines words) {
 
 Opening opening_of(const std::string& root, const Lines& words) {
   if (words.empty() || words == Lines{"3j"}) return {"0", {}};
-  if (words.size() == 1 && words[0].starts_with("3j.")) return open_attack(root, words[0]);
+  if (words[0].starts_with("3j.")) return open_attack(root, words);
   return open_script(words);
 }
 
