@@ -39,9 +39,9 @@ jobs:
       - uses: actions/configure-pages@v6
         id: pages
       - run: CONDA_EXE="$CONDA/bin/conda" grader/site/game.py --install
-      - run: grader/site/build.py --base "$BASE"
+      - run: grader/site/build.py --address "$ADDRESS"
         env:
-          BASE: ${{ steps.pages.outputs.base_path }}
+          ADDRESS: ${{ steps.pages.outputs.base_url }}
       - uses: actions/upload-pages-artifact@v5
         with:
           path: build/site/dist

@@ -13,6 +13,7 @@ import shutil
 import subprocess
 import sys
 from pathlib import Path
+from urllib.parse import urlsplit
 
 sys.dont_write_bytecode = True
 
@@ -20,6 +21,7 @@ import contents  # noqa: E402
 import drawings  # noqa: E402
 import game  # noqa: E402
 import pages  # noqa: E402
+import previews  # noqa: E402
 import redirects  # noqa: E402
 
 HERE = Path(__file__).resolve().parent
@@ -27,7 +29,7 @@ ROOT = HERE.parents[1]
 WORK = ROOT / "build/site"
 
 
-def build(base: str) -> None:
+def build(base: str, address: str | None) -> None:
     has_game = game.get_emscripten(may_install=False)
     if not has_game:
         print(f"The site will lack the game, which needs emscripten 4. {game.HOW_TO_INSTALL}", flush=True)
@@ -52,6 +54,9 @@ def build(base: str) -> None:
     output = (WORK / "dist").resolve()  # in the dev container it is a link
     subprocess.run([WORK / "node_modules/.bin/vitepress", "build", source, "--outDir", output],
                    env={**os.environ, "PATINA_SITE": json.dumps(settings)}, cwd=WORK, check=True)
+    previews.add(output, ROOT / "docs/pictures", address or base)
+    if address:
+        game.tell_address(output, address)
 
 
 def serve(port: int) -> None:
@@ -67,13 +72,17 @@ def serve(port: int) -> None:
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--port", type=int, default=4173, help="where to serve it (default: %(default)s)")
-    parser.add_argument("--base", metavar="PATH", help="only build, for a web server's path such as / or /patina")
+    place = parser.add_mutually_exclusive_group()
+    place.add_argument("--base", metavar="PATH", help="only build, for a web server's path such as / or /patina")
+    place.add_argument("--address", metavar="URL", type=previews.site_address,
+                       help="only build, for a public address; the previews of links need it")
     options = parser.parse_args()
+    base = urlsplit(options.address).path if options.address else options.base
     if not shutil.which("npm"):
         sys.exit("The site needs Node.js 18 or newer, with npm. Install the package npm, and run this again.")
     try:
-        build(f"/{(options.base or '').strip('/')}/".replace("//", "/"))
-        if options.base is None:
+        build(f"/{(base or '').strip('/')}/".replace("//", "/"), options.address)
+        if base is None:
             serve(options.port)
     except subprocess.CalledProcessError as error:
         sys.exit(f"The site was not built: {Path(error.cmd[0]).name} failed, and says why above.")

@@ -13,6 +13,10 @@ import subprocess
 import sys
 from pathlib import Path
 
+sys.dont_write_bytecode = True
+
+import previews  # noqa: E402
+
 ROOT = Path(__file__).resolve().parents[2]
 OUTPUT = ROOT / "build/game"
 ENVIRONMENT = ROOT / "build/.emscripten"
@@ -107,13 +111,29 @@ def add_to_site(public: Path, base: str) -> None:
     (public / "game/setup.json").write_text(json.dumps({"course": base}))
 
 
+def write_address(game: Path, site: str) -> None:
+    file = game / "setup.json"
+    file.write_text(json.dumps({**json.loads(file.read_text()), "address": f"{site}{game.name}/"}))
+
+
+def tell_address(built: Path, site: str) -> None:
+    """Each game of the built site learns its public address, which a copy in a room puts into shared links."""
+    for file in built.glob("*/setup.json"):
+        write_address(file.parent, site)
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--install", action="store_true", help="install emscripten without asking")
+    parser.add_argument("--address", metavar="URL", type=previews.site_address,
+                        help="the published site of the course, to which shared links then lead")
+    options = parser.parse_args()
     try:
-        if not get_emscripten(parser.parse_args().install):
+        if not get_emscripten(options.install):
             sys.exit(f"The game needs emscripten 4. {HOW_TO_INSTALL}")
         build()
+        if options.address:
+            write_address(OUTPUT, options.address)
     except subprocess.CalledProcessError as error:
         sys.exit(f"The game was not built: {Path(error.cmd[0]).name} failed, and says why above.")
     except KeyboardInterrupt:

@@ -15,5 +15,5 @@ def game_build(root, run):
 @pytest.fixture(scope="session")
 def built_site(root, run, need, game_build):
     need("npm")
-    run(root / "grader/site/build.py", "--base", "/book")
+    run(root / "grader/site/build.py", "--address", "https://example.org/book")
     return root / "build/site/dist"
