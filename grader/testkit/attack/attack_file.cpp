@@ -78,14 +78,22 @@ class CommandChecker {
       if (fits(command, syntax)) return remember(command);
       usage = syntax.usage;
     }
-    if (usage.empty() && !is_attack()) return "this task has no such command. See script.hpp";
-    if (usage.empty()) return "this task has no such command. The top of attacks.txt lists them";
+    if (usage.empty()) return "there is no such command. The commands are " + command_names();
     if (command.verb == "nodes" || command.verb == "back" || command.verb == "stabilize")
       return "write " + usage;
     return "write " + usage + ". The nodes are 1 to " + std::to_string(nodes_);
   }
 
  private:
+  std::string command_names() const {
+    std::set<std::string_view> names;
+    for (const Syntax& syntax : syntaxes)
+      if (syntax.tasks.find(task_) != std::string_view::npos) names.insert(syntax.name);
+    std::string list;
+    for (const std::string_view name : names) list.append(list.empty() ? "" : ", ").append(name);
+    return list;
+  }
+
   bool fits(const std::string& word, char kind) const {
     if (kind == 'n') return is_number(word, 1, nodes_);
     if (kind == 's') return is_number(word, 3, 5);

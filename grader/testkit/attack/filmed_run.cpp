@@ -18,6 +18,7 @@ Record message_record(std::string_view type, const raft::Message& message) {
       .add("to", number_of(message.to))
       .add("term", number_of(message.term))
       .add("index", number_of(message.log_index))
+      .add("log_term", number_of(message.log_term))
       .add("granted", message.is_granted)
       .add("entries", std::ssize(message.entries))
       .add("text", describe(message));
@@ -56,6 +57,11 @@ Record FilmedRun::node_record(std::string_view type, std::uint64_t id) {
       .add("away", nodes().away.contains(id));
 }
 
+void FilmedRun::on_sent(const raft::Message& message) {
+  WatchedRun::on_sent(message);
+  if (frames_ > 0) records_.push_back(message_record("sent", message));
+}
+
 void FilmedRun::on_lost(const raft::Message& message) { note_fate("loss", message); }
 
 void FilmedRun::on_arrival(const raft::Message& message) {
@@ -66,6 +72,7 @@ void FilmedRun::on_arrival(const raft::Message& message) {
 
 void FilmedRun::after_input(const raft::Solo& node) {
   WatchedRun::after_input(node);
+  if (frames_ > 0) records_.push_back(node_record("after", node.config().id.value()));
   if (node.reads.empty()) return;
   records_.push_back(Record("read")
                          .add("node", number_of(node.config().id))

@@ -22,6 +22,7 @@ class FilmedRun final : public WatchedRun {
   Record node_record(std::string_view type, std::uint64_t id);
 
  private:
+  void on_sent(const raft::Message& message) override;
   void on_lost(const raft::Message& message) override;
   void on_arrival(const raft::Message& message) override;
   void after_input(const raft::Solo& node) override;

@@ -105,6 +105,18 @@ def test_keyboard_addresses_motion_and_axe(game, browse):
         browse("use.mjs", url)
 
 
+@pytest.mark.parametrize("browser", BROWSERS)
+def test_a_phone_shows_the_logs_and_the_clue_in_every_level(game, browse, browser):
+    with served(game) as url:
+        browse("phone.mjs", url, browser)
+
+
+@pytest.mark.parametrize("browser", BROWSERS)
+def test_wins_and_positions_survive_two_tabs(game, browse, browser):
+    with served(game) as url:
+        browse("tabs.mjs", url, browser)
+
+
 def test_the_download_is_small(game, record_property):
     size = sum(len(gzip.compress(file.read_bytes())) for file in game.iterdir())
     record_property("bytes", size)
@@ -154,3 +166,14 @@ def test_the_command_in_a_report_opens_the_failing_step(course, grade, run, need
         opened, before = browse("look.mjs", page.url)
     assert "A committed entry is lost" in opened and "A committed entry is lost" not in before
     assert "entry is lost" in grade("play", "03", "script", command[-1], course=course, status=1).stdout
+
+
+def test_a_step_command_has_the_tree_of_its_run(course, grade, run, need):
+    run(need("patch"), "-b", "-p1", "-i", course / "grader/mutants/03-raft/3b-commits-old-term.diff", cwd=course)
+    report = grade("run", "3b.48", "--tree", "solutions", course=course, status=1).stdout
+    shown = grade("show", "3j.05", "--tree", "solutions", "--text", course=course).stdout
+    for text, pattern in ((report, r'"[^"]*"'), (shown, "3j.*")):
+        command = shlex.split(re.search(rf"\./grade play 03 step --tree solutions {pattern}", text)[0])
+        with stepper(*command, "--", course=course) as page:
+            opening = json.loads(page.send("/setup.json"))
+            assert page.records(f"{opening['level']} {opening['script']}", "harm")

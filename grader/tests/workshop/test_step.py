@@ -11,6 +11,7 @@ from course_files import ROOT, write_script
 from rooms import PROGRAM
 from stepper import TARGET, reference_attacks, stepper
 
+HERE = ROOT / "grader/tests/workshop"
 GAME = ROOT / "grader/workshop/game"
 TRANSCRIPTS = ROOT / "labs/03-raft/tests/transcripts"
 # No Raft can reach this start: the logs agree at index 2, and differ before it.
@@ -70,10 +71,16 @@ def test_a_wrapped_script_brings_its_task_and_is_judged(page, programs, run):
     "3b nodes 99999", "3b start 1 term=1 log=2", "3b start 1 term=2 log=2,1", "3b back; start 1", "3c compact 1 1",
     "3b nodes 3 task=3e", "0 campaign 1; stabilize" + "; tick 1 40" * 20], ids=lambda wanted: wanted[:30])
 def test_a_bad_script_is_refused(page, wanted):
-    assert len(page.records(wanted, "error")) == 1
+    [error] = page.records(wanted, "error")
+    assert not re.search(r"\w\.(txt|hpp)", error["text"]), "a visitor of the site has no file of the course"
+
+
+def test_an_unknown_command_gets_the_list_of_commands(page):
+    assert "away, back, beat, campaign, deliver" in page.records("1 jump 1", "error")[0]["text"]
 
 
 @pytest.mark.parametrize("words, cause", [
+    (["3j.01", "nowhere.txt"], "no such file"),
     (["3j.09"], "usage"), (["3z"], "no such task"), (["nowhere.txt"], "no such file"), (["jump 1"], "`jump 1`"),
     ([TRANSCRIPTS], "no text file"), (["back", "until=x"], "usage")])
 def test_a_bad_command_line_opens_no_page(programs, run, words, cause):
@@ -94,5 +101,22 @@ def test_every_sentence_and_hint_is_in_both_languages(page):
         return {name: set(re.findall(r"\{\d\}", text)) for name, text in json.loads(page.send(file)).items()}
 
     assert placeholders("/zh.json") == placeholders("/en.json")
+    assert placeholders("/shell.zh.json") == placeholders("/shell.en.json")
     hints = json.loads(page.send("/3j-hints.json"))
     assert [len(hints[language][level]) for language in ("en", "zh") for level in "12345678"] == [3] * 16
+
+
+def test_every_setback_has_its_reason(programs, run, need):
+    run(need("node"), HERE / "narration.test.mjs", programs["step"])
+
+
+def test_the_shell_merges_wins_and_shares_public_links(run, need):
+    run(need("node"), HERE / "shell.test.mjs")
+
+
+def test_no_file_of_a_game_is_hidden_by_the_shell():
+    shell = {file.name for file in (GAME.parent / "shell").iterdir()} | {"base.css", "setup.json"}
+    games = [stub.parent for stub in GAME.parent.glob("*/shell.js") if stub.parent.name != "shell"]
+    assert GAME in games
+    for game in games:
+        assert shell & {file.name for file in game.iterdir()} == {"shell.js"}

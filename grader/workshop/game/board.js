@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Draws one frame: the nodes in a ring, and on each link the oldest message in flight. A tap selects either, and a
-// second tap delivers the message.
-import { isOldLeader, majorityOf } from "./engine.js";
+// Draws one frame: the nodes in a ring, and on each link the oldest message in flight, or the selected one. A tap
+// selects a node or a message, and a second tap delivers the message.
 import { icon, onLinkOf, operandsOf, sentenceOf, tokenOf } from "./parts.js";
 import { button, byId, html, say, svg } from "./shell.js";
+import { isOldLeader, majorityOf } from "./view.js";
 
-/** @import {Frame, Harm, Message, RaftNode} from "./engine.js" */
+/** @import {Frame, Harm, Message, RaftNode} from "./view.js" */
 /** @typedef {{x: number, y: number}} Point */
 
 export const flightMs = 280;
@@ -17,9 +17,9 @@ class Ring {
   /** @param {number} count of nodes */
   constructor(count) {
     this.count = count;
-    this.height = count <= 3 ? 74 : 96;
+    this.height = count <= 3 ? 62 : 96;
     this.hasLanes = count === 4 || count === 5;
-    this.nodeRadius = count <= 3 ? 12.5 : count <= 5 ? 11 : 9;
+    this.nodeRadius = count <= 3 ? 11.5 : count <= 5 ? 11 : 9;
   }
 
   /** @param {number} id */
@@ -143,13 +143,15 @@ export function drawBoard(frame, selected, harm, before) {
   const ring = new Ring(frame.nodes.length);
   /** @param {Message[]} all */
   const oldestOf = (all) => all.filter((one) => frame.nodes[one.to - 1] && onLinkOf(all, one)[0] === one);
+  const chosen = frame.messages.find((message) => operandsOf(frame.messages, message) === selected);
   const oldest = oldestOf(frame.messages);
+  const shown = oldest.map((one) => (chosen?.from === one.from && chosen.to === one.to ? chosen : one));
   const longest = Math.max(...oldest.map((message) => onLinkOf(frame.messages, message).length));
   byId("board").className = ring.count <= 3 ? "few" : ring.count <= 5 ? "many" : "many crowd";
   byId("board").replaceChildren(drawLinks(ring, frame, oldest),
     longest > 1 ? html("p", { class: "legend" }, html("small", {}, `+${longest - 1}`), " ", say("board.queue")) : "",
     ...frame.nodes.map((node) => drawNode(ring, frame, node, selected, harm)),
-    ...oldest.map((message) => drawMessage(ring, frame, message, selected, before)),
+    ...shown.map((message) => drawMessage(ring, frame, message, selected, before)),
     ...oldestOf(before?.fates ?? []).map((message) => drawFate(ring, message)));
 }
 

@@ -18,8 +18,7 @@ export function drawMission({ level, at }) {
       html("p", {}, say(`${name}.text`))];
   }
   const brief = attack.goal === "any" ? say("mission.secret", say(`${level}.commit`)) : say(`${level}.bug`);
-  return [...drawBrief(level, brief, say(`goal.${attack.goal}`)),
-    ...(level === "2" ? [labelled(say("mission.move"), say("2.move"))] : [])];
+  return drawBrief(level, brief, say(level === "2" ? "2.goal" : `goal.${attack.goal}`));
 }
 
 /** Nothing while the run goes on. @param {Position} position */

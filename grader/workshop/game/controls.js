@@ -3,7 +3,7 @@
 
 // The buttons that make moves. A move is one command of a script.
 import { isTask } from "./levels.js";
-import { icon, operandsOf, sentenceOf, tokenOf } from "./parts.js";
+import { icon, onLinkOf, operandsOf, sentenceOf, tokenOf } from "./parts.js";
 import { button, html, say } from "./shell.js";
 
 /** @import {Position} from "./position.js" */
@@ -35,14 +35,31 @@ const movesOfMessage = (operands) => [`deliver ${operands}`, `deliver ${operands
 /** @param {string} move */
 const nameOf = (move) => (move.endsWith(" twice") ? "twice" : move.split(" ")[0]);
 
+/** The messages that wait on one link, if there are several: the board shows only one of them.
+ * @type {(position: Position, selected: string) => Element[]} */
+function drawQueue({ view: { now: { messages } } }, selected) {
+  const chosen = messages.find((message) => operandsOf(messages, message) === selected);
+  const queue = chosen ? onLinkOf(messages, chosen) : [];
+  if (queue.length < 2) return [];
+  return [html("div", { id: "queue", role: "group", "aria-label": say("label.queue") }, ...queue.map((message) => {
+    const term = say("node.term", message.term);
+    const made = button("select", operandsOf(messages, message), "", tokenOf(message), html("small", {}, term));
+    made.title = `${sentenceOf(message)} (${term})`;
+    made.setAttribute("aria-label", made.title);
+    made.setAttribute("aria-pressed", String(message === chosen));
+    return made;
+  }))];
+}
+
 /** @type {(position: Position, selected: string) => Element[]} */
 export function drawActions(position, selected) {
   const [node, receiver] = selected.split(" ");
   const moves = receiver ? movesOfMessage(selected) : movesOfNode(position, Number(node));
-  return [html("b", {}, receiver ? `n${node}→n${receiver}` : `n${node}`), ...moves.map((move) => {
+  const buttons = moves.map((move) => {
     const name = nameOf(move);
     return button("move", move, "", icon(name), html("span", {}, say(`do.${name}`)), html("small", {}, say(`does.${name}`)));
-  })];
+  });
+  return [html("b", {}, receiver ? `n${node}→n${receiver}` : `n${node}`), ...drawQueue(position, selected), ...buttons];
 }
 
 /** @param {Position} position */

@@ -17,8 +17,11 @@ export const attacks = new Map([
   ["8", { shortest: 10, goal: "any", report: "tikv/tikv/issues/1610" }],
 ]);
 
+/** The first nine moves are an election and a write. The others are what levels 3 and 4 need. */
 export const lesson = ["campaign 1", "campaign 3", "deliver 1 2", "restart 2", "deliver 3 2", "deliver 2 1",
-  "stabilize", "propose 1 a", "stabilize"];
+  "stabilize", "propose 1 a", "stabilize",
+  "away 1", "propose 1 b", "campaign 2", "stabilize", "read 1 1", "back", "stabilize",
+  "campaign 1", "stabilize", "campaign 2", "stabilize"];
 
 /** @param {string} level */
 export const isTask = (level) => /^3[a-i]$/.test(level);

@@ -4,7 +4,7 @@
 // The small parts that the board and the panels share.
 import { html, iconOf, say } from "./shell.js";
 
-/** @import {Message} from "./engine.js" */
+/** @import {Message} from "./view.js" */
 
 /** @type {Record<string, string>} */
 const icons = {

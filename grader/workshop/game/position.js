@@ -6,7 +6,7 @@ import { viewOf } from "./engine.js";
 import { attacks, lesson } from "./levels.js";
 import { ProgramFailure, troubleOf } from "./shell.js";
 
-/** @import {View} from "./engine.js" */
+/** @import {View} from "./view.js" */
 /** @typedef {import("./shell.js").Position<View>} Position */
 
 /** @param {string} level */

@@ -29,7 +29,11 @@ export function keepSelection(next, previous) {
 }
 
 /** The node or the message that offers this move once it is selected. @param {string} command */
-export const wayTo = (command) => document.querySelector(`#board [data-with="${command.match(/\d( \d)?/)?.[0]}"]`);
+export function wayTo(command) {
+  const [verb, node, receiver] = command.split(" ");
+  if (verb === "back") return document.querySelector("#board .away");
+  return document.querySelector(`#board [data-with="${verb === "deliver" ? `${node} ${receiver}` : node}"]`);
+}
 
 /** @type {(position: Position, at: number, isMove: boolean, finish?: () => void) => void} */
 function showFrame(position, at, isMove, finish) {
@@ -37,6 +41,7 @@ function showFrame(position, at, isMove, finish) {
   const isLast = at === frames.length - 1;
   drawBoard(frames[at], selected, isLast ? harm : undefined, isMove ? frames[at - 1] : undefined);
   byId("logs").replaceChildren(...drawLogs(frames[at], isLast ? harm : undefined));
+  byId("logs").scrollLeft = byId("logs").scrollWidth; // the newest entries matter most
   restrictMoves(position);
   if (isLast) return finish?.();
   for (const passing of byId("board").querySelectorAll("button.message")) passing.setAttribute("disabled", "");
@@ -48,8 +53,10 @@ export function drawStage(position, isMove) {
   const { level, commands, at, view } = position;
   const lastFrame = view.frames.length - 1;
   clearTimeout(nextWave);
-  redraw(byId("story"), [language(), level, view.commands], () => drawStory(view));
+  redraw(byId("story"), [language(), level, view.commands], () => drawStory(view, level));
   byId("actions").replaceChildren(...drawActions(position, selected));
+  const chosen = document.querySelector("#queue [aria-pressed=true]");
+  if (chosen) byId("queue").scrollLeft = chosen.getBoundingClientRect().right - byId("queue").getBoundingClientRect().right + 24;
   redraw(byId("flight"), [language(), level, commands, at], () => drawFlight(position));
   if (!isMove || prefersStillness) return showFrame(position, lastFrame, false);
   return new Promise((finish) => {

@@ -2,9 +2,12 @@
 // Copyright The Patina Authors
 
 // A position in the page's address: #level=1&script=campaign+1;stabilize&at=1. Without `at`, all commands are played.
+// Nothing here needs a browser.
 import { scriptOf } from "./game.js";
 
 /** @import {Position} from "./game.js" */
+/** @typedef {{native?: boolean, course?: string, address?: string}} Place the fields of setup.json that say where */
+/** @typedef {{href: string, hostname: string}} Page */
 
 /** @param {Position} position */
 export function addressOf({ level, commands, at }) {
@@ -18,4 +21,22 @@ export function addressOf({ level, commands, at }) {
 export function fieldsOf(address) {
   const { level, script, at, lang } = Object.fromEntries(new URLSearchParams(address.slice(1)));
   return { level, script, at: /^\d+$/.test(at) ? Number(at) : Infinity, lang };
+}
+
+/** A room may serve a copy of the site's folder, without the site around it. @type {(place: Place, page: Page) => boolean} */
+const isOnSite = ({ course, address }, page) =>
+  course !== undefined && page.href.startsWith(new URL(course === "/" && address ? address : course, page.href).href);
+
+/** Where a friend can open this game. A room's or a laptop's own address is of no use outside its network.
+ * @type {(place: Place, page: Page) => string | undefined} */
+export function publicAddressOf(place, page) {
+  if (place.native) return undefined;
+  const isLocal = /^[\d.]+$|^[^.]*$|\.(local|localhost|lan|home|internal|arpa)$/.test(page.hostname);
+  return place.address ?? (isOnSite(place, page) || !isLocal ? page.href : undefined);
+}
+
+/** The course's home page, if it can be reached from here. @type {(place: Place, page: Page) => string | undefined} */
+export function courseOf(place, page) {
+  if (isOnSite(place, page)) return place.course;
+  return place.address && new URL("..", place.address).href;
 }

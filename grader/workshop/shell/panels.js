@@ -67,8 +67,12 @@ export function drawLevels(current) {
 /** @type {(level: string, shown: number) => Element[]} */
 export function drawHints(level, shown) {
   const hints = hintsOf(level);
-  return [...hints.slice(0, shown).map((hint, at) => labelled(say("mission.hint-number", at + 1), hint)),
-    ...(shown < hints.length ? [button("hint", "", "hint", say("mission.hint", shown + 1, hints.length))] : [])];
+  if (hints.length === 0) return [];
+  const told = hints.slice(0, shown).map((hint, at) =>
+    html("p", { class: "told" }, html("b", {}, say("mission.hint-number", at + 1)), " ", hint));
+  return [...told, shown < hints.length
+    ? button("hint", "", "hint", say("mission.hint", shown + 1, hints.length))
+    : button("hide-hints", "", "hint", say("mission.hide-hints"))];
 }
 
 const stepIcons = {

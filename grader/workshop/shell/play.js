@@ -2,7 +2,7 @@
 // Copyright The Patina Authors
 
 // Turns clicks and addresses into positions, one at a time. It owns the current position.
-import { addressOf, fieldsOf } from "./address.js";
+import { addressOf, fieldsOf, publicAddressOf } from "./address.js";
 import { copy } from "./buttons.js";
 import { byId } from "./dom.js";
 import { firstMoveOf, game, movesOf, scriptOf, setGame } from "./game.js";
@@ -86,9 +86,10 @@ const actions = {
   reset: () => goTo(firstMoveOf(position.commands)),
   run: async () => navigate(await game.open(position.level, editor()?.value ?? "", Infinity)),
   "copy-script": (_, pressed) => copy(game.copyOf?.(position) ?? scriptOf(position.commands.slice(0, position.at)), pressed),
-  "copy-link": (_, pressed) => copy(new URL(addressOf(position), location.href).href, pressed),
+  "copy-link": (_, pressed) => copy(new URL(addressOf(position), publicAddressOf(setup, location) ?? location.href).href, pressed),
   challenge(_, pressed) {
-    const link = new URL(`#level=${position.level}`, setup.address ?? location.href);
+    const address = publicAddressOf(setup, location);
+    const link = address ? new URL(`#level=${position.level}`, address) : say("win.no-link", say("title"));
     return copy(say("win.boast", position.level, movesOf(position), link), pressed);
   },
   async level(level) {
@@ -98,6 +99,10 @@ const actions = {
   },
   hint() {
     ++hintsShown;
+    showAgain();
+  },
+  "hide-hints"() {
+    hintsShown = 0;
     showAgain();
   },
   language() {

@@ -2,6 +2,7 @@
 // Copyright The Patina Authors
 
 // Where the page runs. ../step.cpp or the build of the static files writes setup.json.
+import { courseOf } from "./address.js";
 import { post } from "./dom.js";
 import { loadJson, say } from "./words.js";
 
@@ -18,7 +19,10 @@ import { loadJson, say } from "./words.js";
 /** @type {Setup} */
 export const setup = {};
 
-export const loadSetup = async () => Object.assign(setup, await loadJson("setup.json"));
+export async function loadSetup() {
+  Object.assign(setup, await loadJson("setup.json"));
+  setup.course = courseOf(setup, location);
+}
 
 /** The script is fine, but the program has crashed or hung. The shell names the move that did it. */
 export class ProgramFailure extends Error {}

@@ -15,15 +15,18 @@
 //                       course, levels, language         in the masthead
 //                       loading, game                    what shows before and after the start
 //                       mission, verdict, about          the shell fills them
+//                       first-screen                     optional: holds mission and play, and fills a phone's screen
 //                       stage                            the game fills it
 //                       bar, with trouble and steps      errors; Reset, Undo, Redo and the count of moves
 //                       editor, with moves and script    optional: the moves as a list and as text
 //                     An element with data-say="ID" gets that sentence as its text, and data-label="ID" as its label.
 //
 // A button says what it does in `data-do` and `data-with`, as button() writes them. The shell knows move (with a
-// command), go (with a count of commands), undo, redo, reset, level (with a level), hint, run, copy-script, copy-link,
-// challenge and language. A game adds its own in Game.actions. Only one action runs at a time. If it throws, the
-// position stays and the page shows the error's message.
+// command), go (with a count of commands), undo, redo, reset, level (with a level), hint, hide-hints, run, copy-script,
+// copy-link, challenge and language. A game adds its own in Game.actions. Only one action runs at a time. If it throws,
+// the position stays and the page shows the error's message.
+//
+// On the site, docs/pictures/FOLDER.png is the picture in the previews of links to the folder (grader/site/previews.py).
 //
 // setup.json (setup.js) says whether a native program computes the views. Then askProgram() reaches it through
 // ../step.cpp. Otherwise the game reads its own static files, for instance with loadJson().

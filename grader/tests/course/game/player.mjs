@@ -21,7 +21,7 @@ export const browser = await puppeteer.launch(isFirefox ? {
 export const page = await browser.newPage();
 page.on("pageerror", assert.ifError);
 // Chromium stands for a phone, and Firefox for a laptop.
-await page.setViewport(isFirefox ? { width: 1280, height: 800 } : { width: 390, height: 844, hasTouch: true });
+await page.setViewport(isFirefox ? { width: 1366, height: 768 } : { width: 390, height: 664, hasTouch: true });
 
 export const settled = () => page.waitForFunction(() => document.querySelector("#game[aria-busy=false]") !== null);
 export const textOf = (selector) => page.evaluate((wanted) => document.querySelector(wanted).textContent, selector);
@@ -47,9 +47,15 @@ export async function press(selector) {
   await settled();
 }
 
+/** Makes the move on the stage, without the list of messages below it. */
 export async function move(command) {
-  const [verb, node] = command.split(" ");
-  const control = verb === "propose" ? `[data-with^="propose ${node}"]` : `[data-with="${command}"]`;
-  if (!await has(control)) await press(verb === "back" ? ".node.away" : `.node[data-with="${node}"]`);
+  const [verb, node, receiver] = command.split(" ");
+  const control = `#play [data-do=move]${verb === "propose" ? `[data-with^="propose ${node}"]` : `[data-with="${command}"]`}`;
+  if (verb === "deliver" || verb === "lose") {
+    if (!await has(control)) await press(`#board [data-do=select][data-with^="${node} ${receiver}"]`);
+    if (!await has(control)) await press(`#queue [data-with="${command.replace(/^\w+ | twice$/g, "")}"]`);
+  } else if (!await has(control)) {
+    await press(verb === "back" ? ".node.away" : `.node[data-with="${node}"]`);
+  }
   await press(control);
 }

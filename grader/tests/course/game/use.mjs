@@ -8,7 +8,7 @@ import { browser, given, has, move, open, page, press, settled, textOf } from ".
 
 async function followsLessonByKeyboard() {
   await open();
-  for (let keys = 0; keys < 400 && await has(".wanted"); ++keys)
+  for (let keys = 0; keys < 900 && await has(".wanted"); ++keys)
     await page.keyboard.press(await has(".wanted:focus") ? "Enter" : "Tab");
   assert(await has("#verdict:focus"));
 }
@@ -52,9 +52,9 @@ async function refusesBadAddresses() {
 
 const findings = [];
 
-async function audit(fragment) {
+async function audit(fragment, ...buttons) {
   await open(fragment);
-  await press("#editor summary");
+  for (const selector of [...buttons, "#editor summary"]) await press(selector);
   await page.evaluate(axe.source);
   for (const [width, value] of [[1280, "light"], [390, "dark"]]) {
     await page.setViewport({ width, height: 844, hasTouch: true });
@@ -93,6 +93,7 @@ await audit(`#level=2&script=${given.attacks[2].join(";")}&at=4`);
 await audit(`#level=4&script=${given.attacks[4].join(";")}&at=6`);
 await audit(`#level=7&script=${given.attacks[7].join(";")}&lang=zh`);
 await audit(`#level=8&script=${given.attacks[8].join(";")}&at=9`);
+await audit(`#level=8&script=${given.attacks[8].join(";")}&at=6`, '.message[data-with^="1 2"]', "[data-do=hint]");
 await movesMessages();
 await worksWithoutHints();
 await browser.close();

@@ -33,7 +33,7 @@ if (!await has("#game")) { // the site's home page
 }
 await settled();
 await page.evaluate(timeClicks);
-for (let taps = 0; taps < 20 && await has(".wanted"); ++taps) await press(".wanted");
+for (let taps = 0; taps < 60 && await has(".wanted"); ++taps) await press(".wanted");
 assert.match(await textOf("#verdict"), /Lesson complete/);
 await press("#editor summary");
 

@@ -10,6 +10,7 @@
 //   frame            begins a picture: before the last command, between its waves, and at the end
 //   node, message    the picture's nodes, and its messages in flight
 //   arrival, loss, read    what happened after that picture
+//   after, sent      a node that has taken an input, such as an arrival, and what it has sent
 //   right            a node of the right Raft, if the two runs have differed
 //   harm             what ended the run
 //   end              how many commands were played
