@@ -51,7 +51,7 @@ std::string new_field(Random& random) {
 
 }  // namespace
 
-TEST_CASE("4a.h06 Random locks and records come back as they were, with new fields behind them",
+TEST_CASE("4a.h06 Random locks and records come back as they were, with new fields after them",
           "[4a.h06]") {
   Random random = Random::stream(9, "4a.h06");
   step("2000 locks and records, some with up to 3 fields that nobody knows yet");

@@ -30,7 +30,7 @@ TEST_CASE("5c.h01 A step that needs no sync waits for an earlier turn of its gro
   CHECK(node.on_disk() == std::vector<std::uint64_t>{1, 2});
 }
 
-TEST_CASE("5c.h02 A gap between a snapshot and the entries behind it is damage", "[5c.h02]") {
+TEST_CASE("5c.h02 A gap between a snapshot and the entries after it is damage", "[5c.h02]") {
   step("a snapshot up to entry 90 is followed by entry 91, 92 or 200");
   const auto snapshot = std::make_shared<const Snapshot>(Snapshot{Index{90}, Term{3}, {}, {}});
   for (const std::uint64_t next : {91, 92, 200}) {

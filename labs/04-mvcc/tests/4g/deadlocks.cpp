@@ -81,7 +81,7 @@ TEST_CASE("4g.17 When a key gets a new holder, the waiting transactions wait for
 }
 
 TEST_CASE(
-    "4g.28 A cycle is found behind any wait of a transaction, and names no wait that leads "
+    "4g.28 A cycle is found after any wait of a transaction, and names no wait that leads "
     "elsewhere",
     "[4g.28]") {
   Deadlocks deadlocks;

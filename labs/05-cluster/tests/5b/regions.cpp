@@ -101,7 +101,7 @@ TEST_CASE("5b.07 A command of the region's epoch changes rows, and not the regio
   CHECK(region == middle);
 }
 
-TEST_CASE("5b.08 A command that was proposed before a split and applied behind it changes nothing",
+TEST_CASE("5b.08 A command that was proposed before a split and applied after it changes nothing",
           "[5b.08]") {
   Region region = middle;
   testkit::step_about("regions.split", "the leader proposes a split at k, which is applied");

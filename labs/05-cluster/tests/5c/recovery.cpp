@@ -78,7 +78,7 @@ TEST_CASE("5c.08 Each group finds its own entries and its newest vote again", "[
   CHECK(groups->at(two).hard_state.vote == patina::raft::NodeId{2});
 }
 
-TEST_CASE("5c.09 An entry takes the place of the one at its index, and all behind that are gone",
+TEST_CASE("5c.09 An entry takes the place of the one at its index, and all after that are gone",
           "[5c.09]") {
   step("the log has entries 1 to 4 of term 1, and then entry 2 of term 2");
   const auto groups = recover({{one, entry(1, 1)},
@@ -89,7 +89,7 @@ TEST_CASE("5c.09 An entry takes the place of the one at its index, and all behin
   CHECK(entries(groups, one) == "1@1 2@2");
 }
 
-TEST_CASE("5c.10 A snapshot stands for the entries up to it, and keeps those behind it",
+TEST_CASE("5c.10 A snapshot stands for the entries up to it, and keeps those after it",
           "[5c.10]") {
   step("the log has entries 1 to 3, and then the group's own snapshot up to entry 2");
   const std::vector<LogRecord> log = {{one, entry(1, 1)}, {one, entry(2, 1)}, {one, entry(3, 1)}};

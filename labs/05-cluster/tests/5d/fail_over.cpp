@@ -53,7 +53,7 @@ bool has_overlap(const RegionMap& map) {
 
 }  // namespace
 
-TEST_CASE("5d.12 A node that leads again begins behind those that led meanwhile", "[5d.12]") {
+TEST_CASE("5d.12 A node that leads again begins after those that led meanwhile", "[5d.12]") {
   step("node 1 leads, and gives a timestamp");
   TimestampWindow one = leader_at_noon();
   REQUIRE(one.take(1, noon).has_value());

@@ -91,7 +91,7 @@ TEST_CASE("5d.04 A clock that goes back does not take timestamps back", "[5d.04]
   CHECK(*after > *before);
 }
 
-TEST_CASE("5d.05 No timestamp is given at or behind the end", "[5d.05]") {
+TEST_CASE("5d.05 No timestamp is given at or after the end", "[5d.05]") {
   step("there is room for five timestamps: ask for six, for five, and for one more");
   TimestampWindow window = leader_at(noon);
   window.applied(make_timestamp(noon) + 10);
@@ -102,7 +102,7 @@ TEST_CASE("5d.05 No timestamp is given at or behind the end", "[5d.05]") {
   CHECK_FALSE(window.take(1, noon + 1).has_value());
 }
 
-TEST_CASE("5d.06 A new leader begins behind all that the old one can still give (pd #4884)",
+TEST_CASE("5d.06 A new leader begins after all that the old one can still give (pd #4884)",
           "[5d.06]") {
   TimestampWindow old_leader = leader_at(noon);
   old_leader.applied(make_timestamp(noon + 3000));

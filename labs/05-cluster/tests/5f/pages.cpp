@@ -117,7 +117,7 @@ TEST_CASE("5f.22 A page without rows does not end the plan", "[5f.22]") {
   CHECK(pages.question(last).at.value() == 30);
 }
 
-TEST_CASE("5f.23 A plan is done at the end of its keys, and asks for no key behind them",
+TEST_CASE("5f.23 A plan is done at the end of its keys, and asks for no key after them",
           "[5f.23]") {
   const Region last{GroupId{2}, {"m", {}}, Epoch{2}};
   PlanPages pages(all_keys(), {"n", "t"}, Timestamp{30});
