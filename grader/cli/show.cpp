@@ -16,6 +16,7 @@
 #include <grader/report/drawings/show.hpp>
 #include <grader/report/drawings/sim_drawing.hpp>
 #include <grader/report/formats/report.hpp>
+#include <grader/report/printable.hpp>
 #include <grader/report/translated.hpp>
 
 #include <fmt/format.h>
@@ -39,6 +40,7 @@ struct ShowOptions {
 struct ShownRun {
   Capsule capsule;
   std::string event_log;
+  std::string state = {};  // what the test's fixtures noted, which no capsule holds
 };
 
 const Test& runnable_test(const Course& course, const std::string& id, Tree tree) {
@@ -50,6 +52,14 @@ const Test& runnable_test(const Course& course, const std::string& id, Tree tree
   if (test->is_hidden && tree == Tree::labs)
     throw UsageError(say("show.hidden", id, test->sibling));
   return *test;
+}
+
+std::string state_of(const TestResult& test) {
+  if (test.verdict != Verdict::wrong || !test.failure || test.failure->detail.empty()) return "";
+  std::string text = "\n" + say("report.detail") + "\n";
+  for (const std::string& line : lines_of(printable(test.failure->detail)))
+    text += "  | " + line + "\n";
+  return text;
 }
 
 // Judges the test; nothing if it did not come to run, and then says why.
@@ -66,7 +76,8 @@ std::optional<ShownRun> judge_test(Context& context, ShowOptions& options) {
   const Verdict verdict = test.verdict;
   const bool has_run = verdict != Verdict::build && verdict != Verdict::refused &&
                        verdict != Verdict::grader_error && verdict != Verdict::skipped;
-  if (has_run) return ShownRun{capsule_of(course, options.request, run), test.event_log};
+  if (has_run)
+    return ShownRun{capsule_of(course, options.request, run), test.event_log, state_of(test)};
   deliver(write_report(Format::text, run, course,
                        {context.use_color(), false, context.columns(), !context.is_terminal()}),
           "");
@@ -116,7 +127,7 @@ void show(Context& context, ShowOptions& options) {
   if (options.wants_all && run->event_log.empty() && !is_simulated(capsule))
     fmt::print(stderr, "{}\n", say("show.not-simulated", capsule.test));
   if (options.wants_text || options.wants_all)
-    return deliver(show_text(capsule, course, run->event_log), "");
+    return deliver(show_text(capsule, course, run->event_log) + run->state, "");
   const bool is_known = course.test(capsule.test) != nullptr;  // its id becomes a file's name
   const auto page = std::filesystem::path(".grader") / "show" /
                     ((is_known ? capsule.test : std::string("capsule")) + ".html");
@@ -126,6 +137,7 @@ void show(Context& context, ShowOptions& options) {
   const bool has_drawing = is_simulated(capsule) || !draw(capsule).lanes.empty();
   fmt::print("{}\n", say(has_drawing ? "show.written" : "show.no-drawing", capsule.test,
                          capsule.verdict, shown.string()));
+  fmt::print("{}", run->state);
 }
 
 }  // namespace

@@ -56,7 +56,7 @@ function(patina_library name)
       install(DIRECTORY "${folder}/" DESTINATION "${headers}" FILES_MATCHING PATTERN "*.hpp" PATTERN "*.h"
               REGEX "testkit/(attack|cluster|machine|mvcc|raft|storage|store)$" EXCLUDE
               REGEX "testkit/(by_field|differences|explore/held_clock|explore/timed_wait)\\.hpp$" EXCLUDE
-              REGEX "testkit/(catch|growth|sequences|sharing_model|signals|work)\\.hpp$" EXCLUDE)
+              REGEX "testkit/(catch|growth|noted_call|sequences|sharing_model|signals|work)\\.hpp$" EXCLUDE)
     endif()
   endforeach()
   target_include_directories(${target} ${scope} "$<INSTALL_INTERFACE:${headers}>")
@@ -82,7 +82,7 @@ endif()
 
 # Each folder compiles as one file, which takes a third of the time.
 file(GLOB sources CONFIGURE_DEPENDS "${testkit}/*.cpp")
-list(FILTER sources EXCLUDE REGEX "/(runner_[^/]*|pch|signals)\\.cpp$")  # those are for Catch2
+list(FILTER sources EXCLUDE REGEX "/(runner_[^/]*|noted_call|pch|signals)\\.cpp$")  # those are for the course's tests
 patina_library(testkit_core SOURCES ${sources} FOLDERS grader/testkit/include labs/01-ownership/include)
 file(GLOB sim CONFIGURE_DEPENDS "${testkit}/sim/*.cpp")
 file(GLOB check CONFIGURE_DEPENDS "${testkit}/check/*.cpp")

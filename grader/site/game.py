@@ -21,11 +21,11 @@ HOW_TO_INSTALL = "With micromamba, mamba or conda (docs/install.md), `grader/sit
 
 ATTACK = ["attack_file", "faulty_raft", "filmed_run", "harm", "script_text", "script_view", "search_rules",
           "watched_run"]
-RAFT = ["digests", "drive", "ensemble", "print", "promises", "script", "solo"]
+RAFT = ["digests", "drive", "ensemble", "node_picture", "noted_node", "print", "promises", "script", "solo"]
 SOURCES = [*(f"grader/testkit/attack/{name}.cpp" for name in ATTACK),
            *(f"grader/testkit/raft/{name}.cpp" for name in RAFT),
-           "grader/testkit/channel.cpp", "grader/testkit/transcript.cpp", "labs/03-raft/tests/subject.cpp",
-           "grader/site/wasm/entry.cpp"]
+           "grader/testkit/channel.cpp", "grader/testkit/notes.cpp", "grader/testkit/transcript.cpp",
+           "labs/03-raft/tests/subject.cpp", "grader/site/wasm/entry.cpp"]
 INCLUDES = [".", "grader/site/wasm", "grader/testkit/include", "labs/01-ownership/include", "labs/03-raft/include",
             "solutions/01-ownership/src", "solutions/03-raft/src"]
 SHARED_FILES = ["grader/report/pages/base.css", "grader/workshop/pages/dom.js"]

@@ -103,6 +103,7 @@ void step_about(const char* rule, std::string_view text, std::source_location wh
   ++steps_taken;
   if (detail::watcher != nullptr) return detail::watcher->step(text, where);
   const int number = ++steps;
+  note_step(number);
   be_at(where.file_name(), where.line());
   Record record("step");
   send(record.add("n", number).add("text", text).add("line", where.line()).add("rule", rule));

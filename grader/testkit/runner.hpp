@@ -50,7 +50,10 @@ void tell_todo_line(const patina::base::Todo& todo) {
                     .add("line", todo.where.line()));
 }
 
+// A report tells an assertion rather than the checks that failed before it, with its own notes.
 void tell_assertion(std::string_view sentence, const std::source_location& where) {
+  if (const std::string notes = testkit::take_notes(); !notes.empty())
+    testkit::send(testkit::Record("note").add("of", "assert").add("text", notes));
   testkit::send(testkit::Record("assert")
                     .add("text", sentence)
                     .add("rule", testkit::detail::current_rule())
@@ -90,6 +93,7 @@ void tell_begin(const Catch::TestCaseInfo& info) {
   running_title = info.name;
   testkit::begin_story(info.lineInfo.file, static_cast<unsigned>(info.lineInfo.line));
   testkit::begin_lives();
+  if (testkit::is_connected()) testkit::begin_notes();
   testkit::send(testkit::Record("begin").add("id", assigned_test).add("title", info.name));
 }
 
@@ -115,6 +119,7 @@ void tell_if_failed(const Catch::AssertionResult& result) {
 
 void tell_end(const Catch::Counts& counts) {
   testkit::detail::restore_named_rules({});  // a leak is not about the last step
+  if (testkit::wants_trace()) testkit::send_notes();
   testkit::end_lives();
   testkit::send(
       testkit::Record("end")

@@ -162,7 +162,8 @@ void read_record(const Json& record, const std::string& test, const fs::path& ro
   } else if (type == "note" && record.contains("debrief")) {
     story.debrief = record.value("debrief", "");
   } else if (type == "note") {
-    if (story.failures.empty()) story.notes += record.value("text", "") + "\n";
+    if (story.failures.empty() || record.value("of", "") == "assert")
+      story.notes = record.value("text", "");
   } else if (type == "stack") {
     read_stack(record, story);
   } else if (type == "fail") {

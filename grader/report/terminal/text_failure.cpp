@@ -218,11 +218,13 @@ std::string failure_story(const Teller& teller, const TestResult& test) {
       quoted(teller, say("report.printed"), test.output, output_head_lines, output_tail_lines);
   if (teller.options.rows == 0)
     return text + steps + life + fields + detail + warnings + printed + again(teller, test);
+  // The state that a wrong answer is about says more than its older steps.
+  const bool has_state = test.verdict == Verdict::wrong && test.life.empty();
   return fit_screen({{text, 0, 6},
                      {steps, 2, 4, true},
                      {life, 6, 3, true},
                      {fields, 1, 6},
-                     {detail, 5, 5},
+                     has_state ? ScreenPart{detail, 2, 9} : ScreenPart{detail, 5, 5},
                      {warnings, 3, 3},
                      {printed, 4, 3, true}},
                     static_cast<std::size_t>(teller.options.rows), teller.columns);

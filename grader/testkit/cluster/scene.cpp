@@ -4,6 +4,7 @@
 #include <testkit/cluster/scene.hpp>
 
 #include <testkit/check.hpp>
+#include <testkit/cluster/scene_words.hpp>
 
 namespace testkit::cluster {
 
@@ -54,6 +55,7 @@ RegionSeen& Scene::region(std::uint64_t leader, const std::vector<std::uint64_t>
 }
 
 std::vector<Instruction> Scene::instructions() const {
+  note_picture(picture);
   std::vector<Instruction> given = instructions_for(picture, limits);
   std::sort(given.begin(), given.end(),
             [](const auto& left, const auto& right) { return left.group < right.group; });
@@ -117,6 +119,7 @@ std::size_t Scene::replicas_on(NodeId node) const {
 }
 
 void Scene::carry_out(const Instruction& given) {
+  if (keeps_notes()) note_event("the cluster carries out " + text_of(given));
   const auto found =
       std::find_if(picture.regions.begin(), picture.regions.end(),
                    [&given](const RegionSeen& each) { return each.region.group == given.group; });

@@ -3,10 +3,18 @@
 
 #include <testkit/cluster/scripted_reads.hpp>
 
+#include <testkit/noted_call.hpp>
+
 namespace testkit::cluster {
 
 void happen(std::function<void()>& meanwhile) {
   if (const auto something = std::exchange(meanwhile, {})) something();
+}
+
+void Stage::pass(std::chrono::milliseconds passed) {
+  executor.block_on(patina::sleep_for(passed));
+  note_parts("at ", time.now().time_since_epoch() / 1ms, " ms: ", passed.count(),
+             " ms have passed");
 }
 
 ScriptedOffice::ScriptedOffice(Stage& stage) : stage_(stage) {}
@@ -15,15 +23,24 @@ Task<bool> ScriptedOffice::ask_others() {
   ++rounds;
   const bool is_leading = is_heard;
   const patina::Time asked = now();
+  note_parts("at ", asked.time_since_epoch() / 1ms, " ms: ask_others() in term ", in_term);
   happen(meanwhile);
   co_await patina::sleep_for(answers_after);
+  note_parts("at ", now().time_since_epoch() / 1ms, " ms: ask_others() returns ", is_leading,
+             "; the term is ", in_term, ", a lease lasts ", length.count(), " ms");
   if (is_leading) proven = std::max(proven, asked + lease_length());
   co_return is_leading;
 }
 
-void ScriptedLeader::write() { log.push_back(newest_read + 1); }
+void ScriptedLeader::write() {
+  log.push_back(newest_read + 1);
+  note_parts("entry ", log.size(), " is proposed, with the commit timestamp ", log.back().value());
+}
 
-void ScriptedLeader::commit() { committed_ = Index{log.size()}; }
+void ScriptedLeader::commit() {
+  committed_ = Index{log.size()};
+  note_parts("the entries up to ", committed_, " are committed");
+}
 
 std::string ScriptedLeader::missed(Timestamp at, Index index) const {
   for (std::size_t i = index.value(); i < log.size(); ++i)
@@ -31,13 +48,17 @@ std::string ScriptedLeader::missed(Timestamp at, Index index) const {
   return "";
 }
 
-void ScriptedLeader::note_reader(Timestamp at) { newest_read = std::max(newest_read, at); }
+void ScriptedLeader::note_reader(Timestamp at) {
+  note_parts("note_reader(", at.value(), ")");
+  newest_read = std::max(newest_read, at);
+}
 
 Index ScriptedLeader::proposed() const { return Index{log.size()}; }
 
 Task<bool> ScriptedLeader::still_leads() {
   ++confirmations;
   happen(meanwhile);
+  note_parts("still_leads() returns ", is_leading);
   co_return is_leading;
 }
 
@@ -48,6 +69,8 @@ Trouble ScriptedLeader::why_not() const {
 }
 
 std::optional<Trouble> ScriptedFollower::refusal(const AskRegion& question) const {
+  note_parts("refusal() of a question of epoch ", question.epoch, ", in epoch ", epoch,
+             refuses ? ", where all reads are refused" : "");
   if (question.epoch == epoch) return refuses;
   Trouble trouble;
   trouble.kind = Trouble::Kind::epoch_changed;
@@ -57,17 +80,23 @@ std::optional<Trouble> ScriptedFollower::refusal(const AskRegion& question) cons
 Task<Result<Index, Trouble>> ScriptedFollower::ask_leader(Timestamp at) {
   asked.push_back(at);
   Result<Index, Trouble> answer = leader_says;
+  if (answer.has_value())
+    note_parts("ask_leader(", at.value(), ") returns entry ", *answer);
+  else
+    note_parts("ask_leader(", at.value(), ") fails: ", std::string(name_of(answer.error().kind)));
   co_return answer;
 }
 
 Task<bool> ScriptedFollower::has_applied(Index index) {
   happen(meanwhile);
+  note_parts("has_applied(", index, ") returns ", !is_behind);
   if (is_behind) co_return false;
   applied = std::max(applied, index);
   co_return true;
 }
 
 Reply ScriptedFollower::read(const patina::mvcc::Request&) const {
+  note_parts("read(), with the entries up to ", applied, " applied");
   patina::mvcc::Get::Answer answer;
   answer.value = "entry " + to_string(applied);
   return patina::mvcc::Answer(std::move(answer));

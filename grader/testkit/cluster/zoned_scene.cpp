@@ -3,6 +3,8 @@
 
 #include <testkit/cluster/zoned_scene.hpp>
 
+#include <testkit/cluster/scene_words.hpp>
+
 namespace testkit::cluster {
 
 ZonePlanner planner_for(const std::vector<std::string>& zones, std::string preferred) {
@@ -15,6 +17,12 @@ ZonedScene::ZonedScene(const std::vector<std::string>& zones, std::string prefer
     : Scene(zones.size()), planner(planner_for(zones, std::move(preferred))) {}
 
 std::vector<Directive> ZonedScene::directives() const {
+  note_picture(picture);
+  note_state("sites", [zones = planner.zone_of] {
+    NoteText text{"The zones"};
+    for (const auto& [node, zone] : zones) text.add("; ", node, " ", zone.c_str());
+    return text.words;
+  });
   std::vector<Directive> given = planner(picture, limits);
   std::sort(given.begin(), given.end(), [](const Directive& left, const Directive& right) {
     return left.given.group < right.given.group;
@@ -39,6 +47,7 @@ std::size_t ZonedScene::carry_out() {
       if (each.given.group != region.region.group) continue;
       const auto next = members_after(each.given, region.region.epoch, region.members);
       if (!next) continue;
+      if (keeps_notes()) note_event("the cluster carries out " + text_of_directive(each));
       region.members = each.members.value_or(*next);
       if (each.given.kind == Instruction::Kind::lead) region.leader = each.given.node;
     }

@@ -4,6 +4,7 @@
 #include <testkit/check.hpp>
 #include <testkit/growth.hpp>
 #include <testkit/heap_growth.hpp>
+#include <testkit/notes.hpp>
 
 #include <array>
 #include <cstdlib>
@@ -38,6 +39,7 @@ std::int64_t live_bytes() {
 void check_no_growth(std::string_view what, const std::function<void(int)>& round,
                      int bytes_per_round, std::source_location where) {
   step("again and again: " + std::string(what), where);
+  const NotesPaused paused;
   const std::int64_t before = live_bytes();
   for (int i = 0; i < first_rounds; ++i) round(i);
   const std::int64_t early = live_bytes() - before;

@@ -2,6 +2,7 @@
 // Copyright The Patina Authors
 
 #include <testkit/check.hpp>
+#include <testkit/notes.hpp>
 #include <testkit/work.hpp>
 
 #include <string>
@@ -44,6 +45,7 @@ void Meter::all(const char* operation, const std::function<void()>& call,
 
 // The figures depend on the compiler, so the failing step, which a kill matrix records, has none.
 void check_work(const std::function<void(Meter&)>& scenario, int size, std::source_location where) {
+  const NotesPaused paused;
   Meter small(size);
   Meter large(10 * size);
   for (Meter* meter : {&small, &large}) {

@@ -30,6 +30,7 @@ patina::Task<Wire::Served<Wire::Answer>> Wire::call(Request request) {
   Served<Answer> answer = silence();
   if (fate == arrives || fate == lose_answer || fate == arrive_twice) answer = arrive(request);
   if (is_traced) trace(request, fate, answer);
+  if (!is_traced && keeps_notes()) note_event(exchange_text(request, fate, answer));
   if (delay.count() > 0) co_await patina::sleep_for(delay);
   if (fate == lose_answer) co_return silence();
   co_return answer;
@@ -43,22 +44,29 @@ Wire::Served<Wire::Answer> Wire::silence() {
   return patina::unexpected(Unreachable{"no answer came"});
 }
 
-void Wire::trace(const Request& request, Fate fate, const Served<Answer>& answer) {
-  static constexpr std::size_t lines_max = 14, request_bytes_max = 120;
+std::string Wire::exchange_text(const Request& request, Fate fate, const Served<Answer>& answer) {
+  static constexpr std::size_t request_bytes_max = 120;
   static constexpr const char* fates[] = {"",
                                           "the request is lost",
                                           ", but the answer is lost",
                                           "the request is delayed",
                                           " (it arrived twice)",
                                           "only its first key arrives"};
-  if (current_step() != traced_step_) traced_.clear();
   std::string text = mvcc::printable(mvcc::details_of(request));
   if (text.size() > request_bytes_max) text = text.substr(0, request_bytes_max) + " ...";
   text = "the client sends " + text + ": ";
   if (answer.has_value()) text += mvcc::details_of(*answer);
-  text += fate == arrives && !answer.has_value() ? answer.error().why : fates[fate];
-  if (traced_.size() > lines_max)
-    return add_note("at the end of step " + std::to_string(traced_step_) + ", " + text);
+  return text + (fate == arrives && !answer.has_value() ? answer.error().why : fates[fate]);
+}
+
+void Wire::trace(const Request& request, Fate fate, const Served<Answer>& answer) {
+  static constexpr std::size_t lines_max = 14;
+  if (current_step() != traced_step_) traced_.clear();
+  const std::string text = exchange_text(request, fate, answer);
+  if (traced_.size() > lines_max) {
+    note_event(text);
+    return;
+  }
   if (std::find(traced_.begin(), traced_.end(), text) != traced_.end()) return;
   traced_.push_back(text);
   step_about(detail::named_rules().of_step,

@@ -11,14 +11,16 @@ void Table::add(const std::string& rows) {
   std::istringstream all(rows);
   Batch batch;
   for (std::string row; std::getline(all, row, ';');) add_row(batch, row);
-  write(batch);
+  set_up(batch);
 }
 
 void Table::add_lock(const std::string& key, const Lock& lock) {
   Batch batch;
   batch.put(Family::lock, patina::mvcc::encode_key(key), encode(lock));
-  write(batch);
+  set_up(batch);
 }
+
+void Table::set_up(const Batch& batch) { REQUIRE(engine_.set_up(batch).has_value()); }
 
 void Table::write(const Batch& batch) { REQUIRE(engine_.write(batch).has_value()); }
 
@@ -134,6 +136,6 @@ class Tabulator {
 
 }  // namespace
 
-std::string Table::text() const { return Tabulator(*view()).text(); }
+std::string Table::text() const { return Tabulator(*engine_.peek()).text(); }
 
 }  // namespace testkit::mvcc

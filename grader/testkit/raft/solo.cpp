@@ -3,6 +3,8 @@
 
 #include <testkit/raft/solo.hpp>
 
+#include <testkit/raft/noted_node.hpp>
+
 #include <algorithm>
 #include <stdexcept>
 #include <string>
@@ -46,7 +48,7 @@ Solo::Solo(const Config& config, const Restored& restored)
     : Solo(config, restored, make_node(config, restored)) {}
 
 Solo::Solo(const Config& config, const Restored& restored, std::unique_ptr<Node> node)
-    : disk(restored), synced(restored), config_(config), node_(std::move(node)) {}
+    : disk(restored), synced(restored), config_(config), node_(with_notes(std::move(node))) {}
 
 Solo::Solo(std::uint64_t id, std::uint64_t voters, const Features& features, std::uint64_t seed)
     : Solo(config_of(id, voters, features, seed)) {}

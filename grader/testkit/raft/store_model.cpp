@@ -208,6 +208,26 @@ bool are_equal(const Restored& left, const Restored& right) {
   return *left.snapshot == *right.snapshot;
 }
 
+std::string describe(const StoreCall& call) {
+  const HardState& hard = call.hard_state;
+  switch (call.kind) {
+    case StoreCall::Kind::state:
+      return "set_hard_state(term " + to_string(hard.term) + " vote " + to_string(hard.vote) +
+             " commit " + to_string(hard.commit) + ")";
+    case StoreCall::Kind::append:
+      if (call.entries.empty()) return "append(no entries)";
+      return "append(entries " + to_string(call.entries.front().index) + ".." +
+             to_string(call.entries.back().index) + ", the last of term " +
+             to_string(call.entries.back().term) + ")";
+    case StoreCall::Kind::snapshot:
+      return "set_snapshot(of " + to_string(call.taken->index) + ":" + to_string(call.taken->term) +
+             (call.keeps_log ? ", keeps_log)" : ", not keeps_log)");
+    case StoreCall::Kind::sync:
+      break;
+  }
+  return "sync()";
+}
+
 std::string describe(const Restored& restored) {
   std::string text = "term " + to_string(restored.hard_state.term) + " vote " +
                      to_string(restored.hard_state.vote) + " commit " +

@@ -5,6 +5,8 @@
 
 #include <testkit/notes.hpp>
 
+#include "disk_change.hpp"
+
 #include <algorithm>
 #include <utility>
 
@@ -15,68 +17,19 @@ using patina::base::Random;
 using patina::storage::Directory;
 using patina::storage::File;
 
-constexpr std::uint64_t sector_bytes = 512;
-
-struct Change {
-  std::uint64_t offset = 0;
-  std::string data;
-  bool is_truncation = false;
-};
-
-void make(std::string& image, const Change& change) {
-  if (change.is_truncation) return image.resize(change.offset, '\0');
-  if (change.data.empty()) return;
-  if (image.size() < change.offset + change.data.size())
-    image.resize(change.offset + change.data.size(), '\0');
-  image.replace(change.offset, change.data.size(), change.data);
-}
-
-// What a crash has left of a change. A truncation counts as one byte.
-std::string fate_text(const Change& change, std::uint64_t kept_bytes) {
-  const std::string offset = std::to_string(change.offset);
-  if (change.is_truncation)
-    return "unsynced truncation to " + offset + (kept_bytes > 0 ? " bytes: kept" : " bytes: lost");
-  const std::string write =
-      "unsynced write of " + std::to_string(change.data.size()) + " bytes at byte " + offset;
-  if (kept_bytes >= change.data.size()) return write + ": kept";
-  if (kept_bytes == 0) return write + ": lost";
-  return write + ": torn, " + std::to_string(kept_bytes) + " bytes kept";
-}
-
-// Any of its sectors; the file may have grown all the same. Returns how many bytes were kept.
-std::uint64_t make_sectors(std::string& image, const Change& change, Random& random) {
-  if (change.is_truncation) {
-    if (!random.chance(1, 2)) return 0;
-    make(image, change);
-    return 1;
-  }
-  std::uint64_t kept_bytes = 0;
-  const std::uint64_t end = change.offset + change.data.size();
-  if (random.chance(1, 2) && image.size() < end) image.resize(end, '\0');
-  for (std::uint64_t at = change.offset; at < end;) {
-    const std::uint64_t next = std::min(end, (at / sector_bytes + 1) * sector_bytes);
-    if (random.chance(1, 2)) {
-      make(image, {at, change.data.substr(at - change.offset, next - at), false});
-      kept_bytes += next - at;
-    }
-    at = next;
-  }
-  return kept_bytes;
-}
-
 }  // namespace
 
 struct TrialDisk::Inode {
   std::string live, durable;
-  std::vector<Change> unsynced;
+  std::vector<DiskChange> unsynced;
 
-  void change(Change next) {
+  void change(DiskChange next) {
     make(live, next);
     unsynced.push_back(std::move(next));
   }
 
   void sync() {
-    for (const Change& each : unsynced) make(durable, each);
+    for (const DiskChange& each : unsynced) make(durable, each);
     unsynced.clear();
   }
 
@@ -86,7 +39,7 @@ struct TrialDisk::Inode {
     std::uint64_t whole = keep == Keep::everything ? unsynced.size() : 0;
     if (is_prefix) whole = random.below(unsynced.size());
     for (std::uint64_t i = 0; i < unsynced.size(); ++i) {
-      const Change& each = unsynced[i];
+      const DiskChange& each = unsynced[i];
       std::uint64_t kept_bytes = 0;
       if (is_by_sector) {
         kept_bytes = make_sectors(durable, each, random);
@@ -217,6 +170,8 @@ Directory& TrialDisk::start() {
   is_alive_ = true;
   operations_ = syncs_ = stop_ = failure_ = 0;
   last_.clear();
+  note_event("a process starts");
+  note_files();
   return *files_;
 }
 
@@ -241,6 +196,8 @@ void TrialDisk::crash(Keep keep, std::uint64_t seed) {
     if (!live_.contains(name)) add_note(name + " is back: the directory was not synced");
   live_ = durable_;
   for (auto& [name, inode] : live_) inode->crash(name, keep, random);
+  note_event("the power fails");
+  note_files();
   add_note("-- the power failed; the last operation was \"" + last_ + "\"");
 }
 
@@ -248,6 +205,9 @@ TrialDisk::Fate TrialDisk::begin(std::string what, bool is_sync) {
   ++operations_;
   if (is_sync) ++syncs_;
   last_ = std::move(what);
+  if (keeps_notes())
+    note_event("  disk: " + last_ + (operations_ == failure_ ? ", which fails" : "") +
+               (operations_ == stop_ ? ", and the process stops" : ""));
   if (operations_ == failure_) return {error_, false};
   if (operations_ != stop_) return {};
   is_alive_ = false;
@@ -259,7 +219,21 @@ Errno TrialDisk::change_names(Names names, std::string what) {
   if (fate.error != Errno::none) return fate.error;
   live_ = std::move(names);
   unsynced_names_.push_back(live_);
+  note_files();
   return fate.is_under_way ? Errno::io : Errno::none;
+}
+
+void TrialDisk::note_files() const {
+  if (!keeps_notes()) return;
+  note_state("files", [files = live_] {
+    std::string text = files.empty() ? "The directory is empty." : "The files:";
+    for (const auto& [name, inode] : files) {
+      text += "\n  " + name + ": " + std::to_string(inode->live.size()) + " bytes";
+      if (!inode->unsynced.empty())
+        text += ", changes that are not synced: " + std::to_string(inode->unsynced.size());
+    }
+    return text;
+  });
 }
 
 std::vector<std::string> TrialDisk::names() const {

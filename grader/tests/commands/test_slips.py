@@ -122,7 +122,7 @@ def test_a_key_that_is_not_encoded(course, report):
 def test_a_cut_trace_keeps_its_end(course, report):
     slip(course, "4e", "transaction.hpp", r"(Heartbeat request.*\s+)static_cast<void>(.*);",
          r"\1const auto answer = \2; if (!answer.has_value()) co_return;")
-    assert re.search(r"\| at the end of step \d+, the client sends", report("4e.56"))
+    assert re.search(r"\| step \d+  the client sends", report("4e.56"))
 
 
 def test_progress_and_the_solution_of_a_finished_task(course, grade):

@@ -3,6 +3,7 @@
 
 // 4a: the bytes of a key.
 #include <testkit/catch.hpp>
+#include <testkit/mvcc/noted_codec.hpp>
 #include <testkit/mvcc/print.hpp>
 
 #include <patina/base/random.hpp>
@@ -18,6 +19,11 @@ using testkit::step;
 
 namespace {
 
+using testkit::noted_codec::decode_key;
+using testkit::noted_codec::decode_version;
+using testkit::noted_codec::encode_key;
+using testkit::noted_codec::encode_version;
+
 // Keys that have broken encodings: empty ones, zero bytes, high bytes, whole groups of 8, and keys
 // that others begin with.
 std::vector<std::string> awkward_keys() {
@@ -32,8 +38,6 @@ std::vector<std::string> awkward_keys() {
 }
 
 std::string name(const std::string& key) { return "key \"" + testkit::mvcc::printable(key) + "\""; }
-
-}  // namespace
 
 TEST_CASE("4a.01 An encoded key can be decoded again", "[4a.01]") {
   for (const std::string& key : awkward_keys()) {
@@ -99,3 +103,5 @@ TEST_CASE("4a.14 A key may be of any length", "[4a.14]") {
           "two keys that differ in their last byte sort by this byte");
   }
 }
+
+}  // namespace

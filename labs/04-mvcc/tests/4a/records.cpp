@@ -3,6 +3,7 @@
 
 // 4a: the bytes of locks and records.
 #include <testkit/catch.hpp>
+#include <testkit/mvcc/noted_codec.hpp>
 #include <testkit/mvcc/print.hpp>
 
 #include <patina/base/random.hpp>
@@ -20,6 +21,10 @@ using testkit::check;
 using testkit::step;
 
 namespace {
+
+using testkit::noted_codec::decode_lock;
+using testkit::noted_codec::decode_record;
+using testkit::noted_codec::encode;
 
 const std::vector<std::optional<std::string>> values = {
     std::nullopt, "", "x", std::string("a\0b", 3), std::string(255, '\xff')};
@@ -52,8 +57,6 @@ std::string with_new_fields(std::string bytes) {
   writer.text(std::string(300, '\1'));
   return std::move(bytes) + std::move(writer).take();
 }
-
-}  // namespace
 
 TEST_CASE("4a.09 A lock is the same after encoding and decoding", "[4a.09]") {
   for (const Lock& lock : locks()) {
@@ -178,3 +181,5 @@ TEST_CASE("4a.17 Decoding refuses a kind that does not exist", "[4a.17]") {
   CHECK(highest_kind(record, [](const std::string& bytes) { return decode_record(bytes); }) ==
         static_cast<int>(RecordKind::rollback));
 }
+
+}  // namespace

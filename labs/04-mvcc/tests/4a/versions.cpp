@@ -3,6 +3,7 @@
 
 // 4a: the bytes of a key with a timestamp.
 #include <testkit/catch.hpp>
+#include <testkit/mvcc/noted_codec.hpp>
 #include <testkit/mvcc/print.hpp>
 
 #include <patina/mvcc/key.hpp>
@@ -16,6 +17,10 @@ using testkit::step;
 using testkit::mvcc::printable;
 
 namespace {
+
+using testkit::noted_codec::decode_version;
+using testkit::noted_codec::encode_key;
+using testkit::noted_codec::encode_version;
 
 // In ascending order. Some of them differ in one byte alone, and some sort otherwise as signed
 // numbers or with the lowest byte first.
@@ -31,8 +36,6 @@ const std::vector<std::string> keys = {"",
                                        "abcdefgh",
                                        "abcdefgh" + std::string(8, '\xff'),
                                        "b"};
-
-}  // namespace
 
 TEST_CASE("4a.05 A key and its timestamp can be decoded again", "[4a.05]") {
   for (const std::string& key : keys)
@@ -79,3 +82,5 @@ TEST_CASE("4a.08 A version is encoded as the encoded key and 8 more bytes", "[4a
     }
   }
 }
+
+}  // namespace

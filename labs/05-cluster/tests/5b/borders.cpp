@@ -4,6 +4,7 @@
 // 5b: keys of any bytes at the borders of regions, and all that an entry does.
 #include <patina/cluster/regions.hpp>
 #include <testkit/catch.hpp>
+#include <testkit/cluster/noted_regions.hpp>
 #include <testkit/cluster/print.hpp>
 
 #include <string>
@@ -15,11 +16,13 @@ using testkit::step;
 
 namespace {
 
+using testkit::noted_regions::apply;
+using testkit::noted_regions::divide;
+using testkit::noted_regions::refusal;
+
 std::string verdict(const KeyRange& held, const KeyRange& asked) {
   return refusal({GroupId{3}, held, Epoch{4}}, Epoch{4}, asked) ? "refused" : "served";
 }
-
-}  // namespace
 
 TEST_CASE("5b.12 A command of a newer epoch is refused too, and changes nothing", "[5b.12]") {
   const Region before{GroupId{2}, {"c", "x"}, Epoch{4}};
@@ -79,3 +82,5 @@ TEST_CASE("5b.16 An applied split is not refused, and the region becomes its lef
   step("a write without rows is not refused either");
   CHECK_FALSE(apply(region, {Epoch{5}, WriteRows{}}).is_refused);
 }
+
+}  // namespace

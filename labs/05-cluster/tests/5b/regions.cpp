@@ -6,6 +6,7 @@
 #include <patina/cluster/regions.hpp>
 #include <testkit/catch.hpp>
 #include <testkit/check.hpp>
+#include <testkit/cluster/noted_regions.hpp>
 #include <testkit/cluster/print.hpp>
 #include <testkit/rule.hpp>
 
@@ -16,6 +17,10 @@ using namespace patina::cluster;
 using testkit::step;
 
 namespace {
+
+using testkit::noted_regions::apply;
+using testkit::noted_regions::divide;
+using testkit::noted_regions::refusal;
 
 // Holds "f" up to, and without, "p".
 const Region middle{GroupId{3}, {"f", "p"}, Epoch{4}};
@@ -39,8 +44,6 @@ std::size_t holders(const std::vector<Region>& regions, const std::string& key) 
   for (const Region& region : regions) count += region.keys.has(key) ? 1 : 0;
   return count;
 }
-
-}  // namespace
 
 TEST_CASE("5b.01 A region serves a request for its own epoch and its own keys", "[5b.01]") {
   step("the region has the keys [f, p) in epoch 4");
@@ -162,3 +165,5 @@ TEST_CASE("5b.11 A split that would leave a region without keys is refused when 
     CHECK(region == middle);
   }
 }
+
+}  // namespace

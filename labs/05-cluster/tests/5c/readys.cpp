@@ -5,6 +5,7 @@
 #include <testkit/cluster/scripted_node.hpp>
 
 #include <testkit/catch.hpp>
+#include <testkit/cluster/noted_turns.hpp>
 
 #include <cstdint>
 #include <memory>
@@ -51,7 +52,7 @@ std::string work_of(const Turn& turn) {
 
 TEST_CASE("5c.19 A turn goes on with a group for as long as it has a Ready", "[5c.19]") {
   ScriptedNode node;
-  Turns turns;
+  NotedTurns turns;
   step("the group has three Readys, with one entry each");
   for (const std::uint64_t index : {1, 2, 3}) node.next({entry(index, 1)});
   CHECK(turns.take({{GroupId{1}, &node}}).write.size() == 3);
@@ -69,7 +70,7 @@ TEST_CASE("5c.20 A Ready without a sync waits until all earlier Readys of its gr
           "[5c.20]") {
   ScriptedNode one, two;
   const std::vector<GroupNode> groups = {{GroupId{1}, &one}, {GroupId{2}, &two}};
-  Turns turns;
+  NotedTurns turns;
   step("groups 1 and 2 write an entry in turn 1, and another one in turn 2");
   for (ScriptedNode* const node : {&one, &two}) node->next({entry(1, 1)});
   const Turn first = turns.take(groups);
@@ -86,7 +87,7 @@ TEST_CASE("5c.20 A Ready without a sync waits until all earlier Readys of its gr
 TEST_CASE("5c.21 The syncs that turns ask for release every Ready that waits", "[5c.21]") {
   ScriptedNode slow, quick;
   const std::vector<GroupNode> groups = {{GroupId{1}, &slow}, {GroupId{2}, &quick}};
-  Turns turns;
+  NotedTurns turns;
   step("in turn 1 the first group needs a sync, and the last one does not");
   slow.next({entry(1, 1)});
   quick.next();
@@ -106,7 +107,7 @@ TEST_CASE("5c.21 The syncs that turns ask for release every Ready that waits", "
 TEST_CASE("5c.22 A group whose Readys are on disk waits no more, and no message is sent twice",
           "[5c.22]") {
   ScriptedNode node;
-  Turns turns;
+  NotedTurns turns;
   node.next({entry(1, 1)}).after_persist = {reply_to(2)};
   const Turn first = turns.take({{GroupId{1}, &node}});
   turns.synced(first.number);
@@ -122,7 +123,7 @@ TEST_CASE("5c.22 A group whose Readys are on disk waits no more, and no message 
 TEST_CASE("5c.23 A group that waits for the disk still sends its `now` messages at once",
           "[5c.23]") {
   ScriptedNode node;
-  Turns turns;
+  NotedTurns turns;
   node.next({entry(1, 1)});
   turns.take({{GroupId{4}, &node}});
   step("an entry of group 4 waits for its sync, and the next Ready has two `now` messages");
@@ -134,7 +135,7 @@ TEST_CASE("5c.24 Turns count from 1, and handle the groups in the order in which
           "[5c.24]") {
   ScriptedNode seven, three;
   const std::vector<GroupNode> groups = {{GroupId{7}, &seven}, {GroupId{3}, &three}};
-  Turns turns;
+  NotedTurns turns;
   step("the first turn has no work, and has a number too");
   CHECK(turns.take(groups).number == 1);
   step("group 7 is given before group 3, and both have an entry, a message and a read");
@@ -153,7 +154,7 @@ TEST_CASE("5c.24 Turns count from 1, and handle the groups in the order in which
 
 TEST_CASE("5c.25 A turn hands out what each Ready has committed, in order", "[5c.25]") {
   ScriptedNode node;
-  Turns turns;
+  NotedTurns turns;
   step("one Ready installs snapshot 5, appends entries 6 to 8, commits 6, and has two reads");
   Ready& ready = node.next({entry(6, 2), entry(7, 2), entry(8, 2)});
   ready.snapshot = std::make_shared<const Snapshot>(Snapshot{Index{5}, Term{2}, {}, {}});
@@ -172,7 +173,7 @@ TEST_CASE("5c.25 A turn hands out what each Ready has committed, in order", "[5c
 
 TEST_CASE("5c.26 A Ready that needs no sync is written to the log all the same", "[5c.26]") {
   ScriptedNode node;
-  Turns turns;
+  NotedTurns turns;
   step("only the commit index of the hard state is new, so must_sync is false");
   node.next().hard_state = HardState{Term{4}, patina::raft::NodeId{2}, Index{9}};
   const Turn turn = turns.take({{GroupId{1}, &node}});

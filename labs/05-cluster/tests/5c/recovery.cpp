@@ -5,10 +5,9 @@
 #include <testkit/cluster/log_story.hpp>
 #include <testkit/cluster/scripted_node.hpp>
 
-#include <patina/cluster/log_use.hpp>
-#include <patina/cluster/recovery.hpp>
 #include <testkit/catch.hpp>
 #include <testkit/check.hpp>
+#include <testkit/cluster/noted_log.hpp>
 
 #include <initializer_list>
 #include <memory>
@@ -32,14 +31,14 @@ LogRecord state(GroupId group, std::uint64_t term, std::uint64_t vote) {
   return {group, HardState{Term{term}, patina::raft::NodeId{vote}, {}}};
 }
 
-std::optional<Recovery::Groups> recover(const std::vector<LogRecord>& records) {
-  Recovery recovery;
+std::optional<NotedRecovery::Groups> recover(const std::vector<LogRecord>& records) {
+  NotedRecovery recovery;
   for (const LogRecord& record : records) recovery.take(record);
   return std::move(recovery).finish();
 }
 
 // "5@2 6@2": indexes and terms.
-std::string entries(const std::optional<Recovery::Groups>& groups, GroupId group) {
+std::string entries(const std::optional<NotedRecovery::Groups>& groups, GroupId group) {
   std::string text;
   if (!groups || groups->count(group) == 0) return "no such group";
   for (const Entry& each : groups->at(group).entries)
@@ -126,7 +125,7 @@ TEST_CASE("5c.12 A record of a whole group stands for all records before it", "[
 TEST_CASE("5c.13 A segment may go when no group needs an entry, a vote or a snapshot in it",
           "[5c.13]") {
   step("segment 1 has a vote and entry 1, and segment 2 has entry 2");
-  LogUse use;
+  NotedLogUse use;
   use.note(state(one, 1, 1), 1);
   use.note({one, entry(1, 1)}, 1);
   use.note({one, entry(2, 1)}, 2);
@@ -143,7 +142,7 @@ TEST_CASE("5c.13 A segment may go when no group needs an entry, a vote or a snap
 
 TEST_CASE("5c.14 An idle group keeps an old segment until all of it is written anew", "[5c.14]") {
   step("group 2 has written only to segment 1, and group 1 to segment 6");
-  LogUse use;
+  NotedLogUse use;
   use.note(state(two, 1, 1), 1);
   use.note({two, entry(1, 1)}, 1);
   use.note(state(one, 8, 1), 6);
@@ -160,7 +159,7 @@ TEST_CASE("5c.14 An idle group keeps an old segment until all of it is written a
 TEST_CASE("5c.17 A segment with a group's newest snapshot stays, until there is a newer one",
           "[5c.17]") {
   step("segment 1 has a snapshot, and segment 2 a vote and entry 30");
-  LogUse use;
+  NotedLogUse use;
   use.note(kept(one, 5, 1), 1);
   use.note(state(one, 1, 1), 2);
   use.note({one, entry(30, 1)}, 2);

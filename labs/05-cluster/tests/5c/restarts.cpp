@@ -4,9 +4,8 @@
 // 5c: what each kind of record replaces, at a restart and when segments are removed.
 #include <testkit/cluster/scripted_node.hpp>
 
-#include <patina/cluster/log_use.hpp>
-#include <patina/cluster/recovery.hpp>
 #include <testkit/catch.hpp>
+#include <testkit/cluster/noted_log.hpp>
 
 #include <cstdint>
 #include <memory>
@@ -37,7 +36,7 @@ LogRecord rewritten(SnapshotPtr snapshot, std::vector<Entry> entries) {
 
 // "group 1: term 2 vote 3 commit 0 snapshot 5 entries 6 7", without the parts that are empty.
 std::string restored_from(const std::vector<LogRecord>& log) {
-  Recovery recovery;
+  NotedRecovery recovery;
   for (const LogRecord& record : log) recovery.take(record);
   const auto groups = std::move(recovery).finish();
   if (!groups) return "the log is damaged";
@@ -54,7 +53,7 @@ std::string restored_from(const std::vector<LogRecord>& log) {
   return text.empty() ? "no groups" : text;
 }
 
-std::vector<std::uint64_t> pinning(const LogUse& use, std::uint64_t segment) {
+std::vector<std::uint64_t> pinning(const NotedLogUse& use, std::uint64_t segment) {
   std::vector<std::uint64_t> groups;
   for (const GroupId group : use.pinned_by(segment)) groups.push_back(group.value());
   return groups;
@@ -117,7 +116,7 @@ TEST_CASE("5c.31 After a Restored, a group has its snapshot and entries, and no 
 
 TEST_CASE("5c.32 A Restored frees all earlier segments of its group", "[5c.32]") {
   for (const SnapshotPtr& snapshot : {up_to(5), SnapshotPtr()}) {
-    LogUse use;
+    NotedLogUse use;
     use.note(snapshot_at(5), 1);
     use.note(voted(1, 1), 2);
     use.note(entry_at(6), 3);
@@ -130,7 +129,7 @@ TEST_CASE("5c.32 A Restored frees all earlier segments of its group", "[5c.32]")
 TEST_CASE("5c.33 A Restored is needed until its hard state, snapshot and entries are all replaced",
           "[5c.33]") {
   const auto first_needed = [](const LogRecord& first, const std::vector<LogRecord>& second) {
-    LogUse use;
+    NotedLogUse use;
     use.note(first, 1);
     for (const LogRecord& record : second) use.note(record, 2);
     return use.first_needed();
@@ -149,7 +148,7 @@ TEST_CASE("5c.33 A Restored is needed until its hard state, snapshot and entries
 }
 
 TEST_CASE("5c.34 Each group pins a segment by its own vote, snapshot or entries", "[5c.34]") {
-  LogUse use;
+  NotedLogUse use;
   step("segment 1 has the vote of group 1, a snapshot of group 2, and entries of groups 3 and 4");
   use.note(entry_at(1, 3), 1);
   use.note(entry_at(1, 4), 1);

@@ -6,6 +6,7 @@
 
 #include <testkit/catch.hpp>
 #include <testkit/check.hpp>
+#include <testkit/cluster/noted_turns.hpp>
 #include <testkit/rule.hpp>
 
 #include <algorithm>
@@ -52,7 +53,7 @@ TEST_CASE("5c.01 A turn writes what all groups have ready, in the order of the g
   ScriptedNode one, two;
   one.next({entry(5, 2), entry(6, 2)});
   two.next({entry(1, 1)});
-  Turns turns;
+  NotedTurns turns;
   const Turn turn = turns.take({{GroupId{1}, &one}, {GroupId{2}, &two}});
   CHECK(told(turn.write) == "1:5@2, 1:6@2, 2:1@1");
   CHECK(turn.must_sync);
@@ -68,7 +69,7 @@ TEST_CASE("5c.02 A message that says something of the disk waits for the sync, o
   Ready& ready = node.next({entry(1, 1)});
   ready.now = {message(append, 2)};
   ready.after_persist = {message(vote, 3)};
-  Turns turns;
+  NotedTurns turns;
   const Turn turn = turns.take({{GroupId{1}, &node}});
   testkit::step_about("log.no-wait", "a Ready with an entry has a `now` message, which is sent");
   REQUIRE_FALSE(turn.send.empty());
@@ -86,7 +87,7 @@ TEST_CASE("5c.02 A message that says something of the disk waits for the sync, o
 TEST_CASE("5c.03 A sync counts for the turns before it, and for none that came later", "[5c.03]") {
   step("group 1 writes in turn 1 and group 2 in turn 2; only turn 1 is synced");
   ScriptedNode one, two;
-  Turns turns;
+  NotedTurns turns;
   one.next({entry(1, 1)}).after_persist = {message(vote, 2)};
   const Turn first = turns.take({{GroupId{1}, &one}, {GroupId{2}, &two}});
   two.next({entry(1, 1)}).after_persist = {message(vote, 3)};
@@ -103,7 +104,7 @@ TEST_CASE("5c.03 A sync counts for the turns before it, and for none that came l
 TEST_CASE("5c.04 A step that needs no sync is done at once, unless something before it waits",
           "[5c.04]") {
   ScriptedNode node;
-  Turns turns;
+  NotedTurns turns;
   testkit::step_about("log.no-wait", "a Ready has a message, and needs no sync");
   node.next().after_persist = {message(append, 2)};
   const Turn light = turns.take({{GroupId{1}, &node}});
@@ -125,7 +126,7 @@ TEST_CASE("5c.04 A step that needs no sync is done at once, unless something bef
 TEST_CASE("5c.05 One group that waits for the disk keeps no other waiting", "[5c.05]") {
   step("group 1 needs a sync, and group 2 has a message that needs none");
   ScriptedNode slow, quick;
-  Turns turns;
+  NotedTurns turns;
   slow.next({entry(1, 1)}).after_persist = {message(vote, 2)};
   quick.next().after_persist = {message(append, 2)};
   const Turn turn = turns.take({{GroupId{1}, &slow}, {GroupId{2}, &quick}});
@@ -140,7 +141,7 @@ TEST_CASE("5c.06 The log gets the snapshot first, then the entries, and the hard
   Ready& ready = node.next({entry(8, 3)});
   ready.snapshot = std::make_shared<const Snapshot>(Snapshot{Index{7}, Term{3}, {}, {}});
   ready.hard_state = HardState{Term{3}, {}, Index{8}};
-  Turns turns;
+  NotedTurns turns;
   CHECK(told(turns.take({{GroupId{1}, &node}}).write) == "1 snapshot, 1:8@3, 1 state");
   step("a snapshot that came from the leader replaces the log");
   const auto installed = std::make_shared<const Snapshot>(Snapshot{Index{20}, Term{4}, {}, {}});
@@ -158,7 +159,7 @@ TEST_CASE("5c.07 Committed entries are handed out as they were, whatever the gro
           "[5c.07]") {
   ScriptedNode node;
   node.next({entry(1, 1, "a"), entry(2, 1, "b")}).committed = {Index{1}, Index{2}};
-  Turns turns;
+  NotedTurns turns;
   const Turn turn = turns.take({{GroupId{1}, &node}});
   step("a new leader replaces entry 2 in the node's memory");
   node.replace(entry(2, 5, "other"));
@@ -174,7 +175,7 @@ TEST_CASE("5c.15 A vote waits for the disk, although no entry comes with it", "[
   ready.hard_state = HardState{Term{4}, patina::raft::NodeId{2}, {}};
   ready.must_sync = true;
   ready.after_persist = {message(vote, 2)};
-  Turns turns;
+  NotedTurns turns;
   const Turn turn = turns.take({{GroupId{1}, &node}});
   CHECK(turn.must_sync);
   CHECK(turn.send.empty());
@@ -187,7 +188,7 @@ TEST_CASE("5c.16 A turn hands out reads without entries, and no snapshot that th
   ScriptedNode node;
   const ReadState read{7, Index{3}, false};
   node.next().reads = {read};
-  Turns turns;
+  NotedTurns turns;
   const Turn turn = turns.take({{GroupId{1}, &node}});
   REQUIRE(turn.apply.size() == 1);
   CHECK(turn.apply[0].reads == std::vector<ReadState>{read});

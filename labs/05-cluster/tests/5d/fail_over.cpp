@@ -2,10 +2,10 @@
 // Copyright The Patina Authors
 
 // 5d: leaders that change, clocks that are wrong, and reports in any order.
-#include <patina/cluster/region_map.hpp>
-#include <patina/cluster/timestamp_window.hpp>
 #include <testkit/catch.hpp>
 #include <testkit/check.hpp>
+#include <testkit/cluster/noted_map.hpp>
+#include <testkit/cluster/noted_window.hpp>
 
 #include <algorithm>
 #include <string>
@@ -14,6 +14,8 @@
 using namespace patina::cluster;
 using patina::mvcc::make_timestamp;
 using testkit::step;
+using testkit::cluster::NotedRegionMap;
+using testkit::cluster::NotedWindow;
 using NodeId = patina::raft::NodeId;
 
 namespace {
@@ -21,8 +23,8 @@ namespace {
 constexpr std::uint64_t noon = 1'700'000'000'000;
 
 // Leads, and has room for three seconds from noon on.
-TimestampWindow leader_at_noon() {
-  TimestampWindow window;
+NotedWindow leader_at_noon() {
+  NotedWindow window;
   window.applied(make_timestamp(noon));
   window.lead();
   window.applied(make_timestamp(noon + 3000));
@@ -36,7 +38,7 @@ Route route(std::uint64_t group, const char* begin, const char* end, std::uint64
 }
 
 // "1[,g) 2[g,)": the groups of the map, and their ranges.
-std::string told(const RegionMap& map) {
+std::string told(const NotedRegionMap& map) {
   std::string text;
   for (const Route& each : map.routes())
     text += (text.empty() ? "" : " ") + to_string(each.region.group) + "[" +
@@ -44,7 +46,7 @@ std::string told(const RegionMap& map) {
   return text;
 }
 
-bool has_overlap(const RegionMap& map) {
+bool has_overlap(const NotedRegionMap& map) {
   const std::vector<Route> all = map.routes();
   for (std::size_t i = 1; i < all.size(); ++i)
     if (all[i].region.keys.overlaps(all[i - 1].region.keys)) return true;
@@ -55,10 +57,10 @@ bool has_overlap(const RegionMap& map) {
 
 TEST_CASE("5d.12 A node that leads again begins after those that led meanwhile", "[5d.12]") {
   step("node 1 leads, and gives a timestamp");
-  TimestampWindow one = leader_at_noon();
+  NotedWindow one = leader_at_noon();
   REQUIRE(one.take(1, noon).has_value());
   step("node 2 leads, and its entry moves the end for both");
-  TimestampWindow two;
+  NotedWindow two;
   two.applied(make_timestamp(noon + 3000));
   two.lead();
   two.applied(make_timestamp(noon + 6000));
@@ -75,7 +77,7 @@ TEST_CASE("5d.12 A node that leads again begins after those that led meanwhile",
 TEST_CASE("5d.13 A leader whose clock is an hour slow moves the end all the same", "[5d.13]") {
   step("a new leader begins at noon by its log, and its clock says eleven");
   constexpr std::uint64_t slow = noon - 3'600'000;
-  TimestampWindow window;
+  NotedWindow window;
   window.applied(make_timestamp(noon));
   window.lead();
   const auto end = window.next_end(slow);
@@ -87,7 +89,7 @@ TEST_CASE("5d.13 A leader whose clock is an hour slow moves the end all the same
 
 TEST_CASE("5d.14 A millisecond has room for any number of clients", "[5d.14]") {
   step("take 50,000 timestamps ten times in one millisecond");
-  TimestampWindow window = leader_at_noon();
+  NotedWindow window = leader_at_noon();
   auto last = window.take(1, noon);
   for (int i = 0; i < 10; ++i) {
     const auto next = window.take(50'000, noon);
@@ -99,7 +101,7 @@ TEST_CASE("5d.14 A millisecond has room for any number of clients", "[5d.14]") {
 
 TEST_CASE("5d.15 Old news removes nothing, although it overlaps an older region too", "[5d.15]") {
   step("a report of epoch 3 overlaps a region of epoch 2, and one of epoch 4");
-  RegionMap map;
+  NotedRegionMap map;
   map.report(route(1, "", "g", 2));
   map.report(route(2, "g", nullptr, 4));
   CHECK_FALSE(map.report(route(3, "", nullptr, 3)));
@@ -113,7 +115,7 @@ TEST_CASE("5d.16 Reports in any order make the same map (tikv #3868)", "[5d.16]"
                                       route(3, "p", nullptr, 3)};
   std::vector<std::size_t> order = {0, 1, 2, 3, 4};
   do {
-    RegionMap map;
+    NotedRegionMap map;
     for (const std::size_t each : order) {
       map.report(reports[each]);
       REQUIRE_FALSE(has_overlap(map));

@@ -2,8 +2,8 @@
 // Copyright The Patina Authors
 
 // 5d: a map with gaps and neighbours, and what a report leaves alone.
-#include <patina/cluster/region_map.hpp>
 #include <testkit/catch.hpp>
+#include <testkit/cluster/noted_map.hpp>
 
 #include <cstdint>
 #include <string>
@@ -11,6 +11,7 @@
 
 using namespace patina::cluster;
 using testkit::step;
+using testkit::cluster::NotedRegionMap;
 
 namespace {
 
@@ -23,7 +24,7 @@ std::string group_in(const Route* route) {
 }
 
 // "1[c,g) led by 2; 2[g,)"
-std::string listed(const RegionMap& map) {
+std::string listed(const NotedRegionMap& map) {
   std::string text;
   for (const Route& each : map.routes()) {
     text += (text.empty() ? "" : "; ") + to_string(each.region.group) + "[" +
@@ -34,8 +35,8 @@ std::string listed(const RegionMap& map) {
 }
 
 // Groups 1 to 3 in epoch 5; nobody has the keys before c, from k to m, and from t on.
-RegionMap with_gaps() {
-  RegionMap map;
+NotedRegionMap with_gaps() {
+  NotedRegionMap map;
   map.report(reported(1, {"c", "g"}, 5));
   map.report(reported(2, {"g", "k"}, 5));
   map.report(reported(3, {"m", "t"}, 5));
@@ -47,7 +48,7 @@ RegionMap with_gaps() {
 TEST_CASE("5d.22 find knows no region for a key in a gap of the map", "[5d.22]") {
   step("the map is empty");
   CHECK(group_in(RegionMap().find("a")) == "unknown");
-  const RegionMap map = with_gaps();
+  const NotedRegionMap map = with_gaps();
   step("the map has [c, g), [g, k) and [m, t): look before the first region");
   CHECK(group_in(map.find("a")) == "unknown");
   step("look at the end of a region, which it does not hold");
@@ -56,7 +57,7 @@ TEST_CASE("5d.22 find knows no region for a key in a gap of the map", "[5d.22]")
 }
 
 TEST_CASE("5d.23 find_before names a region only if it reaches up to the key", "[5d.23]") {
-  RegionMap map = with_gaps();
+  NotedRegionMap map = with_gaps();
   step("the map has [c, g), [g, k) and [m, t): look inside of a region, and at its end");
   CHECK(group_in(map.find_before("h")) == "group 2");
   CHECK(group_in(map.find_before("k")) == "group 2");
@@ -72,7 +73,7 @@ TEST_CASE("5d.23 find_before names a region only if it reaches up to the key", "
 }
 
 TEST_CASE("5d.24 A report replaces every region that it overlaps, and no neighbour", "[5d.24]") {
-  RegionMap map = with_gaps();
+  NotedRegionMap map = with_gaps();
   step("the map has [c, g), [g, k) and [m, t) in epoch 5; [h, n) of epoch 6 overlaps two of them");
   CHECK(map.report(reported(7, {"h", "n"}, 6)));
   CHECK(listed(map) == "1[c,g); 7[h,n)");
@@ -86,7 +87,7 @@ TEST_CASE("5d.24 A report replaces every region that it overlaps, and no neighbo
 }
 
 TEST_CASE("5d.25 A route gets its leader neither from old news nor from another group", "[5d.25]") {
-  RegionMap map;
+  NotedRegionMap map;
   map.report(reported(1, {"", "t"}, 2, 3));
   step("node 3 leads group 1 in epoch 2, and a report of epoch 1 names node 2");
   CHECK_FALSE(map.report(reported(1, {"", {}}, 1, 2)));
@@ -97,7 +98,7 @@ TEST_CASE("5d.25 A route gets its leader neither from old news nor from another 
 }
 
 TEST_CASE("5d.26 forget removes the region of one group, and no other", "[5d.26]") {
-  RegionMap map = with_gaps();
+  NotedRegionMap map = with_gaps();
   step("forget a group that is not in the map");
   map.forget(GroupId{9});
   CHECK(listed(map) == "1[c,g); 2[g,k); 3[m,t)");

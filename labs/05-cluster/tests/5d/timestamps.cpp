@@ -2,10 +2,10 @@
 // Copyright The Patina Authors
 
 // 5d: timestamps that never go back, and the map of regions.
-#include <patina/cluster/region_map.hpp>
-#include <patina/cluster/timestamp_window.hpp>
 #include <testkit/catch.hpp>
 #include <testkit/check.hpp>
+#include <testkit/cluster/noted_map.hpp>
+#include <testkit/cluster/noted_window.hpp>
 #include <testkit/rule.hpp>
 
 #include <string>
@@ -15,14 +15,16 @@ using namespace patina::cluster;
 using patina::mvcc::make_timestamp;
 using patina::raft::NodeId;
 using testkit::step;
+using testkit::cluster::NotedRegionMap;
+using testkit::cluster::NotedWindow;
 
 namespace {
 
 constexpr std::uint64_t noon = 1'700'000'000'000;
 
 // A leader whose log says that the end is at `ms`.
-TimestampWindow leader_at(std::uint64_t ms) {
-  TimestampWindow window;
+NotedWindow leader_at(std::uint64_t ms) {
+  NotedWindow window;
   window.applied(make_timestamp(ms));
   window.lead();
   return window;
@@ -36,7 +38,7 @@ Route route(std::uint64_t group, const char* begin, const char* end, std::uint64
 }
 
 // The group that holds the key; 0: unknown.
-std::uint64_t holder(const RegionMap& map, const char* key) {
+std::uint64_t holder(const NotedRegionMap& map, const char* key) {
   const Route* const found = map.find(key);
   return found == nullptr ? 0 : found->region.group.value();
 }
@@ -45,7 +47,7 @@ std::uint64_t holder(const RegionMap& map, const char* key) {
 
 TEST_CASE("5d.01 A leader gives nothing before its log has moved the end", "[5d.01]") {
   step("a new leader begins at the end in its log, so it has no room");
-  TimestampWindow window = leader_at(noon);
+  NotedWindow window = leader_at(noon);
   CHECK_FALSE(window.take(1, noon - 500).has_value());
   testkit::step_about("time.room",
                       "it asks where the end should be, while its clock is 500 ms behind");
@@ -60,7 +62,7 @@ TEST_CASE("5d.01 A leader gives nothing before its log has moved the end", "[5d.
 
 TEST_CASE("5d.02 Timestamps are even, ascend, and follow the time of day", "[5d.02]") {
   step("take two timestamps in one millisecond, and one 10 ms later");
-  TimestampWindow window = leader_at(noon);
+  NotedWindow window = leader_at(noon);
   window.applied(make_timestamp(noon + 3000));
   const auto first = window.take(1, noon + 10);
   const auto second = window.take(1, noon + 10);
@@ -73,7 +75,7 @@ TEST_CASE("5d.02 Timestamps are even, ascend, and follow the time of day", "[5d.
 
 TEST_CASE("5d.03 Timestamps for many clients are given to nobody else", "[5d.03]") {
   step("take a hundred timestamps, and then one");
-  TimestampWindow window = leader_at(noon);
+  NotedWindow window = leader_at(noon);
   window.applied(make_timestamp(noon + 3000));
   const auto many = window.take(100, noon);
   const auto next = window.take(1, noon);
@@ -83,7 +85,7 @@ TEST_CASE("5d.03 Timestamps for many clients are given to nobody else", "[5d.03]
 
 TEST_CASE("5d.04 A clock that goes back does not take timestamps back", "[5d.04]") {
   step("take a timestamp, set the clock back by a minute, and take another");
-  TimestampWindow window = leader_at(noon);
+  NotedWindow window = leader_at(noon);
   window.applied(make_timestamp(noon + 3000));
   const auto before = window.take(1, noon + 1000);
   const auto after = window.take(1, noon - 60'000);
@@ -93,7 +95,7 @@ TEST_CASE("5d.04 A clock that goes back does not take timestamps back", "[5d.04]
 
 TEST_CASE("5d.05 No timestamp is given at or after the end", "[5d.05]") {
   step("there is room for five timestamps: ask for six, for five, and for one more");
-  TimestampWindow window = leader_at(noon);
+  NotedWindow window = leader_at(noon);
   window.applied(make_timestamp(noon) + 10);
   CHECK_FALSE(window.take(6, noon).has_value());
   CHECK(window.take(5, noon) == make_timestamp(noon));
@@ -104,10 +106,10 @@ TEST_CASE("5d.05 No timestamp is given at or after the end", "[5d.05]") {
 
 TEST_CASE("5d.06 A new leader begins after all that the old one can still give (pd #4884)",
           "[5d.06]") {
-  TimestampWindow old_leader = leader_at(noon);
+  NotedWindow old_leader = leader_at(noon);
   old_leader.applied(make_timestamp(noon + 3000));
   step("the new leader has applied the same entry, and its clock is slow");
-  TimestampWindow new_leader = leader_at(noon + 3000);
+  NotedWindow new_leader = leader_at(noon + 3000);
   new_leader.applied(make_timestamp(noon + 6000));
   const auto fresh = new_leader.take(1, noon);
   step("the old one does not know yet, and gives all that it has");
@@ -119,7 +121,7 @@ TEST_CASE("5d.06 A new leader begins after all that the old one can still give (
 }
 
 TEST_CASE("5d.07 The end is moved before it is reached, and never back", "[5d.07]") {
-  TimestampWindow window = leader_at(noon);
+  NotedWindow window = leader_at(noon);
   window.applied(make_timestamp(noon + 3000));
   testkit::step_about("time.room", "2000 ms are left below the end, and then only 1000");
   CHECK_FALSE(window.next_end(noon + 1000).has_value());
@@ -133,7 +135,7 @@ TEST_CASE("5d.07 The end is moved before it is reached, and never back", "[5d.07
 
 TEST_CASE("5d.08 The map finds the region that holds a key", "[5d.08]") {
   step("region 1 has the keys before m, and region 2 the rest");
-  RegionMap map;
+  NotedRegionMap map;
   map.report(route(1, "", "m", 2));
   map.report(route(2, "m", nullptr, 2));
   CHECK(holder(map, "") == 1);
@@ -147,7 +149,7 @@ TEST_CASE("5d.08 The map finds the region that holds a key", "[5d.08]") {
 }
 
 TEST_CASE("5d.09 A newer region takes the place of all that it overlaps", "[5d.09]") {
-  RegionMap map;
+  NotedRegionMap map;
   map.report(route(1, "", nullptr, 1));
   step("region 1 has split at m: its report comes first, and leaves a gap");
   CHECK(map.report(route(1, "", "m", 2)));
@@ -163,7 +165,7 @@ TEST_CASE("5d.09 A newer region takes the place of all that it overlaps", "[5d.0
 
 TEST_CASE("5d.10 A report that comes late changes nothing (tikv #3868)", "[5d.10]") {
   step("the map has the right half of a split, and then the whole region of epoch 1 is reported");
-  RegionMap map;
+  NotedRegionMap map;
   map.report(route(2, "m", nullptr, 2));
   CHECK_FALSE(map.report(route(1, "", nullptr, 1)));
   CHECK(holder(map, "z") == 2);
@@ -173,7 +175,7 @@ TEST_CASE("5d.10 A report that comes late changes nothing (tikv #3868)", "[5d.10
 TEST_CASE("5d.11 The last report says who leads, and one without a leader makes nobody forget",
           "[5d.11]") {
   step("two reports of the same region name node 3, and then node 2");
-  RegionMap map;
+  NotedRegionMap map;
   map.report(route(1, "", nullptr, 1, 3));
   map.report(route(1, "", nullptr, 1, 2));
   REQUIRE(map.find("k") != nullptr);

@@ -4,6 +4,7 @@
 // 5e: what a region error changes in the region cache, and what it leaves alone.
 #include <patina/cluster/region_errors.hpp>
 #include <testkit/catch.hpp>
+#include <testkit/cluster/noted_routes.hpp>
 #include <testkit/cluster/print.hpp>
 
 #include <cstdint>
@@ -15,6 +16,8 @@ using namespace patina::cluster;
 using testkit::step;
 
 namespace {
+
+using testkit::noted_routes::react;
 
 Region part(std::uint64_t group, KeyRange keys, std::uint64_t epoch) {
   return {GroupId{group}, std::move(keys), Epoch{epoch}};
@@ -47,8 +50,6 @@ struct Client {
 
   RegionMap map;
 };
-
-}  // namespace
 
 TEST_CASE("5e.30 A client learns every region that an epoch_changed names", "[5e.30]") {
   Client client({part(1, {"", "t"}, 2)});
@@ -101,3 +102,5 @@ TEST_CASE("5e.34 A trouble that says nothing about routes leaves the map as it i
     CHECK(client.routes() == "1[,t) at 1; 2[t,) at 1");
   }
 }
+
+}  // namespace

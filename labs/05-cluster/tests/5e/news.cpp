@@ -6,6 +6,7 @@
 #include <patina/cluster/route_request.hpp>
 #include <testkit/catch.hpp>
 #include <testkit/check.hpp>
+#include <testkit/cluster/noted_routes.hpp>
 #include <testkit/cluster/print.hpp>
 
 #include <string>
@@ -18,6 +19,10 @@ using mvcc::Timestamp;
 using testkit::step;
 
 namespace {
+
+using testkit::noted_routes::divide;
+using testkit::noted_routes::join;
+using testkit::noted_routes::react;
 
 const Region first{GroupId{1}, {"", "h"}, Epoch{2}};
 const Region middle{GroupId{2}, {"h", "p"}, Epoch{3}};
@@ -38,8 +43,6 @@ Trouble changed(std::vector<Region> regions) {
   trouble.regions = std::move(regions);
   return trouble;
 }
-
-}  // namespace
 
 TEST_CASE("5e.15 After a split the client asks the node that has told it so", "[5e.15]") {
   step("node 1 answers epoch_changed, with both halves of the region");
@@ -100,3 +103,5 @@ TEST_CASE("5e.19 A rollback that came too late for one region came too late for 
     CHECK(std::get<mvcc::Rollback::Answer>(join(answers)) == late);
   CHECK(std::get<mvcc::Rollback::Answer>(join({gone, gone})) == gone);
 }
+
+}  // namespace

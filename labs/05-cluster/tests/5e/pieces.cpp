@@ -4,6 +4,7 @@
 // 5e: requests of each kind, field by field, and answers in each order.
 #include <patina/cluster/route_request.hpp>
 #include <testkit/catch.hpp>
+#include <testkit/cluster/noted_routes.hpp>
 #include <testkit/cluster/print.hpp>
 
 #include <string>
@@ -16,6 +17,9 @@ using mvcc::Timestamp;
 using testkit::step;
 
 namespace {
+
+using testkit::noted_routes::divide;
+using testkit::noted_routes::join;
 
 using KeyList = std::vector<std::string>;
 
@@ -59,8 +63,6 @@ template <class Answer>
 Answer join_of(const std::vector<Answer>& answers) {
   return std::get<Answer>(join({answers.begin(), answers.end()}));
 }
-
-}  // namespace
 
 TEST_CASE("5e.23 A Commit, a Rollback and a Resolve go to the regions of all their keys",
           "[5e.23]") {
@@ -160,3 +162,5 @@ TEST_CASE("5e.29 A joined answer loses nothing that a piece has said, wherever t
   step("a Commit: only the last piece was rolled back");
   CHECK(join_of(std::vector{done, done, gone}).outcome == Outcome::rolled_back);
 }
+
+}  // namespace

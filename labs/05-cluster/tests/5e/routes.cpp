@@ -6,6 +6,7 @@
 #include <patina/cluster/route_request.hpp>
 #include <testkit/catch.hpp>
 #include <testkit/check.hpp>
+#include <testkit/cluster/noted_routes.hpp>
 
 #include <string>
 #include <utility>
@@ -17,6 +18,10 @@ using mvcc::Timestamp;
 using testkit::step;
 
 namespace {
+
+using testkit::noted_routes::divide;
+using testkit::noted_routes::join;
+using testkit::noted_routes::react;
 
 // Region 1 up to h, region 2 up to p, region 3 the rest; node 1 leads all.
 RegionMap three_regions() {
@@ -55,8 +60,6 @@ Trouble trouble(Trouble::Kind kind) {
   trouble.kind = kind;
   return trouble;
 }
-
-}  // namespace
 
 TEST_CASE("5e.01 Each region is asked for the keys that it holds", "[5e.01]") {
   step("divide a Prewrite of z, a, k and b over regions that meet at h and p");
@@ -181,3 +184,5 @@ TEST_CASE(
   REQUIRE(map.find("m") != nullptr);
   CHECK(map.find("m")->leader == raft::NodeId{1});
 }
+
+}  // namespace

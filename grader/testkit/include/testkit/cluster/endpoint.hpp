@@ -20,6 +20,7 @@
 
 #include <patina/cluster/calls.hpp>
 #include <testkit/catch.hpp>
+#include <testkit/cluster/noted_frames.hpp>
 
 #include <chrono>
 #include <cstddef>
@@ -51,6 +52,7 @@ class Endpoint final : private patina::cluster::Transport {
   Endpoint(const Endpoint&) = delete;
   Endpoint& operator=(const Endpoint&) = delete;
   ~Endpoint() override {
+    const NotesPaused paused;
     asked_.clear();
     pass(std::chrono::seconds(2));  // until all handlers have ended
     executor_.reset();
@@ -66,24 +68,30 @@ class Endpoint final : private patina::cluster::Transport {
     return asked_.size() - 1;
   }
   std::size_t ask(std::uint64_t to, std::string question, std::chrono::microseconds wait) {
+    note_parts("call ", asked_.size(), " asks node ", to, ": ", question, ", and waits for ",
+               wait.count(), " us");
     return await(calls_->call(NodeId{to}, std::move(question), now() + wait));
   }
   [[nodiscard]] std::string outcome(std::size_t call) const { return asked_.at(call).outcome; }
   void drop(std::size_t call) {
+    note_parts("nobody waits for call ", call, " any more");
     asked_.at(call).task.reset();
     settle();
   }
 
   // Without letting a task run: the next frame may come at the same moment.
   void deliver(std::uint64_t from, std::string bytes) {
+    note_parts("from node ", from, " come the bytes ", bytes);
     receiver_->receive(NodeId{from}, std::move(bytes));
   }
   void arrive(std::uint64_t from, const Frame& frame) {
-    deliver(from, encode(frame));
+    note_parts("from node ", from, " comes ", frame);
+    receiver_->receive(NodeId{from}, encode(frame));
     settle();
   }
   void settle() { executor_->run_until_stalled(); }
   void pass(std::chrono::microseconds passed) {
+    note_parts(passed.count(), " us pass");
     executor_->block_on(patina::sleep_for(passed));
     settle();
   }
@@ -132,6 +140,7 @@ class Endpoint final : private patina::cluster::Transport {
     if (!frame.payload.empty()) text += " '" + frame.payload + "'";
     sent_.insert(text + " to " + to_string(to));
     frames.push_back(frame);
+    note_parts("to node ", to, " goes ", frame);
   }
   void deliver_to(Receiver& receiver) override { receiver_ = &receiver; }
   void reject(NodeId /*from*/, const std::string& /*why*/) override { ++rejections; }
@@ -143,6 +152,7 @@ class Endpoint final : private patina::cluster::Transport {
       outcome = *answer;
     else
       outcome = answer.error() == patina::cluster::CallError::refused ? "refused" : "timed out";
+    note_parts("a call ends with ", outcome);
   }
 
   patina::Task<std::string> work(NodeId from, std::string question) {

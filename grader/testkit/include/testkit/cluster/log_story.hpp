@@ -14,8 +14,7 @@
 #pragma once
 
 #include <patina/base/random.hpp>
-#include <patina/cluster/log_use.hpp>
-#include <patina/cluster/recovery.hpp>
+#include <testkit/cluster/noted_log.hpp>
 
 #include <memory>
 #include <string>
@@ -55,7 +54,6 @@ class LogStory {
  private:
   using GroupId = patina::cluster::GroupId;
   using LogRecord = patina::cluster::LogRecord;
-  using Recovery = patina::cluster::Recovery;
   using Term = patina::raft::Term;
   using Index = patina::raft::Index;
 
@@ -98,8 +96,8 @@ class LogStory {
             keeps_log};
   }
 
-  std::optional<Recovery::Groups> recover(std::uint64_t first) const {
-    Recovery recovery;
+  std::optional<NotedRecovery::Groups> recover(std::uint64_t first) const {
+    NotedRecovery recovery;
     for (std::size_t i = 10 * (first - 1); i < records_.size(); ++i) recovery.take(records_[i]);
     return std::move(recovery).finish();
   }
@@ -107,7 +105,7 @@ class LogStory {
   patina::base::Random random_;
   std::vector<Group> groups_;
   std::vector<LogRecord> records_;
-  patina::cluster::LogUse use_;
+  NotedLogUse use_;
 };
 
 }  // namespace testkit::cluster

@@ -49,13 +49,13 @@ using patina::raft::Term;
 
 class Stage {
  public:
-  Stage() { pass(10s); }
+  Stage() { executor.block_on(patina::sleep_for(10s)); }
 
   template <class T>
   T ended(Task<T> task) {
     return executor.block_on(std::move(task));
   }
-  void pass(std::chrono::milliseconds passed) { executor.block_on(patina::sleep_for(passed)); }
+  void pass(std::chrono::milliseconds passed);
 
   patina::VirtualTime time;
   patina::Executor executor{time};

@@ -20,6 +20,8 @@
 #include <patina/cluster/plan_pages.hpp>
 #include <patina/cluster/regions.hpp>
 #include <testkit/catch.hpp>
+#include <testkit/cluster/noted_plans.hpp>
+#include <testkit/cluster/region_words.hpp>
 #include <testkit/cluster/sql.hpp>
 
 #include <algorithm>
@@ -50,10 +52,13 @@ class Shelf {
     std::erase(regions_, whole);
     regions_.push_back(halves.left);
     regions_.push_back(halves.right);
+    note_parts("a split makes ", halves.left, "\n  and ", halves.right);
   }
 
   std::optional<patina::cluster::PlanPage> answer(const patina::cluster::AskPlan& asked) {
     const patina::cluster::Region& region = region_of(asked.keys.begin);
+    note_parts("a question for group ", asked.group, ", epoch ", asked.epoch, ", keys ", asked.keys,
+               "\n  comes to ", region);
     if (asked.group != region.group || refusal(region, asked.epoch, asked.keys))
       return std::nullopt;
     ++pages;
@@ -66,6 +71,7 @@ class Shelf {
       if (rows.size() == page_rows_) page.next = key + '\0';
     }
     page.rows = run(asked.plan, rows);
+    note_parts("the page has ", page.rows, ", next: ", page.next);
     return page;
   }
 

@@ -13,6 +13,7 @@
 
 #include <patina/cluster/calls.hpp>
 #include <testkit/check.hpp>
+#include <testkit/cluster/noted_frames.hpp>
 
 #include <chrono>
 #include <memory>
@@ -53,11 +54,15 @@ struct WiredNode : patina::cluster::Transport {
     calls.emplace(*this, executor, time);
   }
 
-  ~WiredNode() override { pass(25h); }
+  ~WiredNode() override {
+    const NotesPaused paused;
+    pass(25h);
+  }
   void deliver_to(Receiver& target) override { receiver = &target; }
   void reject(NodeId from, const std::string&) override { rejected = from; }
   void send(NodeId to, std::string bytes) override {
     last = patina::cluster::decode(bytes).value_or(Frame{});
+    note_parts("to node ", to, " goes ", last);
     check(last.kind == FrameKind::question || last.left == 0us, "only a question has a time");
     sent.insert({last.kind, {to, last.id}, last.payload});
   }
@@ -77,10 +82,13 @@ struct WiredNode : patina::cluster::Transport {
 
   void arrive(FrameKind kind, Key key, const std::string& text = "") {
     const auto left = kind == FrameKind::question ? (next.deadline - time.now()) / 1us : 0;
-    receiver->receive(key.first, encode(Frame{kind, key.second, left * 1us, text}));
+    const Frame frame{kind, key.second, left * 1us, text};
+    note_parts("from node ", key.first, " comes ", frame);
+    receiver->receive(key.first, encode(frame));
   }
 
   void pass(Time::duration duration) {
+    if (duration > 0s) note_parts(duration / 1us, " us pass");
     if (duration > 0s) executor.block_on(patina::sleep_for(duration));
     executor.run_until_stalled();
   }

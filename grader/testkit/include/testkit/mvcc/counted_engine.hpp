@@ -12,8 +12,8 @@
 
 #include <patina/async/offload.hpp>
 #include <patina/executor.hpp>
-#include <patina/storage/memory_engine.hpp>
 #include <patina/task.hpp>
+#include <testkit/mvcc/noted_engine.hpp>
 
 #include <functional>
 #include <memory>
@@ -32,7 +32,7 @@ class CountedEngine final : public patina::storage::Engine {
   bool is_full = false;
 
  private:
-  patina::storage::MemoryEngine rows_;
+  NotedEngine rows_;
 };
 
 class SlowDisk final : public patina::Offload {

@@ -18,7 +18,7 @@
 #include <patina/executor.hpp>
 #include <patina/mvcc/locking.hpp>
 #include <patina/mvcc/store.hpp>
-#include <patina/storage/memory_engine.hpp>
+#include <testkit/mvcc/noted_engine.hpp>
 #include <testkit/mvcc/print.hpp>
 
 #include <chrono>
@@ -45,7 +45,7 @@ struct HoldWorld {
 
   patina::VirtualTime time;
   patina::mvcc::DriverTimeOfDay day{time};
-  patina::storage::MemoryEngine engine;
+  NotedEngine engine;
   patina::Executor executor{time};
   Disk disk{executor};
   patina::mvcc::Store store{executor, engine, disk, day};

@@ -14,6 +14,7 @@
 #include <patina/executor.hpp>
 #include <patina/mvcc/latches.hpp>
 #include <patina/task.hpp>
+#include <testkit/noted_call.hpp>
 
 #include <optional>
 #include <string>
@@ -27,28 +28,35 @@ class Holder {
   using Keys = std::vector<std::string>;
 
   Holder(patina::Executor& executor, patina::mvcc::Latches& latches, Keys keys)
-      : executor_(executor), task_(executor.spawn(acquire(latches, std::move(keys), held_))) {
+      : executor_(executor),
+        task_(executor.spawn(acquire(number_, latches, std::move(keys), held_))) {
     executor_.run_until_stalled();
   }
   Holder(Holder&&) = delete;
 
   bool holds() const { return held_.has_value(); }
   void let_go() {
+    if (held_) note_parts("task ", number_, " lets its keys go");
     held_.reset();
     executor_.run_until_stalled();
   }
   // Drops the task, wherever it is.
   void drop() {
+    note_parts("task ", number_, " is dropped");
     task_.reset();
     let_go();
   }
 
  private:
-  static patina::Task<> acquire(patina::mvcc::Latches& latches, Keys keys,
+  static patina::Task<> acquire(int number, patina::mvcc::Latches& latches, Keys keys,
                                 std::optional<patina::mvcc::Latched>& held) {
+    note_parts("task ", number, " asks for ", keys);
     held.emplace(co_await latches.acquire(std::move(keys)));
+    note_parts("task ", number, " gets its keys");
   }
 
+  static inline int made = 0;
+  int number_ = ++made;  // its name in a report
   patina::Executor& executor_;
   std::optional<patina::mvcc::Latched> held_;
   std::optional<patina::JoinHandle<void>> task_;

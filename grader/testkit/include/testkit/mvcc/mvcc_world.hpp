@@ -22,8 +22,8 @@
 #include <patina/base/unexpected.hpp>
 #include <patina/executor.hpp>
 #include <patina/mvcc/direct_store.hpp>
-#include <patina/storage/memory_engine.hpp>
 #include <patina/timer.hpp>
+#include <testkit/mvcc/noted_engine.hpp>
 
 #include <algorithm>
 #include <chrono>
@@ -83,6 +83,7 @@ class Wire final : public patina::mvcc::Service {
 
  private:
   static Served<Answer> silence();
+  static std::string exchange_text(const Request& request, Fate fate, const Served<Answer>& answer);
   // After each of the test's own steps: the first requests that differ from each other.
   void trace(const Request& request, Fate fate, const Served<Answer>& answer);
   Served<Answer> execute(const Request& request);
@@ -103,7 +104,7 @@ struct MvccWorld {
 
   patina::VirtualTime time;
   patina::mvcc::DriverTimeOfDay day{time};
-  patina::storage::MemoryEngine engine;
+  NotedEngine engine;
   patina::mvcc::DirectStore store{engine, day};
   Wire wire{store};
   patina::Executor executor{time};

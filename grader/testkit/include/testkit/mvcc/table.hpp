@@ -29,7 +29,7 @@
 #include <patina/mvcc/record.hpp>
 #include <patina/mvcc/safepoint.hpp>
 #include <patina/mvcc/step.hpp>
-#include <patina/storage/memory_engine.hpp>
+#include <testkit/mvcc/noted_engine.hpp>
 #include <testkit/mvcc/print.hpp>
 
 #include <cstdint>
@@ -72,12 +72,13 @@ class Table {
   std::string text() const;
 
  private:
+  void set_up(const Batch& batch);
   // Keeps a short value, and puts a long one into its own row.
   static std::optional<std::string> place(Batch& batch, const std::string& key, Timestamp start,
                                           const std::string& word);
   static void add_row(Batch& batch, const std::string& row);
 
-  patina::storage::MemoryEngine engine_;
+  NotedEngine engine_;
 };
 
 }  // namespace testkit::mvcc

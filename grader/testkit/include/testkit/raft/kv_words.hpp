@@ -14,6 +14,7 @@
 #include <patina/kv/command.hpp>
 #include <patina/raft/state_machine.hpp>
 #include <testkit/catch.hpp>
+#include <testkit/raft/noted_kv.hpp>
 
 #include <cstdint>
 #include <string>
@@ -70,14 +71,14 @@ class KvLog {
   Answer operator()(const Command& next) { return apply(patina::kv::encode(next)); }
   Answer apply(const Bytes& bytes) {
     ++last_;
-    const auto given = patina::kv::decode<Answer>(machine_.apply(last_, bytes));
+    const auto given = patina::kv::decode<Answer>(noted_apply(machine_, last_, bytes));
     testkit::check(given.has_value(), "a state machine answers each command with an Answer");
     return given.value_or(Answer{Outcome::invalid, "no answer", {}});
   }
   std::uint64_t open() { return (*this)(kv::open()).client.value(); }
 
   Answer ask(std::string_view key) const {
-    const auto given = patina::kv::decode<Answer>(machine_.query(encode(get(0, 0, key))));
+    const auto given = patina::kv::decode<Answer>(noted_query(machine_, encode(get(0, 0, key))));
     testkit::check(given.has_value(), "a state machine answers each question with an Answer");
     return given.value_or(Answer{Outcome::invalid, "no answer", {}});
   }

@@ -86,5 +86,6 @@ Script random_script(patina::base::Random& random, std::uint64_t calls,
                      std::uint64_t sync_one_in = 3, bool has_snapshots = true);
 bool are_equal(const Restored& left, const Restored& right);
 std::string describe(const Restored& restored);
+std::string describe(const StoreCall& call);
 
 }  // namespace testkit::raft

@@ -100,6 +100,7 @@ class StoreTrial {
     } else {
       error = loaded.error().what;
     }
+    if (keeps_notes()) note_event("load() returns " + (found ? raft::describe(*found) : error));
   }
 
   void crash(Keep keep, std::uint64_t seed = 0) { disk.crash(keep, seed); }
@@ -113,9 +114,12 @@ class StoreTrial {
  private:
   bool does(const StoreCall& call) {
     if (store_ == nullptr || !found) return false;
+    if (keeps_notes()) note_event("the test calls " + raft::describe(call));
     const patina::Result<void, patina::raft::StorageError> result = dispatch(call);
-    if (!result.has_value()) error = result.error().what;
-    return result.has_value();
+    if (result.has_value()) return true;
+    error = result.error().what;
+    note_event("the call fails: " + error);
+    return false;
   }
 
   patina::Result<void, patina::raft::StorageError> dispatch(const StoreCall& call) {

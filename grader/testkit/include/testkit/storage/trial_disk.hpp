@@ -73,6 +73,7 @@ class TrialDisk {
   };
   Fate begin(std::string what, bool is_sync);
   Errno change_names(Names names, std::string what);
+  void note_files() const;
 
   std::uint64_t operations_ = 0, syncs_ = 0, stop_ = 0, failure_ = 0;
   Errno error_ = Errno::none;

@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <testkit/cluster/scene_words.hpp>
+
+#include <algorithm>
+#include <string>
+
+namespace testkit {
+namespace {
+
+constexpr std::size_t pictured_regions_max = 8;
+
+std::string picture_words(const patina::cluster::Picture& picture) {
+  NoteText text;
+  text.add("The last picture has ", picture.nodes.size(), " nodes");
+  for (const patina::cluster::NodeSeen& node : picture.nodes)
+    if (node.silent.count() != 0)
+      text.add("; node ", node.id, " is silent for ", node.silent.count(), " ms");
+  const std::size_t count = picture.regions.size();
+  for (std::size_t i = 0; i < std::min(count, pictured_regions_max); ++i) {
+    const patina::cluster::RegionSeen& seen = picture.regions[i];
+    text.add("\n  region ", seen.region.group, ": leader ", seen.leader, ", ", seen.members);
+    if (!seen.caught_up.empty()) text.add(", caught_up ", seen.caught_up);
+    if (seen.middle) text.add(", middle ", *seen.middle);
+    if (seen.requests != 0) text.add(", ", seen.requests, " requests");
+  }
+  if (count > pictured_regions_max) text.add("\n  and ", count - pictured_regions_max, " more");
+  return text.words;
+}
+
+// A line for each run of nodes in one zone.
+std::string sites_words(const patina::cluster::Sites& sites) {
+  using patina::cluster::Health;
+  NoteText text{"The sites:"};
+  for (std::size_t i = 0; i < sites.size(); ++i) {
+    const patina::cluster::Site& site = sites[i];
+    if (i == 0 || sites[i - 1].zone != site.zone)
+      text.add("\n  zone ", site.zone, ": node ", site.node);
+    else
+      text.add("; node ", site.node);
+    if (site.health != Health::well) text.add(site.health == Health::dead ? ", dead" : ", silent");
+    if (site.replicas != 0) text.add(", ", site.replicas, " replicas");
+    if (!site.has_room) text.add(", no room");
+  }
+  return text.words;
+}
+
+}  // namespace
+
+void write_note(NoteText& text, const patina::raft::Configuration& members) {
+  text.add("voters ", members.voters);
+  if (!members.old_voters.empty()) text.add(", old_voters ", members.old_voters);
+  if (!members.learners.empty()) text.add(", learners ", members.learners);
+}
+
+void cluster::note_picture(const patina::cluster::Picture& picture) {
+  if (keeps_notes()) note_state("picture", [picture] { return picture_words(picture); });
+}
+
+void cluster::note_sites(const patina::cluster::Sites& sites) {
+  if (keeps_notes()) note_state("sites", [sites] { return sites_words(sites); });
+}
+
+}  // namespace testkit

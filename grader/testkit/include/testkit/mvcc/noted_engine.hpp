@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// NotedEngine: an engine in memory whose rows a report shows, with the changes of the last write
+// marked, and its earlier writes (testkit/notes.hpp).
+//
+// Interface:
+//   view(), write(batch)    as of any Engine; a report is then about this one
+//   set_up(batch), peek()   the same for the test's own rows and looks, which are not noted
+// Thread rule: that of Engine.
+#pragma once
+
+#include <patina/storage/engine.hpp>
+
+#include <memory>
+
+namespace testkit {
+
+class NotedEngine final : public patina::storage::Engine {
+ public:
+  using Written = patina::Result<void, patina::storage::EngineError>;
+
+  NotedEngine();
+  NotedEngine(const NotedEngine&) = delete;
+  NotedEngine& operator=(const NotedEngine&) = delete;
+  ~NotedEngine() override;
+
+  std::unique_ptr<patina::storage::View> view() const override;
+  Written write(const patina::storage::Batch& batch) override;
+
+  std::unique_ptr<patina::storage::View> peek() const;
+  Written set_up(const patina::storage::Batch& batch);
+
+ private:
+  struct Contents;
+  void show() const;
+
+  std::shared_ptr<Contents> contents_;  // which the notes share
+};
+
+}  // namespace testkit

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <testkit/mvcc/note_words.hpp>
+
+#include <testkit/mvcc/words.hpp>
+
+namespace testkit {
+
+void write_note(NoteText& text, const patina::mvcc::Timestamp& timestamp) {
+  text.words += mvcc::in_full(timestamp);
+}
+
+// A decoder may have made a kind that has no name.
+void write_note(NoteText& text, const patina::mvcc::Lock& lock) {
+  if (lock.kind == patina::mvcc::LockKind::put || lock.kind == patina::mvcc::LockKind::erase)
+    text.words += mvcc::in_full(lock);
+  else
+    text.add("a lock of kind ", static_cast<int>(lock.kind));
+}
+
+void write_note(NoteText& text, const patina::mvcc::Record& record) {
+  if (record.kind <= patina::mvcc::RecordKind::rollback)
+    text.words += name_of(record.kind);
+  else
+    text.add("a record of kind ", static_cast<int>(record.kind));
+  text.add(" ", record.start.value());
+  if (record.short_value) text.add(" ", *record.short_value);
+}
+
+void write_note(NoteText& text, const patina::mvcc::Hold::Wait& wait) {
+  text.add(wait.waiter.value(), " waits for ", wait.holder.value(), " on ", wait.key);
+}
+
+}  // namespace testkit

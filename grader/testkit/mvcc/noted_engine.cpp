@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <testkit/mvcc/noted_engine.hpp>
+
+#include <patina/storage/memory_engine.hpp>
+#include <testkit/mvcc/row_words.hpp>
+#include <testkit/notes.hpp>
+
+#include <optional>
+#include <utility>
+#include <vector>
+
+namespace testkit {
+
+struct NotedEngine::Contents {
+  patina::storage::MemoryEngine engine;
+  // The rows that the last write touched, as they were before. Only the test's thread uses it.
+  std::optional<std::vector<patina::storage::Change>> before;
+};
+
+NotedEngine::NotedEngine() : contents_(std::make_shared<Contents>()) {}
+NotedEngine::~NotedEngine() = default;
+
+std::unique_ptr<patina::storage::View> NotedEngine::view() const {
+  show();
+  return peek();
+}
+
+NotedEngine::Written NotedEngine::write(const patina::storage::Batch& batch) {
+  if (keeps_notes()) {
+    // A view that is still open during the write would make the engine copy its rows.
+    const auto old = peek();
+    auto& before = contents_->before.emplace();
+    for (const patina::storage::Change& change : batch.changes())
+      before.push_back({change.family, change.key, old->get(change.family, change.key)});
+    note_event([batch] { return mvcc::batch_text(batch); });
+    show();
+  }
+  return contents_->engine.write(batch);
+}
+
+std::unique_ptr<patina::storage::View> NotedEngine::peek() const {
+  return contents_->engine.view();
+}
+
+NotedEngine::Written NotedEngine::set_up(const patina::storage::Batch& batch) {
+  if (keeps_notes()) contents_->before.reset();
+  return contents_->engine.write(batch);
+}
+
+void NotedEngine::show() const {
+  if (!keeps_notes()) return;
+  note_state("rows", [contents = contents_] {
+    return mvcc::rows_text(*contents->engine.view(), contents->before);
+  });
+}
+
+}  // namespace testkit

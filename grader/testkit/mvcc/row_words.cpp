@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <testkit/mvcc/row_words.hpp>
+
+#include <patina/mvcc/key.hpp>
+#include <patina/mvcc/record.hpp>
+#include <patina/mvcc/safepoint.hpp>
+#include <testkit/mvcc/note_words.hpp>
+#include <testkit/mvcc/words.hpp>
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+namespace testkit::mvcc {
+namespace {
+
+constexpr std::size_t listed_rows_max = 12;
+constexpr std::size_t listed_changes_max = 3;
+constexpr std::size_t scanned_rows_max = 100;  // of each family
+
+using RowPlace = std::pair<std::string, patina::storage::Family>;  // sorts as a Table's text
+
+// As the call that makes it.
+std::string place_words(const RowPlace& place) {
+  const auto& [key, family] = place;
+  NoteText text{"row of Family::" + std::string(name_of(family)) + " under "};
+  const auto version = patina::mvcc::decode_version(key);
+  const auto plain = patina::mvcc::decode_key(key);
+  if (plain && (!version || family == patina::storage::Family::lock))
+    return text.add("encode_key(", *plain, ")").words;
+  if (version)
+    return text.add("encode_version(", version->key, ", ", version->at.value(), ")").words;
+  return text.add("the bytes ", key).words;
+}
+
+std::string row_words(const RowPlace& place, const std::string& value) {
+  using patina::storage::Family;
+  const auto& [key, family] = place;
+  if (family == Family::data && key == patina::mvcc::safepoint_row)
+    return "safepoint " + to_string(patina::mvcc::decode_safepoint(value));
+  if (family == Family::lock) {
+    const auto plain = patina::mvcc::decode_key(key);
+    const auto lock = patina::mvcc::decode_lock(value);
+    if (plain && lock) return NoteText{short_text(*plain)}.add(" ", *lock).words;
+  } else if (family == Family::write) {
+    const auto version = patina::mvcc::decode_version(key);
+    const auto record = patina::mvcc::decode_record(value);
+    if (version && record) {
+      NoteText text{short_text(version->key) + " " + std::string(name_of(record->kind))};
+      text.add(" ", record->start.value());
+      if (record->kind != patina::mvcc::RecordKind::rollback || version->at != record->start)
+        text.add("@", version->at.value());
+      return record->short_value ? text.add(" ", *record->short_value).words : text.words;
+    }
+  }
+  return NoteText{place_words(place)}.add(": ", value).words;
+}
+
+// The lines of each row that differs.
+std::map<RowPlace, std::string> marked_rows(const patina::storage::View& view,
+                                            const std::vector<patina::storage::Change>& before) {
+  std::map<RowPlace, std::string> lines;
+  for (const auto& [family, key, old] : before) {
+    const RowPlace place{key, family};
+    const auto now = view.get(family, key);
+    if (now == old) continue;
+    std::string& line = lines[place];
+    if (lines.size() > listed_rows_max || !line.empty()) continue;
+    if (old) line += "\n- " + row_words(place, *old);
+    if (now) line += "\n+ " + row_words(place, *now);
+  }
+  return lines;
+}
+
+}  // namespace
+
+std::string rows_text(const patina::storage::View& view,
+                      const std::optional<std::vector<patina::storage::Change>>& before) {
+  std::map<RowPlace, std::string> lines;
+  if (before) lines = marked_rows(view, *before);
+  std::string text = "The rows";
+  if (before)
+    text += lines.empty() ? ", which the last write did not change"
+                          : "; the last write added those with +, and removed those with -";
+  std::map<RowPlace, std::string> values;
+  for (const patina::storage::Family family : patina::storage::families) {
+    const auto cursor = view.cursor(family);
+    cursor->seek("");
+    for (std::size_t i = 0; cursor->is_valid() && i < scanned_rows_max; ++i, cursor->next())
+      values.emplace(RowPlace(cursor->key(), family), cursor->value());
+  }
+  for (const auto& [place, value] : values)
+    if (!lines.contains(place))
+      lines.emplace(place, lines.size() < listed_rows_max ? "\n  " + row_words(place, value) : "");
+  text += lines.empty() ? ": none" : ":";
+  bool is_cut = false;
+  for (const auto& [place, line] : lines) {
+    text += line;
+    is_cut = is_cut || line.empty();
+  }
+  return is_cut ? text + "\n  and more rows" : text;
+}
+
+std::string batch_text(const patina::storage::Batch& batch) {
+  const std::vector<patina::storage::Change>& changes = batch.changes();
+  std::string text = changes.empty() ? "a batch without changes" : "a batch";
+  for (std::size_t i = 0; i < std::min(changes.size(), listed_changes_max); ++i) {
+    const RowPlace place{changes[i].key, changes[i].family};
+    const auto& value = changes[i].value;
+    text += i == 0 ? " " : "\n        ";
+    text += value ? "puts " + row_words(place, *value) : "erases the " + place_words(place);
+  }
+  if (changes.size() <= listed_changes_max) return text;
+  return text + "\n        and has " + std::to_string(changes.size() - listed_changes_max) +
+         " more changes";
+}
+
+}  // namespace testkit::mvcc

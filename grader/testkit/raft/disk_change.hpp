@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// DiskChange: a write or a truncation of a TrialDisk's file, and what a crash leaves of it.
+// Thread rule: pure functions.
+#pragma once
+
+#include <patina/base/random.hpp>
+
+#include <cstdint>
+#include <string>
+
+namespace testkit::storage {
+
+struct DiskChange {
+  std::uint64_t offset = 0;
+  std::string data;
+  bool is_truncation = false;
+};
+
+void make(std::string& image, const DiskChange& change);
+
+// What a crash has left of a change. A truncation counts as one byte.
+std::string fate_text(const DiskChange& change, std::uint64_t kept_bytes);
+
+// Any of its sectors; the file may have grown all the same. Returns how many bytes were kept.
+std::uint64_t make_sectors(std::string& image, const DiskChange& change,
+                           patina::base::Random& random);
+
+}  // namespace testkit::storage

@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// NodePicture: a copy of what a Raft node shows of itself, and its words in a report.
+//
+// Interface:
+//   picture_of(node)             its status, and the end of its log
+//   state_text(picture)          "node 1: leader in term 2, ...", its log, and a line for each peer
+//   change_text(before, after)   "commit 0 -> 2, match_index of node 2: 0 -> 2"; empty if the same
+// Thread rule: pure functions.
+#pragma once
+
+#include <patina/raft/node.hpp>
+
+#include <string>
+#include <vector>
+
+namespace testkit::raft {
+
+struct NodePicture {
+  patina::raft::Status status;
+  std::vector<patina::raft::LastEntry> log_end;
+};
+
+NodePicture picture_of(const patina::raft::Node& node);
+std::string state_text(const NodePicture& picture);
+std::string change_text(const NodePicture& before, const NodePicture& after);
+
+}  // namespace testkit::raft
