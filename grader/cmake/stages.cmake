@@ -54,7 +54,7 @@ endif()
 
 #     name              runs          command
 stage(build             ${always}     "${CMAKE_COMMAND}" --build "${CMAKE_BINARY_DIR}" --target everyday learner grader grader_tests)
-stage(solution          default,full  ${pytest} labs/test_solution.py)
+stage(solution          default,full  ${short} labs/test_solution.py labs/test_state_notes.py)
 stage(build-tests       default,full  ${own_tests} --build testkit_tests explorer_tests sim_tests given_tests)
 stage(programs          ci,full       ${pytest} labs/test_programs.py)
 
@@ -124,7 +124,7 @@ stage(starter-all       full          ${long} labs/test_starter.py)
 stage(solution-asan-all full          ${long} labs/test_sanitized.py -k asan)
 stage(solution-tsan-all full          ${long} labs/test_sanitized.py -k tsan)
 stage(clangd-all        full          ${pytest} editors/test_clangd.py)
-stage(next              full          ${pytest} commands)
+stage(next              full          ${pytest} commands labs/test_state_notes.py)
 stage(old-clone         full          ${pytest} handouts/test_old_work.py handouts/test_moved_pages.py -k old_clone)
 stage(old-solutions     full          ${long} handouts/test_old_work.py -k old_solutions)
 stage(prove-01          full          ${long} prove -k lab01)

@@ -13,7 +13,7 @@ namespace {
 
 constexpr std::size_t shortened_run_min = 12;
 constexpr std::size_t bytes_head_columns = 72;
-constexpr std::size_t bytes_tail_columns = 36;
+constexpr std::size_t tail_bytes = 12;
 constexpr std::size_t call_columns_max = 56;
 
 std::string byte_in_note(char letter) {
@@ -24,24 +24,29 @@ std::string byte_in_note(char letter) {
   return code.data();
 }
 
+// Takes bytes from the front, until their text is `columns` wide.
+std::string take_bytes(std::string_view& bytes, std::size_t columns) {
+  std::string shown;
+  while (!bytes.empty() && shown.size() < columns) {
+    const std::size_t run = std::min(bytes.find_first_not_of(bytes.front()), bytes.size());
+    const std::string byte = byte_in_note(bytes.front());
+    const bool is_long = run >= shortened_run_min;
+    shown += is_long ? "{" + byte + "*" + std::to_string(run) + "}" : byte;
+    bytes.remove_prefix(is_long ? run : 1);
+  }
+  return shown;
+}
+
 }  // namespace
 
 void write_note(NoteText& text, const char* words) { text.words += words; }
 
 void write_note(NoteText& text, const std::string& bytes) {
-  std::string shown;
-  for (std::size_t at = 0; at < bytes.size();) {
-    const std::size_t run = std::min(bytes.find_first_not_of(bytes[at], at), bytes.size()) - at;
-    const std::string byte = byte_in_note(bytes[at]);
-    const bool is_long = run >= shortened_run_min;
-    shown += is_long ? "{" + byte + "*" + std::to_string(run) + "}" : byte;
-    at += is_long ? run : 1;
-  }
-  const bool is_cut = shown.size() > bytes_head_columns + bytes_tail_columns;
-  if (is_cut)
-    shown = shown.substr(0, bytes_head_columns) + " ... " +
-            shown.substr(shown.size() - bytes_tail_columns);
-  text.words += '"' + shown + '"';
+  std::string_view rest = bytes;
+  text.words += '"' + take_bytes(rest, bytes_head_columns);
+  const bool is_cut = rest.size() > tail_bytes;
+  if (is_cut) rest.remove_prefix(rest.size() - tail_bytes);
+  text.words += (is_cut ? " ... " : "") + take_bytes(rest, std::string::npos) + '"';
   if (is_cut) text.add(" (", bytes.size(), " bytes)");
 }
 

@@ -96,8 +96,13 @@ std::string described(const std::deque<Note>& notes, bool shows_labels, std::siz
   const Death death = death_of([&] {
     isolate_describer();
     std::string text;
+    std::string last;
+    bool is_repeated = false;
     for (const Note& note : notes) {
-      const std::string more = note_lines(shows_labels ? note.label : "", note.describe);
+      std::string more = note_lines(shows_labels ? note.label : "", note.describe);
+      const bool was_repeated = std::exchange(is_repeated, more == std::exchange(last, more));
+      if (more.empty() || (is_repeated && was_repeated)) continue;
+      if (is_repeated) more = note.label + "the same, once or more\n";
       if (!text.empty() && count_of_lines(text + more) > lines_max) break;
       text += more;
     }

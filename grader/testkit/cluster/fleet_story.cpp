@@ -4,6 +4,7 @@
 #include <testkit/cluster/fleet_story.hpp>
 
 #include <testkit/check.hpp>
+#include <testkit/cluster/scene_words.hpp>
 
 namespace testkit::cluster {
 
@@ -21,6 +22,7 @@ FleetStory::FleetStory(std::uint64_t nodes, const patina::cluster::Limits& limit
 
 void FleetStory::split(const std::vector<std::string>& keys) {
   for (const std::string& key : keys) {
+    note_parts("a split is asked for at ", key);
     fleet.split(key);
     fleet.pass(std::chrono::seconds(3));
   }
@@ -52,6 +54,7 @@ std::string FleetStory::complaint() {
   if (std::string lost = lost_write(); !lost.empty()) return lost;
   std::map<NodeId, std::size_t> leads;
   const patina::cluster::Picture picture = fleet.picture();
+  note_picture(picture);
   for (const auto& node : picture.nodes)
     if (node.silent == Time(0)) leads[node.id] = 0;
   for (const RegionSeen& region : picture.regions) {

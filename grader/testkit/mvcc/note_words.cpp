@@ -7,6 +7,10 @@
 
 namespace testkit {
 
+std::string mvcc::row_time(patina::mvcc::Timestamp timestamp) {
+  return in_full(timestamp).substr(timestamp == patina::mvcc::newest ? 0 : 1);
+}
+
 void write_note(NoteText& text, const patina::mvcc::Timestamp& timestamp) {
   text.words += mvcc::in_full(timestamp);
 }
@@ -14,9 +18,15 @@ void write_note(NoteText& text, const patina::mvcc::Timestamp& timestamp) {
 // A decoder may have made a kind that has no name.
 void write_note(NoteText& text, const patina::mvcc::Lock& lock) {
   if (lock.kind == patina::mvcc::LockKind::put || lock.kind == patina::mvcc::LockKind::erase)
-    text.words += mvcc::in_full(lock);
+    text.add("lock ").words += name_of(lock.kind);
   else
     text.add("a lock of kind ", static_cast<int>(lock.kind));
+  text.words += " " + mvcc::row_time(lock.start);
+  if (lock.short_value) text.add(" ", *lock.short_value);
+  text.add(" (primary ", lock.primary, ", ttl_ms ", lock.ttl_ms, ", min_commit ");
+  text.words += mvcc::row_time(lock.min_commit);
+  if (lock.secondaries) text.add(", secondaries ", *lock.secondaries);
+  text.add(")");
 }
 
 void write_note(NoteText& text, const patina::mvcc::Record& record) {
@@ -24,7 +34,7 @@ void write_note(NoteText& text, const patina::mvcc::Record& record) {
     text.words += name_of(record.kind);
   else
     text.add("a record of kind ", static_cast<int>(record.kind));
-  text.add(" ", record.start.value());
+  text.words += " " + mvcc::row_time(record.start);
   if (record.short_value) text.add(" ", *record.short_value);
 }
 

@@ -25,13 +25,15 @@ using RowPlace = std::pair<std::string, patina::storage::Family>;  // sorts as a
 // As the call that makes it.
 std::string place_words(const RowPlace& place) {
   const auto& [key, family] = place;
-  NoteText text{"row of Family::" + std::string(name_of(family)) + " under "};
+  const bool is_data = family == patina::storage::Family::data;
+  NoteText text{std::string(is_data ? "data" : name_of(family)) + " row under "};
   const auto version = patina::mvcc::decode_version(key);
   const auto plain = patina::mvcc::decode_key(key);
   if (plain && (!version || family == patina::storage::Family::lock))
     return text.add("encode_key(", *plain, ")").words;
   if (version)
-    return text.add("encode_version(", version->key, ", ", version->at.value(), ")").words;
+    return text.add("encode_version(", version->key, ", ", row_time(version->at).c_str(), ")")
+        .words;
   return text.add("the bytes ", key).words;
 }
 
@@ -49,9 +51,9 @@ std::string row_words(const RowPlace& place, const std::string& value) {
     const auto record = patina::mvcc::decode_record(value);
     if (version && record) {
       NoteText text{short_text(version->key) + " " + std::string(name_of(record->kind))};
-      text.add(" ", record->start.value());
+      text.words += " " + row_time(record->start);
       if (record->kind != patina::mvcc::RecordKind::rollback || version->at != record->start)
-        text.add("@", version->at.value());
+        text.words += "@" + row_time(version->at);
       return record->short_value ? text.add(" ", *record->short_value).words : text.words;
     }
   }
@@ -105,15 +107,15 @@ std::string rows_text(const patina::storage::View& view,
 
 std::string batch_text(const patina::storage::Batch& batch) {
   const std::vector<patina::storage::Change>& changes = batch.changes();
-  std::string text = changes.empty() ? "a batch without changes" : "a batch";
+  std::string text = changes.empty() ? "a write without changes" : "a write:";
   for (std::size_t i = 0; i < std::min(changes.size(), listed_changes_max); ++i) {
     const RowPlace place{changes[i].key, changes[i].family};
     const auto& value = changes[i].value;
-    text += i == 0 ? " " : "\n        ";
-    text += value ? "puts " + row_words(place, *value) : "erases the " + place_words(place);
+    text += i == 0 ? " " : "\n         ";
+    text += value ? "+ " + row_words(place, *value) : "- the " + place_words(place);
   }
   if (changes.size() <= listed_changes_max) return text;
-  return text + "\n        and has " + std::to_string(changes.size() - listed_changes_max) +
+  return text + "\n         and " + std::to_string(changes.size() - listed_changes_max) +
          " more changes";
 }
 

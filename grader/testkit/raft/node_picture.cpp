@@ -11,6 +11,7 @@ namespace {
 
 constexpr std::uint64_t pictured_entries_max = 10;
 constexpr std::size_t pictured_peers_max = 6;
+constexpr std::size_t change_columns_max = 54;
 
 std::string entry_position(const patina::raft::LastEntry& entry) {
   return to_string(entry.index) + ":" + to_string(entry.term);
@@ -70,7 +71,11 @@ std::string state_text(const NodePicture& picture) {
 std::string change_text(const NodePicture& before, const NodePicture& after) {
   std::string text;
   const auto add = [&](const std::string& name, const std::string& was, const std::string& is) {
-    if (was != is) text += (text.empty() ? "" : ", ") + name + " " + was + " -> " + is;
+    if (was == is) return;
+    const std::string change = name + " " + was + " -> " + is;
+    const std::size_t column = text.size() - (text.rfind('\n') + 1);
+    if (!text.empty()) text += column + change.size() < change_columns_max ? ", " : ",\n    ";
+    text += change;
   };
   const patina::raft::Status& was = before.status;
   const patina::raft::Status& is = after.status;

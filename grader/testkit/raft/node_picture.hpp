@@ -6,7 +6,7 @@
 // Interface:
 //   picture_of(node)             its status, and the end of its log
 //   state_text(picture)          "node 1: leader in term 2, ...", its log, and a line for each peer
-//   change_text(before, after)   "commit 0 -> 2, match_index of node 2: 0 -> 2"; empty if the same
+//   change_text(before, after)   "commit 0 -> 2, peer 2's match_index 0 -> 2"; empty if the same
 // Thread rule: pure functions.
 #pragma once
 

@@ -2,6 +2,7 @@
 // Copyright The Patina Authors
 
 #include <testkit/check.hpp>
+#include <testkit/notes.hpp>
 #include <testkit/raft/small_scope.hpp>
 
 #include <patina/base/hooks.hpp>
@@ -252,6 +253,7 @@ class Hooked {
 }  // namespace
 
 Explored explore_runs(const Scope& scope) {
+  const NotesPaused paused;  // the moves of the run that fails are its story
   Search search(scope);
   const Hooked hooked(search);
   try {

@@ -15,4 +15,11 @@ void write_note(NoteText& text, const patina::mvcc::Lock& lock);
 void write_note(NoteText& text, const patina::mvcc::Record& record);
 void write_note(NoteText& text, const patina::mvcc::Hold::Wait& wait);
 
+namespace mvcc {
+
+// As in a Table's rows: "20". A timestamp of the clock is its milliseconds and count: "3600000+2".
+std::string row_time(patina::mvcc::Timestamp timestamp);
+
+}  // namespace mvcc
+
 }  // namespace testkit

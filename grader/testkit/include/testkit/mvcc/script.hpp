@@ -23,7 +23,7 @@
 #include <patina/mvcc/key.hpp>
 #include <patina/mvcc/record.hpp>
 #include <patina/mvcc/requests.hpp>
-#include <patina/storage/memory_engine.hpp>
+#include <testkit/mvcc/noted_engine.hpp>
 #include <testkit/mvcc/words.hpp>
 #include <testkit/transcript.hpp>
 
@@ -61,7 +61,7 @@ struct Command {
 };
 
 struct ScriptStore {
-  patina::storage::MemoryEngine engine;
+  NotedEngine engine;
   patina::mvcc::Timestamp newest_read;
 
   std::unique_ptr<patina::storage::View> view() const { return engine.view(); }

@@ -1,0 +1,61 @@
+"""The public tests of labs 03 to 05 note the state that they are about (decision 0086).
+
+A green test that is traced sends its notes at its end, so the reference shows which tests have any.
+"""
+
+import json
+import os
+import re
+import subprocess
+
+import pytest
+from course_files import ROOT
+from sampling import pick
+
+SOURCES = {test: path for path in sorted(ROOT.glob("labs/0[345]*/tests/??/*.cpp"))
+           for test in re.findall(r'"\[(\d\w\.\d+)\]"', path.read_text())}
+# These search in child processes, or measure with the notes paused. Their steps tell the case that fails.
+GENERATED = re.compile(r"\b(check_sequences|check_cases|check_work|check_no_growth|every_run)\b")
+# These call a rule by hand, on a few values that their checks and steps show.
+WITHOUT_NOTES = {"3d.55", "3f.37", "3f.38", "3f.43", "3i.30", "4g.31", "4j.09", "4j.10"}
+
+
+def body_of(test):
+    return SOURCES[test].read_text().split(f'"[{test}]"')[1].split("TEST_CASE")[0]
+
+
+WITH_NOTES = [test for test in SOURCES if not GENERATED.search(body_of(test)) and test not in WITHOUT_NOTES]
+
+
+def records_of(program, test):
+    assignment, records = os.pipe(), os.pipe()
+    os.write(assignment[1], f"PATINA1 nonce 80 {test} 1 trace".encode())
+    os.close(assignment[1])
+    ends = (assignment[0], records[1])
+    with subprocess.Popen([program, "--channel={},{}".format(*ends)], pass_fds=ends):
+        for end in ends:
+            os.close(end)
+        with os.fdopen(records[0]) as lines:
+            return [json.loads(line) for line in lines]
+
+
+def notes_of(test):
+    kind = "_counted" if "testkit/work.hpp" in SOURCES[test].read_text() else ""
+    program = ROOT / f"build/plain/bin/patina_0{test[0]}_solutions_on_solutions_{test[:2]}_public_plain{kind}"
+    records = records_of(program.resolve(), test)
+    assert records[-1]["t"] == "end" and records[-1]["failed"] == 0, test
+    return "".join(record.get("text", "") for record in records if record["t"] == "note")
+
+
+def test_a_sample_has_notes_that_repeat():
+    """It runs the programs that test_solution.py has built."""
+    for test in pick(12, WITH_NOTES):
+        notes = notes_of(test)
+        assert 0 < notes.count("\n") <= 36 and notes == notes_of(test), test
+
+
+@pytest.mark.full
+def test_every_test_has_notes(grade):
+    grade("run", "--tree", "solutions")
+    assert [test for test in WITH_NOTES if not notes_of(test)] == []
+    assert [test for test in WITHOUT_NOTES if notes_of(test)] == []
