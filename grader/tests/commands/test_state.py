@@ -15,8 +15,8 @@ COPIED_PEER = ("3b", "replication.hpp", r"(?<=void on_agreed\(State& state, )Pee
      r"node 1: leader .*gets AppendResponse 2>1 [^\n]*\n[^\n]*has not returned"),
     ("3b.16", ("3b", "replication.hpp", r"void on_agreed\(.*\{", r"\g<0> throw 1;"),
      r"node 1: leader .*gets AppendResponse 2>1 [^\n]*\n[^\n]*has not returned"),
-    ("4a.11", ("4a", "record.hpp", r"while \(!reader.is_at_end", "if (!reader.is_at_end"),
-     r'decode_lock\("[^\n]*\\80\\00\\ff[^\n]*\s[^\n]*returns nullopt'),
+    ("4a.12", ("4a", "record.hpp", r"while \(!reader.is_at_end", "if (!reader.is_at_end"),
+     r'decode_record\("[^\n]*\*299\}"\)\s[^\n]*returns rollback 2'),
     ("4c.02", ("4c", "prewrite.hpp", r"encode_version\(mutation.key, start\)", "encode_key(mutation.key)"),
      r'\+ data row under encode_key\("a"\)'),
 ])
@@ -30,5 +30,5 @@ def test_a_failure_shows_its_state(course, grade, test, mistake, state):
 
 def test_a_hidden_test_shows_none(course, grade):
     slip(course, *COPIED_PEER)
-    done = grade("run", "3b.h02", "--base", "solutions", "--format", "json", course=course, status=1)
+    done = grade("run", "3b.h03", "--base", "solutions", "--format", "json", course=course, status=1)
     assert [result["failure"]["detail"] for result in results_of(done)] == [None]
