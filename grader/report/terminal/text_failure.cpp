@@ -22,6 +22,7 @@ constexpr std::size_t detail_tail_lines = 12;
 constexpr std::size_t output_head_lines = 8;
 constexpr std::size_t output_tail_lines = 8;
 constexpr std::size_t line_columns_max = 500;
+constexpr std::size_t sentence_values_max = 60;
 
 // Labels and their values, the values aligned and wrapped under themselves.
 class Fields {
@@ -118,13 +119,28 @@ std::string facts(const Teller& teller, const TestResult& test) {
   return fields.text();
 }
 
+// Of a check such as `log.size() == 3`, the side whose value the test has looked at. It is empty
+// for other checks, and if a value is too long for a sentence.
+std::string compared_value(const Failure& failure) {
+  constexpr std::string_view equals = " == ";
+  const std::size_t at = failure.expression.find(equals);
+  if (at == std::string::npos || at != failure.expression.rfind(equals)) return "";
+  const std::string left = failure.expression.substr(0, at);
+  const std::string values = failure.actual + failure.expected;
+  const bool is_outermost = std::ranges::count(left, '(') == std::ranges::count(left, ')');
+  const bool is_short = values.size() <= sentence_values_max && !has(values, "\n");
+  return is_outermost && is_short && failure.actual != failure.expected ? left : "";
+}
+
 // The stored message stays as it is, because capsules and the kill matrix hold it. A check without
 // an expected value, such as CHECK_THROWS, is no condition.
 std::string first_sentence(const TestResult& test) {
   if (!test.failure || test.failure->expected.empty()) return test.message;
-  const std::string& check = test.failure->expression;
-  return test.message == say("judge.check", check) ? say("report.expected-check", check)
-                                                   : test.message;
+  const Failure& failure = *test.failure;
+  if (test.message != say("judge.check", failure.expression)) return test.message;
+  const std::string value = compared_value(failure);
+  if (value.empty()) return say("report.expected-check", failure.expression);
+  return say("report.expected-value", value, failure.expected, failure.actual);
 }
 
 std::string again(const Teller& teller, const TestResult& test) {

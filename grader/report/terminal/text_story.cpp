@@ -116,7 +116,11 @@ std::string step_line(const Teller& teller, const Step& step, std::size_t width,
   const auto lines = wrap(step.text, std::max<std::size_t>(teller.columns, indent + 30) - indent);
   std::string text = lead(teller, is_marked) + begin + lines.front();
   for (std::size_t i = 1; i < lines.size(); ++i) text += "\n" + std::string(indent, ' ') + lines[i];
-  return is_failing ? text + tag(teller, say("report.failed-here")) : text;
+  if (!is_failing) return text;
+  const std::string words = say("report.failed-here");
+  const std::size_t width_with_tag = indent + display_width(lines.back() + "  <- " + words);
+  if (width_with_tag > teller.columns) text += "\n" + std::string(indent - 2, ' ');
+  return text + tag(teller, words);
 }
 
 std::string life_line(const Teller& teller, const LifeEvent& event, std::size_t step_width,

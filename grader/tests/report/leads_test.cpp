@@ -52,9 +52,13 @@ TestResult failed_walk() {
 
 TEST_CASE("leads: the first sentence says what a condition should have been") {
   CHECK(has(plain_story({}, {}, failed_check("commit == 2", "0 == 2")),
-            "expected this to be true, but it is false: commit == 2"));
+            "expected commit to be 2, but it is 0"));
+  for (const std::string whole : {"(commit == 2)", "all_of(logs, is == 2)", "is_leader"})
+    CHECK(has(plain_story({}, {}, failed_check(whole, "false")),
+              "expected this to be true, but it is false: " + whole));
+  CHECK(has(plain_story({}, {}, failed_check("!(commit == 2)", "!true")), "it is false: commit"));
   CHECK(has(plain_story({}, {}, failed_check("!(is_leader)", "!true")),
-            "expected this to be true, but it is false: is_leader == false"));
+            "expected is_leader to be false, but it is true"));
   CHECK(has(plain_story({}, {}, failed_check("parse()", "")), "This check failed: parse()"));
 }
 
