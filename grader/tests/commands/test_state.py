@@ -1,4 +1,4 @@
-"""A wrong answer in labs 03 to 05 shows the state that it is about (decision 0086)."""
+"""A wrong answer in labs 03 to 05 shows the state that it is about (decision 0088)."""
 
 import re
 

@@ -1,4 +1,4 @@
-"""The public tests of labs 03 to 05 note the state that they are about (decision 0086).
+"""The public tests of labs 03 to 05 note the state that they are about (decision 0088).
 
 A green test that is traced sends its notes at its end, so the reference shows which tests have any.
 """

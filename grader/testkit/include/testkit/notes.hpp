@@ -3,7 +3,7 @@
 
 // Background for a failure, which a report shows under "In detail". Unlike steps, notes cost no
 // record until a check fails, and are no events of a capsule
-// (docs/decisions/0086-fixtures-note-their-state.md).
+// (docs/decisions/0088-fixtures-note-their-state.md).
 //
 // Interface:
 //   add_note(line)             the last 20 are kept, and come first. Any thread may add one
