@@ -48,6 +48,24 @@ target_compile_options(testkit_explore PRIVATE -O2 -g1)
 target_link_libraries(testkit_explore PUBLIC testkit "${PATINA_BOOST_CONTEXT}" PRIVATE patina_strict)
 set_target_properties(testkit_explore PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)
 
+# What ./grade step asks of a test program is a second unit. It runs for moments, so it is not optimised.
+file(GLOB sources CONFIGURE_DEPENDS "${PATINA_TESTKIT}/explore/view/*.cpp")
+add_library(testkit_view OBJECT EXCLUDE_FROM_ALL ${sources})
+target_link_libraries(testkit_view PRIVATE testkit_include patina_strict)
+set_target_properties(testkit_view PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)
+target_sources(testkit_explore PRIVATE $<TARGET_OBJECTS:testkit_view>)
+target_compile_definitions(testkit_explore PRIVATE PATINA_HAS_STEPPER)
+
+# The levels of the game "You Are the Scheduler". scheduler_graphs records them, for ./grade step.
+file(GLOB_RECURSE sources CONFIGURE_DEPENDS "${PATINA_TESTKIT}/scheduler/*.cpp")
+add_executable(scheduler_levels EXCLUDE_FROM_ALL ${sources})
+target_compile_options(scheduler_levels PRIVATE -O0 -g1)
+target_link_libraries(scheduler_levels PRIVATE testkit_explore patina_strict)
+set_target_properties(scheduler_levels PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)
+add_custom_command(OUTPUT scheduler_graphs.json COMMAND scheduler_levels record scheduler_graphs.json
+                   DEPENDS scheduler_levels)
+add_custom_target(scheduler_graphs DEPENDS scheduler_graphs.json)
+
 # The simulator and the checkers of histories, which know no lab, and what plays Raft's clients, faults
 # and referees in it, which knows lab 03's contracts. Optimised in every mode and never sanitized: neither
 # is judged, and a test runs a thousand worlds. They run no faster with -O2, and compile a quarter longer.
@@ -106,6 +124,6 @@ target_link_libraries(testkit_04 INTERFACE testkit)
 # A copy of the course that a test makes (build/abuse, build/transcripts) compiles none of it again.
 if(PATINA_CCACHE)
   set_target_properties(testkit_runner testkit testkit_explore testkit_isolation testkit_sim testkit_03_nodes
-                        testkit_03 testkit_generated testkit_03_attack
+                        testkit_03 testkit_generated testkit_03_attack testkit_view
                         PROPERTIES CXX_COMPILER_LAUNCHER "${PATINA_GIVEN_LAUNCHER}")
 endif()

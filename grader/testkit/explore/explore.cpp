@@ -16,6 +16,7 @@
 #include "search.hpp"
 #include "shrink.hpp"
 #include "suppress.hpp"
+#include "view/serve.hpp"
 
 namespace testkit::explore {
 namespace {
@@ -25,14 +26,7 @@ constexpr std::uint64_t spins_a_step = 8;  // in the budget: the search has no p
 class Exploration {
  public:
   Exploration(const Options& options, Program program) : options_(options), program_(program) {
-    world.options = options;
-    world.lives = mark_lives();
-    world.is_undone = world.has_passed_over = false;
-    world.misused_bytes.clear();
-    world.accepted_sites.clear();
-    world.endless_keys.clear();
-    world.gaps = 0;
-    world.has_weaker_access = world.has_used_seq_cst_order = false;
+    begin_exploration(options);
   }
 
   Result run(bool reports) {
@@ -209,8 +203,25 @@ void outcome(std::string_view text) {
   if (outcomes != nullptr) outcomes->emplace(text);
 }
 
+void begin_exploration(const Options& options) {
+  world.options = options;
+  world.lives = mark_lives();
+  world.is_undone = world.has_passed_over = false;
+  world.misused_bytes.clear();
+  world.accepted_sites.clear();
+  world.endless_keys.clear();
+  world.gaps = 0;
+  world.has_weaker_access = world.has_used_seq_cst_order = false;
+}
+
 Result run_exploration(const Options& options, const Program& program, bool reports) {
   if (world.is_running) misused("explore() inside of explore()", program.where);
+#ifdef PATINA_HAS_STEPPER  // the library for other projects has none
+  if (is_stepped()) {
+    serve_views(options, program);
+    if (!options.is_quiet) return {};  // a test that asks for quiet looks at the result
+  }
+#endif
   std::set<std::string> found;
   outcomes = &found;
   Result result;

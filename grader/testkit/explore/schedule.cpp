@@ -177,6 +177,7 @@ void note_failure(Kind kind, std::string_view text, Where where,
 
 void fail(Kind kind, std::string text, Where where, std::vector<std::uint32_t> events) {
   if (!world.has_failed) note_failure(kind, text, where, events);
+  if (world.is_tracing) note_callers();
   world.is_running = false;  // what happens on the way home is none of the execution
   arena_pauses = 0;          // those of the fibers that are left behind
   go_home();

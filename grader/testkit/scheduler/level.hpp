@@ -1,0 +1,131 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// What the levels of "You Are the Scheduler" are written with (docs/scheduler.md).
+//
+// A level is a struct, and a second one that derives from it and mends the bug:
+//   its members              the shared values
+//   thread_a(), thread_b()   what the page shows. Each line has an operation, or is a brace
+//   check_end()              optional: runs when both threads have ended
+//   labels()                 the values that the page shows
+//
+// atomic, mutex and condition_variable are the explorer's flavour of those of std. The explorer
+// does not stop at plain memory, so plain<T> and before_delete() add the stops that a player needs.
+// Thread rule: one thread of the system.
+#pragma once
+
+#include <testkit/check.hpp>
+#include <testkit/explore/atomic.hpp>
+#include <testkit/explore/cell.hpp>
+#include <testkit/explore/mutex.hpp>
+#include <testkit/explore/thread.hpp>
+
+#include <array>
+#include <string>
+#include <vector>
+
+namespace testkit::scheduler {
+
+using patina::rt::atomic;
+using patina::rt::condition_variable;
+using patina::rt::mutex;
+using std::lock_guard;
+using std::unique_lock;
+
+inline constexpr auto relaxed = std::memory_order::relaxed;
+inline constexpr auto acquire = std::memory_order::acquire;
+inline constexpr auto release = std::memory_order::release;
+
+void before_access();
+void note_value(const std::string& value);  // of the access that was just made
+void before_delete(const void* block);      // for a destructor
+
+template <class T>
+inline constexpr const char* type_name = "int";
+template <>
+inline constexpr const char* type_name<bool> = "bool";
+
+template <class T>
+std::string printed(T value) {
+  return explore::print_bits<T>(explore::to_bits(value));
+}
+
+// An ordinary variable of type T.
+template <class T>
+struct plain {
+  plain(T initial = T()) : value(initial) {}
+
+  operator T() const {
+    before_access();
+    accesses.read();
+    note_value(printed(value));
+    return value;
+  }
+  plain& operator=(T next) {
+    before_access();
+    accesses.write();
+    value = next;
+    note_value(printed(value));
+    return *this;
+  }
+
+  patina::rt::cell<char> accesses;  // first, so that it has the variable's address
+  T value;
+};
+
+struct ValueLabel {
+  std::string name, type;
+  std::string kind;  // of the explorer's object, or "block" for one on the heap
+  const void* address;
+  std::string value = {};  // where the explorer has none
+};
+using ValueLabels = std::vector<ValueLabel>;
+
+template <class T>
+ValueLabel label(const char* name, const atomic<T>& shared) {
+  return {name, std::string("atomic<") + type_name<T> + ">", "atomic", &shared};
+}
+template <class T>
+ValueLabel label(const char* name, const plain<T>& shared) {
+  return {name, type_name<T>, "cell", &shared, printed(shared.value)};
+}
+ValueLabel label(const char* name, const mutex& shared);
+ValueLabel label(const char* name, const condition_variable& shared);
+ValueLabel label_block(const char* name, const char* type, const void* block);
+
+struct LevelProgram {
+  void (*run)(void*);
+  ValueLabels (*labels)();
+};
+
+// The values are never destroyed, so that the page can show them at the end.
+template <class Shared>
+LevelProgram program_of() {
+  alignas(Shared) static std::array<unsigned char, sizeof(Shared)> room;
+  static Shared* shared = nullptr;
+  const auto run = [](void*) {
+    shared = ::new (room.data()) Shared();
+    patina::rt::thread a([] { shared->thread_a(); });
+    patina::rt::thread b([] { shared->thread_b(); });
+    a.join();
+    b.join();
+    if constexpr (requires { shared->check_end(); }) shared->check_end();
+    explore::end_thread();
+  };
+  return {run, [] { return shared->labels(); }};
+}
+
+struct GameLevel {
+  std::string file;
+  std::vector<LevelProgram> programs;  // with the bug, and mended; the lesson has only the first
+};
+
+std::vector<GameLevel>& game_levels();
+
+template <class... Shared>
+bool add_level(std::source_location where = std::source_location::current()) {
+  game_levels().push_back({where.file_name(), {program_of<Shared>()...}});
+  return true;
+}
+
+}  // namespace testkit::scheduler

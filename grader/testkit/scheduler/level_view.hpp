@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// One program of a level, as the page shows it.
+//
+// Interface:
+//   view(moves)      explore::view_of, with the level's names, and only the lines of its threads
+//   graph_json()     the code of both threads, and every view that can be reached. Equal views with
+//                    equal futures are one state, and the last state is the start
+//   explore_all()    the explorer's own verdict, with weak memory and spurious wake-ups
+//
+// Thread rule: one thread of the system.
+#pragma once
+
+#include <map>
+
+#include "../explore/view/view.hpp"
+#include "level.hpp"
+
+namespace testkit::scheduler {
+
+class LevelView {
+ public:
+  LevelView(const GameLevel& level, std::size_t variant);
+
+  explore::StepView view(const explore::StepMoves& moves) const;
+  std::string graph_json() const;
+  explore::Result explore_all() const;
+
+ private:
+  struct ThreadCode {
+    std::size_t first_line = 0;
+    std::vector<std::string> lines;  // up to the closing brace
+  };
+  struct RecordedStates {
+    std::map<std::string, std::size_t> numbers;
+    std::string json;
+  };
+
+  void trim(explore::StepStack& stack) const;
+  std::size_t record(explore::StepMoves& moves, RecordedStates& states) const;
+
+  std::string file_name_;
+  LevelProgram program_;
+  std::array<ThreadCode, 2> code_;
+};
+
+}  // namespace testkit::scheduler
