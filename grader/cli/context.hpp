@@ -83,6 +83,7 @@ void add_run(Arguments& arguments, Context& context);
 void add_show(Arguments& arguments, Context& context);
 void add_solution(Arguments& arguments, Context& context);
 void add_starter(Arguments& arguments, Context& context);
+void add_step(Arguments& arguments, Context& context);
 void add_submit(Arguments& arguments, Context& context);
 void add_update(Arguments& arguments, Context& context);
 void add_watch(Arguments& arguments, Context& context);

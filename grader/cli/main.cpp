@@ -77,6 +77,7 @@ void add_verbs(Arguments& arguments, Context& context) {
   arguments.group(say("help.stuck"));
   add_explain(arguments, context);
   add_show(arguments, context);
+  add_step(arguments, context);
   add_debug(arguments, context);
   add_replay(arguments, context);
   add_solution(arguments, context);

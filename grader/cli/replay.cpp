@@ -14,6 +14,7 @@
 #include <grader/engine/os/os.hpp>
 #include <grader/report/drawings/drawing.hpp>
 #include <grader/report/drawings/show.hpp>
+#include <grader/report/step_command.hpp>
 #include <grader/report/translated.hpp>
 
 #include <fmt/format.h>
@@ -96,6 +97,8 @@ void replay(Context& context, const ReplayOptions& options) {
   if (!has_run(result)) return;
   print_divergence(translated(before), translated(after), comparison);
   if (is_same_code && !comparison.is_same) fmt::print("{}\n", say("replay.broken-promise"));
+  if (const std::string step = step_command(after, course); !step.empty())
+    fmt::print("{}\n", say("step.offer", step));
   if (options.wants_debugger) start_debugger(context, request, result, false);
 }
 

@@ -16,6 +16,7 @@
 #include <grader/report/drawings/show.hpp>
 #include <grader/report/drawings/sim_drawing.hpp>
 #include <grader/report/formats/report.hpp>
+#include <grader/report/step_command.hpp>
 #include <grader/report/translated.hpp>
 
 #include <fmt/format.h>
@@ -126,6 +127,8 @@ void show(Context& context, ShowOptions& options) {
   const bool has_drawing = is_simulated(capsule) || !draw(capsule).lanes.empty();
   fmt::print("{}\n", say(has_drawing ? "show.written" : "show.no-drawing", capsule.test,
                          capsule.verdict, shown.string()));
+  if (const std::string step = step_command(capsule, course); !step.empty())
+    fmt::print("{}\n", say("step.offer", step));
 }
 
 }  // namespace

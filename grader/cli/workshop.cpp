@@ -1,15 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// ./grade room and the guests' commands: builds the program of grader/workshop/, and becomes it.
+// ./grade room, step and the guests' commands: builds grader/workshop/'s program, and becomes it.
 #include <grader/cli/arguments.hpp>
+#include <grader/cli/choices.hpp>
 #include <grader/cli/context.hpp>
 #include <grader/cli/progress.hpp>
+#include <grader/cli/step.hpp>
 #include <grader/course/catalogue.hpp>
 #include <grader/course/machine_error.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/os/os.hpp>
 
+#include <algorithm>
 #include <sstream>
 
 namespace grader {
@@ -32,7 +35,7 @@ std::filesystem::path built_workshop(const Context& context) {
   return folder / "bin" / "workshop";
 }
 
-void become_workshop(Context& context) {
+void become_workshop(Context& context, bool is_step = false) {
   std::vector<std::string> words;
   std::istringstream typed(read_text("/proc/self/cmdline"));
   for (std::string word; std::getline(typed, word, '\0');) words.push_back(word);
@@ -40,6 +43,7 @@ void become_workshop(Context& context) {
     words.erase(words.begin());
     words[1].erase(0, 2);
   }
+  if (is_step) *std::find(words.begin() + 1, words.end(), "step") = "scheduler";  // not Raft's
   words.front() = built_workshop(context).string();
   ::setenv("PATINA_ROOT", context.root.c_str(), 1);
   os::become(words, std::filesystem::current_path());
@@ -52,6 +56,24 @@ void add_workshop_verb(Arguments& arguments, Context& context, const char* verb,
 
 }  // namespace
 
+Verb declare_step(Arguments& arguments, const std::string& name, StepWords& words) {
+  Verb verb = arguments.verb(name, say("step.about"));
+  verb.example(say("step.example"))
+      .operand("test", words.test, say("step.test"), "[TEST]")
+      .operand("schedule", words.schedule, say("step.schedule"), "[SCHEDULE]");
+  add_tree_choice(verb, words.request.tree);
+  add_base_choice(verb, words.request.base);
+  return verb.option("--seed", words.request.seed, say("run.seed"))
+      .option("--port", words.port, say("workshop.live-port"), false)
+      .option("--export", words.export_folder, say("step.export"));
+}
+
+void add_step(Arguments& arguments, Context& context) {
+  const auto words = std::make_shared<StepWords>();
+  declare_step(arguments, "step", *words).action([&context, words] {
+    become_workshop(context, true);
+  });
+}
 void add_room(Arguments& arguments, Context& context) {
   add_workshop_verb(arguments, context, "room", "room.about");
 }

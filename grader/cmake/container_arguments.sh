@@ -8,7 +8,7 @@
 #   add_options_of_command   after the last one
 
 : "${root:?}" "${engine:?}"
-verb='' flag='' port='' listen=0.0.0.0 is_live='' is_stepping=''
+verb='' flag='' port='' listen=0.0.0.0 is_live='' is_stepping='' is_export=''
 
 # Prints the container's name for a path in the course. A volume hides the laptop's build/ at /course/build.
 inside() {
@@ -80,8 +80,9 @@ take_word() {
   esac
   case "$verb $value" in "play live" | "play step") is_live=yes ;; esac
   [ "$verb" != replay ] || ! head -n 1 "$value" 2>/dev/null | grep -q '"test": *"03-live"' || is_live=capsule
+  [ "$flag" != --export ] || is_export=yes
   case $flag in
-    -o | --out) if [ -d "$value" ]; then share alone; else share with-folder; fi ;;
+    -o | --out | --export) if [ -d "$value" ]; then share alone; else share with-folder; fi ;;
     --submission | --worksheet | --keep) share alone ;;
     --mode) [ "$value" != judge ] || allow_sandbox ;;
     --sanitize) [ "$value" = none ] || allow_debugging ;;
@@ -125,6 +126,7 @@ add_options_of_command() {
     class | doctor | submit) allow_sandbox ;;
     debug | prove | replay) allow_debugging ;;
     room) publish_room ;;
+    step) [ -n "$is_export" ] || is_live=yes ;;
   esac
   [ "$is_live" != capsule ] || is_live=$is_stepping
   [ -z "$is_live" ] || { choose_port 7300; add_options "--publish=127.0.0.1:$port:$port"; }

@@ -113,10 +113,10 @@ foreach(program everyday learner grader)
   target_link_libraries(${program} PRIVATE ${parts_of_${program}} grader_main)
 endforeach()
 
-# What talks to a network: ./grade room and join. It is built when one of them is first typed.
+# What talks to a network: ./grade room, join and step. It is built when one of them is first typed.
 file(GLOB sources CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/grader/workshop/*.cpp")
 if(sources)
-  list(APPEND sources "${CMAKE_SOURCE_DIR}/grader/cli/workshop/main.cpp")
+  list(APPEND sources "${CMAKE_SOURCE_DIR}/grader/cli/workshop/main.cpp" "${CMAKE_SOURCE_DIR}/grader/cli/workshop/step.cpp")
   add_executable(workshop EXCLUDE_FROM_ALL ${sources})
   target_link_libraries(workshop PRIVATE ${parts_of_everyday})
   set_source_files_properties(${sources} PROPERTIES UNITY_GROUP room)

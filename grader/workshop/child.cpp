@@ -8,8 +8,10 @@
 #include <grader/course/text.hpp>
 #include <grader/engine/os/os.hpp>
 
+#include <fcntl.h>
 #include <poll.h>
 #include <sys/prctl.h>
+#include <sys/resource.h>
 #include <sys/socket.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -22,8 +24,23 @@
 #include <utility>
 
 namespace grader::workshop {
+namespace {
 
-Child::Child(std::vector<std::string> command) {
+// In the forked process, whose descriptors from 3 on are free. A pipe holds far more than this.
+void become_assigned(const std::string& assignment) {
+  constexpr rlim_t data_bytes_max = rlim_t{1} << 30;
+  const rlimit data{data_bytes_max, data_bytes_max};
+  std::array<int, 2> ends{};
+  if (::pipe(ends.data()) != 0 || ::write(ends[1], assignment.data(), assignment.size()) < 0)
+    ::_exit(127);
+  ::close(ends[1]);
+  ::open("/dev/null", O_WRONLY);
+  ::setrlimit(RLIMIT_DATA, &data);
+}
+
+}  // namespace
+
+Child::Child(std::vector<std::string> command, const std::string& assignment) {
   std::array<int, 2> ends{};
   if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) != 0)
     throw std::system_error(errno, std::generic_category());
@@ -35,6 +52,7 @@ Child::Child(std::vector<std::string> command) {
     ::prctl(PR_SET_PDEATHSIG, SIGKILL);
     ::dup2(ends[1], STDIN_FILENO);  // it answers there too, so a learner's prints disturb nothing
     ::closefrom(STDERR_FILENO + 1);
+    if (!assignment.empty()) become_assigned(assignment);
     ::execv(words[0], words.data());
     ::_exit(127);
   }

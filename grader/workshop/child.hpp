@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Child: a program of lab 03 that answers each line on its standard input with one line.
+// Child: a program that answers each line on its standard input with one line.
 //
 // Interface:
 //   Child child(command)     starts it; the destructor kills it
+//   Child child(command, assignment)   a test program, which reads that on descriptor 3. Its
+//   records
+//                            on descriptor 4 are dropped, and its memory is limited
 //   child.ask(line)          the answer. Nothing: it has ended, or is silent for five seconds
 //   child.fate()             then: a sentence that says which
 //   rule_of_assertion(sentence)   the rule behind an invariant that a node checks itself; or ""
@@ -21,7 +24,7 @@ namespace grader::workshop {
 
 class Child {
  public:
-  explicit Child(std::vector<std::string> command);
+  explicit Child(std::vector<std::string> command, const std::string& assignment = "");
   Child(const Child&) = delete;
   Child& operator=(const Child&) = delete;
   ~Child() { stop(); }

@@ -1,25 +1,37 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Serves a game's page at home: the game's folder, with the files of shell/ on top (shell.js).
-// The server keeps no state. Each POST /view starts the program again, sends it the request as one
-// line, and returns its answer, so code that crashes or hangs costs only that click.
+// Serves a game's page at home.
+//
+// Interface:
+//   files_of_game(root, folder)        its files, with those of shell/ on top (shell.js)
+//   serve_game(files, opening, view)   `view` answers the request of each POST /view
+//   failure_json(text)                 the answer in place of a program that has crashed or hung
+//   serve_steps(root, options)         Break Raft. Each request starts the program again, so code
+//                                      that crashes or hangs costs only that click
 // Thread rule: the main thread.
 #pragma once
 
 #include <grader/workshop/commands.hpp>
-
-#include <vector>
+#include <grader/workshop/wire.hpp>
 
 namespace grader::workshop {
 
-struct StepOptions {
-  std::string game = "grader/workshop/game";  // its folder, from the course's root
-  std::string program;                        // such as labs/03-raft/apps/step
-  std::vector<std::string> arguments = {"--pipe"};
-  std::string level = "0";  // where the page opens, after `script`
-  std::string script;
+using GameFiles = std::map<std::string, std::string>;  // by name
+
+struct GameOpening {
   int port = live_port;
+  std::string level = "0";  // where the page opens, after `script`
+  std::string script = {};
+};
+
+GameFiles files_of_game(const std::filesystem::path& root, const std::string& folder);
+int serve_game(GameFiles files, const GameOpening& opening,
+               const std::function<std::string(const std::string& request)>& view);
+Json failure_json(const std::string& text);
+
+struct StepOptions : GameOpening {
+  std::string program;  // labs/03-raft/apps/step
 };
 
 int serve_steps(const std::filesystem::path& root, const StepOptions& options);

@@ -4,7 +4,9 @@
 // The program `workshop`: what of ./grade talks to a network. It is built when it is first needed,
 // so the grader itself needs no asio and opens no socket.
 #include <grader/cli/arguments.hpp>
+#include <grader/cli/step.hpp>
 #include <grader/course/catalogue.hpp>
+#include <grader/course/machine_error.hpp>
 #include <grader/course/translation.hpp>
 #include <grader/workshop/commands.hpp>
 #include <grader/workshop/http.hpp>
@@ -38,6 +40,8 @@ int run_command(int count, char** words) {
   Arguments arguments("./grade", say("main.about"), "");
   arguments.all().choice(  // the grader has set PATINA_LANG
       "--lang", {"en", "zh"}, [](const std::string&) {}, say("main.language"));
+  arguments.all().choice(
+      "--color", {"auto", "always", "never"}, [](const std::string&) {}, say("main.color"));
   RoomOptions room;
   arguments.verb("room", say("room.about"))
       .operand("lab", room.lab, say("room.lab"), "[LAB]")
@@ -79,12 +83,13 @@ int run_command(int count, char** words) {
       .action([&] { code = serve_live(load_course(root), live); });
   StepOptions step;
   arguments.verb("step", "")
-      .option("--game", step.game, "")
       .option("--program", step.program, "")
       .option("--level", step.level, "")
       .option("--script", step.script, "")
       .option("--port", step.port, say("workshop.live-port"), false)
       .action([&] { code = serve_steps(root, step); });
+  StepWords scheduler;
+  declare_step(arguments, "scheduler", scheduler).action([&] { code = run_step(root, scheduler); });
   arguments.parse(count, words);
   return code;
 }
@@ -101,6 +106,9 @@ int main(int count, char** words) {
   } catch (const grader::workshop::Refusal& error) {
     fmt::print(stderr, "{}\n", grader::translated(error.what()));
     return error.status == 503 ? 75 : 1;
+  } catch (const grader::MachineError& error) {
+    fmt::print(stderr, "{}\n", grader::translated(error.what()));
+    return 70;
   } catch (const std::exception& error) {
     fmt::print(stderr, "{}\n", grader::say("main.fault-of-grader", error.what()));
     return 70;

@@ -24,15 +24,6 @@ std::string calls_of(const std::string& operation) {
   return call;
 }
 
-std::string name_in(const std::string& line, const std::string& operation) {
-  const std::string calls = calls_of(operation);
-  if (calls.empty()) return "";
-  const Pattern call(R"(([A-Za-z_]\w*)(?:\.|->)(?:)" + calls + R"()\()");
-  std::set<std::string> names;
-  for (const Pattern::Found& found : call.all(line)) names.insert(found[1]);
-  return names.size() == 1 ? *names.begin() : "";
-}
-
 class Lines {
  public:
   explicit Lines(const fs::path& root) : root_(root) {}
@@ -61,12 +52,21 @@ void name_in_words(const std::string& object, const std::string& name, std::stri
 
 }  // namespace
 
+std::string object_name_in(const std::string& line, const std::string& operation) {
+  const std::string calls = calls_of(operation);
+  if (calls.empty()) return "";
+  const Pattern call(R"(([A-Za-z_]\w*)(?:\.|->)(?:)" + calls + R"()\()");
+  std::set<std::string> names;
+  for (const Pattern::Found& found : call.all(line)) names.insert(found[1]);
+  return names.size() == 1 ? *names.begin() : "";
+}
+
 void name_objects(Story& story, const fs::path& root) {
   Lines lines(root);
   std::map<std::string, std::string> names;
   for (const ThreadEvent& event : story.threads) {
     if (event.object.empty() || names.contains(event.object)) continue;
-    const std::string name = name_in(lines.at(event.file, event.line), event.name);
+    const std::string name = object_name_in(lines.at(event.file, event.line), event.name);
     if (!name.empty()) names[event.object] = name;
   }
   std::map<int, const ThreadEvent*> by_step;

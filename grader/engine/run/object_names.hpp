@@ -12,9 +12,11 @@
 #include <grader/engine/run/records.hpp>
 
 #include <filesystem>
+#include <string>
 
 namespace grader {
 
 void name_objects(Story& story, const std::filesystem::path& root);
+std::string object_name_in(const std::string& line, const std::string& operation);  // or empty
 
 }  // namespace grader

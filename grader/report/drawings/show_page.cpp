@@ -12,6 +12,7 @@
 #include <grader/report/drawings/sim_page.hpp>
 #include <grader/report/page_frame.hpp>
 #include <grader/report/printable.hpp>
+#include <grader/report/step_command.hpp>
 
 #include <fmt/format.h>
 
@@ -147,6 +148,8 @@ std::string facts_section(const Capsule& capsule, const Course& course) {
     text += fmt::format("<dt>{}</dt><dd>{}</dd>\n", markup_of(label), markup_of(value));
   text += fmt::format("<dt>{}</dt><dd><code>{}</code></dd>\n", markup_of(say("report.again")),
                       markup_of(replay_command(capsule)));
+  if (const std::string step = step_command(capsule, course); !step.empty())
+    text += fmt::format("<dd><code>{}</code></dd>\n", markup_of(step));
   return text + "</dl>\n";
 }
 

@@ -9,6 +9,7 @@
 #include <grader/report/drawings/show.hpp>
 #include <grader/report/drawings/sim_drawing.hpp>
 #include <grader/report/printable.hpp>
+#include <grader/report/step_command.hpp>
 
 #include <fmt/format.h>
 
@@ -129,7 +130,8 @@ std::string show_text(const Capsule& capsule, const Course& course, const std::s
     std::replace(shown.begin(), shown.end(), '\n', ' ');
     text += fmt::format("{}: {}\n", label, shown);
   }
-  return text + replay_command(capsule) + "\n";
+  const std::string step = step_command(capsule, course);
+  return text + replay_command(capsule) + "\n" + (step.empty() ? "" : step + "\n");
 }
 
 }  // namespace grader

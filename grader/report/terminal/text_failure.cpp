@@ -5,6 +5,7 @@
 #include <grader/course/text.hpp>
 #include <grader/course/translation.hpp>
 #include <grader/report/printable.hpp>
+#include <grader/report/step_command.hpp>
 #include <grader/report/tally.hpp>
 #include <grader/report/terminal/screen.hpp>
 #include <grader/report/terminal/text_parts.hpp>
@@ -127,11 +128,31 @@ std::string first_sentence(const TestResult& test) {
                                                    : test.message;
 }
 
+// In judge mode the base is not that of whoever will type the command.
+std::string step_command_for(const Teller& teller, const TestResult& test, std::size_t columns) {
+  Capsule capsule;
+  capsule.test = test.id;
+  capsule.verdict = to_string(test.verdict);
+  capsule.tree = teller.run.tree;
+  if (teller.run.mode != "judge") capsule.base = teller.run.asked_base;
+  capsule.seed = test.seed;
+  capsule.choices = test.choices;
+  return test.needs_checked ? "" : step_command(capsule, teller.course, columns);
+}
+
+// For a screen, which has no room for the other commands, and would break a longer line.
+std::string step_offer(const Teller& teller, const TestResult& test) {
+  const std::size_t taken = std::min(teller.columns, display_width(say("step.offer", "")) + 2);
+  const std::string command = step_command_for(teller, test, teller.columns - taken);
+  return command.empty() ? "" : "  " + say("step.offer", command) + "\n";
+}
+
 std::string again(const Teller& teller, const TestResult& test) {
   const auto commands = commands_for(teller, test);
   if (commands.empty()) return "";
   std::size_t width = 0;
-  for (const AgainCommand& entry : commands) width = std::max(width, entry.command.size());
+  for (const AgainCommand& entry : commands)
+    if (!has(entry.command, ";")) width = std::max(width, entry.command.size());  // no schedule
   std::string text = "\n  " + teller.paint.strong(say("report.again")) + "\n";
   for (const AgainCommand& entry : commands)
     text += fmt::format("    {}  {}\n", pad(entry.command, width), entry.about);
@@ -176,6 +197,8 @@ std::vector<AgainCommand> commands_for(const Teller& teller, const TestResult& t
   if (!is_hidden && has_drawing) add("show", show);
   if (!is_hidden && !test.moments.empty())
     commands.push_back({"./grade " + show + " --all", say("report.again-all")});
+  if (const std::string step = step_command_for(teller, test, step_columns_max); !step.empty())
+    commands.push_back({step, say("step.again")});
   if (!is_hidden && has_run && !is_compiled_only)
     add("debug", is_rare ? "replay " + test.capsule + " --gdb" : "debug " + test.id + code);
   if (!test.capsule.empty()) add("replay", "replay " + test.capsule);
@@ -224,7 +247,8 @@ std::string failure_story(const Teller& teller, const TestResult& test) {
                      {fields, 1, 6},
                      {detail, 5, 5},
                      {warnings, 3, 3},
-                     {printed, 4, 3, true}},
+                     {printed, 4, 3, true},
+                     {step_offer(teller, test), 0, 1}},
                     static_cast<std::size_t>(teller.options.rows), teller.columns);
 }
 

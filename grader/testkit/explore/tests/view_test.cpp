@@ -115,7 +115,7 @@ TEST_CASE("An old value, a wake-up for no reason, a timeout and a failed exchang
   CHECK(offers_of(view_after(wait_without_loop, "bb")) ==
         Words{"b wake up for no reason", "c lock"});
   const Body wait_a_second = [] {
-    Atomic word(0);
+    rt::atomic<std::uint32_t> word(0);
     rt::park_until(word, 0, rt::clock::now() + std::chrono::seconds(1));
   };
   CHECK(offers_of(view_after(wait_a_second, "a")) == Words{"a time out"});

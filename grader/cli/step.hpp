@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// The words of ./grade step. The everyday program declares them for its help and for completion,
+// and the program `workshop` carries them out (workshop/step.cpp).
+// Thread rule: the main thread.
+#pragma once
+
+#include <grader/cli/arguments.hpp>
+#include <grader/course/request.hpp>
+
+namespace grader {
+
+struct StepWords {
+  std::string test, schedule, export_folder;
+  Request request;
+  int port = 7300;
+};
+
+Verb declare_step(Arguments& arguments, const std::string& name, StepWords& words);
+int run_step(const std::filesystem::path& root, StepWords& words);
+
+}  // namespace grader

@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// The command that opens a failed explorer test in the stepper (docs/scheduler.md).
+//
+// Interface: step_command(capsule, course, columns) is empty for any other test. It reads only the
+// capsule's test, verdict, tree, base, seed and choices. A schedule that would make it longer than
+// `columns` is left out: ./grade step then finds the same one again.
+// Thread rule: pure.
+#pragma once
+
+#include <grader/report/capsules/capsule.hpp>
+
+namespace grader {
+
+inline constexpr std::size_t step_columns_max = 120;
+
+std::string step_command(const Capsule& capsule, const Course& course,
+                         std::size_t columns = step_columns_max);
+
+}  // namespace grader

@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// What a player reads: a level's story and goal, and the verdict at its end, with the mend.
+import { bodyOf, differences, fileAndLine, highlighted } from "./code.js";
+import { isWon } from "./engine.js";
+import { hasFailed, schedulesOf } from "./graph.js";
+import { graphOf, isMended, isStepper, lesson, numberOf, test } from "./levels.js";
+import { beadOf, beadOfMove, markOf, sentenceOf, withCode } from "./sentences.js";
+import { button, drawBrief, drawLesson, drawWayOn, drawWin, heading, html, labelled, movesOf, say } from "./shell.js";
+
+/** @import {Position} from "./engine.js" */
+
+/** @param {Position} position */
+function drawTestMission({ level, commands }) {
+  const [call, memory] = commands[0].split(":");
+  const choices = [Number(call) - 1, Number(call) + 1].filter((other) => other >= 1 && other <= test.calls)
+    .map((other) => button("script", `${other}:${memory}:`, "", say(other < Number(call) ? "test.earlier" : "test.later")));
+  const isWeak = memory.endsWith("weak");
+  const otherMemory = memory.replace(/\w+$/, isWeak ? "sequential" : "weak");
+  const weak = button("script", `${call}:${otherMemory}:`, "", `${isWeak ? "☑" : "☐"} ${say("test.weak")}`);
+  weak.setAttribute("aria-pressed", String(isWeak));
+  return [...heading(test.calls > 1 ? say("test.call", level, call, test.calls) : say("test.above", level), test.title),
+    html("p", { class: "brief" }, say(test.notice, level)),
+    html("div", { class: "row" }, weak, ...choices, test.notice === "step.opened" ? button("script", "", "", say("test.failure")) : "")];
+}
+
+/** @param {Position} position */
+export function drawMission(position) {
+  const { level, at } = position;
+  if (isStepper()) return drawTestMission(position);
+  if (level === "0") return drawLesson(at, lesson.length);
+  if (!isMended(level)) return drawBrief(level, say(`${level}.story`), say(`${level}.goal`));
+  const number = numberOf(level);
+  return [...heading(say("mended.above", number), say(`${number}.title`)),
+    html("p", { class: "brief" }, ...withCode(say(`${number}.mend`))),
+    html("div", { class: "goal" }, html("p", {}, say("mended.goal", schedulesOf(graphOf(level)).length)))];
+}
+
+/** Every schedule of the level, as a button that plays it. @param {string} level */
+function drawSchedules(level) {
+  const schedules = schedulesOf(graphOf(level));
+  const failing = schedules.filter(({ fails }) => fails).length;
+  const buttons = schedules.map(({ moves, fails }) => button("script", moves.join(""), fails ? "bad" : "good",
+    html("span", { class: "beads" }, ...moves.map(beadOfMove)), say(fails ? "schedules.fails" : "schedules.passes")));
+  const summary = say(failing > 0 ? "schedules.some" : "schedules.none", failing, schedules.length);
+  return html("details", failing > 0 ? {} : { open: "" }, html("summary", {}, summary), html("div", { class: "schedules" }, ...buttons));
+}
+
+/** The lines that change. If both threads get the same change, it is shown once. @param {string} level */
+function drawMend(level) {
+  const changes = [0, 1].map((thread) =>
+    differences(bodyOf(graphOf(level).code[thread]), bodyOf(graphOf(`${level}-mended`).code[thread])).slice(0, -1));
+  const areSame = JSON.stringify(changes[0]) === JSON.stringify(changes[1]);
+  return changes.flatMap((lines, thread) => {
+    if (lines.every(({ sign }) => sign === " ") || (areSame && thread === 1)) return [];
+    const rows = lines.map(({ sign, line }) => html("li", { class: { "+": "added", "-": "removed" }[sign] ?? "" },
+      html("span", { class: "gutter" }, sign.replace("-", "−")), html("code", {}, ...highlighted(line, []))));
+    return [html("figure", { class: "code" }, html("figcaption", {}, areSame ? say("mend.both") : say("thread.title", markOf(thread))),
+      html("ol", { class: "plain" }, ...rows))];
+  });
+}
+
+/** @param {Position} position */
+function drawFailure(position) {
+  const { view } = position;
+  const culprits = view.culprits.filter(({ name }) => name !== "fail" && name !== "wait for ever").map((event) => {
+    const [file, line] = fileAndLine(event.stack[0] ?? "");
+    const source = html("code", {}, `${file.split("/").pop()}:${line}  ${view.sources?.[file]?.[line - 1]?.trim()}`);
+    return html("p", {}, beadOf(event.thread), " ", ...withCode(sentenceOf(view, event)), file ? html("small", { class: "source" }, source) : "");
+  });
+  return [...heading(say("test.failed-at", movesOf(position)), say(`end.${view.end}`)), html("p", { lang: "en" }, view.text),
+    ...culprits, html("p", {}, say("test.undo"))];
+}
+
+/** Nothing while the run goes on. @param {Position} position */
+export function drawVerdict(position) {
+  const { level, view } = position;
+  if (isStepper()) return hasFailed(view) ? drawFailure(position) : [];
+  if (!isWon(position)) return [];
+  if (level === "0")
+    return [...heading(say("lesson.done"), say("lesson.end.title")), html("p", {}, say("lesson.end")), drawWayOn(level)];
+  const number = numberOf(level);
+  const rust = labelled(say("win.rust"), ...withCode(say(`${number}.rust`)));
+  if (isMended(level))
+    return [...heading(say("mended.above", number), say("mended.title")), drawSchedules(level),
+      html("div", { class: "row" }, drawWayOn(number)), rust];
+  const win = drawWin(position, say(`${level}.bug`), html("p", {}, ...withCode(say(`${level}.how`))));
+  return [...win.slice(0, -1), labelled(say("win.mend"), ...withCode(say(`${level}.mend`))), ...drawMend(level),
+    html("div", { class: "row" }, button("level", `${level}-mended`, "", say("win.try")), ...win[win.length - 1].childNodes),
+    rust, drawSchedules(level)];
+}

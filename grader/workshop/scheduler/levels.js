@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// The levels: "0" is the lesson, "1" to "8" have a bug, and "1-mended" to "8-mended" do not. Under ./grade step TEST
+// there is one level instead, with the test's id as its name. The texts are in en.json and zh.json.
+import { schedulesOf } from "./graph.js";
+import { loadJson, say, setup } from "./shell.js";
+
+/** @import {Graph} from "./graph.js" */
+
+export const numbered = ["1", "2", "3", "4", "5", "6", "7", "8"];
+export const lesson = ["a", "b", "a", "b"];
+
+/** By level: with the bug, and mended. @type {Graph[][]} */
+let graphs = [];
+
+/** What ../stepped_test.cpp says about the test. */
+export const test = { title: "", calls: 0, notice: "" };
+
+export const isStepper = () => Boolean(setup.native) && setup.level !== "0";
+
+export async function loadLevels() {
+  if (isStepper()) Object.assign(test, await loadJson("test.json"));
+  else graphs = await loadJson("graphs.json");
+  if (!isStepper() && !Array.isArray(graphs)) throw new Error(say("trouble.graphs"));
+  document.body.classList.toggle("stepper", isStepper());
+}
+
+/** @param {string} level */
+export const isMended = (level) => level.endsWith("-mended");
+
+/** @param {string} level */
+export const numberOf = (level) => level.replace("-mended", "");
+
+/** @param {string} level */
+export const isLevel = (level) => (isStepper() ? level === setup.level : /^(0|[1-8](-mended)?)$/.test(level));
+
+/** @param {string} level */
+export const graphOf = (level) => graphs[Number(numberOf(level))][isMended(level) ? 1 : 0];
+
+/** @param {string} level */
+export function shortestWin(level) {
+  if (isStepper() || !numbered.includes(level)) return undefined;
+  return Math.min(...schedulesOf(graphOf(level)).filter(({ fails }) => fails).map(({ moves }) => moves.length));
+}
