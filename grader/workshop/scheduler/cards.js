@@ -50,7 +50,7 @@ function drawSchedules(level) {
 /** The lines that change. If both threads get the same change, it is shown once. @param {string} level */
 function drawMend(level) {
   const changes = [0, 1].map((thread) =>
-    differences(bodyOf(graphOf(level).code[thread]), bodyOf(graphOf(`${level}-mended`).code[thread])).slice(0, -1));
+    differences(bodyOf(graphOf(level).code[thread]), bodyOf(graphOf(`${level}-mended`).code[thread])));
   const areSame = JSON.stringify(changes[0]) === JSON.stringify(changes[1]);
   return changes.flatMap((lines, thread) => {
     if (lines.every(({ sign }) => sign === " ") || (areSame && thread === 1)) return [];

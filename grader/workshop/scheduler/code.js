@@ -31,8 +31,8 @@ export function unindented(lines) {
   return lines.map((line) => line.slice(margin));
 }
 
-/** A level's function without its head: the body, and the closing brace. @param {Code} code */
-export const bodyOf = ({ lines }) => [...unindented(lines.slice(0, -1)), "}"];
+/** A level's function without its head and its closing brace. @param {Code} code */
+export const bodyOf = ({ lines }) => unindented(lines.slice(0, -1));
 
 /** Each line with "+" if only `after` has it, "-" if only `before` has it, and otherwise " ".
  * @type {(before: string[], after: string[]) => {sign: string, line: string}[]} */

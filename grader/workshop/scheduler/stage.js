@@ -40,10 +40,11 @@ function drawValues(position) {
   });
 }
 
-/** @type {(view: View, events: Event[]) => (Node | string)[]} */
+/** In a level, the thread's bead is the first word. @type {(view: View, events: Event[]) => (Node | string)[]} */
 function toldEvents(view, events) {
+  if (events.length === 0) return ["…"];
   const told = events.length > toldEventsMax ? [events[0], ...events.slice(1 - toldEventsMax)] : events;
-  return withCode(told.map((event) => sentenceOf(view, event)).join(" "));
+  return [beadOf(events[0].thread), " ", ...withCode(told.map((event) => sentenceOf(view, event)).join(" ").replace(/^[AB] /, ""))];
 }
 
 /** Says as soon as the level can no longer be won, and why. A level may have one reason for each kind of event or value.
@@ -64,8 +65,7 @@ function drawStory(position) {
   const { level, view } = position;
   const events = lastEvents(position);
   const start = say(isStepper() ? "story.start-test" : level === "0" ? "story.start-lesson" : "story.start");
-  const told = events.length > 0 ? html("p", {}, beadOf(events[0].thread), " ", ...toldEvents(view, events))
-    : html("p", { class: "faint" }, start);
+  const told = events.length > 0 ? html("p", {}, ...toldEvents(view, events)) : html("p", { class: "faint" }, start);
   if (hasFailed(view) && level !== "0") {
     const failure = isStepper() ? say(`end.${view.end}`) : say(`${level}.harm`);
     return [told, html("p", { class: "banner bad" }, html("b", {}, "✕ ", ...withCode(failure)))];
@@ -77,8 +77,7 @@ function drawStory(position) {
 /** Each past move leads back to the position after it. @param {Position} position */
 function drawPast({ view }) {
   const skipped = view.played - view.past.length;
-  const moves = view.past.map((events, at) => html("li", {}, button("go", firstMove() + skipped + at + 1, "",
-    beadOf(events[0]?.thread ?? 0), html("span", {}, ...toldEvents(view, events)))));
+  const moves = view.past.map((events, at) => html("li", {}, button("go", firstMove() + skipped + at + 1, "", ...toldEvents(view, events))));
   return [html("h2", {}, say("past.title")),
     moves.length > 0 ? html("ol", { start: skipped + 1 }, ...moves) : html("p", { class: "faint" }, say("past.none")),
     button("copy-link", "", "", say("script.link"))];

@@ -85,6 +85,9 @@ function drawLevelThread(position, thread) {
   const before = bodyOf(isMended(level) ? graphOf(numberOf(level)).code[thread] : code);
   const rows = differences(before, bodyOf(code)).filter(({ sign }) => sign !== "-")
     .map(({ sign, line }, at) => ({ text: line, number: code.first + at, isNew: sign === "+" }));
+  const end = code.first + rows.length;
+  if (graphOf(level).states.some(({ threads }) => threads[thread].stack[0]?.endsWith(`:${end}`)))
+    rows.push({ text: `// ${say("thread.end")}`, number: end, isNew: false });
   return drawPanel(view, thread, stateOf(view, thread), { notes: drawLocals(position, thread),
     code: [drawCode(view, thread, rows, stackOf(view, thread).stack[0])], buttons: levelButtons(position, thread) });
 }
