@@ -1,0 +1,27 @@
+# SPDX-License-Identifier: Apache-2.0
+# Copyright The Patina Authors
+
+"""What the tests of You Are the Scheduler and of ./grade step share."""
+
+import json
+
+from course_files import ROOT
+
+# ./grade step starts this. Called directly, it serves a copy of the course without building that copy's grader.
+STEP = [ROOT / "build/grader/bin/workshop", "scheduler"]
+BUGS = ["failed check", "failed check", "failed check", "double free", "data race", "deadlock", "lost wakeup",
+        "use after free", "failed check"]
+
+
+def schedules_of(graph, state=-1):
+    """Every way to an end: its moves, and that end."""
+    now = graph["states"][state]
+    if not now["offers"]:
+        return [([], now["end"])]
+    return [([offer["move"], *moves], end) for offer in now["offers"] for moves, end in schedules_of(graph, offer["to"])]
+
+
+def view_of(page, script=None):
+    """The view of a test after a script such as "1:weak:ab"; by default, the one that the page opens with."""
+    call, memory, moves = (script or json.loads(page.send("/setup.json"))["script"]).split(":")
+    return json.loads(page.view(f"{call} {memory.replace('-', ' ')}; {moves}"))

@@ -1,0 +1,119 @@
+# SPDX-License-Identifier: Apache-2.0
+# Copyright The Patina Authors
+
+"""./grade step, without a browser. course/test_scheduler.py has the browsers, and course/test_stepper.py the mutants."""
+
+import gzip
+import json
+import re
+
+import pytest
+from course_files import ROOT
+from scheduler import BUGS, STEP, schedules_of, view_of
+from stepper import stepper
+
+PAGE = ROOT / "grader/workshop/scheduler"
+
+
+@pytest.fixture(scope="module")
+def step(run):
+    return lambda *words, **options: run(*STEP, *words, cwd=ROOT, env={"PATINA_ROOT": ROOT}, merged=True, **options)
+
+
+@pytest.fixture(scope="module")
+def exported(step, tmp_path_factory):
+    folder = tmp_path_factory.mktemp("export") / "new folder"
+    step("--export", folder)
+    return folder
+
+
+@pytest.fixture(scope="module")
+def graphs(exported):
+    return json.loads((exported / "graphs.json").read_text())
+
+
+def test_each_level_has_its_bug_and_needs_a_choice(graphs):
+    for (graph, *_), bug in zip(graphs, BUGS, strict=True):
+        ends = {"".join(moves): end for moves, end in schedules_of(graph)}
+        assert set(ends.values()) == {"passed", bug}
+        # These two run one thread for as long as it can, and read the newest values.
+        plain = sorted(moves for moves in ends if moves.isalpha())
+        assert ends[plain[0]] == ends[plain[-1]] == "passed"
+
+
+def test_no_schedule_of_mended_code_fails_and_the_explorer_agrees(graphs, run):
+    for _, mended in graphs[1:]:
+        assert {end for _, end in schedules_of(mended)} == {"passed"}
+    verdicts = run(ROOT / "build/plain/scheduler_levels", "explore").stdout.splitlines()
+    assert verdicts[:1] + verdicts[1::2] == [f"{level} 0 {bug}" for level, bug in enumerate(BUGS)]
+    assert verdicts[2::2] == [f"{level} 1 safe" for level in range(1, 9)]
+
+
+def test_the_download_is_small_and_has_no_line_of_the_reference(exported, graphs, record_property):
+    size = sum(len(gzip.compress(file.read_bytes())) for file in exported.iterdir())
+    record_property("bytes", size)
+    assert size <= 200_000
+    shown = {line.strip() for level in graphs for graph in level for code in graph["code"] for line in code["lines"]}
+    reference = {line.strip() for file in (ROOT / "solutions").rglob("*.hpp") for line in file.read_text().splitlines()}
+    assert shown & reference == {"}"}
+    assert str(ROOT) not in json.dumps(graphs)
+
+
+def test_both_languages_have_the_same_sentences_and_hints():
+    english, chinese = (json.loads((PAGE / f"{language}.json").read_text()) for language in ("en", "zh"))
+    assert list(english) == list(chinese)
+    for key, sentence in english.items():
+        assert set(re.findall(r"\{\d\}", sentence)) == set(re.findall(r"\{\d\}", chinese[key])), key
+    for hints in json.loads((PAGE / "hints.json").read_text()).values():
+        assert {level: len(texts) for level, texts in hints.items()} == {str(level): 3 for level in range(1, 9)}
+
+
+def test_a_second_export_changes_only_what_it_must(step, exported):
+    (exported / "mine.txt").write_text("mine")
+    (exported / "old.js").write_text("of an earlier version")
+    with (exported / ".scheduler-files").open("a") as listed:
+        listed.write("old.js\n")
+    (exported / "main.js").write_text("damaged")
+    written = (exported / "graphs.json").stat().st_mtime_ns
+    step("--export", exported)
+    assert (exported / "mine.txt").exists() and not (exported / "old.js").exists()
+    assert (exported / "main.js").read_text() == (PAGE / "main.js").read_text()
+    assert (exported / "graphs.json").stat().st_mtime_ns == written
+
+
+def test_an_export_leaves_other_folders_and_files_alone(step, tmp_path):
+    (tmp_path / "index.html").write_text("mine")
+    for target in (tmp_path, tmp_path / "index.html"):
+        assert "stays as it is" in step("--export", target, status=2).stdout
+    assert [file.read_text() for file in tmp_path.iterdir()] == ["mine"]
+
+
+@pytest.mark.parametrize("words, advice", [
+    (["2a.h06"], "hidden test"),
+    (["2a.h06", "--tree", "solutions"], "hidden test"),
+    (["2a"], "Try: ./grade step 2a.01"),
+    (["1a.01"], "./grade debug 1a.01"),
+    (["3j.05"], "./grade play 03 step 3j.05"),
+    (["4e.15"], "./grade show 4e.15"),
+    (["2a.my9"], "2a.my9"),
+    (["2a.01", "--export", "game"], "takes no test"),
+    *((["2a.01", schedule], "no schedule") for schedule in
+      ["abab", "weak; 0x1", "weak; 16x1;", "weak; 0x99999 1x99999;", "weak; 0x1; x", "sim; call 1; seed 1",
+       "weak; 0x1;\n", "weak;" + " 0x1" * 20000 + ";"]),
+], ids=lambda value: str(value)[:30])
+def test_what_cannot_be_stepped_through_is_refused_with_advice(step, words, advice):
+    assert advice in step(*words, status=2).stdout
+
+
+def test_a_passing_test_opens_at_its_start_and_runs_to_its_end():
+    with stepper(*STEP, "2a.01", "--tree", "solutions") as page:
+        script = "1:weak:"
+        assert view_of(page) == view_of(page, script)
+        assert view_of(page)["threads"][0]["stack"][0].startswith("solutions/02-concurrency/src/patina/arc_block.hpp:")
+        assert "strong" in [value["name"] for value in view_of(page)["values"]]
+        while offers := view_of(page, script)["offers"]:
+            script += offers[-1]["move"]
+        assert view_of(page, script)["end"] == "passed"
+        for request in ["", "2 weak; a", "1 weak; z", "1 strong; a", "1 weak; a\nnext"]:
+            assert page.view(request) == "{}"
+        assert "Copyright" not in page.send("/solutions/02-concurrency/src/patina/arc_block.hpp")
