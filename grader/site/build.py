@@ -29,10 +29,15 @@ ROOT = HERE.parents[1]
 WORK = ROOT / "build/site"
 
 
+def add_scheduler(public: Path, base: str) -> None:
+    subprocess.run([ROOT / "grade", "step", "--export", public / "scheduler"], check=True)
+    (public / "scheduler/setup.json").write_text(json.dumps({"course": base}))
+
+
 def build(base: str, address: str | None) -> None:
     has_game = game.get_emscripten(may_install=False)
     if not has_game:
-        print(f"The site will lack the game, which needs emscripten 4. {game.HOW_TO_INSTALL}", flush=True)
+        print(f"The site will lack Break Raft, which needs emscripten 4. {game.HOW_TO_INSTALL}", flush=True)
     source = WORK / "src"
     shutil.rmtree(source, ignore_errors=True)
     shutil.copytree(HERE / "vitepress", source / ".vitepress")
@@ -44,8 +49,9 @@ def build(base: str, address: str | None) -> None:
     drawings.draw(ROOT, WORK / "course", source / "public/runs")
     pages.stage(ROOT, source, base)
     redirects.write(ROOT, source / "public", base)
-    for picture in ("cut.png", "game.png"):
+    for picture in ("scheduler.png", "game.png"):
         shutil.copy(ROOT / "docs/pictures" / picture, source / "public")
+    add_scheduler(source / "public", base)
     if has_game:
         game.add_to_site(source / "public", base)
     (source / "index.md").write_text(contents.home(has_game) + drawings.figure(ROOT, "3a", base))

@@ -20,9 +20,10 @@ READERS = {
 
 # With a target, the router of VitePress leaves the link to the browser.
 GAME = {"link": "/game/index.html", "target": "_self"}
+SCHEDULER = {"link": "/scheduler/index.html", "target": "_self"}
 
 START = ["README", "docs/README", "docs/book/README", "docs/install", "docs/containers", "docs/00-before-you-start",
-         "docs/book/cpp-for-raft", "docs/student", "docs/book/writing-tests", "docs/game"]
+         "docs/book/cpp-for-raft", "docs/student", "docs/book/writing-tests", "docs/scheduler", "docs/game"]
 AFTER_THE_TASKS = ["tools", "review"]
 AFTER_THE_LABS = {
     "Reference": ["docs/glossary", "docs/coroutines", "docs/grader", "docs/library", "docs/benchmarks"],
@@ -61,13 +62,15 @@ def sidebar(root: Path) -> list[Entry]:
 
 def navigation(has_game: bool) -> list[Entry]:
     entries: list[Entry] = [{"text": reader, "link": f"/{page}"} for reader, (page, _) in READERS.items()]
-    return [{"text": "Play", **GAME}, *entries] if has_game else entries
+    games = [{"text": "You Are the Scheduler", **SCHEDULER}, *([{"text": "Break Raft", **GAME}] if has_game else [])]
+    return [{"text": "Play", "items": games}, *entries]
 
 
 def home(has_game: bool) -> str:
-    actions = [{"theme": "brand", "text": "Get started", "link": "/README"},
+    actions = [{"theme": "brand", "text": "Play You Are the Scheduler", **SCHEDULER},
+               {"theme": "brand", "text": "Get started", "link": "/README"},
                {"theme": "alt", "text": "Read the story", "link": "/docs/book/README"}]
-    image = {"src": "/cut.png", "alt": "A network cut: the majority of a Raft cluster has elected a new leader"}
+    image = {"src": "/scheduler.png", "alt": "The game You Are the Scheduler: two threads are about to free one photo"}
     if has_game:
         actions.insert(0, {"theme": "brand", "text": "Play Break Raft", **GAME})
         image = {"src": "/game.png", "alt": "The game Break Raft: two candidates ask a forgetful node for its vote"}

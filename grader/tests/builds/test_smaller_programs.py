@@ -8,7 +8,7 @@ from course_files import ROOT, write_script
 
 PROGRAMS = ["everyday", "learner", "grader"]
 COMMANDS = {
-    "everyday": ["run", "play", "demo", "watch"],
+    "everyday": ["run", "play", "demo", "step", "watch"],
     "learner": ["bench", "debug", "doctor", "drill", "lint", "submit", "update"],
     "grader": ["class", "course-check", "handout", "package", "prove", "starter"],
 }

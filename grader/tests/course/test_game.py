@@ -3,10 +3,7 @@
 
 """Break Raft in browsers: on the site, where it is WebAssembly, and at home. The scripts of game/ play it."""
 
-import contextlib
-import functools
 import gzip
-import http.server
 import json
 import random
 import re
@@ -15,15 +12,12 @@ import shutil
 import socket
 import statistics
 import subprocess
-import threading
 
 import pytest
 from course_files import ROOT, write_script
-from stepper import TARGET, reference_attacks, stepper
+from stepper import BROWSERS, TARGET, WORK, served, stepper
 
-WORK = ROOT / "build/game-test"
 WORKSHOP = ROOT / "build/grader/bin/workshop"
-BROWSERS = ["chromium", "firefox-esr"]
 MOVES = ["campaign N", "campaign N", "stabilize", "stabilize", "deliver N N", "deliver N N twice", "deliver N N nth=N",
          "deliver N N crash=after-write", "propose N x", "propose N crash=before-write", "restart N", "away N", "back",
          "lose N N", "lose N N nth=N", "beat N", "tick N 15", "read N {}"]
@@ -38,19 +32,6 @@ def game(game_build):
 
 
 @pytest.fixture(scope="module")
-def browse(run, need):
-    shutil.copytree(ROOT / "grader/tests/course/game", WORK, dirs_exist_ok=True)
-    shutil.copy(ROOT / "grader/tests/workshop/browser/package.json", WORK)
-    run(need("npm"), "install", "--ignore-scripts", "--no-audit", "--prefer-offline", cwd=WORK)
-
-    def run_script(script, url, browser="chromium"):
-        given = {"browser": need(browser), "url": url, "attacks": reference_attacks()}
-        return json.loads(run("node", script, input=json.dumps(given), cwd=WORK).stdout or "null")
-
-    return run_script
-
-
-@pytest.fixture(scope="module")
 def program(build, run):
     run("cmake", "--build", ROOT / "build/grader", "--target", "workshop")
     return build(TARGET) / "bin" / TARGET
@@ -60,17 +41,6 @@ def program(build, run):
 def course(copy_course):
     """The site has built its failing runs there."""
     return copy_course(ROOT / "build/site/course")
-
-
-@contextlib.contextmanager
-def served(folder):
-    handler = functools.partial(http.server.SimpleHTTPRequestHandler, directory=folder)
-    with http.server.ThreadingHTTPServer(("127.0.0.1", 0), handler) as server:
-        threading.Thread(target=server.serve_forever).start()
-        try:
-            yield f"http://127.0.0.1:{server.server_port}/"
-        finally:
-            server.shutdown()
 
 
 @pytest.fixture

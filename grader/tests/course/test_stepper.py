@@ -86,13 +86,13 @@ def words_of_command(report):
 
 
 @pytest.mark.parametrize("mutant", MUTANTS)
-def test_the_command_in_a_report_opens_the_failing_step(mutant, course, make_mistake, grade, browse_scheduler):
+def test_the_command_in_a_report_opens_the_failing_step(mutant, course, make_mistake, grade, browse):
     make_mistake(mutant)
     report = grade("run", MUTANTS[mutant], "--base", "labs", course=course, status=1).stdout
     header, *events = map(json.loads, (course / f".grader/capsules/{MUTANTS[mutant]}.jsonl").read_text().splitlines())
     with stepper(*STEP, *words_of_command(report), course=course) as page:
         view = view_of(page)
-        shown = browse_scheduler("scheduler_failure.mjs", page.url)
+        shown = browse("scheduler_failure.mjs", page.url)
     assert view["text"] and view["text"] in header["message"] and view["text"] in shown["verdict"]
     assert shown["isGoneAfterUndo"]
     own = [place for place in shown["marked"] if place.startswith(SOURCES)]

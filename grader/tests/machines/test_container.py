@@ -192,9 +192,11 @@ def test_only_the_guests_port_is_published_beyond_loopback(mac):
     assert mac.arguments()[-1] == "0.0.0.0"
     mac.grade("room", "--port", "0", status=2)
     (mac.course / "capsule").write_text('{"test":"03-live"}\n')
-    for line in ("play 03 live", "replay capsule --step"):
+    for line in ("play 03 live", "replay capsule --step", "step", "step 2a.01 --seed 3"):
         mac.grade(*line.split())
         assert mac.options("publish") == ["127.0.0.1:7300:7300"]
+    mac.grade("step", "--export", "game")
+    assert mac.options("publish") == []
 
 
 def test_a_guests_verdicts_are_delivered_after_the_run(mac):

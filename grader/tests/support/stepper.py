@@ -1,18 +1,23 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""What the tests of Break Raft share."""
+"""What the tests of the games share."""
 
 import contextlib
+import functools
 import http.client
+import http.server
 import json
 import os
 import re
 import subprocess
+import threading
 
 from course_files import ROOT
 
 TARGET = "patina_03_solutions_on_solutions_app_step"
+WORK = ROOT / "build/game-test"
+BROWSERS = ["chromium", "firefox-esr"]
 
 
 def reference_attacks():
@@ -49,3 +54,14 @@ def stepper(*command, course=ROOT):
             yield Stepper(int(address[1]))
         finally:
             process.kill()
+
+
+@contextlib.contextmanager
+def served(folder):
+    handler = functools.partial(http.server.SimpleHTTPRequestHandler, directory=folder)
+    with http.server.ThreadingHTTPServer(("127.0.0.1", 0), handler) as server:
+        threading.Thread(target=server.serve_forever).start()
+        try:
+            yield f"http://127.0.0.1:{server.server_port}/"
+        finally:
+            server.shutdown()

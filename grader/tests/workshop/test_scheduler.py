@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""./grade step, without a browser. course/test_scheduler.py has the browsers, and course/test_stepper.py the mutants."""
+"""./grade step, without a browser. course/ has the browsers (test_scheduler_game.py) and the mutants."""
 
 import gzip
 import json
@@ -94,7 +94,7 @@ def test_an_export_leaves_other_folders_and_files_alone(step, tmp_path):
     (["2a"], "Try: ./grade step 2a.01"),
     (["1a.01"], "./grade debug 1a.01"),
     (["3j.05"], "./grade play 03 step 3j.05"),
-    (["4e.15"], "./grade show 4e.15"),
+    (["3a.43"], "./grade show 3a.43"),
     (["2a.my9"], "2a.my9"),
     (["2a.01", "--export", "game"], "takes no test"),
     *((["2a.01", schedule], "no schedule") for schedule in

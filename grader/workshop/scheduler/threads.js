@@ -3,7 +3,7 @@
 
 // A panel for each thread: its state, its code with the current line, and the buttons that let it go on.
 import { bodyOf, differences, fileAndLine, highlighted, isOwn, stackOf, unindented } from "./code.js";
-import { hasFailed, stateAfter } from "./graph.js";
+import { stateAfter } from "./graph.js";
 import { graphOf, isMended, isStepper, numberOf } from "./levels.js";
 import { beadOf, colourOf, markOf, outcomeOf, stateOf, withCode } from "./sentences.js";
 import { button, html, iconOf, say } from "./shell.js";
@@ -20,10 +20,11 @@ export const chosenFrames = new Map();
  * @type {(view: View, thread: number, rows: {text: string, number: number, isNew?: boolean}[], place?: string) => Element} */
 function drawCode(view, thread, rows, place = "") {
   const shared = view.values.flatMap(({ name }) => name.match(/[a-z_]\w*/gi) ?? []);
-  const isCulprit = hasFailed(view) && (view.culprits.some(({ stack }) => stack.includes(place)) || isStepper());
+  const isCulprit = view.culprits.some((event) => event.thread === thread && event.stack.includes(place));
+  const pointer = isCulprit ? "✕" : stackOf(view, thread).isPast ? "•" : "▶";
   const lines = rows.map(({ text, number, isNew }) => {
     const isCurrent = number === fileAndLine(place)[1];
-    const mark = isCurrent ? (isCulprit ? "✕" : "▶") : isNew ? "+" : "";
+    const mark = isCurrent ? pointer : isNew ? "+" : "";
     return html("li", { "class": isCurrent && isCulprit ? "culprit" : isNew ? "added" : "", "aria-current": isCurrent && "step" },
       html("span", { "class": "gutter", "aria-hidden": true }, mark), isStepper() ? html("small", {}, String(number)) : "",
       html("code", {}, ...highlighted(text, shared)));

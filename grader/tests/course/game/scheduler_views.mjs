@@ -1,0 +1,10 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// Prints the views that the page finds in the graphs, without the numbers of their states.
+import { readFileSync } from "node:fs";
+import { viewIn } from "../../../workshop/scheduler/graph.js";
+
+const { graphs, requests } = JSON.parse(readFileSync(0));
+const views = requests.map(([level, variant, moves]) => viewIn(graphs[level][variant], moves));
+console.log(JSON.stringify(views, (key, value) => (key === "to" ? undefined : value)));
