@@ -3,7 +3,7 @@
 
 // What the levels of "You Are the Scheduler" are written with (docs/scheduler.md).
 //
-// A level is a struct, and a second one that derives from it and mends the bug:
+// A level is a struct, and a second one that derives from it and fixes the bug:
 //   its members              the shared values
 //   thread_a(), thread_b()   what the page shows. Each line has an operation, or is a brace
 //   check_end()              optional: runs when both threads have ended
@@ -117,7 +117,7 @@ LevelProgram program_of() {
 
 struct GameLevel {
   std::string file;
-  std::vector<LevelProgram> programs;  // with the bug, and mended; the lesson has only the first
+  std::vector<LevelProgram> programs;  // with the bug, and fixed; the lesson has only the first
 };
 
 std::vector<GameLevel>& game_levels();

@@ -40,7 +40,7 @@ explore::StepValue labelled(const ValueLabel& label, const std::vector<explore::
 
 }  // namespace
 
-// The mended struct is the last in its file, and inherits a thread that it does not change.
+// The fixed struct is the last in its file, and inherits a thread that it does not change.
 LevelView::LevelView(const GameLevel& level, std::size_t variant)
     : file_name_(level.file.substr(level.file.rfind('/') + 1)),
       program_(level.programs.at(variant)) {

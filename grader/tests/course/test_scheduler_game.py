@@ -28,10 +28,10 @@ def graphs(exported):
 
 @pytest.fixture
 def win(browse, graphs):
-    """The first failing schedule of each level, and the first schedule of its mended code."""
+    """The first failing schedule of each level, and the first schedule of its fixed code."""
     wins = [next(moves for moves, end in schedules_of(graph) if end != "passed") for graph, *_ in graphs]
-    mended = [schedules_of(level[-1])[0][0] for level in graphs]
-    return lambda url, browser, **more: browse("scheduler_win.mjs", url, browser, wins=wins, mended=mended, **more)
+    fixed = [schedules_of(level[-1])[0][0] for level in graphs]
+    return lambda url, browser, **more: browse("scheduler_win.mjs", url, browser, wins=wins, fixed=fixed, **more)
 
 
 @pytest.mark.parametrize("browser", BROWSERS)

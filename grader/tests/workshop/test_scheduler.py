@@ -41,9 +41,9 @@ def test_each_level_has_its_bug_and_needs_a_choice(graphs):
         assert ends[plain[0]] == ends[plain[-1]] == "passed"
 
 
-def test_no_schedule_of_mended_code_fails_and_the_explorer_agrees(graphs, run):
-    for _, mended in graphs[1:]:
-        assert {end for _, end in schedules_of(mended)} == {"passed"}
+def test_no_schedule_of_fixed_code_fails_and_the_explorer_agrees(graphs, run):
+    for _, fixed in graphs[1:]:
+        assert {end for _, end in schedules_of(fixed)} == {"passed"}
     verdicts = run(ROOT / "build/plain/scheduler_levels", "explore").stdout.splitlines()
     assert verdicts[:1] + verdicts[1::2] == [f"{level} 0 {bug}" for level, bug in enumerate(BUGS)]
     assert verdicts[2::2] == [f"{level} 1 safe" for level in range(1, 9)]

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What a player reads: a level's story and goal, and the verdict at its end, with the mend.
+// What a player reads: a level's story and goal, and the verdict at its end, with the fix.
 import { bodyOf, differences, fileAndLine, highlighted } from "./code.js";
 import { isWon } from "./engine.js";
 import { hasFailed, schedulesOf } from "./graph.js";
-import { graphOf, isMended, isStepper, lesson, numberOf, test } from "./levels.js";
+import { graphOf, isFixed, isStepper, lesson, numberOf, test } from "./levels.js";
 import { beadOf, beadOfMove, markOf, sentenceOf, withCode } from "./sentences.js";
 import { button, drawBrief, drawLesson, drawWayOn, drawWin, heading, html, labelled, movesOf, say } from "./shell.js";
 
@@ -30,11 +30,11 @@ export function drawMission(position) {
   const { level, at } = position;
   if (isStepper()) return drawTestMission(position);
   if (level === "0") return drawLesson(at, lesson.length);
-  if (!isMended(level)) return drawBrief(level, say(`${level}.story`), say(`${level}.goal`));
+  if (!isFixed(level)) return drawBrief(level, say(`${level}.story`), say(`${level}.goal`));
   const number = numberOf(level);
-  return [...heading(say("mended.above", number), say(`${number}.title`)),
-    html("p", { class: "brief" }, ...withCode(say(`${number}.mend`))),
-    html("div", { class: "goal" }, html("p", {}, say("mended.goal", schedulesOf(graphOf(level)).length)))];
+  return [...heading(say("fixed.above", number), say(`${number}.title`)),
+    html("p", { class: "brief" }, ...withCode(say(`${number}.fix`))),
+    html("div", { class: "goal" }, html("p", {}, say("fixed.goal", schedulesOf(graphOf(level)).length)))];
 }
 
 /** Every schedule of the level, as a button that plays it. @param {string} level */
@@ -48,15 +48,15 @@ function drawSchedules(level) {
 }
 
 /** The lines that change. If both threads get the same change, it is shown once. @param {string} level */
-function drawMend(level) {
+function drawFix(level) {
   const changes = [0, 1].map((thread) =>
-    differences(bodyOf(graphOf(level).code[thread]), bodyOf(graphOf(`${level}-mended`).code[thread])));
+    differences(bodyOf(graphOf(level).code[thread]), bodyOf(graphOf(`${level}-fixed`).code[thread])));
   const areSame = JSON.stringify(changes[0]) === JSON.stringify(changes[1]);
   return changes.flatMap((lines, thread) => {
     if (lines.every(({ sign }) => sign === " ") || (areSame && thread === 1)) return [];
     const rows = lines.map(({ sign, line }) => html("li", { class: { "+": "added", "-": "removed" }[sign] ?? "" },
       html("span", { class: "gutter" }, sign.replace("-", "−")), html("code", {}, ...highlighted(line, []))));
-    return [html("figure", { class: "code" }, html("figcaption", {}, areSame ? say("mend.both") : say("thread.title", markOf(thread))),
+    return [html("figure", { class: "code" }, html("figcaption", {}, areSame ? say("fix.both") : say("thread.title", markOf(thread))),
       html("ol", { class: "plain" }, ...rows))];
   });
 }
@@ -82,11 +82,11 @@ export function drawVerdict(position) {
     return [...heading(say("lesson.done"), say("lesson.end.title")), html("p", {}, say("lesson.end")), drawWayOn(level)];
   const number = numberOf(level);
   const rust = labelled(say("win.rust"), ...withCode(say(`${number}.rust`)));
-  if (isMended(level))
-    return [...heading(say("mended.above", number), say("mended.title")), drawSchedules(level),
+  if (isFixed(level))
+    return [...heading(say("fixed.above", number), say("fixed.title")), drawSchedules(level),
       html("div", { class: "row" }, drawWayOn(number)), rust];
   const win = drawWin(position, say(`${level}.bug`), html("p", {}, ...withCode(say(`${level}.how`))));
-  return [...win.slice(0, -1), labelled(say("win.mend"), ...withCode(say(`${level}.mend`))), ...drawMend(level),
-    html("div", { class: "row" }, button("level", `${level}-mended`, "", say("win.try")), ...win[win.length - 1].childNodes),
+  return [...win.slice(0, -1), labelled(say("win.fix"), ...withCode(say(`${level}.fix`))), ...drawFix(level),
+    html("div", { class: "row" }, button("level", `${level}-fixed`, "", say("win.try")), ...win[win.length - 1].childNodes),
     rust, drawSchedules(level)];
 }

@@ -6,7 +6,7 @@
 // A script is moves without blanks, "abb1a" (testkit/explore/view/moves.hpp). A test's script begins with one command
 // that is no move, "2:weak:": which call of explore(), and on which memory.
 import { hasFailed, viewIn } from "./graph.js";
-import { graphOf, isMended, isStepper, lesson, test } from "./levels.js";
+import { graphOf, isFixed, isStepper, lesson, test } from "./levels.js";
 import { askProgram, currentPosition, navigate, ProgramFailure, say, setup } from "./shell.js";
 
 /** @import {View} from "./graph.js" */
@@ -23,7 +23,7 @@ export const playedMoves = ({ commands, at }) => commands.slice(firstMove(), at)
 
 /** @param {Position} position */
 export function isWon({ level, view }) {
-  return !isStepper() && (isMended(level) ? view.end === "passed" : hasFailed(view));
+  return !isStepper() && (isFixed(level) ? view.end === "passed" : hasFailed(view));
 }
 
 /** @type {(opening: string, moves: string[]) => Promise<View>} */

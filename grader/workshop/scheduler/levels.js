@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The levels: "0" is the lesson, "1" to "8" have a bug, and "1-mended" to "8-mended" do not. Under ./grade step TEST
+// The levels: "0" is the lesson, "1" to "8" have a bug, and "1-fixed" to "8-fixed" do not. Under ./grade step TEST
 // there is one level instead, with the test's id as its name. The texts are in en.json and zh.json.
 import { schedulesOf } from "./graph.js";
 import { loadJson, say, setup } from "./shell.js";
@@ -11,7 +11,7 @@ import { loadJson, say, setup } from "./shell.js";
 export const numbered = ["1", "2", "3", "4", "5", "6", "7", "8"];
 export const lesson = ["a", "b", "a", "b"];
 
-/** By level: with the bug, and mended. @type {Graph[][]} */
+/** By level: with the bug, and fixed. @type {Graph[][]} */
 let graphs = [];
 
 /** What ../stepped_test.cpp says about the test. */
@@ -27,16 +27,16 @@ export async function loadLevels() {
 }
 
 /** @param {string} level */
-export const isMended = (level) => level.endsWith("-mended");
+export const isFixed = (level) => level.endsWith("-fixed");
 
 /** @param {string} level */
-export const numberOf = (level) => level.replace("-mended", "");
+export const numberOf = (level) => level.replace("-fixed", "");
 
 /** @param {string} level */
-export const isLevel = (level) => (isStepper() ? level === setup.level : /^(0|[1-8](-mended)?)$/.test(level));
+export const isLevel = (level) => (isStepper() ? level === setup.level : /^(0|[1-8](-fixed)?)$/.test(level));
 
 /** @param {string} level */
-export const graphOf = (level) => graphs[Number(numberOf(level))][isMended(level) ? 1 : 0];
+export const graphOf = (level) => graphs[Number(numberOf(level))][isFixed(level) ? 1 : 0];
 
 /** @param {string} level */
 export function shortestWin(level) {

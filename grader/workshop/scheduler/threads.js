@@ -4,7 +4,7 @@
 // A panel for each thread: its state, its code with the current line, and the buttons that let it go on.
 import { bodyOf, differences, fileAndLine, highlighted, isOwn, stackOf, unindented } from "./code.js";
 import { stateAfter } from "./graph.js";
-import { graphOf, isMended, isStepper, numberOf } from "./levels.js";
+import { graphOf, isFixed, isStepper, numberOf } from "./levels.js";
 import { beadOf, colourOf, markOf, outcomeOf, stateOf, withCode } from "./sentences.js";
 import { button, html, iconOf, say } from "./shell.js";
 
@@ -83,7 +83,7 @@ function drawPanel(view, thread, state, { notes, code, buttons }) {
 function drawLevelThread(position, thread) {
   const { level, view } = position;
   const code = graphOf(level).code[thread];
-  const before = bodyOf(isMended(level) ? graphOf(numberOf(level)).code[thread] : code);
+  const before = bodyOf(isFixed(level) ? graphOf(numberOf(level)).code[thread] : code);
   const rows = differences(before, bodyOf(code)).filter(({ sign }) => sign !== "-")
     .map(({ sign, line }, at) => ({ text: line, number: code.first + at, isNew: sign === "+" }));
   const end = code.first + rows.length;

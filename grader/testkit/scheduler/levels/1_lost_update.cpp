@@ -23,7 +23,7 @@ struct LikeCounter {
   ValueLabels labels() const { return {label("likes", likes)}; }
 };
 
-struct MendedLikeCounter : LikeCounter {
+struct FixedLikeCounter : LikeCounter {
   void thread_a() {
     likes += 1;  // one step
   }
@@ -32,7 +32,7 @@ struct MendedLikeCounter : LikeCounter {
   }
 };
 
-const bool has_lost_update = add_level<LikeCounter, MendedLikeCounter>();
+const bool has_lost_update = add_level<LikeCounter, FixedLikeCounter>();
 
 }  // namespace
 }  // namespace testkit::scheduler

@@ -25,7 +25,7 @@ struct LastSeat {
   ValueLabels labels() const { return {label("seats", seats)}; }
 };
 
-struct MendedLastSeat : LastSeat {
+struct FixedLastSeat : LastSeat {
   mutex desk;
 
   void thread_a() {
@@ -44,7 +44,7 @@ struct MendedLastSeat : LastSeat {
   ValueLabels labels() const { return {label("seats", seats), label("desk", desk)}; }
 };
 
-const bool has_race_condition = add_level<LastSeat, MendedLastSeat>();
+const bool has_race_condition = add_level<LastSeat, FixedLastSeat>();
 
 }  // namespace
 }  // namespace testkit::scheduler

@@ -33,7 +33,7 @@ struct SharedPhoto {
   }
 };
 
-struct MendedSharedPhoto : SharedPhoto {
+struct FixedSharedPhoto : SharedPhoto {
   void thread_a() {
     if (--owners == 0) {
       delete photo;
@@ -46,7 +46,7 @@ struct MendedSharedPhoto : SharedPhoto {
   }
 };
 
-const bool has_double_free = add_level<SharedPhoto, MendedSharedPhoto>();
+const bool has_double_free = add_level<SharedPhoto, FixedSharedPhoto>();
 
 }  // namespace
 }  // namespace testkit::scheduler

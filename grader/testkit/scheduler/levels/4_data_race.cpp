@@ -25,7 +25,7 @@ struct ScoreTable {
   }
 };
 
-struct MendedScoreTable : ScoreTable {
+struct FixedScoreTable : ScoreTable {
   void thread_a() {
     int row = ++last;
     score[row] = 70;
@@ -36,7 +36,7 @@ struct MendedScoreTable : ScoreTable {
   }
 };
 
-const bool has_data_race = add_level<ScoreTable, MendedScoreTable>();
+const bool has_data_race = add_level<ScoreTable, FixedScoreTable>();
 
 }  // namespace
 }  // namespace testkit::scheduler

@@ -28,7 +28,7 @@ struct TwoTransfers {
   }
 };
 
-struct MendedTwoTransfers : TwoTransfers {
+struct FixedTwoTransfers : TwoTransfers {
   void thread_b() {
     lock_guard to(wallet);
     lock_guard from(savings);
@@ -36,7 +36,7 @@ struct MendedTwoTransfers : TwoTransfers {
   }
 };
 
-const bool has_deadlock = add_level<TwoTransfers, MendedTwoTransfers>();
+const bool has_deadlock = add_level<TwoTransfers, FixedTwoTransfers>();
 
 }  // namespace
 }  // namespace testkit::scheduler

@@ -26,7 +26,7 @@ struct KitchenBell {
   ValueLabels labels() const { return {label("ready", ready), label("m", m), label("bell", bell)}; }
 };
 
-struct MendedKitchenBell : KitchenBell {
+struct FixedKitchenBell : KitchenBell {
   void thread_b() {
     lock_guard guard(m);
     ready = true;
@@ -34,7 +34,7 @@ struct MendedKitchenBell : KitchenBell {
   }
 };
 
-const bool has_lost_wakeup = add_level<KitchenBell, MendedKitchenBell>();
+const bool has_lost_wakeup = add_level<KitchenBell, FixedKitchenBell>();
 
 }  // namespace
 }  // namespace testkit::scheduler

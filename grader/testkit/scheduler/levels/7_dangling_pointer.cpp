@@ -37,7 +37,7 @@ struct PrintQueue {
   }
 };
 
-struct MendedPrintQueue : PrintQueue {
+struct FixedPrintQueue : PrintQueue {
   void thread_b() {
     m.lock();
     done = true;
@@ -46,7 +46,7 @@ struct MendedPrintQueue : PrintQueue {
   }
 };
 
-const bool has_dangling_pointer = add_level<PrintQueue, MendedPrintQueue>();
+const bool has_dangling_pointer = add_level<PrintQueue, FixedPrintQueue>();
 
 }  // namespace
 }  // namespace testkit::scheduler

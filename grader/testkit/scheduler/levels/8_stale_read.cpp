@@ -29,7 +29,7 @@ struct SaleSign {
   }
 };
 
-struct MendedSaleSign : SaleSign {
+struct FixedSaleSign : SaleSign {
   void thread_a() {
     price.store(5, relaxed);
     sale.store(true, release);
@@ -42,7 +42,7 @@ struct MendedSaleSign : SaleSign {
   }
 };
 
-const bool has_stale_read = add_level<SaleSign, MendedSaleSign>();
+const bool has_stale_read = add_level<SaleSign, FixedSaleSign>();
 
 }  // namespace
 }  // namespace testkit::scheduler

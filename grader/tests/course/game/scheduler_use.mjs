@@ -29,9 +29,9 @@ async function faultsOf(fragments) {
 /** Every position that a player can reach has its code, its values and its sentence on the first screen. */
 async function fitsOnPhone() {
   const positions = new Set();
-  given.schedules.forEach((variants, level) => variants.forEach((schedules, isMended) => {
+  given.schedules.forEach((variants, level) => variants.forEach((schedules, isFixed) => {
     for (const moves of level === 0 ? ["abab"] : schedules)
-      for (let at = 1; at <= moves.length; ++at) positions.add(`level=${level}${isMended ? "-mended" : ""}&script=${moves.slice(0, at)}`);
+      for (let at = 1; at <= moves.length; ++at) positions.add(`level=${level}${isFixed ? "-fixed" : ""}&script=${moves.slice(0, at)}`);
   }));
   for (const language of ["en", "zh"]) {
     const fragments = [...positions].map((position) => `${position}&lang=${language}`);
@@ -70,7 +70,7 @@ async function refusesBadAddresses() {
     ["level=1&script=1:weak:a", /no schedule/],
     ["level=1&script=%ff%00%&at=-1", /no schedule/],
     ["level=0&script=bb", /lesson/],
-    ["level=0-mended", /no level/],
+    ["level=0-fixed", /no level/],
     ["level=constructor", /no level/],
   ]) {
     await open(`#${fragment}`);
@@ -103,7 +103,7 @@ await fitsOnPhone();
 await followsLessonByKeyboard();
 await runsLinesAndExplainsSetbacks();
 await refusesBadAddresses();
-for (const fragment of ["0&script=ab", "9", "3&script=ababab", "6&script=aaa&lang=zh", "7-mended&script=bbbbaaaa", "8&script=aab"])
+for (const fragment of ["0&script=ab", "9", "3&script=ababab", "6&script=aaa&lang=zh", "7-fixed&script=bbbbaaaa", "8&script=aab"])
   await audit(`#level=${fragment}`);
 await movesValues();
 await browser.close();

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Wins the lesson and every level of You Are the Scheduler by clicks, and runs each mended program to its end.
+// Wins the lesson and every level of You Are the Scheduler by clicks, and runs each fixed program to its end.
 import assert from "node:assert/strict";
 import { browser, given, has, open, press, textOf } from "./player.mjs";
 
@@ -20,8 +20,8 @@ for (let level = 1; level <= 8; ++level) {
   await play(given.wins[level]);
   assert(await has("#verdict .added"));
   assert.match(await textOf("#verdict"), /And in Rust\?/);
-  await press(`#verdict [data-with="${level}-mended"]`);
-  await play(given.mended[level]);
+  await press(`#verdict [data-with="${level}-fixed"]`);
+  await play(given.fixed[level]);
   assert.match(await textOf("#verdict"), /all \d+ schedules, and each is safe/);
 }
 assert.match(await textOf("#verdict"), /all eight programs/);
