@@ -41,7 +41,8 @@ def test_clicks_win_every_level_on_the_site(built_site, win, browser, tmp_path):
         win(url + "book/scheduler/", browser)
     for link in ("/book/scheduler/index.html", "/book/game/index.html"):
         assert f'href="{link}"' in (built_site / "index.html").read_text()
-    assert 'og:image" content="https://example.org/book/scheduler.png' in (built_site / "scheduler/index.html").read_text()
+    page = (built_site / "scheduler/index.html").read_text()
+    assert 'og:image" content="https://example.org/book/scheduler.png' in page
 
 
 @pytest.mark.parametrize("browser", BROWSERS)
@@ -88,8 +89,8 @@ def test_the_graph_equals_the_native_view(exported, graphs, run, need, record_pr
     requests = [random_request(graphs, seed) for seed in range(1000)]
     lines = "".join(f"{level} {variant} {''.join(moves)}\n" for level, variant, moves in requests)
     native = list(map(json.loads, run(ROOT / "build/plain/scheduler_levels", "view", input=lines).stdout.splitlines()))
-    given = {"graphs": graphs, "requests": requests}
-    walked = json.loads(run(need("node"), ROOT / "grader/tests/course/game/scheduler_views.mjs", input=json.dumps(given)).stdout)
+    given = json.dumps({"graphs": graphs, "requests": requests})
+    walked = json.loads(run(need("node"), ROOT / "grader/tests/course/game/scheduler_views.mjs", input=given).stdout)
     for request, ours, theirs in zip(requests, walked, native, strict=True):
         assert ours == theirs, request
     failed = sum(view["end"] not in ("", "passed") for view in native)

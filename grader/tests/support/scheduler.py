@@ -18,7 +18,8 @@ def schedules_of(graph, state=-1):
     now = graph["states"][state]
     if not now["offers"]:
         return [([], now["end"])]
-    return [([offer["move"], *moves], end) for offer in now["offers"] for moves, end in schedules_of(graph, offer["to"])]
+    return [([offer["move"], *moves], end)
+            for offer in now["offers"] for moves, end in schedules_of(graph, offer["to"])]
 
 
 def view_of(page, script=None):

@@ -51,7 +51,7 @@ export function differences(before, after) {
 export function stackOf(view, thread) {
   const { stack } = view.threads[thread];
   if (!hasFailed(view)) return { stack, isPast: false };
-  const atFailure = view.culprits.findLast((event) => event.thread === thread)?.stack ?? stack;
-  const lastOwn = view.past.flat().findLast((event) => event.thread === thread && event.stack.some(isOwn));
+  const atFailure = view.culprits.filter((event) => event.thread === thread).at(-1)?.stack ?? stack;
+  const lastOwn = view.past.flat().filter((event) => event.thread === thread && event.stack.some(isOwn)).at(-1);
   return atFailure.some(isOwn) || !lastOwn ? { stack: atFailure, isPast: false } : { stack: lastOwn.stack, isPast: true };
 }

@@ -31,7 +31,7 @@ function textOf({ object, gone, value, threads }) {
 function drawValues(position) {
   const { view } = position;
   return view.values.flatMap((value) => {
-    const use = lastEvents(position).findLast(({ object }) => object === value.object);
+    const use = lastEvents(position).filter(({ object }) => object === value.object).at(-1);
     if (isStepper() && !use && (value.gone || !textOf(value))) return [];
     const name = objectName(view, value.object);
     const looks = [use && `used ${colourOf(use.thread)}`, value.gone && "gone", !value.value && "worded"];
@@ -107,5 +107,5 @@ export function drawStage(position, isMove) {
   byId("past").replaceChildren(...drawPast(position));
   const list = byId("past").querySelector("ol");
   list?.scrollTo(0, list.scrollHeight);
-  if (isMove) animate(lastEvents(position).findLast(({ value }) => value));
+  if (isMove) animate(lastEvents(position).filter(({ value }) => value).at(-1));
 }

@@ -64,7 +64,7 @@ function drawLocals({ level, view }, thread) {
   const lineOf = (/** @type {{stack: string[]}} */ { stack: [place = ""] }) => fileAndLine(place)[1] - first;
   return lines.flatMap((line, at) => {
     const name = line.match(/^ *int (\w+) =/)?.[1];
-    const event = view.past.flat().findLast((each) => each.thread === thread && lineOf(each) === at);
+    const event = view.past.flat().filter((each) => each.thread === thread && lineOf(each) === at).at(-1);
     if (!name || !event || lineOf(view.threads[thread]) === at) return [];
     return [html("code", { class: "local" }, `${name} = ${event.value.split(" -> ").pop()}`)];
   });
