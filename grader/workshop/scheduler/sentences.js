@@ -61,7 +61,7 @@ export function sentenceOf(view, event) {
   const { thread, name, object, value, order, note } = event;
   const words = [name, objectName(view, object), value, note].filter(Boolean).join(" ");
   const text = sayOf("event", view, event) || say("event.other", threadName(thread), words);
-  return isStepper() && order ? `${text} (${order})` : text;
+  return isStepper() && order ? text.replace(/[.。]$/, ` (${order})$&`) : text;
 }
 
 /** A few words for a button, where a step has several outcomes. @type {(view: View, event: Event) => string} */
