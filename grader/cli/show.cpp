@@ -17,6 +17,7 @@
 #include <grader/report/drawings/sim_drawing.hpp>
 #include <grader/report/formats/report.hpp>
 #include <grader/report/printable.hpp>
+#include <grader/report/step_command.hpp>
 #include <grader/report/translated.hpp>
 
 #include <fmt/format.h>
@@ -138,6 +139,8 @@ void show(Context& context, ShowOptions& options) {
   fmt::print("{}\n", say(has_drawing ? "show.written" : "show.no-drawing", capsule.test,
                          capsule.verdict, shown.string()));
   fmt::print("{}", run->state);
+  if (const std::string step = step_command(capsule, course); !step.empty())
+    fmt::print("{}\n", say("step.offer", step));
 }
 
 }  // namespace
