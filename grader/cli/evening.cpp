@@ -8,6 +8,7 @@
 #include <grader/course/sources.hpp>
 #include <grader/course/syntax/pattern.hpp>
 #include <grader/course/text.hpp>
+#include <grader/course/workshop.hpp>
 #include <grader/engine/os/os.hpp>
 #include <grader/gradebook/progress.hpp>
 #include <grader/report/terminal/focus.hpp>
@@ -28,6 +29,19 @@ bool has_passed_last(const std::map<std::string, TestProgress>& tests, const std
   return tests.contains(id) && tests.at(id).last == Verdict::pass;
 }
 
+std::size_t count_passed(const Course& course, const std::vector<std::string>& ids) {
+  const auto tests = LearnerProgress(course.root).tests();
+  return static_cast<std::size_t>(std::ranges::count_if(
+      ids, [&](const std::string& id) { return has_passed_last(tests, id); }));
+}
+
+std::vector<const Test*> tests_by_ids(const Course& course, const std::vector<std::string>& ids) {
+  std::vector<const Test*> tests;
+  tests.reserve(ids.size());
+  for (const std::string& id : ids) tests.push_back(course.test(id));
+  return tests;
+}
+
 // So that nobody waits for a compiler at the meetup. What fails here fails again when it is needed,
 // and says why then.
 void prepare_evening(Context& context, const Lab& lab) {
@@ -37,11 +51,12 @@ void prepare_evening(Context& context, const Lab& lab) {
   std::fflush(stdout);
   os::become_subreaper();
   Request request;
-  request.tests = evening_tests(context.course(), lab);
+  request.tests = tests_by_ids(context.course(), path_and_bonus(lab));
   const Progress progress = progress_line(context);
   const Fingerprints files = fingerprints(context.course(), request.tests);
   record_run(context.root, judge(context.course(), request, progress), files);
   std::vector<std::vector<std::string>> commands = {{"join", "--help"}};
+  if (lab.id == "02") commands.push_back({"step", "--help"});
   if (lab.id == "03") {
     commands.push_back({"play", "03", "live", "--", "--help"});
     commands.push_back({"play", "03", "room-node", "--", "--where"});
@@ -58,28 +73,35 @@ void prepare_evening(Context& context, const Lab& lab) {
   write_text(done, "");
 }
 
-std::string evening_line(const Course& course, const Lab& lab) {
-  const auto tests = LearnerProgress(course.root).tests();
-  const auto passed = std::ranges::count_if(
-      lab.workshop, [&](const std::string& id) { return has_passed_last(tests, id); });
-  std::string line = say("evening.count", passed, lab.workshop.size()) + "\n";
-  if (passed < std::ssize(lab.workshop)) return line;
-  return line + "\n" + say("evening.finale-" + lab.id) + "\n";
+// The bonus is counted only for those who have finished the path.
+std::string counts_of_evening(const Course& course, const Lab& lab) {
+  const auto &path = lab.workshop, &bonus = lab.workshop_bonus;
+  std::string line = say("evening.count", count_passed(course, path), path.size()) + "\n";
+  if (bonus.empty() || !is_path_done(course, lab)) return line;
+  return line + say("evening.bonus-count", count_passed(course, bonus), bonus.size()) + "\n";
+}
+
+std::string counts_and_finale(const Course& course, const Lab& lab) {
+  std::string text = counts_of_evening(course, lab);
+  if (!is_path_done(course, lab)) return text;
+  text += "\n" + say("evening.finale-" + lab.id) + "\n";
+  if (count_passed(course, lab.workshop_bonus) == lab.workshop_bonus.size()) return text;
+  return text + "\n" + say("evening.bonus-next") + "\n";
 }
 
 // The short contract of the function around the stub, as a paragraph. Empty if it has none.
 std::string contract_at_stub(const Course& course, const TestResult& test, std::size_t columns) {
-  static const Pattern signature(R"(^\s*(?:inline )?(?:void|bool) (\w+)\()");
+  static const Pattern signature(R"(^\s*(?:inline |\[\[[\w:]+\]\] )?(?:void|bool) (\w+)\()");
   if (!has_content(course.root / test.stub_file)) return "";
   std::vector<std::string> above = lines_of(read_text(course.root / test.stub_file));
   above.resize(std::min(above.size(), static_cast<std::size_t>(test.stub_line)));
   std::string function;
   for (const std::string& line : above)
     if (const auto found = signature.find(line)) function = (*found)[1];
-  const std::string id = "evening.contract-" + function;
-  if (!has_sentence(id)) return "";
+  const std::string contract = short_contract(function);
+  if (contract.empty()) return "";
   std::string text = "\n  " + function + "\n";
-  for (const std::string& line : wrap(say(id), columns - 4)) text += "    " + line + "\n";
+  for (const std::string& line : wrap(contract, columns - 4)) text += "    " + line + "\n";
   return text;
 }
 
@@ -98,10 +120,12 @@ std::string story_at_evening(Context& context, const RunResult& run, const TestR
 
 }  // namespace
 
+bool is_path_done(const Course& course, const Lab& lab) {
+  return count_passed(course, lab.workshop) == lab.workshop.size();
+}
+
 std::vector<const Test*> evening_tests(const Course& course, const Lab& lab) {
-  std::vector<const Test*> tests;
-  for (const std::string& id : lab.workshop) tests.push_back(course.test(id));
-  return tests;
+  return tests_by_ids(course, is_path_done(course, lab) ? path_and_bonus(lab) : lab.workshop);
 }
 
 std::string evening_story(Context& context, const RunResult& run, const std::string& id, int rows) {
@@ -113,8 +137,10 @@ std::string evening_story(Context& context, const RunResult& run, const std::str
 std::string evening_report(Context& context, const Lab& lab, const RunResult& run,
                            std::size_t shown, int rows) {
   const auto open = open_tests(run);
-  const std::string line = evening_line(context.course(), lab);
-  return open.empty() ? line : evening_story(context, run, open.at(shown)->id, rows) + "\n" + line;
+  if (open.empty()) return counts_and_finale(context.course(), lab);
+  const std::string counts = counts_of_evening(context.course(), lab);
+  if (rows > 0) rows -= static_cast<int>(lines_of(counts).size()) - 1;  // the caller expects one
+  return evening_story(context, run, open.at(shown)->id, rows) + "\n" + counts;
 }
 
 void show_evening(Context& context, const Lab& lab) {
@@ -124,7 +150,9 @@ void show_evening(Context& context, const Lab& lab) {
   const SourceTests sources = scan_tests(course.root, {lab});
   fmt::print("{}\n", say("evening.heading", lab.id, lab.title));
   bool has_next = false;
-  for (const std::string& id : lab.workshop) {
+  for (const std::string& id : path_and_bonus(lab)) {
+    if (!lab.workshop_bonus.empty() && id == lab.workshop_bonus.front())
+      fmt::print("\n{}\n", say("evening.bonus-heading"));
     const bool is_done = has_passed_last(tests, id);
     const SourceTest* const test = sources.find(id);
     fmt::print("{} {}  {} {}\n", is_done || has_next ? " " : ">", id,
@@ -132,9 +160,18 @@ void show_evening(Context& context, const Lab& lab) {
                test != nullptr ? translated(test->title) : "");
     has_next = has_next || !is_done;
   }
-  fmt::print("\n{}", evening_line(course, lab));
-  if (has_next) fmt::print("{}\n", say("evening.next"));
+  fmt::print("\n{}", counts_and_finale(course, lab));
+  if (!is_path_done(course, lab)) fmt::print("{}\n", say("evening.next"));
   if (!current_translation().is_empty()) fmt::print("{}\n", say("main.translated"));
+}
+
+void greet_at_home(const Course& course, const Task& task) {
+  const std::filesystem::path note = course.root / taken_home_file;
+  if (!has_content(note) || !read_text(note).starts_with(course.lab_of(task).id)) return;
+  fmt::print("{}\n\n", say("take-home.simplified"));
+  std::fflush(stdout);
+  std::error_code read_only;
+  std::filesystem::remove(note, read_only);
 }
 
 }  // namespace grader

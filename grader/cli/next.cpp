@@ -114,11 +114,12 @@ void next(Context& context, const Words& words) {
   os::become_subreaper();
   if (const Lab* const lab = evening_lab(course); lab != nullptr && words.empty()) {
     const RunResult run = judge_tests(context, evening_tests(course, *lab));
-    context.exit_code = run.exit;
+    context.exit_code = is_path_done(course, *lab) ? 0 : run.exit;  // the bonus is optional
     return fmt::print("{}", evening_report(context, *lab, run, 0));
   }
   Words done;  // in this call: what passed is not judged again
   while (const Task* task = task_to_judge(course, wanted, done)) {
+    greet_at_home(course, *task);
     if (report_first_open(context, judge_task(context, *task))) return;
     done.push_back(task->id);
     fmt::print("{}\n", say("next.task-done", task->id, task->title));

@@ -167,6 +167,8 @@ Lab read_lab(const std::filesystem::path& folder) {
                          rule.optional_truth("is_referees")});
   lab.workshop = entry.texts("workshop");
   lab.workshop_parts = entry.optional_texts("workshop_parts");
+  lab.workshop_bonus = entry.optional_texts("workshop_bonus");
+  lab.workshop_bonus_parts = entry.optional_texts("workshop_bonus_parts");
   if (document.contains("programs"))
     for (const Entry& program : entry.entries("programs"))
       lab.programs.push_back({program.text("name"), program.texts("needs"),

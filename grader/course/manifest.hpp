@@ -109,6 +109,8 @@ struct Lab {
   std::vector<Rule> rules;
   std::vector<std::string> workshop;
   std::vector<std::string> workshop_parts;  // "src/patina/box.hpp make": what its path leaves blank
+  std::vector<std::string> workshop_bonus;  // tests for the guests who have finished the path
+  std::vector<std::string> workshop_bonus_parts;  // what these tests leave blank
   std::vector<std::string> refuses;  // rules of the gate that hold in this lab alone
   std::vector<std::string> permits;  // rules of the gate that do not hold in this lab
   std::vector<LabProgram> programs;  // those of which that is known

@@ -4,6 +4,7 @@
 #include <grader/course/catalogue.hpp>
 #include <grader/course/syntax/pattern.hpp>
 #include <grader/course/validate.hpp>
+#include <grader/course/workshop.hpp>
 
 #include <set>
 
@@ -68,7 +69,7 @@ void validate(const Course& course) {
     for (const Task& task : lab.tasks)
       for (const std::string& id : task.also_tests)
         demand(course.task(id) != nullptr, task.id, "course.want-known-task", id);
-    for (const std::string& id : lab.workshop)
+    for (const std::string& id : path_and_bonus(lab))
       demand(course.test(id) != nullptr, lab.folder, "course.want-known-test", id);
     for (const LabProgram& program : lab.programs)
       for (const std::string& id : program.needs)

@@ -6,6 +6,7 @@
 #include <grader/course/catalogue.hpp>
 #include <grader/course/translation.hpp>
 #include <grader/course/verdict.hpp>
+#include <grader/course/workshop.hpp>
 #include <grader/gradebook/progress.hpp>
 
 #include <cstdlib>
@@ -13,11 +14,17 @@
 
 namespace grader::workshop {
 
+Board::Board(const Course& course, const Lab& lab)
+    : course_(course),
+      lab_(lab),
+      steps_(path_and_bonus(lab)),
+      hints_(read_hints(course.root, lab)) {}
+
 bool Board::take(const Json& report, Guest& guest) const {
   const auto tests = report.find("tests");
   if (tests == report.end() || !tests->is_object()) return false;
   bool has_changed = false;
-  for (const std::string& id : lab_.workshop) {
+  for (const std::string& id : steps_) {
     const auto told = tests->find(id);
     if (told == tests->end()) continue;
     Standing standing{text_in(*told, "verdict"), text_in(*told, "rule")};
@@ -32,9 +39,9 @@ bool Board::take(const Json& report, Guest& guest) const {
 Json Board::most_stuck(const Roster& roster) const {
   std::map<std::pair<std::string, std::string>, int> pairs;  // by test and rule
   for (const auto& [number, guest] : roster.guests()) {
-    for (const std::string& id : lab_.workshop) {
+    for (const std::string& id : steps_) {
       const auto found = guest.tests.find(id);
-      if (found == guest.tests.end()) break;
+      if (found == guest.tests.end()) continue;  // an older folder's path has fewer tests
       const std::optional<Verdict> verdict = verdict_of(found->second.verdict);
       if (verdict == Verdict::pass) continue;
       if (verdict != Verdict::not_implemented && verdict != Verdict::build &&
@@ -68,7 +75,7 @@ Json Board::view(const Roster& roster) const {
   Json pairs = Json::array();
   for (const auto& [number, guest] : roster.guests()) {
     Json verdicts = Json::array();
-    for (const std::string& id : lab_.workshop)
+    for (const std::string& id : steps_)
       verdicts.push_back(guest.tests.contains(id) ? guest.tests.at(id).verdict : "");
     pairs.push_back({{"id", number},
                      {"name", guest.name},
@@ -76,12 +83,14 @@ Json Board::view(const Roster& roster) const {
                      {"hand_s", guest.hand_at_s == 0 ? Json() : Json(now_s - guest.hand_at_s)}});
   }
   Json heads = Json::array();
-  for (const std::string& id : lab_.workshop)
+  for (const std::string& id : steps_)
     heads.push_back(has_sentence("evening.head-" + id) ? say("evening.head-" + id) : id);
   const std::int64_t began_s = std::atoll(roster.setting("began_s").c_str());
   return {{"lab", lab_.id},
           {"title", lab_.title},
-          {"steps", lab_.workshop},
+          {"steps", steps_},
+          {"path_size", lab_.workshop.size()},
+          {"has_talk", has_talk(course_, lab_)},
           {"heads", std::move(heads)},
           {"pairs", std::move(pairs)},
           {"stuck", most_stuck(roster)},

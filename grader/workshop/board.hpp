@@ -20,8 +20,7 @@ namespace grader::workshop {
 
 class Board {
  public:
-  Board(const Course& course, const Lab& lab)
-      : course_(course), lab_(lab), hints_(read_hints(course.root, lab)) {}
+  Board(const Course& course, const Lab& lab);
 
   bool take(const Json& report, Guest& guest) const;
   [[nodiscard]] Json view(const Roster& roster) const;
@@ -32,6 +31,7 @@ class Board {
 
   const Course& course_;
   const Lab& lab_;
+  std::vector<std::string> steps_;  // the path, and then its bonus
   std::map<std::string, std::vector<Rung>> hints_;
 };
 

@@ -54,6 +54,11 @@ void Finale::deal() {
   seat(deal);
 }
 
+void Finale::show() {
+  dismiss();
+  roster_.set("shown", "yes");
+}
+
 void Finale::end() {
   dismiss();
   roster_.set("ended", "yes");
@@ -62,6 +67,7 @@ void Finale::end() {
 void Finale::dismiss() {
   heal();
   roster_.set("deal", "");
+  roster_.set("shown", "");
   roster_.set("ended", "");
   for (auto& [id, remote] : remotes_) {
     remote.place = {};
@@ -129,6 +135,7 @@ void Finale::advance() {
                          {"deal", deal_},
                          {"inputs", inputs},
                          {"is_stopped", relay != nullptr && relay->is_held(id)},
+                         {"is_shown", roster_.setting("shown") == "yes"},
                          {"has_ended", roster_.setting("ended") == "yes"}};
     std::exchange(remote.waiting, nullptr)({200, dump(answer)});
   }

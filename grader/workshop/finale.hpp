@@ -8,6 +8,7 @@
 //   finale.poll(guest, body, respond)    a guest's reports; it is answered with its next inputs
 //   finale.deal()                        all nodes that are here now; a Refusal if they are too few
 //   finale.hold(body, true)              stops the node `id` of `cluster`; false restarts it
+//   finale.show()                        the screen of a finale that needs no clusters
 //   finale.end(), dismiss()              the closing screen, or the board: no clusters in either
 //   finale.cut(), heal(), advance(), view()
 //
@@ -48,6 +49,7 @@ class Finale {
   void cut();
   void heal();
   void hold(const Json& body, bool is_held);
+  void show();
   void end();
   void dismiss();
   void advance();

@@ -5,6 +5,7 @@
 // takes it to the room in a process of its own, for as long as that takes.
 #include <grader/course/catalogue.hpp>
 #include <grader/course/text.hpp>
+#include <grader/course/workshop.hpp>
 #include <grader/gradebook/outbox.hpp>
 #include <grader/gradebook/progress.hpp>
 #include <grader/report/printable.hpp>
@@ -100,12 +101,14 @@ int join_room(const Course& course, std::string address, std::string code,
   // The outbox takes only the tests that it begins with.
   const auto done = LearnerProgress(course.root).tests();
   std::string outbox;
-  for (const std::string& id : lab != nullptr ? lab->workshop : std::vector<std::string>())
+  for (const std::string& id : lab != nullptr ? path_and_bonus(*lab) : std::vector<std::string>())
     outbox += fmt::format("{} {}\n", id, done.contains(id) ? to_string(done.at(id).last) : "-");
   write_text(outbox_file(course.root), outbox);
   start_delivery(course.root);
   fmt::print("{}\n", say("workshop.joined", one_line(name), address));
-  if (text_in(answer, "lab") == "03") fmt::print("{}\n", say("workshop.card", address));
+  // An older room has only Raft's card, and does not say so.
+  if (text_in(answer, "lab") == "03" || answer.value("has_card", Json()) == true)
+    fmt::print("{}\n", say("workshop.card", address));
   if (answer.contains("course") && !text_in(answer, "course").empty())  // an older room names none
     fmt::print("{}\n", say("workshop.course", one_line(text_in(answer, "course"))));
   if (lab == nullptr)

@@ -9,66 +9,37 @@
 #include <grader/course/catalogue.hpp>
 #include <grader/course/parts.hpp>
 #include <grader/course/syntax/pattern.hpp>
+#include <grader/course/workshop.hpp>
+#include <grader/engine/os/os.hpp>
 #include <grader/gradebook/progress.hpp>
+#include <grader/workshop/addresses.hpp>
 #include <grader/workshop/board.hpp>
 #include <grader/workshop/commands.hpp>
 #include <grader/workshop/finale.hpp>
 #include <grader/workshop/room_pages.hpp>
 
-#include <arpa/inet.h>
 #include <fcntl.h>
-#include <ifaddrs.h>
-#include <net/if.h>
 #include <sys/file.h>
 
-#include <array>
 #include <cctype>
 #include <cstdio>
-#include <cstdlib>
-#include <sstream>
 
 namespace grader::workshop {
 namespace {
 
 constexpr int sharers_behind_nat = 4;  // enough connections for a hundred nodes from one address
 
-// The addresses of the laptop that runs our container; none outside a container.
-std::vector<std::string> published_addresses() {
-  const char* const given = std::getenv("PATINA_ROOM_PUBLISHED_AT");
-  std::istringstream words(given != nullptr ? given : "");
-  std::vector<std::string> addresses;
-  for (std::string word; words >> word;) addresses.push_back(word);
-  return addresses;
-}
-
-// Loopback only if the machine has no other.
-std::vector<std::string> addresses_of_machine(const std::string& listen, int port) {
-  std::vector<std::string> addresses = published_addresses();
-  ifaddrs* all = nullptr;
-  if (addresses.empty() && listen == "0.0.0.0" && ::getifaddrs(&all) == 0) {
-    for (const ifaddrs* each = all; each != nullptr; each = each->ifa_next) {
-      if (each->ifa_addr == nullptr || each->ifa_addr->sa_family != AF_INET ||
-          (each->ifa_flags & (IFF_LOOPBACK | IFF_RUNNING)) != IFF_RUNNING)
-        continue;
-      std::array<char, INET_ADDRSTRLEN> text{};
-      const auto* const address = reinterpret_cast<const sockaddr_in*>(each->ifa_addr);
-      addresses.emplace_back(::inet_ntop(AF_INET, &address->sin_addr, text.data(), text.size()));
-    }
-    ::freeifaddrs(all);
-  }
-  if (addresses.empty()) addresses.push_back(listen == "0.0.0.0" ? "127.0.0.1" : listen);
-  if (port != room_port)
-    for (std::string& address : addresses) address += ":" + std::to_string(port);
-  return addresses;
-}
-
 class Room {
  public:
   Room(const Course& course, const Lab& lab, Roster& roster, FinaleOptions finale)
-      : pages_(course), roster_(roster), board_(course, lab), finale_(roster, finale) {}
+      : pages_(course, lab),
+        has_card_(has_talk(course, lab)),
+        roster_(roster),
+        board_(course, lab),
+        finale_(roster, finale) {}
 
   void on_guest(const HttpRequest& request, const Respond& respond) {
-    if (request.method == "GET") return respond(pages_.get(request));
+    if (request.method == "GET") return respond(page(request));
     const Json body = parse_object(request.body);
     if (request.path == "/board") {
       require_code(request, body);
@@ -96,7 +67,7 @@ class Room {
 
   void on_host(const HttpRequest& request, const Respond& respond) {
     require_own_page(request);
-    if (request.method == "GET") return respond(pages_.get(request));
+    if (request.method == "GET") return respond(page(request));
     const Json body = parse_object(request.body);
     if (!host_key.empty() && !is_same_secret(host_key, request.header("x-host-key")))
       throw Refusal(401, say("workshop.wrong-key"));
@@ -117,6 +88,12 @@ class Room {
   struct Caller {
     TokenBucket wrong_codes, joins;
   };
+
+  [[nodiscard]] HttpResponse page(const HttpRequest& request) const {
+    const std::string& first = addresses.front();
+    const bool has_port = first.find(':') != std::string::npos;
+    return pages_.get(request, has_port ? first : first + ":" + std::to_string(room_port));
+  }
 
   Caller& caller_of(const HttpRequest& request) {
     const Caller fresh{{sharers / 12.0, 5.0 * sharers}, {1.0 * sharers, 2.0 * Roster::guests_max}};
@@ -148,6 +125,7 @@ class Room {
     const Guest& guest = known != nullptr ? *known : roster_.join(text_in(body, "name"));
     return {{"token", guest.token},
             {"lab", roster_.setting("lab")},
+            {"has_card", has_card_},
             {"course", roster_.setting("course")}};
   }
 
@@ -163,6 +141,7 @@ class Room {
     if (path == "/cut") return finale_.cut();
     if (path == "/heal") return finale_.heal();
     if (path == "/stop" || path == "/restart") return finale_.hold(body, path == "/stop");
+    if (path == "/show") return finale_.show();
     if (path == "/end") return finale_.end();
     if (path == "/dismiss") return finale_.dismiss();
     if (path != "/lower" && path != "/remove") throw Refusal(404, say("workshop.http-unknown"));
@@ -176,6 +155,7 @@ class Room {
     all["finale"] = finale_.view();
     all["course"] = roster_.setting("course");
     all["has_game"] = has_game();
+    all["has_scheduler"] = pages_.has_scheduler();
     return all;
   }
 
@@ -189,6 +169,7 @@ class Room {
   }
 
   RoomPages pages_;
+  bool has_card_;
   Roster& roster_;
   Board board_;
   Finale finale_;
@@ -212,7 +193,7 @@ std::filesystem::path open_room_folder(const Course& course, bool is_new) {
 
 // Guests join another lab from another folder, under the names that they had. The code stays.
 void begin_lab(Roster& roster, const std::string& lab) {
-  for (const char* setting : {"cut", "deal", "ended", "began_s"}) roster.set(setting, "");
+  for (const char* setting : {"cut", "deal", "shown", "ended", "began_s"}) roster.set(setting, "");
   while (!roster.guests().empty()) roster.remove(roster.guests().begin()->first);
   roster.set("lab", lab);
 }
@@ -224,6 +205,17 @@ void require_course_address(const std::string& address) {
   const Pattern plain(R"((?:(?:https?|git|file)://|(?:ssh://)?[\w.-]+@|/)[\w.:/~+%-]+)");
   if (address.size() > bytes_max || address.starts_with('-') || !plain.matches(address))
     throw UsageError(say("workshop.bad-course", bytes_max));
+}
+
+// The evening can go on without the game, so a failure is only reported.
+void export_scheduler(const Course& course) {
+  fmt::print("{}\n", say("workshop.building-scheduler"));
+  std::fflush(stdout);
+  os::Command command;
+  command.arguments = {"sh", (course.root / "grade").string(), "step", "--export",
+                       (course.root / exported_scheduler).string()};
+  if (const os::Completed built = os::run_process(command); built.status != 0)
+    fmt::print("{}{}\n", built.output, say("workshop.no-scheduler", exported_scheduler));
 }
 
 }  // namespace
@@ -243,6 +235,7 @@ int host_room(const Course& course, const RoomOptions& options) {
     std::fflush(stdout);
     finale.reference = built_app(course.root, "room-node", "solutions");
   }
+  if (lab->id == "02") export_scheduler(course);
 
   HttpServer server;  // outlives the requests that the room holds
   Room room(course, *lab, roster, finale);
@@ -267,6 +260,7 @@ int host_room(const Course& course, const RoomOptions& options) {
     fmt::print("  ./grade join {} {} --name NICK\n", address, roster.setting("code"));
   if (lab->id == "03")
     fmt::print("{}\n", say(room.has_game() ? "workshop.game" : "workshop.no-game"));
+  if (!has_talk(course, *lab)) fmt::print("{}\n", say("workshop.no-talk", lab->id));
   if (roster.setting("course").empty()) fmt::print("{}\n", say("workshop.no-course"));
   std::fflush(stdout);
   server.every(std::chrono::milliseconds(std::min(options.tick_ms, 20)), [&] { room.advance(); });

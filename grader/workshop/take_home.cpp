@@ -3,7 +3,8 @@
 
 // Copies a guest's work from the evening's handout into a clone of the course.
 //
-// The work is the files of the evening's tasks, and whatever else the guest has edited or added.
+// The work is the files of the evening's tasks, and whatever else the guest has edited or added,
+// such as the file of a bonus.
 // The handout's other files are the reference solution, and would finish the course for them.
 // Invariants: the handout is only read. Work in the clone is replaced only on request, and after it
 // has been backed up.
@@ -11,6 +12,7 @@
 #include <grader/course/parts.hpp>
 #include <grader/course/starters/starter_files.hpp>
 #include <grader/course/text.hpp>
+#include <grader/course/workshop.hpp>
 #include <grader/workshop/commands.hpp>
 
 #include <fmt/ranges.h>
@@ -44,7 +46,7 @@ std::set<std::string> edited_files(const fs::path& root, const std::vector<Lab>&
 
 bool is_task_of_evening(const Lab& lab, const Task& task) {
   return std::ranges::any_of(lab.workshop_parts, [&](const std::string& part) {
-    return std::ranges::count(task.files, part.substr(0, part.find(' '))) > 0;
+    return std::ranges::count(task.files, workshop_part(part).file) > 0;
   });
 }
 
@@ -89,6 +91,7 @@ int take_home(const Course& course, const fs::path& clone, bool may_replace) {
     throw UsageError(say("take-home.no-clone", clone.string()));
   try {
     copy_work(course, *lab, clone, may_replace);
+    write_text(clone / taken_home_file, lab->id + "\n");
   } catch (const CourseError& error) {
     throw UsageError(say("take-home.failed", error.what()));
   }

@@ -4,6 +4,7 @@
 #include <grader/course/catalogue.hpp>
 #include <grader/course/checks/check.hpp>
 #include <grader/course/text.hpp>
+#include <grader/course/workshop.hpp>
 
 #include <nlohmann/json.hpp>
 
@@ -30,7 +31,8 @@ void check_all_keys(const Course& course, const Lab& lab, CheckReport& report) {
   const auto document = nlohmann::json::parse(read_text(course.root / place));
   check_keys(document,
              {"format", "id", "title", "minutes", "editable", "is_growing", "tasks", "tests",
-              "rules", "workshop", "workshop_parts", "refuses", "permits", "programs"},
+              "rules", "workshop", "workshop_parts", "workshop_bonus", "workshop_bonus_parts",
+              "refuses", "permits", "programs"},
              place, report);
   if (document.contains("programs"))
     for (const auto& program : document["programs"])
@@ -81,7 +83,7 @@ void check_rules(const Course& course, const Lab& lab, CheckReport& report) {
     if (sibling.task != test.task || sibling.rule != test.rule)
       report.add(test.id, say("check.sibling", sibling.id));
   }
-  for (const std::string& id : lab.workshop)
+  for (const std::string& id : path_and_bonus(lab))
     if (course.test(id)->is_hidden) report.add(id, say("check.workshop-hidden"));
 }
 

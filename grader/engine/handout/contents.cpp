@@ -3,7 +3,9 @@
 
 #include <grader/course/parts.hpp>
 #include <grader/course/text.hpp>
+#include <grader/course/workshop.hpp>
 #include <grader/engine/handout/assignment_files.hpp>
+#include <grader/engine/handout/blank_helper.hpp>
 #include <grader/engine/handout/contents.hpp>
 #include <grader/engine/handout/course_files.hpp>
 #include <grader/engine/handout/open_regions.hpp>
@@ -44,17 +46,21 @@ bool is_handed_of_lab(const HandoutPlan& plan, const std::string& path) {
 std::vector<Starter> starters_for(const Course& course, const HandoutPlan& plan, const Lab& lab) {
   std::vector<Starter> starters = derive_starters(course.root, lab);
   if (&lab != plan.workshop && !plan.is_given(lab) && plan.given_tasks.empty()) return starters;
-  std::set<std::string> parts;
-  if (&lab == plan.workshop) parts.insert(lab.workshop_parts.begin(), lab.workshop_parts.end());
   for (Starter& starter : starters) {
-    const std::string inside = starter.path.substr(("labs/" + lab.folder + "/").size());
+    std::set<std::string> functions;
+    for (const WorkshopPart& part : blank_parts(lab))
+      if (&lab == plan.workshop && starter.path == "labs/" + lab.folder + "/" + part.file)
+        functions.insert(part.function);
     const auto is_blank = [&](const Region& region) {
       if (plan.is_given(lab) || plan.given_tasks.contains(region.task)) return false;
-      return &lab != plan.workshop || parts.contains(inside + " " + name_of(region));
+      return &lab != plan.workshop || functions.contains(name_of(region));
     };
-    Stripped stripped =
-        strip(open_regions(read_text(course.root / starter.solution), starter, is_blank),
-              starter.solution);
+    std::string text = open_regions(read_text(course.root / starter.solution), starter, is_blank);
+    for (const Region& region : starter.regions) functions.erase(name_of(region));
+    if (!starter.regions.empty() && !plan.given_tasks.contains(starter.regions.front().task))
+      for (const std::string& helper : functions)
+        text = with_blank_helper(text, helper, starter.regions.front().task);
+    Stripped stripped = strip(text, starter.solution);
     starter.text = std::move(stripped.text);
     starter.regions = std::move(stripped.regions);
   }

@@ -6,6 +6,7 @@
 #include <grader/course/syntax/pattern.hpp>
 #include <grader/course/text.hpp>
 #include <grader/course/translation.hpp>
+#include <grader/course/workshop.hpp>
 #include <grader/engine/handout/assignment_files.hpp>
 #include <grader/engine/handout/open_page.hpp>
 #include <grader/engine/handout/own_pages.hpp>
@@ -42,25 +43,27 @@ std::string table_of_labs(const Course& course, const HandoutPlan& plan) {
   return text;
 }
 
-std::string table_of_steps(const Course& course, const Lab& lab, const Translation& language) {
+std::string table_of_steps(const Course& course, const Lab& lab,
+                           const std::vector<std::string>& ids, const Translation& language) {
   const SourceTests sources = scan_tests(course.root, {lab});
   std::string text = language.of(say("evening.steps-head")) + "\n|---|---|";
-  for (const std::string& id : lab.workshop) {
+  for (const std::string& id : ids) {
     const SourceTest* const test = sources.find(id);
     text += fmt::format("\n| `{}` | {} |", id, test != nullptr ? language.of(test->title) : "");
   }
   return text;
 }
 
-std::string list_of_parts(const Lab& lab, const Translation& language) {
+std::string list_of_parts(const Lab& lab, const std::vector<std::string>& parts,
+                          const Translation& language) {
   std::string text, last_file;
-  for (const std::string& part : lab.workshop_parts) {
-    const std::string file = "labs/" + lab.folder + "/" + part.substr(0, part.find(' '));
+  for (const std::string& part : parts) {
+    const std::string file = "labs/" + lab.folder + "/" + workshop_part(part).file;
     if (file != last_file)
       text += fmt::format("{}- [{}]({}):", text.empty() ? "" : "\n", file, file);
-    const std::string function = part.substr(part.find(' ') + 1);
-    if (const std::string id = "evening.contract-" + function; has_sentence(id))
-      text += fmt::format("\n  - `{}`: {}", function, language.of(say(id)));
+    const std::string function = workshop_part(part).function;
+    if (const std::string contract = short_contract(function); !contract.empty())
+      text += fmt::format("\n  - `{}`: {}", function, language.of(contract));
     else
       text += fmt::format("{} `{}`", file == last_file ? "," : "", function);
     last_file = file;
@@ -68,11 +71,22 @@ std::string list_of_parts(const Lab& lab, const Translation& language) {
   return text;
 }
 
+// What guests do at the end, and then a section for those who are early.
+std::string finale_and_bonus(const Course& course, const Lab& lab, const Translation& language) {
+  std::string finale = language.of(say("evening.finale-" + lab.id));
+  if (lab.workshop_bonus.empty()) return finale;
+  return fmt::format("{}\n\n## {}\n\n{}\n\n{}\n\n{}", finale,
+                     language.of(say("evening.bonus-heading")),
+                     language.of(say("evening.bonus-of-" + lab.id)),
+                     table_of_steps(course, lab, lab.workshop_bonus, language),
+                     list_of_parts(lab, lab.workshop_bonus_parts, language));
+}
+
 // The room's API card as a section of Markdown. Its page has one element on each line.
-std::string api_card(const Course& course, const Translation& language) {
+std::string api_card(const Course& course, const Lab& lab, const Translation& language) {
   static const Pattern element("(?:<dt>([^<]+))?<(h1|h2|li|p|dd)>([^<]+)");
   std::string card;
-  for (const auto& line : lines_of(read_text(course.root / "grader/workshop/pages/card.html"))) {
+  for (const auto& line : lines_of(read_text(talk_folder(course, lab) / "card.html"))) {
     const auto found = element.find(line);
     if (!found) continue;
     const std::string& tag = (*found)[2];
@@ -85,8 +99,6 @@ std::string api_card(const Course& course, const Translation& language) {
   }
   return card;
 }
-
-bool has_api_card(const Lab& lab) { return lab.id == "03"; }
 
 const Lab& first_open_lab(const Course& course, const HandoutPlan& plan) {
   if (plan.workshop != nullptr) return *plan.workshop;
@@ -125,14 +137,15 @@ std::string from_template(const Course& course, const HandoutPlan& plan, const s
     words["@LABS@"].insert(0, say("handout.see-assignments") + "\n\n");
   }
   if (plan.workshop != nullptr)
-    words.insert({{"@TITLE@", first.title},
-                  {"@PAGE@", introduction_of(first)},
-                  {"@TASK@", first_task_of_evening(course, first).chapter},
-                  {"@CONTRACTS@", language.of(say(has_api_card(first) ? "evening.read-card"
-                                                                      : "evening.read-comments"))},
-                  {"@STEPS@", table_of_steps(course, first, language)},
-                  {"@PARTS@", list_of_parts(first, language)},
-                  {"@FINALE@", language.of(say("evening.finale-" + first.id))}});
+    words.insert(
+        {{"@TITLE@", first.title},
+         {"@PAGE@", introduction_of(first)},
+         {"@TASK@", first_task_of_evening(course, first).chapter},
+         {"@CONTRACTS@", language.of(say(has_talk(course, first) ? "evening.read-card"
+                                                                 : "evening.read-comments"))},
+         {"@STEPS@", table_of_steps(course, first, first.workshop, language)},
+         {"@PARTS@", list_of_parts(first, first.workshop_parts, language)},
+         {"@FINALE@", finale_and_bonus(course, first, language)}});
   const std::string page = read_text(course.root / path);
   std::string text;
   for (std::string line : lines_of(language.of_markdown(read_text(pattern)))) {
@@ -149,7 +162,8 @@ std::string evening_readme(const Course& course, const HandoutPlan& plan, const 
                            const Translation& language) {
   const fs::path pattern = course.root / handout_templates / "evening.md";
   const std::string page = open_page(from_template(course, plan, path, pattern, language));
-  return has_api_card(*plan.workshop) ? page + api_card(course, language) : page;
+  const Lab& lab = *plan.workshop;
+  return has_talk(course, lab) ? page + api_card(course, lab, language) : page;
 }
 
 // The note follows the title.

@@ -5,6 +5,7 @@
 #include <grader/course/parts.hpp>
 #include <grader/course/starters/reset.hpp>
 #include <grader/course/starters/starter.hpp>
+#include <grader/course/workshop.hpp>
 #include <grader/engine/handout/course_files.hpp>
 #include <grader/engine/handout/handout.hpp>
 #include <grader/engine/handout/open_regions.hpp>
@@ -206,13 +207,12 @@ TEST_CASE("A workshop leaves functions to write that the lab's solution has") {
   load_catalogue(PATINA_ROOT);
   const Course course = load_course(PATINA_ROOT);
   for (const Lab& lab : course.labs) {
-    std::set<std::string> parts(lab.workshop_parts.begin(), lab.workshop_parts.end());
-    for (const Starter& starter : derive_starters(course.root, lab))
-      for (const Region& region : starter.regions)
-        parts.erase(starter.path.substr(("labs/" + lab.folder + "/").size()) + " " +
-                    name_of(region));
+    std::set<std::string> named, blank;
+    for (const WorkshopPart& part : blank_parts(lab)) named.insert(part.function);
+    for (const Region& region : blank_regions(course, plan_handout(course, lab.id, lab.id)))
+      if (course.lab_of(*course.task(region.task)).id == lab.id) blank.insert(name_of(region));
     INFO("lab " << lab.id);
-    CHECK(parts == std::set<std::string>());
+    CHECK(blank == named);
   }
 }
 

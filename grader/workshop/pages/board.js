@@ -5,6 +5,7 @@
 import { ClusterPicture } from "./cluster.js";
 import { byId, html, post, prefersStillness, redraw } from "./dom.js";
 import { adviceFor } from "./story.js";
+import { phaseAt } from "./timetables.js";
 import { say } from "./words.js";
 
 // In a container the controls need a key. It leaves the address bar, which the projector shows.
@@ -29,8 +30,10 @@ function cellOf(verdict) {
 function tableOf(pairs) {
   const steps = view.steps.map((step, i) => html("th", { scope: "col", title: step }, html("span", {}, view.heads[i])));
   const rows = pairs.map(({ name, verdicts, isUp }) => {
-    const [tone, mark] = isUp ? ["warn", "↑ "] : verdicts.every((each) => each === "PASS") ? ["good", "★ "] : ["", ""];
-    return html("tr", {}, html("th", { scope: "row", class: tone }, mark, html("bdi", {}, name)), ...verdicts.map(cellOf));
+    const [tone, mark] = isUp ? ["warn", "↑ "] : verdicts.slice(0, view.path_size).every((each) => each === "PASS") ? ["good", "★ "] : ["", ""];
+    const cells = verdicts.map(cellOf);
+    for (const cell of cells.slice(view.path_size)) cell.classList.add("bonus");
+    return html("tr", {}, html("th", { scope: "row", class: tone }, mark, html("bdi", {}, name)), ...cells);
   });
   const head = html("tr", {}, html("th", {}, say("board.pair")), ...steps);
   return html("div", {}, html("table", {}, html("thead", {}, head), html("tbody", {}, ...rows)));
@@ -47,13 +50,11 @@ function drawPairs() {
     Array.from({ length: columns }, (_, i) => tableOf(pairs.slice(i * rows, (i + 1) * rows))));
 }
 
-// The timetable of docs/workshop.md.
 function drawClock() {
   const minutes = Math.floor((view.clock_s ?? 0) / 60);
-  const phase = minutes < 7 ? "story" : minutes < 20 ? "rules" : minutes < 80 ? "left" : "finale";
   const time = `${Math.floor(minutes / 60)}:${String(minutes % 60).padStart(2, "0")}`;
   byId("clock").textContent = view.clock_s === null ? say("board.length") : say("board.time", time);
-  byId("phase").textContent = view.clock_s === null ? say("board.welcome") : say(`board.${phase}`, 80 - minutes);
+  byId("phase").textContent = view.clock_s === null ? say("board.welcome") : phaseAt(view.lab, minutes);
   byId("progress").value = minutes;
 }
 
@@ -95,7 +96,13 @@ function drawAdvice() {
   redraw(byId("advice"), advice, () => [advice]);
 }
 
+function drawVolunteers() {
+  const names = view.pairs.filter((pair) => pair.hand_s !== null).map((pair) => pair.name).join(", ");
+  byId("volunteers").textContent = names ? say("board.hands", names) : say("board.volunteer");
+}
+
 function drawClosing() {
+  redraw(byId("next-at-home"), view.lab, () => [`./grade next ${view.lab}`]);
   redraw(byId("course"), view.course, () => [view.course || "ADDRESS"]);
   byId("no-course").hidden = Boolean(view.course);
   const names = view.pairs.map((pair) => pair.name);
@@ -109,9 +116,11 @@ function drawControls() {
   byId("addresses").textContent = addresses.join(", ");
   const [machine, port = "7400"] = addresses[0].split(":");
   byId("port").textContent = port;
-  byId("phones").hidden = view.lab !== "03";
+  byId("phones").hidden = !view.has_talk;
   byId("phone-address").textContent = `${machine}:${port}`;
-  byId("phone-offer").textContent = say(view.has_game ? "board.card-and-game" : "board.card");
+  byId("phone-offer").textContent = say(view.lab === "03" && view.has_game ? "board.card-and-game" : "board.card");
+  byId("scheduler").hidden = view.lab !== "02" || !view.has_scheduler;
+  byId("scheduler-address").textContent = `${machine}:${port}/scheduler`;
   document.body.className = "hosting";
   byId("ready").textContent = say("board.waiting", view.finale.waiting);
   const pairs = view.pairs.map(({ id, name }) => ({ id, name }));
@@ -120,16 +129,19 @@ function drawControls() {
 
 function draw() {
   byId("title").textContent = say("board.title", view.lab, view.title);
-  const screen = view.finale.has_ended ? "closing" : view.finale.clusters.length ? "finale" : "board";
-  for (const id of ["board", "finale", "closing"]) byId(id).hidden = id !== screen;
-  for (const part of document.querySelectorAll("[data-on]"))
-    part.hidden = !part.dataset.on.includes(screen) || (part.dataset.lab ?? view.lab) !== view.lab;
+  const screen = view.finale.has_ended ? "closing" : view.finale.clusters.length ? "finale" : view.finale.is_shown ? "show" : "board";
+  for (const id of ["board", "finale", "show", "closing"]) byId(id).hidden = id !== screen;
+  for (const part of document.querySelectorAll("[data-on], [data-lab]")) {
+    const { on = screen, lab = view.lab } = part.dataset;
+    part.hidden = !on.includes(screen) || !(lab === "talk" ? view.has_talk : lab.includes(view.lab));
+  }
   byId("controls").hidden = !view.host;
   drawPairs();
   drawClock();
   drawHelp();
   drawFinale();
   drawAdvice();
+  drawVolunteers();
   drawClosing();
   if (view.host) drawControls();
 }

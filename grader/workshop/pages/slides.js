@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Turns the slides, and draws their pictures. grader/tests/workshop/test_slides.py records runs.json.
+// Turns the slides of a talk, and draws their pictures. A slide with a question shows its answer before it turns.
+// grader/tests/workshop/test_slides.py records runs.json.
 import { ClusterPicture } from "./cluster.js";
 import { byId, html } from "./dom.js";
 import { say } from "./words.js";
@@ -43,8 +44,17 @@ function drawRun({ code, steps, verdict }) {
     return html("tr", {}, ...threads.map((thread) => html("td", {}, thread === step.thread ? box : "")));
   });
   const head = html("tr", {}, ...threads.map((thread) => html("th", { scope: "col" }, say("slides.thread", thread))));
-  return html("div", { class: "recorded" }, html("pre", { class: "card" }, code.join("\n")),
-    html("table", {}, head, ...rows), html("p", { class: "banner bad" }, verdict));
+  return html("div", { class: "recorded" }, html("pre", { class: "card listing" }, code.join("\n")),
+    html("table", { class: "later" }, head, ...rows), html("p", { class: "banner bad later" }, verdict));
+}
+
+/** Sets the keywords and the literals of a listing apart. @param {Element} listing */
+function highlight(listing) {
+  const words = /(\b(?:auto|bool|const|for|if|int|return|co_await|co_return|new|delete)\b)|("[^"]*"|\b\d+\w*)|(\/\/.*)/;
+  const kinds = ["", "keyword", "literal", "faint"];
+  const parts = (listing.textContent ?? "").split(words).map((part, i) =>
+    (part && kinds[i % kinds.length] ? html("span", { class: kinds[i % kinds.length] }, part) : part ?? ""));
+  listing.replaceChildren(...parts);
 }
 
 const slides = [...document.querySelectorAll("section")];
@@ -58,7 +68,11 @@ function turn(by) {
 }
 
 byId("back").addEventListener("click", () => turn(-1));
-byId("next").addEventListener("click", () => turn(1));
+byId("next").addEventListener("click", () => {
+  const answer = document.querySelector(".current .answer:not([open])");
+  if (answer) answer.setAttribute("open", "");
+  else turn(1);
+});
 byId("notes").addEventListener("click", () => document.body.classList.toggle("with-notes"));
 addEventListener("hashchange", () => turn(0));
 addEventListener("keydown", ({ key, altKey, ctrlKey, metaKey }) => {
@@ -84,7 +98,11 @@ for (const bug of bugs) {
   button.addEventListener("click", () => showBug(bug));
   byId("bugs").append(button);
 }
-showBug(bugs[0]);
+if (bugs.length > 0) showBug(bugs[0]);
+
+for (const place of document.querySelectorAll("[data-run]:not(.bug)"))
+  place.replaceWith(drawRun(runs[place.getAttribute("data-run") ?? ""]));
+document.querySelectorAll(".listing").forEach(highlight);
 
 for (const slide of slides) {
   const name = slide.dataset.scene;

@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// What the board's clock says. The hosts' guides have the same timetables in more detail.
+import { say } from "./words.js";
+
+/** Each phase with the minute at which it ends. @type {Record<string, [string, number][]>} */
+const timetables = {
+  "02": [["ownership", 10], ["play", 20], ["arc", 32], ["write", 68], ["outlook", 80], ["finale", Infinity]],
+  "03": [["story", 7], ["rules", 20], ["left", 80], ["finale", Infinity]],
+};
+
+/** @type {[string, number][]} */
+const withoutTalk = [["write", 90], ["over", Infinity]];
+
+/** @type {(lab: string, minutes: number) => string} */
+export function phaseAt(lab, minutes) {
+  const [phase, end] = (timetables[lab] ?? withoutTalk).filter(([, until]) => minutes < until)[0];
+  return say(`board.${phase}`, end - minutes);
+}
