@@ -11,7 +11,7 @@ Entry = dict[str, object]
 # The first page for each kind of reader, and what the home page promises them.
 READERS = {
     "Learn": ("docs/book/README", "Five labs, from ownership to a cluster, with one page for each task."),
-    "Host": ("docs/workshop", "An evening of 90 minutes, at whose end the guests' laptops elect a leader."),
+    "Host": ("docs/workshop", "Two evenings of 90 minutes: guests catch their own race, or elect a leader."),
     "Teach": ("docs/courses", "Handouts without solutions, packages for course platforms, and a term's grades."),
     "Operate": ("docs/operations", "Run the finished store, and talk to it with a Redis client."),
     "Reuse": ("docs/library", "Use the types and the schedule explorer in your own C++ code."),
@@ -26,7 +26,7 @@ START = ["README", "docs/README", "docs/book/README", "docs/install", "docs/cont
 AFTER_THE_TASKS = ["tools", "review"]
 AFTER_THE_LABS = {
     "Reference": ["docs/glossary", "docs/coroutines", "docs/grader", "docs/library", "docs/benchmarks"],
-    "Hosts and teachers": ["docs/workshop", "docs/courses"],
+    "Hosts and teachers": ["docs/workshop", "docs/workshop-concurrency", "docs/courses"],
     "Operators": ["docs/operations", "docs/redis", "docs/transactions", "docs/queries", "docs/zones"],
     "Contributors": ["CONTRIBUTING", "docs/architecture", "docs/database", "docs/refuse", "CHANGELOG"],
 }

@@ -135,7 +135,6 @@ void Finale::advance() {
                          {"deal", deal_},
                          {"inputs", inputs},
                          {"is_stopped", relay != nullptr && relay->is_held(id)},
-                         {"is_shown", roster_.setting("shown") == "yes"},
                          {"has_ended", roster_.setting("ended") == "yes"}};
     std::exchange(remote.waiting, nullptr)({200, dump(answer)});
   }
@@ -183,6 +182,7 @@ Json Finale::view() const {
       guests_here(), [&](std::int64_t id) { return remotes_.at(id).place.relay == nullptr; });
   return {{"clusters", clusters},
           {"waiting", waiting},
+          {"is_shown", roster_.setting("shown") == "yes"},
           {"has_ended", roster_.setting("ended") == "yes"}};
 }
 

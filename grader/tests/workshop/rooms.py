@@ -79,6 +79,14 @@ class RoomTest(unittest.TestCase):
             (folder / name).symlink_to(ROOT / name)
         return folder
 
+    def folder_with_export(self, script="exit 1"):
+        """A host's folder whose ./grade is this script, so that lab 02's room compiles no game."""
+        folder = self.folder()
+        for name in ("grade", "build"):
+            (folder / name).unlink()
+        (folder / "grade").write_text(script)
+        return folder
+
     def start(self, folder, *words):
         log = tempfile.NamedTemporaryFile("r", dir=WORK)
         with open(log.name, "a") as output:

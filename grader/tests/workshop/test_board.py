@@ -48,6 +48,7 @@ class InContainer(RoomTest):
 
 class Board(RoomTest):
     def setUp(self):
+        self.home = self.folder_with_export()
         self.open_room(port=port_for_restarts())
 
     def test_pairs_stay_in_the_order_of_joining_and_the_commonest_rule_has_its_hint(self):

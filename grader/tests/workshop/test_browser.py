@@ -59,13 +59,28 @@ def test_board_and_finale(audit, room, node_programs):
           dict(name="closing", url=url, click="[data-post='/end']", text="./grade next 03"))
 
 
-def test_slides_and_card(audit, room):
-    room.open_room()
+@pytest.mark.parametrize("lab, first_run", [("02", 14), ("03", 2)])
+def test_slides_and_card(lab, first_run, audit, room):
+    room.home = room.folder_with_export()
+    room.open_room(lab)
     url = f"http://127.0.0.1:{room.port}"
-    count = (ROOT / "grader/workshop/pages/slides.html").read_text().count("<section")
-    audit(dict(name="card", url=f"{url}/card.html"), dict(name="slides", url=f"{url}/slides.html#2", text="thread 1"),
-          *(dict(name=f"slide-{n:02}", url=f"{url}/slides.html#{n}", visible=".current", once=True)
+    count = (ROOT / f"grader/workshop/talks/{lab}/slides.html").read_text().count("<section")
+    audit(dict(name=f"{lab}-card", url=f"{url}/card.html"),
+          dict(name=f"{lab}-slides", url=f"{url}/slides.html#{first_run}", text="together("),
+          *(dict(name=f"{lab}-slide-{n:02}", url=f"{url}/slides.html#{n}", visible=".current", once=True)
             for n in range(1, count + 1)))
+
+
+def test_the_board_of_lab_02_from_the_star_to_the_way_home(audit, room):
+    room.home = room.folder_with_export()
+    room.open_room("02")
+    path = room.board()["steps"][:room.board()["path_size"]]
+    room.guest("Pair 1").ask("/report", tests={step: {"verdict": "PASS", "rule": ""} for step in path})
+    url = f"http://127.0.0.1:{room.host.port}"
+    audit(dict(name="02-board", url=url, text="★ Pair 1"),
+          dict(name="02-clock", url=url, click="#start", text="Ownership and threads", once=True),
+          dict(name="02-finale", url=url, click="[data-post='/show']", text="./grade step 2a.32"),
+          dict(name="02-closing", url=url, click="[data-post='/end'][data-on~=show]", text="./grade next 02"))
 
 
 def test_a_phone_plays_the_game_from_a_room(audit, room):

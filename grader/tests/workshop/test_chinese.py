@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""Lab 03's evening in Chinese. What programs read stays English."""
+"""The evenings in Chinese. What programs read stays English."""
 
 import json
 import os
@@ -49,26 +49,29 @@ def test_the_start_script_translates_what_it_knows(run):
 
 
 def test_titles_are_translated_and_columns_align(grade, labs):
-    path = labs["03-raft"]["workshop"]
+    path = labs["03-raft"]["workshop"] + labs["02-concurrency"]["workshop"] + labs["02-concurrency"]["workshop_bonus"]
     assert all(CHINESE.search(line) for line in grade("list", *path, "--lang", "zh").stdout.splitlines())
     rows = re.findall(r"^(  \d\w .*  )\d+ 个测试", grade("--lang=zh", "list").stdout, re.M)
     assert len({width_of(row) for row in rows}) == 1
 
 
-def test_the_room_translates_its_pages_and_a_guest_its_refusals(request):
+@pytest.mark.parametrize("lab", ["02", "03"])
+def test_the_room_translates_its_pages_and_a_guest_its_refusals(lab, request):
     room = RoomTest()
+    room.home = room.folder_with_export()
     request.addfinalizer(room.doCleanups)
     with pytest.MonkeyPatch.context() as patch:
         patch.setenv("PATINA_LANG", "zh")
-        room.open_room()
+        room.open_room(lab)
         join = ("join", f"１２７。0.0.1：{room.port}", "WRONG", "--name", "A")
         assert "加入码不对" in room.command(room.folder(), *join)[1]
     assert "The join code is wrong" in room.command(room.folder(), *join)[1]
     assert all(CHINESE.search(head) for head in room.board()["heads"])
     browser = urllib.request.build_opener(urllib.request.ProxyHandler({}))
-    for name in [page.name for page in ROOT.glob("grader/workshop/pages/*.html")] + ["words.js", "runs.json"]:
+    pages = [*ROOT.glob("grader/workshop/pages/*.html"), *ROOT.glob("grader/workshop/talks/*.html")]
+    for name in [page.name for page in pages] + ["words.js", "runs.json"]:
         page = browser.open(f"http://127.0.0.1:{room.port}/{name}").read().decode()
-        texts = re.findall(r'(?<!<code)(?<!<dt)>([^<]*)' if name.endswith("html") else r'": "(.*?)"', page)
+        texts = re.findall(r'(?<!<code)(?<!<dt)(?<!translate="no")>([^<]*)' if name.endswith("html") else r'": "(.*?)"', page)
         english = {text for text in texts if re.search("[a-z]", text) and not CHINESE.search(text)}
         assert english <= {"Patina", "Raft", "Leader", "Follower", "Candidate", "English", " ../patina-course"}, name
 

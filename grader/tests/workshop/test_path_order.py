@@ -6,6 +6,7 @@
 import json
 import re
 
+import pytest
 from course_files import LABS, ROOT
 
 MUTANTS = ROOT / "grader/mutants/03-raft"
@@ -38,5 +39,12 @@ def test_a_misleading_order_is_noticed():
     assert misleading_tests(["3a.23", *PATH])["3a-keeps-old-votes"] == "3a.23"
 
 
-def test_the_labs_page_has_the_same_order():
-    assert " ".join(PATH) in (ROOT / "labs/03-raft/README.md").read_text()
+@pytest.mark.parametrize("lab", LABS)
+def test_the_labs_page_has_the_same_order(lab):
+    assert " ".join(LABS[lab]["workshop"]) in (ROOT / "labs" / lab / "README.md").read_text()
+
+
+@pytest.mark.parametrize("lab", LABS)
+def test_a_path_goes_task_by_task_as_a_report_does(lab):
+    tasks = [test.split(".")[0] for test in LABS[lab]["workshop"]]
+    assert tasks == sorted(tasks)

@@ -1,7 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""Each lab's path, in its handout: a row's tests pass with the reference's code for that row and those before it."""
+"""Each lab's path, in its handout: a row's tests pass with the reference's code for that row and those before it.
+
+test_counting.py walks lab 02's.
+"""
 import json
 import re
 import shutil
@@ -42,7 +45,7 @@ class Paths(unittest.TestCase):
         folder = WORK / f"path-{lab}"
         shutil.rmtree(folder, ignore_errors=True)
         grade(ROOT, "handout", folder, "--through", lab, "--workshop", lab)
-        self.assertLess(len((folder / "README.md").read_text().split()), 1400 if lab == "03" else 600)  # with the card
+        self.assertLess(len((folder / "README.md").read_text().split()), 1400 if lab == "03" else 800)  # with the card
         self.assertRegex(grade(folder, "next"), r"not_implemented in labs/\S+:\d+\n\n(?:(?:  .*\n)+\n)?0 of \d+ tests")
         for tests, functions in rows:
             paste(folder, lab, functions.split())
@@ -55,11 +58,7 @@ class Paths(unittest.TestCase):
             self.assertRegex(grade(folder, "show", test), r"PASS.*\.html")
 
     def test_01(self):
-        self.walk("01", ("1a.01 1a.02", "operator* ~Box"), ("1a.03 1a.04", "operator->"), ("1a.07 1a.08", "Box"))
-
-    def test_02(self):
-        self.walk("02", ("2a.02 2a.04", "make Arc ~Arc operator* strong_count"),
-                  ("2a.08", "downgrade upgrade ArcWeak ~ArcWeak"))
+        self.walk("01", ("1a.01 1a.02", "operator* ~Box"), ("1a.03 1a.04", "operator->"), ("1a.07 1a.08 1a.20 1a.12 1a.22 1a.26 1a.27", "Box"))
 
     def test_03(self):
         self.walk("03", ("3a.01", "restart_election_timer tick_timers start_election has_majority"),
@@ -67,9 +66,10 @@ class Paths(unittest.TestCase):
                   ("3a.20 3a.22 3a.23 3a.12 3a.13 3a.14 3a.25 3a.04 3a.08 3a.43 3a.44 3a.45", "on_vote_response become_leader"))
 
     def test_04(self):
-        self.walk("04", ("4b.01 4b.02", "read lock_on seek_version value_of"), ("4b.08", "is_in_the_way"),
-                  ("4c.01 4c.03 4c.04", "prewrite"), ("4c.10 4c.12 4e.15", "commit"))
+        self.walk("04", ("4b.01 4b.02 4b.03 4b.04 4b.05", "read lock_on seek_version value_of"),
+                  ("4b.08 4b.22 4b.10", "is_in_the_way"),
+                  ("4c.01 4c.03 4c.04 4c.07 4c.09", "prewrite"), ("4c.10 4c.12 4c.13 4c.11 4c.33 4e.15", "commit"))
 
     def test_05(self):
-        self.walk("05", ("5b.01 5b.02", "refusal"), ("5b.05 5b.15", "divide"), ("5b.07 5b.16 5b.08", "apply"),
-                  ("5e.06 5e.07", "react"))
+        self.walk("05", ("5b.01 5b.02 5b.03 5b.04", "refusal"), ("5b.05 5b.15 5b.06 5b.09", "divide"),
+                  ("5b.07 5b.16 5b.08 5b.12 5b.11", "apply"), ("5e.06 5e.07 5e.08 5e.09 5e.10", "react"))

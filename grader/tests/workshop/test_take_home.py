@@ -30,7 +30,7 @@ def evening(grade, scratch):
     """A guest has typed the slides' worked function, and written the other nine with a slip that the path allows."""
     folder = scratch(f"{WORK.name}/take-home") / "the evening"
     grade("handout", folder, "--through", "03", "--workshop", "03")
-    slides = (ROOT / "grader/workshop/pages/slides.html").read_text()
+    slides = (ROOT / "grader/workshop/talks/03/slides.html").read_text()
     stub, body = re.findall(r"<(?:del|ins) [^>]*><code>([^<]*)", slides)
     timer = folder / RAFT / "timer.hpp"
     assert stub in timer.read_text()
@@ -68,7 +68,7 @@ def room():
 @pytest.mark.parametrize("name, is_english", [("README.md", True), ("README.zh-CN.md", False)])
 def test_the_readme_has_the_contracts_and_the_card(name, is_english, evening):
     entries = dict(re.findall(r"- `(.*?)`: (.*)", (evening / name).read_text()))
-    terms = re.findall("<dt>(.*?)<dd>", (ROOT / "grader/workshop/pages/card.html").read_text())
+    terms = re.findall("<dt>(.*?)<dd>", (ROOT / "grader/workshop/talks/03/card.html").read_text())
     assert set(entries) == {*PARTS, *terms}
     assert {text.isascii() for text in entries.values()} == {is_english}
 
@@ -127,5 +127,6 @@ def test_a_guest_types_what_the_closing_screen_says(evening, room, chromium, git
     room.host.ask("/end")
     screen = re.search(r'(?s)id="way-home">(.*?)</div>', page(f"http://127.0.0.1:{room.port}/#{room.code}"))[1]
     typed = run("bash", "-ec", BUILT_GRADE + re.sub("<.*?>", "", screen), cwd=evening, status=1, merged=True)
+    assert re.search(r"(?s)contracts were simplified.*FAIL", typed.stdout)
     assert "3a.17 " in typed.stdout and "WRONG" in typed.stdout, typed.stdout  # the guest's own slip
     assert set(git(evening.parent / "patina-course", "diff", "--name-only").split()) == TONIGHT

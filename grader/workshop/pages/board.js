@@ -119,7 +119,7 @@ function drawControls() {
   byId("phones").hidden = !view.has_talk;
   byId("phone-address").textContent = `${machine}:${port}`;
   byId("phone-offer").textContent = say(view.lab === "03" && view.has_game ? "board.card-and-game" : "board.card");
-  byId("scheduler").hidden = view.lab !== "02" || !view.has_scheduler;
+  byId("scheduler").hidden = view.lab !== "02" || !view.has_scheduler || view.finale.has_ended;
   byId("scheduler-address").textContent = `${machine}:${port}/scheduler`;
   document.body.className = "hosting";
   byId("ready").textContent = say("board.waiting", view.finale.waiting);

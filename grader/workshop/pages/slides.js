@@ -57,6 +57,12 @@ function highlight(listing) {
   listing.replaceChildren(...parts);
 }
 
+/** Prose has names between backticks, so that a sentence is translated as a whole. @param {Element} prose */
+function setNamesAsCode(prose) {
+  const parts = (prose.textContent ?? "").split("`");
+  if (parts.length > 1) prose.replaceChildren(...parts.map((part, i) => (i % 2 ? html("code", {}, part) : part)));
+}
+
 const slides = [...document.querySelectorAll("section")];
 
 /** The address keeps the slide's number. @param {number} by */
@@ -103,6 +109,7 @@ if (bugs.length > 0) showBug(bugs[0]);
 for (const place of document.querySelectorAll("[data-run]:not(.bug)"))
   place.replaceWith(drawRun(runs[place.getAttribute("data-run") ?? ""]));
 document.querySelectorAll(".listing").forEach(highlight);
+document.querySelectorAll("p, summary").forEach(setNamesAsCode);
 
 for (const slide of slides) {
   const name = slide.dataset.scene;

@@ -1,0 +1,126 @@
+# SPDX-License-Identifier: Apache-2.0
+# Copyright The Patina Authors
+
+"""Each lab's room: its own talk and no other, the scheduler's game, the bonus, and folders of release 0.4.0."""
+
+import html
+import http.client
+import json
+import re
+import shutil
+
+from course_files import LABS, ROOT
+from rooms import RoomTest, until
+
+TALK = ("/slides.html", "/card.html", "/card.zh.html", "/invitation.html")
+PATH, BONUS = (LABS["02-concurrency"][field] for field in ("workshop", "workshop_bonus"))
+OLD_PATH = ["2a.02", "2a.04", "2a.08"]
+EXPORT = 'test "$1 $2" = "step --export" && mkdir -p "$3/shell" && echo levels >"$3/index.html" && echo >"$3/shell/a.js"'
+
+
+class Talks(RoomTest):
+    def get(self, path):
+        connection = http.client.HTTPConnection("127.0.0.1", self.port, timeout=10)
+        self.addCleanup(connection.close)
+        connection.request("GET", path)
+        response = connection.getresponse()
+        return response.status, response.read().decode()
+
+    def test_a_room_shows_its_own_talk_or_says_that_it_has_none(self):
+        self.home = self.folder_with_export(EXPORT)
+        self.open_room()
+        for lab, own, other in (("02", "Arc", "Raft"), ("03", "[Ll]eader", "strong|You Are the Scheduler")):
+            self.reopen_room(lab)
+            for status, page in map(self.get, TALK):
+                self.assertEqual(status, 200)
+                self.assertRegex(page, own)
+                self.assertNotRegex(page, other + r"|@[A-Z]+@|contracts -->")
+        for lab in ("01", "04", "05"):
+            self.reopen_room(lab)
+            self.assertFalse(self.board()["has_talk"])
+            for status, text in map(self.get, TALK):
+                self.assertEqual((status, "Labs 02 and 03 have a talk" in text), (404, True))
+
+    def test_slides_and_invitation_offer_the_labs_game(self):
+        self.home = self.folder_with_export(EXPORT)
+        self.open_room()
+        for lab, game, path in (("02", "You Are the Scheduler", "scheduler"), ("03", "Break Raft", "game")):
+            self.reopen_room(lab)
+            self.assertIn(f"127.0.0.1:{self.port}/{path}", self.get("/slides.html")[1])
+            self.assertIn(game, " ".join(self.get("/invitation.html")[1].split()))
+
+    def test_the_talk_shows_no_line_of_the_solution(self):
+        self.home = self.folder_with_export(EXPORT)
+        self.open_room("02")
+        shown = html.unescape("".join(page for _, page in map(self.get, TALK)))
+        lines = {line.split("//")[0].strip() for file in ROOT.glob("solutions/02-concurrency/src/patina/*")
+                 for line in file.read_text().splitlines()}
+        self.assertEqual([line for line in lines if len(line) > 15 and line in shown], [])
+        self.assertNotRegex(shown, r"(strong|weak|word_)\.(fetch|compare|exchange)")
+
+    def test_the_room_exports_the_game_and_serves_only_its_files(self):
+        self.home = self.folder_with_export(EXPORT)
+        self.open_room("02")
+        self.assertTrue(self.board()["has_scheduler"])
+        self.assertEqual(self.get("/scheduler/"), (200, "levels\n"))
+        self.assertEqual(self.get("/scheduler/shell/a.js")[0], 200)
+        self.assertIn("url=/scheduler/", self.get("/scheduler")[1])
+        (self.home / "build/beside.json").write_text("{}")
+        for name in ("../beside.json", "shell/../../beside.json", self.home / "build/beside.json", "shell"):
+            self.assertEqual(self.get(f"/scheduler/{name}")[0], 404)
+
+    def test_a_failed_export_does_not_stop_the_room(self):
+        self.home = self.folder_with_export("echo no compiler; exit 1")
+        self.open_room("02")
+        self.assertRegex(self.room.printed(), "no compiler\n.*step --export build/scheduler")
+        self.assertFalse(self.board()["has_scheduler"])
+        self.assertIn("step --export build/scheduler", self.get("/scheduler/")[1])
+
+    def test_the_finales_screen_survives_a_restart_and_leads_to_the_closing_screen(self):
+        self.home = self.folder_with_export(EXPORT)
+        self.open_room("02")
+        self.host.ask("/show")
+        self.reopen_room()
+        self.assertTrue(self.board()["finale"]["is_shown"])
+        finale = self.host.ask("/end")["finale"]
+        self.assertEqual((finale["is_shown"], finale["has_ended"]), (False, True))
+
+    def with_old_path(self, folder):
+        (folder / "labs").unlink()
+        for lab, manifest in LABS.items():
+            (folder / "labs" / lab).mkdir(parents=True)
+            shutil.copy(ROOT / "labs" / lab / "hints.md", folder / "labs" / lab)
+            old = {"workshop": OLD_PATH, "workshop_bonus": []} if lab == "02-concurrency" else {}
+            (folder / "labs" / lab / "lab.json").write_text(json.dumps(manifest | old))
+        return folder
+
+    def verdicts_after_a_run(self, guest, tests):
+        """The guest has passed these tests, and failed the last. A run reports only what the outbox began with."""
+        outbox = self.join(guest, "pair") / ".grader/guest/outbox"
+        self.assertEqual(re.findall(r"^\S+", outbox.read_text(), re.M), tests)
+        outbox.write_text("".join(f"{test} PASS\n" for test in tests[:-1]) + f"{tests[-1]} WRONG\n")
+        self.command(guest, "deliver")
+        return until(lambda: any(verdicts := self.board()["pairs"][0]["verdicts"]) and verdicts)
+
+    def test_the_bonus_follows_the_path_on_the_board(self):
+        self.home = self.folder_with_export(EXPORT)
+        self.open_room("02")
+        self.assertEqual(self.verdicts_after_a_run(self.folder(), PATH + BONUS), ["PASS"] * 14 + ["WRONG"])
+        self.assertEqual(self.board()["path_size"], len(PATH))
+
+    def test_an_old_folder_fills_the_first_columns(self):
+        self.home = self.folder_with_export(EXPORT)
+        self.open_room("02")
+        verdicts = self.verdicts_after_a_run(self.with_old_path(self.folder()), OLD_PATH)
+        self.assertEqual(verdicts, ["PASS", "PASS", "WRONG"] + [""] * 12)
+
+    def test_an_old_room_takes_the_tests_that_it_knows(self):
+        self.home = self.with_old_path(self.folder_with_export(EXPORT))
+        self.open_room("02")
+        self.assertEqual(self.verdicts_after_a_run(self.folder(), PATH + BONUS), ["PASS"] * 3)
+
+    def test_an_old_folder_is_seen_stuck_after_tests_that_it_lacks(self):
+        self.open_room("05")
+        verdicts = {"5b.01": "PASS", "5b.02": "PASS", "5b.05": "WRONG"}
+        self.guest("pair").ask("/report", tests={test: {"verdict": verdicts[test], "rule": ""} for test in verdicts})
+        self.assertEqual(self.board()["stuck"]["test"], "5b.05")
