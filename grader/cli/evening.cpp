@@ -56,7 +56,8 @@ void prepare_evening(Context& context, const Lab& lab) {
   const Fingerprints files = fingerprints(context.course(), request.tests);
   record_run(context.root, judge(context.course(), request, progress), files);
   std::vector<std::vector<std::string>> commands = {{"join", "--help"}};
-  if (lab.id == "02") commands.push_back({"step", "--help"});
+  if (lab.id == "02")
+    commands.push_back({"step", "--export", (context.root / exported_scheduler).string()});
   if (lab.id == "03") {
     commands.push_back({"play", "03", "live", "--", "--help"});
     commands.push_back({"play", "03", "room-node", "--", "--where"});
@@ -105,6 +106,15 @@ std::string contract_at_stub(const Course& course, const TestResult& test, std::
   return text;
 }
 
+// A guest reads the end of a report, and should not have to choose among its commands. A report
+// that is cut to a screen ends in this way already.
+std::string way_to_stepper(const Teller& teller, const TestResult& test) {
+  for (const AgainCommand& again : commands_for(teller, test))
+    if (again.command.starts_with("./grade step "))
+      return "\n" + say("evening.step", again.command) + "\n";
+  return "";
+}
+
 std::string story_at_evening(Context& context, const RunResult& run, const TestResult& test,
                              int rows) {
   const auto columns = static_cast<std::size_t>(std::max(context.columns(), 40));
@@ -115,7 +125,8 @@ std::string story_at_evening(Context& context, const RunResult& run, const TestR
   options.rows = rows;
   options.has_totals = rows == 0;
   if (!is_red(test.verdict)) return text_report(only_test(run, test.id), context.course(), options);
-  return failure_story({run, context.course(), options, Paint(options.color), columns}, test);
+  const Teller teller{run, context.course(), options, Paint(options.color), columns};
+  return failure_story(teller, test) + (rows == 0 ? way_to_stepper(teller, test) : "");
 }
 
 }  // namespace

@@ -24,6 +24,8 @@ namespace grader {
 // In a clone: the id of the lab whose evening take-home has brought, until `next` has said so.
 inline constexpr const char* taken_home_file = ".grader/taken-home";
 
+inline constexpr const char* exported_scheduler = "build/scheduler";  // the game of lab 02's room
+
 struct WorkshopPart {
   std::string file;  // relative to the lab's folder
   std::string function;

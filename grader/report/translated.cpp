@@ -35,8 +35,8 @@ void translate(std::string& text, const ThreadEvent& event) {
     words = words.substr(0, note + 2) + translated(words.substr(note + 2));
   translate_words(words, event.name);
   translate_words(words, event.object.substr(0, event.object.find(' ')));
-  translate_words(words, "not exchanged");
-  translate_words(words, "synchronizes with step");
+  for (const char* const phrase : {"not exchanged", "synchronizes with step", "wakes thread"})
+    translate_words(words, phrase);
   text = say("operation.of-thread", event.thread, words) + after;
 }
 

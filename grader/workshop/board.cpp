@@ -87,7 +87,7 @@ Json Board::view(const Roster& roster) const {
     heads.push_back(has_sentence("evening.head-" + id) ? say("evening.head-" + id) : id);
   const std::int64_t began_s = std::atoll(roster.setting("began_s").c_str());
   return {{"lab", lab_.id},
-          {"title", lab_.title},
+          {"title", translated(lab_.title)},
           {"steps", steps_},
           {"path_size", lab_.workshop.size()},
           {"has_talk", has_talk(course_, lab_)},

@@ -20,8 +20,6 @@
 
 namespace grader::workshop {
 
-inline constexpr const char* exported_scheduler = "build/scheduler";
-
 class RoomPages {
  public:
   RoomPages(const Course& course, const Lab& lab);

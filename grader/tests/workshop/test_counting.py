@@ -46,10 +46,10 @@ SLEEPING_LOCK = SPIN_LOCK | {
 SENTENCES = [
     ({"try_add_owner": "if (strong.load() == 0) return false; strong.fetch_add(1); return true;"}, "2a.15",
      ["thread {0} uses a cell that was destroyed"]),
-    ({"drop_weak": "if (weak.fetch_sub(1) == 1) nobody_left(); static_cast<void>(weak.load());"}, "2a.16",
+    ({"drop_weak": "if (weak.fetch_sub(1) == 1) nobody_left(); static_cast<void>(weak.load());"}, "2a.32",
      ["thread {0} uses an atomic that was destroyed"]),
     ({"drop_owner": "if (strong.fetch_sub(1, rt::memory_order_relaxed) == 1) last_owner_dropped();"}, "2a.14",
-     ["thread {0} writes a cell that thread {1} read, and nothing orders one before the other"]),
+     ["thread {0} destroys an atomic, and nothing orders that after the last use of it by thread {1}"]),
     ({"unlock": "word_.store(free, rt::memory_order_relaxed); rt::unpark_one(word_);"}, "2b.01",
      ["thread {0} reads a cell that thread {1} wrote, and nothing orders one before the other"]),
     ({"unlock": ""}, "2b.02",
@@ -126,7 +126,7 @@ def test_load_and_store_in_any_function_lead_to_the_stepper(racy, test, type_wit
     bodies = COUNTING | {name: DRAFT[name] for name in racy}
     report = type_with(bodies, "next")
     assert report.startswith(f"FAIL {test}") and "Now your Arc" not in report
-    assert f"./grade step {test}" in report.split("\n\n")[-2]
+    assert report.split("\n\n")[-2].startswith(f"    ./grade step {test} '")
     chinese = type_with(bodies, "next", "--lang", "zh")
     assert f"./grade step {test}" in chinese and not english_in(chinese)
 
