@@ -71,5 +71,5 @@ class Paths(unittest.TestCase):
                   ("4c.01 4c.03 4c.04 4c.07 4c.09", "prewrite"), ("4c.10 4c.12 4c.13 4c.11 4c.33 4e.15", "commit"))
 
     def test_05(self):
-        self.walk("05", ("5b.01 5b.02 5b.03 5b.04", "refusal"), ("5b.05 5b.15 5b.06 5b.09", "divide"),
-                  ("5b.07 5b.16 5b.08 5b.12 5b.11", "apply"), ("5e.06 5e.07 5e.08 5e.09 5e.10", "react"))
+        self.walk("05", ("5b.01 5b.02 5b.03 5b.04", "refusal"), ("5b.05 5b.15 5b.06", "divide"),
+                  ("5b.07 5b.16 5b.08 5b.12 5b.11 5b.09", "apply"), ("5e.06 5e.07 5e.08 5e.09 5e.10", "react"))
