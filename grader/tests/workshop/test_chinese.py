@@ -71,7 +71,8 @@ def test_the_room_translates_its_pages_and_a_guest_its_refusals(lab, request):
     pages = [*ROOT.glob("grader/workshop/pages/*.html"), *ROOT.glob("grader/workshop/talks/*.html")]
     for name in [page.name for page in pages] + ["words.js", "runs.json"]:
         page = browser.open(f"http://127.0.0.1:{room.port}/{name}").read().decode()
-        texts = re.findall(r'(?<!<code)(?<!<dt)(?<!translate="no")>([^<]*)' if name.endswith("html") else r'": "(.*?)"', page)
+        prose = r'(?<!<code)(?<!<dt)(?<!translate="no")>([^<]*)' if name.endswith("html") else r'": "(.*?)"'
+        texts = re.findall(prose, page)
         english = {text for text in texts if re.search("[a-z]", text) and not CHINESE.search(text)}
         assert english <= {"Patina", "Raft", "Leader", "Follower", "Candidate", "English", " ../patina-course"}, name
 

@@ -53,8 +53,9 @@ SENTENCES = [
     ({"unlock": "word_.store(free, rt::memory_order_relaxed); rt::unpark_one(word_);"}, "2b.01",
      ["thread {0} reads a cell that thread {1} wrote, and nothing orders one before the other"]),
     ({"unlock": ""}, "2b.02",
-     ["no thread can go on: thread {0} waits for thread {1} to end; {2}", "thread {0} waits (parked) on atomic {1}; {2}",
-      "thread {0} waits (parked) on atomic {1}", "waits for thread {0} to end", "waits (parked) on atomic {0}"]),
+     ["no thread can go on: thread {0} waits for thread {1} to end; {2}",
+      "thread {0} waits (parked) on atomic {1}; {2}", "thread {0} waits (parked) on atomic {1}",
+      "waits for thread {0} to end", "waits (parked) on atomic {0}"]),
     ({"unlock": "word_.store(free);"}, "2b.01", []),
 ]
 
@@ -104,6 +105,7 @@ def test_the_readme_has_the_tests_the_contracts_and_the_card(name, is_english, e
     assert {text.isascii() for text in entries.values()} == {is_english}
 
 
+@pytest.mark.full
 def test_the_hints_of_the_path_are_translated(grade, evening):
     for test in (*LAB["workshop"], *LAB["workshop_bonus"]):
         assert not english_in(grade("hint", test, "--seen", "--lang", "zh", course=evening).stdout), test
@@ -120,8 +122,10 @@ def test_next_prints_each_contract_when_its_function_is_due(type_with):
 
 
 @pytest.mark.full
-@pytest.mark.parametrize("racy, test", [(DRAFT, "2a.32"), (["add_owner"], "2a.32"), (["drop_owner"], "2a.01"),
-                                        (["drop_weak"], "2a.16"), (["add_weak"], "2a.33"), (["try_add_owner"], "2a.33")])
+@pytest.mark.parametrize("racy, test", [
+    (DRAFT, "2a.32"), (["add_owner"], "2a.32"), (["drop_owner"], "2a.01"),
+    (["drop_weak"], "2a.16"), (["add_weak"], "2a.33"), (["try_add_owner"], "2a.33"),
+])
 def test_load_and_store_in_any_function_lead_to_the_stepper(racy, test, type_with):
     bodies = COUNTING | {name: DRAFT[name] for name in racy}
     report = type_with(bodies, "next")

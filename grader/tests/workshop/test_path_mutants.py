@@ -20,8 +20,9 @@ REGION = re.compile(r"^ *// BEGIN SOLUTION.*\n(?:.*\n)*? *// END SOLUTION\n", re
 
 def spans_of(function, text):
     """Where the bodies of a function and its overloads are: regions of the solution, or a helper inside a region."""
+    name = rf"(?<![\w~]){re.escape(function)}\("
     spans = [region.span() for region in REGION.finditer(text)
-             if re.search(rf"(?<![\w~]){re.escape(function)}\(", re.split(r"\n\n|}\n|//.*\n", text[:region.start()])[-1])]
+             if re.search(name, re.split(r"\n\n|}\n|//.*\n", text[:region.start()])[-1])]
     spans = spans or [helper.span() for helper in
                       re.finditer(rf"^( *)\S.* {re.escape(function)}\(\) .*{{\n(?:.*\n)*?\1}}", text, re.M)]
     assert spans, function
@@ -43,7 +44,8 @@ def changes_of(patch, path, text):
 def survivors_of(lab, tests, parts):
     solution = {f"solutions/{lab}/{part.split()[0]}" for part in parts}
     texts = {path: (ROOT / path).read_text() for path in solution}
-    spans = {path: [span for part in parts if path.endswith(part.split()[0]) for span in spans_of(part.split()[1], text)]
+    spans = {path: [span for part in parts if path.endswith(part.split()[0])
+                    for span in spans_of(part.split()[1], text)]
              for path, text in texts.items()}
     survivors = set()
     for mutant, row in json.loads((ROOT / "grader/mutants" / lab / "matrix.json").read_text())["mutants"].items():

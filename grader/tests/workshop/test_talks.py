@@ -15,7 +15,8 @@ from rooms import RoomTest, until
 TALK = ("/slides.html", "/card.html", "/card.zh.html", "/invitation.html")
 PATH, BONUS = (LABS["02-concurrency"][field] for field in ("workshop", "workshop_bonus"))
 OLD_PATH = ["2a.02", "2a.04", "2a.08"]
-EXPORT = 'test "$1 $2" = "step --export" && mkdir -p "$3/shell" && echo levels >"$3/index.html" && echo >"$3/shell/a.js"'
+EXPORT = """test "$1 $2" = "step --export" && mkdir -p "$3/shell" && cd "$3" || exit
+echo levels >index.html && echo >shell/a.js"""
 
 
 class Talks(RoomTest):
