@@ -13,6 +13,7 @@ import shutil
 import subprocess
 import sys
 from pathlib import Path
+from urllib.parse import urlsplit
 
 sys.dont_write_bytecode = True
 
@@ -20,6 +21,7 @@ import contents  # noqa: E402
 import drawings  # noqa: E402
 import game  # noqa: E402
 import pages  # noqa: E402
+import previews  # noqa: E402
 import redirects  # noqa: E402
 
 HERE = Path(__file__).resolve().parent
@@ -27,10 +29,15 @@ ROOT = HERE.parents[1]
 WORK = ROOT / "build/site"
 
 
-def build(base: str) -> None:
+def add_scheduler(public: Path, base: str) -> None:
+    subprocess.run([ROOT / "grade", "step", "--export", public / "scheduler"], check=True)
+    (public / "scheduler/setup.json").write_text(json.dumps({"course": base}))
+
+
+def build(base: str, address: str | None) -> None:
     has_game = game.get_emscripten(may_install=False)
     if not has_game:
-        print(f"The site will lack the game, which needs emscripten 4. {game.HOW_TO_INSTALL}", flush=True)
+        print(f"The site will lack Break Raft, which needs emscripten 4. {game.HOW_TO_INSTALL}", flush=True)
     source = WORK / "src"
     shutil.rmtree(source, ignore_errors=True)
     shutil.copytree(HERE / "vitepress", source / ".vitepress")
@@ -42,8 +49,9 @@ def build(base: str) -> None:
     drawings.draw(ROOT, WORK / "course", source / "public/runs")
     pages.stage(ROOT, source, base)
     redirects.write(ROOT, source / "public", base)
-    for picture in ("cut.png", "game.png"):
+    for picture in ("scheduler.png", "game.png"):
         shutil.copy(ROOT / "docs/pictures" / picture, source / "public")
+    add_scheduler(source / "public", base)
     if has_game:
         game.add_to_site(source / "public", base)
     (source / "index.md").write_text(contents.home(has_game) + drawings.figure(ROOT, "3a", base))
@@ -52,6 +60,9 @@ def build(base: str) -> None:
     output = (WORK / "dist").resolve()  # in the dev container it is a link
     subprocess.run([WORK / "node_modules/.bin/vitepress", "build", source, "--outDir", output],
                    env={**os.environ, "PATINA_SITE": json.dumps(settings)}, cwd=WORK, check=True)
+    previews.add(output, ROOT / "docs/pictures", address or base)
+    if address:
+        game.tell_address(output, address)
 
 
 def serve(port: int) -> None:
@@ -67,13 +78,17 @@ def serve(port: int) -> None:
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--port", type=int, default=4173, help="where to serve it (default: %(default)s)")
-    parser.add_argument("--base", metavar="PATH", help="only build, for a web server's path such as / or /patina")
+    place = parser.add_mutually_exclusive_group()
+    place.add_argument("--base", metavar="PATH", help="only build, for a web server's path such as / or /patina")
+    place.add_argument("--address", metavar="URL", type=previews.site_address,
+                       help="only build, for a public address; the previews of links need it")
     options = parser.parse_args()
+    base = urlsplit(options.address).path if options.address else options.base
     if not shutil.which("npm"):
         sys.exit("The site needs Node.js 18 or newer, with npm. Install the package npm, and run this again.")
     try:
-        build(f"/{(options.base or '').strip('/')}/".replace("//", "/"))
-        if options.base is None:
+        build(f"/{(base or '').strip('/')}/".replace("//", "/"), options.address)
+        if base is None:
             serve(options.port)
     except subprocess.CalledProcessError as error:
         sys.exit(f"The site was not built: {Path(error.cmd[0]).name} failed, and says why above.")

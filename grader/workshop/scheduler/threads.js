@@ -3,8 +3,8 @@
 
 // A panel for each thread: its state, its code with the current line, and the buttons that let it go on.
 import { bodyOf, differences, fileAndLine, highlighted, isOwn, stackOf, unindented } from "./code.js";
-import { hasFailed, stateAfter } from "./graph.js";
-import { graphOf, isMended, isStepper, numberOf } from "./levels.js";
+import { stateAfter } from "./graph.js";
+import { graphOf, isFixed, isStepper, numberOf } from "./levels.js";
 import { beadOf, colourOf, markOf, outcomeOf, stateOf, withCode } from "./sentences.js";
 import { button, html, iconOf, say } from "./shell.js";
 
@@ -20,10 +20,11 @@ export const chosenFrames = new Map();
  * @type {(view: View, thread: number, rows: {text: string, number: number, isNew?: boolean}[], place?: string) => Element} */
 function drawCode(view, thread, rows, place = "") {
   const shared = view.values.flatMap(({ name }) => name.match(/[a-z_]\w*/gi) ?? []);
-  const isCulprit = hasFailed(view) && (view.culprits.some(({ stack }) => stack.includes(place)) || isStepper());
+  const isCulprit = view.culprits.some((event) => event.thread === thread && event.stack.includes(place));
+  const pointer = isCulprit ? "✕" : stackOf(view, thread).isPast ? "•" : "▶";
   const lines = rows.map(({ text, number, isNew }) => {
     const isCurrent = number === fileAndLine(place)[1];
-    const mark = isCurrent ? (isCulprit ? "✕" : "▶") : isNew ? "+" : "";
+    const mark = isCurrent ? pointer : isNew ? "+" : "";
     return html("li", { "class": isCurrent && isCulprit ? "culprit" : isNew ? "added" : "", "aria-current": isCurrent && "step" },
       html("span", { "class": "gutter", "aria-hidden": true }, mark), isStepper() ? html("small", {}, String(number)) : "",
       html("code", {}, ...highlighted(text, shared)));
@@ -63,7 +64,7 @@ function drawLocals({ level, view }, thread) {
   const lineOf = (/** @type {{stack: string[]}} */ { stack: [place = ""] }) => fileAndLine(place)[1] - first;
   return lines.flatMap((line, at) => {
     const name = line.match(/^ *int (\w+) =/)?.[1];
-    const event = view.past.flat().findLast((each) => each.thread === thread && lineOf(each) === at);
+    const event = view.past.flat().filter((each) => each.thread === thread && lineOf(each) === at).at(-1);
     if (!name || !event || lineOf(view.threads[thread]) === at) return [];
     return [html("code", { class: "local" }, `${name} = ${event.value.split(" -> ").pop()}`)];
   });
@@ -82,7 +83,7 @@ function drawPanel(view, thread, state, { notes, code, buttons }) {
 function drawLevelThread(position, thread) {
   const { level, view } = position;
   const code = graphOf(level).code[thread];
-  const before = bodyOf(isMended(level) ? graphOf(numberOf(level)).code[thread] : code);
+  const before = bodyOf(isFixed(level) ? graphOf(numberOf(level)).code[thread] : code);
   const rows = differences(before, bodyOf(code)).filter(({ sign }) => sign !== "-")
     .map(({ sign, line }, at) => ({ text: line, number: code.first + at, isNew: sign === "+" }));
   const end = code.first + rows.length;
