@@ -54,6 +54,11 @@ void Finale::deal() {
   seat(deal);
 }
 
+void Finale::show() {
+  dismiss();
+  roster_.set("shown", "yes");
+}
+
 void Finale::end() {
   dismiss();
   roster_.set("ended", "yes");
@@ -62,6 +67,7 @@ void Finale::end() {
 void Finale::dismiss() {
   heal();
   roster_.set("deal", "");
+  roster_.set("shown", "");
   roster_.set("ended", "");
   for (auto& [id, remote] : remotes_) {
     remote.place = {};
@@ -176,6 +182,7 @@ Json Finale::view() const {
       guests_here(), [&](std::int64_t id) { return remotes_.at(id).place.relay == nullptr; });
   return {{"clusters", clusters},
           {"waiting", waiting},
+          {"is_shown", roster_.setting("shown") == "yes"},
           {"has_ended", roster_.setting("ended") == "yes"}};
 }
 
