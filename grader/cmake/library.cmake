@@ -74,7 +74,7 @@ if(EXISTS "${PROJECT_SOURCE_DIR}/solutions")
   if(PATINA_INSTALL)
     foreach(folder labs/04-mvcc/include labs/04-mvcc/given solutions/04-mvcc/src labs/05-cluster/aliases
                    labs/05-cluster/include labs/05-cluster/given labs/05-cluster/server solutions/05-cluster/src)
-      install(DIRECTORY ${folder}/ DESTINATION "${database}/${folder}" PATTERN tests EXCLUDE)
+      install(DIRECTORY ${folder}/ DESTINATION "${database}/${folder}" PATTERN tests EXCLUDE PATTERN README.md EXCLUDE)
     endforeach()
     install(FILES grader/cmake/database.cmake grader/cmake/given.cmake DESTINATION "${database}/grader/cmake")
   endif()

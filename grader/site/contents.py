@@ -26,10 +26,13 @@ START = ["README", "docs/README", "docs/book/README", "docs/install", "docs/cont
          "docs/book/cpp-for-raft", "docs/student", "docs/book/writing-tests", "docs/scheduler", "docs/game"]
 AFTER_THE_TASKS = ["tools", "review"]
 AFTER_THE_LABS = {
-    "Reference": ["docs/glossary", "docs/coroutines", "docs/grader", "docs/library", "docs/benchmarks"],
-    "Hosts and teachers": ["docs/workshop", "docs/workshop-concurrency", "docs/courses"],
+    "Reference": ["docs/glossary", "docs/coroutines", "docs/reports", "docs/explorer-and-simulator", "docs/drill",
+                  "docs/grader", "docs/library", "docs/benchmarks", "docs/measuring"],
+    "Hosts and teachers": ["docs/workshop", "docs/workshop-concurrency", "docs/courses", "docs/handouts",
+                           "docs/judging", "docs/grading"],
     "Operators": ["docs/operations", "docs/redis", "docs/transactions", "docs/queries", "docs/zones"],
-    "Contributors": ["CONTRIBUTING", "docs/architecture", "docs/database", "docs/refuse", "CHANGELOG"],
+    "Contributors": ["CONTRIBUTING", "docs/architecture", "grader/README", "docs/database",
+                     "labs/05-cluster/server/README", "docs/refuse", "CHANGELOG"],
 }
 
 

@@ -31,7 +31,7 @@ def course(git, scratch, monkeypatch, request):
 def teach(course, git, run):
     def type_block(name):
         git(course, "add", "-A")
-        run("sh", "-ec", commands_of("docs/courses.md", name), cwd=course)
+        run("sh", "-ec", commands_of("docs/handouts.md", name), cwd=course)
 
     return type_block
 

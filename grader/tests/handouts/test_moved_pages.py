@@ -1,13 +1,14 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""An update from version 0.3.0 moves the chapters into docs/book, and loses nobody's edits. It brings HEAD."""
+"""Pages move without a loss: old anchors stay, and an update from version 0.3.0 to HEAD keeps everybody's edits."""
 
+import re
 import shutil
 
 import pytest
 from course_files import BOX, ROOT, TASKS, append, edit
-from releases import commit_of
+from releases import RELEASES, commit_of
 
 CHAPTER, INDEX = "docs/01-ownership.md", "labs/01-ownership/README.md"
 MESSAGES = "grader/report/messages"
@@ -65,3 +66,12 @@ def test_an_old_clone_or_its_handout_gets_the_book_and_keeps_its_edits(old, old_
     assert list(mine.glob("docs/0[1-5]-*.md")) == [mine / CHAPTER]
     assert [name for name, task in TASKS.items() if not (mine / task["chapter"]).is_file()] == []
     assert TASKS["1a"]["chapter"] in grade(course=mine).stdout
+
+
+@pytest.mark.parametrize("page", ["docs/grader.md", "docs/courses.md"])
+def test_a_split_manual_keeps_the_headings_of_every_release(git, page):
+    def headings(text):
+        return set(re.findall(r"(?m)^##+ (.*)", text))
+
+    for version in RELEASES:
+        assert headings(git(ROOT, "show", f"{commit_of(version)}:{page}")) <= headings((ROOT / page).read_text())
