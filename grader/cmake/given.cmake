@@ -88,7 +88,7 @@ endfunction()
 
 function(patina_given_headers target kind name)
   set(folder "${patina_SOURCE_DIR}/labs/${name}")
-  if(NOT EXISTS "${folder}/server")
+  if(NOT EXISTS "${folder}/server/moved.txt")  # a handout may have only the README
     return()
   endif()
   target_include_directories(${target} ${kind} "${folder}" "${patina_BINARY_DIR}/moved")
