@@ -82,6 +82,7 @@ TEST_CASE("5b.05 A split makes two regions that hold each key once, in the next 
   REQUIRE(halves.has_value());
   step("the left half keeps the group");
   CHECK(halves->left == Region{GroupId{3}, {"f", "k"}, Epoch{5}});
+  step("the right half gets the new group, and begins at the split key");
   CHECK(halves->right == Region{GroupId{9}, {"k", "p"}, Epoch{5}});
 }
 
