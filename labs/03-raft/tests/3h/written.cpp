@@ -4,7 +4,6 @@
 // 3h: up to where a log is on disk, when several Readies are on their way there.
 #include <testkit/catch.hpp>
 #include <testkit/raft/messages.hpp>
-#include <testkit/raft/noted_readies.hpp>
 #include <testkit/raft/print.hpp>
 
 #include <patina/raft/raft.hpp>
@@ -36,12 +35,12 @@ struct Log {
     for (const Entry& each : raft::log(first, terms)) patina::raft::append_to_log(state, each);
   }
   std::uint64_t take() {
-    const Ready ready = noted_readies::take_ready(state);
+    const Ready ready = patina::raft::take_ready(state);
     patina::raft::on_ready_taken(state, ready);
     return ready.number;
   }
-  void persist(std::uint64_t number) { noted_readies::on_written(state, number); }
-  std::uint64_t written() const { return noted_readies::written_index(state).value(); }
+  void persist(std::uint64_t number) { patina::raft::on_written(state, number); }
+  std::uint64_t written() const { return patina::raft::written_index(state).value(); }
 
   patina::raft::State state;
 };

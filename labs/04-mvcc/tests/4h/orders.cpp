@@ -8,7 +8,6 @@
 #include <patina/mvcc/store.hpp>
 #include <testkit/mvcc/checks.hpp>
 #include <testkit/mvcc/mvcc_world.hpp>
-#include <testkit/mvcc/noted_engine.hpp>
 #include <testkit/mvcc/subject.hpp>
 #include <testkit/mvcc/subject_async.hpp>
 
@@ -100,7 +99,7 @@ TEST_CASE("4h.20 A reader that comes while the locks are on their way to the dis
           "[4h.20]") {
   patina::VirtualTime time;
   DriverTimeOfDay day(time);
-  testkit::NotedEngine engine;
+  patina::storage::MemoryEngine engine;
   patina::InTurn disk;
   patina::Executor executor(time);
   Store store(executor, engine, disk, day);
