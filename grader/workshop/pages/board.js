@@ -30,7 +30,9 @@ function cellOf(verdict) {
 function tableOf(pairs) {
   const steps = view.steps.map((step, i) => html("th", { scope: "col", title: step }, html("span", {}, view.heads[i])));
   const rows = pairs.map(({ name, verdicts, isUp }) => {
-    const [tone, mark] = isUp ? ["warn", "↑ "] : verdicts.slice(0, view.path_size).every((each) => each === "PASS") ? ["good", "★ "] : ["", ""];
+    const isDone = verdicts.slice(0, view.path_size).every((each) => each === "PASS");
+    const tone = isUp ? "warn" : isDone ? "good" : "";
+    const mark = (isUp ? "↑ " : "") + (isDone ? "★ " : "");
     const cells = verdicts.map(cellOf);
     for (const cell of cells.slice(view.path_size)) cell.classList.add("bonus");
     return html("tr", {}, html("th", { scope: "row", class: tone }, mark, html("bdi", {}, name)), ...cells);

@@ -72,13 +72,15 @@ export async function openScript(level, script, at) {
 }
 
 /** Makes the thread's plain moves for as long as it is at this place, or in a function that was called from there.
+ * It stops when a thread has started, because the player then has a new choice.
  * @type {(thread: number, place: string) => Promise<void>} */
 export async function runLine(thread, place) {
   /** @type {Position} */
   let position = currentPosition();
   let span = 0;
-  const goesOn = ({ view } = position) =>
-    !view.end && view.threads[thread].state === "ready" && view.threads[thread].stack.includes(place);
+  const threadCount = position.view.threads.length;
+  const goesOn = ({ view } = position) => !view.end && view.threads.length === threadCount &&
+    view.threads[thread].state === "ready" && view.threads[thread].stack.includes(place);
   do {
     const { level, commands, at, view } = position;
     const move = view.offers.find((offer) => offer.thread === thread)?.move;
