@@ -3,21 +3,21 @@
 
 // 4g: who waits for whom.
 #include <testkit/catch.hpp>
-#include <testkit/mvcc/noted_deadlocks.hpp>
 #include <testkit/mvcc/print.hpp>
+
+#include <patina/mvcc/deadlocks.hpp>
 
 #include <string>
 #include <vector>
 
 using namespace patina::mvcc;
-using testkit::NotedDeadlocks;
 using testkit::step;
 using Wait = Hold::Wait;
 using Cycle = std::vector<Wait>;
 
 namespace {
 
-Cycle wait(NotedDeadlocks& deadlocks, std::uint64_t waiter, std::uint64_t holder,
+Cycle wait(Deadlocks& deadlocks, std::uint64_t waiter, std::uint64_t holder,
            const std::string& key) {
   step(std::to_string(waiter) + " wants " + key + ", which " + std::to_string(holder) + " has");
   return deadlocks.wait({Timestamp{waiter}, Timestamp{holder}, key});
@@ -28,11 +28,11 @@ Cycle wait(NotedDeadlocks& deadlocks, std::uint64_t waiter, std::uint64_t holder
 TEST_CASE(
     "4g.14 A wait that would close a circle is refused, and the answer names the whole circle",
     "[4g.14]") {
-  NotedDeadlocks two;
+  Deadlocks two;
   CHECK(wait(two, 10, 20, "b").empty());
   CHECK(wait(two, 20, 10, "a") ==
         Cycle{{Timestamp{20}, Timestamp{10}, "a"}, {Timestamp{10}, Timestamp{20}, "b"}});
-  NotedDeadlocks three;
+  Deadlocks three;
   CHECK(wait(three, 5, 20, "b").empty());
   CHECK(wait(three, 10, 20, "b").empty());
   CHECK(wait(three, 20, 30, "c").empty());
@@ -44,7 +44,7 @@ TEST_CASE(
 
 TEST_CASE("4g.15 Many transactions may wait for one, and one for many, without a circle",
           "[4g.15]") {
-  NotedDeadlocks deadlocks;
+  Deadlocks deadlocks;
   CHECK(wait(deadlocks, 10, 30, "c").empty());
   CHECK(wait(deadlocks, 20, 30, "c").empty());
   CHECK(wait(deadlocks, 40, 10, "a").empty());
@@ -58,7 +58,7 @@ TEST_CASE("4g.15 Many transactions may wait for one, and one for many, without a
 }
 
 TEST_CASE("4g.16 A wait that has ended closes no circle", "[4g.16]") {
-  NotedDeadlocks deadlocks;
+  Deadlocks deadlocks;
   CHECK(wait(deadlocks, 10, 20, "b").empty());
   CHECK(wait(deadlocks, 10, 30, "c").empty());
   step("10 does not wait for b any more");
@@ -69,7 +69,7 @@ TEST_CASE("4g.16 A wait that has ended closes no circle", "[4g.16]") {
 
 TEST_CASE("4g.17 When a key gets a new holder, the waiting transactions wait for the new holder",
           "[4g.17]") {
-  NotedDeadlocks deadlocks;
+  Deadlocks deadlocks;
   CHECK(wait(deadlocks, 10, 20, "b").empty());
   CHECK(wait(deadlocks, 30, 20, "b").empty());
   step("20 has ended, and 30 has the key");
@@ -81,10 +81,10 @@ TEST_CASE("4g.17 When a key gets a new holder, the waiting transactions wait for
 }
 
 TEST_CASE(
-    "4g.28 A cycle is found after any wait of a transaction, and names no wait that leads "
+    "4g.28 A cycle is found behind any wait of a transaction, and names no wait that leads "
     "elsewhere",
     "[4g.28]") {
-  NotedDeadlocks deadlocks;
+  Deadlocks deadlocks;
   CHECK(wait(deadlocks, 10, 20, "b").empty());
   CHECK(wait(deadlocks, 20, 50, "e").empty());
   CHECK(wait(deadlocks, 10, 30, "c").empty());
@@ -95,7 +95,7 @@ TEST_CASE(
 }
 
 TEST_CASE("4g.29 pass_on and stop change all waits that they name, and no others", "[4g.29]") {
-  NotedDeadlocks deadlocks;
+  Deadlocks deadlocks;
   for (const std::uint64_t waiter : {10, 10, 30}) CHECK(wait(deadlocks, waiter, 20, "b").empty());
   CHECK(wait(deadlocks, 50, 20, "c").empty());
   step("40 has b now, and 20 still has c");
@@ -109,7 +109,7 @@ TEST_CASE("4g.29 pass_on and stop change all waits that they name, and no others
 
 TEST_CASE("4g.30 A wait for a transaction that is in a cycle of others closes no cycle",
           "[4g.30]") {
-  NotedDeadlocks deadlocks;
+  Deadlocks deadlocks;
   CHECK(wait(deadlocks, 10, 20, "b").empty());
   CHECK(wait(deadlocks, 30, 10, "a").empty());
   step("30 has b now, so 10 and 30 wait for each other");

@@ -4,7 +4,6 @@
 // 4g: transactions that stand in line for a key.
 #include <testkit/catch.hpp>
 #include <testkit/mvcc/print.hpp>
-#include <testkit/noted_call.hpp>
 
 #include <patina/executor.hpp>
 #include <patina/mvcc/wait_queue.hpp>
@@ -37,19 +36,17 @@ struct QueueWorld {
 // A transaction that stands in line for a key, and counts its turns.
 class Client {
  public:
-  Client(QueueWorld& world, const std::string& key, std::uint64_t start, bool is_busy = false)
-      : world_(world), start_(start), place_(world.queue.enter(key, Timestamp{start})) {
-    note_parts("transaction ", start, " enters the line for ", key, is_busy ? ", and is busy" : "");
+  Client(QueueWorld& world, std::string key, std::uint64_t start, bool is_busy = false)
+      : world_(world), place_(world.queue.enter(std::move(key), Timestamp{start})) {
     if (!is_busy) wait();
   }
   Client(Client&&) = delete;
 
   void wait() {
-    task_.emplace(world_.executor.spawn(count_turns(*place_, start_, turns)));
+    task_.emplace(world_.executor.spawn(count_turns(*place_, turns)));
     world_.executor.run_until_stalled();
   }
   void leave() {
-    note_parts("transaction ", start_, " leaves its line");
     task_.reset();
     place_.reset();
     world_.executor.run_until_stalled();
@@ -58,16 +55,14 @@ class Client {
   int turns = 0;
 
  private:
-  static Task<> count_turns(const WaitPlace& place, std::uint64_t start, int& turns) {
+  static Task<> count_turns(const WaitPlace& place, int& turns) {
     for (;;) {
       co_await place.turn();
       ++turns;
-      note_parts("transaction ", start, " gets its turn");
     }
   }
 
   QueueWorld& world_;
-  std::uint64_t start_;
   std::optional<WaitPlace> place_;
   std::optional<JoinHandle<void>> task_;
 };

@@ -2,9 +2,9 @@
 // Copyright The Patina Authors
 
 // 5f: a plan on its way over regions, which split while it is under way.
+#include <patina/cluster/plan_pages.hpp>
 #include <testkit/catch.hpp>
 #include <testkit/check.hpp>
-#include <testkit/cluster/noted_pages.hpp>
 #include <testkit/cluster/shelf.hpp>
 
 #include <string>
@@ -14,7 +14,6 @@
 using namespace patina::cluster;
 using patina::mvcc::Timestamp;
 using testkit::step;
-using testkit::cluster::NotedPages;
 using testkit::cluster::rest;
 using testkit::cluster::Shelf;
 using testkit::cluster::turn;
@@ -41,7 +40,7 @@ TEST_CASE("5f.10 A question is for one region in its epoch, and only for keys th
   step("group 4 has the keys [c, m) in epoch 7, and the plan reads at timestamp 30");
   const Region region{GroupId{4}, {"c", "m"}, Epoch{7}};
   const auto keys_asked = [&region](const KeyRange& wanted) {
-    const AskPlan asked = NotedPages(all_keys(), wanted, Timestamp{30}).question(region);
+    const AskPlan asked = PlanPages(all_keys(), wanted, Timestamp{30}).question(region);
     CHECK(asked.group == GroupId{4});
     CHECK(asked.epoch == Epoch{7});
     CHECK(asked.at == Timestamp{30});
@@ -56,10 +55,10 @@ TEST_CASE("5f.10 A question is for one region in its epoch, and only for keys th
 TEST_CASE("5f.11 A plan goes from region to region, and sees each row once", "[5f.11]") {
   Shelf shelf = letters({"d", "g"});
   step("all keys, in three regions");
-  NotedPages all(all_keys(), {}, Timestamp{30});
+  PlanPages all(all_keys(), {}, Timestamp{30});
   CHECK(rest(all, shelf) == "('a') ('b') ('c') ('d') ('e') ('f') ('g') ('h')");
   step("the keys from c up to g");
-  NotedPages some(all_keys(), {"c", "g"}, Timestamp{30});
+  PlanPages some(all_keys(), {"c", "g"}, Timestamp{30});
   CHECK(rest(some, shelf) == "('c') ('d') ('e') ('f')");
 }
 
@@ -67,7 +66,7 @@ TEST_CASE("5f.12 A region that splits between two pages loses no row, and shows 
           "[5f.12]") {
   for (const char* const at : {"b", "c", "d", "f"}) {
     Shelf shelf = letters({"g"});
-    NotedPages pages(all_keys(), {}, Timestamp{30});
+    PlanPages pages(all_keys(), {}, Timestamp{30});
     step(std::string("the first page ends behind b; then the region splits at ") + at);
     turn(pages, shelf);
     const AskPlan old = pages.question(shelf.region_of(pages.next()));
@@ -84,24 +83,24 @@ TEST_CASE("5f.13 A plan asks for no further page when its result can't change an
   Shelf shelf = letters({"d", "g"});
   Plan plan = all_keys();
   plan.limit = 2;
-  NotedPages first(plan, {}, Timestamp{30});
+  PlanPages first(plan, {}, Timestamp{30});
   CHECK(rest(first, shelf) == "('a') ('b')");
   CHECK(shelf.pages == 1);
   step("the last two keys are on the last pages");
   plan.order = {{0, true}};
-  NotedPages last(plan, {}, Timestamp{30});
+  PlanPages last(plan, {}, Timestamp{30});
   CHECK(rest(last, shelf) == "('h') ('g')");
   step("and every page counts for a measure");
   plan = {};
   plan.measures = {{Measure::Kind::count, 0}};
   plan.limit = 1;
-  NotedPages count(plan, {}, Timestamp{30});
+  PlanPages count(plan, {}, Timestamp{30});
   CHECK(rest(count, shelf) == "(8)");
 }
 
 TEST_CASE("5f.22 A page without rows does not end the plan", "[5f.22]") {
   const Region first{GroupId{1}, {"", "m"}, Epoch{2}}, last{GroupId{2}, {"m", {}}, Epoch{2}};
-  NotedPages pages(all_keys(), {}, Timestamp{30});
+  PlanPages pages(all_keys(), {}, Timestamp{30});
   step("the first page has no row that counts, and says to go on at f");
   pages.take(pages.question(first), {{}, "f"});
   REQUIRE_FALSE(pages.is_done());
@@ -118,10 +117,10 @@ TEST_CASE("5f.22 A page without rows does not end the plan", "[5f.22]") {
   CHECK(pages.question(last).at.value() == 30);
 }
 
-TEST_CASE("5f.23 A plan is done at the end of its keys, and asks for no key after them",
+TEST_CASE("5f.23 A plan is done at the end of its keys, and asks for no key behind them",
           "[5f.23]") {
   const Region last{GroupId{2}, {"m", {}}, Epoch{2}};
-  NotedPages pages(all_keys(), {"n", "t"}, Timestamp{30});
+  PlanPages pages(all_keys(), {"n", "t"}, Timestamp{30});
   step("the plan wants the keys up to t, and the region has no end");
   const AskPlan asked = pages.question(last);
   CHECK(asked.keys.end == "t");
@@ -129,7 +128,7 @@ TEST_CASE("5f.23 A plan is done at the end of its keys, and asks for no key afte
   pages.take(asked, {{}, "t"});
   CHECK(pages.is_done());
   step("another plan's keys end where the region ends, and its page does not end early");
-  NotedPages exact(all_keys(), {"c", "m"}, Timestamp{30});
+  PlanPages exact(all_keys(), {"c", "m"}, Timestamp{30});
   exact.take(exact.question({GroupId{1}, {"", "m"}, Epoch{2}}), {{}, {}});
   CHECK(exact.is_done());
 }
@@ -138,7 +137,7 @@ TEST_CASE("5f.24 The rows of all pages count towards a limit", "[5f.24]") {
   const Region region{GroupId{1}, {}, Epoch{1}};
   Plan plan = all_keys();
   plan.limit = 3;
-  NotedPages pages(plan, {}, Timestamp{30});
+  PlanPages pages(plan, {}, Timestamp{30});
   step("the limit is 3, and the first page brings two rows");
   pages.take(pages.question(region), {{Row{std::string("a")}, Row{std::string("b")}}, "c"});
   REQUIRE_FALSE(pages.is_done());

@@ -6,7 +6,6 @@
 #include <testkit/catch.hpp>
 #include <testkit/channel.hpp>
 #include <testkit/check.hpp>
-#include <testkit/cluster/noted_plans.hpp>
 #include <testkit/cluster/orders.hpp>
 #include <testkit/cluster/sql.hpp>
 #include <testkit/rule.hpp>
@@ -22,10 +21,6 @@ using testkit::cluster::text_of;
 using Kind = Measure::Kind;
 
 namespace {
-
-using testkit::noted_plans::finish;
-using testkit::noted_plans::merge;
-using testkit::noted_plans::run;
 
 std::vector<Row> orders() {
   const auto row = [](const char* key, const char* town, Cell price, Cell note) {
@@ -67,6 +62,8 @@ std::vector<Row> in_pages(const Plan& plan, const std::vector<Row>& rows,
   }
   return finish(plan, std::move(merged));
 }
+
+}  // namespace
 
 TEST_CASE("5f.01 A plan chooses the rows for which all conditions hold", "[5f.01]") {
   Plan plan;
@@ -172,5 +169,3 @@ TEST_CASE("5f.09 Every plan gives what SQLite's SELECT gives, however its rows c
   }
   CHECK(same == 1000);
 }
-
-}  // namespace

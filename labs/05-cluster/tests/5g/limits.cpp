@@ -4,7 +4,6 @@
 // 5g: each number of the contract at its limit, and nodes that differ from each other.
 #include <patina/cluster/slow_node.hpp>
 #include <testkit/catch.hpp>
-#include <testkit/cluster/noted_slow_node.hpp>
 #include <testkit/cluster/watched.hpp>
 
 #include <chrono>
@@ -21,10 +20,6 @@ using testkit::cluster::NodeLife;
 using testkit::cluster::text_of;
 
 namespace {
-
-using testkit::noted_slow_node::bound_of;
-using testkit::noted_slow_node::find_slow;
-using testkit::noted_slow_node::guilty_function;
 
 // One line of the histogram `t`.
 std::string bucket(const std::string& kind, const std::string& bound, int count) {
@@ -63,6 +58,8 @@ Profile shares(std::uint64_t sort, std::uint64_t parse, std::uint64_t times = 1)
   if (sort + parse < 100) profile[{"main", "idle"}] = (100 - sort - parse) * times;
   return profile;
 }
+
+}  // namespace
 
 TEST_CASE("5g.11 A bound will do if exactly the share of the events keeps to it", "[5g.11]") {
   const WatchedNode node =
@@ -158,5 +155,3 @@ TEST_CASE("5g.17 A share is compared with the mean of the shares at all other no
   const Profile calling = {{{"main", "sort", "idle"}, 100}};
   CHECK(guilty_function(shares(60, 40), {calling}) == "sort");
 }
-
-}  // namespace

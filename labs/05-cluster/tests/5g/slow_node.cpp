@@ -6,7 +6,6 @@
 #include <testkit/catch.hpp>
 #include <testkit/channel.hpp>
 #include <testkit/check.hpp>
-#include <testkit/cluster/noted_slow_node.hpp>
 #include <testkit/cluster/watched.hpp>
 #include <testkit/rule.hpp>
 
@@ -22,11 +21,6 @@ using testkit::cluster::NodeLife;
 using testkit::cluster::text_of;
 
 namespace {
-
-using testkit::noted_slow_node::bound_of;
-using testkit::noted_slow_node::find_slow;
-using testkit::noted_slow_node::growth;
-using testkit::noted_slow_node::guilty_function;
 
 constexpr const char* loop = "patina_loop_late_seconds";
 
@@ -51,6 +45,8 @@ std::vector<WatchedNode> nodes_with(const std::vector<Times>& all) {
   }
   return nodes;
 }
+
+}  // namespace
 
 TEST_CASE("5g.01 A counter has grown by the difference between two moments", "[5g.01]") {
   step("a counter goes from 10 to 25, and another one stays at 10");
@@ -161,5 +157,3 @@ TEST_CASE("5g.18 Slow commands blame nobody, and neither do tasks that wait ever
   step("tasks wait for 90 ms at node 1, and for 40 ms at node 2");
   CHECK(text_of(find_slow(nodes_with({{90'000, 900, 900}, {40'000, 900, 900}}))) == "nobody");
 }
-
-}  // namespace

@@ -4,7 +4,6 @@
 // 5h: the small decisions, and one region at a time.
 #include <patina/cluster/placement.hpp>
 #include <testkit/catch.hpp>
-#include <testkit/cluster/noted_placement.hpp>
 #include <testkit/cluster/scene.hpp>
 
 #include <optional>
@@ -20,10 +19,6 @@ using testkit::cluster::Scene;
 using testkit::cluster::text_of;
 
 namespace {
-
-using testkit::noted_placement::halving_key;
-using testkit::noted_placement::health_of;
-using testkit::noted_placement::members_after;
 
 using Kind = Instruction::Kind;
 
@@ -44,6 +39,8 @@ std::vector<std::string> keys(const std::string& letters) {
   for (const char letter : letters) all.emplace_back(1, letter);
   return all;
 }
+
+}  // namespace
 
 TEST_CASE("5h.01 A node that says nothing is silent at first, and dead only much later",
           "[5h.01]") {
@@ -171,5 +168,3 @@ TEST_CASE("5h.19 Of equal cuts the lowest counts, and less than a quarter is no 
   CHECK(halving_key(keys("za")) == "z");
   CHECK(halving_key(keys("a")) == std::optional<std::string>());
 }
-
-}  // namespace

@@ -4,17 +4,12 @@
 // 5i: majorities with a single voter, with learners, and in a joint configuration.
 #include <patina/cluster/zones.hpp>
 #include <testkit/catch.hpp>
-#include <testkit/cluster/noted_zones.hpp>
 #include <testkit/cluster/zoned_scene.hpp>
 
 using namespace patina::cluster;
 using testkit::step;
 using testkit::cluster::nodes_of;
 using testkit::cluster::sites_in;
-
-namespace {
-
-using testkit::noted_zones::outlives;
 
 TEST_CASE("5i.23 Learners neither save a single voter nor enlarge a majority", "[5i.23]") {
   const Sites sites = sites_in({"a", "b", "c", "a", "a"});
@@ -36,5 +31,3 @@ TEST_CASE("5i.24 Each half of a joint region needs its own majority of living vo
   sites[2].health = Health::dead;
   CHECK_FALSE(outlives({nodes_of({1, 2, 4}), nodes_of({1, 2, 3}), nodes_of({5})}, sites));
 }
-
-}  // namespace

@@ -5,22 +5,17 @@
 // the south, 7 to 9 in the north.
 #include <patina/cluster/zones.hpp>
 #include <testkit/catch.hpp>
-#include <testkit/cluster/noted_zones.hpp>
 #include <testkit/cluster/zoned_scene.hpp>
 
 #include <cstdint>
 #include <vector>
 
 using namespace patina::cluster;
-namespace noted = testkit::noted_zones;
 using testkit::step;
 using testkit::cluster::nodes_of;
 using testkit::cluster::sites_in;
 
 namespace {
-
-using testkit::noted_zones::leader_for;
-using testkit::noted_zones::outlives;
 
 struct Nine {
   using Nodes = std::vector<std::uint64_t>;
@@ -32,14 +27,14 @@ struct Nine {
   }
 
   [[nodiscard]] std::uint64_t place_for(const Nodes& voters) const {
-    return noted::place_for(nodes_of(voters), sites).value();
+    return patina::cluster::place_for(nodes_of(voters), sites).value();
   }
   [[nodiscard]] std::uint64_t goes_first(const Nodes& voters, std::uint64_t leader) const {
-    return noted::goes_first(nodes_of(voters), NodeId{leader}, sites).value();
+    return patina::cluster::goes_first(nodes_of(voters), NodeId{leader}, sites).value();
   }
   [[nodiscard]] bool is_worth_moving(const Nodes& voters, std::uint64_t from,
                                      std::uint64_t to) const {
-    return noted::is_worth_moving(nodes_of(voters), NodeId{from}, NodeId{to}, sites);
+    return patina::cluster::is_worth_moving(nodes_of(voters), NodeId{from}, NodeId{to}, sites);
   }
   [[nodiscard]] std::uint64_t leader_in_south(const Nodes& voters, std::uint64_t leader) const {
     return leader_for(nodes_of(voters), NodeId{leader}, "south", sites).value();
@@ -48,6 +43,8 @@ struct Nine {
   Sites sites =
       sites_in({"west", "west", "west", "south", "south", "south", "north", "north", "north"});
 };
+
+}  // namespace
 
 TEST_CASE("5i.16 A majority is one of all voters: silent ones help, dead ones and learners do not",
           "[5i.16]") {
@@ -139,5 +136,3 @@ TEST_CASE("5i.22 leader_for takes the first well voter, and keeps any leader in 
   nine.set(6, Health::silent);
   CHECK(nine.leader_in_south({1, 4, 6}, 6) == 6);
 }
-
-}  // namespace

@@ -5,7 +5,6 @@
 // south, 5 and 6 in the west.
 #include <patina/cluster/zones.hpp>
 #include <testkit/catch.hpp>
-#include <testkit/cluster/noted_zones.hpp>
 #include <testkit/cluster/zoned_scene.hpp>
 
 #include <string>
@@ -18,13 +17,6 @@ using testkit::cluster::nodes_of;
 using testkit::cluster::text_of;
 
 namespace {
-
-using testkit::noted_zones::exchange;
-using testkit::noted_zones::goes_first;
-using testkit::noted_zones::is_worth_moving;
-using testkit::noted_zones::leader_for;
-using testkit::noted_zones::outlives;
-using testkit::noted_zones::place_for;
 
 Sites six() {
   return testkit::cluster::sites_in({"north", "north", "south", "south", "west", "west"});
@@ -47,6 +39,8 @@ bool is_worth(const std::vector<std::uint64_t>& voters, std::uint64_t from, std:
               const Sites& sites) {
   return is_worth_moving(nodes_of(voters), NodeId{from}, NodeId{to}, sites);
 }
+
+}  // namespace
 
 TEST_CASE("5i.01 A region outlives the loss of any zone if no zone has half of its replicas",
           "[5i.01]") {
@@ -171,5 +165,3 @@ TEST_CASE("5i.10 A voter in the preferred zone leads, if one there is well", "[5
   sites[3].health = Health::silent;
   CHECK(leader(1, "south") == 1);
 }
-
-}  // namespace
