@@ -61,7 +61,8 @@ class Hosting(FinaleTest):
         until(lambda: self.nodes()[0]["role"] != "down")
         self.assertTrue(self.host.ask("/end")["finale"]["has_ended"])
         until(lambda: "finale is over" in node.printed())
-        self.assertEqual(self.host.ask("/dismiss")["finale"], {"clusters": [], "waiting": 1, "has_ended": False})
+        self.assertEqual(self.host.ask("/dismiss")["finale"],
+                         {"clusters": [], "waiting": 1, "is_shown": False, "has_ended": False})
 
     def act(self, draw):
         path = draw.choice(["/stop", "/stop", "/restart", "/cut", "/cut", "/heal"])
