@@ -10,6 +10,7 @@
 #include <grader/engine/os/os.hpp>
 #include <grader/engine/prove/proof_report.hpp>
 #include <grader/engine/prove/prove.hpp>
+#include <grader/engine/prove/trial.hpp>
 
 #include <algorithm>
 #include <memory>
@@ -25,6 +26,7 @@ struct ProveOptions {
   bool is_for_alternates = false;
   int seeds = 0;
   std::string sample;
+  std::string trial;
   std::string format = "text";
   std::string out;
   int jobs = 0;
@@ -56,8 +58,24 @@ void keep_sample(const std::string& text, std::size_t count, Proofs& proofs) {
   });
 }
 
-void prove_all(Context& context, const ProveOptions& options) {
-  const Course course = load_course(context.root);  // without a teacher's changes
+// Here the words name labs, tasks or tests, as they do for `run`.
+ProveRequest trial_request(const Course& course, const ProveOptions& options) {
+  if (options.is_full || options.is_for_stale || options.counts_seeds ||
+      options.is_for_alternates || options.seeds > 0 || !options.sample.empty())
+    throw UsageError(say("prove.trial-alone"));
+  ProveRequest request;
+  request.jobs = options.jobs;
+  request.trial_tests = select(course, options.what, false);
+  request.mutants = load_trial(course, options.trial);
+  std::erase_if(request.mutants, [&](const Mutant& patch) {
+    return std::ranges::count(request.trial_tests, patch.task, &Test::task) == 0;
+  });
+  if (request.mutants.empty())
+    throw UsageError(say("prove.trial-none-for", options.trial, options.what.front()));
+  return request;
+}
+
+ProveRequest proof_request(const Course& course, const ProveOptions& options) {
   ProveRequest request{load_mutants(course), load_alternates(course), options.is_full,
                        options.counts_seeds, options.jobs, options.seeds};
   if (options.is_for_alternates) request.mutants.clear();
@@ -76,6 +94,13 @@ void prove_all(Context& context, const ProveOptions& options) {
     keep_sample(options.sample, sampled_mutants, request.mutants);
     keep_sample(options.sample, sampled_alternates, request.alternates);
   }
+  return request;
+}
+
+void prove_all(Context& context, const ProveOptions& options) {
+  const Course course = load_course(context.root);  // without a teacher's changes
+  const ProveRequest request =
+      options.trial.empty() ? proof_request(course, options) : trial_request(course, options);
   os::become_subreaper();
   const ProveResult result = prove(course, request, progress_line(context));
   clear_progress();
@@ -96,6 +121,7 @@ void add_prove(Arguments& arguments, Context& context) {
       .flag("--alternates", options->is_for_alternates, say("prove.alternates-only"))
       .option("--seeds", options->seeds, say("prove.more-seeds"), true)
       .option("--sample", options->sample, say("prove.sample"))
+      .option("--trial", options->trial, say("prove.trial"))
       .choice(
           "--format", {"text", "json"},
           [options](const std::string& word) { options->format = word; }, say("run.format"))

@@ -19,7 +19,6 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr std::uintmax_t mutant_kib_max = 1024;  // the course's largest has 3
 constexpr std::array<std::string_view, 7> note_fields = {"task", "mode", "killed_by", "verdict",
                                                          "rule", "what", "source"};
 

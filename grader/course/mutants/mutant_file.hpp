@@ -16,12 +16,15 @@
 
 #include <grader/course/mutants/proofs.hpp>
 
+#include <cstdint>
 #include <filesystem>
 #include <string>
 #include <string_view>
 #include <vector>
 
 namespace grader {
+
+constexpr std::uintmax_t mutant_kib_max = 1024;
 
 struct MutantFile {
   Mutant mutant;

@@ -5,6 +5,7 @@
 #include <grader/course/text.hpp>
 #include <grader/engine/judge/misconceptions.hpp>
 #include <grader/engine/prove/mutant_proof.hpp>
+#include <grader/engine/prove/trial.hpp>
 
 #include <algorithm>
 
@@ -20,6 +21,13 @@ Sanitize mode_of(const Mutant& mutant) {
 std::vector<const Test*> simulated_for(const Course& course, const std::string& task) {
   std::vector<const Test*> tests = tests_for(course, task, Sanitize::none);
   std::erase_if(tests, [](const Test* test) { return test->flavour != Flavour::sim; });
+  return tests;
+}
+
+std::vector<const Test*> tests_among(const Course& course, const std::string& task,
+                                     Sanitize sanitize, const std::vector<const Test*>& wanted) {
+  std::vector<const Test*> tests = tests_for(course, task, sanitize);
+  std::erase_if(tests, [&](const Test* test) { return std::ranges::count(wanted, test) == 0; });
   return tests;
 }
 
@@ -158,12 +166,13 @@ class MutantRun {
 TestsByMode tests_to_run(const Course& course, const Mutant& mutant, const ProveRequest& request) {
   TestsByMode tests;
   const Sanitize own = mode_of(mutant);
+  if (!request.trial_tests.empty()) {
+    tests[own] = tests_among(course, mutant.task, own, request.trial_tests);
+    return tests;
+  }
   if (const auto added = request.added.find(mutant.id); added != request.added.end()) {
-    for (const Sanitize sanitize : {own, Sanitize::none}) {
-      tests[sanitize] = tests_for(course, mutant.task, sanitize);
-      std::erase_if(tests[sanitize],
-                    [&](const Test* test) { return std::ranges::count(added->second, test) == 0; });
-    }
+    for (const Sanitize sanitize : {own, Sanitize::none})
+      tests[sanitize] = tests_among(course, mutant.task, sanitize, added->second);
     return tests;
   }
   for (const std::string& id : mutant.killed_by) tests[own].push_back(course.test(id));
@@ -179,6 +188,8 @@ TestsByMode tests_to_run(const Course& course, const Mutant& mutant, const Prove
 
 MutantProof prove_mutant(const Course& course, const Mutant& mutant, const ProveRequest& request,
                          SharedBuild& shared) {
+  if (!request.trial_tests.empty())
+    return try_patch(course, mutant, tests_to_run(course, mutant, request)[Sanitize::none], shared);
   MutantRun run(course, mutant, request);
   MutantProof proof = run.prove(&shared);
   if (proof.outcome != Outcome::killed && run.has_shared()) proof = run.prove(nullptr);

@@ -35,7 +35,7 @@ struct MutantProof {
   std::map<std::string, std::string> values;         // and what they see (value_of)
   std::map<std::string, std::string> marks;          // of every failing test (mark_of)
   std::optional<std::int64_t> seeds;  // that a campaign ran until it failed; of several, the fewest
-  std::string detail;                 // for people: why it is not killed
+  std::string detail;                 // for people: why it is not killed, or a trial's rule
   std::int64_t duration_ms = 0;
   bool extends_row = false;  // only added tests ran; the row in the matrix says that it is killed
 };
@@ -56,6 +56,8 @@ struct ProveRequest {
   int jobs = 0;
   int seeds = 0;             // alternates also run as with `run --seeds`
   TestsByMutant added = {};  // these mutants run only these tests, which extend their rows
+  // If there are any, the mutants are the patches of a blind trial, and run these (trial.hpp).
+  std::vector<const Test*> trial_tests = {};
 };
 
 }  // namespace grader

@@ -63,7 +63,7 @@ std::string proof_text(const ProveResult& result) {
     text += fmt::format("{:<{}}  {:<12}  {:<8}  {:5.1f} s  {}{}\n", proof.mutant.id, width,
                         word_for(proof.outcome), proof.verdict, seconds(proof.duration_ms),
                         joined(proof.caught_by), seeds_words(proof));
-    if (proof.outcome != Outcome::killed) text += "    " + proof.detail + "\n";
+    if (!proof.detail.empty()) text += "    " + proof.detail + "\n";
   }
   for (const AlternateProof& proof : result.alternates) {
     text += fmt::format("{:<{}}  {:<12}  {:<8}  {:5.1f} s  {}\n", proof.alternate.id, width,
