@@ -6,6 +6,8 @@
 //
 // It delivers the messages within the phase's group. When the group falls silent, it urges the
 // favourite with a request or a timeout. Stray steps of any kind come in between.
+//
+// In a duel it stalls one node's round, lets a rival finish a newer one, and resumes the first.
 // Thread rule: one thread.
 #pragma once
 
@@ -33,12 +35,15 @@ class Adversary {
     std::uint32_t timeouts_of_favourite = 0;
     std::uint32_t urged_at = 0;
     bool is_request_next = false;
-    bool is_ignored = false;      // nobody has answered the favourite's last timeout
-    bool follows_absent = false;  // the favourite has redirected to a node outside of the group
+    bool follows_timeout = false;  // the favourite was last urged by a timeout, not by a request
+    bool is_ignored = false;       // nobody has answered the favourite's last timeout
+    bool follows_absent = false;   // the favourite has redirected to a node outside of the group
   };
 
   void play_phase(const WalkPhase& phase);
   void begin_phase();
+  void stall(sim::ActorId node);
+  void resume(NodeSet receivers);
   void cut_off(sim::ActorId node);
   void after_reply(sim::ActorId former_replier);
   void audit();
@@ -54,12 +59,11 @@ class Adversary {
   void echo(sim::ActorId node);
 
   void take(WalkStep step);
+  NodeSet unobserved_receivers(sim::ActorId sender) const;
+  void maybe_change_quorum(sim::ActorId sender, NodeSet receivers);
   void observe(std::size_t index, Kind cause);
   void observe_answer(std::size_t index);
   bool reaches_goal(const WalkMessage& message, Kind cause);
-
-  sim::ActorId any_member();
-  sim::ActorId other_member(sim::ActorId node);  // if there is one
 
   Walk& walk_;
   Dice dice_;

@@ -25,4 +25,14 @@ std::uint32_t Dice::recent_of(std::size_t count) {
   return static_cast<std::uint32_t>(count) - 1 - below(reach);
 }
 
+std::uint32_t Dice::member_of(NodeSet nodes) {
+  for (;;)
+    if (const std::uint32_t node = below(nodes.size()); nodes[node]) return node;
+}
+
+std::uint32_t Dice::other_member_of(NodeSet nodes, std::uint32_t node) {
+  nodes.reset(node);
+  return nodes.any() ? member_of(nodes) : node;
+}
+
 }  // namespace testkit::store

@@ -7,9 +7,12 @@
 
 #include <patina/base/random.hpp>
 
+#include <bitset>
 #include <initializer_list>
 
 namespace testkit::store {
+
+using NodeSet = std::bitset<6>;  // by id
 
 class Dice {
  public:
@@ -20,7 +23,9 @@ class Dice {
   std::uint32_t one_to(std::uint32_t most);
   std::uint32_t one_of(std::initializer_list<std::uint32_t> values);
   std::uint32_t recent_of(
-      std::size_t count);  // an index, more often a high one; 0 if there is none
+      std::size_t count);                  // an index, more often a high one; 0 if there is none
+  std::uint32_t member_of(NodeSet nodes);  // REQUIRES: there is one
+  std::uint32_t other_member_of(NodeSet nodes, std::uint32_t node);  // `node`, if it is alone
 
  private:
   patina::base::Random random_;

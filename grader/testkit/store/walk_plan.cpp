@@ -7,12 +7,17 @@ namespace testkit::store {
 
 namespace {
 
-// Nodes that have missed the last phase are preferred, so that two majorities barely overlap.
+constexpr std::uint64_t walk_effort = 1200;
+constexpr std::uint64_t long_walk_effort = 8000;
+constexpr std::uint64_t duel_effort = 900;  // one race takes only three phases
+
 sim::ActorId draw_member(Dice& dice, std::uint32_t nodes, const WalkPhase& last) {
   for (;;) {
     const sim::ActorId node = dice.one_to(nodes);
     if (last.shunned[node]) continue;
-    if (!last.group[node] || dice.percent(node == last.favourite ? 15 : 35)) return node;
+    if (!last.group[node] ||
+        dice.percent(node == last.favourite ? odds::keep_favourite : odds::keep_member))
+      return node;
   }
 }
 
@@ -21,20 +26,38 @@ WalkPhase draw_group(Dice& dice, std::uint32_t nodes, std::uint32_t size, const 
   phase.favourite = draw_member(dice, nodes, last);
   phase.rival = last.rival;
   if (last.rival != 0 && last.rival != last.favourite && !last.shunned[last.rival] &&
-      dice.percent(60)) {
+      dice.percent(odds::rival_returns)) {
     phase.group.set(last.rival);
-    if (dice.percent(last.group[last.rival] ? 80 : 40)) phase.favourite = last.rival;
+    if (dice.percent(last.group[last.rival] ? odds::informed_rival_leads
+                                            : odds::absent_rival_leads))
+      phase.favourite = last.rival;
   }
   phase.group.set(phase.favourite);
   while (phase.group.count() < size) phase.group.set(draw_member(dice, nodes, last));
   return phase;
 }
 
+// A duel has few other faults, since a crash or a stray message would end the stalled round.
+WalkWeights draw_duel_weights(Dice& dice, bool has_cas) {
+  return {.effort = duel_effort,
+          .clients = 9,
+          .window = dice.one_of({1, 4}),
+          .replies_max = 1,
+          .get = dice.one_of({20, 35}),
+          .cas = has_cas ? dice.one_of({30, 80}) : 0,
+          .new_key = dice.one_of({30, 100}),
+          .new_quorum = dice.one_of({20, 60, 90}),
+          .requests = 100,
+          .cut_off = dice.one_of({0, 0, 30}),
+          .stall = 80};
+}
+
 }  // namespace
 
 WalkWeights draw_weights(Dice& dice, bool has_cas) {
-  const bool is_long = dice.percent(2);  // for designs that compact their logs
-  return {.effort = is_long ? 8000U : 1200U,
+  const bool is_long = dice.percent(odds::long_walk);
+  if (!is_long && dice.percent(odds::duel)) return draw_duel_weights(dice, has_cas);
+  return {.effort = is_long ? long_walk_effort : walk_effort,
           .clients = dice.one_of({3, 9, 9, 9}),
           .window = dice.one_of({1, 2, 4, 16}),
           .replies_max = is_long ? 60 : dice.one_of({1, 1, 2, 4}),
@@ -48,6 +71,7 @@ WalkWeights draw_weights(Dice& dice, bool has_cas) {
           .stray_timer = dice.one_of({0, 0, 0, 2, 8}),
           .stray_request = dice.one_of({0, 0, 3, 12}),
           .stray_crash = dice.one_of({0, 0, 0, 0, 0, 3}),
+          .crash_after_send = dice.one_of({0, 0, 0, 0, 5}),
           .crash = dice.one_of({0, 0, 20, 60}),
           .crash_at_sync = dice.one_of({0, 0, 0, 20, 50}),
           .echo = dice.one_of({0, 60}),
@@ -58,13 +82,17 @@ WalkWeights draw_weights(Dice& dice, bool has_cas) {
 }
 
 WalkPhase draw_phase(Dice& dice, const WalkWeights& weights, std::uint32_t nodes,
-                     const WalkPhase& last) {
+                     const WalkPhase& last, bool has_stalled_links) {
   const bool is_minority = dice.percent(weights.minority);
-  std::uint32_t size = last.shunned.none() && dice.percent(15) ? nodes : nodes / 2 + 1;
+  std::uint32_t size =
+      last.shunned.none() && dice.percent(odds::whole_cluster) ? nodes : nodes / 2 + 1;
   if (is_minority) size = dice.one_to(nodes / 2);
   WalkPhase phase = draw_group(dice, nodes, size, last);
-  if (dice.percent(weights.cut_off)) {
-    phase.goal = dice.percent(50) ? WalkGoal::proposal : WalkGoal::broadcast;
+  phase.ends_in_stall = !has_stalled_links && dice.percent(weights.stall);
+  if (phase.ends_in_stall) {
+    phase.goal = dice.percent(odds::stall_after_send) ? WalkGoal::broadcast : WalkGoal::answer;
+  } else if (dice.percent(weights.cut_off)) {
+    phase.goal = dice.percent(odds::cut_at_proposal) ? WalkGoal::proposal : WalkGoal::broadcast;
   } else {
     phase.replies = dice.one_to(weights.replies_max);
     // Without new requests, a leader has only the unfinished work of its predecessors.
@@ -72,7 +100,8 @@ WalkPhase draw_phase(Dice& dice, const WalkWeights& weights, std::uint32_t nodes
   }
   if (!phase.has_requests) phase.timeouts_max = 4;
   if (is_minority) phase.timeouts_max = 1;
-  phase.steps_max = dice.percent(10) ? dice.one_to(5 * nodes) : 25 * nodes * phase.replies;
+  phase.steps_max =
+      dice.percent(odds::short_phase) ? dice.one_to(5 * nodes) : 25 * nodes * phase.replies;
   return phase;
 }
 

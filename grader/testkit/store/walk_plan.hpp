@@ -10,9 +10,8 @@
 
 #include <testkit/sim.hpp>
 
-#include <bitset>
-
 #include "dice.hpp"
+#include "walk_odds.hpp"
 
 namespace testkit::store {
 
@@ -36,6 +35,10 @@ struct WalkWeights {
   std::uint32_t stray_timer = 0;
   std::uint32_t stray_request = 0;
   std::uint32_t stray_crash = 0;
+  // Of steps in which a node sends to another:
+  std::uint32_t crash_after_send = 0;  // what it has said may not be on its disk yet
+  // Of broadcasts, while links are stalled:
+  std::uint32_t new_quorum = 0;  // it reaches a node that has missed the round before it
   // Of a group's members, when its phase begins:
   std::uint32_t crash = 0;
   std::uint32_t crash_at_sync = 0;
@@ -45,15 +48,15 @@ struct WalkWeights {
   std::uint32_t minority = 0;
   std::uint32_t requests = 0;
   std::uint32_t cut_off = 0;  // its goal is a proposal or a broadcast
+  std::uint32_t stall = 0;    // it ends with a node's links stalled, unless some still are
   std::uint32_t backlog = 0;  // it begins with the messages that were held back
 };
-
-using NodeSet = std::bitset<6>;  // by id
 
 enum class WalkGoal : std::uint8_t {
   replies,    // a client has just been answered
   proposal,   // the value of a write has just left a node
   broadcast,  // a node has heard something, such as a vote, and now addresses all others
+  answer,     // a node has answered the favourite, which does not know it yet
 };
 
 struct WalkPhase {
@@ -62,6 +65,7 @@ struct WalkPhase {
   NodeSet shunned;         // set at its end: a minority that the next phase leaves out
   sim::ActorId rival = 0;  // a node that was cut off earlier, and may come back
   WalkGoal goal = WalkGoal::replies;
+  bool ends_in_stall = false;  // otherwise the node that reaches the goal is cut off
   bool has_requests = true;
   std::uint32_t replies = 1;       // so many end it, whatever its goal is
   std::uint32_t timeouts_max = 8;  // without a reply
@@ -70,7 +74,7 @@ struct WalkPhase {
 
 WalkWeights draw_weights(Dice& dice, bool has_cas);
 WalkPhase draw_phase(Dice& dice, const WalkWeights& weights, std::uint32_t nodes,
-                     const WalkPhase& last);
+                     const WalkPhase& last, bool has_stalled_links);
 WalkPhase draw_last_phase(Dice& dice, std::uint32_t nodes, const WalkPhase& last);
 
 }  // namespace testkit::store

@@ -36,6 +36,31 @@ void WalkTraffic::release_backlog() {
   for (const std::size_t message : last) add(message);
 }
 
+void WalkTraffic::stall_links_to(sim::ActorId node) {
+  for (const std::size_t message : std::exchange(ready_, {}))
+    (is_from_peer(message, node) ? stalled_ : ready_).push_back(message);
+}
+
+void WalkTraffic::stall_links_from(sim::ActorId node) {
+  std::optional<std::uint32_t> last_step;
+  for (std::size_t message = walk_.messages().size(); message-- > 0;) {
+    const WalkMessage& sent = walk_.messages()[message];
+    if (sent.from != node || sent.to == node || sent.to > walk_.nodes()) continue;
+    if (last_step && sent.delivery.source != *last_step) return;
+    last_step = sent.delivery.source;
+    std::erase(ready_, message);
+    std::erase(held_, message);
+    stalled_.push_back(message);
+  }
+}
+
+std::vector<std::size_t> WalkTraffic::resume(NodeSet receivers) {
+  std::vector<std::size_t> resumed;
+  for (const std::size_t message : std::exchange(stalled_, {}))
+    (receivers[walk_.messages()[message].to] ? resumed : held_).push_back(message);
+  return resumed;
+}
+
 std::size_t WalkTraffic::next_ready() {
   const auto next =
       ready_.begin() + dice_.below(std::min<std::size_t>(ready_.size(), weights_.window));
@@ -63,7 +88,7 @@ std::vector<std::size_t> WalkTraffic::recent(sim::ActorId to) {
   const std::size_t most = dice_.one_of({3, 8, 20});
   std::vector<std::size_t> found;
   for (std::size_t message = walk_.messages().size(); message-- > 0 && found.size() < most;)
-    if (is_from_peer(message, to) && dice_.percent(75)) found.push_back(message);
+    if (is_from_peer(message, to) && dice_.percent(odds::echo_message)) found.push_back(message);
   return found;
 }
 

@@ -8,11 +8,11 @@ namespace testkit::store {
 WalkWorkload::WalkWorkload(const Walk& walk, Dice& dice, const WalkWeights& weights)
     : walk_(walk), dice_(dice), weights_(weights) {}
 
-// Mostly an idle one, so that the others still wait when a later leader answers them.
 sim::ActorId WalkWorkload::any_client() {
   for (;;) {
     const sim::ActorId client = walk_.nodes() + dice_.one_to(weights_.clients);
-    if (walk_.clients().open_request(client) == nullptr || dice_.percent(20)) return client;
+    if (walk_.clients().open_request(client) == nullptr || dice_.percent(odds::reuse_busy_client))
+      return client;
   }
 }
 
@@ -21,7 +21,7 @@ WalkStep WalkWorkload::request(sim::ActorId client, sim::ActorId node, bool has_
   if (walk_.clients().has_open_cas(client)) return {retry, client, 0, node};
   if (!has_to_write && dice_.percent(weights_.get)) return {get, client, key_to_read(), node};
   if (!dice_.percent(weights_.cas)) return {put, client, key_to_write(), node};
-  return {dice_.percent(15) ? chained_cas : cas, client, key_to_write(), node};
+  return {dice_.percent(odds::chained_cas) ? chained_cas : cas, client, key_to_write(), node};
 }
 
 std::vector<WalkStep> WalkWorkload::audit(sim::ActorId node) const {
@@ -42,7 +42,8 @@ void WalkWorkload::note_reply(const Request& request) {
 }
 
 std::uint32_t WalkWorkload::key_to_read() {
-  return answered_keys_.empty() || dice_.percent(30) ? newest_key_ : answered_keys_.back();
+  return answered_keys_.empty() || dice_.percent(odds::read_newest_key) ? newest_key_
+                                                                        : answered_keys_.back();
 }
 
 // On a new key, no write hides one that was lost. On an old key, writes conflict.

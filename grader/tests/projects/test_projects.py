@@ -12,6 +12,7 @@ import pytest
 pytestmark = pytest.mark.full
 
 ATTACKS = "03-raft/src/attacks.txt"
+DATA = "grader/tests/data/projects"
 DESIGN = "03-raft/src/patina/store/design.hpp"
 ON_CALL = "05-cluster/src/patina/oncall"
 
@@ -76,15 +77,19 @@ def test_an_attempt_needs_no_compiler_and_says_how_far_it_came(judge, course):
 
 
 def test_a_quorum_register_earns_get_and_put_only(judge, course):
-    shutil.copy(course / "grader/tests/data/projects/quorum_register.hpp", course / "labs" / DESIGN)
+    shutil.copy(course / DATA / "quorum_register.hpp", course / "labs" / DESIGN)
     assert verdicts(dict(sorted(judge("3k").items()))) == ["PASS"] * 8 + ["WRONG"] * 11
+
+
+def write_raft_that_forgets_its_vote(course, timeout_ticks=4):
+    raft = (course / "grader/alternates/03-raft/3k-pipelined-raft/src/patina/store/design.hpp").read_text()
+    raft = raft.replace("wait_ticks_ = 4", f"wait_ticks_ = {timeout_ticks}")
+    (course / "labs" / DESIGN).write_text(raft.replace("vote_ = in.number();", "in.number();"))
 
 
 @pytest.mark.parametrize("timeout_ticks", [4, 20])
 def test_a_raft_that_forgets_its_vote_fails_in_a_walk_that_replays(judge, grade, course, timeout_ticks):
-    raft = (course / "grader/alternates/03-raft/3k-pipelined-raft/src/patina/store/design.hpp").read_text()
-    raft = raft.replace("wait_ticks_ = 4", f"wait_ticks_ = {timeout_ticks}")
-    (course / "labs" / DESIGN).write_text(raft.replace("vote_ = in.number();", "in.number();"))
+    write_raft_that_forgets_its_vote(course, timeout_ticks)
     assert verdicts(judge("3k.14")) == ["WRONG"]
     replayed = grade("replay", course / ".grader/capsules/3k.14.jsonl", course=course, status=None)
     assert "It fails again" in replayed.stdout and "All events are the same" in replayed.stdout
@@ -93,6 +98,25 @@ def test_a_raft_that_forgets_its_vote_fails_in_a_walk_that_replays(judge, grade,
     assert re.search(rf"c{client} gets from n\d: {request}: ", report)
     assert "crashes" in report and "left out" not in report
     assert "played no part" in report
+
+
+def test_a_walk_that_an_older_search_found_still_replays(grade, course):
+    write_raft_that_forgets_its_vote(course)
+    replayed = grade("replay", course / DATA / "forgotten_vote.jsonl", course=course, status=None)
+    assert "It fails again" in replayed.stdout and "All events are the same" in replayed.stdout
+
+
+def test_a_paxos_whose_vote_is_no_promise_fails_on_nearly_every_seed(judge, course, record_property):
+    paxos = (course / DATA / "fast_paxos.hpp").read_text()
+    (course / "labs" / DESIGN).write_text(re.sub(r".*A vote is also a promise.*", "", paxos))
+    failing = [seed for seed in range(1, 21) if verdicts(judge("3k.14", "--seed", seed)) == ["WRONG"]]
+    record_property("failing seeds of 20", len(failing))
+    assert 1 in failing and len(failing) >= 18
+
+
+def test_a_right_fast_paxos_is_full(judge, course):
+    shutil.copy(course / DATA / "fast_paxos.hpp", course / "labs" / DESIGN)
+    assert set(verdicts(judge("3k", "--seeds", 20))) == {"PASS"}
 
 
 @pytest.mark.parametrize("variable", ["int starts[1];", "std::vector<int> starts(1);"])
