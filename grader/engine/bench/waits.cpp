@@ -24,7 +24,7 @@ namespace grader {
 namespace fs = std::filesystem;
 namespace {
 
-// In seconds, on two idle cores (docs/grader.md).
+// In seconds, on two idle cores (docs/measuring.md).
 constexpr double watch_median_goal_s = 1.2;
 constexpr double watch_max_goal_s = 5;
 constexpr double typo_median_goal_s = 0.6;

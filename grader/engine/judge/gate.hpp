@@ -11,7 +11,7 @@
 // It reads tokens, not meaning: it knows comments and literals, macros only by name. In learn mode
 // its findings are advice (`./grade lint`), but for the rules that a lab refuses: code that breaks
 // one is not built. Where untrusted code is judged they all refuse it. It is a
-// help against accidents and plain cheating, and no wall: see docs/grader.md on what is proof.
+// help against accidents and plain cheating, and no wall: see docs/judging.md on what is proof.
 // Each rule has a sentence in the catalogue, "gate.<rule>": why, and what to write instead.
 // Thread rule: pure, but for reading files.
 #pragma once
