@@ -88,13 +88,13 @@ constexpr Percent skip_heartbeats = 50;
 constexpr Percent flush_batch = 60;
 // A client that follows a redirect out of the group leaves the group without work.
 constexpr Percent hold_redirect = 80;
-// An old message is one that never arrived, or else any earlier one, which is mostly a duplicate.
+// An old message is one that never arrived, or any earlier one, which is mostly a duplicate.
 constexpr Percent old_message_was_held = 40;
 // An echo has gaps, since the newer of two duplicates often repairs what the older one broke.
 constexpr Percent echo_message = 75;
 // Timers mostly fire in their order, but the contract lets any of them be late.
 constexpr Percent timer_overtakes = 25;
-// A stray request fills the favourite's pipeline, or else makes another node compete.
+// A stray request fills the favourite's pipeline, or makes another node compete.
 constexpr Percent stray_request_to_favourite = 50;
 
 // Requests.
