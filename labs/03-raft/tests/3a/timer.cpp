@@ -5,6 +5,7 @@
 #include <testkit/catch.hpp>
 #include <testkit/raft/print.hpp>
 #include <testkit/raft/solo.hpp>
+#include <testkit/raft/stepping_down.hpp>
 
 #include <algorithm>
 #include <cstdint>
@@ -194,4 +195,6 @@ TEST_CASE(
   REQUIRE(node.role() == Role::leader);
   node.receive(no_vote(4, 2));
   CHECK(ticks_to_next_election(node) == 10);
+  step("another candidate wins after 6 of 10 ticks, and gets become_follower() in its own term");
+  CHECK(wait_after_stepping_down(node.config(), 6) == 10);
 }

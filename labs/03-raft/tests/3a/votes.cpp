@@ -3,16 +3,14 @@
 
 // 3a: Votes, compared with counting by hand.
 #include <testkit/catch.hpp>
+#include <testkit/raft/noted_votes.hpp>
 #include <testkit/raft/print.hpp>
-
-#include <patina/raft/votes.hpp>
 
 #include <cstddef>
 #include <vector>
 
 using namespace testkit;
 using patina::raft::NodeId;
-using patina::raft::Votes;
 
 TEST_CASE(
     "3a.29 An election is won with more than half of the voters, and lost when that is impossible",
@@ -26,7 +24,7 @@ TEST_CASE(
       cases *= 3;
     }
     for (std::size_t number = 0; number < cases; ++number) {
-      Votes votes;
+      NotedVotes votes;
       std::size_t said[3] = {};
       std::size_t rest = number;
       for (const NodeId voter : voters) {
@@ -43,7 +41,7 @@ TEST_CASE(
 
 TEST_CASE("3a.30 Only answers of voters count, and only the first answer of each", "[3a.30]") {
   const std::vector<NodeId> three = {NodeId{1}, NodeId{2}, NodeId{3}};
-  Votes votes;
+  NotedVotes votes;
   step("node 1 says yes, and two strangers do");
   votes.record(NodeId{1}, true);
   votes.record(NodeId{8}, true);
@@ -66,7 +64,7 @@ TEST_CASE("3a.30 Only answers of voters count, and only the first answer of each
 
 TEST_CASE("3a.31 A new election begins without votes, and an empty list of voters agrees at once",
           "[3a.31]") {
-  Votes votes;
+  NotedVotes votes;
   step("count with an empty list of voters: nobody needs to agree");
   CHECK(votes.has_majority({}));
   CHECK_FALSE(votes.has_lost({}));
@@ -87,7 +85,7 @@ TEST_CASE(
     "3a.63 A voter's refusal is final and counts once, and a stranger's refusal does not count",
     "[3a.63]") {
   const std::vector<NodeId> three = {NodeId{1}, NodeId{65}, NodeId{129}};
-  Votes votes;
+  NotedVotes votes;
   step("of the voters 1, 65 and 129, node 65 says no twice, and two strangers say no");
   for (const NodeId node : {NodeId{65}, NodeId{65}, NodeId{8}, NodeId{9}})
     votes.record(node, false);
