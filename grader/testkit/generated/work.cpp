@@ -17,6 +17,8 @@ constexpr std::uint64_t slack_bytes = 512;
 
 thread_local std::uint64_t blocks_run = 0;
 thread_local std::uint64_t bytes_touched = 0;
+thread_local std::uint64_t interrupted_block = 0;  // 0 if none is
+thread_local const std::function<void()>* on_interrupt = nullptr;
 
 std::string describe(const Meter::Reading& reading, int size) {
   return std::string(reading.operation) + ", n = " + std::to_string(size) + ": " +
@@ -67,6 +69,16 @@ void check_work(const std::function<void(Meter&)>& scenario, int size, std::sour
   }
 }
 
+void interrupt_at_block(std::uint64_t block, const std::function<void()>& call,
+                        const std::function<void()>& interrupt) {
+  const struct Disarm {
+    ~Disarm() { interrupted_block = 0; }
+  } disarm{};
+  on_interrupt = &interrupt;
+  interrupted_block = blocks_run + block;
+  call();
+}
+
 // The compiler and the linker choose these names (grader/cmake/lab_tests.cmake).
 extern "C" {
 void* __real_memmove(void* target, const void* source, std::size_t size);
@@ -74,7 +86,9 @@ void* __real_memcpy(void* target, const void* source, std::size_t size);
 void* __real_memset(void* target, int byte, std::size_t size);
 int __real_memcmp(const void* left, const void* right, std::size_t size);
 
-void __sanitizer_cov_trace_pc() { ++blocks_run; }
+void __sanitizer_cov_trace_pc() {
+  if (++blocks_run == interrupted_block) (*on_interrupt)();
+}
 
 void* __wrap_memmove(void* target, const void* source, std::size_t size) {
   bytes_touched += size;

@@ -50,4 +50,8 @@ class Meter {
 void check_work(const std::function<void(Meter&)>& scenario, int size = 200,
                 std::source_location where = std::source_location::current());
 
+// Runs `call`. If that reaches its basic block number `block`, from 1, `interrupt` runs there.
+void interrupt_at_block(std::uint64_t block, const std::function<void()>& call,
+                        const std::function<void()>& interrupt);
+
 }  // namespace testkit

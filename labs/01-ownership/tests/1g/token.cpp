@@ -4,6 +4,7 @@
 // 1g: who has the token reaches every cell of its brand, and the compiler asks to see it.
 #include <testkit/catch.hpp>
 #include <testkit/rule.hpp>
+#include <testkit/work.hpp>  // With it, this file shares a program with token_rules.cpp.
 
 #include <patina/token.hpp>
 

@@ -2,9 +2,12 @@
 // Copyright The Patina Authors
 
 // 1g: one token of a brand in the whole program, and every function of a cell asks for it.
+#include <testkit/awkward.hpp>
 #include <testkit/blame.hpp>
 #include <testkit/catch.hpp>
+#include <testkit/entry_race.hpp>
 #include <testkit/rule.hpp>
+#include <testkit/work.hpp>
 
 #include <patina/token.hpp>
 
@@ -41,6 +44,20 @@ TEST_CASE("1g.07 A second token of a brand asserts in any thread, and blames its
     second();
   }};
   CHECK(blame_of([&] { with_token(after_another); }) == line_of_second);
+  step("ask for it while a token of another brand exists too");
+  const Visit inside_another{[&] { with_token([&](auto&) { second(); }); }};
+  CHECK(blame_of([&] { with_token(inside_another); }) == line_of_second);
+  step("leave with_token by an exception that is no std::exception: the brand is free again");
+  struct Failure {};
+  CHECK_THROWS_AS(with_token(Visit{[] { throw Failure(); }}), Failure);
+  second();
+  step("use the free brand in another thread, while this thread has a token of another brand");
+  with_token([&](auto&) { std::thread(second).join(); });
+  step("after these uses, ask again for a second token while the first exists");
+  CHECK(blame_of([&] { with_token(Visit{second}); }) == line_of_second);
+  step("let a second thread overtake the first at each point of its way in: one of them asserts");
+  const WayIn enter = [](const auto& inside) { with_token([&](auto&) { inside(); }); };
+  CHECK(ending_of_entry_race(enter) == kAssertion);
 }
 
 struct CountedVisit {
@@ -53,29 +70,59 @@ TEST_CASE("1g.08 with_token calls the function itself, once, and returns its res
   step("call with_token with a function object that counts its calls");
   CHECK(with_token(visit) == 1);
   CHECK(visit.calls == 1);
+  step("return a new object from the function: it is not copied");
+  Tracked kept = with_token([](auto&) { return Tracked("kept", 7); });
+  CHECK(lives().copies == 0);
+  step("return a reference from the function: the result is a copy, and the original stays");
+  CHECK(with_token([&](auto&) -> Tracked& { return kept; }).value() == 7);
+  CHECK(kept.value() == 7);
 }
 
-TEST_CASE("1g.09 swap, replace and into_inner move the values of cells, and never copy them",
-          "[1g.09]") {
-  with_token([](auto& token) {
-    GhostCell left(Tracked("left", 1), token);
-    const GhostCell right(Tracked("right", 2), token);
-    step_about("own.token-opens", "swap two cells");
+template <class Value>
+static void check_values_move(const std::string& kind) {
+  with_token([&](auto& token) {
+    GhostCell left(Value("left", 1), token);
+    const GhostCell right(Value("right", 2), token);
+    step_about("own.token-opens", "swap two cells" + kind);
     left.swap(right, token);
     CHECK(left.borrow(token).value() == 2);
     CHECK(right.borrow(token).value() == 1);
-    step_about("own.self-move", "swap a cell with itself");
+    step_about("own.self-move", "swap a cell with itself" + kind);
     left.swap(left, token);
     CHECK(left.borrow(token).value() == 2);
-    step("count the copies that both swaps made");
+    step("count the copies that both swaps made" + kind);
     REQUIRE(lives().copies == 0);
-    step("replace the value");
-    CHECK(left.replace(Tracked("new", 3), token).value() == 2);
+    step("replace the value" + kind);
+    CHECK(left.replace(Value("new", 3), token).value() == 2);
     REQUIRE(lives().copies == 0);
-    step("give the value up with into_inner");
-    const Tracked inner = std::move(left).into_inner();
+    step("give the value up with into_inner" + kind);
+    const Value inner = std::move(left).into_inner();
     CHECK(inner.value() == 3);
     CHECK(lives().copies == 0);
+  });
+}
+
+// Its operator& does not give its address, as with the smart pointers of COM.
+struct Opaque {
+  int number = 0;
+  Opaque* operator&() const { return nullptr; }
+};
+
+TEST_CASE("1g.09 swap, replace and into_inner move the values of cells, and never copy them",
+          "[1g.09]") {
+  check_values_move<Tracked>("");
+  check_values_move<Awkward>(kAwkward);
+  with_token([](auto& token) {
+    step_about("own.self-move", "put a long string into a cell, and swap the cell with itself");
+    const std::string text(40, 'x');
+    const GhostCell cell(text, token);
+    cell.swap(cell, token);
+    CHECK(cell.borrow(token) == text);
+    step_about("own.token-opens", "swap two cells whose values overload operator&");
+    const GhostCell left(Opaque{1}, token);
+    const GhostCell right(Opaque{2}, token);
+    left.swap(right, token);
+    CHECK(left.borrow(token).number == 2);
   });
 }
 
