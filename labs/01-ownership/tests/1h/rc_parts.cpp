@@ -2,6 +2,7 @@
 // Copyright The Patina Authors
 
 // 1h: what new_cyclic and project count, and what they free.
+#include <testkit/awkward.hpp>
 #include <testkit/catch.hpp>
 #include <testkit/heap_growth.hpp>
 #include <testkit/rule.hpp>
@@ -10,6 +11,7 @@
 
 #include <optional>
 #include <stdexcept>
+#include <type_traits>
 #include <utility>
 
 using namespace testkit;
@@ -32,6 +34,16 @@ TEST_CASE("1h.13 new_cyclic calls its function once, and returns an owner like a
     step_about("own.shared-life", "drop the owner");
   }
   CHECK(lives().destroyed == 1);
+  step_about("own.in-place", "make a value that braces would turn into a list, which holds 0");
+  bool is_weak_const = false;
+  const auto made = new_cyclic<Awkward>([&]<class Given>(Given&&) {
+    is_weak_const = std::is_const_v<std::remove_reference_t<Given>>;
+    return Awkward("b", 7);
+  });
+  CHECK(made->value() == 7);
+  step_about("own.shared-const",
+             "ask whether the function got its Weak as const, so that it can't take the Weak away");
+  CHECK(is_weak_const);
 }
 
 TEST_CASE(

@@ -49,6 +49,9 @@ TEST_CASE("1h.16 Two objects overlap iff they have a byte in common, in either o
   step("ask about its first and its last byte, with the byte as the first argument");
   CHECK(overlap(bytes.word.front(), bytes.word));
   CHECK(overlap(bytes.word.back(), bytes.word));
+  step("ask about a part in the middle, which touches neither end, in both orders");
+  CHECK(overlap(bytes, bytes.word));
+  CHECK(overlap(bytes.word, bytes));
   step("ask about its neighbours, which touch it but share no byte, in both orders");
   CHECK_FALSE(overlap(bytes.word, bytes.before));
   CHECK_FALSE(overlap(bytes.word, bytes.after));
@@ -64,6 +67,19 @@ TEST_CASE("1h.17 map_split of a RefMut checks for overlap in either order, and k
   const auto twice = [](Range& range) { return std::tie(range.low, range.low); };
   CHECK(blame_of([&] { map_split(cell.borrow_mut(), part_first); }) == this_line());
   CHECK(blame_of([&] { map_split(cell.borrow_mut(), twice); }) == this_line());
+  step("split into a member and the whole as const, in both orders: a half still writes");
+  const auto const_first = [](Range& range) { return std::tie(std::as_const(range), range.high); };
+  const auto const_last = [](Range& range) { return std::tie(range.high, std::as_const(range)); };
+  CHECK(blame_of([&] { map_split(cell.borrow_mut(), const_first); }) == this_line());
+  CHECK(blame_of([&] { map_split(cell.borrow_mut(), const_last); }) == this_line());
+  step("split into parts outside the value's own bytes, as the elements of a vector are");
+  Range outside;
+  int* other = &outside.high;
+  const auto elements = [&](Range&) { return std::tie(outside.low, *other); };
+  static_cast<void>(map_split(cell.borrow_mut(), elements));
+  step("split with the same function again, which now returns one such part twice");
+  other = &outside.low;
+  CHECK(blame_of([&] { map_split(cell.borrow_mut(), elements); }) == this_line());
   step("split into two neighbours, the later one first");
   const auto backwards = [](Range& range) { return std::tie(range.high, range.low); };
   const auto halves = map_split(cell.borrow_mut(), backwards);
@@ -120,6 +136,27 @@ static void check_guard_is_used_up(const RefCell<Range>& cell, const Borrow& bor
   REQUIRE(state_of(cell) == "free");
 }
 
+// Adds guards by recursion until the count is full, since its limit is up to task 1c.
+// Returns true iff it was full already.
+template <class Guard>
+static bool check_at_full_count(Guard guard, const std::string& kind, int guards = 1) {
+  const auto another = [&] { return patina::RefAccess::another(guard, *guard); };
+  if (guards > 256) return false;  // the count has wrapped, which 1h.22 reports
+  if (guards > 120 && death_of([&] { static_cast<void>(another()); }).asserted()) {
+    // If the map of task 1c needs room in the count, then this task is not to blame.
+    const auto low = [](auto& range) -> auto& { return range.low; };
+    if (death_of([&] { static_cast<void>(std::move(guard).map(low)); }).asserted()) return false;
+    step("narrow a " + kind + " with filter_map while the 8-bit count is full: it needs no more");
+    CHECK(filter_map(std::move(guard), kHigh).has_value());
+    return true;
+  }
+  if (check_at_full_count(another(), kind, guards + 1)) {
+    step("split a " + kind + " while the 8-bit count has room for one more guard: that is enough");
+    static_cast<void>(map_split(std::move(guard), kEnds));
+  }
+  return false;
+}
+
 TEST_CASE(
     "1h.19 map_split and filter_map take over the guard's borrow if they succeed, and only then",
     "[1h.19]") {
@@ -128,6 +165,9 @@ TEST_CASE(
   const auto write = [&] { return cell.borrow_mut(); };
   check_guard_is_used_up(cell, read, "Ref");
   check_guard_is_used_up(cell, write, "RefMut");
+  const RefCell<Range, std::int8_t> small(Range{});
+  check_at_full_count(small.borrow(), "Ref");
+  check_at_full_count(small.borrow_mut(), "RefMut");
 }
 
 TEST_CASE("1h.20 map_split and filter_map call their function once", "[1h.20]") {
