@@ -20,7 +20,7 @@ namespace testkit {
 
 using WayIn = std::function<void(const std::function<void()>& inside)>;
 
-// kAssertion if each race ends with one, or else how the first other race ended.
+// kAssertion if each race ends with one; otherwise how the first other race ended.
 std::string ending_of_entry_race(const WayIn& enter);
 
 }  // namespace testkit
