@@ -2,6 +2,7 @@
 // Copyright The Patina Authors
 
 // 1e: every function of a Result on an lvalue, which keeps its content, and on an rvalue.
+#include <testkit/awkward.hpp>
 #include <testkit/blame.hpp>
 #include <testkit/catch.hpp>
 
@@ -77,6 +78,14 @@ TEST_CASE("1e.24 A copy or a move of a Result holds the same half, and so does t
     CHECK(content_of(moved) == half + " 7");
     CHECK(content_of(source) == "moved-from " + half);
   }
+  using Both = Result<Awkward, Awkward>;
+  step(std::string("move a value and an error, and take them by value_or and error_or") + kAwkward);
+  const int copies_before = lives().copies;
+  Both good(std::in_place, "value", 1);
+  Both bad(unexpect, "error", 2);
+  CHECK(Both(std::move(good)).value_or(Awkward("substitute")).value() == 1);
+  CHECK(Both(std::move(bad)).error_or(Awkward("substitute")).value() == 2);
+  CHECK(lives().copies == copies_before);
 }
 
 TEST_CASE("1e.25 Assignment copies from an lvalue and moves from an rvalue, between any two halves",
@@ -123,6 +132,13 @@ TEST_CASE("1e.26 value_or and error_or move out of an rvalue, and leave an lvalu
   CHECK(bad.error_or(substitute).value() == 2);
   CHECK(content_of(good) == "value 1");
   CHECK(content_of(bad) == "error 2");
+  step(
+      "pass an rvalue substitute that is not needed, to lvalues and rvalues: it is not moved from");
+  static_cast<void>(good.value_or(std::move(substitute)));
+  static_cast<void>(bad.error_or(std::move(substitute)));
+  static_cast<void>(with_value(1).value_or(std::move(substitute)));
+  static_cast<void>(with_error(2).error_or(std::move(substitute)));
+  CHECK(substitute.value() == 9);
 }
 
 // These take their argument by value: they copy an lvalue, and move from an rvalue.
@@ -195,6 +211,10 @@ TEST_CASE("1e.29 A chain calls its function exactly once, also where a value is 
   CHECK(Done().or_else(fail_again).transform_error(renumber).has_value());
   CHECK(Done(unexpected(8)).or_else(fail_again).transform_error(renumber).error() == 2);
   CHECK(calls == 2);
+  step("call and_then twice with a function object that counts: the object itself is called");
+  auto next = [number = 0]() mutable -> Result<int, int> { return ++number; };
+  CHECK(Done().and_then(next).value() == 1);
+  CHECK(Done().and_then(next).value() == 2);
 }
 
 // NOLINTEND(bugprone-use-after-move)

@@ -3,10 +3,12 @@
 
 // 1e: assignment, swap and emplace between all pairs of halves, also when a constructor throws.
 #include <testkit/catch.hpp>
+#include <testkit/rule.hpp>
 
 #include <patina/result.hpp>
 
-#include <stdexcept>
+#include <initializer_list>
+#include <limits>
 #include <string>
 #include <utility>
 
@@ -45,43 +47,73 @@ TEST_CASE("1e.30 If the half stays the same, assignment uses T's or E's own assi
   }
 }
 
-// Its copy throws. So does its move, unless kMovesSafely. Its assignments do not throw.
-template <bool kMovesSafely>
+struct Refusal {};  // an exception need not be a std::exception
+
+// This many calls of Risky's throwing constructors still succeed. All later ones throw.
+static int successes_left = 0;
+
+// Its move and its copy may throw, unless they are declared safe. Its assignments do not throw.
+template <bool kMovesSafely, bool kCopiesSafely = false>
 struct Risky : Tracked {
   using Tracked::Tracked;
-  Risky(const Risky& other) : Tracked(other) { throw std::runtime_error("the copy failed"); }
-  Risky(Risky&&) noexcept
-    requires kMovesSafely
-  = default;
+  Risky(std::initializer_list<Risky>) : Tracked("a list, made by braces") {}
+  Risky(const Risky& other) noexcept(kCopiesSafely)
+      : Tracked(kCopiesSafely ? other : take_risk(other)) {}
+  Risky(Risky&& other) noexcept(kMovesSafely)  // NOLINT(performance-noexcept-move-constructor)
+      : Tracked(std::move(kMovesSafely ? other : take_risk(other))) {}
   Risky& operator=(const Risky&) = default;
+
+  static auto& take_risk(auto& source) {
+    if (successes_left == 0) throw Refusal();
+    --successes_left;
+    return source;
+  }
 };
 
-// Assigns `source` over `target` and expects an exception, after which nothing has changed.
-template <class Target, class Source>
-static void check_assignment_fails(Target& target, Source&& source) {
-  const std::string before = held_by(target);
-  const int alive_before = lives().alive;
-  CHECK_THROWS_AS(target = std::forward<Source>(source), std::runtime_error);
-  REQUIRE(held_by(target) == before);
-  CHECK(lives().alive == alive_before);
+// Assigns one half over the other. The first constructor that may throw does so, then the second,
+// and so on, until the assignment succeeds.
+template <class Either>
+static void check_each_failure(bool over_value, bool moves, const std::string& kind) {
+  for (int successes = 0; successes < 10; ++successes) {
+    Either good(std::in_place, "value", 1);
+    Either bad(unexpect, "error", 2);
+    Either& target = over_value ? good : bad;
+    Either& source = over_value ? bad : good;
+    const std::string old_content = held_by(target);
+    const std::string new_content = held_by(source);
+    const int copies_before = lives().copies;
+    step((moves ? "move-assign " : "copy-assign ") + new_content + " over " + old_content + "; " +
+         kind + " may throw, and attempt " + std::to_string(successes + 1) + " does");
+    successes_left = successes;
+    try {
+      moves ? target = std::move(source) : target = source;
+    } catch (const Refusal&) {
+      REQUIRE(lives().alive == 2);
+      REQUIRE(held_by(target) == old_content);
+      continue;
+    }
+    step_about("result.copy-or-move",
+               "nothing was thrown: look at the new half (braces would make a list that holds 0)");
+    REQUIRE(held_by(target) == new_content);
+    if (moves) REQUIRE(lives().copies == copies_before);
+    if (!moves) REQUIRE(held_by(source) == new_content);
+    return;
+  }
+  check(false, "an assignment succeeds if no constructor throws");
 }
 
 TEST_CASE("1e.31 If assignment throws, a Result keeps its old half, whichever half can throw",
           "[1e.31]") {
-  step("copy-assign an error whose copy throws, but whose move is noexcept, over a value");
-  Result<Tracked, Risky<true>> value(std::in_place, "value", 1);
-  const Result<Tracked, Risky<true>> error(unexpect, "error", 2);
-  check_assignment_fails(value, error);
-  step("copy-assign, then move-assign, an error whose copy and move throw over a value");
-  Result<Tracked, Risky<false>> safe_value(std::in_place, "value", 3);
-  Result<Tracked, Risky<false>> risky_error(unexpect, "error", 4);
-  check_assignment_fails(safe_value, std::as_const(risky_error));
-  check_assignment_fails(safe_value, std::move(risky_error));
-  step("copy-assign, then move-assign, a value whose copy and move throw over an error");
-  Result<Risky<false>, Tracked> safe_error(unexpect, "error", 5);
-  Result<Risky<false>, Tracked> risky_value(std::in_place, "value", 6);
-  check_assignment_fails(safe_error, std::as_const(risky_value));
-  check_assignment_fails(safe_error, std::move(risky_value));
+  using RiskyError = Result<Risky<true>, Risky<false>>;
+  using RiskyValue = Result<Risky<false>, Risky<true>>;
+  using RiskyMove = Result<Risky<false, true>, Risky<true>>;
+  for (const bool moves : {false, true}) {
+    for (const bool over_value : {true, false}) {
+      check_each_failure<RiskyError>(over_value, moves, "each copy and E's move");
+      check_each_failure<RiskyValue>(over_value, moves, "each copy and T's move");
+      check_each_failure<RiskyMove>(over_value, moves, "only E's copy and T's move");
+    }
+  }
 }
 
 // Its move may throw, as far as the compiler knows, but never does.
@@ -95,18 +127,19 @@ template <class Either>
 static void check_swap_fails() {
   Either good(std::in_place, "value", 1);
   Either bad(unexpect, "error", 2);
-  CHECK_THROWS_AS(good.swap(bad), std::runtime_error);
+  successes_left = 0;
+  CHECK_THROWS_AS(good.swap(bad), Refusal);
   REQUIRE(held_by(good) + ", " + held_by(bad) == "value 1, error 2");
-  CHECK_THROWS_AS(bad.swap(good), std::runtime_error);
+  CHECK_THROWS_AS(bad.swap(good), Refusal);
   REQUIRE(held_by(good) + ", " + held_by(bad) == "value 1, error 2");
   CHECK(lives().alive == 2);
 }
 
 TEST_CASE("1e.32 If a move throws in swap, both Results hold what they held", "[1e.32]") {
   step("swap a value whose move throws with an error, in both directions");
-  check_swap_fails<Result<Risky<false>, Tracked>>();
+  check_swap_fails<Result<Risky<false>, Risky<true>>>();
   step("swap an error whose move throws with a value, in both directions");
-  check_swap_fails<Result<Tracked, Risky<false>>>();
+  check_swap_fails<Result<Risky<true>, Risky<false>>>();
 }
 
 template <class Either>
@@ -140,6 +173,11 @@ TEST_CASE("1e.33 swap and assignment work between all halves, also if one move i
   check_exchanges<Result<Tracked, Cautious>>(", where E's move is not noexcept");
 }
 
+// Notes how many objects live when it is made, itself included.
+struct Census : Tracked {
+  Census() noexcept : Tracked("census") { set(lives().alive); }
+};
+
 TEST_CASE("1e.34 emplace destroys the half that was held, and returns the new value", "[1e.34]") {
   Result<Tracked, Tracked> result(unexpect, "error", 1);
   step("emplace a value over an error");
@@ -157,6 +195,15 @@ TEST_CASE("1e.34 emplace destroys the half that was held, and returns the new va
   done.emplace();
   CHECK(done.has_value());
   CHECK(lives().alive == 1);
+  Result<Census, Tracked> counted(unexpect, "error", 5);
+  const int alive_before = lives().alive;
+  const int made_before = lives().made;
+  step_about(
+      "own.in-place",
+      "emplace over an error, then over a value: the old half dies first, and one T is made");
+  CHECK(counted.emplace().value() == alive_before);
+  CHECK(counted.emplace().value() == alive_before);
+  CHECK(lives().made - made_before == 2);
 }
 
 TEST_CASE("1e.35 == compares the contents of two values, and of two errors", "[1e.35]") {
@@ -177,6 +224,16 @@ TEST_CASE("1e.35 == compares the contents of two values, and of two errors", "[1
   CHECK((Done() == Done()));
   CHECK_FALSE((Done() == Done(unexpect, 0)));
   CHECK_FALSE((Done(unexpect, 7) == Done(unexpect, 8)));
+  using Real = Result<double, double>;
+  constexpr double kNotANumber = std::numeric_limits<double>::quiet_NaN();
+  step("compare a Result with itself whose value or error is NaN, which is not equal to itself");
+  for (const Real& real : {Real(kNotANumber), Real(unexpect, kNotANumber)}) {
+    const Real& itself = real;
+    CHECK_FALSE((real == itself));
+  }
+  step("compare 0.0 with -0.0, which are equal although their bytes differ");
+  CHECK((Real(0.0) == Real(-0.0)));
+  CHECK((Real(unexpect, 0.0) == Real(unexpect, -0.0)));
 }
 
 // NOLINTEND(bugprone-use-after-move)

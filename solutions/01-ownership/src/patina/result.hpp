@@ -121,7 +121,7 @@ class [[nodiscard]] Result {
 
   // ENSURES: if the state changes from value to error, or back, and a constructor throws, this
   // Result keeps its old content (as reinit-expected does, [expected.object.assign]). If the state
-  // does not change, T's or E's own assignment does the work, even on itself.
+  // does not change, T's or E's own assignment does the work. Self-assignment is allowed.
   Result& operator=(const Result& other)
     requires std::copyable<Value> && std::copyable<E> && changes_safely
   {
