@@ -56,6 +56,29 @@ TEST_CASE("2i.01 Either the owner or a thief gets the last item, never both", "[
     got += pop_all(deque);
     check(got + stolen == 2, "no item is lost");
   });
+  step("let both compete for one item, and then push another one, whoever has won");
+  explore::explore({.executions_max = 1000}, [] {
+    Item first, second;
+    Deque<Item> deque(2);
+    deque.push(&first);
+    thread thief([&] { steal_all(deque); });
+    if (Item* const item = deque.pop()) item->take();
+    thief.join();
+    deque.push(&second);
+    check(deque.pop() == &second, "the next item that is pushed can be popped");
+  });
+  step("let two thieves steal once each, with two items there");
+  explore::explore({.executions_max = 1000}, [] {
+    Item items[2];
+    Deque<Item> deque(2);
+    for (Item& item : items) deque.push(&item);
+    const auto steal = [&] {
+      check(!deque.steal().is_empty(), "deque.ends", "a thief that loses says retry, not empty");
+    };
+    thread thief(steal);
+    steal();
+    thief.join();
+  });
 }
 
 TEST_CASE("2i.02 A thief sees everything that the owner did before the push", "[2i.02]") {

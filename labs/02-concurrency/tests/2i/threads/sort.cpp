@@ -111,6 +111,25 @@ TEST_CASE("2i.11 If a comparison throws, sort passes the exception on, and no it
     for (std::size_t i = 0; i < items.size(); ++i) wrong += items[i] != static_cast<int>(i);
     REQUIRE(wrong == 0);
   }
+  for (const std::size_t size : {7U, 80U}) {
+    step("sort " + std::to_string(size) + " numbers, and throw at every comparison in turn");
+    std::vector<int> all(size);
+    std::iota(all.begin(), all.end(), 0);
+    bool has_ended = false;
+    for (std::uint64_t at = 1; !has_ended; ++at) {
+      std::vector<int> items(size);
+      for (std::size_t i = 0; i < size; ++i) items[i] = all[(i * 37 + 3) % size];
+      comparisons = at;
+      try {
+        parallel_sort(items, less_until_it_throws);
+        has_ended = true;
+      } catch (const std::runtime_error&) {
+      }
+      std::sort(items.begin(), items.end());
+      if (items != all) step("throw at comparison " + std::to_string(at));
+      REQUIRE(items == all);
+    }
+  }
 }
 
 TEST_CASE("2i.10 An owner and two thieves together get each item once", "[2i.10]") {
@@ -172,6 +191,8 @@ static bool hostile_less(int a, int b) {
   return left < right;
 }
 
+static bool hostile_greater(int left, int right) { return hostile_less(right, left); }
+
 TEST_CASE("2i.12 Even an order that makes every pivot a bad one takes O(n log n) comparisons",
           "[2i.12]") {
   constexpr int size = 1 << 13;
@@ -181,6 +202,11 @@ TEST_CASE("2i.12 Even an order that makes every pivot a bad one takes O(n log n)
   CHECK(adversary.calls < 8 * 13 * size);  // 8 n log n
   const auto by_value = [](int a, int b) { return adversary.value(a) < adversary.value(b); };
   check(std::is_sorted(items.begin(), items.end(), by_value), "the items are sorted");
+  step("sort in descending order, so that every pivot is one of the last items");
+  items = adversary.begin(size, 0);
+  parallel_sort(items, hostile_greater);
+  CHECK(adversary.calls < 8 * 13 * size);
+  check(std::is_sorted(items.rbegin(), items.rend(), by_value), "the items are sorted");
 }
 
 static bool boxed_less(const std::unique_ptr<int>& a, const std::unique_ptr<int>& b) {
