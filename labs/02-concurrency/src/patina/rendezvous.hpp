@@ -9,7 +9,8 @@
 //
 // A message goes directly from the sender to the receiver, and send returns when it was received.
 // try_send succeeds only if a receiver is waiting, and try_recv only if a sender is waiting. Length
-// and capacity are 0: the channel is always empty, and always full.
+// and capacity are 0: the channel is always empty, and always full. If several offers wait, even of
+// one select, a partner may meet any one of them.
 // Invariants: a waiting thread is in the line of its side, with an offer. An offer is met only
 // once. The thread that comes second makes the exchange, under the lock. When one side is gone,
 // every thread in the other side's line is told. Lock: it guards both lines and both flags. The

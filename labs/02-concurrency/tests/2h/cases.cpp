@@ -10,6 +10,7 @@
 
 #include <array>
 #include <chrono>
+#include <memory>
 #include <utility>
 
 using namespace testkit;
@@ -32,6 +33,17 @@ TEST_CASE("2h.02 A try without a buffer and without a partner gives its message 
   CHECK(receiver.len() == 0);
   CHECK(sender.is_full());
   CHECK(receiver.is_empty());
+  step("try to send a unique_ptr, which a move would leave empty");
+  auto boxes = rendezvous<std::unique_ptr<int>>();
+  const auto full = boxes.sender.try_send(std::make_unique<int>(7));
+  check(!full && full.error().message != nullptr, "a refused message comes back whole");
+  const auto late = boxes.sender.send_until(std::make_unique<int>(7), long_ago);
+  check(!late && late.error().message != nullptr, "a late message comes back whole");
+  step("drop the receiver, and try again");
+  { const auto gone = std::move(boxes.receiver); }
+  const auto lost = boxes.sender.try_send(std::make_unique<int>(7));
+  REQUIRE(outcome(lost) == "disconnected");
+  check(lost.error().message != nullptr, "a message without a receiver comes back whole");
 }
 
 TEST_CASE("2h.06 If several cases are ready, select does one, and the others change nothing",
@@ -125,6 +137,11 @@ TEST_CASE("2h.14 A channel of after() brings one message, one of never() none, a
   step("wait for less than no time, and make a clock without a period");
   CHECK(outcome(after(std::chrono::seconds(-1)).try_recv()) == "done");
   CHECK(death_of([] { static_cast<void>(tick(std::chrono::seconds(0))); }).asserted());
+  step("ask for a message that is due, with a deadline that is over");
+  const std::chrono::seconds no_time(0);
+  CHECK(outcome(after(no_time).recv_until(long_ago)) == "done");
+  CHECK(outcome(after(no_time).recv_until(before)) == "done");
+  CHECK(select_until(long_ago, on_recv(after(no_time), ignore)) == 0U);
   step("ask those whose time has not come");
   CHECK(outcome(after(std::chrono::years(1)).try_recv()) == "empty");
   CHECK(outcome(after(std::chrono::hours::max()).try_recv()) == "empty");

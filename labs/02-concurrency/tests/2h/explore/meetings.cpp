@@ -11,7 +11,9 @@
 #include <patina/ticks.hpp>
 
 #include <chrono>
+#include <functional>
 #include <utility>
+#include <vector>
 
 using namespace testkit;
 using namespace patina;
@@ -136,6 +138,20 @@ TEST_CASE("2h.24 A select wakes for the earliest of its clocks, and for room in 
   });
 }
 
+// With these options, a thread that sleeps stays in line, and every other thread sees it there.
+static const explore::Options sleeping_line{.plan = explore::Plan::pct,
+                                            .memory = explore::Memory::sequential,
+                                            .executions_max = 100,
+                                            .spurious_max = 0};
+
+// Starts `count` threads, and returns when all of them sleep in `wait`.
+static std::vector<rt::thread> line_up(int count, const std::function<void()>& wait) {
+  std::vector<rt::thread> line;
+  for (int i = 0; i < count; ++i) line.emplace_back([wait] { wait(); });
+  explore::await_sleep_of_others();
+  return line;
+}
+
 TEST_CASE("2h.25 When one side is gone, every thread that waits on the other side is told",
           "[2h.25]") {
   step("let two threads wait to receive, and drop the only sender");
@@ -149,6 +165,26 @@ TEST_CASE("2h.25 When one side is gone, every thread that waits on the other sid
     { const auto gone = std::move(sender); }
     one.join();
     other.join();
+  });
+  step("let three threads wait to receive, send one message, and drop the sender at once");
+  explore::explore(sleeping_line, [] {
+    auto channel = rendezvous<int>();
+    rt::atomic<int> met{0};
+    auto line = line_up(3, [&] { met += channel.receiver.recv() ? 1 : 0; });
+    check(channel.sender.send(7).has_value(), "a receiver waits");
+    { const auto gone = std::move(channel.sender); }
+    for (rt::thread& thread : line) thread.join();
+    check(met == 1, "meet.both-agree", "one receiver has the message");
+  });
+  step("let three threads wait to send, receive one message, and drop the receiver at once");
+  explore::explore(sleeping_line, [] {
+    auto channel = rendezvous<int>();
+    rt::atomic<int> met{0};
+    auto line = line_up(3, [&] { met += channel.sender.send(7) ? 1 : 0; });
+    check(channel.receiver.recv().has_value(), "a sender waits");
+    { const auto gone = std::move(channel.receiver); }
+    for (rt::thread& thread : line) thread.join();
+    check(met == 1, "meet.both-agree", "one send has succeeded");
   });
 }
 
@@ -169,5 +205,29 @@ TEST_CASE("2h.26 try_send meets a receiver that waits, and try_recv a sender tha
     rt::thread other([&] { check(channel.sender.send(8).has_value(), "there is a receiver"); });
     while (channel.receiver.try_recv().value_or(-1) != 8) rt::this_thread::yield();
     other.join();
+  });
+  step("let four threads wait to receive, and meet them without waiting, one right after another");
+  explore::explore(sleeping_line, [] {
+    const auto channel = rendezvous<int>();
+    const auto& sender = channel.sender;
+    auto line = line_up(4, [&] { check(channel.receiver.recv().has_value(), "a message comes"); });
+    check(sender.send_until(1, {}).has_value(), "a send after its deadline meets a receiver");
+    check(sender.try_send(2).has_value(), "try_send meets a receiver that still waits");
+    check(try_select(on_send(sender, 3, ignore)) == 0U, "try_select meets a waiting receiver");
+    check(select_until({}, on_send(sender, 4, ignore)) == 0U, "a late select meets a receiver");
+    check(outcome(sender.try_send(5)) == "full", "no receiver is met twice");
+    for (rt::thread& thread : line) thread.join();
+  });
+  step("do the same with four threads that wait to send");
+  explore::explore(sleeping_line, [] {
+    const auto channel = rendezvous<int>();
+    const auto& receiver = channel.receiver;
+    auto line = line_up(4, [&] { check(channel.sender.send(7).has_value(), "a receiver comes"); });
+    check(receiver.recv_until({}).has_value(), "a receive after its deadline meets a sender");
+    check(receiver.try_recv().has_value(), "try_recv meets a sender that still waits");
+    check(try_select(on_recv(receiver, ignore)) == 0U, "try_select meets a waiting sender");
+    check(select_until({}, on_recv(receiver, ignore)) == 0U, "a late select meets a sender");
+    check(outcome(receiver.try_recv()) == "empty", "no sender is met twice");
+    for (rt::thread& thread : line) thread.join();
   });
 }

@@ -4,6 +4,7 @@
 // 2h: a select sleeps for several channels and beside others, and leaves nothing behind.
 #include <testkit/catch.hpp>
 #include <testkit/explore.hpp>
+#include <testkit/rule.hpp>
 
 #include <patina/rendezvous.hpp>
 #include <patina/rt/thread.hpp>
@@ -84,6 +85,21 @@ TEST_CASE("2h.19 A select does one case, whether it reads a buffer or another th
     first.join();
     second.join();
   });
+  step_about("select.fair",
+             "select_biased from a full buffer and a waiting sender, in both orders");
+  explore::explore(
+      {.memory = explore::Memory::sequential, .executions_max = 20, .spurious_max = 0}, [] {
+        const auto buffered = bounded<int>(2);
+        const auto direct = rendezvous<int>();
+        for (int i = 0; i < 2; ++i) check(buffered.sender.send(i).has_value(), "there is room");
+        rt::thread thread([&] { check(direct.sender.send(1).has_value(), "it is received"); });
+        explore::await_sleep_of_others();
+        auto from_buffer = on_recv(buffered.receiver, ignore);
+        auto from_sender = on_recv(direct.receiver, ignore);
+        check(select_biased(from_buffer, from_sender) == 0, "the buffer is first, so it is chosen");
+        check(select_biased(from_sender, from_buffer) == 0, "the sender is first, so it is chosen");
+        thread.join();
+      });
 }
 
 TEST_CASE("2h.13 after sends its message when its time is over, and this wakes a select",
@@ -101,6 +117,22 @@ TEST_CASE("2h.13 after sends its message when its time is over, and this wakes a
     check(rt::clock::now() >= got->due, "it does not come before that");
     check(outcome(timeout.try_recv()) == "empty", "it comes once");
   });
+  step_about("select.looks-before-giving-up", "select for 5 ms from a clock that is due in 5 ms");
+  explore::explore({.executions_max = 20}, [] {
+    const std::chrono::milliseconds time(5);
+    check(select_for(time, on_recv(after(time), ignore)) == 0U,
+          "a select that wakes at its deadline takes a case that is ready");
+  });
+  step_about("select.fair", "40 times: sleep in a select whose two clocks are due together");
+  explore::explore({.plan = explore::Plan::random, .executions_max = 2}, [] {
+    const std::chrono::milliseconds time(5);
+    std::size_t second_wins = 0;
+    for (int i = 0; i < 40; ++i)
+      second_wins += select(on_recv(after(time), ignore), on_recv(after(time), ignore));
+    check(second_wins > 0 && second_wins < 40, "each of the two cases is taken sometimes");
+    check(select_biased(on_recv(after(time), ignore), on_recv(after(time), ignore)) == 0,
+          "select_biased takes the first one");
+  });
 }
 
 TEST_CASE("2h.15 Each tick goes to one receiver, one period after the previous tick", "[2h.15]") {
@@ -109,8 +141,13 @@ TEST_CASE("2h.15 Each tick goes to one receiver, one period after the previous t
     const auto start = rt::clock::now();
     const auto clock = tick(std::chrono::milliseconds(5));
     std::optional<Tick> theirs;
-    rt::thread thread([&] { theirs = clock.recv().value(); });
-    const Tick mine = clock.recv().value();
+    const auto receive = [&] {
+      const auto message = clock.recv();
+      check(message.has_value(), "recv waits for the next tick if another thread takes this one");
+      return message.value_or(Tick{});
+    };
+    rt::thread thread([&] { theirs = receive(); });
+    const Tick mine = receive();
     thread.join();
     check(mine != *theirs, "no tick is received twice");
     check(std::min(mine.due, theirs->due) == start + std::chrono::milliseconds(5),
@@ -139,6 +176,24 @@ TEST_CASE("2h.21 A select that sleeps learns that the other side of its channel 
     rt::thread thread(
         [gone = std::move(receiver)]() mutable { const auto dies = std::move(gone); });
     check(select(on_send(sender, 2, ignore), on_recv(never<int>(), ignore)) == 0, "it is told");
+    thread.join();
+  });
+  step("select from a channel without a buffer, and drop its last sender in another thread");
+  explore::explore({.executions_max = 500}, [] {
+    auto [sender, receiver] = rendezvous<int>();
+    rt::thread thread([gone = std::move(sender)]() mutable { const auto dies = std::move(gone); });
+    const auto chosen = select(on_recv(never<int>(), ignore), on_recv(receiver, ignore));
+    check(chosen == 1, "the case of the disconnected channel is chosen");
+    thread.join();
+  });
+  step("select a send without a buffer, and drop the last receiver in another thread");
+  explore::explore({.executions_max = 500}, [] {
+    auto [sender, receiver] = rendezvous<int>();
+    rt::thread thread(
+        [gone = std::move(receiver)]() mutable { const auto dies = std::move(gone); });
+    const auto hear = [](const auto& sent) { check(!sent, "the message comes back"); };
+    const auto chosen = select(on_recv(never<int>(), ignore), on_send(sender, 2, hear));
+    check(chosen == 1, "the case of the disconnected channel is chosen");
     thread.join();
   });
 }
