@@ -13,8 +13,8 @@
 //
 // Invariants: `room` counts the places that are neither filled nor promised. So messages, promises
 // and room together always equal the capacity, and there is no room while a send is in line.
-// Thread rule: callable from any thread. No task is woken, and no message is destroyed, under the
-// lock.
+// Thread rule: callable from any thread. No task is woken, and no message or Waker is destroyed,
+// under the lock.
 #pragma once
 
 #include <patina/async/context.hpp>

@@ -88,6 +88,27 @@ TEST_CASE("2k.06 A send waits while the channel is full, and waiting sends get r
   CHECK(third.poll() == Sending::sent);
   CHECK(next(receiver) == 3);
   CHECK(late.poll() == Sending::sent);
+  step("let three wait, and poll them again, the last one first and with other Wakers");
+  Sending line[] = {Sending(sender, 5), Sending(sender, 6), Sending(sender, 7)};
+  for (Sending& one : line) REQUIRE(one.poll() == Sending::waits);
+  const FlagWaker other_task;
+  Context context(other_task.waker());
+  for (const int place : {2, 1, 0}) REQUIRE_FALSE(line[place].future->poll(context).is_ready());
+  step("receive three times: the first polls have decided the order");
+  for (const int place : {0, 1, 2}) {
+    CHECK(next(receiver) == 4 + place);
+    REQUIRE(line[place].poll() == Sending::sent);
+  }
+  step("empty a channel for two while a send waits: afterwards it still has room for two");
+  auto wider = async_bounded<MoveOnly>(2);
+  for (int round = 0; round < 2; ++round) {
+    for (int i = 1; i <= 2; ++i) REQUIRE(Sending(wider.sender, i).poll() == Sending::sent);
+    Sending waiting(wider.sender, 3);
+    REQUIRE(waiting.poll() == Sending::waits);
+    for (int i = 1; i <= 2; ++i) CHECK(next(wider.receiver) == i);
+    CHECK(waiting.poll() == Sending::sent);
+    CHECK(next(wider.receiver) == 3);
+  }
 }
 
 TEST_CASE("2k.07 A send that is dropped has sent nothing, and gives up its place and its room",

@@ -75,6 +75,18 @@ TEST_CASE("2k.02 The lock goes to the next task in line, and no other task gets 
   REQUIRE(third.poll());
   third.guard.reset();
   CHECK(late.poll());
+  step("let three wait, and poll them again, the last one first and with other Wakers");
+  Asker line[] = {Asker(mutex), Asker(mutex), Asker(mutex)};
+  for (Asker& one : line) REQUIRE_FALSE(one.poll());
+  const FlagWaker other_task;
+  Context context(other_task.waker());
+  for (const int place : {2, 1, 0}) REQUIRE_FALSE(line[place].locking->poll(context).is_ready());
+  step("drop each guard in turn: the first polls have decided the order");
+  late.guard.reset();
+  for (Asker& one : line) {
+    REQUIRE(one.poll());
+    one.guard.reset();
+  }
 }
 
 TEST_CASE("2k.03 A dropped waiter gives up its place, and also the lock if it has it already",

@@ -53,6 +53,26 @@ TEST_CASE("2k.10 join waits for every child, also for a child that is spawned me
   Executor executor(time);
   CHECK(executor.block_on(joins_all(executor)) == "abd");
   CHECK(time.now().time_since_epoch() == 35ms);
+  step("join an empty scope, and then twice: spawn a child into it, and join again");
+  Log log;
+  TaskScope scope(executor);
+  executor.block_on(scope.join());
+  for (const char* expected : {"a", "aa"}) {
+    scope.spawn(writes_after(10ms, 'a', log));
+    executor.block_on(scope.join());
+    CHECK(log == expected);
+  }
+  step("spawn a child after the last one has woken the join, and before the join is polled");
+  const patina::FlagWaker flag;
+  patina::Context context(flag.waker());
+  auto join = scope.join();
+  for (int round = 0; round < 2; ++round) {
+    scope.spawn(patina::yield_now());
+    REQUIRE_FALSE(join.poll(context).is_ready());
+    const int wakes_before = flag.wakes();
+    executor.run_until_stalled();
+    CHECK(flag.wakes() > wakes_before);
+  }
 }
 
 static Task<> holds(Tracked value, std::chrono::milliseconds delay, Log& log) {
@@ -107,6 +127,14 @@ TEST_CASE("2k.12 A child that fails asks the others to stop; join waits for them
   VirtualTime time;
   Executor executor(time);
   CHECK(executor.block_on(catches(executor)) == "stopping, tidy, the first failure");
+  step("request a stop first; one child fails after 10 ms, and another one ends after 20 ms");
+  Log log;
+  TaskScope scope(executor);
+  scope.spawn(fails_after(10ms));
+  scope.spawn(writes_after(20ms, 'a', log));
+  scope.request_stop();
+  CHECK_THROWS_AS(executor.block_on(scope.join()), std::runtime_error);
+  CHECK(log == "a");
 }
 
 static Task<> fails_second() {
@@ -130,6 +158,11 @@ TEST_CASE(
   step("run until two children have failed, and only then join");
   executor.block_on(patina::sleep_for(30ms));
   CHECK_THROWS_AS(executor.block_on(scope.join()), std::runtime_error);
+  step("let the only child of another scope fail: children that come later must stop too");
+  TaskScope other(executor);
+  other.spawn(fails_after(1ms));
+  executor.block_on(patina::sleep_for(5ms));
+  CHECK(other.stop_token().stop_requested());
 }
 
 TEST_CASE("2k.28 join and stopped wake the Waker of their latest poll", "[2k.28]") {

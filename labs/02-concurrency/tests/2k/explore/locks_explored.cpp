@@ -9,6 +9,7 @@
 #include <patina/async_channel.hpp>
 #include <patina/async_mutex.hpp>
 
+#include <functional>
 #include <memory>
 #include <optional>
 #include <utility>
@@ -33,6 +34,22 @@ struct Eager final : patina::Wakeable {
   bool has_lock = false;
 };
 
+// Runs `action` when it is woken, and when its last Waker is destroyed.
+struct Reentrant final : patina::Wakeable {
+  explicit Reentrant(std::function<void()> to_run) : action(std::move(to_run)) {}
+  ~Reentrant() override { action(); }
+  void wake() noexcept override { action(); }
+  std::function<void()> action;
+};
+
+// Leaves the only Waker of a new Reentrant with a future that has to wait.
+template <class Future>
+static void wait_as_task(Future& future, std::function<void()> action) {
+  const Waker only(patina::CountedPtr<Reentrant>::make(std::move(action)));
+  Context context(only);
+  testkit::check(!future.poll(context).is_ready(), "the future has to wait");
+}
+
 TEST_CASE("2k.20 Nobody is woken while a lock is held inside", "[2k.20]") {
   step("drop a guard: who is woken takes the lock at once, in the same thread");
   explore::explore([] {
@@ -45,6 +62,19 @@ TEST_CASE("2k.20 Nobody is woken while a lock is held inside", "[2k.20]") {
     testkit::check(eager->has_lock, "it had the lock");
     eager->locking.reset();
     testkit::check(mutex.try_lock().has_value(), "and gave it back");
+  });
+  step("drop a future that was handed the lock: the next task takes the lock within its wake");
+  explore::explore([] {
+    AsyncMutex<int> mutex(0);
+    auto guard = mutex.try_lock();
+    std::optional dropped(mutex.lock());
+    wait_as_task(*dropped, [] {});
+    auto eager = patina::CountedPtr<Eager>::make(mutex);
+    eager->poll();
+    guard.reset();
+    dropped.reset();
+    testkit::check(eager->has_lock, "async.hand-over", "the next task has got the lock");
+    eager->locking.reset();
   });
 }
 
@@ -70,6 +100,36 @@ TEST_CASE("2k.21 A Waker that is replaced dies when no lock is held inside", "[2
     const Waker other(patina::CountedPtr<Curious>::make(mutex));
     Context context(other);
     testkit::check(!locking.poll(context).is_ready(), "it still waits");
+  });
+  step("drop a waiting future, and hand the lock to another: each Waker's end calls try_lock");
+  explore::explore([] {
+    AsyncMutex<int> mutex(0);
+    const auto use = [&] { static_cast<void>(mutex.try_lock()); };
+    auto guard = mutex.try_lock();
+    std::optional first(mutex.lock()), second(mutex.lock());
+    wait_as_task(*first, use);
+    wait_as_task(*second, use);
+    first.reset();
+    guard.reset();
+  });
+  step("replace the Wakers of a recv and of a send: each Waker's end uses the channel");
+  explore::explore([] {
+    bool is_in_use = true;  // a channel may keep a Waker until its own end
+    auto channel = patina::async_bounded<int>(1);
+    const auto use = [&] {
+      if (is_in_use) static_cast<void>(channel.sender.try_send(0));
+    };
+    auto receiving = channel.receiver.recv();
+    wait_as_task(receiving, use);
+    const Waker other(patina::CountedPtr<Reentrant>::make([] {}));
+    Context context(other);
+    static_cast<void>(receiving.poll(context));
+    while (channel.sender.try_send(1)) continue;
+    std::optional sending(channel.sender.send(2));
+    wait_as_task(*sending, use);
+    wait_as_task(*sending, use);
+    sending.reset();
+    is_in_use = false;
   });
 }
 
@@ -107,5 +167,17 @@ TEST_CASE("2k.26 A channel wakes no task, and destroys no message, while it hold
     auto last = std::make_shared<patina::AsyncSender<Boomerang>>(std::move(channel.sender));
     testkit::check(last->try_send({last}).has_value(), "there is room");
     last.reset();
+  });
+  step("drop a send that was promised room: the wake of the next send uses the channel");
+  explore::explore({.executions_max = 20, .steps_total_max = 100'000}, [] {
+    auto [sender, receiver] = patina::async_bounded<int>(1);
+    const Waker meddler(patina::CountedPtr<Meddler>::make(sender));
+    Context context(meddler);
+    testkit::check(sender.try_send(1).has_value(), "there is room for one");
+    std::optional first(sender.send(2)), second(sender.send(3));
+    testkit::check(!first->poll(context).is_ready(), "the channel is full");
+    testkit::check(!second->poll(context).is_ready(), "the channel is full");
+    testkit::check(receiver.try_recv().is_ready(), "a message is there");
+    first.reset();
   });
 }

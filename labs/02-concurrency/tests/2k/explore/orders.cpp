@@ -4,8 +4,11 @@
 // 2k under the explorer: what a poll sees, who frees a channel, and idle workers.
 #include <testkit/catch.hpp>
 #include <testkit/explore.hpp>
+#include <testkit/rule.hpp>
 
+#include <patina/async/driver.hpp>
 #include <patina/async_channel.hpp>
+#include <patina/async_mutex.hpp>
 #include <patina/multi_executor.hpp>
 #include <patina/rt/atomic.hpp>
 #include <patina/rt/cell.hpp>
@@ -25,6 +28,7 @@ struct Signal {
   rt::atomic<bool> is_up{false};
   rt::cell<int> polls{0};
   rt::thread raiser;
+  bool wakes_early = false;  // also wakes the task before the signal is up
 };
 
 // Its first poll starts a thread that raises the signal and wakes it.
@@ -34,6 +38,7 @@ struct AwaitsSignal {
   patina::Poll<void> poll(patina::Context& context) const {
     if (signal->polls.get() == 0) {
       signal->raiser = rt::thread([raised = signal, waker = context.waker().clone()] {
+        if (raised->wakes_early) waker.wake();
         raised->is_up.store(true, rt::memory_order_relaxed);
         waker.wake();
       });
@@ -53,9 +58,53 @@ TEST_CASE("2k.31 A poll sees the poll before it, and all that came before its wa
     MultiExecutor::block_on(executor.spawn(AwaitsSignal{&signal}));
     signal.raiser.join();
   });
+  step("wake the task, raise the flag, and wake the task again, while it may still be queued");
+  explore::explore(some_orders, [] {
+    Signal signal;
+    signal.wakes_early = true;
+    MultiExecutor executor(1);
+    MultiExecutor::block_on(executor.spawn(AwaitsSignal{&signal}));
+    signal.raiser.join();
+  });
+  step_about("async.channel-close",
+             "receive, while another thread sends twice and drops the sender");
+  explore::explore({.plan = explore::Plan::random, .executions_max = 500}, [] {
+    auto channel = patina::async_bounded<int>(1);
+    rt::thread other([&] {
+      const auto sender = std::move(channel.sender);
+      for (int i = 0; i < 2; ++i) static_cast<void>(MultiExecutor::block_on(sender.send(i)));
+    });
+    int received = 0;
+    while (MultiExecutor::block_on(channel.receiver.recv())) ++received;
+    testkit::check(received == 2, "both messages come out before ChannelClosed");
+    other.join();
+  });
+  step_about("async.lock", "add to a locked value in two threads, by lock and by try_lock");
+  explore::explore({.plan = explore::Plan::random, .executions_max = 500}, [] {
+    patina::AsyncMutex<int> sum(0);
+    const auto add = [&] {
+      *MultiExecutor::block_on(sum.lock()) += 1;
+      if (const auto guard = sum.try_lock()) **guard += 1;
+    };
+    rt::thread other(add);
+    add();
+    other.join();
+    testkit::check(sum.try_lock().has_value(), "the lock is free in the end");
+  });
 }
 
-TEST_CASE("2k.32 A worker without a task sleeps", "[2k.32]") {
+// Its poll lasts until the bell has rung.
+struct BlocksWorker {
+  patina::Bell* bell;
+
+  patina::Poll<void> poll(patina::Context&) const {
+    bell->wait(std::nullopt);
+    return patina::Ready{};
+  }
+  PATINA_UNSAFE_SEND(BlocksWorker, true);
+};
+
+TEST_CASE("2k.32 A worker without a task sleeps, until there is one", "[2k.32]") {
   step("wait until both workers sleep, before a task and after it");
   explore::explore({.plan = explore::Plan::random, .executions_max = 20}, [] {
     Signal signal;
@@ -64,6 +113,20 @@ TEST_CASE("2k.32 A worker without a task sleeps", "[2k.32]") {
     MultiExecutor::block_on(executor.spawn(AwaitsSignal{&signal}));
     signal.raiser.join();
     explore::await_sleep_of_others();
+  });
+  step("twice: keep one of two sleeping workers busy, and spawn a task for the other one");
+  explore::explore({.plan = explore::Plan::random, .executions_max = 60}, [] {
+    patina::Bell first, second;
+    MultiExecutor executor(2);
+    for (const bool has_pause : {true, false}) {
+      explore::await_sleep_of_others();
+      auto busy = executor.spawn(BlocksWorker{&first});
+      if (has_pause) explore::await_sleep_of_others();
+      second.ring();
+      MultiExecutor::block_on(executor.spawn(BlocksWorker{&second}));
+      first.ring();
+      MultiExecutor::block_on(std::move(busy));
+    }
   });
 }
 

@@ -126,14 +126,18 @@ struct Writes {
   const rt::atomic<bool>* is_open;
   std::string* log;
   char letter;
-  Poll<void> poll(Context&) {
+  int yields = 0;
+  Poll<void> poll(Context& context) {
     while (!*is_open) rt::this_thread::yield();
     *log += letter;
-    return patina::Ready{};
+    if (yields-- == 0) return patina::Ready{};
+    context.waker().wake();
+    return Pending{};
   }
 };
 
-TEST_CASE("2k.29 A worker takes tasks in the order in which they were spawned", "[2k.29]") {
+TEST_CASE("2k.29 A worker takes tasks in the order in which they were spawned or woken",
+          "[2k.29]") {
   rt::atomic<bool> is_open{false};
   std::string log;
   MultiExecutor executor(1);
@@ -144,4 +148,13 @@ TEST_CASE("2k.29 A worker takes tasks in the order in which they were spawned", 
   is_open = true;
   for (auto& handle : handles) MultiExecutor::block_on(std::move(handle));
   CHECK(log == "abcd");
+  step("do the same with three tasks that each wake themselves twice");
+  is_open = false;
+  log.clear();
+  handles.clear();
+  for (const char letter : {'a', 'b', 'c'})
+    handles.push_back(executor.spawn(vouch_send(Writes{&is_open, &log, letter, 2})));
+  is_open = true;
+  for (auto& handle : handles) MultiExecutor::block_on(std::move(handle));
+  CHECK(log == "abcabcabc");
 }
