@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 3f: changes of a single voter, of silent peers and with a late host, and their cost.
+// 3f: changes of a single voter and of silent peers, and their cost.
 #include <testkit/catch.hpp>
 #include <testkit/raft/counted_node.hpp>
 #include <testkit/raft/print.hpp>
 #include <testkit/raft/quorums.hpp>
 #include <testkit/raft/reading.hpp>
+#include <testkit/rule.hpp>
 #include <testkit/work.hpp>
 
 using namespace testkit;
@@ -29,7 +30,8 @@ TEST_CASE("3f.42 A single voter adds learners alone, but needs a learner that it
   CHECK(node.status().configuration == promoted);
 }
 
-TEST_CASE("3f.43 A change does not count as an answer of the peers that stay", "[3f.43]") {
+TEST_CASE("3f.43 A change is no answer of the peers that stay, and keeps all that is known of them",
+          "[3f.43]") {
   patina::raft::State state(
       {.id = NodeId{1}, .configuration = voters({1, 2}), .features = changing()});
   patina::raft::on_configuration_restored(state);
@@ -40,22 +42,30 @@ TEST_CASE("3f.43 A change does not count as an answer of the peers that stay", "
   patina::raft::append_to_log(state, configured(2, 1, with_learners(voters({1, 2}), {3})));
   REQUIRE(state.peer(NodeId{2}) != nullptr);
   CHECK(state.peer(NodeId{2})->heard_at == 0);
-}
-
-TEST_CASE("3f.44 Several configurations may come and go before the host writes any", "[3f.44]") {
-  Solo node(1, 3, changing());
-  node.is_written_at_once = false;
-  const Configuration first = with_learners(voters({1, 2, 3}), {4});
-  const Configuration second = with_learners(voters({1, 2, 3}), {4, 5});
-  step("two configurations arrive twice, and then a late message with only the first");
-  const Message both = append(2, 1, {}, {configured(1, 1, first), configured(2, 1, second)}, 1);
-  node.receive(both);
-  node.receive(both);
-  node.receive(append(2, 1, {}, {configured(1, 1, first)}));
-  REQUIRE(node.status().configuration == second);
-  step("a new leader replaces the second by a command");
-  node.receive(append(3, 2, {1, 1}, log(2, {2}), 1));
-  CHECK(node.status().configuration == first);
+  patina::raft::Peer& before = *state.peer(NodeId{3});
+  before.is_probing = before.is_confirmed = true;
+  before.round_heard = state.round;
+  before.match_index = Index{1};
+  before.next_index = Index{2};
+  const std::uint64_t round = before.round_heard;
+  const std::uint64_t session = before.session;
+  for (const Configuration& next :
+       {joint({1, 2}, {1, 3}), voters({1, 3}), with_learners(joint({1, 3}, {1, 4}), {3}),
+        with_learners(voters({1, 4}), {3})}) {
+    step_about("raft.progress", "node 3 stays a peer in: " + std::string(next.encode().view()));
+    ++state.now;
+    state.commit_index = state.log.last();
+    patina::raft::append_to_log(state, configured(state.log.last().value() + 1, 1, next));
+    const patina::raft::Peer* const peer = state.peer(NodeId{3});
+    REQUIRE(peer != nullptr);
+    REQUIRE(peer->match_index == Index{1});
+    REQUIRE(peer->next_index == Index{2});
+    REQUIRE(peer->is_probing);
+    REQUIRE(peer->is_confirmed);
+    REQUIRE(peer->round_heard == round);
+    REQUIRE(peer->session == session);
+    REQUIRE(peer->heard_at == 7);
+  }
 }
 
 TEST_CASE("3f.45 Removing or committing a command costs no search for a configuration", "[3f.45]") {
@@ -73,5 +83,19 @@ TEST_CASE("3f.45 Removing or committing a command costs no search for a configur
       node.propose("x");
       agree(node, {2, 3});
     });
+  });
+  check_work([](Meter& meter) {
+    Solo node = counted_node(changing());
+    const std::uint64_t size = meter.size();
+    node.receive(append(2, 1, {}, {configured(1, 1, with_learners(voters_up_to(3), {4}))}));
+    node.receive(append(2, 1, {1, 1}, log(2, std::vector<std::uint64_t>(size, 1))));
+    std::uint64_t term = 1;
+    const auto replace = [&](int) {
+      ++term;
+      node->step(to_node(node, append(2, term, {size, 1}, log(size + 1, {term}))));
+    };
+    meter.each("replace the last entry, long after an uncommitted configuration", replace);
+    node->step(to_node(node, append(2, term, {1, 1}, {}, 1)));
+    meter.each("replace the last entry, long after a committed configuration", replace);
   });
 }

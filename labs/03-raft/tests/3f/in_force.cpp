@@ -38,6 +38,13 @@ TEST_CASE("3f.10 After a restart a node uses the last configuration of its log, 
   step("a leader removes the second configuration from the log");
   again.receive(append(3, 2, {1, 1}, {entry(2, 2, "y")}));
   CHECK(again.status().configuration == joint({1, 2, 3}, {2, 3, 4}));
+  step("entry 1 adds a learner, and entry 2 returns to the first configuration; the node restarts");
+  const Configuration between = with_learners(voters_up_to(3), {4});
+  Solo returned = Solo::with(2, 3, changing(), 1,
+                             {configured(1, 1, between), configured(2, 1, voters_up_to(3))});
+  step("a leader replaces entry 2 by a command");
+  returned.receive(append(3, 2, {1, 1}, {entry(2, 2, "y")}));
+  CHECK(returned.status().configuration == between);
 }
 
 TEST_CASE(
@@ -84,6 +91,12 @@ TEST_CASE("3f.12 A new leader that finds a joint configuration ends the change, 
   REQUIRE(end_of(node) == 4);
   CHECK(node.entries().back() ==
         configured(4, node.term().value(), voters({1, 2, 4})));
+  step("a node gets the joint configuration in a snapshot, is elected, and commits its no-op");
+  Solo late(1, 3, changing());
+  late.receive(install(2, 1, snapshot({2, 1}, joint({1, 2, 3}, {1, 2, 4}), "state")));
+  late.become_leader();
+  agree(late, {2});
+  CHECK(late.status().configuration == voters({1, 2, 4}));
 }
 
 TEST_CASE("3f.13 A leader begins and stops sending to nodes as soon as the configuration changes",

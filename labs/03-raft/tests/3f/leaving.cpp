@@ -63,6 +63,11 @@ TEST_CASE(
   node.tick(10 * node.config().election_ticks_max);
   CHECK(node.role() == Role::follower);
   CHECK(node.sent() == std::vector<Message>{});
+  step("another leader takes a command after its removal, and only the removal is committed");
+  Solo busy = leader_left_out();
+  busy.propose("x");
+  for (const std::uint64_t other : {2, 3}) busy.receive(accept(other, term.value(), entry));
+  CHECK(busy.role() == Role::follower);
 }
 
 TEST_CASE(
@@ -171,5 +176,21 @@ TEST_CASE(
     Solo again(node.config(), node.disk);
     again.tick(node.config().election_ticks_max);
     CHECK(again.role() == row.role);
+  }
+  step("node 3 starts with all three entries and commit_index 0; a command replaces entry 3");
+  Solo cut_back = Solo::with(3, 3, changing(), 1, entries);
+  cut_back.receive(append(2, 2, {2, 1}, {entry(3, 2, "x")}));
+  cut_back.tick(cut_back.config().election_ticks_max);
+  CHECK(cut_back.role() == Role::pre_candidate);
+  for (const std::uint64_t commit : {1, 2}) {
+    step("entry 2 makes the voter 3 a learner; its wait ends with commit_index " +
+         std::to_string(commit));
+    Solo node(3, 3, changing());
+    node.receive(append(1, 1, {},
+                        {configured(1, 1, with_learners(joint({1, 2, 3}, {1, 2}), {3})),
+                         configured(2, 1, with_learners(voters({1, 2}), {3}))},
+                        commit));
+    node.tick(node.config().election_ticks_max);
+    CHECK(node.role() == (commit == 1 ? Role::pre_candidate : Role::follower));
   }
 }

@@ -46,6 +46,14 @@ TEST_CASE(
   CHECK(proposed.term == Term{2});
   step("ask for another learner before that entry is committed");
   CHECK(ask(node, with_learners(voters_up_to(3), {4, 5})).refusal == Refusal::busy);
+  step("a command replaces a follower's entries 1 to 4, of which the last was a configuration");
+  Solo other = Solo::with(1, 3, changing(), 1, raft::log(1, {1, 1, 1}));
+  other.receive(append(2, 1, {3, 1}, {configured(4, 1, with_learners(voters_up_to(3), {4}))}));
+  other.receive(append(3, 2, {}, raft::log(1, {2})));
+  step("it is elected and commits its no-op, so a change has nothing to wait for");
+  other.become_leader();
+  agree(other, {2});
+  CHECK(ask(other, with_learners(voters_up_to(3), {5})).refusal == Refusal::none);
 }
 
 TEST_CASE(

@@ -41,9 +41,9 @@
 //
 // A leader that is no longer a voter goes on leading, without counting itself, until the entry that
 // removed it is committed. Then it sends the new commit_index to all others, and becomes a follower
-// without a leader (become_follower). A removed voter may still stand for election until it knows
-// that the entry is committed, because perhaps only its log has this entry (thesis, 4.2.2).
-// Otherwise only voters stand, of either list of a joint configuration.
+// without a leader (become_follower). A voter that an entry removes, or makes a learner, still
+// stands for election until it knows that the entry is committed, because perhaps only its log has
+// this entry (thesis, 4.2.2). Otherwise only voters stand, of either list of a joint configuration.
 //
 // Sessions. A node may leave and come back during one leadership, with an empty disk. Then its old
 // acknowledgements are no longer true. So Peer::session is different for each membership of a node:

@@ -1,0 +1,211 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// 3f: random histories of one node, which follows, restarts, and sometimes leads.
+#include <testkit/catch.hpp>
+#include <testkit/raft/changing.hpp>
+#include <testkit/raft/print.hpp>
+#include <testkit/rule.hpp>
+#include <testkit/sequences.hpp>
+
+using namespace testkit;
+using namespace testkit::raft;
+using patina::raft::Refusal;
+
+namespace {
+
+// Node 2 always votes. Each of the nodes 1, 3 and 4 is a voter, a learner, or outside.
+Configuration drawn_members(Dice& dice) {
+  Configuration members;
+  for (const std::uint64_t id : {1, 2, 3, 4}) {
+    const std::size_t part = id == 2 ? 0 : dice.below(3);
+    if (part == 0) members.voters.push_back(NodeId{id});
+    if (part == 1) members.learners.push_back(NodeId{id});
+  }
+  return members;
+}
+
+// A joint configuration is followed by its end, and any other by the first entry of a change.
+Configuration next_members(const Configuration& current, Configuration wanted) {
+  if (current.is_joint()) return {current.voters, {}, current.learners};
+  if (wanted.voters != current.voters) wanted.old_voters = current.voters;
+  return wanted;
+}
+
+std::string quoted_members(const Configuration& members) {
+  return " '" + std::string(members.encode().view()) + "'";
+}
+
+// Node 1 follows node 2 between two operations.
+struct MemberModel {
+  struct Position {
+    std::uint64_t term = 0;
+    Configuration members;
+  };
+  std::vector<Position> history;  // by index
+  std::uint64_t term = 1;
+  std::uint64_t commit = 0;   // as far as node 1 knows
+  std::uint64_t settled = 0;  // no leader replaces the entries up to here
+  Solo node;
+
+  explicit MemberModel(Dice& dice)
+      : history(1, Position{0, drawn_members(dice)}),
+        node(Config{.id = NodeId{1}, .configuration = members(), .features = changing()}) {
+    step("node 1 starts with" + quoted_members(members()));
+  }
+
+  std::uint64_t last() const { return history.size() - 1; }
+  Configuration members() const { return history.back().members; }
+  // The index of the last configuration, or `commit` if that is committed.
+  std::uint64_t last_change() const {
+    std::uint64_t index = last();
+    while (index > commit && history[index - 1].members == members()) --index;
+    return index;
+  }
+  void hear(const std::vector<Entry>& entries) {
+    node.receive(append(2, term, {last(), history.back().term}, entries, commit));
+  }
+
+  void add_commands(Dice& dice) {
+    const std::size_t count = 1 + dice.below(4);
+    step(numbered("commands arrive, up to entry ", last() + count));
+    hear(raft::log(last() + 1, std::vector<std::uint64_t>(count, term)));
+    history.insert(history.end(), count, Position{term, members()});
+  }
+
+  void add_configuration(Dice& dice) {
+    // A cluster may return to the members with which the log begins.
+    Configuration first = history[node.glance().base.index.value()].members;
+    first.old_voters.clear();
+    const Configuration next =
+        next_members(members(), dice.one_in(3) ? first : drawn_members(dice));
+    if (next == members()) return;
+    commit = last_change();
+    step(numbered("entry ", last() + 1) + quoted_members(next) +
+         numbered(" arrives, with commit ", commit));
+    hear({configured(last() + 1, term, next)});
+    history.push_back({term, next});
+  }
+
+  void commit_entries(Dice& dice) {
+    commit += dice.below(last() - commit + 1);
+    step(numbered("a heartbeat arrives, with commit ", commit));
+    hear({});
+  }
+
+  void replace_entries(Dice& dice) {
+    if (settled == last()) return;
+    history.resize(settled + 1 + dice.below(last() - settled));
+    step(numbered("a command of a new term replaces all entries after ", last()));
+    ++term;
+    hear({entry(last() + 1, term, "x")});
+    history.push_back({term, members()});
+  }
+
+  void compact(Dice&) {
+    step(numbered("the node compacts up to entry ", commit));
+    node->compact(Index{commit}, Bytes("state"));
+  }
+
+  void restart(Dice& dice) {
+    if (dice.one_in(2)) commit = node.glance().base.index.value();
+    step(numbered("the node restarts, and its disk says commit ", commit));
+    node.disk.hard_state.commit = Index{commit};
+    node = Solo(node.config(), node.disk);
+    hear({});
+  }
+
+  void install_snapshot(Dice& dice) {
+    commit = settled + 1 + dice.below(4);
+    const bool replaces_log = dice.one_in(2) || commit > last();
+    if (replaces_log) {
+      const Configuration next = next_members(members(), drawn_members(dice));
+      history.resize(commit);
+      history.push_back({++term, next});
+    }
+    const Position& end = history[commit];
+    step(numbered("a snapshot of entry ", commit) + quoted_members(end.members) +
+         (replaces_log ? " replaces the log" : " arrives, which matches the log"));
+    node.receive(install(2, term, snapshot({commit, end.term}, end.members, "state")));
+  }
+
+  void time_out(Dice& dice) {
+    const bool stands =
+        members().is_voter(NodeId{1}) ||
+        (last_change() > commit && history[last_change() - 1].members.is_voter(NodeId{1}));
+    // A later configuration proves that a removal is committed, but a node need not conclude that.
+    const auto is_voter = [](const Position& each) { return each.members.is_voter(NodeId{1}); };
+    if (!stands && std::any_of(&history[commit], &history.back(), is_voter)) return;
+    step_about("raft.outsiders", "the node's election time-out passes");
+    node.tick(node.config().election_ticks_max);
+    REQUIRE(node.role() == (stands ? Role::pre_candidate : Role::follower));
+    if (stands && dice.one_in(2)) lead(dice);
+    step(numbered("node 2 leads term ", ++term));
+    hear({});
+  }
+
+  void lead(Dice& dice) {
+    step("the node is elected");
+    node.become_leader();
+    history.push_back({++term, members()});
+    const bool was_joint = members().is_joint();
+    commit_as_leader(dice);
+    if (was_joint) commit_as_leader(dice);
+    const RuleScope of_role("raft.leader-leaves");
+    REQUIRE(node.role() == (members().is_voter(NodeId{1}) ? Role::leader : Role::follower));
+    const Configuration wanted = drawn_members(dice);
+    if (node.role() != Role::leader || wanted == members()) return;
+    step_about("raft.one-change-at-a-time", "ask for" + quoted_members(wanted));
+    REQUIRE(ask(node, wanted).refusal == Refusal::none);
+    history.push_back({term, next_members(members(), wanted)});
+    step_about("raft.peers-follow", "the leader's peers are the other members");
+    std::vector<NodeId> nodes = {NodeId{1}};
+    for (const auto& peer : node.status().peers) nodes.push_back(peer.id);
+    REQUIRE(nodes == members().everyone());
+  }
+
+  void commit_as_leader(Dice& dice) {
+    commit = last();
+    if (dice.one_in(2)) {
+      step(numbered("it takes a command, as entry ", last() + 1));
+      node.propose("x");
+      history.push_back({term, members()});
+    }
+    step_about("raft.joint-consensus", numbered("all acknowledge the entries up to ", commit));
+    for (const std::uint64_t peer : {2, 3, 4}) node.receive(accept(peer, term, commit));
+    if (members().is_joint()) history.push_back({term, next_members(members(), {})});
+    compare();
+  }
+
+  void compare() {
+    settled = std::max(settled, commit);
+    node.pump();
+    node.sent();
+    REQUIRE(node.status().configuration == members());
+    REQUIRE(end_of(node) == last());
+  }
+};
+
+}  // namespace
+
+TEST_CASE("3f.44 However configurations come and go, a node follows, stands and leads by its log",
+          "[3f.44]") {
+  Solo node(1, 3, changing());
+  node.is_written_at_once = false;
+  const Configuration first = with_learners(voters({1, 2, 3}), {4});
+  const Configuration second = with_learners(voters({1, 2, 3}), {4, 5});
+  step("two configurations arrive twice, and then a late message with only the first");
+  const Message both = append(2, 1, {}, {configured(1, 1, first), configured(2, 1, second)}, 1);
+  node.receive(both);
+  node.receive(both);
+  node.receive(append(2, 1, {}, {configured(1, 1, first)}));
+  REQUIRE(node.status().configuration == second);
+  step("a new leader replaces the second by a command");
+  node.receive(append(3, 2, {1, 1}, log(2, {2}), 1));
+  REQUIRE(node.status().configuration == first);
+  using M = MemberModel;
+  check_sequences<M>(
+      {&M::add_commands, &M::add_configuration, &M::commit_entries, &M::replace_entries,
+       &M::compact, &M::restart, &M::install_snapshot, &M::time_out},
+      8000, Shrink::numbers);
+}
