@@ -6,6 +6,7 @@
 #include <testkit/raft/pieces.hpp>
 #include <testkit/raft/print.hpp>
 #include <testkit/raft/spoken.hpp>
+#include <testkit/sequences.hpp>
 
 #include <patina/base/random.hpp>
 
@@ -32,6 +33,75 @@ void expect_has(const Message& answer, std::uint64_t bytes) {
   CHECK(answer.log_index == Index{9});
   CHECK(answer.offset == bytes);
 }
+
+// All entries are of term 1, so a snapshot needs no data iff the log reaches its index.
+struct CollectorModel {
+  Solo node = follower({1, 1}, 2);
+  std::uint64_t term = 4;
+  std::uint64_t last = 2;
+  std::uint64_t collected_index = 0;  // 0: no snapshot is being collected
+  std::uint64_t collected_bytes = 0;
+
+  void receive(std::uint64_t index, std::uint64_t offset) {
+    step(numbered("receive 4 of 12 bytes, at offset ", offset) +
+         numbered(", of a snapshot of entry ", index));
+    std::string data(12, ' ');
+    for (std::size_t i = 0; i < data.size(); ++i)
+      data[i] = static_cast<char>('a' + (i + index + 7 * term) % 26);
+    const auto whole = snapshot({index, 1}, voters_up_to(3), data);
+    const std::vector<Message> replies = node.receive(piece(2, term, *whole, offset, 4));
+    if (index < collected_index) {
+      // An older snapshot that needs no data may be ignored, or passed on.
+      if (index > last) REQUIRE(replies == std::vector<Message>{});
+      return;
+    }
+    REQUIRE(replies.size() == 1);
+    if (index > last) collect(*whole, offset);
+    const bool has_all = index <= last;
+    REQUIRE(replies[0].type ==
+            (has_all ? MessageType::append_response : MessageType::chunk_response));
+    if (has_all) return;
+    REQUIRE(replies[0].log_index == Index{index});
+    REQUIRE(replies[0].offset == collected_bytes);
+  }
+
+  void collect(const patina::raft::Snapshot& whole, std::uint64_t offset) {
+    if (whole.index > Index{collected_index}) collected_bytes = 0;
+    collected_index = whole.index.value();
+    if (offset == collected_bytes) collected_bytes += 4;
+    if (collected_bytes < whole.data.size()) return;
+    REQUIRE(node.installed != nullptr);
+    REQUIRE(node.installed->data == whole.data);
+    last = collected_index;
+    collected_index = collected_bytes = 0;
+  }
+
+  void next_piece(Dice&) {
+    receive(collected_index == 0 ? last + 2 : collected_index, collected_bytes);
+  }
+
+  void any_piece(Dice& dice) {
+    const std::uint64_t index = last - 1 + dice.below(5);
+    receive(index, 4 * dice.below(3));
+  }
+
+  void add_entry(Dice& dice) {
+    const std::uint64_t commit = dice.one_in(2) ? last + 1 : 0;
+    step(numbered("receive entry ", last + 1) + numbered(", with commit ", commit));
+    node.receive(append(2, term, {last, 1}, log(last + 1, {1}), commit));
+    ++last;
+  }
+
+  void change_term(Dice&) {
+    step(numbered("the same node leads again, in term ", ++term));
+    collected_index = collected_bytes = 0;
+  }
+
+  void compare() {
+    node.sent();
+    REQUIRE(node.glance().last.index == Index{last});
+  }
+};
 
 }  // namespace
 
@@ -64,8 +134,13 @@ TEST_CASE("3h.23 A follower takes only a piece that continues its bytes, and tak
   step("the last piece without the one before it installs nothing");
   expect_has(node.answer(piece(2, 4, *ten, 8, 4)), 4);
   CHECK(node.installed == nullptr);
+  step("the second piece arrives");
   expect_has(node.answer(piece(2, 4, *ten, 4, 4)), 8);
-  expect_has(node.answer(piece(2, 4, *ten, 0, 4)), 8);
+  step("a late copy of the first piece arrives: the eight collected bytes stay");
+  const Message reply = node.answer(piece(2, 4, *ten, 0, 4));
+  REQUIRE(reply.offset == 8);
+  expect_has(reply, 8);
+  step("the last piece arrives");
   node.receive(piece(2, 4, *ten, 8, 4));
   REQUIRE(node.installed != nullptr);
   CHECK(*node.installed == *ten);
@@ -174,6 +249,9 @@ TEST_CASE("3h.28 A snapshot is installed whole or not at all, in whatever order 
       CHECK(*node.installed == *all[which]);
     }
   }
+  using M = CollectorModel;
+  check_sequences<M>({&M::next_piece, &M::any_piece, &M::add_entry, &M::change_term}, 4000,
+                     Shrink::numbers);
 }
 
 TEST_CASE(

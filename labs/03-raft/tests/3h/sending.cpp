@@ -167,6 +167,16 @@ TEST_CASE("3h.20 A newer snapshot waits until the current one has arrived", "[3h
   REQUIRE(newer.size() == 1);
   CHECK(newer[0].snapshot->index == Index{8});
   CHECK(newer[0].offset == 0);
+  step("its first piece is lost, and the log is compacted again before the piece is repeated");
+  node.propose("x");
+  node.receive(accept(2, 5, 9));
+  node->compact(Index{9}, Bytes("the newest"));
+  node.sent();
+  node.tick(2);
+  node.receive(refuse(3, 5, 9, {7, 0}));
+  const auto repeated = pieces(node.sent_to(3));
+  REQUIRE(repeated.size() == 1);
+  CHECK(repeated[0].snapshot->index == Index{8});
 }
 
 TEST_CASE("3h.21 Answers about another snapshot, or about too many bytes, cause no new piece",

@@ -4,6 +4,7 @@
 // 3h: what a node starts with, and which messages wait for which Ready.
 #include <testkit/catch.hpp>
 #include <testkit/raft/messages.hpp>
+#include <testkit/raft/noted_readies.hpp>
 #include <testkit/raft/print.hpp>
 
 #include <patina/raft/raft.hpp>
@@ -13,6 +14,10 @@
 using namespace testkit;
 using namespace testkit::raft;
 using patina::raft::State;
+using testkit::noted_readies::on_written;
+using testkit::noted_readies::take_ready;
+using testkit::noted_readies::waits_for_write;
+using testkit::noted_readies::written_index;
 
 namespace {
 
