@@ -10,6 +10,8 @@
 
 #include <patina/raft/inflights.hpp>
 
+#include <bit>
+
 using namespace testkit;
 using namespace testkit::raft;
 
@@ -28,6 +30,13 @@ TEST_CASE("3g.33 Adding, counting and freeing get no slower in a larger window",
     });
     meter.all("free all messages", [&] { sent.free_to(Index{2 * size}); });
     REQUIRE(counted == 2 * size * size);
+    patina::raft::Inflights brimming;
+    const std::uint64_t held = std::bit_floor(size);
+    for (std::uint64_t last = 1; last <= held; ++last) brimming.add(Index{last}, 1);
+    meter.each("add a message to a power of two of them, and free one", [&](std::uint64_t i) {
+      brimming.add(Index{held + i + 1}, 1);
+      brimming.free_to(Index{i + 1});
+    });
   });
 }
 

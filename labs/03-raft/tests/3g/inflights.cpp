@@ -3,21 +3,19 @@
 
 // 3g: Inflights, compared with counting by hand.
 #include <testkit/catch.hpp>
+#include <testkit/raft/noted_inflights.hpp>
 #include <testkit/raft/print.hpp>
 #include <testkit/rule.hpp>
 #include <testkit/sequences.hpp>
-
-#include <patina/raft/inflights.hpp>
 
 #include <cstdint>
 #include <map>
 
 using namespace testkit;
 using patina::raft::Index;
-using patina::raft::Inflights;
 
 TEST_CASE("3g.01 The window counts the messages and bytes that are not answered yet", "[3g.01]") {
-  Inflights sent;
+  NotedInflights sent;
   CHECK(sent.is_empty());
   step("three messages: one of a hundred bytes, one of none, one of fifty");
   sent.add(Index{3}, 100);
@@ -39,7 +37,7 @@ TEST_CASE(
     "3g.02 An answer frees the messages that end at its index or before, and no others (etcd "
     "Inflights.FreeLE)",
     "[3g.02]") {
-  Inflights sent;
+  NotedInflights sent;
   for (std::uint64_t last = 10; last <= 40; last += 10) sent.add(Index{last}, last);
   step("an answer that ends before the first message does");
   sent.free_to(Index{9});
@@ -61,7 +59,7 @@ TEST_CASE(
 TEST_CASE(
     "3g.03 After the window was cleared, neither its messages nor their bytes count (etcd e419ba5)",
     "[3g.03]") {
-  Inflights sent;
+  NotedInflights sent;
   for (std::uint64_t last = 5; last <= 9; ++last) sent.add(Index{last}, 100);
   sent.clear();
   CHECK(sent.is_empty());
@@ -77,7 +75,7 @@ TEST_CASE(
 namespace {
 
 struct WindowModel {
-  Inflights sent;
+  NotedInflights sent;
   std::map<std::uint64_t, std::uint64_t> unanswered;  // bytes, by the message's last entry
   std::uint64_t unanswered_bytes = 0;
   std::uint64_t last = 0;

@@ -79,7 +79,7 @@ TEST_CASE(
 }
 
 TEST_CASE(
-    "3g.07 After a lost probe, the answer to the next heartbeat makes the leader probe again (etcd "
+    "3g.07 After a lost probe, the answer to the next heartbeat makes the leader send again (etcd "
     "ProgressResumeByHeartbeatResp)",
     "[3g.07]") {
   Solo node = new_leader();
@@ -101,6 +101,10 @@ TEST_CASE(
   node.receive(two.answer_to(beats[0]));
   const auto sent = with_entries(node.sent_to(2));
   CHECK(entries_in(sent) == 2);
+  step_about("raft.pipeline", "that answer has ended the probe, so a new command is sent at once");
+  node.propose("y");
+  CHECK(entries_in(node.sent_to(2)) == 1);
+  step("node 2 gets the first two entries, and answers");
   for (const Message& message : sent) node.receive(two.answer_to(message));
   CHECK(two.has == 2);
   CHECK(node.glance().commit == Index{2});

@@ -143,6 +143,12 @@ TEST_CASE("3g.25 Entries without a command also count as uncommitted, until they
   CHECK(ask(node, 60) == Refusal::none);
   CHECK(ask(node, 40) == Refusal::none);
   CHECK(ask(node, 1) == Refusal::overloaded);
+  step("another leader has the same log, and nothing is committed");
+  const std::size_t inherited = 2 * restored.entries[0].data.size();
+  Solo waiting(taking(inherited + 10), restored);
+  waiting.become_leader();
+  REQUIRE(ask(waiting, 11) == Refusal::overloaded);
+  CHECK(ask(waiting, 10) == Refusal::none);
 }
 
 TEST_CASE("3g.32 An empty command in a call does not make room for the other commands of the call",

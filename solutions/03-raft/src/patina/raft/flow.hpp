@@ -33,6 +33,7 @@
 // inflight_messages_max messages and inflight_bytes_max bytes of data. Entries without room wait,
 // and are sent later in messages as full as possible, not one by one. A new commit_index is sent
 // with the next message. Only a peer without messages in flight may get one extra message for it.
+// Here an unanswered probe or snapshot is in flight too.
 //
 // Answers. An answer that agrees frees the window up to its log_index. If this is next_index - 1 or
 // more, the peer is in replicate. So the answer to a heartbeat frees a window even if all other
