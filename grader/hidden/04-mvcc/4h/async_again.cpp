@@ -7,6 +7,7 @@
 
 #include <testkit/mvcc/checks.hpp>
 #include <testkit/mvcc/mvcc_world.hpp>
+#include <testkit/mvcc/spin_limit.hpp>
 #include <testkit/mvcc/subject.hpp>
 #include <testkit/mvcc/subject_async.hpp>
 #include <testkit/mvcc/table.hpp>
@@ -117,6 +118,7 @@ TEST_CASE("4h.h03 Scans in both directions see an async commit before its locks 
 // prewrites of the four keys arrive before the requests in `before`, of both readers together.
 static std::string settled_by_two(const std::array<int, 4>& before, int number) {
   MvccWorld world;
+  limit_spinning(world, world.wire);
   subject::AsyncCommits readers(world.wire, world.executor);
   const Timestamp start = world.store.timestamp_now();
   world.run(patina::sleep_for(5s));

@@ -6,6 +6,7 @@
 
 #include <testkit/mvcc/checks.hpp>
 #include <testkit/mvcc/mvcc_world.hpp>
+#include <testkit/mvcc/spin_limit.hpp>
 #include <testkit/mvcc/subject.hpp>
 #include <testkit/mvcc/subject_async.hpp>
 
@@ -49,6 +50,8 @@ struct AsyncWorld : TracedWorld {
   subject::AsyncCommits client{wire, executor};
   Wire clean{store};
   subject::AsyncCommits others{clean, executor};
+
+  AsyncWorld() { limit_spinning(*this, clean); }
 
   // Locks become records in the background: not if these requests get lost.
   void keep_locks() {

@@ -8,6 +8,8 @@
 #include <patina/mvcc/store.hpp>
 #include <testkit/mvcc/checks.hpp>
 #include <testkit/mvcc/mvcc_world.hpp>
+#include <testkit/mvcc/noted_engine.hpp>
+#include <testkit/mvcc/spin_limit.hpp>
 #include <testkit/mvcc/subject.hpp>
 #include <testkit/mvcc/subject_async.hpp>
 
@@ -47,6 +49,7 @@ Prewrite part_of(Timestamp start, const std::string& key) {
 // the reader has seen, and what the next one sees.
 std::pair<std::string, std::string> meet(const std::array<int, 3>& before, bool is_late) {
   MvccWorld world;
+  limit_spinning(world, world.wire);
   subject::AsyncCommits reader(world.wire, world.executor);
   const Timestamp start = world.store.timestamp_now();
   if (is_late) world.run(patina::sleep_for(1min));
@@ -99,7 +102,7 @@ TEST_CASE("4h.20 A reader that comes while the locks are on their way to the dis
           "[4h.20]") {
   patina::VirtualTime time;
   DriverTimeOfDay day(time);
-  patina::storage::MemoryEngine engine;
+  testkit::NotedEngine engine;
   patina::InTurn disk;
   patina::Executor executor(time);
   Store store(executor, engine, disk, day);

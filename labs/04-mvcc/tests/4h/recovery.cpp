@@ -6,6 +6,7 @@
 #include <testkit/mvcc/checks.hpp>
 #include <testkit/mvcc/mvcc_world.hpp>
 #include <testkit/mvcc/subject_async.hpp>
+#include <testkit/sequences.hpp>
 
 #include <chrono>
 #include <optional>
@@ -111,9 +112,63 @@ TEST_CASE("4h.27 If one lock is an ordinary one, the primary key decides as in t
   CHECK(world.stored().state == State::rolled_back);
 }
 
-TEST_CASE(
-    "4h.28 A Rollback after the last lock learns the commit timestamp, but only from all keys",
-    "[4h.28]") {
+namespace {
+
+enum class LastKey { locked, committed, missing, ordinary, rolled_back };
+
+// Returns the commit timestamp that the keys decide on; none: the transaction is rolled back.
+std::optional<Timestamp> leave_locks(RecoveryWorld& world, LastKey last) {
+  step("a new transaction begins in an empty store");
+  world.lock("a");
+  world.lock("b");
+  std::optional<Timestamp> commit;
+  if (last == LastKey::locked || last == LastKey::committed) commit = world.lock("c");
+  if (last == LastKey::ordinary) world.lock("c", false);
+  if (last == LastKey::committed) {
+    step("the lock on c becomes a record");
+    REQUIRE(world.store.execute_now(Resolve{world.start, commit, {"c"}}).has_value());
+  }
+  if (last == LastKey::rolled_back) {
+    step("c is rolled back");
+    REQUIRE(world.store.execute_now(Rollback{world.start, {"c"}}).has_value());
+  }
+  return commit;
+}
+
+void check_recovery(LastKey last, bool gives_up, int lost, Wire::Fate fate) {
+  RecoveryWorld world;
+  const std::optional<Timestamp> commit = leave_locks(world, last);
+  const State outcome = commit ? State::committed : State::rolled_back;
+  world.wire.on_request = [=](const Request&, int sent) {
+    return sent == lost ? fate : Wire::arrives;
+  };
+  const auto with_one_retry = [&](const Request& request) {
+    auto answer = world.run(world.client.call(request));
+    if (!answer.has_value()) answer = world.run(world.client.call(request));
+    REQUIRE(answer.has_value());
+    return *answer;
+  };
+  if (gives_up) {
+    step("roll back, and repeat that if the answer is Unreachable");
+    const auto told = std::get<Rollback::Answer>(with_one_retry(Rollback{world.start, {"a"}}));
+    REQUIRE(told.committed == commit);
+  } else {
+    step("ask for the status after the time to live, and again if the answer is Unreachable");
+    world.run(patina::sleep_for(2s));
+    const auto told = std::get<CheckStatus::Answer>(with_one_retry(world.question({}, true)));
+    REQUIRE(told.state == outcome);
+    if (commit) REQUIRE(told.commit == *commit);
+  }
+  step("look at the primary key: it has the outcome that was told, and no lock any more");
+  world.run(patina::sleep_for(500ms));
+  REQUIRE(world.stored().state == outcome);
+  if (commit) REQUIRE(world.stored().commit == *commit);
+}
+
+}  // namespace
+
+TEST_CASE("4h.28 A Rollback or CheckStatus tells only the outcome of all keys, whatever gets lost",
+          "[4h.28]") {
   RecoveryWorld world;
   world.lock("a");
   world.lock("c");
@@ -129,6 +184,12 @@ TEST_CASE(
   step("roll back again; now they answer");
   world.wire.on_request = nullptr;
   CHECK(world.run(ask(world.client, rollback)).value().committed == latest);
+  check_cases(150, [](Dice& dice) {
+    const auto last = static_cast<LastKey>(dice.below(5));
+    const int lost = static_cast<int>(dice.below(4));
+    const bool gives_up = dice.one_in(2);
+    check_recovery(last, gives_up, lost, dice.one_in(2) ? Wire::lose_answer : Wire::lose_request);
+  });
 }
 
 TEST_CASE(

@@ -25,6 +25,8 @@
 //     cases the answer is the store's, and a Transaction goes on in two phases;
 //   - a CheckStatus never answers `live` for a transaction that is committed, unless it commits
 //     after the reader. If a key is missing and the time to live is over, it is rolled back;
+//   - an outcome that is told is also written to the primary key, because settle() resolves only
+//     the other keys. If that request stays without an answer, the answer is Unreachable;
 //   - a Rollback of the primary key comes too late if all locks exist: then it tells `committed`;
 //   - a transaction with an ordinary lock takes two phases: the lock on its primary key decides
 //     about it, and is asked with is_two_phase.

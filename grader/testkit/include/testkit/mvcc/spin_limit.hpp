@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// limit_spinning(world, wire) ends a test whose client repeats requests while no time passes, as a
+// reader does if a resolved lock stays. The report then shows these requests instead of a timeout.
+// It sets wire.on_arrival.
+// Thread rule: one thread.
+#pragma once
+
+#include <testkit/catch.hpp>
+#include <testkit/mvcc/mvcc_world.hpp>
+
+namespace testkit {
+
+inline void limit_spinning(MvccWorld& world, Wire& wire) {
+  static constexpr int requests_max = 1000;
+  wire.on_arrival = [&world, last = world.now(), requests_without_pause = 0](
+                        const Wire::Request&, const Wire::Answer&) mutable {
+    if (last != world.now()) requests_without_pause = 0;
+    last = world.now();
+    if (++requests_without_pause < requests_max) return;
+    step("the client repeats its requests without end: does a lock stay that it has resolved?");
+    REQUIRE(requests_without_pause < requests_max);
+  };
+}
+
+}  // namespace testkit
