@@ -3,21 +3,27 @@
 
 // 4g: who waits for whom.
 #include <testkit/catch.hpp>
+#include <testkit/mvcc/noted_deadlocks.hpp>
 #include <testkit/mvcc/print.hpp>
+#include <testkit/rule.hpp>
+#include <testkit/sequences.hpp>
 
-#include <patina/mvcc/deadlocks.hpp>
-
+#include <array>
+#include <bitset>
 #include <string>
 #include <vector>
 
 using namespace patina::mvcc;
+using testkit::Dice;
+using testkit::NotedDeadlocks;
+using testkit::numbered;
 using testkit::step;
 using Wait = Hold::Wait;
 using Cycle = std::vector<Wait>;
 
 namespace {
 
-Cycle wait(Deadlocks& deadlocks, std::uint64_t waiter, std::uint64_t holder,
+Cycle wait(NotedDeadlocks& deadlocks, std::uint64_t waiter, std::uint64_t holder,
            const std::string& key) {
   step(std::to_string(waiter) + " wants " + key + ", which " + std::to_string(holder) + " has");
   return deadlocks.wait({Timestamp{waiter}, Timestamp{holder}, key});
@@ -28,11 +34,11 @@ Cycle wait(Deadlocks& deadlocks, std::uint64_t waiter, std::uint64_t holder,
 TEST_CASE(
     "4g.14 A wait that would close a circle is refused, and the answer names the whole circle",
     "[4g.14]") {
-  Deadlocks two;
+  NotedDeadlocks two;
   CHECK(wait(two, 10, 20, "b").empty());
   CHECK(wait(two, 20, 10, "a") ==
         Cycle{{Timestamp{20}, Timestamp{10}, "a"}, {Timestamp{10}, Timestamp{20}, "b"}});
-  Deadlocks three;
+  NotedDeadlocks three;
   CHECK(wait(three, 5, 20, "b").empty());
   CHECK(wait(three, 10, 20, "b").empty());
   CHECK(wait(three, 20, 30, "c").empty());
@@ -42,9 +48,27 @@ TEST_CASE(
                                           {Timestamp{20}, Timestamp{30}, "c"}});
 }
 
+// The graph is small, but has 2^39 paths from its first layer to a transaction in its last.
+static void check_layers() {
+  testkit::step_about("store.cost",
+                      "in a new graph of 40 layers of two transactions, each waits for both of the "
+                      "next layer; a search must not visit a transaction twice");
+  NotedDeadlocks deadlocks;
+  const auto waits = [&](std::uint64_t waiter, std::uint64_t holder) {
+    return deadlocks.wait({Timestamp{waiter}, Timestamp{holder}, numbered("k", holder)});
+  };
+  for (std::uint64_t layer = 10; layer < 400; layer += 10)
+    for (const std::uint64_t waiter : {layer, layer + 2})
+      for (const std::uint64_t holder : {layer + 10, layer + 12})
+        REQUIRE(waits(waiter, holder).empty());
+  CHECK(waits(2, 10).empty());
+  step("a transaction of the last layer waits for one of the first");
+  CHECK(waits(402, 12).size() == 40);
+}
+
 TEST_CASE("4g.15 Many transactions may wait for one, and one for many, without a circle",
           "[4g.15]") {
-  Deadlocks deadlocks;
+  NotedDeadlocks deadlocks;
   CHECK(wait(deadlocks, 10, 30, "c").empty());
   CHECK(wait(deadlocks, 20, 30, "c").empty());
   CHECK(wait(deadlocks, 40, 10, "a").empty());
@@ -55,10 +79,11 @@ TEST_CASE("4g.15 Many transactions may wait for one, and one for many, without a
   step("50 was refused, so it does not wait");
   CHECK(wait(deadlocks, 60, 50, "e").empty());
   CHECK(wait(deadlocks, 40, 60, "f").empty());
+  check_layers();
 }
 
 TEST_CASE("4g.16 A wait that has ended closes no circle", "[4g.16]") {
-  Deadlocks deadlocks;
+  NotedDeadlocks deadlocks;
   CHECK(wait(deadlocks, 10, 20, "b").empty());
   CHECK(wait(deadlocks, 10, 30, "c").empty());
   step("10 does not wait for b any more");
@@ -69,7 +94,7 @@ TEST_CASE("4g.16 A wait that has ended closes no circle", "[4g.16]") {
 
 TEST_CASE("4g.17 When a key gets a new holder, the waiting transactions wait for the new holder",
           "[4g.17]") {
-  Deadlocks deadlocks;
+  NotedDeadlocks deadlocks;
   CHECK(wait(deadlocks, 10, 20, "b").empty());
   CHECK(wait(deadlocks, 30, 20, "b").empty());
   step("20 has ended, and 30 has the key");
@@ -81,10 +106,10 @@ TEST_CASE("4g.17 When a key gets a new holder, the waiting transactions wait for
 }
 
 TEST_CASE(
-    "4g.28 A cycle is found behind any wait of a transaction, and names no wait that leads "
+    "4g.28 A cycle is found after any wait of a transaction, and names no wait that leads "
     "elsewhere",
     "[4g.28]") {
-  Deadlocks deadlocks;
+  NotedDeadlocks deadlocks;
   CHECK(wait(deadlocks, 10, 20, "b").empty());
   CHECK(wait(deadlocks, 20, 50, "e").empty());
   CHECK(wait(deadlocks, 10, 30, "c").empty());
@@ -94,8 +119,84 @@ TEST_CASE(
   CHECK(wait(deadlocks, 60, 60, "f") == Cycle{{Timestamp{60}, Timestamp{60}, "f"}});
 }
 
+namespace {
+
+// Transactions 1 to 5 compete for six keys, each of which has one holder at a time.
+struct WaitsModel {
+  using Transactions = std::bitset<6>;
+  struct Key {
+    std::string name;
+    std::size_t holder;
+    Transactions waiters{};
+  };
+  std::array<Key, 6> keys = {{{"a", 1}, {"b", 1}, {"c", 2}, {"d", 3}, {"e", 4}, {"f", 5}}};
+  NotedDeadlocks deadlocks;
+
+  WaitsModel() { step("begin again, with a graph without waits"); }
+
+  bool leads(std::size_t from, std::size_t to) const {
+    Transactions reached;
+    reached.set(from);
+    for (std::size_t pass = 0; pass < keys.size(); ++pass)
+      for (const Key& key : keys)
+        if ((key.waiters & reached).any()) reached.set(key.holder);
+    return reached.test(to);
+  }
+
+  bool is_noted(const Wait& told) const {
+    for (const Key& key : keys)
+      if (key.name == told.key)
+        return key.holder == told.holder.value() && key.waiters.test(told.waiter.value());
+    return false;
+  }
+
+  void ask(Dice& dice) {
+    Key& key = keys[dice.below(keys.size())];
+    const std::size_t waiter = 1 + dice.below(5);
+    const bool closes_cycle = leads(key.holder, waiter);
+    // The contract does not say what becomes of a noted wait whose repetition is refused.
+    if (closes_cycle && key.waiters.test(waiter)) return;
+    const Cycle cycle = wait(deadlocks, waiter, key.holder, key.name);
+    if (!closes_cycle) {
+      REQUIRE(cycle == Cycle{});
+      key.waiters.set(waiter);
+      return;
+    }
+    REQUIRE_FALSE(cycle.empty());
+    REQUIRE(cycle.front() == Wait{Timestamp{waiter}, Timestamp{key.holder}, key.name});
+    for (std::size_t i = 0; i < cycle.size(); ++i) {
+      REQUIRE(cycle[i].holder == cycle[(i + 1) % cycle.size()].waiter);
+      testkit::check(i == 0 || is_noted(cycle[i]), "each wait in the cycle exists");
+    }
+  }
+
+  void end_wait(std::size_t waiter, Key& key) {
+    step(std::to_string(waiter) + " does not wait for " + key.name + " any more");
+    deadlocks.stop(Timestamp{waiter}, key.name);
+    key.waiters.reset(waiter);
+  }
+
+  void stop(Dice& dice) {
+    Key& key = keys[dice.below(keys.size())];
+    const std::size_t waiter = 1 + dice.below(5);
+    if (key.waiters.test(waiter)) end_wait(waiter, key);
+  }
+
+  void pass_on(Dice& dice) {
+    Key& key = keys[dice.below(keys.size())];
+    key.holder = 1 + dice.below(5);
+    if (key.waiters.test(key.holder)) end_wait(key.holder, key);
+    step(std::to_string(key.holder) + " has " + key.name + " now");
+    deadlocks.pass_on(key.name, Timestamp{key.holder});
+  }
+
+  void compare() const {}  // only wait() has an answer
+};
+
+}  // namespace
+
 TEST_CASE("4g.29 pass_on and stop change all waits that they name, and no others", "[4g.29]") {
-  Deadlocks deadlocks;
+  NotedDeadlocks deadlocks;
   for (const std::uint64_t waiter : {10, 10, 30}) CHECK(wait(deadlocks, waiter, 20, "b").empty());
   CHECK(wait(deadlocks, 50, 20, "c").empty());
   step("40 has b now, and 20 still has c");
@@ -105,11 +206,13 @@ TEST_CASE("4g.29 pass_on and stop change all waits that they name, and no others
   step("10, which has asked twice, does not wait for b any more");
   deadlocks.stop(Timestamp{10}, "b");
   CHECK(wait(deadlocks, 40, 10, "z").empty());
+  testkit::check_sequences<WaitsModel>({&WaitsModel::ask, &WaitsModel::stop, &WaitsModel::pass_on},
+                                       4000);
 }
 
 TEST_CASE("4g.30 A wait for a transaction that is in a cycle of others closes no cycle",
           "[4g.30]") {
-  Deadlocks deadlocks;
+  NotedDeadlocks deadlocks;
   CHECK(wait(deadlocks, 10, 20, "b").empty());
   CHECK(wait(deadlocks, 30, 10, "a").empty());
   step("30 has b now, so 10 and 30 wait for each other");

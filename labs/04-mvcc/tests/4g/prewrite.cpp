@@ -72,6 +72,18 @@ TEST_CASE("4g.08 If a reader has ignored a held lock, the transaction commits la
   CHECK_ABOUT("mvcc.held-prewrite", lock_on(*other.view(), "c")->min_commit > for_update);
 }
 
+// Without a held lock the request is an ordinary Prewrite in two phases, although it is whole.
+static void check_without_held_keys(const std::string& rows, const std::vector<std::string>& keys) {
+  Table expected(rows);
+  Prewrite ordinary{Timestamp{20}, "a", {}, 1000, false};
+  for (const std::string& key : keys) ordinary.mutations.push_back({LockKind::put, key, "new"});
+  const auto in_two_phases = expected.apply(patina::mvcc::prewrite(*expected.view(), ordinary, {}));
+  step("the request is whole, and no key is held; there are these rows: " + rows);
+  Table table(rows);
+  REQUIRE(prewrite(table, keys) == in_two_phases);
+  REQUIRE(table.text() == expected.text());
+}
+
 TEST_CASE("4g.09 A prewrite checks keys that are not held as usual, and locks all keys or none",
           "[4g.09]") {
   const std::string held = "a lock held 20; a put 40@42 seen; ";
@@ -81,10 +93,18 @@ TEST_CASE("4g.09 A prewrite checks keys that are not held as usual, and locks al
     step("there is this row too: " + row);
     CHECK_FALSE(prewrite(table, {"a", "b"}) == Prewrite::Answer{});
     CHECK(table.text() == held + row);
+    step("the same with long values, and with b first");
+    CHECK_FALSE(prewrite(table, {"b", "a"}, std::string(300, 'x')) == Prewrite::Answer{});
+    CHECK(table.text() == held + row);
   }
   Table table(held + "b put 2@4 old");
   CHECK(prewrite(table, {"a", "b"}) == Prewrite::Answer{});
   CHECK(table.text() == "a lock put 20 new; a put 40@42 seen; b lock put 20 new; b put 2@4 old");
+  for (const std::string rows : {"a put 2@4 old", "a put 40@42 newer", "a rollback 20",
+                                 "a lock held 30", "a lock put 20 new", "a put 20@60 new"}) {
+    check_without_held_keys(rows, {"a"});
+    check_without_held_keys(rows, {"b", "a"});
+  }
 }
 
 TEST_CASE("4g.10 A held lock blocks other writers, but no readers", "[4g.10]") {

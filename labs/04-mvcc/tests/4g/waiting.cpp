@@ -4,6 +4,7 @@
 // 4g: transactions that stand in line for a key.
 #include <testkit/catch.hpp>
 #include <testkit/mvcc/print.hpp>
+#include <testkit/noted_call.hpp>
 
 #include <patina/executor.hpp>
 #include <patina/mvcc/wait_queue.hpp>
@@ -36,17 +37,19 @@ struct QueueWorld {
 // A transaction that stands in line for a key, and counts its turns.
 class Client {
  public:
-  Client(QueueWorld& world, std::string key, std::uint64_t start, bool is_busy = false)
-      : world_(world), place_(world.queue.enter(std::move(key), Timestamp{start})) {
+  Client(QueueWorld& world, const std::string& key, std::uint64_t start, bool is_busy = false)
+      : world_(world), start_(start), place_(world.queue.enter(key, Timestamp{start})) {
+    note_parts("transaction ", start, " enters the line for ", key, is_busy ? ", and is busy" : "");
     if (!is_busy) wait();
   }
   Client(Client&&) = delete;
 
   void wait() {
-    task_.emplace(world_.executor.spawn(count_turns(*place_, turns)));
+    task_.emplace(world_.executor.spawn(count_turns(*place_, start_, turns)));
     world_.executor.run_until_stalled();
   }
   void leave() {
+    note_parts("transaction ", start_, " leaves its line");
     task_.reset();
     place_.reset();
     world_.executor.run_until_stalled();
@@ -55,14 +58,16 @@ class Client {
   int turns = 0;
 
  private:
-  static Task<> count_turns(const WaitPlace& place, int& turns) {
+  static Task<> count_turns(const WaitPlace& place, std::uint64_t start, int& turns) {
     for (;;) {
       co_await place.turn();
       ++turns;
+      note_parts("transaction ", start, " gets its turn");
     }
   }
 
   QueueWorld& world_;
+  std::uint64_t start_;
   std::optional<WaitPlace> place_;
   std::optional<JoinHandle<void>> task_;
 };
@@ -131,17 +136,34 @@ TEST_CASE("4g.26 A call belongs to one place: it is kept for that place, and for
   CHECK(again.turns == 1);
 }
 
-TEST_CASE("4g.27 A call is kept for a place whose earlier turn() was dropped", "[4g.27]") {
+static void check_dropped_turn(bool is_woken, bool moves_up) {
   QueueWorld world;
-  const WaitPlace place = world.queue.enter("a", Timestamp{10});
-  step("a task waits for the place's turn, and is dropped");
-  std::optional dropped(world.executor.spawn(place.turn()));
-  world.executor.run_until_stalled();
-  dropped.reset();
-  world.executor.run_until_stalled();
-  world.call("a");
-  step("another task asks for the place's turn");
-  const auto again = world.executor.spawn(place.turn());
-  world.executor.run_until_stalled();
-  CHECK(again.is_finished());
+  step(moves_up ? "a place is second in a new line" : "a place is first in a new line");
+  std::optional<WaitPlace> ahead;
+  if (moves_up) ahead.emplace(world.queue.enter("a", Timestamp{10}));
+  const WaitPlace place = world.queue.enter("a", Timestamp{20});
+  std::optional<JoinHandle<void>> task;
+  const auto gets_turn = [&] {
+    step("a new task asks for the place's turn");
+    task.emplace(world.executor.spawn(place.turn()));
+    world.executor.run_until_stalled();
+    return task->is_finished();
+  };
+  const auto drop_task = [&] {
+    step("the task is dropped before it runs again");
+    task.reset();
+    world.executor.run_until_stalled();
+  };
+  REQUIRE_FALSE(gets_turn());
+  if (!is_woken) drop_task();
+  step(moves_up ? "the first place leaves" : "the lock on a goes");
+  moves_up ? ahead.reset() : world.queue.call("a");
+  if (is_woken) drop_task();
+  REQUIRE(gets_turn());
+  REQUIRE_FALSE(gets_turn());
+}
+
+TEST_CASE("4g.27 A call is kept for a place whose earlier turn() was dropped", "[4g.27]") {
+  for (const bool is_woken : {false, true})
+    for (const bool moves_up : {false, true}) check_dropped_turn(is_woken, moves_up);
 }
