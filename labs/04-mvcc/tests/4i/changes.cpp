@@ -4,6 +4,7 @@
 // 4i: which keys have changed between two moments.
 #include <testkit/catch.hpp>
 #include <testkit/mvcc/table.hpp>
+#include <testkit/sequences.hpp>
 
 #include <patina/mvcc/changes.hpp>
 
@@ -91,6 +92,39 @@ TEST_CASE("4i.05 A request ignores the changes of the transactions that it names
   CHECK(told("a put 32@36 y; a put 24@30 x", scan) == "a");
 }
 
+// Each key has any lock above any history. Transaction 32 is in `passes`.
+static void check_drawn_page(testkit::Dice& dice) {
+  Scan scan = question(20, 40);
+  scan.passes = {Timestamp{32}};
+  scan.limit = 1 + dice.below(4);
+  std::string rows;
+  Scan::Answer expected;
+  for (const std::string key : {"a", "b", "c", "d", "e"}) {
+    const auto draws = [&](const char* row) {
+      const bool is_there = dice.one_in(3);
+      if (is_there) rows += key + " " + row + "; ";
+      return is_there;
+    };
+    const bool is_in_doubt = draws("lock put 38 x");
+    if (!is_in_doubt && !draws("lock put 50 x")) draws("put 42@44 x");
+    draws("put 32@36 x");
+    draws("rollback 28");
+    const bool is_changed = draws("erase 10@24");
+    draws("put 2@4 x");
+    if (is_changed || is_in_doubt) expected.rows.push_back({key, "", std::nullopt});
+    if (!is_changed && is_in_doubt) expected.rows.back().blocker.emplace();
+  }
+  const bool has_more = expected.rows.size() > scan.limit;
+  if (has_more) expected.rows.resize(scan.limit);
+  const Table table(rows);
+  step("a new table has these rows: " + table.text());
+  step(testkit::numbered("ask for the changes since 20 up to 40, passing 32, with limit ",
+                         scan.limit));
+  const Scan::Answer answer = changes(*table.view(), scan);
+  REQUIRE(told(answer) == told(expected));
+  if (has_more) REQUIRE(answer.has_more);
+}
+
 TEST_CASE(
     "4i.06 An answer has at most as many rows as the limit, and the next one goes on after them",
     "[4i.06]") {
@@ -106,7 +140,8 @@ TEST_CASE(
     pages.push_back(told(answer));
     scan.begin = answer.rows.back().key + '\0';
   }
-  CHECK(pages == std::vector<std::string>{"a b?", "c d"});
+  REQUIRE(pages == std::vector<std::string>{"a b?", "c d"});
+  testkit::check_cases(100, check_drawn_page);
 }
 
 TEST_CASE("4i.17 A lock counts if it is in the range and may commit in time, however old it is",

@@ -6,6 +6,7 @@
 #include <testkit/mvcc/checks.hpp>
 #include <testkit/mvcc/mvcc_world.hpp>
 #include <testkit/mvcc/subject_serializable.hpp>
+#include <testkit/sequences.hpp>
 
 #include <string>
 #include <variant>
@@ -17,7 +18,7 @@ namespace {
 
 struct RereadWorld : TracedWorld {
   subject::Serializable service{wire};
-  const Timestamp start = store.timestamp_now();
+  Timestamp start = store.timestamp_now();
 
   void scan_up_to(const std::string& end) {
     step("the transaction scans [a, " + end + ")");
@@ -44,6 +45,24 @@ struct RereadWorld : TracedWorld {
 
 }  // namespace
 
+static void check_after_many_locks(bool is_changed) {
+  step("begin again, with an empty store");
+  RereadWorld world;
+  world.scan_up_to("c");
+  step("a live transaction locks a0 to a299, which are more keys than a page has");
+  Prewrite wide = world.write_of_other("a0", false);
+  for (std::uint64_t i = 1; i < 300; ++i)
+    wide.mutations.push_back({LockKind::put, numbered("a", i), "1"});
+  REQUIRE(world.store.execute_now(wide).has_value());
+  if (is_changed) {
+    step("another transaction commits b");
+    REQUIRE(world.store.execute_now(world.write_of_other("b", true)).has_value());
+    CHECK_ABOUT("serial.no-phantoms", world.commit() == Commit::Outcome::rolled_back);
+  } else {
+    CHECK(world.commit() == Commit::Outcome::committed);
+  }
+}
+
 TEST_CASE("4i.26 A commit passes all live transactions, also if it meets them one by one",
           "[4i.26]") {
   RereadWorld world;
@@ -58,14 +77,60 @@ TEST_CASE("4i.26 A commit passes all live transactions, also if it meets them on
     return Wire::arrives;
   };
   CHECK(world.commit() == Commit::Outcome::committed);
+  for (const bool is_changed : {false, true}) check_after_many_locks(is_changed);
 }
 
-TEST_CASE("4i.27 Of reads that begin at one key the widest counts, in any order", "[4i.27]") {
+static std::string letter(std::size_t index) { return std::string(1, "abcdefgh"[index]); }
+
+// Returns true iff the transaction has read `key` by this Get or Scan.
+static bool read_something(RereadWorld& world, Dice& dice, const std::string& key) {
+  const std::size_t first = dice.below(7);
+  if (dice.one_in(3)) {
+    REQUIRE(world.run(ask(world.service, Get{letter(first), world.start, {}})).has_value());
+    return key == letter(first);
+  }
+  Scan scan{letter(first), letter(first + 1 + dice.below(7 - first)), world.start, 100, false, {}};
+  if (dice.one_in(3)) scan.end.reset();
+  scan.is_backward = dice.one_in(2);
+  const std::size_t rows = world.run(ask(world.store, scan)).value().rows.size();
+  if (rows > 1 && dice.one_in(2)) scan.limit = 1 + dice.below(rows - 1);
+  step("the transaction scans [" + scan.begin + ", " + scan.end.value_or("the end") +
+       numbered("), limit ", scan.limit) + (scan.is_backward ? ", backwards" : ""));
+  const Scan::Answer page = world.run(ask(world.service, scan)).value();
+  if (key < scan.begin || (scan.end && key >= *scan.end)) return false;
+  if (!page.has_more) return true;
+  return scan.is_backward ? key >= page.rows.back().key : key <= page.rows.back().key;
+}
+
+static void check_drawn_reads(Dice& dice) {
+  step("begin again, with a store that has b, d and f");
+  RereadWorld world;
+  const auto put = [&](const std::string& key, const char* value) {
+    const Prewrite whole{world.store.timestamp_now(), key, {{LockKind::put, key, value}}, 0, true};
+    REQUIRE(world.store.execute_now(whole).has_value());
+  };
+  for (const char* const key : {"b", "d", "f"}) put(key, "old");
+  world.start = world.store.timestamp_now();
+  const std::string changed = letter(dice.below(8));
+  bool was_read = false;
+  for (std::size_t left = 1 + dice.below(4); left > 0; --left)
+    was_read = read_something(world, dice, changed) || was_read;
+  step("another transaction commits " + changed);
+  put(changed, "new");
+  if (was_read)
+    REQUIRE(world.commit() == Commit::Outcome::rolled_back);
+  else
+    REQUIRE_ABOUT("serial.no-false-alarm", world.commit() == Commit::Outcome::committed);
+}
+
+TEST_CASE("4i.27 Reads that overlap all count, in any order, and the gaps between them do not",
+          "[4i.27]") {
   RereadWorld world;
   world.scan_up_to("b");
   world.scan_up_to("d");
   world.scan_up_to("b");
   step("another transaction commits c");
   REQUIRE(world.store.execute_now(world.write_of_other("c", true)).has_value());
-  CHECK(world.commit() == Commit::Outcome::rolled_back);
+  REQUIRE(world.commit() == Commit::Outcome::rolled_back);
+  check_cases(150, check_drawn_reads);
 }

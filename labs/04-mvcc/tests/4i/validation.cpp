@@ -129,6 +129,32 @@ TEST_CASE("4i.22 If a lock stays in the way, the older transaction waits, and th
   }
 }
 
+// A pass holds for one timestamp: the other transaction may still commit before a later one.
+static void check_passed_lock(const std::string& passed_by) {
+  step("in an empty store, an older transaction locks p and a");
+  ValidationWorld world;
+  const auto serve = [&](const Request& request) {
+    REQUIRE(world.store.execute_now(request).has_value());
+  };
+  serve(Prewrite{world.older, "p", {{LockKind::put, "p", "9"}, {LockKind::put, "a", "9"}}, 2000});
+  step("the transaction makes it commit later, and reads a past its lock");
+  serve(CheckStatus{"p", world.older, world.start, world.start});
+  Request reading = Get{"a", world.start, {world.older}};
+  if (passed_by == "Scan") reading = Scan{"a", "b", world.start, 9, false, {world.older}};
+  REQUIRE(world.run(world.service.call(reading)).has_value());
+  world.prewrite();
+  if (passed_by == "Commit") {
+    step("a first Commit passes that lock too, but is too early for a reader of w");
+    const Commit early = world.request();
+    const Timestamp reader = world.store.timestamp_now();
+    serve(CheckStatus{"w", world.start, reader, reader});
+    REQUIRE(world.run(ask(world.service, early)).value().outcome == Outcome::too_early);
+  }
+  step("the older transaction commits p, and its lock on a stays");
+  serve(Commit{world.older, world.store.timestamp_now(), {"p"}});
+  CHECK(world.commit() == Outcome::rolled_back);
+}
+
 TEST_CASE("4i.23 A lock of a committed transaction is a change", "[4i.23]") {
   ValidationWorld world;
   world.get("a");
@@ -140,6 +166,7 @@ TEST_CASE("4i.23 A lock of a committed transaction is a change", "[4i.23]") {
   static_cast<void>(world.store.execute_now(Commit{other, world.store.timestamp_now(), {"p"}}));
   world.prewrite();
   CHECK(world.commit() == Outcome::rolled_back);
+  for (const char* const passed_by : {"Get", "Scan", "Commit"}) check_passed_lock(passed_by);
 }
 
 TEST_CASE("4i.24 A repeated Commit of a committed transaction is never answered with rolled_back",
@@ -153,6 +180,28 @@ TEST_CASE("4i.24 A repeated Commit of a committed transaction is never answered 
   world.lock_a(world.older);
   step("the same Commit is sent again");
   CHECK(world.run(ask(world.service, request)).value().outcome == Outcome::committed);
+}
+
+// Only the second of three reads has changed, and its lock must be resolved to find that out.
+static void check_one_lost_request(int lost) {
+  step("begin again, with an empty store");
+  ValidationWorld world;
+  for (const char* const key : {"0", "a", "b"}) world.get(key);
+  step("another transaction locks p and a, and commits p");
+  const Timestamp other = world.store.timestamp_now();
+  const Prewrite locking{other, "p", {{LockKind::put, "p", "9"}, {LockKind::put, "a", "9"}}, 2000};
+  REQUIRE(world.store.execute_now(locking).has_value());
+  REQUIRE(world.store.execute_now(Commit{other, world.store.timestamp_now(), {"p"}}).has_value());
+  world.prewrite();
+  world.wire.on_request = [&](const Request&, int) {
+    return lost-- == 0 ? Wire::lose_request : Wire::arrives;
+  };
+  step("commit; one request is lost, and after Unreachable the Commit is sent again");
+  const Commit request = world.request();
+  auto answer = world.run(ask(world.service, request));
+  if (!answer.has_value()) answer = world.run(ask(world.service, request));
+  REQUIRE(answer.has_value());
+  REQUIRE_ABOUT("serial.no-skew", answer->outcome == Outcome::rolled_back);
 }
 
 TEST_CASE("4i.25 Without answers a Commit is not sent on, and no rollback is reported", "[4i.25]") {
@@ -173,4 +222,5 @@ TEST_CASE("4i.25 Without answers a Commit is not sent on, and no rollback is rep
     CHECK_ABOUT("serial.no-skew", world.wire.count<Commit>() == 0);
     if (is_rollback_lost) CHECK_FALSE(answer.has_value());
   }
+  for (int lost = 0; lost < 7; ++lost) check_one_lost_request(lost);
 }
