@@ -4,6 +4,7 @@
 // 5f: each comparison and measure at its limits, and what run and merge give before finish.
 #include <patina/cluster/run_plan.hpp>
 #include <testkit/catch.hpp>
+#include <testkit/cluster/noted_plans.hpp>
 #include <testkit/cluster/sql.hpp>
 
 #include <cstdint>
@@ -18,6 +19,10 @@ using testkit::step;
 using testkit::cluster::text_of;
 
 namespace {
+
+using testkit::noted_plans::finish;
+using testkit::noted_plans::merge;
+using testkit::noted_plans::run;
 
 constexpr std::int64_t int_max = std::numeric_limits<std::int64_t>::max();
 
@@ -42,8 +47,6 @@ std::string measure(Measure::Kind kind, const std::vector<Cell>& cells) {
   plan.measures = {{kind, 1}};
   return text_of(finish(plan, run(plan, column_of(cells))));
 }
-
-}  // namespace
 
 TEST_CASE("5f.15 Each comparison holds for the cells that its name says", "[5f.15]") {
   step("compare 4, 5 and 6 with 5");
@@ -144,3 +147,5 @@ TEST_CASE("5f.21 finish adds a row for no rows only if the plan has measures, wi
   plan.limit = 0;
   CHECK(text_of(finish(plan, {})) == "no rows");
 }
+
+}  // namespace

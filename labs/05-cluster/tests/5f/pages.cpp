@@ -2,9 +2,12 @@
 // Copyright The Patina Authors
 
 // 5f: a plan on its way over regions, which split while it is under way.
-#include <patina/cluster/plan_pages.hpp>
 #include <testkit/catch.hpp>
+#include <testkit/channel.hpp>
 #include <testkit/check.hpp>
+#include <testkit/cluster/mixed_rows.hpp>
+#include <testkit/cluster/noted_pages.hpp>
+#include <testkit/cluster/orders.hpp>
 #include <testkit/cluster/shelf.hpp>
 
 #include <string>
@@ -14,6 +17,7 @@
 using namespace patina::cluster;
 using patina::mvcc::Timestamp;
 using testkit::step;
+using testkit::cluster::NotedPages;
 using testkit::cluster::rest;
 using testkit::cluster::Shelf;
 using testkit::cluster::turn;
@@ -33,6 +37,35 @@ Plan all_keys() {
   return plan;
 }
 
+// The learner's own run and finish say what a random plan gives in one page.
+void check_random_plan(patina::base::Random& random, std::uint64_t row_count) {
+  using testkit::cluster::order_key;
+  using testkit::cluster::text_of;
+  const Plan plan = testkit::cluster::mixed_plan(random);
+  const std::vector<Row> rows = testkit::cluster::mixed_rows(random, row_count);
+  const std::uint64_t page_rows = 1 + random.below(4);
+  const std::string cut = order_key(random.below(row_count));
+  Shelf shelf(rows, page_rows, {cut});
+  PlanPages pages(plan, {}, Timestamp{30});
+  const bool may_stop = plan.order.empty() && plan.measures.empty();
+  bool asks_in_vain = false;
+  for (std::uint64_t found = 0; !pages.is_done() && shelf.pages < 100;) {
+    asks_in_vain = asks_in_vain || (may_stop && shelf.pages > 0 && found >= plan.limit);
+    const AskPlan asked = pages.question(shelf.region_of(pages.next()));
+    const auto page = shelf.answer(asked);
+    if (!page) break;  // rest() says why
+    found += page->rows.size();
+    pages.take(asked, *page);
+  }
+  const std::string result = rest(pages, shelf), expected = text_of(finish(plan, run(plan, rows)));
+  if (result == expected && !asks_in_vain) return;
+  step("the table has the rows " + text_of(rows));
+  step("a page has " + std::to_string(page_rows) + " of them, and region 2 begins at " + cut);
+  step(testkit::cluster::sql_of(plan));
+  REQUIRE(result == expected);
+  REQUIRE_FALSE(asks_in_vain);
+}
+
 }  // namespace
 
 TEST_CASE("5f.10 A question is for one region in its epoch, and only for keys that it has",
@@ -40,7 +73,7 @@ TEST_CASE("5f.10 A question is for one region in its epoch, and only for keys th
   step("group 4 has the keys [c, m) in epoch 7, and the plan reads at timestamp 30");
   const Region region{GroupId{4}, {"c", "m"}, Epoch{7}};
   const auto keys_asked = [&region](const KeyRange& wanted) {
-    const AskPlan asked = PlanPages(all_keys(), wanted, Timestamp{30}).question(region);
+    const AskPlan asked = NotedPages(all_keys(), wanted, Timestamp{30}).question(region);
     CHECK(asked.group == GroupId{4});
     CHECK(asked.epoch == Epoch{7});
     CHECK(asked.at == Timestamp{30});
@@ -55,10 +88,10 @@ TEST_CASE("5f.10 A question is for one region in its epoch, and only for keys th
 TEST_CASE("5f.11 A plan goes from region to region, and sees each row once", "[5f.11]") {
   Shelf shelf = letters({"d", "g"});
   step("all keys, in three regions");
-  PlanPages all(all_keys(), {}, Timestamp{30});
+  NotedPages all(all_keys(), {}, Timestamp{30});
   CHECK(rest(all, shelf) == "('a') ('b') ('c') ('d') ('e') ('f') ('g') ('h')");
   step("the keys from c up to g");
-  PlanPages some(all_keys(), {"c", "g"}, Timestamp{30});
+  NotedPages some(all_keys(), {"c", "g"}, Timestamp{30});
   CHECK(rest(some, shelf) == "('c') ('d') ('e') ('f')");
 }
 
@@ -66,7 +99,7 @@ TEST_CASE("5f.12 A region that splits between two pages loses no row, and shows 
           "[5f.12]") {
   for (const char* const at : {"b", "c", "d", "f"}) {
     Shelf shelf = letters({"g"});
-    PlanPages pages(all_keys(), {}, Timestamp{30});
+    NotedPages pages(all_keys(), {}, Timestamp{30});
     step(std::string("the first page ends behind b; then the region splits at ") + at);
     turn(pages, shelf);
     const AskPlan old = pages.question(shelf.region_of(pages.next()));
@@ -83,24 +116,27 @@ TEST_CASE("5f.13 A plan asks for no further page when its result can't change an
   Shelf shelf = letters({"d", "g"});
   Plan plan = all_keys();
   plan.limit = 2;
-  PlanPages first(plan, {}, Timestamp{30});
+  NotedPages first(plan, {}, Timestamp{30});
   CHECK(rest(first, shelf) == "('a') ('b')");
   CHECK(shelf.pages == 1);
   step("the last two keys are on the last pages");
   plan.order = {{0, true}};
-  PlanPages last(plan, {}, Timestamp{30});
+  NotedPages last(plan, {}, Timestamp{30});
   CHECK(rest(last, shelf) == "('h') ('g')");
   step("and every page counts for a measure");
   plan = {};
   plan.measures = {{Measure::Kind::count, 0}};
   plan.limit = 1;
-  PlanPages count(plan, {}, Timestamp{30});
+  NotedPages count(plan, {}, Timestamp{30});
   CHECK(rest(count, shelf) == "(8)");
+  step("try random plans");
+  patina::base::Random random(testkit::seed());
+  for (std::uint64_t i = 0; i < 400; ++i) check_random_plan(random, 3 + i / 40);
 }
 
 TEST_CASE("5f.22 A page without rows does not end the plan", "[5f.22]") {
   const Region first{GroupId{1}, {"", "m"}, Epoch{2}}, last{GroupId{2}, {"m", {}}, Epoch{2}};
-  PlanPages pages(all_keys(), {}, Timestamp{30});
+  NotedPages pages(all_keys(), {}, Timestamp{30});
   step("the first page has no row that counts, and says to go on at f");
   pages.take(pages.question(first), {{}, "f"});
   REQUIRE_FALSE(pages.is_done());
@@ -117,10 +153,10 @@ TEST_CASE("5f.22 A page without rows does not end the plan", "[5f.22]") {
   CHECK(pages.question(last).at.value() == 30);
 }
 
-TEST_CASE("5f.23 A plan is done at the end of its keys, and asks for no key behind them",
+TEST_CASE("5f.23 A plan is done at the end of its keys, and asks for no key after them",
           "[5f.23]") {
   const Region last{GroupId{2}, {"m", {}}, Epoch{2}};
-  PlanPages pages(all_keys(), {"n", "t"}, Timestamp{30});
+  NotedPages pages(all_keys(), {"n", "t"}, Timestamp{30});
   step("the plan wants the keys up to t, and the region has no end");
   const AskPlan asked = pages.question(last);
   CHECK(asked.keys.end == "t");
@@ -128,7 +164,7 @@ TEST_CASE("5f.23 A plan is done at the end of its keys, and asks for no key behi
   pages.take(asked, {{}, "t"});
   CHECK(pages.is_done());
   step("another plan's keys end where the region ends, and its page does not end early");
-  PlanPages exact(all_keys(), {"c", "m"}, Timestamp{30});
+  NotedPages exact(all_keys(), {"c", "m"}, Timestamp{30});
   exact.take(exact.question({GroupId{1}, {"", "m"}, Epoch{2}}), {{}, {}});
   CHECK(exact.is_done());
 }
@@ -137,7 +173,7 @@ TEST_CASE("5f.24 The rows of all pages count towards a limit", "[5f.24]") {
   const Region region{GroupId{1}, {}, Epoch{1}};
   Plan plan = all_keys();
   plan.limit = 3;
-  PlanPages pages(plan, {}, Timestamp{30});
+  NotedPages pages(plan, {}, Timestamp{30});
   step("the limit is 3, and the first page brings two rows");
   pages.take(pages.question(region), {{Row{std::string("a")}, Row{std::string("b")}}, "c"});
   REQUIRE_FALSE(pages.is_done());

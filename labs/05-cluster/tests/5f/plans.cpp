@@ -6,6 +6,8 @@
 #include <testkit/catch.hpp>
 #include <testkit/channel.hpp>
 #include <testkit/check.hpp>
+#include <testkit/cluster/mixed_rows.hpp>
+#include <testkit/cluster/noted_plans.hpp>
 #include <testkit/cluster/orders.hpp>
 #include <testkit/cluster/sql.hpp>
 #include <testkit/rule.hpp>
@@ -21,6 +23,10 @@ using testkit::cluster::text_of;
 using Kind = Measure::Kind;
 
 namespace {
+
+using testkit::noted_plans::finish;
+using testkit::noted_plans::merge;
+using testkit::noted_plans::run;
 
 std::vector<Row> orders() {
   const auto row = [](const char* key, const char* town, Cell price, Cell note) {
@@ -62,8 +68,6 @@ std::vector<Row> in_pages(const Plan& plan, const std::vector<Row>& rows,
   }
   return finish(plan, std::move(merged));
 }
-
-}  // namespace
 
 TEST_CASE("5f.01 A plan chooses the rows for which all conditions hold", "[5f.01]") {
   Plan plan;
@@ -151,11 +155,14 @@ TEST_CASE("5f.09 Every plan gives what SQLite's SELECT gives, however its rows c
           "[5f.09]") {
   patina::base::Random random(testkit::seed());
   int same = 0;
-  for (int table = 0; table < 20; ++table) {
-    const std::vector<Row> rows = drawn_rows(random);
+  for (std::uint64_t table = 0; table < 35; ++table) {
+    const bool is_mixed = table >= 20;
+    const std::vector<Row> rows =
+        is_mixed ? testkit::cluster::mixed_rows(random, 3 * (table - 19)) : drawn_rows(random);
     testkit::cluster::SqlTable judge(rows, testkit::cluster::order_columns);
     for (int i = 0; i < 50; ++i) {
-      const Plan plan = testkit::cluster::drawn_plan(random);
+      const Plan plan =
+          is_mixed ? testkit::cluster::mixed_plan(random) : testkit::cluster::drawn_plan(random);
       const std::string found = text_of(in_pages(plan, rows, random));
       const std::string expected = text_of(judge.select(plan));
       same += found == expected ? 1 : 0;
@@ -167,5 +174,7 @@ TEST_CASE("5f.09 Every plan gives what SQLite's SELECT gives, however its rows c
       REQUIRE(found == expected);
     }
   }
-  CHECK(same == 1000);
+  CHECK(same == 1750);
 }
+
+}  // namespace
