@@ -5,17 +5,27 @@
 // the south, 7 to 9 in the north.
 #include <patina/cluster/zones.hpp>
 #include <testkit/catch.hpp>
+#include <testkit/cluster/check_answers.hpp>
+#include <testkit/cluster/noted_zones.hpp>
+#include <testkit/cluster/zone_cases.hpp>
 #include <testkit/cluster/zoned_scene.hpp>
 
 #include <cstdint>
 #include <vector>
 
 using namespace patina::cluster;
+namespace noted = testkit::noted_zones;
 using testkit::step;
+using testkit::cluster::check_answers;
+using testkit::cluster::draw_zone_case;
 using testkit::cluster::nodes_of;
 using testkit::cluster::sites_in;
+using testkit::cluster::ZoneCase;
 
 namespace {
+
+using testkit::noted_zones::leader_for;
+using testkit::noted_zones::outlives;
 
 struct Nine {
   using Nodes = std::vector<std::uint64_t>;
@@ -27,14 +37,14 @@ struct Nine {
   }
 
   [[nodiscard]] std::uint64_t place_for(const Nodes& voters) const {
-    return patina::cluster::place_for(nodes_of(voters), sites).value();
+    return noted::place_for(nodes_of(voters), sites).value();
   }
   [[nodiscard]] std::uint64_t goes_first(const Nodes& voters, std::uint64_t leader) const {
-    return patina::cluster::goes_first(nodes_of(voters), NodeId{leader}, sites).value();
+    return noted::goes_first(nodes_of(voters), NodeId{leader}, sites).value();
   }
   [[nodiscard]] bool is_worth_moving(const Nodes& voters, std::uint64_t from,
                                      std::uint64_t to) const {
-    return patina::cluster::is_worth_moving(nodes_of(voters), NodeId{from}, NodeId{to}, sites);
+    return noted::is_worth_moving(nodes_of(voters), NodeId{from}, NodeId{to}, sites);
   }
   [[nodiscard]] std::uint64_t leader_in_south(const Nodes& voters, std::uint64_t leader) const {
     return leader_for(nodes_of(voters), NodeId{leader}, "south", sites).value();
@@ -43,8 +53,6 @@ struct Nine {
   Sites sites =
       sites_in({"west", "west", "west", "south", "south", "south", "north", "north", "north"});
 };
-
-}  // namespace
 
 TEST_CASE("5i.16 A majority is one of all voters: silent ones help, dead ones and learners do not",
           "[5i.16]") {
@@ -69,6 +77,9 @@ TEST_CASE("5i.17 place_for counts silent replicas, and takes the lowest of equal
   step("the replica in the west is silent, which is not dead: only the north has none");
   nine.set(1, Health::silent);
   CHECK(nine.place_for({1, 4}) == 7);
+  check_answers(1000, draw_zone_case, &ZoneCase::place, [](const ZoneCase& drawn) {
+    return testkit::noted_zones::place_for(drawn.members.voters, drawn.sites);
+  });
 }
 
 TEST_CASE(
@@ -91,6 +102,9 @@ TEST_CASE("5i.19 goes_first takes a silent voter for a living one, and never a d
   step("node 4, the leader, is dead");
   nine.set(4, Health::dead);
   CHECK(nine.goes_first({1, 2, 4, 7}, 4) == 1);
+  check_answers(1000, draw_zone_case, &ZoneCase::goes_first, [](const ZoneCase& drawn) {
+    return testkit::noted_zones::goes_first(drawn.removable, drawn.leader, drawn.sites);
+  });
 }
 
 TEST_CASE("5i.20 A move that leaves the zones as crowded as before needs a difference of two",
@@ -119,6 +133,10 @@ TEST_CASE("5i.21 is_worth_moving compares the numbers of living replicas in both
   CHECK(nine.is_worth_moving({1, 2, 4}, 1, 5));
   step("from the south, which has a dead replica and a living one, to the north, which has none");
   CHECK_FALSE(nine.is_worth_moving({1, 4, 5}, 5, 7));
+  check_answers(1000, draw_zone_case, &ZoneCase::is_worth_moving, [](const ZoneCase& drawn) {
+    return testkit::noted_zones::is_worth_moving(drawn.members.voters, drawn.from, drawn.to,
+                                                 drawn.sites);
+  });
 }
 
 TEST_CASE("5i.22 leader_for takes the first well voter, and keeps any leader in the preferred zone",
@@ -135,4 +153,9 @@ TEST_CASE("5i.22 leader_for takes the first well voter, and keeps any leader in 
   step("node 6 leads, and is silent");
   nine.set(6, Health::silent);
   CHECK(nine.leader_in_south({1, 4, 6}, 6) == 6);
+  check_answers(1000, draw_zone_case, &ZoneCase::next_leader, [](const ZoneCase& drawn) {
+    return leader_for(drawn.members.voters, drawn.leader, drawn.preferred, drawn.sites);
+  });
 }
+
+}  // namespace

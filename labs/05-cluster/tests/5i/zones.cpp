@@ -5,6 +5,9 @@
 // south, 5 and 6 in the west.
 #include <patina/cluster/zones.hpp>
 #include <testkit/catch.hpp>
+#include <testkit/cluster/check_answers.hpp>
+#include <testkit/cluster/noted_zones.hpp>
+#include <testkit/cluster/zone_cases.hpp>
 #include <testkit/cluster/zoned_scene.hpp>
 
 #include <string>
@@ -12,11 +15,21 @@
 
 using namespace patina::cluster;
 using testkit::step;
+using testkit::cluster::check_answers;
+using testkit::cluster::draw_zone_case;
 using testkit::cluster::Members;
 using testkit::cluster::nodes_of;
 using testkit::cluster::text_of;
+using testkit::cluster::ZoneCase;
 
 namespace {
+
+using testkit::noted_zones::exchange;
+using testkit::noted_zones::goes_first;
+using testkit::noted_zones::is_worth_moving;
+using testkit::noted_zones::leader_for;
+using testkit::noted_zones::outlives;
+using testkit::noted_zones::place_for;
 
 Sites six() {
   return testkit::cluster::sites_in({"north", "north", "south", "south", "west", "west"});
@@ -39,8 +52,6 @@ bool is_worth(const std::vector<std::uint64_t>& voters, std::uint64_t from, std:
               const Sites& sites) {
   return is_worth_moving(nodes_of(voters), NodeId{from}, NodeId{to}, sites);
 }
-
-}  // namespace
 
 TEST_CASE("5i.01 A region outlives the loss of any zone if no zone has half of its replicas",
           "[5i.01]") {
@@ -123,6 +134,9 @@ TEST_CASE("5i.07 A learner takes the place of a voter in one change", "[5i.07]")
   CHECK(text_of(exchange(members, NodeId{4}, NodeId{3})) == "voters 1 4 5, learners 6");
   CHECK(text_of(exchange(members, NodeId{4}, NodeId{1})) == "voters 3 4 5, learners 6");
   CHECK(text_of(exchange(members, NodeId{6}, NodeId{1})) == "voters 3 5 6, learners 4");
+  check_answers(300, draw_zone_case, &ZoneCase::exchanged, [](const ZoneCase& drawn) {
+    return exchange({drawn.members.voters, {}, drawn.members.learners}, drawn.to, drawn.from);
+  });
 }
 
 TEST_CASE("5i.08 A replica moves to another zone only if its region gets less crowded", "[5i.08]") {
@@ -165,3 +179,5 @@ TEST_CASE("5i.10 A voter in the preferred zone leads, if one there is well", "[5
   sites[3].health = Health::silent;
   CHECK(leader(1, "south") == 1);
 }
+
+}  // namespace

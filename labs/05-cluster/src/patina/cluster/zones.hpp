@@ -34,6 +34,7 @@
 // Contract of is_worth_moving: compare how many of the region's replicas the zone of `from` has
 // now, and how many the zone of `to` will have. Yes, if these are fewer; no, if they are more. If
 // they are equal: yes, if the node `to` has at least two replicas fewer than the node `from`.
+// If one of the two nodes is dead, either answer is right: a repair does not depend on it.
 //
 // Contract of leader_for: the leader stays, if it is in the preferred zone, or if no voter there is
 // well. Otherwise the first voter there that is well.
