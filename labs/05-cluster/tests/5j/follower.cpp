@@ -25,6 +25,23 @@ std::string reply_of(ScriptedLeader& leader) {
 
 patina::mvcc::Get get_at_100() { return {"key", Timestamp{100}, {}}; }
 
+// The leader answers with this Trouble, or the replica has it after the wait.
+void check_passed_on(const Trouble& trouble, const patina::mvcc::Request& request,
+                     bool is_leaders) {
+  step(std::string(is_leaders ? "the leader" : "after the wait, refusal()") + " says `" +
+       std::string(name_of(trouble.kind)) + "` to a " +
+       (std::holds_alternative<patina::mvcc::Get>(request) ? "Get" : "Scan"));
+  ScriptedFollower follower;
+  if (is_leaders)
+    follower.leader_says = patina::unexpected(trouble);
+  else
+    follower.meanwhile = [&] { follower.refuses = trouble; };
+  const AskRegion asked{patina::cluster::first_region, Epoch{1}, request};
+  const Reply reply = Stage().ended(patina::cluster::read_here(follower, asked));
+  REQUIRE(text_of(reply) == text_of(Reply(trouble)));
+  testkit::check(std::get<Trouble>(reply) == trouble, "the Trouble keeps all of its fields");
+}
+
 }  // namespace
 
 TEST_CASE("5j.20 A replica tells its leader the timestamp of each Get and each Scan", "[5j.20]") {
@@ -41,8 +58,9 @@ TEST_CASE("5j.20 A replica tells its leader the timestamp of each Get and each S
   CHECK(follower.asked.back().value() == 140);
 }
 
-TEST_CASE("5j.21 A replica passes on any refusal of its own, before and after its wait",
-          "[5j.21]") {
+TEST_CASE(
+    "5j.21 A replica passes on any refusal of its leader, and its own before and after its wait",
+    "[5j.21]") {
   Trouble collected;
   collected.kind = Trouble::Kind::failed;
   ScriptedFollower follower;
@@ -53,6 +71,18 @@ TEST_CASE("5j.21 A replica passes on any refusal of its own, before and after it
   follower.asked.clear();
   CHECK(reply_of(follower, get_at_100()) == "failed");
   CHECK(follower.asked.empty());
+  using enum Trouble::Kind;
+  for (const auto kind :
+       {not_leader, epoch_changed, unknown_region, not_ready, overloaded, lost, failed}) {
+    Trouble trouble;
+    trouble.kind = kind;
+    if (kind == epoch_changed) trouble.regions.resize(2);
+    if (kind == failed) trouble.what = "the rows were collected";
+    for (const bool is_leaders : {false, true}) {
+      check_passed_on(trouble, get_at_100(), is_leaders);
+      check_passed_on(trouble, patina::mvcc::Scan{}, is_leaders);
+    }
+  }
 }
 
 TEST_CASE("5j.22 A leader confirms its leadership for each reader, and then says whom to ask",

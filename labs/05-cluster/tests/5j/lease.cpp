@@ -4,7 +4,9 @@
 // 5j: when a lease ends, and rounds that overlap with each other or with a change of terms.
 #include <patina/cluster/leader_lease.hpp>
 #include <testkit/catch.hpp>
+#include <testkit/cluster/lease_model.hpp>
 #include <testkit/cluster/scripted_reads.hpp>
+#include <testkit/notes.hpp>
 
 #include <string>
 
@@ -60,6 +62,12 @@ TEST_CASE("5j.15 A lease lasts for lease_length(), and only a new round makes a 
   step("that round gives a new lease; read 899 ms after its question");
   leader.stage.pass(899ms);
   CHECK(leader.read() == "uses the lease");
+  step("begin again with a new leader in term 3, and take random steps");
+  const testkit::NotesPaused paused;
+  testkit::check_sequences<LeaseModel>(
+      {&LeaseModel::read, &LeaseModel::wait, &LeaseModel::read, &LeaseModel::read,
+       &LeaseModel::lead_again, &LeaseModel::give_up, &LeaseModel::cancel},
+      10'000, testkit::Shrink::numbers);
 }
 
 TEST_CASE("5j.16 There is no lease until the others have answered", "[5j.16]") {
