@@ -18,7 +18,7 @@ using namespace patina::cluster;
 using patina::base::Random;
 using NodeIds = std::vector<NodeId>;
 
-constexpr std::array zones{"west", "north", "south", "north-2", "east", "centre"};
+constexpr std::array zone_names{"west", "north", "south", "north-2", "east", "centre"};
 
 bool has(const NodeIds& nodes, NodeId node) {
   return std::binary_search(nodes.begin(), nodes.end(), node);
@@ -34,14 +34,14 @@ int living_in(const std::string& zone, const NodeIds& voters, const Sites& sites
 ZoneCase draw_zoned_region(Random& random, std::uint64_t size) {
   ZoneCase drawn;
   const std::uint64_t count = 4 + random.below(2 + size);
-  const std::uint64_t zone_count = 2 + random.below(zones.size() - 1);
+  const std::uint64_t zone_count = 2 + random.below(zone_names.size() - 1);
   const std::uint64_t from = random.below(count);
   const std::uint64_t to = (from + 1 + random.below(count - 1)) % count;
   const bool is_joint = random.chance(1, 2);
   NodeId node;
   for (std::uint64_t i = 0; i < count; ++i) {
     node = node + (random.chance(1, 8) ? 2 : 1);
-    Site site{node, zones[random.below(zone_count)]};
+    Site site{node, zone_names[random.below(zone_count)]};
     if (i != to && random.chance(1, 6)) site.health = Health::silent;
     if (i != to && i != from && random.chance(1, 6)) site.health = Health::dead;
     site.replicas = random.chance(1, 10) ? random.below(5000) : 1 + random.below(4);
@@ -57,12 +57,12 @@ ZoneCase draw_zoned_region(Random& random, std::uint64_t size) {
   drawn.from = drawn.sites[from].node;
   drawn.to = drawn.sites[to].node;
   drawn.leader = drawn.members.voters[random.below(drawn.members.voters.size())];
-  drawn.preferred = zones[random.below(zone_count)];
+  drawn.preferred = zone_names[random.below(zone_count)];
   return drawn;
 }
 
 void answer_outlives(ZoneCase& drawn) {
-  for (const char* const lost : zones) {
+  for (const char* const lost : zone_names) {
     const auto is_left = [&](NodeId node) {
       const Site& site = site_of(drawn.sites, node);
       return site.zone != lost && site.health != Health::dead;
