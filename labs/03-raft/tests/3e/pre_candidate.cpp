@@ -73,7 +73,7 @@ TEST_CASE("3e.46 A pre-candidate without support asks again after a whole wait, 
   CHECK(node.sent(MessageType::pre_vote).size() == 4);
 }
 
-TEST_CASE("3e.47 The votes of a lost election do not count as support in the next pre-vote",
+TEST_CASE("3e.47 The answers of a lost election or pre-vote do not count in the next pre-vote",
           "[3e.47]") {
   Solo node = punctual();
   step("a candidate of term 5 among five gets the vote of node 2, and then its wait ends");
@@ -87,6 +87,14 @@ TEST_CASE("3e.47 The votes of a lost election do not count as support in the nex
   step("a late yes of node 5 is for term 5, which the node asked about before");
   node.receive(pre_vote(5, 5));
   CHECK(node.role() == Role::pre_candidate);
+  step("node 2 refuses, and the wait ends; in the second try, only node 4 supports term 6");
+  node.receive(no_pre_vote(2, 5));
+  node.tick(10);
+  node.receive(pre_vote(4, 6));
+  CHECK(node.role() == Role::pre_candidate);
+  step("node 2, which refused in the first try, now supports term 6 too");
+  node.receive(pre_vote(2, 6));
+  CHECK(node.role() == Role::candidate);
 }
 
 TEST_CASE("3e.48 Refusals are no support, and support does not count once a leader is heard",
