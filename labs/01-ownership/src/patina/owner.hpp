@@ -138,7 +138,8 @@ class Owner {
     not_implemented("1d", "destroy the value, and leave word to those who refer to it");
   }
 
-  // Destroys the value now. Does nothing if there is none.
+  // Destroys the value now. Does nothing if there is none. The value's destructor may use Borrows
+  // meanwhile, but not this Owner.
   void reset(std::source_location where = std::source_location::current()) {
     not_implemented("1d", "destroy the value now, and note where");
   }

@@ -73,6 +73,12 @@ TEST_CASE("1d.11 A Handle of another Arena is caught, wherever it is used", "[1d
   CHECK(ours[handle] == 7);
 }
 
+struct Refuses {
+  explicit Refuses(bool throws) {
+    if (throws) throw std::runtime_error("refused");
+  }
+};
+
 TEST_CASE(
     "1d.12 A slot that has used up its generations is retired, so no old Handle becomes valid",
     "[1d.12]") {
@@ -88,6 +94,18 @@ TEST_CASE(
     old.push_back(handle);
   }
   CHECK(arena.slots() <= 8);
+  step("do the same with a constructor that throws before each insertion: no Handle repeats");
+  for (const int quiet_rounds : {0, 1}) {  // One of the two runs throws in a last generation.
+    Arena<Refuses, std::uint8_t> worn;
+    const auto first = worn.emplace(false);
+    worn.remove(first);
+    for (int i = 0; i < 600; ++i) {
+      if (i >= quiet_rounds) REQUIRE_THROWS_AS(worn.emplace(true), std::runtime_error);
+      const auto handle = worn.emplace(false);
+      REQUIRE_FALSE(worn.contains(first));
+      worn.remove(handle);
+    }
+  }
 }
 
 TEST_CASE("1d.13 for_each visits the values in the order of their slots", "[1d.13]") {
@@ -117,9 +135,7 @@ TEST_CASE("1d.14 A value keeps its address while others come and go", "[1d.14]")
 }
 
 template <class Container, class Name>
-concept Indexed = requires(Container& container, Name name) {
-  container[name];
-};
+concept Indexed = requires(Container& container, Name name) { container[name]; };
 
 // The forbidden, asked as questions that the compiler answers.
 TEST_CASE("1d.15 A Handle has 16 bytes and is no number, and an Arena can be moved but not copied",
@@ -138,14 +154,8 @@ TEST_CASE("1d.15 A Handle has 16 bytes and is no number, and an Arena can be mov
   CHECK(moved[handle] == 7);
 }
 
-struct Refuses {
-  explicit Refuses(bool throws) {
-    if (throws) throw std::runtime_error("refused");
-  }
-};
-
 TEST_CASE("1d.17 If a value's constructor throws, the Arena loses no slot", "[1d.17]") {
-  Arena<Refuses> arena;
+  Arena<Refuses, std::uint8_t> arena;
   arena.remove(arena.emplace(false));
   step("insert ten values whose constructors throw, while one slot is free");
   for (int i = 0; i < 10; ++i) CHECK_THROWS_AS(arena.emplace(true), std::runtime_error);

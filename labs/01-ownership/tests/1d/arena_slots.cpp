@@ -117,6 +117,18 @@ TEST_CASE("1d.32 Assignment to an Arena replaces its values, its Handles and its
   objects.emplace("a", 7);
   objects = Arena<Tracked>();
   CHECK(lives().alive == 0);
+  step_about("own.no-false-life",
+             "use up an 8-bit slot, and move the Arena after each removal: no Handle repeats");
+  Arena<int, std::uint8_t> worn;
+  const auto oldest = worn.insert(0);
+  auto newest = oldest;
+  for (int i = 0; i < 300; ++i) {
+    worn.remove(newest);
+    worn = Arena<int, std::uint8_t>(std::move(worn));
+    const auto previous = std::exchange(newest, worn.insert(i));
+    REQUIRE_FALSE(worn.contains(previous));
+    REQUIRE_FALSE(worn.contains(oldest));
+  }
 }
 
 TEST_CASE("1d.33 emplace makes a value in place; insert and remove move it, and keep no copy",

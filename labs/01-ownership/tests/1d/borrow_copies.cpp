@@ -20,6 +20,7 @@ TEST_CASE("1d.26 Each copy of a Borrow blames the line where the original was ta
   auto owner = Owner<int>::make(1);
   auto other = Owner<int>::make(2);
   auto assigned = other.borrow();
+  auto of_same_value = owner.borrow();
   const Borrow<int> original = owner.borrow();
   const std::string line_of_borrow = this_line(-1);
   const Borrow<const int> reader = std::as_const(owner).borrow();
@@ -27,6 +28,7 @@ TEST_CASE("1d.26 Each copy of a Borrow blames the line where the original was ta
   const Borrow<int> copy = original;  // NOLINT(performance-unnecessary-copy-initialization)
   const Borrow<const int> converted = original;
   assigned = original;
+  of_same_value = original;
   step("destroy the value by assigning to its Owner, which is no reset; use -> on the Borrow");
   owner = Owner<int>::make(3);
   CHECK(blame_of([&] { original.operator->(); }) == line_of_borrow);
@@ -38,6 +40,12 @@ TEST_CASE("1d.26 Each copy of a Borrow blames the line where the original was ta
   CHECK(blame_of([&] { static_cast<void>(*converted); }) == line_of_borrow);
   step("use a Borrow that it was assigned to");
   CHECK(blame_of([&] { *assigned = 0; }) == line_of_borrow);
+  step("use a Borrow that it was assigned to, and that referred to the same value before");
+  CHECK(blame_of([&] { *of_same_value = 0; }) == line_of_borrow);
+  step("convert the Borrow after its value has died, assign that over a live Borrow, and use it");
+  Borrow<const int> late = other.borrow();
+  late = original;
+  CHECK(blame_of([&] { static_cast<void>(*late); }) == line_of_borrow);
 }
 
 TEST_CASE(
@@ -60,6 +68,17 @@ TEST_CASE(
       "make a new value, which may get freed memory: the Borrow must not take it for its own");
   const auto three = Owner<int>::make(3);
   CHECK_FALSE(borrow.is_alive());
+  auto four = Owner<int>::make(4);
+  const auto of_four = four.borrow();
+  four.reset();
+  const std::string line_of_reset = this_line(-1);
+  step("assign a Borrow of another dead value over it: it blames the reset of that value");
+  borrow = of_four;
+  CHECK(blame_of([&] { *borrow = 0; }) == line_of_reset);
+  step("assign a Borrow of a live value over it");
+  four = Owner<int>::make(5);
+  borrow = four.borrow();
+  CHECK(*borrow == 5);
 }
 
 // Keeps only what `duplicate` makes of a Borrow, lets the value die, and makes new values.

@@ -78,6 +78,25 @@ struct ArenaModel {
             "contains is true only in the Arena that holds the value");
     }
   }
+  void change_during_for_each(Dice& dice) {
+    if (used.known.size() > 40) return;
+    step("call for_each with a function that inserts and removes values");
+    std::vector<int> visits(used.known.size());
+    used.arena.for_each([&](auto handle, Value& value) {
+      check(used.arena.get(handle) == &value, "for_each passes a value with its own Handle");
+      for (std::size_t i = 0; i < visits.size(); ++i) {
+        if (used.known[i].handle != handle) continue;
+        step(numbered("for_each visits value ", i));
+        check(++visits[i] == 1, "for_each visits no value twice");
+        if (dice.one_in(2)) remove(dice);
+        if (dice.one_in(2)) insert(dice);
+      }
+    });
+    step("for_each returns");
+    for (std::size_t i = 0; i < visits.size(); ++i)
+      check(visits[i] > 0 || used.known[i].address == nullptr,
+            "for_each visits each value that is there from its start to its end");
+  }
   void replace_all(Dice& dice) {
     if (used.known.size() > 600) return;
     const std::size_t count = dice.one_in(2) ? used.size : 1;
@@ -102,7 +121,7 @@ struct ArenaModel {
 TEST_CASE("1d.36 In any sequence of operations, each Handle names its own value", "[1d.36]") {
   using M = ArenaModel;
   check_sequences<M>({&M::insert, &M::fail_to_insert, &M::remove, &M::insert_and_remove,
-                      &M::visit_all, &M::replace_all, &M::swap},
+                      &M::visit_all, &M::change_during_for_each, &M::replace_all, &M::swap},
                      25'000, Shrink::numbers);
 }
 
@@ -115,8 +134,13 @@ TEST_CASE("1d.37 No operation gets slower with more values, free slots or Borrow
     meter.each("size and slots", [&](int) { return arena.size() + arena.slots(); });
     meter.each("move the Arena", [&](int) { arena = patina::Arena<int>(std::move(arena)); });
     meter.all("for_each", [&] { arena.for_each([](auto, int&) {}); });
+    meter.each("remove from a full Arena, and insert", [&](int i) {
+      arena.remove(handles[i]);
+      handles[i] = arena.insert(i);
+    });
     meter.each("remove", [&](int i) { arena.remove(handles[i * 7 % meter.size()]); });
     meter.each("get a removed value", [&](int i) { arena.get(handles[i]); });
+    meter.each("insert and remove the only value", [&](int i) { arena.remove(arena.insert(i)); });
     meter.each("insert into a free slot", [&](int i) { arena.insert(i); });
     std::deque<patina::Owner<int>> owners;
     std::deque<patina::Borrow<int>> borrows;

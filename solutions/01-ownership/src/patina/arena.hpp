@@ -16,6 +16,7 @@
 // Invariants: a Handle names one value and never another one. Each new value in a slot gets a new
 // generation, and a slot without unused generations is never used again. A value stays at its
 // address until it is removed. A Handle of another Arena is a bug, and asserts.
+// An Arena need not support a T whose constructor or destructor changes this same Arena.
 // Cost: all but for_each in amortised O(1). Memory grows only with the number of slots.
 // Thread rule: like a plain container.
 // See also: the generational_arena and slotmap crates of Rust; C++26's std::hive, which checks

@@ -204,7 +204,8 @@ class Owner {
     // END SOLUTION
   }
 
-  // Destroys the value now. Does nothing if there is none.
+  // Destroys the value now. Does nothing if there is none. The value's destructor may use Borrows
+  // meanwhile, but not this Owner.
   void reset(std::source_location where = std::source_location::current()) {
     // BEGIN SOLUTION(1d)
     // STUB: not_implemented("1d", "destroy the value now, and note where");
