@@ -55,6 +55,9 @@ TEST_CASE("1a.20 Each use of a moved-from Box asserts, and blames the line of th
   CHECK(blame_of([&] { static_cast<void>(std::move(box).into_raw()); }) == line_of_move);
   CHECK(blame_of([&] { std::move(box).leak(); }) == line_of_move);
   CHECK(blame_of([&] { std::move(box).into_unique(); }) == line_of_move);
+  step("assign it to another moved-from Box, which is no self-assignment");
+  const auto last_owner = std::move(owner);
+  CHECK(blame_of([&] { owner = std::move(box); }) == line_of_move);
 }
 
 TEST_CASE("1a.21 A Box that gave its value up is gone, and its use blames the line that did it",
