@@ -65,6 +65,9 @@ TEST_CASE("1b.22 Each use of a moved-from Rc asserts, and blames the line of the
   CHECK(blame_of([&] { weak_count(rc); }) == line_of_move);
   CHECK(blame_of([&] { ptr_eq(rc, owner); }) == line_of_move);
   CHECK(blame_of([&] { ptr_eq(owner, rc); }) == line_of_move);
+  step("assign it to another moved-from Rc, which is no self-assignment");
+  const auto last_owner = std::move(owner);
+  CHECK(blame_of([&] { owner = std::move(rc); }) == line_of_move);
 }
 
 TEST_CASE("1b.23 An Rc of a base shares the count: a copy adds an owner, and a move adds none",

@@ -9,6 +9,7 @@
 
 #include <optional>
 #include <stdexcept>
+#include <string>
 #include <utility>
 
 using namespace testkit;
@@ -81,12 +82,30 @@ TEST_CASE("1b.31 If make_mut copies a shared value, the Weaks stay with the othe
   CHECK(tracked_reader->value() == 7);
 }
 
-// Its copy throws, and so does its move, which is the copy.
+// Its copy throws after `successes` copies of copies. So does its move, which is the copy.
 struct Brittle {
-  int number = 7;
-  Brittle() = default;
-  Brittle(const Brittle&) { throw std::runtime_error("the copy failed"); }
+  int successes;
+  explicit Brittle(int own_successes = 0) : successes(own_successes) {}
+  Brittle(const Brittle& other) : successes(other.successes - 1) {
+    if (successes < 0) throw std::runtime_error("the copy failed");
+  }
 };
+
+static void check_late_failure(int successes, bool is_shared) {
+  auto rc = Rc<Brittle>::make(successes);
+  const auto weak = rc.downgrade();
+  const auto reader = is_shared ? rc.clone() : Rc<Brittle>::make();
+  const Brittle* const address = &*rc;
+  step(std::string("call make_mut while there is ") +
+       (is_shared ? "another owner" : "only a Weak") + ": copy or move number " +
+       std::to_string(successes + 1) + " throws, if there is one");
+  try {
+    rc.make_mut();
+  } catch (const std::runtime_error&) {
+    REQUIRE(weak.upgrade().has_value());
+    CHECK(&*rc == address);
+  }
+}
 
 TEST_CASE("1b.32 If the copy or the move in make_mut throws, nothing has changed", "[1b.32]") {
   auto rc = Rc<Brittle>::make();
@@ -103,6 +122,10 @@ TEST_CASE("1b.32 If the copy or the move in make_mut throws, nothing has changed
   CHECK(strong_count(rc) == 1);
   CHECK(weak_count(rc) == 1);
   CHECK(weak.upgrade().has_value());
+  for (int successes = 1; successes <= 3; ++successes) {
+    check_late_failure(successes, true);
+    check_late_failure(successes, false);
+  }
 }
 
 TEST_CASE("1b.33 try_unwrap moves the value out, even if it could be copied", "[1b.33]") {
