@@ -4,12 +4,15 @@
 // 2j: the collector and the queue in one thread.
 #include <testkit/catch.hpp>
 #include <testkit/rule.hpp>
+#include <testkit/sequences.hpp>
 
 #include <patina/epoch.hpp>
 #include <patina/queue.hpp>
 
 #include <memory>
+#include <optional>
 #include <string_view>
+#include <vector>
 
 using namespace testkit;
 using patina::Collector;
@@ -19,6 +22,66 @@ using patina::LinkedQueue;
 static void let_time_pass(Collector& collector) {
   for (int i = 0; i < 5; ++i) collector.pin().flush();
 }
+
+// A guard can't be moved, so an optional has to make it in place.
+struct Pinned {
+  explicit Pinned(Collector& collector) : guard(collector.pin()) {}
+  Collector::Guard guard;
+};
+
+// Up to three guards. Each holds back the calls that were deferred since it pinned or repinned.
+class Guards {
+ public:
+  void pin_or_drop(Dice& dice) {
+    const std::size_t index = dice.below(3);
+    if (!guards_[index]) return pin(index);
+    step(numbered("drop guard ", index));
+    first_held_back_[index] = none;
+    guards_[index].reset();
+  }
+  void repin(Dice& dice) {
+    const std::size_t index = choose(dice, "repin guard ");
+    first_held_back_[index] = is_made_.size();
+    guards_[index]->guard.repin();
+  }
+  void flush(Dice& dice) { guards_[choose(dice, "flush guard ")]->guard.flush(); }
+  void defer(Dice& dice) {
+    const std::size_t index = choose(dice, "defer a call through guard ");
+    is_made_.push_back(false);
+    guards_[index]->guard.defer([this, call = is_made_.size() - 1] {
+      if (is_made_[call]) ++calls_made_twice_;
+      is_made_[call] = true;
+      for (const std::size_t first : first_held_back_)
+        if (call >= first) ++calls_made_too_early_;
+    });
+  }
+  void compare() const {
+    REQUIRE(calls_made_too_early_ == 0);
+    REQUIRE(calls_made_twice_ == 0);
+  }
+
+ private:
+  static constexpr std::size_t none = ~std::size_t{0};
+
+  void pin(std::size_t index) {
+    step(numbered("pin guard ", index));
+    guards_[index].emplace(collector_);
+    first_held_back_[index] = is_made_.size();
+  }
+  std::size_t choose(Dice& dice, const char* action) {
+    const std::size_t index = dice.below(3);
+    if (!guards_[index]) pin(index);
+    step(numbered(action, index));
+    return index;
+  }
+
+  std::vector<bool> is_made_;
+  std::size_t first_held_back_[3] = {none, none, none};
+  int calls_made_too_early_ = 0;
+  int calls_made_twice_ = 0;
+  Collector collector_;
+  std::optional<Pinned> guards_[3];
+};
 
 TEST_CASE("2j.02 A deferred call waits for all living guards, and is made once", "[2j.02]") {
   Collector collector;
@@ -39,6 +102,9 @@ TEST_CASE("2j.02 A deferred call waits for all living guards, and is made once",
   CHECK(calls == 1);
   let_time_pass(collector);
   CHECK(calls == 1);
+  step("with a new collector: pin, drop, repin, defer and flush in a random order");
+  check_sequences<Guards>({&Guards::defer, &Guards::pin_or_drop, &Guards::repin, &Guards::flush},
+                          6000);
 }
 
 TEST_CASE("2j.03 A guard that repins no longer holds back earlier calls, but holds back later ones",
@@ -66,6 +132,12 @@ TEST_CASE("2j.03 A guard that repins no longer holds back earlier calls, but hol
   CHECK(calls == 1);
 }
 
+static void defer_chain(Collector& collector, int& left) {
+  collector.pin().defer([&collector, &left] {
+    if (--left > 0) defer_chain(collector, left);
+  });
+}
+
 TEST_CASE("2j.04 A collector that ends makes all waiting calls, and the calls that these defer",
           "[2j.04]") {
   int calls = 0;
@@ -87,6 +159,13 @@ TEST_CASE("2j.04 A collector that ends makes all waiting calls, and the calls th
     collector.reset();
   });
   CHECK(death.asserted());
+  step("drop a collector with a chain of ten calls, each of which defers the next");
+  int left = 10;
+  {
+    Collector collector;
+    defer_chain(collector, left);
+  }
+  CHECK(left == 0);
 }
 
 TEST_CASE("2j.05 A queue gives the oldest value back first, and each value is destroyed once",
@@ -127,6 +206,26 @@ TEST_CASE("2j.13 Without any flush, fewer than 1000 calls wait while guards come
     const int waiting = deferred - made;
     REQUIRE(waiting < 1000);
   }
+  step("defer a call under each of two nested guards, 2000 times");
+  for (int i = 0; i < 2000; ++i, deferred += 2) {
+    auto outer = collector.pin();
+    auto inner = collector.pin();
+    const int waiting = deferred - made;
+    REQUIRE(waiting < 1000);
+    outer.defer([&made] { ++made; });
+    inner.defer([&made] { ++made; });
+  }
+  const auto come_and_go = [&](int guards) {
+    for (int i = 0; i < guards; ++i, ++deferred) collector.pin().defer([&made] { ++made; });
+  };
+  step("let 2000 calls pile up behind one guard; drop it, and defer under 6000 more guards");
+  {
+    auto straggler = collector.pin();
+    come_and_go(2000);
+  }
+  come_and_go(6000);
+  const int still_waiting = deferred - made;
+  CHECK(still_waiting < 1000);
 }
 
 TEST_CASE("2j.14 A deferred call may pin, defer and flush, and each call is still made once",
@@ -166,5 +265,8 @@ TEST_CASE(
     guard.defer([&calls] { ++calls; });
     guard.flush();
   }
+  CHECK(calls == 0);
+  step("defer 2000 more, and leave the flushes to the collector");
+  for (int i = 0; i < 2000; ++i) guard.defer([&calls] { ++calls; });
   CHECK(calls == 0);
 }

@@ -7,7 +7,7 @@
 //   LinkedQueue<T> queue
 //   queue.push(value)
 //   queue.pop()             the oldest value, or nothing if there was none
-//   queue.is_empty()
+//   queue.is_empty()        the answer was true at some moment of the call
 //
 // Contract:
 //   - every value that was pushed is popped once, or destroyed with the queue. After the pop, only

@@ -57,6 +57,18 @@ TEST_CASE("2j.18 Reads under a guard happen before a deferred call, whoever make
     one.join();
     two.join();
   });
+  step("move the epoch on, retire a value and read it, all during another thread's flush");
+  explore::explore({.plan = explore::Plan::pct, .executions_max = 3000}, [] {
+    Retired retired;
+    auto guard = retired.collector.pin();
+    guard.flush();
+    thread other([&] { retired.flush(); });
+    guard.repin();
+    guard.flush();
+    retired.retire();
+    other.join();
+    retired.read();
+  });
 }
 
 // Frees nothing before its end, and orders no memory. The explorer runs one thread at a time.
@@ -80,7 +92,7 @@ struct LateEpochs {
   std::vector<patina::Deferred> calls;
 };
 
-TEST_CASE("2j.19 A thread that finds a new head sees this node complete", "[2j.19]") {
+TEST_CASE("2j.19 A thread that finds a new head or tail sees this node complete", "[2j.19]") {
   step("push and pop twice in one thread; ask is_empty and pop in the other");
   explore::explore(some_orders, [] {
     patina::LinkedQueue<int, LateEpochs> queue;
@@ -93,5 +105,21 @@ TEST_CASE("2j.19 A thread that finds a new head sees this node complete", "[2j.1
     static_cast<void>(queue.is_empty());
     check(queue.pop().value_or(7) == 7, "a pop gives a value that was pushed");
     other.join();
+  });
+  step("push in three threads, so that one finds a tail that another has moved for the third");
+  explore::explore({.plan = explore::Plan::random, .executions_max = 2000}, [] {
+    patina::LinkedQueue<int, LateEpochs> queue;
+    thread one([&] { queue.push(1); }), two([&] { queue.push(2); });
+    queue.push(3);
+    one.join();
+    two.join();
+  });
+  step("push in two threads, and pop in a third, which may move the tail too");
+  explore::explore({.plan = explore::Plan::pct, .executions_max = 2000}, [] {
+    patina::LinkedQueue<int, LateEpochs> queue;
+    thread one([&] { queue.push(1); }), two([&] { queue.push(2); });
+    static_cast<void>(queue.pop());
+    one.join();
+    two.join();
   });
 }

@@ -4,6 +4,7 @@
 // 2j under the explorer: the queue in every order.
 #include <testkit/catch.hpp>
 #include <testkit/explore.hpp>
+#include <testkit/rule.hpp>
 
 #include <patina/deferred.hpp>
 #include <patina/queue.hpp>
@@ -143,7 +144,8 @@ TEST_CASE("2j.12 With two producers no value is lost, and the values of each arr
   });
 }
 
-TEST_CASE("2j.16 is_empty reads no node that a pop in another thread has freed", "[2j.16]") {
+TEST_CASE("2j.16 is_empty reads no node that a pop has freed, and no value is overlooked",
+          "[2j.16]") {
   step("pop one of two values in one thread, and ask is_empty in the other");
   explore::explore({.memory = explore::Memory::sequential, .executions_max = 1000}, [] {
     LinkedQueue<int, ExactEpochs> queue;
@@ -151,6 +153,29 @@ TEST_CASE("2j.16 is_empty reads no node that a pop in another thread has freed",
     queue.push(2);
     thread other([&] { static_cast<void>(queue.pop()); });
     testkit::check(!queue.is_empty(), "a queue that always held a value is not empty");
+    other.join();
+  });
+  step_about("lockfree.truthful", "ask is_empty, while another thread pushes and then pops");
+  explore::explore({.memory = explore::Memory::sequential, .executions_max = 500}, [] {
+    LinkedQueue<int, ExactEpochs> queue;
+    queue.push(1);
+    thread other([&] {
+      queue.push(2);
+      static_cast<void>(queue.pop());
+    });
+    testkit::check(!queue.is_empty(), "a queue that always held a value is not empty");
+    other.join();
+  });
+  step_about("lockfree.truthful", "in each of two threads: push, ask is_empty, and pop");
+  explore::explore({.memory = explore::Memory::sequential, .executions_max = 500}, [] {
+    LinkedQueue<int, ExactEpochs> queue;
+    const auto use = [&] {
+      queue.push(1);
+      testkit::check(!queue.is_empty(), "a queue that always held a value is not empty");
+      testkit::check(queue.pop().has_value(), "a pop finds a value if there always was one");
+    };
+    thread other(use);
+    use();
     other.join();
   });
 }
