@@ -75,10 +75,17 @@ TEST_CASE(
     auto written = poll_and_look(reactor, source.write("x"sv), flag);
     REQUIRE(written.is_ready());
     CHECK_FALSE((*written).has_value());
+    step("read, write and ask for the hang-up again and again: an end is never used up");
+    std::array<char, 8> room{};
+    for (int round = 0; round < 4; ++round) {
+      REQUIRE(poll_and_look(reactor, source.write("x"sv), flag).is_ready());
+      REQUIRE(poll_and_look(reactor, source.read(room), flag).is_ready());
+      REQUIRE(poll_and_look(reactor, source.hung_up(), flag).is_ready());
+    }
   }
 }
 
-TEST_CASE("2l.14 A read that would block does not make the source forget that it is writable",
+TEST_CASE("2l.14 A try that would block does not make the source forget its other directions",
           "[2l.14]") {
   EpollReactor reactor;
   const FlagWaker flag;
@@ -93,4 +100,13 @@ TEST_CASE("2l.14 A read that would block does not make the source forget that it
   CHECK_FALSE(source.read(room).poll(context).is_ready());
   step("ask for the other direction, without another event");
   CHECK(source.writable().poll(context).is_ready());
+  step("let the peer send and hang up, and then write until the write would block");
+  REQUIRE(patina::write_some(right.get(), "b"sv).has_value());
+  REQUIRE(::shutdown(right.get(), SHUT_WR) == 0);
+  reactor.look();
+  const std::string block(65'536, 'x');
+  while (source.write(block).poll(context).is_ready()) continue;
+  step("ask for the other directions, without another event");
+  CHECK(source.readable().poll(context).is_ready());
+  CHECK(source.hung_up().poll(context).is_ready());
 }

@@ -10,10 +10,12 @@
 #include <patina/async/flag_waker.hpp>
 #include <patina/reactor.hpp>
 
+#include <sys/eventfd.h>
 #include <sys/socket.h>
 
 #include <array>
 #include <chrono>
+#include <list>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -53,6 +55,24 @@ static void fill(IoSource& source, EpollReactor& reactor, FlagWaker& flag) {
   }
 }
 
+// The events may fill the reactor's array exactly, or need several fetches.
+static void wake_many(int count, bool interrupts) {
+  EpollReactor reactor;
+  FlagWaker flag;
+  std::list<Fd> counters;
+  std::list<IoSource> sources;
+  for (int i = 0; i < count; ++i) {
+    sources.emplace_back(reactor, counters.emplace_back(::eventfd(0, EFD_NONBLOCK)).get());
+    reactor.look();
+    REQUIRE_FALSE(is_ready(sources.back().readable(), flag));
+  }
+  if (interrupts) reactor.interrupt();
+  for (const Fd& counter : counters) REQUIRE(::eventfd_write(counter.get(), 1) == 0);
+  reactor.wait(interrupts ? std::optional(reactor.now()) : std::nullopt);
+  for (int i = 0; i < count; ++i) reactor.look();
+  REQUIRE(flag.wakes() == count);
+}
+
 TEST_CASE("2l.01 A reader is woken when there is something to read, and not before", "[2l.01]") {
   EpollReactor reactor;
   auto [left, right] = patina::socket_pair();
@@ -69,6 +89,12 @@ TEST_CASE("2l.01 A reader is woken when there is something to read, and not befo
   CHECK(is_ready(source.readable(), flag));
   CHECK(take(source, 16, flag) == "abc");
   CHECK(take(source, 16, flag) == "(waits)");
+  for (const int count : {1, 8, 10, 16, 32, 64, 100, 128, 256}) {
+    step("make " + std::to_string(count) + " descriptors readable: a wait must return");
+    wake_many(count, false);
+    step("do the same with an interrupt among the events");
+    wake_many(count, true);
+  }
 }
 
 TEST_CASE("2l.02 A reader that has read only a part may read on without another event", "[2l.02]") {
@@ -193,46 +219,30 @@ TEST_CASE(
   reactor.wait(reactor.now() - std::chrono::hours(1));
 }
 
-// Destroys a source and its descriptor as soon as it is woken, and makes a new pair: the system
-// gives it the numbers that have just become free.
-struct Replaces final : patina::Wakeable {
-  EpollReactor* reactor;
-  std::optional<IoSource>* source;
-  patina::FdPair* pair;
-  void wake() noexcept override {
-    source->reset();
-    *pair = patina::FdPair{};
-    *pair = patina::socket_pair();
-    source->emplace(*reactor, pair->first.get());
-  }
-};
-
-TEST_CASE("2l.08 A source that is gone gets no events, and neither does a new one with its number",
-          "[2l.08]") {
+// Three tasks wait at a full socket. `events` orders its (d)ata, its (h)ang-up, and (r)oom in it.
+static void check_level_events(const std::string& events) {
   EpollReactor reactor;
-  FlagWaker flag;
-  patina::FdPair pairs[2] = {patina::socket_pair(), patina::socket_pair()};
-  std::optional<IoSource> sources[2];
-  for (int i = 0; i < 2; ++i) sources[i].emplace(reactor, pairs[i].first.get());
-  reactor.look();
-  step("wait at two: each wake destroys the other one, and makes a new one with its number");
-  for (int i = 0; i < 2; ++i) {
-    auto replaces = patina::CountedPtr<Replaces>::make();
-    replaces->reactor = &reactor;
-    replaces->source = &sources[1 - i];
-    replaces->pair = &pairs[1 - i];
-    const patina::Waker waker(replaces);
-    Context context(waker);
-    CHECK_FALSE(sources[i]->readable().poll(context).is_ready());
+  auto [left, right] = patina::socket_pair();
+  std::string block(65'536, 'x');
+  while (patina::write_some(left.get(), block)) continue;
+  IoSource source(reactor, left.get(), Trigger::level);
+  FlagWaker reader, watcher, writer;
+  step("wait for data, for a hang-up and for room, at a new socket that is full");
+  REQUIRE_FALSE(is_ready(source.readable(), reader));
+  REQUIRE_FALSE(is_ready(source.hung_up(), watcher));
+  REQUIRE_FALSE(is_ready(source.writable(), writer));
+  for (const char event : events) {
+    step(event == 'd' ? "send data" : event == 'h' ? "hang up" : "make room");
+    const FlagWaker& task = event == 'd' ? reader : event == 'h' ? watcher : writer;
+    REQUIRE(task.wakes() == 0);
+    if (event == 'd') put(right, "a");
+    if (event == 'h') REQUIRE(::shutdown(right.get(), SHUT_WR) == 0);
+    while (event == 'r' && patina::read_some(right.get(), block)) continue;
+    reactor.look();
+    REQUIRE(task.wakes() == 1);
+    step("wait for 1 ms: no task waits for the events so far any more");
+    REQUIRE(waits_in_full(reactor, std::chrono::milliseconds(1)));
   }
-  for (auto& pair : pairs) put(pair.second, "old");
-  reactor.look();
-  step("one of the two is new, and nothing was written to it");
-  CHECK(is_ready(sources[0]->readable(), flag) + is_ready(sources[1]->readable(), flag) == 1);
-  step("register a descriptor again whose source is gone");
-  sources[0].reset();
-  sources[0].emplace(reactor, pairs[0].first.get());
-  CHECK_FALSE(is_ready(sources[0]->hung_up(), flag));
 }
 
 TEST_CASE("2l.09 Level-triggered events are never lost, and come only if somebody waits for them",
@@ -261,4 +271,5 @@ TEST_CASE("2l.09 Level-triggered events are never lost, and come only if somebod
   step("nobody waits: what can be read ends no wait");
   CHECK(waits_in_full(reactor, std::chrono::milliseconds(1)));
   CHECK(flag.wakes() == 2);
+  for (const char* events : {"dhr", "drh", "rdh"}) check_level_events(events);
 }

@@ -1,17 +1,26 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 2l: an event whose data is gone when the task is polled.
+// 2l: events whose data or whose source is gone.
 #include <testkit/catch.hpp>
 
 #include <patina/async/fd.hpp>
 #include <patina/async/flag_waker.hpp>
 #include <patina/reactor.hpp>
 
+#include <algorithm>
 #include <array>
+#include <memory>
+#include <new>
+#include <optional>
 #include <string_view>
 
 using namespace testkit;
+using patina::Context;
+using patina::EpollReactor;
+using patina::FlagWaker;
+using patina::IoSource;
+using patina::Trigger;
 
 TEST_CASE("2l.16 A read that is woken in vain waits again, and is woken again", "[2l.16]") {
   for (const auto trigger : {patina::Trigger::edge, patina::Trigger::level}) {
@@ -34,4 +43,87 @@ TEST_CASE("2l.16 A read that is woken in vain waits again, and is woken again", 
       REQUIRE(patina::read_some(left.get(), room).has_value());
     }
   }
+}
+
+// Destroys a source and its descriptor as soon as it is woken, and makes a new pair: the system
+// gives it the numbers that have just become free.
+struct Replaces final : patina::Wakeable {
+  EpollReactor* reactor;
+  std::optional<IoSource>* source;
+  patina::FdPair* pair;
+  void wake() noexcept override {
+    source->reset();
+    *pair = patina::FdPair{};
+    *pair = patina::socket_pair();
+    source->emplace(*reactor, pair->first.get());
+  }
+};
+
+// A task that ends when it is woken. The memory of its source is then used for something else.
+struct OwnsSource final : patina::Wakeable {
+  static constexpr unsigned char reused = 0xA5;
+
+  void wake() noexcept override {
+    if (source == nullptr) return;
+    std::destroy_at(source);
+    source = nullptr;
+    memory.fill(reused);
+  }
+
+  alignas(IoSource) std::array<unsigned char, sizeof(IoSource)> memory{};
+  IoSource* source = nullptr;
+};
+
+static void destroy_in_own_wake(Trigger trigger) {
+  EpollReactor reactor;
+  const auto [left, right] = patina::socket_pair();
+  const auto task = patina::CountedPtr<OwnsSource>::make();
+  task->source = new (task->memory.data()) IoSource(reactor, left.get(), trigger);
+  const patina::Waker waker(task);
+  Context context(waker);
+  CHECK_FALSE(task->source->hung_up().poll(context).is_ready());
+  CHECK_FALSE(task->source->readable().poll(context).is_ready());
+  REQUIRE(patina::write_some(right.get(), std::string_view("x")).has_value());
+  reactor.look();
+  check(task->source == nullptr, "async.readiness", "the reader is woken");
+  task->wake();
+  const auto is_intact = [](unsigned char byte) { return byte == OwnsSource::reused; };
+  check(std::all_of(task->memory.begin(), task->memory.end(), is_intact),
+        "nothing writes to a source after a wake has destroyed it");
+}
+
+TEST_CASE("2l.08 A source that is gone gets no events, and neither does a new one with its number",
+          "[2l.08]") {
+  EpollReactor reactor;
+  FlagWaker flag;
+  Context asking(flag.waker());
+  patina::FdPair pairs[2] = {patina::socket_pair(), patina::socket_pair()};
+  std::optional<IoSource> sources[2];
+  for (int i = 0; i < 2; ++i) sources[i].emplace(reactor, pairs[i].first.get());
+  reactor.look();
+  step("wait at two: each wake destroys the other one, and makes a new one with its number");
+  for (int i = 0; i < 2; ++i) {
+    auto replaces = patina::CountedPtr<Replaces>::make();
+    replaces->reactor = &reactor;
+    replaces->source = &sources[1 - i];
+    replaces->pair = &pairs[1 - i];
+    const patina::Waker waker(replaces);
+    Context context(waker);
+    CHECK_FALSE(sources[i]->readable().poll(context).is_ready());
+  }
+  for (auto& pair : pairs)
+    REQUIRE(patina::write_some(pair.second.get(), std::string_view("old")).has_value());
+  reactor.look();
+  step("one of the two is new, and nothing was written to it");
+  CHECK(sources[0]->readable().poll(asking).is_ready() +
+            sources[1]->readable().poll(asking).is_ready() ==
+        1);
+  step("register a descriptor again whose source is gone");
+  sources[0].reset();
+  sources[0].emplace(reactor, pairs[0].first.get());
+  CHECK_FALSE(sources[0]->hung_up().poll(asking).is_ready());
+  step("by edge: wait for data and for a hang-up; the reader's wake destroys their source");
+  destroy_in_own_wake(Trigger::edge);
+  step("do the same by level");
+  destroy_in_own_wake(Trigger::level);
 }

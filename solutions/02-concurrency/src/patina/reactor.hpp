@@ -26,7 +26,8 @@
 //   - a destroyed source gets no event, even if the event was already fetched, and a new descriptor
 //     has the same number. Its descriptor can be registered again;
 //   - wait does not return before its deadline unless there is an event or a signal. An interrupt
-//     from any thread ends the current wait, otherwise the next wait or look.
+//     from any thread ends the current wait, otherwise the next wait or look. A call that has no
+//     time to wait may leave the interrupt to the next one that has.
 //
 // Make a source after its reactor and its descriptor, and destroy it before them. Each direction of
 // a source can have one future at a time.
