@@ -106,4 +106,10 @@ TEST_CASE(
     node.receive(timeout_now(2, 4));
     CHECK(node.role() == (is_old_voter ? Role::candidate : Role::follower));
   }
+  step("an old voter that is about to become a learner gets it");
+  config.configuration.learners = {NodeId{1}};
+  Solo demoted(config);
+  demoted.become_follower_of(2, 4);
+  demoted.receive(timeout_now(2, 4));
+  CHECK(demoted.role() == Role::candidate);
 }

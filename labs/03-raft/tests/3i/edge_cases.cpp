@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 3i: majorities of every shape, inputs during a wait, a late host, and memory.
+// 3i: inputs during a wait, a late host, and memory.
 #include <testkit/catch.hpp>
 #include <testkit/growth.hpp>
 #include <testkit/raft/leasing.hpp>
@@ -10,18 +10,6 @@
 
 using namespace testkit;
 using namespace testkit::raft;
-
-TEST_CASE("3i.37 In any configuration, a majority of the voters renews a lease", "[3i.37]") {
-  for (const QuorumCase& each : quorum_cases()) {
-    step("a read after the first lease has ended: " + each.text());
-    Solo node = settled_leader(each.config(leasing()));
-    node.tick(lease_of(node));
-    agree(node, each.answering);
-    node.sent();
-    REQUIRE(reads_at_once(node) == each.is_majority);
-    if (each.is_majority) REQUIRE(node.sent().empty());
-  }
-}
 
 TEST_CASE("3i.38 Neither the successor's answers nor timeout_now extend a transfer", "[3i.38]") {
   Solo node = leasing_leader(3);

@@ -112,6 +112,11 @@ TEST_CASE("3i.06 A transfer ends with the leadership, so a node that leads again
   step("node 3 never answers, and node 1 wins the next election");
   node.become_leader();
   CHECK(node.propose("x").is_taken());
+  step_about("raft.transfer-when-even", "it hands over again, to a node with the whole log");
+  answer_all(node, 2, 3);
+  REQUIRE(node->transfer(NodeId{3}).is_taken());
+  node.pump();
+  CHECK(node.sent(MessageType::timeout_now).size() == 1);
 }
 
 TEST_CASE(

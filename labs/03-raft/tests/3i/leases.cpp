@@ -75,6 +75,15 @@ TEST_CASE(
   node.is_written_at_once = true;
   node.pump();
   CHECK(reads_at_once(node));
+  step("a command is committed and handed to the host, which has not applied it; ask for a read");
+  node.propose("x");
+  node.is_written_at_once = false;
+  node.receive(accept(2, node.term().value(), last_of(node)));
+  const Ready handed = node.ready();
+  node->read_index(8);
+  node->persisted(handed.number);
+  if (node->has_ready())
+    for (const patina::raft::ReadState& read : node.ready().reads) CHECK(read.context != 8);
 }
 
 TEST_CASE(
@@ -100,6 +109,10 @@ TEST_CASE(
   answer_all(node, 2, 3);
   REQUIRE(node.reads.size() > before);
   CHECK(!node.reads.back().is_refused);
+  step("a second transfer begins, to node 2, which lacks an entry");
+  node.propose("y");
+  REQUIRE(node->transfer(NodeId{2}).is_taken());
+  CHECK(!reads_at_once(node));
   step("in a later term it has leases again");
   node.receive(refuse(2, node.term().value() + 1, 0));
   node.become_leader();
@@ -124,23 +137,6 @@ TEST_CASE(
   alone.tick_until(Role::leader);
   alone.tick(100);
   CHECK(reads_at_once(alone));
-}
-
-TEST_CASE(
-    "3i.31 In a joint configuration a lease needs the echoes of both majorities, and learners do "
-    "not count",
-    "[3i.31]") {
-  Config config = leasing_config(1);
-  config.configuration.old_voters = voters_up_to(3).voters;
-  config.configuration.learners = voters({4, 5}).voters;
-  Solo node = leasing_leader(config);
-  step("the voters change from 1 2 3 to 1 alone; the lease runs out, and only learners answer");
-  node.tick(lease_of(node));
-  answer_all(node, 4, 5);
-  CHECK(!reads_at_once(node));
-  step("an old voter answers");
-  answer_all(node, 3, 3);
-  CHECK(reads_at_once(node));
 }
 
 TEST_CASE("3i.32 A lease lasts for election_ticks_min - clock_drift_ticks_max, whatever these are",

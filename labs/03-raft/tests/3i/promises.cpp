@@ -27,6 +27,21 @@ TEST_CASE(
   step("the time is over");
   node.tick();
   CHECK(node.answer(vote_request(4, 7, {9, 9})).is_granted);
+  for (const bool has_lost : {false, true}) {
+    step("another node hears its leader, gets timeout_now, and stands");
+    Solo successor(leasing_config(3));
+    successor.tick(successor.config().election_ticks_min - 1);
+    successor.become_follower_of(2, 1);
+    successor.receive(timeout_now(2, 1));
+    if (has_lost) {
+      step("a refusal of a newer term ends its election");
+      successor.receive(no_vote(3, 3));
+    }
+    step("in the last tick of its promise, node 3 asks for its support and its vote");
+    successor.tick(successor.config().election_ticks_min - 1);
+    for (const Message& asked : {pre_vote_request(3, 7, {9, 9}), vote_request(3, 7, {9, 9})})
+      for (const Message& answer : successor.receive(asked)) CHECK(!answer.is_granted);
+  }
 }
 
 TEST_CASE(
@@ -42,6 +57,14 @@ TEST_CASE(
   step("the time is over");
   node.tick();
   CHECK(node.answer(vote_request(2, 5, {9, 9})).is_granted);
+  Config config = leasing_config(3);
+  config.configuration.learners = {NodeId{4}};
+  for (const std::uint64_t id : {1, 4, 5}) {
+    step("node " + std::to_string(id) + " of 'voters 1 2 3 learners 4' starts, and is asked");
+    config.id = NodeId{id};
+    Solo started(config);
+    for (const Message& answer : started.receive(vote_request(2, 1))) CHECK(!answer.is_granted);
+  }
 }
 
 TEST_CASE(
@@ -73,6 +96,14 @@ TEST_CASE(
   patina::raft::Ticks ticks_left = 0;
   for (; ticks_left < 20 && reads_at_once(node); ++ticks_left) node.tick();
   CHECK(ticks_left == lease_of(node) - 2);
+  step("another leader's lease ends; in this tick it sends a heartbeat, and a round for a read");
+  Solo other = leasing_leader(3);
+  other.tick(lease_of(other));
+  const std::uint64_t heartbeat = round_to(other, 2);
+  REQUIRE(!reads_at_once(other));
+  step_about("raft.lease-reads", "node 2 echoes only the heartbeat: a new read overtakes that one");
+  other.receive(echo(other, 2, heartbeat));
+  CHECK(reads_at_once(other));
 }
 
 TEST_CASE("3i.34 A read by lease has commit_index as its index, and only a leader answers one",

@@ -25,7 +25,7 @@
 //     leader that is the only voter always has a lease;
 //   - a read is answered at once, with commit_index, iff the lease is valid and was not given up,
 //     an entry of the leader's own term is committed (3e says why), and this node has applied all
-//     entries up to commit_index. Such a read may overtake reads that wait for a round;
+//     entries up to commit_index. Such a read overtakes any reads that wait for a round;
 //   - otherwise the read goes through 3e, which needs no clock.
 //
 // The assumption about clocks: if two nodes count ticks from the same moment on, and one has
