@@ -88,6 +88,21 @@ TEST_CASE("4j.14 As long as an old transaction is alive, no version is removed",
   CHECK(world.run(read(world.store, "a")) == "3");
 }
 
+static void check_one_loss(int lost, Wire::Fate fate) {
+  step("begin again, with a store that has a and z");
+  TracedWorld world;
+  world.run(put(world.store, {"a", "z"}, "old"));
+  die_half_way(world);
+  step("another client overwrites a; collect, while one message is lost");
+  world.run(put(world.store, {"a"}, "newer"));
+  world.wire.on_request = [=](const Request&, int sent) {
+    return sent == lost ? fate : Wire::arrives;
+  };
+  REQUIRE(world.run(subject::collect_garbage(world.wire, world.store.timestamp_now())).has_value());
+  REQUIRE(world.rows(Family::write) == 2);
+  REQUIRE_ABOUT("mvcc.locks-first", world.run(read(world.store, "z")) == "new");
+}
+
 TEST_CASE("4j.15 A collector whose answers are lost asks again, and finishes", "[4j.15]") {
   step("of three requests of the collector, one loses its answer, and one arrives twice");
   TracedWorld world;
@@ -101,6 +116,9 @@ TEST_CASE("4j.15 A collector whose answers are lost asks again, and finishes", "
   REQUIRE(world.run(subject::collect_garbage(world.wire, world.store.timestamp_now())).has_value());
   CHECK(world.rows(Family::write) == 3);
   CHECK(world.run(read(world.store, "b")) == "3");
+  for (int lost = 0; lost < 6; ++lost)
+    for (const Wire::Fate fate : {Wire::lose_request, Wire::lose_answer})
+      check_one_loss(lost, fate);
 }
 
 TEST_CASE("4j.16 A transaction that began before the safepoint learns at once that it can't go on",

@@ -30,6 +30,26 @@ std::string many_rows(int keys, int versions) {
 
 }  // namespace
 
+// Of 200 versions of each key, those after the safepoint stay, and no page may walk over them.
+static void check_hot_keys(std::uint64_t safepoint, std::uint64_t old_records) {
+  step("2 keys have 200 versions each, at 12, 22 and so on; collect at safepoint " +
+       std::to_string(safepoint) + ", 10 rows a page");
+  Table table(many_rows(2, 200));
+  Collect page = page_of(Collect::Step::remove, safepoint, 10);
+  std::uint64_t removed = 0;
+  for (int pages = 0;; ++pages) {
+    REQUIRE(pages < 1000);
+    const auto view = table.view();
+    const CountingView counting(*view);
+    const auto answer = table.apply(collect(counting, page));
+    REQUIRE(counting.moves() <= 60);
+    removed += answer.removed;
+    if (!answer.next) break;
+    page.begin = *answer.next;
+  }
+  CHECK_ABOUT("mvcc.collect-removes", removed == old_records);
+}
+
 TEST_CASE(
     "4j.06 One page does a bounded amount of work, and all pages together do the whole collection",
     "[4j.06]") {
@@ -52,6 +72,8 @@ TEST_CASE(
     }
     CHECK(removed == keys * (versions - 1));
   }
+  check_hot_keys(5, 0);
+  check_hot_keys(315, 60);
 }
 
 TEST_CASE("4j.07 A page touches only the keys of its range", "[4j.07]") {
@@ -113,9 +135,11 @@ TEST_CASE("4j.17 The step `locks` keeps to its range, and goes by the start of a
 TEST_CASE("4j.18 Rows that stay count towards the limit of a page, and so do rollbacks",
           "[4j.18]") {
   std::string young, rollbacks;
+  std::string erased = "a erase 300@302;";
   for (int i = 100; i < 300; ++i) {
     young += "k" + std::to_string(i) + " lock put 600 x; k" + std::to_string(i) + " put 500@502 x;";
     rollbacks += "a rollback " + std::to_string(i) + ";";
+    erased += "a put " + std::to_string(i) + "@" + std::to_string(i + 1) + " x;";
   }
   const auto moves = [](const std::string& rows, Collect::Step what) {
     const Table table(rows);
@@ -130,4 +154,6 @@ TEST_CASE("4j.18 Rows that stay count towards the limit of a page, and so do rol
   CHECK(moves(young, Collect::Step::remove) <= 60);
   step("ask for 10 rows of `remove`, where one key has 200 rollbacks");
   CHECK(moves(rollbacks, Collect::Step::remove) <= 60);
+  step("ask for 10 rows of `remove`, where one key has 200 versions below an erase");
+  CHECK(moves(erased, Collect::Step::remove) <= 60);
 }

@@ -16,7 +16,9 @@
 //   - a lock whose client is alive is waited for. If it stays for `patience`, the answer is
 //     Unreachable, and no version has gone;
 //   - each page may be asked for more than once: a request without an answer is sent again, for
-//     `patience`. If your settle() leaves some locks to its next call, ask for their page again.
+//     `patience`. If your settle() leaves some locks to its next call, ask for their page again;
+//   - `patience` may count for a whole step. It is better to renew it with each page, because a
+//     step over many keys takes long.
 // Thread rule: the executor's thread.
 // See also: TiDB's store/gcworker/gc_worker.go.
 #pragma once
