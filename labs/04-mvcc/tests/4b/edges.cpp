@@ -93,6 +93,33 @@ TEST_CASE("4b.21 versions_since does not read the older records of the key", "[4
                 versions_since(counted, "a", Timestamp{4003 - 4 * count}).size() == count);
     CHECK(counted.moves() <= static_cast<int>(count) + 4);
   }
+  for (const bool are_erases : {false, true}) {
+    step(std::string("in a new table, ask for one put above 30 ") +
+         (are_erases ? "erases" : "rollbacks"));
+    Table other("a put 200@202 v");
+    for (int i = 100; i < 160; i += 2)
+      other.add(are_erases ? "a erase " + std::to_string(i) + "@" + std::to_string(i + 1)
+                           : "a rollback " + std::to_string(i));
+    const auto other_view = other.view();
+    const CountingView counted(*other_view);
+    CHECK_ABOUT("mvcc.snapshot-read", versions_since(counted, "a", Timestamp{200}).size() == 1);
+    CHECK(counted.moves() <= 5);
+  }
+}
+
+static void check_page_before(const std::string& row) {
+  step("in a new table a and z have values, and 100 keys between them have only: " + row);
+  std::string rows = "a put 2@4 x; z put 2@4 x";
+  for (int i = 100; i < 200; ++i) rows += "; k" + std::to_string(i) + " " + row;
+  const Table table(rows);
+  const auto view = table.view();
+  for (const bool is_backward : {false, true}) {
+    step(std::string(is_backward ? "read the last" : "read the first") +
+         " row at 10; a full page may say has_more without a search for the next row");
+    const CountingView counted(*view);
+    CHECK_ABOUT("mvcc.scan", read(counted, scan_at(10, 1, is_backward)).has_more);
+    CHECK(counted.moves() <= 80);
+  }
 }
 
 TEST_CASE("4b.24 The work of a page does not grow with the number of keys after it", "[4b.24]") {
@@ -108,6 +135,8 @@ TEST_CASE("4b.24 The work of a page does not grow with the number of keys after 
     CHECK_ABOUT("mvcc.scan", answer.has_more);
     CHECK(counted.moves() <= 100);
   }
+  for (const char* const row : {"erase 2@4", "rollback 2", "put 20@30 x", "lock put 20 x"})
+    check_page_before(row);
 }
 
 TEST_CASE("4b.25 A scan reports locks on keys that have no value yet", "[4b.25]") {

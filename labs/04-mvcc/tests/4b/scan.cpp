@@ -100,6 +100,12 @@ TEST_CASE("4b.14 If a lock blocks a key, the scan says so in its row, and goes o
   step("scan at `newest`: unlike a Get, a scan is blocked by the lock on the primary key a, too");
   const Table locked("a put 2@4 1; a lock put 10 x; b put 2@4 2; b lock put 10 x");
   CHECK(text_of(read(*locked.view(), range("", std::nullopt, newest, false)).rows) == "a? b?");
+  for (const bool is_backward : {false, true})
+    for (const std::string& end : {std::string("b"), std::string("a\0", 2)}) {
+      step("the same for one row of [a, " + testkit::mvcc::printable(end) +
+           (is_backward ? "), backwards" : ")"));
+      CHECK(text_of(read(*locked.view(), Scan{"a", end, newest, 1, is_backward, {}}).rows) == "a?");
+    }
 }
 
 TEST_CASE("4b.15 The pages of a scan together give the whole range, whatever their size",
@@ -123,6 +129,17 @@ TEST_CASE("4b.15 The pages of a scan together give the whole range, whatever the
   }
 }
 
+static void check_moves(const Table& table, std::uint64_t at, std::size_t rows, int moves_max) {
+  const auto view = table.view();
+  for (const bool is_backward : {false, true}) {
+    step("scan at " + std::to_string(at) + (is_backward ? ", backwards" : ""));
+    const testkit::mvcc::CountingView counted(*view);
+    const Scan all = range("", std::nullopt, Timestamp{at}, is_backward);
+    CHECK_ABOUT("mvcc.scan", read(counted, all).rows.size() == rows);
+    CHECK(counted.moves() <= moves_max);
+  }
+}
+
 TEST_CASE("4b.16 The work of a scan grows with the number of keys, not with their versions",
           "[4b.16]") {
   step("write 300 versions of each of 10 keys");
@@ -131,16 +148,12 @@ TEST_CASE("4b.16 The work of a scan grows with the number of keys, not with thei
     for (int i = 1; i <= 300; ++i)
       table.add(std::string(1, key) + " put " + std::to_string(4 * i) + "@" +
                 std::to_string(4 * i + 2) + " v");
-  const auto view = table.view();
-  for (const bool is_backward : {false, true})
-    for (const std::uint64_t at : {6, 600, 5000}) {
-      step("scan at " + std::to_string(at) + (is_backward ? ", backwards" : ""));
-      const testkit::mvcc::CountingView counted(*view);
-      CHECK_ABOUT(
-          "mvcc.scan",
-          read(counted, range("", std::nullopt, Timestamp{at}, is_backward)).rows.size() == 10);
-      CHECK(counted.moves() <= 150);
-    }
+  for (const std::uint64_t at : {6, 600, 5000}) check_moves(table, at, 10, 150);
+  check_moves(table, 2, 0, 250);
+  step("at 2000 b is locked, d is erased, and a write of f is rolled back");
+  table.add("b lock put 2000 x; d erase 1998@2000; f rollback 2000");
+  check_moves(table, 600, 10, 250);
+  check_moves(table, 5000, 9, 250);
 }
 
 TEST_CASE("4b.28 An empty value is a value, and an empty key is a key", "[4b.28]") {
