@@ -73,7 +73,7 @@ TEST_CASE("4d.h06 A client may die after any message, in any order of its keys",
   } while (std::next_permutation(order.begin(), order.end()));
 }
 
-TEST_CASE("4d.h07 A transaction commits behind every reader that was told to pass", "[4d.h07]") {
+TEST_CASE("4d.h07 A transaction commits after every reader that was told to pass", "[4d.h07]") {
   Random random = Random::stream(37, "4d.h07");
   for (int round = 0; round < 50; ++round) {
     Table table("a put 2@4 old; a lock put 20 x");

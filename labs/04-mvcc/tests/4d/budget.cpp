@@ -79,6 +79,11 @@ TEST_CASE("4d.18 A request that changes nothing writes nothing", "[4d.18]") {
   CHECK(rollback(*table.view(), {Timestamp{20}, {"a", "a"}}).batch.is_empty());
   CHECK(rollback(*table.view(), {Timestamp{20}, {"c", "b"}}).batch.is_empty());
   CHECK(rollback(*table.view(), {Timestamp{20}, {}}).batch.is_empty());
+  for (const std::string other : {"a lock put 10 y", "a lock put 40 y", "a put 10@30 y"}) {
+    step("repeat a rollback whose record is below this row: " + other);
+    const Table covered(other + "; a rollback 20");
+    CHECK(rollback(*covered.view(), {Timestamp{20}, {"a"}}).batch.is_empty());
+  }
 }
 
 TEST_CASE("4d.19 The work for a dead client does not grow with the older versions of a key",

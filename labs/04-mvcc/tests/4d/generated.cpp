@@ -82,8 +82,10 @@ static void check_lifetime(DrawnTable& rows, Dice& dice) {
   REQUIRE(is_expired(lock, make_timestamp(end_ms + 1)) == (lock.ttl_ms <= far_ms));
 
   const Timestamp reader = rows.start + rows.unit * dice.size(300);
-  step("a reader at " + DrawnTable::show(reader) + numbered(" checks the status at ms ", end_ms));
-  const CheckStatus asked{key, rows.start, reader, make_timestamp(end_ms)};
+  const bool is_overdue = dice.one_in(2);
+  step("a reader at " + DrawnTable::show(reader) + numbered(" checks the status at ms ", end_ms) +
+       (is_overdue ? ", with is_overdue" : ""));
+  const CheckStatus asked{key, rows.start, reader, make_timestamp(end_ms), is_overdue};
   const auto status = rows.table.apply(check_status(*rows.table.view(), asked));
   REQUIRE_ABOUT("mvcc.time-to-live", status.state == CheckStatus::State::live);
   REQUIRE(status.ttl_ms == lock.ttl_ms);

@@ -28,6 +28,19 @@ const Timestamp late = make_timestamp(5000);
 
 }  // namespace
 
+// Whoever asks, an outcome is found below another transaction's lock, even an expired one.
+static void check_outcome(const std::string& rows, State state) {
+  Table table(rows);
+  step("a new table has these rows: " + rows);
+  for (const bool is_overdue : {false, true})
+    for (const Timestamp now : {soon, late}) {
+      step("a reader asks about transaction 20 at " + std::to_string(milliseconds_of(now)) +
+           (is_overdue ? " ms, with is_overdue" : " ms"));
+      REQUIRE(ask(table, {"a", Timestamp{20}, now, now, is_overdue}).state == state);
+      REQUIRE(table.text() == rows);
+    }
+}
+
 TEST_CASE("4d.06 The primary key tells whether a transaction is alive, committed or rolled back",
           "[4d.06]") {
   struct Row {
@@ -54,6 +67,11 @@ TEST_CASE("4d.06 The primary key tells whether a transaction is alive, committed
     if (state == State::live) CHECK(answer.ttl_ms == 1000);
     CHECK(table.text() == rows);
   }
+  check_outcome("a lock put 10 y; a rollback 20", State::rolled_back);
+  check_outcome("a lock put 40 y; a rollback 20", State::rolled_back);
+  check_outcome("a put 10@30 y; a rollback 20", State::rolled_back);
+  check_outcome("a put 20@30 x; a rollback 24", State::committed);
+  check_outcome("a lock put 40 y; a put 20@30 x", State::committed);
 }
 
 TEST_CASE("4d.07 A lock is rolled back when its time to live is over, and not before", "[4d.07]") {
