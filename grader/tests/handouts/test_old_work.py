@@ -22,7 +22,7 @@ MODELS = [f"grader/testkit/include/testkit/{name}.hpp" for name in ("sharing_mod
 # Their tests only call a judge in the testkit, so they go with today's testkit.
 PROJECTS = ["3k", "5k"]
 # Version 0.2.0 added these tests for bugs of the reference. No other test may cost a released reference a point.
-KNOWN_BUGS = {"0.1.0": {"2h.23", "2i.13", "5h.24"}}
+KNOWN_BUGS = {"0.1.0": {"2h.23", "2i.13", "5h.24", "5h.27"}}
 
 
 @pytest.fixture(params=RELEASES)

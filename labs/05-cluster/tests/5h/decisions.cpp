@@ -4,6 +4,9 @@
 // 5h: the small decisions, and one region at a time.
 #include <patina/cluster/placement.hpp>
 #include <testkit/catch.hpp>
+#include <testkit/cluster/check_answers.hpp>
+#include <testkit/cluster/noted_placement.hpp>
+#include <testkit/cluster/placement_cases.hpp>
 #include <testkit/cluster/scene.hpp>
 
 #include <optional>
@@ -19,6 +22,10 @@ using testkit::cluster::Scene;
 using testkit::cluster::text_of;
 
 namespace {
+
+using testkit::noted_placement::halving_key;
+using testkit::noted_placement::health_of;
+using testkit::noted_placement::members_after;
 
 using Kind = Instruction::Kind;
 
@@ -39,8 +46,6 @@ std::vector<std::string> keys(const std::string& letters) {
   for (const char letter : letters) all.emplace_back(1, letter);
   return all;
 }
-
-}  // namespace
 
 TEST_CASE("5h.01 A node that says nothing is silent at first, and dead only much later",
           "[5h.01]") {
@@ -167,4 +172,10 @@ TEST_CASE("5h.19 Of equal cuts the lowest counts, and less than a quarter is no 
   step("two requests are enough for a cut, and one is not");
   CHECK(halving_key(keys("za")) == "z");
   CHECK(halving_key(keys("a")) == std::optional<std::string>());
+  using testkit::cluster::RequestsCase;
+  testkit::cluster::check_answers(
+      500, testkit::cluster::draw_requests_case, &RequestsCase::cut,
+      [](const RequestsCase& drawn) { return halving_key(drawn.asked); });
 }
+
+}  // namespace

@@ -4,7 +4,10 @@
 // 5h: rules 4 to 6, and which rule comes first. Regions with leader 0 only fill their nodes.
 #include <patina/cluster/placement.hpp>
 #include <testkit/catch.hpp>
+#include <testkit/cluster/placement_cases.hpp>
+#include <testkit/cluster/placement_referee.hpp>
 #include <testkit/cluster/scene.hpp>
+#include <testkit/cluster/scene_words.hpp>
 
 #include <chrono>
 #include <cstdint>
@@ -15,6 +18,28 @@ using namespace std::chrono_literals;
 using testkit::step;
 using testkit::cluster::nodes_of;
 using testkit::cluster::Scene;
+
+namespace {
+
+void check_random_pictures() {
+  step("try random pictures");
+  const auto drawn = testkit::cluster::find_misjudged_picture(
+      3000, [](const Picture& picture, const Limits& limits) {
+        return instructions_for(picture, limits);
+      });
+  if (!drawn) return;
+  const auto& [picture, limits] = *drawn;
+  step(story_of(*drawn));
+  testkit::cluster::note_picture(picture);
+  const auto fault =
+      testkit::cluster::placement_fault(picture, limits, instructions_for(picture, limits));
+  if (fault)
+    testkit::check(false, fault->rule, fault->sentence);
+  else
+    testkit::check(false, "the same picture always gets the same instructions");
+}
+
+}  // namespace
 
 TEST_CASE("5h.27 The first rule that applies to a region counts, and no other", "[5h.27]") {
   Scene scene(3);
@@ -31,6 +56,7 @@ TEST_CASE("5h.27 The first rule that applies to a region counts, and no other", 
   region.requests = 9000;
   region.asked = {"1k", "1k"};
   scene.expect("region 1: lead from 2");
+  check_random_pictures();
 }
 
 TEST_CASE("5h.28 Rule 5 hands over to the voter whose node leads fewest, at a difference of two",

@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// The learner's small decisions of 5h, whose calls a report shows (testkit/noted_call.hpp). A
+// test's using-declarations put them in place of the learner's.
+// Thread rule: one thread.
+#pragma once
+
+#include <patina/cluster/placement.hpp>
+#include <testkit/cluster/scene.hpp>
+#include <testkit/cluster/scene_words.hpp>
+
+#include <string>
+#include <vector>
+
+namespace testkit {
+
+inline void write_note(NoteText& text, patina::cluster::Health health) {
+  using patina::cluster::Health;
+  text.add(health == Health::well ? "well" : health == Health::silent ? "silent" : "dead");
+}
+
+inline void write_note(NoteText& text, const patina::cluster::Instruction& given) {
+  text.words += cluster::text_of(given);
+  text.add(", for epoch ", given.epoch, " and ", given.members);
+}
+
+namespace noted_placement {
+
+inline constexpr auto health_of = [](const patina::cluster::NodeSeen& node,
+                                     const patina::cluster::Limits& limits) {
+  return noted_call([&] { return patina::cluster::health_of(node, limits); },
+                    "health_of(a node that is silent for ", node.silent.count(), " ms)");
+};
+
+inline constexpr auto members_after = [](const patina::cluster::Instruction& given,
+                                         patina::cluster::Epoch epoch,
+                                         const patina::raft::Configuration& members) {
+  return noted_call([&] { return patina::cluster::members_after(given, epoch, members); },
+                    "members_after(", given, ";\n              epoch ", epoch, ", ", members, ")");
+};
+
+inline constexpr auto halving_key = [](const std::vector<std::string>& asked) {
+  return noted_call([&] { return patina::cluster::halving_key(asked); }, "halving_key(", asked,
+                    ")");
+};
+
+}  // namespace noted_placement
+}  // namespace testkit

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// Random cases of 5h: pictures for the referee, and requests for check_answers.
+// Thread rule: one thread.
+#pragma once
+
+#include <patina/base/random.hpp>
+#include <patina/cluster/picture.hpp>
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace testkit::cluster {
+
+using InstructionsFor = std::vector<patina::cluster::Instruction> (*)(
+    const patina::cluster::Picture&, const patina::cluster::Limits&);
+
+struct PictureCase {
+  patina::cluster::Picture picture;
+  patina::cluster::Limits limits;
+};
+
+// The first of `count` pictures whose instructions the referee rejects, without the regions that
+// it does not need for that.
+std::optional<PictureCase> find_misjudged_picture(int count, InstructionsFor instructions_for);
+
+// The nodes and the limits. note_picture shows the regions.
+std::string story_of(const PictureCase& drawn);
+
+struct RequestsCase {
+  std::vector<std::string> asked;
+  std::optional<std::string> cut;
+  std::string story() const;
+};
+RequestsCase draw_requests_case(patina::base::Random& random, std::uint64_t size);
+
+}  // namespace testkit::cluster
