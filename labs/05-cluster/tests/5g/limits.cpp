@@ -4,7 +4,11 @@
 // 5g: each number of the contract at its limit, and nodes that differ from each other.
 #include <patina/cluster/slow_node.hpp>
 #include <testkit/catch.hpp>
+#include <testkit/cluster/check_answers.hpp>
+#include <testkit/cluster/noted_slow_node.hpp>
 #include <testkit/cluster/watched.hpp>
+#include <testkit/cluster/watched_cases.hpp>
+#include <testkit/rule.hpp>
 
 #include <chrono>
 #include <cstdint>
@@ -16,10 +20,15 @@ using namespace patina::cluster;
 using namespace std::chrono_literals;
 using patina::seeing::Profile;
 using testkit::step;
+using testkit::cluster::check_answers;
 using testkit::cluster::NodeLife;
 using testkit::cluster::text_of;
 
 namespace {
+
+using testkit::noted_slow_node::bound_of;
+using testkit::noted_slow_node::find_slow;
+using testkit::noted_slow_node::guilty_function;
 
 // One line of the histogram `t`.
 std::string bucket(const std::string& kind, const std::string& bound, int count) {
@@ -59,8 +68,6 @@ Profile shares(std::uint64_t sort, std::uint64_t parse, std::uint64_t times = 1)
   return profile;
 }
 
-}  // namespace
-
 TEST_CASE("5g.11 A bound will do if exactly the share of the events keeps to it", "[5g.11]") {
   const WatchedNode node =
       scraped("", bucket("GET", "2.5", 4) + bucket("GET", "10", 8) + bucket("GET", "+Inf", 8));
@@ -86,6 +93,9 @@ TEST_CASE("5g.12 The new events of all labels are added up", "[5g.12]") {
   const WatchedNode restarted = scraped(text(100, 500), text(30, 10));
   CHECK(bound_of(restarted, "t", 0.7) == 1);
   CHECK(bound_of(restarted, "t", 0.8) == 5);
+  using testkit::cluster::HistogramCase;
+  check_answers(300, testkit::cluster::draw_histogram_case, &HistogramCase::bound,
+                [](const HistogramCase& drawn) { return bound_of(drawn.node, "t", drawn.share); });
 }
 
 TEST_CASE("5g.13 A slow node takes 10 ms or more, and ten times as long as each other node",
@@ -138,6 +148,27 @@ TEST_CASE("5g.16 If tasks wait at a node, its function is guilty, even if its di
   step("tasks and syncs are slow at node 12, where sort and parse have 50 % each");
   step("the other two nodes have 0 and 90 % in sort, and 40 and 0 % in parse");
   CHECK(text_of(find_slow(nodes)) == "node 12: parse");
+  testkit::step_about("seeing.function",
+                      "node 12 has 60 % in sort and 40 % in parse, and node 11 has 30 % in sort; "
+                      "node 13 has no samples and no events, which halves the mean");
+  nodes[0].profile = shares(30, 0);
+  nodes[1].profile = shares(60, 40);
+  nodes[2] = {nodes[2].id, {}, NodeLife().metrics(), {}};
+  CHECK(text_of(find_slow(nodes)) == "node 12: sort");
+  testkit::step_about("seeing.function",
+                      "node 11 has 100 % in sort, and the slowest disk: its profile still counts");
+  NodeLife slow_disk;
+  NodeLife::add(slow_disk.late, 10, 1ms);
+  NodeLife::add(slow_disk.syncs, 10, 60s);
+  std::vector<WatchedNode> two_slow = nodes;
+  two_slow[0] = {nodes[0].id, {}, slow_disk.metrics(), shares(100, 0)};
+  const std::string found = text_of(find_slow(two_slow));
+  if (found != "node 11: its disk") CHECK(found == "node 12: parse");
+  step("that disk is fast again; node 12 has an empty profile, and only its tasks are slow");
+  NodeLife late_tasks;
+  NodeLife::add(late_tasks.late, 10, 250ms);
+  nodes[1] = {nodes[1].id, {}, late_tasks.metrics(), {}};
+  CHECK(find_slow(nodes).value_or(Suspect{}).node.value() == 12);
 }
 
 TEST_CASE("5g.17 A share is compared with the mean of the shares at all other nodes", "[5g.17]") {
@@ -154,4 +185,9 @@ TEST_CASE("5g.17 A share is compared with the mean of the shares at all other no
   step("at the other node sort is in every stack, but only calls others: its own share is 0");
   const Profile calling = {{{"main", "sort", "idle"}, 100}};
   CHECK(guilty_function(shares(60, 40), {calling}) == "sort");
+  using testkit::cluster::ProfileCase;
+  check_answers(500, testkit::cluster::draw_profile_case, &ProfileCase::guilty,
+                [](const ProfileCase& drawn) { return guilty_function(drawn.slow, drawn.others); });
 }
+
+}  // namespace

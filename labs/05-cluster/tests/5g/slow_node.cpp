@@ -6,7 +6,10 @@
 #include <testkit/catch.hpp>
 #include <testkit/channel.hpp>
 #include <testkit/check.hpp>
+#include <testkit/cluster/check_answers.hpp>
+#include <testkit/cluster/noted_slow_node.hpp>
 #include <testkit/cluster/watched.hpp>
+#include <testkit/cluster/watched_cases.hpp>
 #include <testkit/rule.hpp>
 
 #include <cmath>
@@ -21,6 +24,11 @@ using testkit::cluster::NodeLife;
 using testkit::cluster::text_of;
 
 namespace {
+
+using testkit::noted_slow_node::bound_of;
+using testkit::noted_slow_node::find_slow;
+using testkit::noted_slow_node::growth;
+using testkit::noted_slow_node::guilty_function;
 
 constexpr const char* loop = "patina_loop_late_seconds";
 
@@ -45,8 +53,6 @@ std::vector<WatchedNode> nodes_with(const std::vector<Times>& all) {
   }
   return nodes;
 }
-
-}  // namespace
 
 TEST_CASE("5g.01 A counter has grown by the difference between two moments", "[5g.01]") {
   step("a counter goes from 10 to 25, and another one stays at 10");
@@ -97,6 +103,10 @@ TEST_CASE("5g.06 A node with a slow disk is named, and no function of it", "[5g.
   step("syncs take 90 ms at node 3, and 0.9 ms at the others");
   CHECK(text_of(find_slow(nodes_with({{200, 900, 900}, {200, 900, 900}, {200, 90'000, 900}}))) ==
         "node 3: its disk");
+  step("the same, while tasks wait for 40 ms at every node: node 3 still stands out");
+  const auto suspect =
+      find_slow(nodes_with({{40'000, 900, 900}, {40'000, 900, 900}, {40'000, 90'000, 900}}));
+  CHECK(suspect.value_or(Suspect{}).node.value() == 3);
 }
 
 TEST_CASE("5g.07 If no node stands out, none is slow", "[5g.07]") {
@@ -148,6 +158,9 @@ TEST_CASE("5g.10 In every cluster the slow node and its function are found", "[5
     return;
   }
   testkit::check(true, "all slow nodes are found");
+  using testkit::cluster::ClusterCase;
+  testkit::cluster::check_answers(250, testkit::cluster::draw_cluster_case, &ClusterCase::slow,
+                                  [](const ClusterCase& drawn) { return find_slow(drawn.nodes); });
 }
 
 TEST_CASE("5g.18 Slow commands blame nobody, and neither do tasks that wait everywhere",
@@ -157,3 +170,5 @@ TEST_CASE("5g.18 Slow commands blame nobody, and neither do tasks that wait ever
   step("tasks wait for 90 ms at node 1, and for 40 ms at node 2");
   CHECK(text_of(find_slow(nodes_with({{90'000, 900, 900}, {40'000, 900, 900}}))) == "nobody");
 }
+
+}  // namespace

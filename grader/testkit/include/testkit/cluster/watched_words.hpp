@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// How a watched node's metrics and profile read in a note (testkit/noted_call.hpp).
+//
+// Interface: write_note() for each type, and a note for each call of 5g with its result. These are
+// no templates, so an edit does not compile them again. note_watched has a line for each histogram
+// that counted something. "0.001: 100" is a bucket's bound in seconds, and its count.
+// Thread rule: that of notes.hpp.
+#pragma once
+
+#include <patina/cluster/watched_node.hpp>
+#include <testkit/noted_call.hpp>
+
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace testkit {
+
+void write_note(NoteText& text, const patina::seeing::Profile& profile);
+void write_note(NoteText& text, const patina::cluster::Suspect& suspect);
+
+void note_watched(std::span<const patina::cluster::WatchedNode> nodes);
+void note_growth(double before, double after, double grown);
+void note_bound(std::string_view metric, double share, std::optional<double> bound);
+void note_guilty(const patina::seeing::Profile& slow,
+                 const std::vector<patina::seeing::Profile>& others, const std::string& guilty);
+void note_suspect(const std::optional<patina::cluster::Suspect>& suspect);
+
+}  // namespace testkit
