@@ -15,15 +15,11 @@ from sampling import pick
 SOURCES = {test: path for path in sorted(ROOT.glob("labs/0[345]*/tests/??/*.cpp"))
            for test in re.findall(r'"\[(\d\w\.\d+)\]"', path.read_text())}
 # These search in child processes, or measure with the notes paused. Their steps tell the case that fails.
-GENERATED = re.compile(r"\b(check_sequences|check_cases|check_work|check_no_growth|every_run)\b")
+GENERATED = re.compile(r"\b(check_sequences|check_cases|check_answers|check_work|check_no_growth|every_run)\b")
 # These call a rule by hand, on a few values that their checks and steps show.
 WITHOUT_NOTES = {"3d.55", "3f.37", "3f.38", "3f.43", "3i.30", "4g.27", "4g.31", "4j.09", "4j.10"}
 # So do some or all tests of these files.
-FILES_WITHOUT_FIXTURE = ["3c/records.cpp", "3c/work.cpp", "3g/inflights.cpp", "3h/waiting.cpp",
-                         "3h/written.cpp", "4e/settled.cpp", "4f/latches.cpp", "4f/wakeups.cpp", "4g/deadlocks.cpp",
-                         "4g/waiting.cpp", "4h/orders.cpp", "5a/frames.cpp", "5f/cells.cpp", "5f/pages.cpp",
-                         "5f/plans.cpp", "5g/limits.cpp", "5g/slow_node.cpp", "5h/decisions.cpp", "5i/members.cpp",
-                         "5i/ties.cpp", "5i/zones.cpp"]
+FILES_WITHOUT_FIXTURE = ["3c/records.cpp", "3c/work.cpp", "4e/settled.cpp"]
 
 
 def body_of(test):
