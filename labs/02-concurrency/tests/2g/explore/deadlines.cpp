@@ -7,6 +7,7 @@
 #include <testkit/explore/timed_wait.hpp>
 
 #include <patina/raw_rwlock.hpp>
+#include <patina/rt/thread.hpp>
 
 #include <chrono>
 
@@ -14,8 +15,12 @@ using namespace testkit;
 
 static const explore::Options some_wakeups{.plan = explore::Plan::random, .executions_max = 40};
 
-TEST_CASE("2g.35 A timed reader or writer keeps its deadline if it is woken in vain", "[2g.35]") {
+static auto in_a_second() { return patina::rt::clock::now() + std::chrono::seconds(1); }
+
+TEST_CASE("2g.35 A timed reader or writer keeps its deadline if woken in vain, and leaves no trace",
+          "[2g.35]") {
   using patina::rt::clock;
+  using patina::rt::thread;
   step("wait for 300 ms to read, while a writer is inside");
   explore::explore(some_wakeups, [] {
     patina::RawRwLock lock;
@@ -37,5 +42,37 @@ TEST_CASE("2g.35 A timed reader or writer keeps its deadline if it is woken in v
     check(lock.try_lock_read(), "the writer has left no trace, however often it was woken");
     lock.unlock_read();
     lock.unlock_read();
+  });
+  step("let two readers wait for a writer, which leaves after one of them has given up");
+  explore::explore(some_wakeups, [] {
+    patina::RawRwLock lock;
+    lock.lock_write();
+    thread patient([&] {
+      lock.lock_read();
+      lock.unlock_read();
+    });
+    thread([&] { check(!lock.lock_read_until(in_a_second()), "the reader stays out"); }).join();
+    lock.unlock_write();
+    patient.join();
+  });
+  step("let two writers give up while a reader is inside, and another reader waits behind them");
+  explore::explore({.plan = explore::Plan::random, .executions_max = 300}, [] {
+    patina::RawRwLock lock;
+    lock.lock_read();
+    const auto give_up = [&] {
+      check(!lock.lock_write_until(in_a_second()), "a reader is inside");
+    };
+    thread one(give_up), two(give_up);
+    thread([&] {
+      lock.lock_read();
+      lock.unlock_read();
+    }).join();
+    one.join();
+    two.join();
+    check(lock.try_lock_read(), "writers that have given up keep no reader out");
+    lock.unlock_read();
+    lock.unlock_read();
+    check(lock.try_lock_write(), "a writer comes in when all have left");
+    lock.unlock_write();
   });
 }

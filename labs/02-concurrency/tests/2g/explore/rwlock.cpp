@@ -14,6 +14,7 @@
 
 #include <chrono>
 #include <optional>
+#include <string>
 #include <utility>
 
 using namespace testkit;
@@ -46,6 +47,32 @@ TEST_CASE("2g.01 A reader sees what the last writer wrote, and never a half-fini
     writer.join();
     check(page.read()->words.get() == 1, "it is written in the end");
   });
+  for (const std::string call : {"try_read", "try_read_for", "try_write", "try_write_for"}) {
+    step("write and then read in one thread, and call " + call + " in the other");
+    explore::explore({.plan = explore::Plan::pct, .executions_max = 300}, [&] {
+      const RwLock<Page> page(std::in_place);
+      thread other([&] {
+        page.write()->write();
+        check(page.read()->is_whole(), "a reader sees no half page");
+      });
+      if (call.starts_with("try_read")) {
+        const auto guard = call == "try_read" ? page.try_read() : page.try_read_for(1s);
+        check(!guard || (*guard)->is_whole(), "a reader sees no half page");
+      } else if (auto guard = call == "try_write" ? page.try_write() : page.try_write_for(1s)) {
+        (*guard)->write();
+      }
+      other.join();
+    });
+  }
+  step("write and downgrade in one thread, and read in the other");
+  explore::explore({.executions_max = 500}, [] {
+    const RwLock<Page> page(std::in_place);
+    auto writing = page.write();
+    thread reader([&] { check(page.read()->words.get() == 1, "the reader sees the write"); });
+    writing->write();
+    const auto reading = std::move(writing).downgrade();
+    reader.join();
+  });
 }
 
 TEST_CASE("2g.02 Two readers can hold the lock at the same time", "[2g.02]") {
@@ -77,6 +104,25 @@ TEST_CASE("2g.03 Every waiting thread gets the lock: two readers and a writer, e
     third.join();
     check(page.read()->words.get() == 1, "it is written in the end");
   });
+  for (const bool downgrades : {false, true}) {
+    step(std::string("let a reader and a writer sleep, and two more give up; then ") +
+         (downgrades ? "downgrade and unlock" : "unlock"));
+    explore::explore({.plan = explore::Plan::pct, .executions_max = 200}, [&] {
+      const RwLock<Page> page(std::in_place);
+      auto writing = std::optional(page.write());
+      thread reader([&] { check(page.read()->is_whole(), "a reader sees no half page"); });
+      thread writer([&] { page.write()->write(); });
+      thread([&] { check(!page.try_read_for(1s), "a writer is inside"); }).join();
+      thread([&] { check(!page.try_write_for(1s), "a writer is inside"); }).join();
+      (*writing)->write();
+      if (downgrades) static_cast<void>(std::move(*writing).downgrade());
+      writing.reset();
+      reader.join();
+      writer.join();
+      check(page.try_read().has_value(), "try_read succeeds when all have left");
+      check(page.try_write().has_value(), "try_write succeeds when all have left");
+    });
+  }
 }
 
 TEST_CASE("2g.04 A writer that waits keeps new readers out", "[2g.04]") {
