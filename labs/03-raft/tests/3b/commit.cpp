@@ -5,6 +5,7 @@
 #include <testkit/catch.hpp>
 #include <testkit/raft/changing.hpp>
 #include <testkit/raft/print.hpp>
+#include <testkit/rule.hpp>
 
 #include <cstdint>
 #include <string>
@@ -79,6 +80,16 @@ TEST_CASE(
   step("the old voter 2 has all five entries");
   node.receive(accept(2, 1, 5));
   CHECK(node.glance().commit == Index{3});
+  for (const std::uint64_t ahead : {2, 4}) {
+    step("another leader of these voters inherits entry 1, which all of them acknowledge");
+    Solo heir(node.config(), {{Term{1}, {}, {}}, nullptr, log(1, {1})});
+    heir.become_leader();
+    for (const std::uint64_t peer : {2, 3, 4, 5}) heir.receive(accept(peer, 2, 1));
+    step_about("raft.commit-own-term",
+               "only node " + std::to_string(ahead) + " acknowledges the no-op");
+    agree(heir, {ahead});
+    CHECK(heir.glance().commit == Index{0});
+  }
 }
 
 TEST_CASE(

@@ -51,4 +51,12 @@ TEST_CASE("3b.72 A message has as many entries as its limits allow", "[3b.72]") 
   const std::vector<Message> sent = with_entries(node.sent_to(2));
   REQUIRE_FALSE(sent.empty());
   CHECK(sent[0].entries.size() == 100);
+  step("message_bytes_max is 8; propose commands of 4, 0, 4, 0 and 1 bytes in one call");
+  config.message_bytes_max = 8;
+  Solo other = settled_leader(config);
+  other->propose(std::vector{Bytes("four"), Bytes(), Bytes("more"), Bytes(), Bytes("x")});
+  other.pump();
+  const std::vector<Message> filled = with_entries(other.sent_to(2));
+  REQUIRE_FALSE(filled.empty());
+  CHECK(filled[0].entries.size() == 4);
 }

@@ -168,6 +168,8 @@ TEST_CASE("3b.68 Replication does not get slower with a longer log", "[3b.68]") 
     node.become_leader();
     const Bytes command("x");
     meter.each("propose", [&](int) { node->propose({&command, 1}); });
+    meter.each("an answer about an entry of an earlier term",
+               [&](int i) { node->step(to_node(node, accept(3, 3, 1 + i))); });
     meter.each("an answer", [&](int i) { node->step(to_node(node, accept(2, 3, size + 2 + i))); });
     meter.each("send a heartbeat", [&](int) { node->tick(); });
   });

@@ -66,6 +66,13 @@ TEST_CASE(
   node.propose("x");
   CHECK(node.sent_to(2) == no_messages);
   CHECK(next_index_of_two(node) == Index{4});
+  for (const std::uint64_t index : {1, 2, 2}) {
+    step("the probe begins after entry 3; a late answer agrees only up to " +
+         std::to_string(index));
+    for (const Message& each : for_node(node.receive(accept(2, 5, index)), 2))
+      REQUIRE(each.entries.empty());
+  }
+  node.sent();
   step("the probe is lost, and a heartbeat is due");
   node.tick(node.config().heartbeat_ticks);
   const std::vector<Message> beats = node.sent_to(2);
@@ -76,6 +83,15 @@ TEST_CASE(
   const std::vector<Message> rest = for_node(node.receive(accept(2, 5, 3)), 2);
   REQUIRE(rest.size() == 1);
   CHECK(rest[0].entries.size() == 6);
+  step("another leader knows that node 2 has entry 3; its probe after that entry is lost");
+  Solo other = new_leader();
+  other.receive(accept(2, 5, 3));
+  probe_after(other, 7, {4, 0});
+  other.tick(other.config().heartbeat_ticks);
+  step("node 2 agrees to a heartbeat: match_index stays 3, and the leader sends entries 4 to 8");
+  const std::vector<Message> resumed = for_node(other.receive(accept(2, 5, 3)), 2);
+  REQUIRE(resumed.size() == 1);
+  CHECK(resumed[0].entries.size() == 5);
 }
 
 TEST_CASE("3b.57 While a probe is out, only the refusal of its own place moves next_index (5.3)",

@@ -29,8 +29,8 @@
 // it still lacks. A refusal moves next_index back, with the hint that message.hpp describes: to the
 // place after the last entry of hint_term if this log has that term, and otherwise to hint_index
 // (which is right in both cases, only slower). Then the leader sends one message from there,
-// next_index stays, and no more entries are sent until the peer has agreed (is_probing). Otherwise
-// each of a hundred refusals would send the rest of the log again. Send everything else with
+// next_index stays, and no more entries are sent until the peer has agreed to all before it
+// (is_probing). Otherwise each refusal would resend the rest of the log. Send everything else with
 // send_append, which may use a window (3g). Answers may come late or twice. Ignore a refusal at or
 // below match_index. While a probe is out, also ignore refusals of every other place.
 //
