@@ -23,7 +23,7 @@
 //     The engine outlives its views;
 //   - if a row can't be read from the disk, the View says so in failure(), and gives no rows from
 //     then on. The code that answers clients checks failure() once, after the last read. A
-//     cursor's value() may be the read that fails: it is empty then.
+//     cursor's value() may be the read that fails, but only in the family `data`: it is empty then.
 // Thread rule: view() and what it gives belong to one thread; write() may run in one other.
 #pragma once
 
