@@ -27,22 +27,31 @@ inline void write_note(NoteText& text, const patina::cluster::Instruction& given
 
 namespace noted_placement {
 
+// These calls are few and short, so their words are made at once, which compiles faster.
+template <class Value>
+Value noted_result(Value result, const NoteText& call) {
+  if (keeps_notes()) note_event(call_and_result(call, NoteText().add(result)));
+  return result;
+}
+
 inline constexpr auto health_of = [](const patina::cluster::NodeSeen& node,
                                      const patina::cluster::Limits& limits) {
-  return noted_call([&] { return patina::cluster::health_of(node, limits); },
-                    "health_of(a node that is silent for ", node.silent.count(), " ms)");
+  return noted_result(
+      patina::cluster::health_of(node, limits),
+      NoteText().add("health_of(a node that is silent for ", node.silent.count(), " ms)"));
 };
 
 inline constexpr auto members_after = [](const patina::cluster::Instruction& given,
                                          patina::cluster::Epoch epoch,
                                          const patina::raft::Configuration& members) {
-  return noted_call([&] { return patina::cluster::members_after(given, epoch, members); },
-                    "members_after(", given, ";\n              epoch ", epoch, ", ", members, ")");
+  return noted_result(patina::cluster::members_after(given, epoch, members),
+                      NoteText().add("members_after(", given, ";\n              epoch ", epoch,
+                                     ", ", members, ")"));
 };
 
 inline constexpr auto halving_key = [](const std::vector<std::string>& asked) {
-  return noted_call([&] { return patina::cluster::halving_key(asked); }, "halving_key(", asked,
-                    ")");
+  return noted_result(patina::cluster::halving_key(asked),
+                      NoteText().add("halving_key(", asked, ")"));
 };
 
 }  // namespace noted_placement
