@@ -148,6 +148,10 @@ TEST_CASE("5a.25 A malformed frame harms no call that came by another connection
   end.deliver(3, "GET / HTTP/1.1");
   end.settle();
   CHECK(end.at_work() == work_before);
+  step("such bytes come in the name of node 2, by a second connection");
+  end.deliver(2, "GET / HTTP/1.1");
+  end.settle();
+  CHECK(end.at_work() == work_before);
   end.arrive(2, {FrameKind::answer, id, 0us, "fine"});
   CHECK(end.outcome(call) == "fine");
 }

@@ -5,6 +5,7 @@
 #include <patina/cluster/frame.hpp>
 #include <testkit/catch.hpp>
 #include <testkit/check.hpp>
+#include <testkit/cluster/noted_frames.hpp>
 
 #include <chrono>
 #include <string>
@@ -12,11 +13,11 @@
 
 using namespace std::chrono_literals;
 using namespace std::string_literals;
-using patina::cluster::decode;
-using patina::cluster::encode;
 using patina::cluster::Frame;
 using patina::cluster::FrameKind;
 using testkit::step;
+using testkit::noted_frames::decode;
+using testkit::noted_frames::encode;
 
 namespace {
 

@@ -83,8 +83,9 @@ struct CallsGenerator {
 
   void message(Dice& dice) {
     const std::string text = draw_text(dice);
-    model.message_arrives(NodeId{9}, text);
-    model.garbage_arrives(NodeId{9}, dice.one_in(2) ? text : encode(Frame{}) + "x");
+    const NodeId from = dice.one_in(2) ? draw_known(dice).first : NodeId{9};
+    model.message_arrives(from, text);
+    model.garbage_arrives(from, dice.one_in(2) ? text : encode(Frame{}) + "x");
   }
 
   void wait(Dice& dice) {

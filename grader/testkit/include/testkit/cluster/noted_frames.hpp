@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// How a frame of 5a reads in a report's notes (testkit/noted_call.hpp).
+// The learner's encode and decode of frames (5a), whose calls a report shows with their bytes
+// (testkit/noted_call.hpp).
 // Thread rule: one thread.
 #pragma once
 
@@ -27,4 +28,16 @@ inline void write_note(NoteText& text, const patina::cluster::Frame& frame) {
   if (!frame.payload.empty()) text.add(" ", frame.payload);
 }
 
+namespace noted_frames {
+
+inline constexpr auto encode = [](const patina::cluster::Frame& frame) {
+  return noted_call([&] { return patina::cluster::encode(frame); }, "encode(", frame, ")");
+};
+
+inline constexpr auto decode = [](std::string_view bytes) {
+  return noted_call([&] { return patina::cluster::decode(bytes); }, "decode(", std::string(bytes),
+                    ")");
+};
+
+}  // namespace noted_frames
 }  // namespace testkit

@@ -31,7 +31,7 @@
 // Contract of the node that is asked:
 //   - Each question gets a Task of its own, and they run side by side. Without a handler, or after
 //     close(), the question is refused. close() affects nothing else: messages still arrive, and
-//     the node's own calls go on.
+//     the node's own calls go on. If a handler itself calls close(), its answer may still be sent.
 //   - Each asker counts its own ids, so two nodes may use the same id at the same time.
 //   - The deadline travels along as the time that is left, so the handler knows how long somebody
 //     waits. At the deadline, or when the asker cancels, the Task is destroyed wherever it waits,
@@ -44,6 +44,7 @@
 // a reason for people. They harm no call that came by another one. A call to the own node takes the
 // same way as all others. A payload has at most payload_bytes_max bytes (asserts). A longer answer
 // comes in pages: each page is the answer to a question of its own, which says where to go on.
+// A node may have several connections, so bytes that are no frame end no call of their sender.
 //
 // Lifetime: this is the duty of the code that uses Calls, and Calls need not check it. The
 // transport, the executor's driver and both handlers outlive the Calls. All Tasks of call() end
