@@ -55,6 +55,8 @@ struct RegionModel {
     KeyRange keys{key_near(region, dice), key_near(region, dice)};
     if (keys.end <= keys.begin) keys.end = dice.one_in(2) ? only(keys.begin).end : std::nullopt;
     const Epoch epoch = epoch_near(region, dice);
+    // An empty range has no key inside or outside, but its epoch must be right.
+    if (epoch != region.epoch && dice.one_in(4)) keys.end = keys.begin;
     step_about("regions.epoch",
                show_region(region) + " is asked for " + show_region({region.group, keys, epoch}));
     const auto trouble = refusal(region, epoch, keys);
