@@ -52,6 +52,7 @@ struct MemberModel {
       : history(1, Position{0, drawn_members(dice)}),
         node(Config{.id = NodeId{1}, .configuration = members(), .features = changing()}) {
     step("node 1 starts with" + quoted_members(members()));
+    hear({});  // The node learns the term with which the model begins.
   }
 
   std::uint64_t last() const { return history.size() - 1; }
