@@ -187,6 +187,11 @@ TEST_CASE("4f.32 A store keeps nothing of released keys and written batches", "[
   check_no_growth("tasks contend for one key", [&](int) { contend("k"); });
   const auto with_new_key = [&](int i) { contend(numbered("k", i) + std::string(400, 'x')); };
   check_no_growth("tasks contend for a new key of 400 bytes", with_new_key, 200);
+  const auto give_up = [&](int i) {
+    Holder(world.executor, world.latches, {numbered("a", i) + std::string(400, 'x'), "held"})
+        .drop();
+  };
+  check_no_growth("a task asks for a new key and a held one, and is dropped", give_up, 200);
   Writes writes;
   check_no_growth("write a batch", [&](int i) {
     writes.put(i);

@@ -144,6 +144,26 @@ TEST_CASE("4f.13 When the store is closed, the current write ends, and no other 
   CHECK(world.engine.value("b") == "none");
 }
 
+// After an error a batch may be written or refused at once, but writes still do not overlap.
+static void check_failing_writes() {
+  step("begin again, with a full disk; a batch is being written");
+  WriteWorld world;
+  world.engine.is_full = true;
+  std::vector<JoinHandle<std::string>> tasks;
+  tasks.push_back(world.put("a", "1"));
+  for (const char* const key : {"b", "c", "d"}) {
+    step("another batch arrives");
+    tasks.push_back(world.put(key, "1"));
+    REQUIRE(world.disk.size() <= 1);
+    if (world.disk.size() == 0) continue;
+    step("the write in progress fails");
+    world.finish_write();
+  }
+  testkit::step_about("store.own-outcome", "the remaining writes fail, and every task is answered");
+  while (world.disk.size() > 0) world.finish_write();
+  for (const auto& task : tasks) CHECK(task.is_finished());
+}
+
 TEST_CASE("4f.27 One write is in progress at a time, and each batch is in exactly one", "[4f.27]") {
   WriteWorld world;
   auto first = world.put("a", "1");
@@ -163,6 +183,7 @@ TEST_CASE("4f.27 One write is in progress at a time, and each batch is in exactl
   REQUIRE(world.disk.size() == 1);
   world.finish_write();
   CHECK(world.engine.value("b") == "none");
+  check_failing_writes();
 }
 
 TEST_CASE(

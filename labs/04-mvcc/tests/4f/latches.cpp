@@ -73,7 +73,9 @@ TEST_CASE("4f.15 A task that wants two keys waits until it has both", "[4f.15]")
 }
 
 static Task<> works(Latches& latches, Keys keys, int& inside, int& done) {
+  note_parts("a task asks for ", keys);
   const Latched latched = co_await latches.acquire(std::move(keys));
+  note_parts("a task gets its keys; ", done, " tasks are done");
   testkit::check(++inside == 1, "store.latches", "no two tasks hold the same key");
   co_await patina::yield_now();
   --inside;

@@ -3,9 +3,9 @@
 
 // 4f: tasks that are polled although their wait is not over.
 #include <patina/mvcc/group_commit.hpp>
-#include <patina/storage/memory_engine.hpp>
 #include <testkit/catch.hpp>
 #include <testkit/mvcc/latch_world.hpp>
+#include <testkit/mvcc/noted_engine.hpp>
 #include <testkit/mvcc/restless.hpp>
 
 #include <chrono>
@@ -35,7 +35,7 @@ TEST_CASE("4f.33 A spurious wake-up gives a task no key, and does not cost it it
 }
 
 TEST_CASE("4f.34 A spurious wake-up neither ends a write nor repeats it", "[4f.34]") {
-  patina::storage::MemoryEngine engine;
+  testkit::NotedEngine engine;
   patina::VirtualTime time;
   patina::InTurn disk;
   patina::Executor executor(time);
