@@ -31,9 +31,22 @@ std::optional<TestResult> first_failure_of(const Course& course, const Mutant& p
   return std::nullopt;
 }
 
+// A patch that is skipped in silence could be a survivor.
+void refuse_other_endings(const Course& course, const std::filesystem::path& folder) {
+  std::error_code ignored;
+  for (const auto& entry : std::filesystem::directory_iterator(folder, ignored)) {
+    const std::string name = entry.path().filename().string();
+    const bool names_task = course.task(name.substr(0, name.find('-'))) != nullptr;
+    const bool is_backup = name.ends_with('~');
+    if (names_task && !is_backup && !name.ends_with(".diff") && entry.is_regular_file(ignored))
+      throw UsageError(say("prove.trial-ending", entry.path().string()));
+  }
+}
+
 }  // namespace
 
 std::vector<Mutant> load_trial(const Course& course, const std::filesystem::path& folder) {
+  refuse_other_endings(course, folder);
   std::vector<Mutant> patches;
   for (const std::filesystem::path& file : mutant_files(folder)) {
     Mutant patch;

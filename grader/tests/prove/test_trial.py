@@ -34,7 +34,9 @@ def test_only_a_failing_test_counts_as_a_kill(grade, tmp_path):
 
 
 @pytest.mark.parametrize("name, size, words, message", [
-    ("1a-leaks.patch", 0, [], "is not a folder with patches"),
+    ("notes.txt", 0, [], "is not a folder with patches"),
+    ("1a-leaks.patch", 0, [], "would be left out"),
+    ("1a-leaks.diff.txt", 0, [], "would be left out"),
     ("leaks.diff", 0, [], "does not begin with a task"),
     ("1a.diff", 0, [], "does not begin with a task"),
     ("1a-leaks.diff", 2**20 + 1, [], "is larger than 1024 KiB"),
