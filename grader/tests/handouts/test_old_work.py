@@ -98,6 +98,9 @@ def test_old_solutions_keep_their_points_on_todays_tests(grade, git, copy_course
             for file, text in old.items():
                 (course / file).write_text(text)
     known = KNOWN_BUGS.get(version, set())
+    if not tasks:  # Without a task, `run` would judge all of today's reference again.
+        assert not known
+        return
     report = grade("run", *tasks, "--tree", "solutions", course=course, status=1 if known else 0).stdout
     assert set(re.findall(r"FAIL +(\d[a-z]\.h?\d+)", report)) == known, report
 
