@@ -14,9 +14,11 @@ foreach(seldom_run
     "apps/(kv|patina/(backup|cli|demo|status))/[^/]*" "apps/patina/node/guards" "embedded/page"
     "given/shell/words" "given/mvcc/(direct_store|store|hold_desk|locking|compiled_hold|compiled_collect)"
     "server/http/[^/]*" "server/observability/(exposition|flame_graph|json|key_rows|log_line|rows_audit|text)"
-    "given/fleet/[^/]*" "server/pd/(replica_planner|zone_[a-z_]*)" "server/node/bootstrap"
+    "given/fleet/[^/]*" "server/node/(bootstrap|data_folder|replica_survey|surveyor)"
+    "server/pd/(advisor|gc_worker|node_changes|region_heartbeats|replica_planner|safe_change|scheduler|zone_[a-z_]*)"
+    "server/raftstore/(identity_file|membership|refusal|snapshot_receiver|snapshot_sender|sql_columns)"
     "server/query/[^/]*" "server/client/(query|plan_cursor)" "server/raftstore/(answer_plan|evaluate_plan)"
-    "server/net/(authority|openssl)" "server/resp/client")
+    "server/net/(authority|openssl)" "server/resp/(client|snapshot_command)")
   list(FILTER hot EXCLUDE REGEX "/${seldom_run}\\.cpp$")
 endforeach()
 list(REMOVE_ITEM cold ${hot})
