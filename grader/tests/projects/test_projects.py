@@ -15,6 +15,7 @@ ATTACKS = "03-raft/src/attacks.txt"
 DATA = "grader/tests/data/projects"
 DESIGN = "03-raft/src/patina/store/design.hpp"
 ON_CALL = "05-cluster/src/patina/oncall"
+SEEDS = list(range(1, 21))
 
 # The first step that the lab's page suggests.
 ONE_NODE = """#include <patina/store/host.hpp>
@@ -106,17 +107,23 @@ def test_a_walk_that_an_older_search_found_still_replays(grade, course):
     assert "It fails again" in replayed.stdout and "All events are the same" in replayed.stdout
 
 
+def seeds_that_end_in(verdict, judge):
+    """Each seed starts a whole campaign, as the graded one does."""
+    return [seed for seed in SEEDS if verdicts(judge("3k.14", "--seed", seed)) == [verdict]]
+
+
 def test_a_paxos_whose_vote_is_no_promise_fails_on_nearly_every_seed(judge, course, record_property):
     paxos = (course / DATA / "fast_paxos.hpp").read_text()
     (course / "labs" / DESIGN).write_text(re.sub(r".*A vote is also a promise.*", "", paxos))
-    failing = [seed for seed in range(1, 21) if verdicts(judge("3k.14", "--seed", seed)) == ["WRONG"]]
+    failing = seeds_that_end_in("WRONG", judge)
     record_property("failing seeds of 20", len(failing))
     assert 1 in failing and len(failing) >= 18
 
 
 def test_a_right_fast_paxos_is_full(judge, course):
     shutil.copy(course / DATA / "fast_paxos.hpp", course / "labs" / DESIGN)
-    assert set(verdicts(judge("3k", "--seeds", 20))) == {"PASS"}
+    assert set(verdicts(judge("3k"))) == {"PASS"}
+    assert seeds_that_end_in("PASS", judge) == SEEDS
 
 
 @pytest.mark.parametrize("variable", ["int starts[1];", "std::vector<int> starts(1);"])
