@@ -11,6 +11,7 @@
 #pragma once
 
 #include <patina/storage/engine.hpp>
+#include <patina/storage/memory_engine.hpp>  // Users' tests get it through the fixtures.
 
 #include <memory>
 

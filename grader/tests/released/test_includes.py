@@ -1,0 +1,29 @@
+# SPDX-License-Identifier: Apache-2.0
+# Copyright The Patina Authors
+
+"""A header still brings in all that it did in the latest release: users' programs and tests may rely on that."""
+
+import re
+
+from course_files import ROOT
+from releases import LATEST, commit_of
+from test_released import reached_from
+
+HEADERS = ["labs/*/include/*.hpp", "grader/testkit/include/*.hpp", "solutions/*/src/*.hpp"]
+
+
+def includes_of(git, *commit):
+    """Each header's direct includes, by the name under which it is included. Without a commit, of the working tree."""
+    includes = {}
+    lines = git(ROOT, "grep", "^#include <", *commit, "--", *HEADERS)
+    for header, included in re.findall(r"/(?:include|src)/(\S+):#include <(.+?)>", lines):
+        includes.setdefault(header, set()).add(included)
+    return includes
+
+
+def test_no_header_loses_an_include(git):
+    released, today = includes_of(git, commit_of(LATEST)), includes_of(git)
+    assert "patina/storage/engine.hpp" in released["patina/storage/memory_engine.hpp"]
+    lost = [f"{header} no longer includes {other}" for header, included in released.items()
+            for other in sorted(included.difference(reached_from(header, today)))]
+    assert not lost, "\n".join(lost)
