@@ -20,6 +20,17 @@ std::optional<std::string> git(const std::filesystem::path& root, std::vector<st
   return completed.output;
 }
 
+// git only says that such a patch is not valid, or does not apply.
+void refuse_if_saved_wrongly(const std::filesystem::path& patch) {
+  const std::string text = read_text(patch);
+  const std::string place = patch.string() + ": ";
+  if (text.starts_with("\xFF\xFE") || text.starts_with("\xFE\xFF"))
+    throw CourseError(place + say("mutant.utf16"));
+  if (has(text, "\x1B[")) throw CourseError(place + say("mutant.coloured"));
+  if (!has(text, "\n@@ -")) throw CourseError(place + say("mutant.no-hunk"));
+  if (has_crlf_hunks(patch)) throw CourseError(place + say("mutant.crlf"));
+}
+
 // Not as a part of the repository around the folder: there git would look for the files at its
 // root.
 std::string apply(const std::filesystem::path& folder, const Patches& patches,
@@ -31,9 +42,8 @@ std::string apply(const std::filesystem::path& folder, const Patches& patches,
   command.environment = {"GIT_CEILING_DIRECTORIES=" + folder.parent_path().string()};
   const os::Completed completed = os::run_process(command);
   if (completed.was_started && completed.status == 0) return completed.output;
-  for (const auto& patch : patches)  // git only says that it does not apply
-    if (completed.was_started && std::filesystem::exists(patch) && has_crlf_hunks(patch))
-      throw CourseError(patch.string() + ": " + say("mutant.crlf"));
+  for (const auto& patch : patches)
+    if (completed.was_started && std::filesystem::exists(patch)) refuse_if_saved_wrongly(patch);
   throw CourseError(completed.was_started ? completed.output : "git is needed to apply a patch");
 }
 

@@ -33,6 +33,18 @@ def test_only_a_failing_test_counts_as_a_kill(grade, tmp_path):
         name: outcome for name, (_, outcome) in patches.items()}
 
 
+@pytest.mark.parametrize("cause, save", [
+    ("no unified diff", lambda text: b""),
+    ("colour codes", lambda text: "".join(f"\x1b[1m{line}\x1b[m\n" for line in text.splitlines()).encode()),
+    ("UTF-16", lambda text: text.encode("utf-16")),
+    ("CRLF", lambda text: text.replace("\n", "\r\n").encode()),
+])
+def test_a_patch_that_was_saved_wrongly_has_its_cause_named(grade, tmp_path, cause, save):
+    (tmp_path / "1a-never-assigns.diff").write_bytes(save(patch_with("true")))
+    said = grade("prove", "--trial", tmp_path, "1a.09", status=1).stdout
+    assert cause in " ".join(said.split())
+
+
 @pytest.mark.parametrize("name, size, words, message", [
     ("notes.txt", 0, [], "is not a folder with patches"),
     ("1a-leaks.patch", 0, [], "would be left out"),
