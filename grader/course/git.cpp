@@ -24,11 +24,12 @@ std::optional<std::string> git(const std::filesystem::path& root, std::vector<st
 void refuse_if_saved_wrongly(const std::filesystem::path& patch) {
   const std::string text = read_text(patch);
   const std::string place = patch.string() + ": ";
-  if (text.starts_with("\xFF\xFE") || text.starts_with("\xFE\xFF"))
-    throw CourseError(place + say("mutant.utf16"));
+  const std::string hunk_in_utf16{'@', '\0', '@', '\0', ' '};  // This fits both byte orders.
+  if (has(text, hunk_in_utf16)) throw CourseError(place + say("mutant.utf16"));
   if (has(text, "\x1B[")) throw CourseError(place + say("mutant.coloured"));
   if (!has(text, "\n@@ -")) throw CourseError(place + say("mutant.no-hunk"));
   if (has_crlf_hunks(patch)) throw CourseError(place + say("mutant.crlf"));
+  if (!text.ends_with('\n')) throw CourseError(place + say("mutant.unended"));
 }
 
 // Not as a part of the repository around the folder: there git would look for the files at its

@@ -37,6 +37,9 @@ def test_only_a_failing_test_counts_as_a_kill(grade, tmp_path):
     ("no unified diff", lambda text: b""),
     ("colour codes", lambda text: "".join(f"\x1b[1m{line}\x1b[m\n" for line in text.splitlines()).encode()),
     ("UTF-16", lambda text: text.encode("utf-16")),
+    ("UTF-16", lambda text: text.encode("utf-16-le")),
+    ("UTF-16", lambda text: text.encode("utf-16-be")),
+    ("a newline after its last line", lambda text: text.removesuffix("\n").encode()),
     ("CRLF", lambda text: text.replace("\n", "\r\n").encode()),
 ])
 def test_a_patch_that_was_saved_wrongly_has_its_cause_named(grade, tmp_path, cause, save):
