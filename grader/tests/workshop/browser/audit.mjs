@@ -40,6 +40,7 @@ for (const { name, url, click, taps = [], text = "Patina", visible, once } of JS
       await page.screenshot({ path: `${name}-${screen}-${value}.png`, optimizeForSpeed: true });
       for (const finding of await page.evaluate(findings, visible)) console.log(name, screen, value, finding);
     }
+    if (taps.length > 0) await page.evaluate(() => localStorage.clear());  // or a game would resume where they ended
   }
 }
 await browser.close();
