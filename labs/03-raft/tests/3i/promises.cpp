@@ -5,6 +5,7 @@
 #include <testkit/catch.hpp>
 #include <testkit/raft/leasing.hpp>
 #include <testkit/raft/print.hpp>
+#include <testkit/rule.hpp>
 
 using namespace testkit;
 using namespace testkit::raft;
