@@ -8,11 +8,14 @@ compiled into one handout. Tests get no environment, so a file chooses among the
 """
 
 import json
+import random
 import re
 import shutil
 
 import pytest
 from rooms import ROOT, WORK
+from scheduler import STEP, view_of
+from stepper import stepper
 from test_paths import REGION
 
 # Without a declaration or its last return, a function would not compile.
@@ -30,10 +33,20 @@ inline int chosen_guest() {
 """
 DEMO = "put city Oslo\nsplit m\nstatus\nput weather rain\nkill 1\nget city\nget weather\nstatus\nquit\n"
 ANSWERS = r"(?s)split m\nOK\n.*get city\nOslo\n.*get weather\nrain\n.*before m .* m \.\. end"
+SHOWN = {"1a.07": " PASS, drawn", "4e.15": "client 12 has committed at attempt"}
 
 
 def stub_of(region):
     return region[1].replace("// STUB: ", "")
+
+
+def end_of_a_walk(page, seed):
+    """Schedules the threads at random, as a guest does who tries to break the code."""
+    choices = random.Random(seed)
+    script = "1:weak:"
+    while (view := view_of(page, script))["offers"]:
+        script += choices.choice(view["offers"])["move"]
+    return view["end"]
 
 
 class Guests:
@@ -55,6 +68,11 @@ class Guests:
             if "not_implemented" in region[1] and stub_of(region) in "".join(self.starters.values()):
                 bodies[stub_of(region)] = region[2]
                 text = text.replace(region[0], "")
+        # A helper inside a region has no stub in the reference, so the handout writes one.
+        for stub, name in re.findall(r'^(.*"write the function (\w+)".*\n)', "".join(self.starters.values()), re.M):
+            if helper := re.search(rf"^( *)\S.* {name}\(\) .*{{\n((?:.*\n)*?)\1}}", text, re.M):
+                bodies[stub] = helper[2]
+                text = text[:helper.start(2)] + text[helper.end(2):]
         return bodies, text
 
     def add_omissions(self):
@@ -98,9 +116,14 @@ class Guests:
     def survives(self, grade):
         """Types what the evening's last message says. In the demo, it also writes and reads on both sides of m."""
         messages = json.loads((ROOT / "grader/report/messages/en.workshop.json").read_text())
-        words = messages[f"evening.finale-{self.lab[:2]}"].split("./grade ")[-1].split()
+        words = messages[f"evening.finale-{self.lab[:2]}"].split("    ./grade ")[-1].splitlines()[0].split()
         if words[0] == "show":
-            return " PASS, drawn" in grade(*words, course=self.folder, status=None).stdout
+            said = grade(*words, course=self.folder, status=None).stdout
+            page = (self.folder / f".grader/show/{words[1]}.html").read_text()
+            return " PASS" in said and SHOWN[words[1]] in said + page
+        if words[0] == "step":
+            with stepper(*STEP, words[1], course=self.folder) as page:
+                return all(end_of_a_walk(page, seed) == "passed" for seed in range(20))
         (self.folder / "script").write_text(DEMO)
         done = grade(*words, "script", course=self.folder, status=None)
         return done.returncode == 0 and bool(re.search(ANSWERS, done.stdout))

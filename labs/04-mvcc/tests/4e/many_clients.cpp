@@ -116,18 +116,28 @@ TEST_CASE("4e.14 Two transactions that each hold a key that the other wants do n
   CHECK(world.now() < 1s);
 }
 
-// Moves 1 from one account to the next, until it is done.
-static Task<TransactionOutcome> moves(Service& service, int from, int to) {
+// Moves 1 from one account to the next, until it is done. A step then tells what it has written.
+static Task<TransactionOutcome> moves(Service& service, int client, int from, int to) {
+  int attempts = 0;
+  std::string written;
   const auto outcome =
       co_await subject::transact(service, [&](subject::Transaction& transaction) -> Task<Tried> {
+        ++attempts;
+        written.clear();
         for (const auto& [account, change] : {std::pair(from, -1), std::pair(to, 1)}) {
           const std::string key = "account" + std::to_string(account);
           const auto balance = co_await transaction.get(key);
           if (!balance.has_value()) co_return patina::unexpected(balance.error());
-          transaction.put(key, std::to_string(std::stoi(balance->value_or("100")) + change));
+          const std::string before = balance->value_or("100");
+          const std::string after = std::to_string(std::stoi(before) + change);
+          transaction.put(key, after);
+          written.append(", ").append(key).append(" ").append(before).append(" -> ").append(after);
         }
         co_return Tried();
       });
+  const bool is_committed = outcome->kind == TransactionOutcome::committed;
+  step("client " + std::to_string(client) + (is_committed ? " has committed" : " has given up") +
+       " at attempt " + std::to_string(attempts) + written);
   co_return *outcome;
 }
 
@@ -142,8 +152,11 @@ TEST_CASE(
     return number % 7 == 3 ? Wire::lose_answer : Wire::arrives;
   };
   std::vector<Task<TransactionOutcome>> clients;
-  for (int i = 0; i < 12; ++i) clients.push_back(moves(world.wire, i % 4, (i + 1 + i / 4) % 4));
-  for (const TransactionOutcome& outcome : world.run(patina::join_all(std::move(clients))))
+  for (int i = 0; i < 12; ++i)
+    clients.push_back(moves(world.wire, i + 1, i % 4, (i + 1 + i / 4) % 4));
+  const auto outcomes = world.run(patina::join_all(std::move(clients)));
+  step("every client must have committed, and the accounts must still add up to 400");
+  for (const TransactionOutcome& outcome : outcomes)
     CHECK_ABOUT("client.progress", outcome.kind == TransactionOutcome::committed);
   int sum = 0;
   for (int i = 0; i < 4; ++i)
