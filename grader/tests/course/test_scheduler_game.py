@@ -4,8 +4,10 @@
 """You Are the Scheduler in browsers. The scripts game/scheduler_*.mjs play it."""
 
 import json
+import os
 import random
 import re
+import shlex
 import subprocess
 
 import pytest
@@ -46,9 +48,15 @@ def test_clicks_win_every_level_on_the_site(built_site, win, browser, tmp_path):
 
 
 @pytest.mark.parametrize("browser", BROWSERS)
-def test_clicks_win_every_level_from_a_room(win, browser):
-    command = [ROOT / "grade", "room", "02", "--new", "--listen", "127.0.0.1", "--port", "0"]
-    with subprocess.Popen(command, cwd=ROOT, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, text=True) as room:
+@pytest.mark.usefixtures("exported")  # It builds the program.
+def test_clicks_win_every_level_from_a_room(win, browser, tmp_path):
+    """The room has a folder of its own, because this clone may hold the room of a real evening."""
+    for name in ("labs", "grader"):
+        (tmp_path / name).symlink_to(ROOT / name)
+    (tmp_path / "grade").write_text(f'unset PATINA_ROOT && cd {shlex.quote(str(ROOT))} && exec ./grade "$@"')
+    command = [ROOT / "build/grader/bin/workshop", "room", "02", "--listen", "127.0.0.1", "--port", "0"]
+    with subprocess.Popen(command, cwd=tmp_path, env={**os.environ, "PATINA_ROOT": str(tmp_path)},
+                          stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, text=True) as room:
         try:
             address = next(filter(None, (re.search(r"join (127\.0\.0\.1:\d+)", line) for line in room.stdout)), None)
             assert address, "the room has not opened"
