@@ -20,12 +20,18 @@ std::optional<std::string> git(const std::filesystem::path& root, std::vector<st
   return completed.output;
 }
 
+// In both byte orders, these encodings pad each ASCII character with zero bytes.
+bool has_hunks_in_utf16_or_utf32(std::string text) {
+  if (has(text, "\n@@ -")) return false;
+  std::erase(text, '\0');
+  return has(text, "\n@@ -");
+}
+
 // git only says that such a patch is not valid, or does not apply.
 void refuse_if_saved_wrongly(const std::filesystem::path& patch) {
   const std::string text = read_text(patch);
   const std::string place = patch.string() + ": ";
-  const std::string hunk_in_utf16{'@', '\0', '@', '\0', ' '};  // This fits both byte orders.
-  if (has(text, hunk_in_utf16)) throw CourseError(place + say("mutant.utf16"));
+  if (has_hunks_in_utf16_or_utf32(text)) throw CourseError(place + say("mutant.utf16"));
   if (has(text, "\x1B[")) throw CourseError(place + say("mutant.coloured"));
   if (!has(text, "\n@@ -")) throw CourseError(place + say("mutant.no-hunk"));
   if (has_crlf_hunks(patch)) throw CourseError(place + say("mutant.crlf"));

@@ -39,6 +39,9 @@ def test_only_a_failing_test_counts_as_a_kill(grade, tmp_path):
     ("UTF-16", lambda text: text.encode("utf-16")),
     ("UTF-16", lambda text: text.encode("utf-16-le")),
     ("UTF-16", lambda text: text.encode("utf-16-be")),
+    ("UTF-32", lambda text: text.encode("utf-32")),
+    ("UTF-32", lambda text: text.encode("utf-32-be")),
+    ("cut off", lambda text: text[:text.index("true")].encode()),
     ("a newline after its last line", lambda text: text.removesuffix("\n").encode()),
     ("CRLF", lambda text: text.replace("\n", "\r\n").encode()),
 ])
