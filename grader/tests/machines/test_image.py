@@ -45,6 +45,7 @@ def test_a_command_of_the_book_needs_nothing_more(container, command):
 
 
 def test_the_laptop_gets_the_zip_and_no_cache(container, laptop):
+    container.type("./grade run 1a", network=False, status=1)
     container.type("./grade submit 1a", network=False, status=1)
     build = laptop / "course/build"
     assert "labs/01-ownership/src/patina/box.hpp" in zipfile.ZipFile(build / "submit/patina-01.zip").namelist()
