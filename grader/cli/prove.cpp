@@ -12,8 +12,11 @@
 #include <grader/engine/prove/prove.hpp>
 #include <grader/engine/prove/trial.hpp>
 
+#include <fmt/ranges.h>
+
 #include <algorithm>
 #include <memory>
+#include <set>
 
 namespace grader {
 namespace {
@@ -22,6 +25,7 @@ struct ProveOptions {
   std::vector<std::string> what;
   bool is_full = false;
   bool is_for_stale = false;
+  bool checks_matrix = false;
   bool counts_seeds = false;
   bool is_for_alternates = false;
   int seeds = 0;
@@ -60,7 +64,7 @@ void keep_sample(const std::string& text, std::size_t count, Proofs& proofs) {
 
 // Here the words name labs, tasks or tests, as they do for `run`.
 ProveRequest trial_request(const Course& course, const ProveOptions& options) {
-  if (options.is_full || options.is_for_stale || options.counts_seeds ||
+  if (options.is_full || options.is_for_stale || options.checks_matrix || options.counts_seeds ||
       options.is_for_alternates || options.seeds > 0 || !options.sample.empty())
     throw UsageError(say("prove.trial-alone"));
   ProveRequest request;
@@ -84,9 +88,9 @@ ProveRequest proof_request(const Course& course, const ProveOptions& options) {
   if (request.mutants.empty() && request.alternates.empty())
     throw UsageError(say("prove.nothing", options.what.empty() ? "" : options.what.front()));
   if (options.is_for_stale) {
-    request.mutants = stale_mutants(course, request.mutants);
-    if (!options.is_full && !options.counts_seeds)
-      request.added = tests_added(course, request.mutants);
+    const TestsByMutant outdated = outdated_tests(course, request.mutants);
+    std::erase_if(request.mutants, [&](const Mutant& one) { return !outdated.contains(one.id); });
+    if (!options.is_full) request.outdated = outdated;
     request.alternates.clear();
     request.is_full = true;
   }
@@ -97,10 +101,26 @@ ProveRequest proof_request(const Course& course, const ProveOptions& options) {
   return request;
 }
 
+void check_matrix(Context& context, const Course& course, const ProveRequest& request,
+                  const std::string& out) {
+  std::string text;
+  std::set<std::string> tasks;
+  const TestsByMutant outdated = outdated_tests(course, request.mutants);
+  for (const Mutant& mutant : request.mutants) {
+    if (!outdated.contains(mutant.id)) continue;
+    text += say("matrix.outdated-row", mutant.id, outdated.at(mutant.id).size()) + "\n";
+    tasks.insert(mutant.task);
+  }
+  text += tasks.empty() ? say("matrix.current") : say("matrix.stale", fmt::join(tasks, " "));
+  deliver(text + "\n", out);
+  context.exit_code = tasks.empty() ? exit_ok : exit_failed;
+}
+
 void prove_all(Context& context, const ProveOptions& options) {
   const Course course = load_course(context.root);  // without a teacher's changes
   const ProveRequest request =
       options.trial.empty() ? proof_request(course, options) : trial_request(course, options);
+  if (options.checks_matrix) return check_matrix(context, course, request, options.out);
   os::become_subreaper();
   const ProveResult result = prove(course, request, progress_line(context));
   clear_progress();
@@ -117,6 +137,7 @@ void add_prove(Arguments& arguments, Context& context) {
       .operand("what", options->what, say("prove.what"), "[WHAT...]")
       .flag("--full", options->is_full, say("prove.full"))
       .flag("--stale", options->is_for_stale, say("matrix.stale-only"))
+      .flag("--check", options->checks_matrix, say("matrix.check"))
       .flag("--campaigns", options->counts_seeds, say("prove.campaigns-too"))
       .flag("--alternates", options->is_for_alternates, say("prove.alternates-only"))
       .option("--seeds", options->seeds, say("prove.more-seeds"), true)

@@ -139,8 +139,11 @@ void check_task(const Task& task, const Counts& counts, CheckReport& report) {
 // A note and no finding: a teacher's new test makes rows stale, and a stale row does little harm.
 void note_stale_rows(const Course& course, CheckReport& report) {
   std::set<std::string> tasks;
-  for (const Mutant& mutant : stale_mutants(course, load_mutants(course)))
-    if (fs::exists(matrix_file(course, course.lab_of(*course.task(mutant.task)))))
+  const std::vector<Mutant> mutants = load_mutants(course);
+  const TestsByMutant outdated = outdated_tests(course, mutants);
+  for (const Mutant& mutant : mutants)
+    if (outdated.contains(mutant.id) &&
+        fs::exists(matrix_file(course, course.lab_of(*course.task(mutant.task)))))
       tasks.insert(mutant.task);
   std::string words;
   for (const std::string& task : tasks) words += (words.empty() ? "" : " ") + task;

@@ -5,13 +5,13 @@
 // (docs/architecture.md has the format).
 //
 // Interface:
-//   matrix_file, read_matrix        the file, and its rows by mutant; none if it cannot be read
-//   row_digests(course, mutants)    by mutant, a digest of its patch and of its task's tests
-//   stale_mutants(course, mutants)  those without a row, or with a row of another digest
-//   tests_added(course, mutants)    by mutant, the tests that its row lacks, if nothing has changed
-//                                   but that its task has up to three new files of tests
+//   matrix_file(course, lab)
+//   read_matrix(file)                 its rows by mutant; none if it cannot be read
+//   read_measured_tests(file)         by task, the digests of the tests that its rows were measured
+//   on outdated_tests(course, mutants)   for each mutant whose row is not current, the tests to run
+//                                     again: all of its task, or those of the files that have
+//                                     changed
 //
-// Invariant: a digest does not change with a note's sentences or with a patch's line numbers.
 // Thread rule: as the file system.
 #pragma once
 
@@ -25,11 +25,9 @@ namespace grader {
 
 std::filesystem::path matrix_file(const Course& course, const Lab& lab);
 nlohmann::json read_matrix(const std::filesystem::path& file);
-std::map<std::string, std::string> row_digests(const Course& course,
-                                               const std::vector<Mutant>& mutants);
-std::vector<Mutant> stale_mutants(const Course& course, std::vector<Mutant> mutants);
+nlohmann::json read_measured_tests(const std::filesystem::path& file);
 
 using TestsByMutant = std::map<std::string, std::vector<const Test*>>;
-TestsByMutant tests_added(const Course& course, const std::vector<Mutant>& mutants);
+TestsByMutant outdated_tests(const Course& course, const std::vector<Mutant>& mutants);
 
 }  // namespace grader

@@ -45,7 +45,7 @@ std::string peer_compiler(const fs::path& folder) {
 }
 
 // How one peer is built: the command, and what its program hangs on.
-struct Recipe {
+struct PeerRecipe {
   Words command;
   std::string ingredients;
   fs::path built;  // where the command leaves the program
@@ -72,7 +72,7 @@ class Kitchen {
   std::optional<fs::path> make(const Peer& peer, std::string& complaint) const {
     const fs::path place = place_ / peer.side;
     fs::create_directories(place);
-    const Recipe recipe = recipe_of(peer, place);
+    const PeerRecipe recipe = recipe_of(peer, place);
     const std::string key = key_of(recipe);
     const fs::path note = place / ".key";
     if (fs::exists(recipe.built) && fs::exists(note) && read_text(note) == key) return recipe.built;
@@ -93,7 +93,7 @@ class Kitchen {
     return run(look, folder_).status == 0;
   }
 
-  Recipe recipe_of(const Peer& peer, const fs::path& place) const {
+  PeerRecipe recipe_of(const Peer& peer, const fs::path& place) const {
     if (peer.kind == Kind::rustc)
       return {{"rustc", "-C", "opt-level=3", "--edition", "2021", peer.source.string(), "-o",
                (place / "peer").string()},
@@ -104,8 +104,8 @@ class Kitchen {
     return cpp_recipe(peer, place);
   }
 
-  Recipe cargo_recipe(const Peer& peer, const fs::path& place) const {
-    Recipe recipe;
+  PeerRecipe cargo_recipe(const Peer& peer, const fs::path& place) const {
+    PeerRecipe recipe;
     recipe.command = {"cargo",
                       "build",
                       "--release",
@@ -132,12 +132,12 @@ class Kitchen {
   }
 
   // Packages of a system stand side by side in one path, as Go had it before modules.
-  Recipe go_recipe(const Peer& peer, const fs::path& place) const {
+  PeerRecipe go_recipe(const Peer& peer, const fs::path& place) const {
     const fs::path link = place / "src" / peer.import;  // gives an older version today's path
     fs::create_directories(link.parent_path());
     fs::remove(link);
     fs::create_directory_symlink(go_folder(peer), link);
-    Recipe recipe;
+    PeerRecipe recipe;
     recipe.built = place / "peer";
     recipe.command = {"env",
                       std::string("GOPATH=") + go_path + ":" + place.string(),
@@ -159,8 +159,8 @@ class Kitchen {
   }
 
   // The preprocessed text holds whatever the program is made of, the library's headers too.
-  Recipe cpp_recipe(const Peer& peer, const fs::path& place) const {
-    Recipe recipe;
+  PeerRecipe cpp_recipe(const Peer& peer, const fs::path& place) const {
+    PeerRecipe recipe;
     recipe.command = {peer_compiler(folder_),
                       "-std=c++20",
                       "-O3",
@@ -199,7 +199,7 @@ class Kitchen {
     fs::copy(peer.source, place / "rust" / peer.source.filename());
   }
 
-  static std::string key_of(const Recipe& recipe) {
+  static std::string key_of(const PeerRecipe& recipe) {
     Sha256 hash;
     for (const std::string& word : recipe.command) hash.add(word + "\n");
     hash.add(recipe.ingredients);

@@ -4,7 +4,11 @@
 #include <grader/course/git.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/build/includes.hpp>
+#include <grader/engine/build/recipe.hpp>
 #include <grader/engine/build/variant.hpp>
+
+#include <set>
+#include <utility>
 
 namespace grader {
 namespace fs = std::filesystem;
@@ -71,6 +75,28 @@ fs::path make_source(const Course& course, const Lab& lab, const std::string& id
 void remove_variant(const Course& course, const std::string& id) {
   std::error_code ignored;  // the next proof removes what is left
   fs::remove_all(course.root / "build" / "prove" / id, ignored);
+}
+
+void build_variants_libraries(const Course& course, Sanitize sanitize,
+                              const std::vector<const Test*>& tests, int jobs,
+                              const Progress& progress) {
+  std::set<std::pair<const Lab*, Flavour>> kinds;
+  for (const Test* test : tests)
+    kinds.emplace(&course.lab_of(course.task_of(*test)), test->flavour);
+  Built built;
+  const auto build_all = [&](const BuildFolder& folder) {
+    std::set<std::string> targets;
+    for (const auto& [lab, flavour] : kinds) {
+      const Recipe recipe = read_recipe(course.root, sanitize, *lab, Tree::solutions, flavour);
+      targets.insert(recipe.targets.begin(), recipe.targets.end());
+    }
+    built = folder.build_together({targets.begin(), targets.end()}, jobs, progress);
+    return BuildResult{};
+  };
+  const BuildResult folder =
+      in_build_folder(course.root, build_folder(sanitize), {}, progress, build_all);
+  if (!built.is_ok)
+    throw CourseError(folder.trouble + folder.output + built.trouble + built.output);
 }
 
 BuildResult build_variant(const Course& course, Sanitize sanitize, TestBuild options,

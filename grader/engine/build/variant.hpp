@@ -12,7 +12,8 @@
 //   build_variant(course, mode, .., tests)     programs of just the units that hold `tests`
 //
 // A variant is built as a learner's edit is: all that includes a changed file is compiled again,
-// given code too. REQUIRES: the solution's program of the same tests has been built.
+// given code too. REQUIRES: build_variants_libraries(), or a build of the solution's program
+// of the same tests.
 // Thread rule: different variants may be built at once.
 #pragma once
 
@@ -34,6 +35,10 @@ std::filesystem::path make_source(const Course& course, const Lab& lab, const st
 void remove_variant(const Course& course, const std::string& id);
 
 // The programs that hold `tests`, which belong to one task.
+// What CMake builds for these tests. A CourseError if that fails.
+void build_variants_libraries(const Course& course, Sanitize sanitize,
+                              const std::vector<const Test*>& tests, int jobs,
+                              const Progress& progress);
 BuildResult build_variant(const Course& course, Sanitize sanitize, TestBuild options,
                           const std::vector<const Test*>& tests);
 

@@ -48,8 +48,7 @@ void judge_mutant(const std::vector<TestResult>& results, MutantProof& proof) {
            mutant.killed_by.end();
   };
   bool is_survivor = false;
-  bool is_named_reason = proof.extends_row;
-  if (proof.extends_row) proof.verdict = mutant.verdict;
+  bool is_named_reason = false;
   for (const TestResult& result : results) {
     if (result.verdict != Verdict::pass) proof.caught_by.push_back(result.id);
     if (result.verdict != Verdict::pass && !mark_of(result).empty())
@@ -94,6 +93,7 @@ void fill_row(const std::vector<TestResult>& results, Sanitize sanitize, MutantP
     if (is_cut_short || result.verdict == Verdict::grader_error)
       throw CourseError(say("prove.not-judged", proof.mutant.id, result.id,
                             to_string(result.verdict), to_string(sanitize), result.message));
+    proof.tests_run.insert(result.id);
     if (result.verdict != Verdict::pass) failed.push_back(result.id);
     note_seeds(result, proof);
   }
@@ -117,7 +117,6 @@ class MutantRun {
   MutantProof prove(SharedBuild* shared) {
     MutantProof proof;
     proof.mutant = mutant_;
-    proof.extends_row = request_.added.contains(mutant_.id);
     try {
       for (const auto& [sanitize, tests] : tests_to_run(course_, mutant_, request_)) {
         const std::vector<TestResult> results = run(shared, sanitize, tests);
@@ -170,18 +169,18 @@ TestsByMode tests_to_run(const Course& course, const Mutant& mutant, const Prove
     tests[own] = tests_among(course, mutant.task, own, request.trial_tests);
     return tests;
   }
-  if (const auto added = request.added.find(mutant.id); added != request.added.end()) {
-    for (const Sanitize sanitize : {own, Sanitize::none})
-      tests[sanitize] = tests_among(course, mutant.task, sanitize, added->second);
-    return tests;
-  }
   for (const std::string& id : mutant.killed_by) tests[own].push_back(course.test(id));
   const auto add = [&](Sanitize sanitize, const std::vector<const Test*>& more) {
     tests[sanitize] = with_others(tests[sanitize], more);
   };
-  if (request.is_full)
+  if (request.is_full) {
+    const auto outdated = request.outdated.find(mutant.id);
+    const std::vector<const Test*> wanted = outdated == request.outdated.end()
+                                                ? course.tests_of(*course.task(mutant.task))
+                                                : with_others(tests[own], outdated->second);
     for (const Sanitize sanitize : {own, Sanitize::none})
-      add(sanitize, tests_for(course, mutant.task, sanitize));
+      add(sanitize, tests_among(course, mutant.task, sanitize, wanted));
+  }
   if (request.counts_seeds) add(Sanitize::none, simulated_for(course, mutant.task));
   return tests;
 }

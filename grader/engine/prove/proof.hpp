@@ -13,6 +13,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -37,7 +38,7 @@ struct MutantProof {
   std::optional<std::int64_t> seeds;  // that a campaign ran until it failed; of several, the fewest
   std::string detail;                 // for people: why it is not killed, or a trial's rule
   std::int64_t duration_ms = 0;
-  bool extends_row = false;  // only added tests ran; the row in the matrix says that it is killed
+  std::set<std::string> tests_run;  // in the matrix, the results of all others stay
 };
 
 struct AlternateProof {
@@ -51,11 +52,11 @@ struct AlternateProof {
 struct ProveRequest {
   std::vector<Mutant> mutants;
   std::vector<Alternate> alternates;
-  bool is_full = false;       // all tests of the task; for an alternate, in all modes
+  bool is_full = false;       // all tests of the task; for an alternate, under the sanitizers too
   bool counts_seeds = false;  // its simulated tests too, in the default mode
   int jobs = 0;
-  int seeds = 0;             // alternates also run as with `run --seeds`
-  TestsByMutant added = {};  // these mutants run only these tests, which extend their rows
+  int seeds = 0;                // alternates' plain builds also run as with `run --seeds`
+  TestsByMutant outdated = {};  // besides their killers, these mutants run only these tests
   // If there are any, the mutants are the patches of a blind trial, and run these (trial.hpp).
   std::vector<const Test*> trial_tests = {};
 };

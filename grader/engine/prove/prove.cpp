@@ -8,7 +8,6 @@
 #include <grader/engine/prove/prove.hpp>
 
 #include <algorithm>
-#include <array>
 #include <chrono>
 #include <mutex>
 #include <set>
@@ -18,10 +17,18 @@ namespace {
 
 using Clock = std::chrono::steady_clock;
 
-constexpr std::array<Sanitize, 3> all_modes = {Sanitize::none, Sanitize::asan, Sanitize::tsan};
-
 std::int64_t ms_since(Clock::time_point start) {
   return std::chrono::duration_cast<std::chrono::milliseconds>(Clock::now() - start).count();
+}
+
+// ThreadSanitizer can find something only in a task with real threads.
+std::vector<Sanitize> modes_of(const Course& course, const Alternate& alternate,
+                               const ProveRequest& request) {
+  if (!request.is_full) return {Sanitize::none};
+  const std::vector<const Test*> tests = course.tests_of(*course.task(alternate.task));
+  if (std::ranges::count(tests, Flavour::threads, &Test::flavour) == 0)
+    return {Sanitize::none, Sanitize::asan};
+  return {Sanitize::none, Sanitize::asan, Sanitize::tsan};
 }
 
 // Which tests the proof leans on, in the order of the course.
@@ -31,13 +38,10 @@ TestsByMode tests_needed(const Course& course, const std::vector<Mutant>& mutant
   for (const Mutant& mutant : mutants)
     for (const auto& [sanitize, tests] : tests_to_run(course, mutant, request))
       for (const Test* test : tests) needed[sanitize].insert(test);
-  for (const Alternate& alternate : alternates) {
-    for (const Sanitize sanitize : all_modes) {
-      if (!request.is_full && sanitize != Sanitize::none) continue;
+  for (const Alternate& alternate : alternates)
+    for (const Sanitize sanitize : modes_of(course, alternate, request))
       for (const Test* test : tests_for(course, alternate.task, sanitize))
         needed[sanitize].insert(test);
-    }
-  }
   TestsByMode ordered;
   for (const Test* test : select(course, {}, false))
     for (const auto& [sanitize, tests] : needed)
@@ -45,12 +49,17 @@ TestsByMode tests_needed(const Course& course, const std::vector<Mutant>& mutant
   return ordered;
 }
 
-// Builds what variants are linked with, and makes sure that the solution passes.
+// Makes sure that the solution passes the mutants' tests, except where a shared build will.
 std::vector<std::string> failures_of_solution(const Course& course, const ProveRequest& request,
                                               const Progress& progress) {
+  std::map<std::string, std::size_t> counts;
+  for (const Mutant& mutant : request.mutants) ++counts[mutant.task];
   std::vector<std::string> failures;
-  for (const auto& [sanitize, tests] :
-       tests_needed(course, request.mutants, request.alternates, request)) {
+  for (auto& [sanitize, tests] : tests_needed(course, request.mutants, {}, request)) {
+    std::erase_if(tests, [&](const Test* test) {
+      return test->flavour != Flavour::compile && counts[test->task] >= shared_mutants_min;
+    });
+    if (tests.empty()) continue;
     Request question;
     question.tree = Tree::solutions;
     question.sanitize = sanitize;
@@ -60,9 +69,7 @@ std::vector<std::string> failures_of_solution(const Course& course, const ProveR
     for (const LabResult& lab : run.labs)
       for (const TaskResult& task : lab.tasks)
         for (const TestResult& test : task.tests)
-          if (test.verdict != Verdict::pass)
-            failures.push_back(test.id + " " + std::string(to_string(test.verdict)) + " (" +
-                               run.sanitize + ")");
+          if (test.verdict != Verdict::pass) failures.push_back(failure_words(test, sanitize));
   }
   return failures;
 }
@@ -73,12 +80,11 @@ AlternateProof prove_alternate(const Course& course, const Alternate& alternate,
   AlternateProof proof{alternate, false, {}, "", 0};
   TestBuild source;
   source.variant = make_alternate_source(course, alternate);
-  for (const Sanitize sanitize : all_modes) {
-    if (!request.is_full && sanitize != Sanitize::none) continue;
+  for (const Sanitize sanitize : modes_of(course, alternate, request)) {
     const std::vector<const Test*> tests = tests_for(course, alternate.task, sanitize);
     const BuildResult built = build_variant(course, sanitize, source, tests);
     std::vector<TestResult> results = run_built(course, sanitize, built, tests);
-    if (request.seeds > 0)
+    if (request.seeds > 0 && sanitize == Sanitize::none)
       for (TestResult& result : run_built(course, sanitize, built, tests, {}, request.seeds))
         results.push_back(std::move(result));
     for (const TestResult& result : results) {
@@ -112,14 +118,15 @@ class SharedBuilds {
     return *task.build;
   }
 
-  // After the task's last mutant: its troubles.
-  std::vector<std::string> give_back(const std::string& id) {
+  // After the task's last mutant, adds what its build has found to the result.
+  void give_back(const std::string& id, ProveResult& result) {
     const std::lock_guard lock(mutex_);
     OfTask& task = tasks_.at(id);
-    if (++task.done < task.mutants.size()) return {};
-    std::vector<std::string> troubles = task.build->troubles();
+    if (++task.done < task.mutants.size()) return;
+    std::ranges::copy(task.build->troubles(), std::back_inserter(result.notes));
+    std::ranges::copy(task.build->solution_failures(),
+                      std::back_inserter(result.solution_failures));
     task.build.reset();
-    return troubles;
   }
 
  private:
@@ -151,23 +158,27 @@ bool ProveResult::is_clean() const {
 }
 
 ProveResult prove(const Course& course, const ProveRequest& request, const Progress& progress) {
+  const int jobs = request.jobs > 0 ? request.jobs : os::processor_count();
+  for (const auto& [sanitize, tests] :
+       tests_needed(course, request.mutants, request.alternates, request))
+    build_variants_libraries(course, sanitize, tests, jobs, progress);
   ProveResult result;
   result.solution_failures = failures_of_solution(course, request, progress);
   if (!result.solution_failures.empty()) return result;
   result.mutants.resize(request.mutants.size());
   result.alternates.resize(request.alternates.size());
   const std::size_t total = result.mutants.size() + result.alternates.size();
-  const int jobs = request.jobs > 0 ? request.jobs : os::processor_count();
   SharedBuilds builds(course, request, jobs);
   std::mutex mutex;
   int done = 0;
+  progress("prove", done, static_cast<int>(total), "");
   const auto prove_mutant_at = [&](std::size_t i) {
     const Mutant& mutant = request.mutants[i];
     const auto start = Clock::now();
     result.mutants[i] = prove_mutant(course, mutant, request, builds.take(mutant.task));
     result.mutants[i].duration_ms = ms_since(start);
     const std::lock_guard lock(mutex);
-    for (const std::string& note : builds.give_back(mutant.task)) result.notes.push_back(note);
+    builds.give_back(mutant.task, result);
     if (request.is_full) write_row(course, result.mutants[i]);
   };
   os::run_on_workers(jobs, total, [&](std::size_t i) {

@@ -57,8 +57,8 @@ SharedSource shared_source(const Course& course, const std::vector<Mutant>& muta
 SharedBuild::SharedBuild(const Course& course, const std::vector<Mutant>& mutants,
                          const TestsByMode& needed, int jobs)
     : course_(course), task_(mutants.front().task) {
+  if (mutants.size() < shared_mutants_min) return;
   const SharedSource source = shared_source(course, mutants);
-  if (source.numbers.empty()) return;
   numbers_ = source.numbers;
   options_.variant = make_source(course, course.lab_of(*course.task(task_)), task_, source.texts);
   options_.jobs = jobs;
@@ -69,7 +69,7 @@ SharedBuild::SharedBuild(const Course& course, const std::vector<Mutant>& mutant
 }
 
 SharedBuild::~SharedBuild() {
-  if (!numbers_.empty()) remove_variant(course_, task_);
+  if (!options_.variant.empty()) remove_variant(course_, task_);
 }
 
 void SharedBuild::build(Sanitize sanitize, Mode& mode) const {
@@ -78,24 +78,46 @@ void SharedBuild::build(Sanitize sanitize, Mode& mode) const {
     if (result.verdict == Verdict::pass) continue;
     mode.trouble = say("prove.one-by-one", task_, result.id, to_string(result.verdict),
                        to_string(sanitize), result.message);
+    mode.solution_failures = failures_without_schema(sanitize, mode.tests);
     return;
   }
+}
+
+std::vector<std::string> SharedBuild::failures_without_schema(
+    Sanitize sanitize, const std::vector<const Test*>& tests) const {
+  const std::string id = task_ + "." + std::string(to_string(sanitize));
+  TestBuild unchanged = options_;
+  unchanged.variant = make_source(course_, course_.lab_of(*course_.task(task_)), id, {});
+  std::vector<std::string> failures;
+  for (const TestResult& result : run_variant(course_, sanitize, unchanged, tests))
+    if (result.verdict != Verdict::pass) failures.push_back(failure_words(result, sanitize));
+  remove_variant(course_, id);
+  return failures;
 }
 
 std::optional<std::vector<TestResult>> SharedBuild::run(const Mutant& mutant, Sanitize sanitize,
                                                         const std::vector<const Test*>& tests) {
   const auto found = modes_.find(sanitize);
-  if (!holds(mutant) || found == modes_.end()) return std::nullopt;
+  if (found == modes_.end()) return std::nullopt;
   Mode& mode = found->second;
   std::call_once(mode.once, [&] { build(sanitize, mode); });
-  if (!mode.trouble.empty()) return std::nullopt;
+  if (!mode.solution_failures.empty())
+    throw CourseError(say("prove.solution-fails", mode.solution_failures.front()));
+  if (!holds(mutant) || !mode.trouble.empty()) return std::nullopt;
   return run_built(course_, sanitize, mode.built, tests, {selecting(numbers_.at(mutant.id))});
 }
 
 std::vector<std::string> SharedBuild::troubles() const {
   std::vector<std::string> all;
   for (const auto& [sanitize, mode] : modes_)
-    if (!mode.trouble.empty()) all.push_back(mode.trouble);
+    if (!mode.trouble.empty() && mode.solution_failures.empty()) all.push_back(mode.trouble);
+  return all;
+}
+
+std::vector<std::string> SharedBuild::solution_failures() const {
+  std::vector<std::string> all;
+  for (const auto& [sanitize, mode] : modes_)
+    all.insert(all.end(), mode.solution_failures.begin(), mode.solution_failures.end());
   return all;
 }
 

@@ -9,10 +9,12 @@
 //   build.holds(mutant)
 //   build.run(mutant, sanitize, tests)   their results, or nothing if this mode has no schema
 //   build.troubles()                     why a mode has none
+//   build.solution_failures()            the tests that the solution itself fails
 //
 // Invariants: a mode is built when it is first asked for. It is used only if all of its tests pass
-// while no mutant is selected. Tests of what compiles cannot run on a schema.
-// Thread rule: run() from any thread; troubles() after the last run.
+// while no mutant is selected, which also proves the solution. If the solution fails, run() throws
+// a CourseError. Tests of what compiles cannot run on a schema, and too few mutants get no build.
+// Thread rule: run() from any thread; the last two after the last run.
 #pragma once
 
 #include <grader/engine/prove/variant_run.hpp>
@@ -49,6 +51,7 @@ class SharedBuild {
   std::optional<std::vector<TestResult>> run(const Mutant& mutant, Sanitize sanitize,
                                              const std::vector<const Test*>& tests);
   std::vector<std::string> troubles() const;
+  std::vector<std::string> solution_failures() const;
 
  private:
   struct Mode {
@@ -56,9 +59,12 @@ class SharedBuild {
     std::once_flag once;
     BuildResult built;
     std::string trouble;
+    std::vector<std::string> solution_failures;
   };
 
   void build(Sanitize sanitize, Mode& mode) const;
+  std::vector<std::string> failures_without_schema(Sanitize sanitize,
+                                                   const std::vector<const Test*>& tests) const;
 
   const Course& course_;
   std::string task_;

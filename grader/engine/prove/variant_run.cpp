@@ -65,4 +65,9 @@ std::vector<TestResult> run_built(const Course& course, Sanitize sanitize, const
   return results;
 }
 
+std::string failure_words(const TestResult& result, Sanitize sanitize) {
+  return result.id + " " + std::string(to_string(result.verdict)) + " (" +
+         std::string(to_string(sanitize)) + ")";
+}
+
 }  // namespace grader

@@ -7,6 +7,7 @@
 //   tests_for(course, task, sanitize)              the task's tests that run in this mode
 //   run_variant(course, sanitize, variant, tests)  their results
 //   run_built(course, sanitize, built, tests, ..)  the same for programs that are there
+//   failure_words(result, sanitize)                "1b.04 WRONG (asan)"
 //
 // Invariant: every test gets a result; a program that does not compile gives BUILD for its tests.
 // Thread rule: variants in different folders may run at once.
@@ -24,5 +25,6 @@ std::vector<TestResult> run_variant(const Course& course, Sanitize sanitize, Tes
 std::vector<TestResult> run_built(const Course& course, Sanitize sanitize, const BuildResult& built,
                                   const std::vector<const Test*>& tests,
                                   const std::vector<std::string>& environment = {}, int seeds = 0);
+std::string failure_words(const TestResult& result, Sanitize sanitize);
 
 }  // namespace grader

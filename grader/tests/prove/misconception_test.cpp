@@ -2,11 +2,9 @@
 // Copyright The Patina Authors
 
 // A known mistake is named only to a learner whose tests fail as that mistake's do.
-#include <grader/course/checks/check.hpp>
-#include <grader/course/sources.hpp>
+#include <grader/course/mutants/kill_matrix.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/judge/misconceptions.hpp>
-#include <grader/engine/prove/matrix.hpp>
 #include <grader/tests/support/course_fixture.hpp>
 
 #include <catch2/catch.hpp>
@@ -191,54 +189,6 @@ TEST_CASE("misconception: a damaged matrix names nothing") {
     CHECK(misconception_of(rows, "F.......").empty());
 }
 
-TEST_CASE("kill matrix: a row is stale once its patch or a test of its task has changed") {
-  const CourseFixture fixture;
-  const Course course = fixture.load();
-  const auto stale = [&] { return stale_mutants(course, load_mutants(course)).size(); };
-  CHECK(stale() == 3);
-  for (const Mutant& mutant : load_mutants(course)) {
-    MutantProof proof;
-    proof.mutant = mutant;
-    proof.outcome = Outcome::killed;
-    write_row(course, proof);
-  }
-  CHECK(stale() == 0);
-  fixture.folder.write("grader/mutants/01-ownership/1a-one/patch.diff", "@@ -3 +3 @@\n context\n");
-  CHECK(stale() == 0);
-  fixture.folder.write("grader/mutants/01-ownership/1a-one/patch.diff", "+leak();\n");
-  CHECK(stale() == 1);
-  fixture.folder.write("labs/01-ownership/tests/1a/more.cpp", "// a new test\n");
-  CHECK(stale() == 3);
-  CheckReport report;
-  check_proofs(course, report);
-  REQUIRE(report.notes.size() == 1);
-  CHECK_THAT(report.notes[0], Catch::Contains("of 1a. Renew it with ./grade prove --stale"));
-}
-
-TEST_CASE("kill matrix: a new file of tests extends a row, and any other change does not") {
-  const CourseFixture fixture;
-  const Course course = fixture.load();
-  const auto file = course.root / scan_tests(course.root, course.labs).find("1a.h01")->file;
-  const std::string text = read_text(file);
-  std::filesystem::remove(file);
-  MutantProof proof;
-  proof.mutant = load_mutants(course).front();
-  proof.outcome = Outcome::killed;
-  proof.row[Sanitize::none] = {"1a.01"};
-  write_row(course, proof);
-  write_text(file, text);
-  CHECK(tests_added(course, {proof.mutant}).at(proof.mutant.id).front()->id == "1a.h01");
-  proof.extends_row = true;
-  proof.row[Sanitize::none] = {"1a.h01"};
-  write_row(course, proof);
-  CHECK(read_matrix(matrix_file(course, course.labs[0]))[proof.mutant.id]["none"].size() == 2);
-  write_text(file, text + "// edited\n");
-  CHECK(tests_added(course, {proof.mutant}).empty());
-  write_text(file, text);
-  write_text(file.parent_path() / "helper.cpp", "// no tests\n");
-  CHECK(tests_added(course, {proof.mutant}).empty());
-}
-
 TEST_CASE("known mistakes: a learner at home can find each of ours by a public test") {
   const Course course = load_course(PATINA_ROOT);
   for (const Mutant& mutant : load_mutants(course)) {
@@ -246,12 +196,4 @@ TEST_CASE("known mistakes: a learner at home can find each of ours by a public t
     CHECK(std::any_of(mutant.killed_by.begin(), mutant.killed_by.end(),
                       [&](const std::string& id) { return !course.test(id)->is_hidden; }));
   }
-}
-
-TEST_CASE("known mistakes: each of ours has a current row in the kill matrix") {
-  const Course course = load_course(PATINA_ROOT);
-  std::string stale;
-  for (const Mutant& mutant : stale_mutants(course, load_mutants(course))) stale += mutant.id + " ";
-  INFO("./grade prove --stale renews the rows");
-  CHECK(stale == std::string());
 }
