@@ -8,7 +8,9 @@ set -eu
 cd "${PATINA_ROOT:-$(dirname -- "$0")/../..}/grader/tests"
 export PYTHONPATH="$PWD/support"  # pytest.ini says so too, but only from pytest 7 on
 export PATINA_LANG=en  # whatever the locale
-export PATINA_RECHECK=0  # it would compile each wrong answer twice; commands/test_recheck.py turns it on
+export PATINA_RECHECK=0  # it would compile each wrong answer twice; commands/test_causes.py turns it on
+PATINA_ORIGINAL=$(cd ../.. && pwd -P)  # the copies of the course share its compiled given code
+export PATINA_ORIGINAL
 for python in python3 /usr/bin/python3; do
   if "$python" -c 'import pytest' 2>/dev/null; then
     exec "$python" -B -m pytest --quiet "$@"

@@ -34,17 +34,10 @@ std::mutex& mutex_of_entry(const fs::path& entry) {
   return mutexes[entry.string()];
 }
 
-// A name that no other thread or process has, and that no lookup asks for.
-std::string unique_name() {
-  static std::atomic<int> count{0};
-  return fmt::format("{}-{}-{}", ::getpid(),
-                     std::chrono::system_clock::now().time_since_epoch().count(), ++count);
-}
-
 // A folder for one run of a tool.
 class Workbench {
  public:
-  explicit Workbench(const fs::path& store) : path_(store / "work" / unique_name()) {
+  explicit Workbench(const fs::path& store) : path_(store / "work" / unique_entry_name()) {
     fs::create_directories(path_);
   }
   Workbench(const Workbench&) = delete;
@@ -115,10 +108,17 @@ std::string program_key(const std::vector<std::string>& objects, const Recipe& r
 
 fs::path warnings_file(const fs::path& object) { return object.string() + ".warnings"; }
 
+std::string unique_entry_name() {
+  static std::atomic<int> count{0};
+  return fmt::format("{}-{}-{}", ::getpid(),
+                     std::chrono::system_clock::now().time_since_epoch().count(), ++count);
+}
+
 ObjectStore::ObjectStore(fs::path folder, const TestBuild& options)
     : folder_(std::move(folder)),
       shared_(folder_ / "store"),
       own_(options.variant.empty() ? shared_ : options.variant.parent_path() / "store"),
+      original_(original_store_of(folder_, options)),
       sandbox_(options.sandbox),
       is_preview_(options.is_preview),
       has_short_cuts_(!options.short_cuts.test.empty()) {}
@@ -137,7 +137,14 @@ fs::path ObjectStore::entry_of(const Unit& unit) const {
   return (unit.sees_task ? own_ : shared_) / "objects" / (unit.key + object_ending(unit.kind));
 }
 
-bool ObjectStore::has(const Unit& unit) const { return has_content(entry_of(unit)); }
+bool ObjectStore::has(const Unit& unit) const {
+  const fs::path entry = entry_of(unit);
+  if (!has_content(entry) && is_shared_with_original(unit)) {
+    fs::create_directories(entry.parent_path());
+    copy_entry(original_ / "objects" / entry.filename(), entry);
+  }
+  return has_content(entry);
+}
 
 fs::path ObjectStore::header_of(const Prelude& prelude) const {
   fs::path header = shared_ / "preludes" / (prelude.key + ".hpp");
@@ -170,6 +177,7 @@ void ObjectStore::precompile(const Prelude& prelude) const {
 }
 
 CompileCommand ObjectStore::command_for(const Unit& unit) const {
+  if (is_shared_with_original(unit)) return command_as_original(unit);
   CompileCommand command = unit.toolchain->recipe.compile;
   // A warning in a learner's own test is only advice, also when it is built with the reference.
   if (grader::has(unit.files.front()->path, "/my_tests/"))
@@ -214,9 +222,10 @@ Artifact ObjectStore::compile(const Unit& unit) const {
   SourceList read = (unit.task == nullptr ? unit.base : unit.task)->closure;
   read.insert(read.end(), unit.closure.begin(), unit.closure.end());
   if (!was_read_as_keyed(bench / "read", read, folder_))
-    entry.replace_filename(unique_name() + object_ending(unit.kind));
+    entry.replace_filename(unique_entry_name() + object_ending(unit.kind));
   if (sandbox_.empty() && !done.output.empty()) write_text(warnings_file(entry), done.output);
   store_entry(bench / "made", entry);
+  if (is_shared_with_original(unit)) copy_entry(entry, original_ / "objects" / entry.filename());
   has_grown_ = true;
   return {true, entry, ""};
 }

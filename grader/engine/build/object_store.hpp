@@ -41,6 +41,9 @@ struct Artifact {
 // Holds what the compiler printed when it made this object, if it printed anything.
 std::filesystem::path warnings_file(const std::filesystem::path& object);
 
+// A name that no other thread or process has, and that no lookup asks for.
+std::string unique_entry_name();
+
 class ObjectStore {
  public:
   ObjectStore(std::filesystem::path folder, const TestBuild& options);
@@ -72,10 +75,16 @@ class ObjectStore {
   void trim_precompiled() const;
   std::filesystem::path entry_of(const Unit& unit) const;
   std::filesystem::path header_of(const Prelude& prelude) const;
+  static std::filesystem::path original_store_of(const std::filesystem::path& folder,
+                                                 const TestBuild& options);
+  bool is_shared_with_original(const Unit& unit) const;
+  CompileCommand command_as_original(const Unit& unit) const;
+  static void copy_entry(const std::filesystem::path& source, const std::filesystem::path& target);
 
   std::filesystem::path folder_;
   std::filesystem::path shared_;
   std::filesystem::path own_;  // for what only one variant needs; otherwise the same as shared_
+  std::filesystem::path original_;  // the store of the clone that a test has copied, if any
   Sandbox sandbox_;
   bool is_preview_;
   bool has_short_cuts_;

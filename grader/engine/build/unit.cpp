@@ -40,11 +40,17 @@ void add_system_header(const std::string& name, Sha256& hash) {
   }
 }
 
+// A copy of the course in another folder has the same keys.
+std::string without_root(const Toolchain& toolchain, const std::string& path) {
+  const std::size_t at = path.find(toolchain.root);
+  return at == std::string::npos ? path : std::string(path).erase(at, toolchain.root.size());
+}
+
 std::string key_of(const Toolchain& toolchain, const std::string& what, const SourceList& closure) {
   Sha256 hash;
   hash.add(what);
   for (const std::string& word : toolchain.recipe.compile.arguments)
-    if (shapes_object(word)) hash.add(word + "\n");
+    if (shapes_object(word)) hash.add(without_root(toolchain, word) + "\n");
   std::map<std::string_view, const SourceFile*> by_path;
   std::set<std::string_view> libraries;
   for (const SourceFile* file : closure) {
@@ -54,7 +60,8 @@ std::string key_of(const Toolchain& toolchain, const std::string& what, const So
       if (include.name.ends_with(".h") || include.name.starts_with("catch2/"))
         libraries.insert(include.name);
   }
-  for (const auto& [path, file] : by_path) hash.add(file->path + " " + file->hash + "\n");
+  for (const auto& [path, file] : by_path)
+    hash.add(without_root(toolchain, file->path) + " " + file->hash + "\n");
   for (const std::string_view name : libraries) add_system_header(std::string(name), hash);
   return hash.hex().substr(0, 32);
 }
@@ -83,7 +90,8 @@ std::string wrapped_test(const SourceFile& file) {
 Toolchain::Toolchain(Recipe given, SourceFiles& files)
     : recipe(std::move(given)),
       graph(files, include_folders(recipe.compile)),
-      overlays((recipe.compile.folder / "overlay/").string()) {}
+      overlays((recipe.compile.folder / "overlay/").string()),
+      root((recipe.compile.folder.parent_path().parent_path() / "").string()) {}
 
 Prelude make_prelude(Toolchain& toolchain, const std::vector<std::string>& headers) {
   Prelude prelude;
@@ -108,7 +116,7 @@ Unit make_unit(UnitKind kind, SourceList files, Toolchain& toolchain, const Prel
   unit.task = task;
   unit.closure = toolchain.graph.closure(unit.files);
   std::string what = fmt::format("{} {}\n", static_cast<int>(kind), (task ? *task : base).key);
-  for (const SourceFile* file : unit.files) what += file->path + "\n";
+  for (const SourceFile* file : unit.files) what += without_root(toolchain, file->path) + "\n";
   unit.key = key_of(toolchain, what, unit.closure);
   return unit;
 }

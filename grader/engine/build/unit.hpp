@@ -9,9 +9,9 @@
 //   make_unit(kind, files, ..)
 //   text_of(unit)                 what is compiled, unless the unit is one file (compile_unit.hpp)
 //
-// Invariant: equal keys mean equal objects. A key covers the compiler's options, and the path and
-// text of every file that is read. It covers neither the include path nor the overlay, only where
-// they lead, so that tasks, trees and mutants share what is the same for them.
+// Invariant: equal keys mean equal objects. A key covers the compiler's options, and the text of
+// every file that is read, with its path in the course. It covers neither the include path nor the
+// overlay, only where they lead, so that tasks, trees and mutants share what is the same for them.
 // Thread rule: made by one thread; any thread may read the result.
 #pragma once
 
@@ -30,6 +30,7 @@ struct Toolchain {
   Recipe recipe;
   IncludeGraph graph;
   std::string overlays;  // the folder of all forwarding headers, with a final slash
+  std::string root;      // of the course, likewise
 };
 
 struct Prelude {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
+#include <grader/course/original_course.hpp>
 #include <grader/engine/run/object_names.hpp>
 #include <grader/engine/run/records.hpp>
 #include <grader/engine/run/sim_records.hpp>
@@ -14,7 +15,8 @@ namespace grader {
 namespace fs = std::filesystem;
 using Json = nlohmann::json;
 
-std::string relative_to(const fs::path& root, const std::string& file) {
+std::string relative_to(const fs::path& root, const std::string& compiled) {
+  const std::string file = with_own_paths(compiled, root);
   const std::string prefix = root.string() + "/";
   const std::string from_build = "../../";  // build/plain, where ccache's base_dir made it relative
   if (file.starts_with(from_build)) return file.substr(from_build.size());
@@ -24,7 +26,7 @@ std::string relative_to(const fs::path& root, const std::string& file) {
 StoryFailure read_failure(const Json& record, const std::string& kind, const fs::path& root) {
   StoryFailure read{kind, record.value("rule", ""), {}};
   read.failure.failing_step = record.value("step", 0);
-  std::string& sentence = read.failure.sentence = record.value("text", "");
+  std::string& sentence = read.failure.sentence = with_own_paths(record.value("text", ""), root);
   // It may name a line, as a RefCell's does: without the way out of the build's folder.
   for (std::size_t at = 0; (at = sentence.find("../../labs/", at)) != std::string::npos;)
     sentence.erase(at, 6);

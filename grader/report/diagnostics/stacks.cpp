@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
+#include <grader/course/original_course.hpp>
 #include <grader/course/text.hpp>
 #include <grader/report/diagnostics/stacks.hpp>
 
@@ -102,7 +103,7 @@ std::string tidy_stacks(std::string_view text, const std::filesystem::path& root
   const std::string prefix = root.lexically_normal().string() + "/";
   std::string tidy;
   bool is_shadow = false;  // AddressSanitizer's map of memory, for its own authors
-  for (const std::string& line : lines_of(text)) {
+  for (const std::string& line : lines_of(with_own_paths(std::string(text), root))) {
     const std::string told = tidy_line(line, prefix);
     if (told.starts_with("Shadow bytes around")) is_shadow = true;
     if (told.starts_with("ABORTING") || told.starts_with("ERROR")) is_shadow = false;

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <grader/course/original_course.hpp>
+
+#include <cstdlib>
+
+namespace grader {
+
+std::filesystem::path original_course(const std::filesystem::path& root) {
+  const char* const named = std::getenv("PATINA_ORIGINAL");
+  return named == nullptr || root == named ? "" : named;
+}
+
+// A copy is often in the original's build/, so only the folders of sources are replaced.
+std::string with_own_paths(std::string text, const std::filesystem::path& root) {
+  const std::filesystem::path original = original_course(root);
+  if (original.empty()) return text;
+  for (const char* folder : {"labs/", "solutions/", "grader/"}) {
+    const std::string theirs = (original / folder).string();
+    const std::string ours = (root / folder).string();
+    for (std::size_t at = 0; (at = text.find(theirs, at)) != std::string::npos; at += ours.size())
+      text.replace(at, theirs.size(), ours);
+  }
+  return text;
+}
+
+}  // namespace grader
