@@ -5,6 +5,7 @@
 #include <grader/cli/debugger.hpp>
 #include <grader/course/catalogue.hpp>
 #include <grader/engine/build/packages.hpp>
+#include <grader/engine/build/test_programs.hpp>
 #include <grader/engine/judge/base.hpp>
 #include <grader/engine/os/os.hpp>
 #include <grader/engine/tools/debug.hpp>

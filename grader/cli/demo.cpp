@@ -10,7 +10,6 @@
 #include <grader/cli/program_code.hpp>
 #include <grader/cli/progress.hpp>
 #include <grader/course/catalogue.hpp>
-#include <grader/course/parts.hpp>
 #include <grader/engine/build/build.hpp>
 #include <grader/engine/os/os.hpp>
 
@@ -29,23 +28,28 @@ struct DemoOptions {
   std::string script;
 };
 
+// The cluster is two large units, so a count of files would stand still for most of the wait.
+Progress demo_progress(const Context& context) {
+  return [line = progress_line(context)](std::string_view stage, int done, int total,
+                                         std::string_view what) {
+    line(stage == "build" ? "demo" : stage, done, total, what);
+  };
+}
+
 // Its hot path is optimised, unlike what is judged: here people look how fast it is.
 void demo(Context& context, const DemoOptions& options) {
-  const Course& course = context.course();
-  const Test& any = *select(course, {"05"}, false).front();
-  const Lab& lab = course.lab_of(course.task_of(any));
-  if (options.tree == Tree::solutions) require_solutions(course, lab);
-  std::optional<Code> code = Code::solutions_on_solutions;
-  if (options.tree == Tree::labs)
-    code = prepare_program(
-        context, {lab, "patina", options.base, course.root / "build" / "release", "./grade demo"});
+  const bool is_reference =
+      options.tree == Tree::solutions && exists(context.root / "solutions/05-cluster");
+  const std::optional<Code> code = is_reference
+                                       ? Code::solutions_on_solutions
+                                       : prepare_demo(context, options.tree, options.base);
   if (!code) return;
-  const std::string target = "patina_" + lab.id + "_" + std::string(to_string(*code)) + "_demo";
+  const std::string target = "patina_05_" + std::string(to_string(*code)) + "_demo";
   const BuildResult built =
-      build_in(course.root, "release", {target}, os::processor_count(), progress_line(context));
+      build_in(context.root, "release", {target}, os::processor_count(), demo_progress(context));
   clear_progress();
   if (!built.is_configured || !built.programs.at(target).is_ok) {
-    print_failure(built, target, course);
+    print_failure(built, target, context.course());
     context.exit_code = exit_build;
     return;
   }

@@ -10,41 +10,17 @@
 #include <grader/cli/arguments.hpp>
 #include <grader/cli/context.hpp>
 #include <grader/cli/debugger.hpp>
+#include <grader/cli/start.hpp>
 #include <grader/course/catalogue.hpp>
-#include <grader/course/text.hpp>
 #include <grader/engine/class/hints_taken.hpp>
 #include <grader/engine/judge/judge_submission.hpp>
 #include <grader/engine/teacher/teacher.hpp>
 #include <grader/engine/tools/doctor.hpp>
 #include <grader/report/formats/report.hpp>
 
-#include <unistd.h>
-
-#include <cstdlib>
-#include <stdexcept>
-
 namespace grader {
 
 namespace {
-
-// The environment variables that ask bootstrap.sh for a program.
-constexpr const char* for_learner = "PATINA_LEARNER";
-constexpr const char* for_staff = "PATINA_WHOLE";
-
-[[noreturn]] void start_larger_program(const char* variable) {
-  const char* const root = std::getenv("PATINA_ROOT");  // of the ./grade that was typed
-  if (root == nullptr) throw std::runtime_error("this program is started by ./grade alone");
-  const std::string script = std::string(root) + "/grade";
-  std::string typed = read_text("/proc/self/cmdline");  // each word ends in a zero byte
-  std::string shell = "sh";
-  std::vector<char*> words = {shell.data(), const_cast<char*>(script.c_str())};
-  for (std::size_t at = typed.find('\0') + 1; at < typed.size(); at = typed.find('\0', at) + 1)
-    words.push_back(typed.data() + at);
-  words.push_back(nullptr);
-  ::setenv(variable, "1", 1);
-  ::execv("/bin/sh", words.data());
-  throw std::runtime_error("/bin/sh does not start");
-}
 
 // The verb stands in the help; its own words, and its own --help, are the larger program's.
 void hand_over(Arguments& arguments, const char* verb, const char* about, const char* variable) {

@@ -5,53 +5,23 @@
 #include <grader/cli/arguments.hpp>
 #include <grader/cli/completion.hpp>
 #include <grader/cli/context.hpp>
+#include <grader/cli/start.hpp>
 #include <grader/cli/suggestion.hpp>
 #include <grader/course/catalogue.hpp>
-#include <grader/course/machine_error.hpp>
 #include <grader/course/selection.hpp>
 #include <grader/course/text.hpp>
-#include <grader/course/translation.hpp>
 #include <grader/engine/class/hints_taken.hpp>
 #include <grader/engine/os/foreground.hpp>
 
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <cstdio>
-#include <cstdlib>
-#include <exception>
 #include <optional>
 #include <string_view>
 
 namespace grader {
 
 namespace {
-
-// Where we stand, else where the ./grade is that was typed, else where this program was built. The
-// sentence for when there is no course is the only one that can't come from the catalogue, which is
-// part of the course.
-std::filesystem::path root_of_course() {
-  const char* const typed = std::getenv("PATINA_ROOT");
-  for (const auto& start :
-       {std::filesystem::current_path(), std::filesystem::path(typed == nullptr ? "/" : typed),
-        std::filesystem::read_symlink("/proc/self/exe").parent_path()}) {
-    try {
-      return find_root(start);
-    } catch (const UsageError&) {
-    }
-  }
-  throw UsageError("There is no course here: go to the folder that holds `grade` and `labs`.");
-}
-
-void print_error(const std::string& sentence) { fmt::print(stderr, "{}\n", translated(sentence)); }
-
-// Before the arguments are declared, because their help is in this language too.
-void choose_language(const std::vector<std::string>& words) {
-  for (std::size_t i = 0; i + 1 < words.size() && words[i] != "--"; ++i)
-    for (const std::string language : {"en", "zh"})
-      if (words[i] == "--lang=" + language || (words[i] == "--lang" && words[i + 1] == language))
-        ::setenv("PATINA_LANG", language.c_str(), 1);
-}
 
 // What the other commands write is for other people, or for programs.
 bool is_translated(const std::string& command) {
@@ -127,19 +97,16 @@ void refuse_unknown_verb(const Arguments& arguments, Context& context,
 }
 
 int run(int count, char** words) {
-  Context context;
-  context.root = root_of_course();
+  if (count == 3 && words[1] == std::string_view(hints_command)) {
+    tell_hints(words[2]);
+    return exit_ok;
+  }
   std::vector<std::string> typed(words + 1, words + count);
   typed.emplace_back();  // the word that would come next
-  choose_language(typed);
-  load_catalogue(context.root);
+  Context context = prepare_context(typed);
 
   Arguments arguments("./grade", say("main.about"), say("main.footer"));
-  arguments.all().choice(
-      "--color", {"auto", "always", "never"},
-      [&](const std::string& word) { context.color = word; }, say("main.color"));
-  arguments.all().choice(
-      "--lang", {"en", "zh"}, [](const std::string&) {}, say("main.language"));
+  add_general_options(arguments, context);
   add_verbs(arguments, context);
   if (!is_translated(arguments.expected(typed).verb)) keep_to_english();
   if (count == 2 && std::string_view(words[1]).starts_with(completion_option)) {
@@ -164,22 +131,4 @@ int run(int count, char** words) {
 
 }  // namespace grader
 
-int main(int count, char** words) {
-  try {
-    if (count == 3 && words[1] == std::string_view(grader::hints_command)) {
-      grader::tell_hints(words[2]);
-      return grader::exit_ok;
-    }
-    return grader::run(count, words);
-  } catch (const grader::UsageError& error) {
-    grader::print_error(error.what());
-    return grader::exit_usage;
-  } catch (const grader::MachineError& error) {
-    grader::print_error(error.what());
-  } catch (const grader::CourseError& error) {
-    grader::print_error(grader::say("main.fault-of-course", error.what()));
-  } catch (const std::exception& error) {
-    grader::print_error(grader::say("main.fault-of-grader", error.what()));
-  }
-  return grader::exit_fault;
-}
+int main(int count, char** words) { return grader::run_guarded(grader::run, count, words); }

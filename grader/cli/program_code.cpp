@@ -6,6 +6,7 @@
 #include <grader/cli/progress.hpp>
 #include <grader/course/catalogue.hpp>
 #include <grader/course/parts.hpp>
+#include <grader/course/selection.hpp>
 #include <grader/course/starters/starter_files.hpp>
 #include <grader/course/starters/task_files.hpp>
 #include <grader/course/text.hpp>
@@ -110,6 +111,16 @@ std::optional<Code> prepare_program(Context& context, const WantedProgram& wante
   if (sources.own.empty() && sources.stubbed.empty()) return Code::solutions_on_solutions;
   lay_sources(course, wanted.build_folder, lab, sources);
   return Code::labs_on_auto;
+}
+
+std::optional<Code> prepare_demo(Context& context, Tree tree, Base base) {
+  const Course& course = context.course();
+  const Lab& lab = course.lab_of(course.task_of(*select(course, {"05"}, false).front()));
+  if (tree == Tree::labs)
+    return prepare_program(context,
+                           {lab, "patina", base, course.root / "build/release", "./grade demo"});
+  require_solutions(course, lab);
+  return Code::solutions_on_solutions;
 }
 
 }  // namespace grader

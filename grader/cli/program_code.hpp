@@ -34,5 +34,7 @@ struct WantedProgram {
 };
 
 [[nodiscard]] std::optional<Code> prepare_program(Context& context, const WantedProgram& wanted);
+// The same for ./grade demo. A UsageError if it asks for a reference that this course lacks.
+[[nodiscard]] std::optional<Code> prepare_demo(Context& context, Tree tree, Base base);
 
 }  // namespace grader

@@ -41,8 +41,23 @@ std::string sentence_of(std::string_view stage, int done, int total, std::string
   return say_translated("progress." + std::string(stage), done, total, what);
 }
 
+// Mutants take about equally long, so the first few foretell the rest.
+class ProofEstimate {
+ public:
+  std::string added_to(const std::string& text, int done, int total) {
+    const auto now = std::chrono::steady_clock::now();
+    if (done <= 1) began_ = now;
+    if (done <= 1 || now - began_ < std::chrono::seconds(20)) return text;
+    const auto left = (now - began_) / (done - 1) * (total - done);
+    return say("progress.left", text, std::chrono::ceil<std::chrono::minutes>(left).count());
+  }
+
+ private:
+  std::chrono::steady_clock::time_point began_;
+};
+
 // Shows that the work goes on. It has a thread of its own, because a compiler may say nothing for a
-// minute. A terminal's line counts the seconds; logs and pipes get a line every ten.
+// minute. A terminal's line counts the seconds; logs and pipes get a line twice a minute.
 class Ticker {
  public:
   explicit Ticker(bool is_terminal)
@@ -67,7 +82,7 @@ class Ticker {
       ++seconds_;
       if (text_.empty()) continue;
       if (is_terminal_ && is_line_shown) show_line(line());
-      if (!is_terminal_ && seconds_ % 10 == 0) std::fprintf(stderr, "%s\n", line().c_str());
+      if (!is_terminal_ && seconds_ % 30 == 15) std::fprintf(stderr, "%s\n", line().c_str());
     }
   }
 
@@ -95,12 +110,14 @@ bool replace_report(const std::filesystem::path& file, const std::string& report
 
 Progress progress_line(const Context&) {
   const auto ticker = std::make_shared<Ticker>(::isatty(STDERR_FILENO) != 0 && !is_dumb_terminal());
-  return [ticker](std::string_view stage, int done, int total, std::string_view what) {
+  const auto estimate = std::make_shared<ProofEstimate>();
+  return [ticker, estimate](std::string_view stage, int done, int total, std::string_view what) {
     if (stage == "error") {
       clear_progress();
       return fmt::print(stderr, "{}\n", what);
     }
-    ticker->tell(sentence_of(stage, done, total, what));
+    const std::string text = sentence_of(stage, done, total, what);
+    ticker->tell(stage == "prove" ? estimate->added_to(text, done, total) : text);
   };
 }
 

@@ -5,7 +5,7 @@
 //
 // Interface:
 //   progress_line(context)                one line on stderr that is rewritten in place; where
-//                                         stderr is no terminal, a line after every ten seconds
+//                                         stderr is no terminal, a line twice a minute
 //   clear_progress()                      removes that line before a report is printed
 //   deliver(report, file)                 to stdout, or to `file` where one is named
 //

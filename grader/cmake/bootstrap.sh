@@ -5,8 +5,8 @@
 #
 # Interface (PATINA_ROOT is set and exported):
 #   patina_examine           ends with what to type where build/ or the compiler cannot be used
-#   patina_wanted            the program to build: everyday, unless a program has asked for learner by PATINA_LEARNER,
-#                            or for grader by PATINA_WHOLE (cli/everyday.cpp)
+#   patina_wanted            the program to build: demo for that verb and otherwise everyday, unless a program has
+#                            asked for a larger one (cli/start.hpp)
 #   patina_is_fresh          is it built from the files that are here now?
 #   patina_finds_installed   is a whole one installed that is of this version? Either way, patina_grader is its path
 #   patina_help              what ./grade --help says before there is a grader
@@ -21,9 +21,10 @@
 patina_build_folder=$PATINA_ROOT/build/grader
 patina_grader=$patina_build_folder/grader
 patina_wanted=everyday
+[ "${1-}" != demo ] || [ -n "${PATINA_EVERYDAY-}" ] || patina_wanted=demo
 [ -z "${PATINA_LEARNER-}" ] || patina_wanted=learner
 [ -z "${PATINA_WHOLE-}" ] || patina_wanted=grader
-unset PATINA_LEARNER PATINA_WHOLE
+unset PATINA_EVERYDAY PATINA_LEARNER PATINA_WHOLE
 
 # A script that is told to stop says nothing more, least of all that a build has failed.
 trap 'exit 130' INT
@@ -40,8 +41,29 @@ patina_ask() {
   case $answer in '' | [Yy]*) ;; *) return 1 ;; esac
 }
 
-# One line that is written over, on a terminal; elsewhere nothing.
-patina_progress() { [ ! -t 2 ] || printf '\r\033[K%.78s' "$1" >&2; }
+# A compiler says nothing for twenty seconds, so this drives the progress line. It ends when its reader has gone.
+patina_beat() {
+  exec 9>&- 2>/dev/null
+  while echo patina-beat; do sleep 1; done
+}
+
+# A wait is the life of the subshell that calls these. On a terminal it has one line, which is written over; elsewhere
+# it gets a line twice a minute.
+patina_is_progress_due() {
+  patina_waited=$(date +%s)
+  patina_waited=$((patina_waited - ${patina_wait_began:=$patina_waited}))
+  [ -t 2 ] || [ "$patina_waited" -ge "${patina_next_line:-15}" ]
+}
+patina_progress() {
+  patina_is_progress_due || return 0
+  patina_so_far=$(patina_translated "(${patina_waited} s so far)")
+  patina_next_line=$((patina_waited + 30))
+  if [ -t 2 ]; then
+    printf '\r\033[K\033[?7l%s %s\033[?7h' "$1" "$patina_so_far" >&2  # a narrow terminal must not wrap it
+  else
+    printf '  %s %s\n' "$1" "$patina_so_far" >&2
+  fi
+}
 patina_progress_end() { [ ! -t 2 ] || printf '\r\033[K' >&2; }
 
 # Held by descriptor 9 until the script ends or says exec 9>&-.

@@ -40,25 +40,6 @@ patina_jobs() {
   echo "$jobs"
 }
 
-# Where stderr is no terminal: a line every ten seconds of a build, from ninja's "[done/total".
-patina_tick() {
-  case $1 in \[[0-9]*/[0-9]*) ;; *) return 0 ;; esac
-  [ ! -t 2 ] || return 0
-  patina_now=$(date +%s)
-  [ "$patina_now" -ge "${patina_next_tick:-$((began + 10))}" ] || return 0
-  patina_next_tick=$((patina_now + 10))
-  patina_done=${1#\[} patina_total=${1#*/}
-  patina_done=${patina_done%/*}
-  [ "$patina_done" -gt 0 ] || return 0  # ninja looks at the folders first
-  patina_say "  $patina_done of $patina_total files after $((patina_now - began)) s"  # too few to foretell
-}
-
-# A compiler says nothing for twenty seconds, so this drives the progress line. It ends when its reader has gone.
-patina_beat() {
-  exec 9>&- 2>/dev/null
-  while echo patina-beat; do sleep 1; done
-}
-
 patina_forget_unusable_builds() {
   patina_is_same_system || rm -rf "$PATINA_ROOT"/build/*/
   patina_release >"$PATINA_ROOT/build/.release"
@@ -79,17 +60,19 @@ patina_build() {
   log=$PATINA_ROOT/build/grader.log
   patina_forget_unusable_builds
   began=$(date +%s)
-  first_time=
-  if [ ! -t 2 ] && [ ! -e "$patina_build_folder/grader" ] && [ ! -e "$patina_build_folder/everyday" ]; then
-    first_time=yes
-    [ "$1" = everyday ] && wait="a minute or so" || wait="some minutes"
-    patina_say "Building the grader: $(patina_translated "$wait") on two cores this first time, and seconds from then on."
+  first_time='' wait=
+  if [ ! -e "$patina_build_folder/grader" ] && [ ! -e "$patina_build_folder/everyday" ] &&
+      [ ! -e "$patina_build_folder/$1" ]; then
+    case $1 in demo) wait="half a minute" ;; everyday) wait="a minute or so" ;; *) wait="some minutes" ;; esac
+    wait=$(patina_translated "$wait")
+    [ -t 2 ] || first_time=yes
+    [ -t 2 ] || patina_say "Building the grader: ${wait} on two cores this first time, and seconds from then on."
   fi
   mkdir -p "$patina_build_folder"
   : >"$log"
   patina_note_inputs "$1"
   {
-    [ ! -t 2 ] || patina_beat &
+    patina_beat &
     patina_configure 2>&1 && NINJA_STATUS='[%f/%t] ' LC_ALL=C.UTF-8 \
         cmake --build "$patina_build_folder" --target "$1" -j "$(patina_jobs)" 2>&1
     echo "patina-exit:$?"
@@ -98,11 +81,10 @@ patina_build() {
     while IFS= read -r line; do
       case $line in
         patina-exit:*) code=${line#patina-exit:}; break ;;
-        patina-beat) patina_progress "$shown $(patina_translated "($(($(date +%s) - began)) s so far)")"; continue ;;
+        patina-beat) patina_progress "$shown${wait:+: $wait}"; continue ;;
         *'No space left on device'* | *'Disk quota exceeded'* | *'[Bus error]'*) full=${full:-$line} ;;
-        \[*[0-9]*\]*)
-          shown="$(patina_translated "Building the grader") ${line%%]*}]"
-          patina_tick "${line%%]*}" ;;
+        \[0/*) shown=$(patina_translated "Building the grader") ;;  # ninja looks at the folders first
+        \[*[0-9]*\]*) shown="$(patina_translated "Building the grader") ${line%%]*}]" ;;
         '-- '*) shown=$(patina_translated "Configuring the grader") ;;
       esac
       printf '%s\n' "$line" 2>/dev/null >>"$log" || :  # a full disk has no room for this either

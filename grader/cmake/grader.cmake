@@ -1,15 +1,22 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# The grader: its parts, the three programs that are linked from them, and its own tests (run by ctest).
+# The grader: its parts, the four programs that are linked from them, and its own tests (run by ctest).
 find_package(fmt REQUIRED)
 find_package(nlohmann_json REQUIRED)
 find_package(CLI11 REQUIRED)
 find_package(Iconv REQUIRED)  # a part of glibc, but a library of its own in a conda environment
 
-# ./grade builds only the program that a command needs: everyday, learner or grader (decision 0039).
+# ./grade builds only the program that a command needs: demo, everyday, learner or grader (decision 0039).
 # A file belongs to the first part that lists it, and otherwise to the everyday program. If the linker misses a function,
 # move its file to a smaller program, or give it a stand-in in cli/everyday.cpp.
+set(files_of_start  # builds and starts the demo; every program has it
+    "cli/(arguments|choices|demo|progress|start)"
+    "engine/build/(build|build_environment|build_inputs|machine_trouble|packages|stale_objects)"
+    "engine/os/(cgroup|file_lock|foreground|interruption|os_linux|own_children|process_tree|toolchain)"
+    "report/(printable|terminal/layout)")
+set(files_of_texts  # the same, for what is optimised
+    "course/(catalogue|request|root|sha256|syntax/pattern|text|translation)")
 set(files_of_tools  # a learner's other commands
     "cli/(bench|debug|debugger|doctor|drill|lint|submit|update)"
     "engine/(build/variant|drill/.*|prove/(schema|shared_build|variant_run))"
@@ -28,17 +35,20 @@ set(files_of_main "cli/main")
 
 # Code that takes no time to run is not optimised, because that takes time to compile.
 # It is linked last: of a template that several parts have made, the linker takes the first.
-set(parts_of_everyday grader_reading grader_everyday)
-set(parts_of_learner grader_reading grader_work grader_tools grader_everyday)
-set(parts_of_grader grader_reading grader_work grader_checks grader_staff grader_tools grader_everyday)
+set(parts_of_demo grader_texts grader_start)
+set(parts_of_everyday grader_reading grader_texts grader_everyday grader_start)
+set(parts_of_learner grader_reading grader_texts grader_work grader_tools grader_everyday grader_start)
+set(parts_of_grader grader_reading grader_texts grader_work grader_checks grader_staff grader_tools grader_everyday
+    grader_start)
 # Ninja begins with the part and the room that are named first: they take longest.
-foreach(part everyday reading staff work checks tools main)
+foreach(part everyday reading start texts staff work checks tools main)
   add_library(grader_${part} OBJECT)
 endforeach()
-set_target_properties(grader_everyday grader_tools grader_staff grader_main PROPERTIES PATINA_IS_SELDOM_RUN ON)
+set_target_properties(grader_start grader_everyday grader_tools grader_staff grader_main
+                      PROPERTIES PATINA_IS_SELDOM_RUN ON)
 
 function(patina_part_of name unit result)
-  foreach(part tools work checks staff main)
+  foreach(part start texts tools work checks staff main)
     list(JOIN files_of_${part} "|" pattern)
     if(name MATCHES "^(${pattern})\\.cpp$")
       set(${result} ${part} PARENT_SCOPE)
@@ -73,7 +83,9 @@ foreach(room cli engine/* report/* report course/checks course/mutants course/st
       set(unit course)
     endif()
     patina_part_of("${name}" ${unit} part)
-    if(unit STREQUAL "cli" AND part MATCHES "tools|staff")  # too little for a unit of its own
+    if(part MATCHES "start|texts")  # one unit each, so that two cores build the demo's program
+      set(unit ${part})
+    elseif(unit STREQUAL "cli" AND part MATCHES "tools|staff")  # too little for a unit of its own
       set(unit engine)
     elseif(part STREQUAL "checks" AND json)
       set(part staff)
@@ -108,6 +120,9 @@ foreach(part ${parts_of_grader} grader_main)
   endif()
 endforeach()
 
+add_executable(demo "${CMAKE_SOURCE_DIR}/grader/cli/demo/main.cpp")
+target_link_libraries(demo PRIVATE ${parts_of_demo})
+set_target_properties(demo PROPERTIES PATINA_IS_SELDOM_RUN ON)
 foreach(program everyday learner grader)
   add_executable(${program})
   target_link_libraries(${program} PRIVATE ${parts_of_${program}} grader_main)

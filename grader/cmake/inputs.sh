@@ -32,7 +32,10 @@ patina_sums() {
 
 patina_is_fresh() {
   [ -f "$patina_built" ] && read -r patina_found <"$patina_built" || return 1
-  case $patina_found:$patina_wanted in grader:* | learner:learner | *:everyday) ;; *) return 1 ;; esac
+  case $patina_found:$patina_wanted in
+    grader:* | learner:learner | learner:everyday | everyday:everyday | *:demo) ;;
+    *) return 1 ;;
+  esac
   patina_grader=$patina_build_folder/$patina_found
   [ -x "$patina_grader" ] || return 1
   patina_is_usable "$patina_build_folder/CMakeCache.txt" && patina_is_same_system || return 1

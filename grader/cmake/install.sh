@@ -174,7 +174,7 @@ patina_apt() {
     while IFS= read -r line; do
       printf '%s\n' "$line" >>"$PATINA_ROOT/build/install.log"
       case $line in
-        dlstatus:* | pmstatus:*) patina_progress "  $(printf '%s' "$line" |
+        dlstatus:* | pmstatus:*) ! patina_is_progress_due || patina_progress "$(printf '%s' "$line" |
             sed 's/^[a-z]*status:[^:]*:\([0-9]*\)[^:]*:/\1 % /')" ;;
         patina-exit:*) code=${line#patina-exit:} ;;
       esac

@@ -8,6 +8,7 @@
 #include <grader/course/selection.hpp>
 #include <grader/course/starters/own_tests.hpp>
 #include <grader/course/translation.hpp>
+#include <grader/engine/build/test_programs.hpp>
 #include <grader/engine/judge/base.hpp>
 #include <grader/engine/os/os.hpp>
 #include <grader/report/formats/report.hpp>

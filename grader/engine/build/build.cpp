@@ -33,7 +33,8 @@ class NinjaProgress {
     while ((end = line_.find('\n')) != std::string::npos) {
       int done = 0;
       int total = 0;
-      if (std::sscanf(line_.c_str(), "[%d/%d]", &done, &total) == 2 && progress_)
+      // Ninja first looks at the folders, and counts that as "[0/2]".
+      if (std::sscanf(line_.c_str(), "[%d/%d]", &done, &total) == 2 && done > 0 && progress_)
         progress_("build", done, total, "");
       line_.erase(0, end + 1);
     }
@@ -120,12 +121,6 @@ std::string_view to_string(Code code) {
       return "labs_on_auto";
   }
   return "";
-}
-
-std::string program_name(const Lab& lab, const Test& test, Code code) {
-  const char* const open = test.is_own() ? "own" : "public";
-  return "patina_" + lab.id + "_" + std::string(to_string(code)) + "_" + test.task + "_" +
-         (test.is_hidden ? "hidden" : open) + "_" + std::string(to_string(test.flavour));
 }
 
 fs::path build_folder(const fs::path& root, Sanitize sanitize) {

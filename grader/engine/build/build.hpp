@@ -5,7 +5,6 @@
 // grader compiles test programs itself (test_programs.hpp).
 //
 // Interface:
-//   program_name(lab, test, code)     "patina_01_labs_on_labs_1a_public_plain"
 //   build(root, sanitize, targets)    configures if need be, builds; says for each target how it
 //                                     went
 //   in_build_folder(root, .., work)   configures if need be, and does the work under the lock
@@ -51,7 +50,6 @@ struct BuildResult {
   std::map<std::string, Built> programs;
 };
 
-std::string program_name(const Lab& lab, const Test& test, Code code);
 std::filesystem::path build_folder(const std::filesystem::path& root, Sanitize sanitize);
 
 // `mode` is a folder under build/ and a PATINA_MODE (grader/cmake/modes.cmake). `sandbox`: where

@@ -219,6 +219,12 @@ BuildResult TestPrograms::build(const std::vector<WantedTest>& tests) {
 
 }  // namespace
 
+std::string program_name(const Lab& lab, const Test& test, Code code) {
+  const char* const open = test.is_own() ? "own" : "public";
+  return "patina_" + lab.id + "_" + std::string(to_string(code)) + "_" + test.task + "_" +
+         (test.is_hidden ? "hidden" : open) + "_" + std::string(to_string(test.flavour));
+}
+
 BuildResult build_tests(const Course& course, const std::vector<WantedTest>& tests,
                         const TestBuild& options, const Progress& progress) {
   if (tests.empty()) return {};

@@ -10,7 +10,7 @@
 // that fails is built again file by file, and those results count. For a learner's code, public and
 // hidden tests share neither a unit nor a program.
 // Thread rule: a lock file keeps two graders apart. Variants may be built at once, without the
-// lock; REQUIRES for them: the solution's programs of the same tests have been built.
+// lock; REQUIRES for them: the libraries of the same tests have been built (variant.hpp).
 #pragma once
 
 #include <grader/engine/build/build.hpp>
@@ -50,6 +50,9 @@ struct WantedTest {
   const Test* test = nullptr;
   Code code = Code::labs_on_labs;
 };
+
+// For example "patina_01_labs_on_labs_1a_public_plain".
+std::string program_name(const Lab& lab, const Test& test, Code code);
 
 BuildResult build_tests(const Course& course, const std::vector<WantedTest>& tests,
                         const TestBuild& options, const Progress& progress);

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""The programs `everyday` and `learner` hand a command over to the smallest program that has it (decision 0039)."""
+"""The smaller programs hand a command over to the smallest program that has it (decision 0039)."""
 
 import pytest
 from course_files import ROOT, write_script
@@ -16,7 +16,8 @@ COMMANDS = {
 
 @pytest.fixture
 def start(run, tmp_path):
-    write_script(tmp_path / "grade", 'echo "${PATINA_LEARNER:+learner}${PATINA_WHOLE:+grader}: $*"')
+    write_script(tmp_path / "grade",
+                 'echo "${PATINA_EVERYDAY:+everyday}${PATINA_LEARNER:+learner}${PATINA_WHOLE:+grader}: $*"')
 
     def start_program(program, words):
         return run(ROOT / "build/grader" / program, *words.split(), cwd=ROOT, env={"PATINA_ROOT": tmp_path},
@@ -41,6 +42,12 @@ def test_a_program_hands_over_only_what_it_lacks(start, program):
 @pytest.mark.parametrize("words", ["run 1a --mode judge --submission .", "run 1a --format json"])
 def test_judge_mode_and_formats_are_a_learners(start, words):
     assert f"learner: {words}" in start("everyday", words)
+
+
+def test_the_demos_program_has_the_same_verb_and_hands_over_a_learners_cluster(start):
+    for words in ("demo --help", "demo --tree mine", "demo --lang zh --help"):
+        assert start("demo", words) == start("grader", words)
+    assert start("demo", "demo --tree labs --zones") == "everyday: demo --tree labs --zones\n"
 
 
 def test_only_the_whole_grader_has_the_teachers_and_authors_code(run, need):

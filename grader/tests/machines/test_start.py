@@ -28,6 +28,7 @@ else
   {
     echo '#!/bin/sh'
     [ "$4" = grader ] || echo '[ "${1:-}" != prove ] || PATINA_WHOLE=1 exec sh "$PATINA_ROOT/grade" "$@"'
+    [ "$4" != demo ] || echo '[ "${2:-}" != --tree ] || PATINA_EVERYDAY=1 exec sh "$PATINA_ROOT/grade" "$@"'
     [ "$4" != everyday ] || echo '[ "${1:-}" != lint ] || PATINA_LEARNER=1 exec sh "$PATINA_ROOT/grade" "$@"'
     printf 'echo "%s; CCACHE_DIR=$CCACHE_DIR; %s $*"\n' "$(cat "$source")" "$4"
   } >"$2/$4"
@@ -118,6 +119,18 @@ def test_a_larger_program_is_built_on_demand_and_used_until_the_course_changes(c
     course.unpack("a newer course")
     assert "everyday run 1a" in course.type("./grade run 1a")
     assert "a newer course; CCACHE_DIR=; grader prove" in course.type("./grade prove")
+
+
+def test_a_demo_that_comes_first_builds_only_its_own_program(course):
+    if course.type(". grader/cmake/install.sh; patina_finds_asio || echo absent"):
+        pytest.skip("the demo needs asio 1.22 or newer")
+    assert "; demo demo" in course.type("./grade demo")
+    assert not (course.folder / "build/grader/everyday").exists()
+    assert "everyday demo --tree labs" in course.type("./grade demo --tree labs")
+    assert "everyday demo" in course.type("./grade demo")
+    course.unpack("a newer course")
+    assert "; demo demo" in course.type("./grade demo")
+    assert "everyday run 1a" in course.type("./grade run 1a")
 
 
 def test_an_installed_grader_is_used_if_it_has_this_version(course):
