@@ -11,10 +11,22 @@ set -eu
 . "$PATINA_ROOT/grader/cmake/testing.sh"
 record=$patina_records/$1
 shift
-fingerprint=${PATINA_FINGERPRINT:-}  # set by ./test --full
-unset PATINA_FINGERPRINT
 mkdir -p "$patina_records"
+rm -f "$record.passed"
 echo 1 >"$record.status"
+export PATINA_PROGRESS="$record.progress"  # the stage's tests say there how far they are
+: >"$PATINA_PROGRESS"
+: >"$record.log"
+date +%s >"$record.began"
+
+# In a run that resumes, an end-to-end test that has passed in another stage does not run again (conftest.py).
+export PATINA_PASSED="$record.elsewhere"
+: >"$PATINA_PASSED"
+for other in ${PATINA_RESUMED_STAGES-}; do
+  ! patina_has_passed "$other" || sed -n 's/^ok    //p' "$patina_records/$other.log" >>"$PATINA_PASSED"
+done
+fingerprint=${PATINA_FINGERPRINT-}  # set by ./test
+unset PATINA_FINGERPRINT PATINA_RESUMED_STAGES
 
 { "$@" 2>&1 && echo 0 >"$record.status" || echo $? >"$record.status"; } | tee "$record.log"
 read -r status <"$record.status"
@@ -26,9 +38,13 @@ elif [ "$status" = 0 ] && [ "$1" = sh ] && ! grep -qE '^(ok |All tests passed|Te
   status=77
 fi
 
-if [ "$status" != 0 ]; then
-  rm -f "$record.passed"
-elif [ -n "$fingerprint" ] && [ "$fingerprint" = "$(patina_fingerprint)" ]; then  # nothing was edited meanwhile
+# The fingerprint takes a second, so it is taken again only if a file was touched since ./test began.
+is_unedited() {
+  [ -z "$(patina_find_sources -cnewer "$patina_records/.began" -print -quit)" ] ||
+    [ "$fingerprint" = "$(patina_fingerprint)" ]
+}
+if [ "$status" = 0 ] && [ -n "$fingerprint" ] && is_unedited; then
   echo "$fingerprint" >"$record.passed"
 fi
+touch "$record.ended"
 exit "$status"

@@ -4,23 +4,22 @@
 # What ./test needs besides bootstrap.sh, and what ctest runs each stage with (stage.sh).
 #
 # Interface:
-#   patina_stages LABEL         the stages of quick, default, ci or full, in their order; of "", all
+#   patina_stages LABELS        the stages with one of these labels, such as "default|ci", in their order; of "", all
 #   patina_install_for STAGE... installs what grader/tests/packages.txt lists for them, if it can
 #   patina_offer_linters STAGE... offers conda-forge's build of their linters, where the system has another version
 #   patina_fingerprint          the content of the course and the compiler, as one checksum
+#   patina_has_passed STAGE     on the files whose fingerprint is PATINA_FINGERPRINT?
 #   patina_tell_skips STAGE...  what these stages could not check when they last ran
 #
 # Invariant: build/stages/NAME.log is the last output of a stage, and build/stages/NAME.passed holds the
-# fingerprint of the course on which it passed in ./test --full.
+# fingerprint of the course on which it passed.
 
 export PATINA_LANG=en  # tests read English sentences, whatever the locale
 patina_records=$PATINA_ROOT/build/stages
 
 patina_stages() {
   [ -d "$PATINA_ROOT/grader/tests" ] && indent='' || indent='  '  # a handout's stages are those in the if()
-  # shellcheck disable=SC2016  # CMake's variable
-  sed -n -e 's/${always}/quick,default,full/' -e "s/^${indent}stage(\([^ ]*\)  *[a-z,]*$1[a-z,]* .*/\1/p" \
-    "$PATINA_ROOT/grader/cmake/stages.cmake"
+  sed -n -E "s/^${indent}stage\\(([^ ]*) +[a-z,]*(${1:-[a-z]})[a-z,]* .*/\\1/p" "$PATINA_ROOT/grader/cmake/stages.cmake"
 }
 
 # A learner's environment has no Python, so the first ./test adds it.
@@ -60,14 +59,20 @@ patina_offer_linters() {
     patina_say "Going on without them: what needs them will be skipped."
 }
 
+# The arguments are what find is to do with each file and folder of the course.
+patina_find_sources() (
+  cd "$PATINA_ROOT" && find . -mindepth 1 \( -path ./build -o -path ./.grader -o -path ./.git \) -prune -o "$@"
+)
+
 patina_fingerprint() (
   cd "$PATINA_ROOT" || exit
   {
     "${CXX:-c++}" --version
-    find . \( -path ./build -o -path ./.grader -o -path ./.git \) -prune -o -type f -print0 |
-      LC_ALL=C sort -z | xargs -0 sha256sum
+    patina_find_sources -type f -print0 | LC_ALL=C sort -z | xargs -0 sha256sum
   } | sha256sum | cut -c 1-32
 )
+
+patina_has_passed() { grep -qsx "$PATINA_FINGERPRINT" "$patina_records/$1.passed"; }
 
 patina_tell_skips() {
   for stage; do

@@ -8,9 +8,14 @@ import os
 import shlex
 import shutil
 import subprocess
+from pathlib import Path
 
 import pytest
-from course_files import LABS, ROOT
+from course_files import LABS, ROOT, without_progress
+
+# Two files of the stage that runs these tests (stage.sh). A stage that a test starts has its own.
+PROGRESS = Path(os.environ.pop("PATINA_PROGRESS", os.devnull))
+PASSED_ELSEWHERE = Path(os.environ.pop("PATINA_PASSED", os.devnull))
 
 
 def excerpt(output):
@@ -21,6 +26,21 @@ def excerpt(output):
 
 def pytest_addoption(parser):
     parser.addoption("--rewrite", action="store_true", help="write the expected outputs and pictures anew")
+
+
+@pytest.hookimpl(trylast=True)
+def pytest_collection_modifyitems(config, items):
+    """Leaves out what another stage has run on the same files. One test stays, so that the stage reports a check."""
+    passed = {line.split("; ")[0] for line in PASSED_ELSEWHERE.read_text().splitlines()}
+    left = [item for item in items if item.nodeid not in passed] or items[:1]
+    config.hook.pytest_deselected(items=[item for item in items if item not in left])
+    items[:] = left
+
+
+def pytest_runtest_setup(item):
+    items = item.session.items
+    with PROGRESS.open("a") as progress:
+        progress.write(f"test {items.index(item) + 1} of {len(items)}\n")
 
 
 @pytest.fixture(scope="session")
@@ -42,8 +62,9 @@ def run():
             options.setdefault("stdin", subprocess.DEVNULL)
         options.setdefault("errors", "replace")
         environment = {name: str(value) for name, value in {**os.environ, **(env or {})}.items() if value is not None}
+        options.setdefault("stderr", subprocess.STDOUT if merged else subprocess.PIPE)
         done = subprocess.run([str(word) for word in words], env=environment, text=True, stdout=subprocess.PIPE,
-                              stderr=subprocess.STDOUT if merged else subprocess.PIPE, **options)
+                              **options)
         if status is not None and done.returncode != status:
             pytest.fail(f"exit code {done.returncode}, not {status}: {shlex.join(done.args)[:300]}\n"
                         + excerpt(done.stdout) + excerpt(done.stderr or ""))
@@ -107,6 +128,24 @@ def grade(root, run):
     def run_grader(*words, course=root, env=None, **options):
         options.setdefault("cwd", course)
         return run(root / "build/grader/grader", *words, env={"PATINA_ROOT": course, **(env or {})}, **options)
+
+    return run_grader
+
+
+@pytest.fixture(scope="session")
+def grade_at_length(grade):
+    """As `grade`, for a command that takes minutes: ./test shows its progress."""
+
+    def run_grader(*words, **options):
+        if not PROGRESS.is_file():
+            return grade(*words, **options)
+        with PROGRESS.open("a+") as progress:
+            start = progress.tell()
+            try:
+                return grade(*words, stderr=progress, **options)
+            finally:
+                progress.seek(start)
+                print(without_progress(progress.read()))  # pytest shows it after a failure
 
     return run_grader
 

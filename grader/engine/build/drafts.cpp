@@ -99,11 +99,13 @@ void Drafter::widen_to_what_is_built(Draft& draft, const WantedTest& first) {
   };
   const Task& task = course_.task_of(*first.test);
   const Lab& lab = course_.lab_of(task);
-  if (!draft.is_learners && options_.variant.empty()) {
+  for (const bool has_stretch : {true, false}) {
+    if (draft.is_learners || !options_.variant.empty()) break;
     std::vector<fs::path> folders;
     for (const Task& each : lab.tasks)
       for (const bool is_hidden : {false, true})
-        folders.push_back(test_folder(course_, each, is_hidden, draft.flavour));
+        if (each.is_core || has_stretch)
+          folders.push_back(test_folder(course_, each, is_hidden, draft.flavour));
     if (is_built(planner_for(lab, nullptr, first.code), folders)) return;
   }
   is_built(*draft.planner, {test_folder(course_, task, first.test->is_hidden, draft.flavour)});

@@ -35,6 +35,16 @@ Tree tree_of_code(Code code) {
   return code == Code::solutions_on_solutions ? Tree::solutions : Tree::labs;
 }
 
+// Core tasks are joined apart from these, so a run of either builds a part of the whole lab's
+// units.
+bool is_stretch_test(const Course& course, const Lab& lab, Flavour flavour,
+                     const SourceFile& file) {
+  return std::ranges::any_of(lab.tasks, [&, folder = folder_of_source(file)](const Task& task) {
+    return !task.is_core && (folder == test_folder(course, task, false, flavour) ||
+                             folder == test_folder(course, task, true, flavour));
+  });
+}
+
 }  // namespace
 
 fs::path test_folder(const Course& course, const Task& task, bool is_hidden, Flavour flavour) {
@@ -244,6 +254,8 @@ std::vector<SourceList> UnitPlanner::join(UnitKind kind, Flavour flavour, const 
     const bool is_edited = sees_task(flavour, *file);
     const bool is_subject = std::find(subjects_.begin(), subjects_.end(), file) != subjects_.end();
     std::string group = is_edited ? "edited " : "";
+    if (is_test && task_ == nullptr && is_stretch_test(course_, lab_, flavour, *file))
+      group += "stretch ";
     if (joining.alone.contains(file) || is_subject || (is_test && !file->can_be_wrapped))
       group += file->path;
     else if (joining.by_folder.contains(file) || (!is_test && !is_edited))

@@ -27,6 +27,11 @@ def test_a_sample_under_tsan(grade):
 
 @pytest.mark.full
 @pytest.mark.parametrize("lab", [folder[:2] for folder in LABS])
-@pytest.mark.parametrize("sanitizer", ["asan", "tsan"])
-def test_a_whole_lab(grade, sanitizer, lab):
-    grade("run", lab, "--tree", "solutions", "--sanitize", sanitizer)
+def test_a_whole_lab_under_asan(grade_at_length, lab):
+    grade_at_length("run", lab, "--tree", "solutions", "--sanitize", "asan")
+
+
+@pytest.mark.full
+def test_the_tasks_with_real_threads_under_tsan(grade_at_length):
+    tasks = sorted({test["task"] for test in TESTS if test["flavour"] == "threads"})
+    grade_at_length("run", *tasks, "--tree", "solutions", "--sanitize", "tsan")

@@ -7,14 +7,17 @@ import re
 import shutil
 
 import pytest
-from course_files import LABS
+from course_files import LABS, TASKS
+
+KINDS = ["core", "stretch"]
 
 
-def test_the_reference_passes_in_joined_units(root, grade):
+@pytest.mark.parametrize("kind", KINDS)
+def test_the_reference_passes_in_joined_units(root, grade_at_length, kind):
     """Units that do not join are compiled file by file: each verdict is right, and everybody waits much longer."""
     unjoined = root / "build/plain/unjoined"
     shutil.rmtree(unjoined, ignore_errors=True)
-    grade("run", "--tree", "solutions")
+    grade_at_length("run", *(task for task in TASKS if TASKS[task]["kind"] == kind), "--tree", "solutions")
     errors = [line for log in unjoined.glob("*.log") for line in re.findall(r".*error.*", log.read_text())[:3]]
     assert not unjoined.exists(), "\n".join(["Two files may define the same name:", *errors])
 
@@ -24,9 +27,11 @@ def test_the_locks_of_the_reference_beyond_their_points(run, build):
 
 
 @pytest.mark.parametrize("lab", [folder[:2] for folder in LABS])
-def test_every_value_in_a_check_can_be_printed(root, run, lab):
+@pytest.mark.parametrize("kind", KINDS)
+def test_every_value_in_a_check_can_be_printed(root, run, kind, lab):
     """Only the compiler knows the types in a check. It leaves a function for each type that has no printer."""
-    links = root.glob(f"build/plain/bin/patina_{lab}_solutions_on_solutions_*")
+    links = [link for task in TASKS if TASKS[task]["kind"] == kind
+             for link in root.glob(f"build/plain/bin/patina_{lab}_solutions_on_solutions_{task}_*")]
     programs = {link.resolve() for link in links if re.search("_(public|hidden)_", link.name) and link.exists()}
     assert programs
     symbols = set(re.findall(r"_ZN7testkit6detail12cannot_print.*", run("nm", *programs).stdout))

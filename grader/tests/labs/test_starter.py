@@ -33,9 +33,10 @@ def test_a_sample(grade, task):
 
 @pytest.mark.full
 @pytest.mark.parametrize("lab", [folder[:2] for folder in LABS])
-@pytest.mark.parametrize("base", ["auto", "solutions", "labs"])
-def test_a_whole_lab(grade, base, lab):
-    check_undone(grade, lab, "--base", base)
+@pytest.mark.parametrize("base", ["auto", "labs"])
+def test_a_whole_lab(grade_at_length, base, lab):
+    """No earlier task passes, so the base `auto` is the base `solutions` here."""
+    check_undone(grade_at_length, lab, "--base", base)
 
 
 @pytest.mark.parametrize("task", [task for task in TASKS if not TASKS[task]["uses"]])

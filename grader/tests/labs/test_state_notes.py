@@ -9,7 +9,7 @@ import re
 import subprocess
 
 import pytest
-from course_files import ROOT
+from course_files import ROOT, TASKS
 from sampling import pick
 
 SOURCES = {test: path for path in sorted(ROOT.glob("labs/0[345]*/tests/??/*.cpp"))
@@ -50,9 +50,10 @@ def notes_of(test):
     return "".join(record.get("text", "") for record in records if record["t"] == "note")
 
 
-def test_a_sample_has_notes_that_repeat():
+@pytest.mark.parametrize("kind", ["core", "stretch"])
+def test_a_sample_has_notes_that_repeat(kind):
     """It runs the programs that test_solution.py has built."""
-    for test in pick(12, WITH_NOTES):
+    for test in pick(6, (test for test in WITH_NOTES if TASKS[test[:2]]["kind"] == kind)):
         notes = notes_of(test)
         assert 0 < notes.count("\n") <= 36 and notes == notes_of(test), test
 

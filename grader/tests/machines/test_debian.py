@@ -8,6 +8,8 @@ import re
 import pytest
 import readme
 from bare_root import BareRoot
+from course_files import LABS
+from sampling import pick
 
 
 @pytest.fixture(scope="module")
@@ -18,7 +20,14 @@ def trixie(root, run, copy_course):
     return debian
 
 
-@pytest.mark.parametrize("command", readme.SHOWS)
+@pytest.mark.parametrize("command", ["./grade demo", "./grade", pytest.param("./test", marks=pytest.mark.full)])
 def test_on_trixie_root_types_the_readme(trixie, command):
+    """The demo comes first, since only then is its smaller program built."""
     readme.type_command(lambda line, **options: trixie.type(f"cd /course && {line}", **options), command)
     assert re.findall(r".*warning:.*", (trixie.folder / "course/build/grader.log").read_text()) == []
+
+
+@pytest.mark.parametrize("task", [pick(1, (task["id"] for task in lab["tasks"] if task["kind"] == "core"))[0]
+                                  for lab in LABS.values()])
+def test_on_trixie_the_reference_passes(trixie, task):
+    assert re.search(rf"ok +{task} ", trixie.type(f"cd /course && ./grade run {task} --tree solutions").stdout)

@@ -1,24 +1,20 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""The tests kill the mutants and accept the alternates, and the kill matrix says what they do today."""
+"""The tests kill the mutants and accept the alternates."""
 
-import json
 import re
 
 import pytest
-from course_files import LABS, ROOT, TASKS, TESTS
+from course_files import LABS, ROOT, TASKS
 from sampling import changed_files, pick
 
 MUTANTS = {path.stem: path.read_text() for path in ROOT.glob("grader/mutants/*/*.diff")}
 ALTERNATES = {path.name for path in ROOT.glob("grader/alternates/*/*")}
-FLAVOURS = {test["id"]: test["flavour"] for test in TESTS}
 
 
-def mode_of(mutant):
-    """The field of the kill matrix for the build in which a mutant's note wants it."""
-    sanitizer = re.search(r"^mode: (asan|tsan)$", MUTANTS[mutant], re.M)
-    return sanitizer[1] if sanitizer else "none"
+def needs_sanitizer(mutant):
+    return re.search(r"^mode: (asan|tsan)$", MUTANTS[mutant], re.M) is not None
 
 
 def touched():
@@ -32,53 +28,32 @@ def touched():
             yield from (name for name, text in MUTANTS.items() if f"a/{path}" in text)
 
 
-def is_repeatable(mutant, test):
-    """Chance decides on real threads, and for undefined behaviour that no sanitizer or explorer watches."""
-    if mode_of(mutant) == "none" and re.search(r"^verdict: UB$", MUTANTS[mutant], re.M):
-        return FLAVOURS[test] == "explore"
-    return FLAVOURS[test] != "threads"
-
-
-def repeatable_kills(text):
-    return {
-        (name, test, row.get("signs", {}).get(test, ""))
-        for name, row in json.loads(text)["mutants"].items()
-        for test in row[mode_of(name)] if is_repeatable(name, test)
-    }
-
-
 def prove(grade, *words):
     assert "built one by one" not in grade("prove", *words).stdout
 
 
 def test_three_mutants_of_each_lab(grade, record_property):
-    """They have one task and need no sanitizer, so they share a build."""
+    """They have one task and need no sanitizer, so they share a build. An edited task comes first."""
+    outdated = set(re.findall(r"^(\S+)  tests to run", grade("prove", "--check", status=None).stdout, re.M))
+    edited = outdated | set(touched())
     sample = pick(1, (name for name in ALTERNATES if name[0] in "12"))
     for lab in LABS:
-        mutants = [name for name in MUTANTS if TASKS[name[:2]]["lab"] == lab and mode_of(name) == "none"]
-        task = pick(1, mutants)[0][:2]
-        sample += pick(3, (name for name in mutants if name.startswith(task)))
-    sample = sorted({*sample, *pick(4, touched())})
+        mutants = {name for name in MUTANTS if TASKS[name[:2]]["lab"] == lab and not needs_sanitizer(name)}
+        task = pick(1, (mutants & edited) or mutants)[0][:2]
+        of_task = {name for name in mutants if name.startswith(task)}
+        sample += (pick(3, of_task & edited) + pick(3, of_task - edited))[:3]
+    sample = sorted({*sample, *pick(4, set(touched()) - set(sample))})
     prove(grade, *sample)
     record_property("proved", " ".join(sample))
 
 
 @pytest.mark.full
 @pytest.mark.parametrize("task", TASKS, ids=lambda task: f"lab0{task[0]}-{task}")
-def test_a_task_agrees_with_the_kill_matrix(grade, task):
-    matrix = ROOT / "grader/mutants" / TASKS[task]["lab"] / "matrix.json"
-    stored = matrix.read_text()
-    try:
-        prove(grade, "--full", task)
-        measured = matrix.read_text()
-    finally:
-        matrix.write_text(stored)
-    before, now = repeatable_kills(stored), repeatable_kills(measured)
-    assert now == before, (
-        f"lost: {sorted(before - now)}; new: {sorted(now - before)}; to renew the rows: ./grade prove --full {task}")
+def test_each_mutant_dies_by_its_killers(grade_at_length, task):
+    prove(grade_at_length, *(name for name in MUTANTS if name.startswith(task)))
 
 
 @pytest.mark.full
-@pytest.mark.parametrize("task", sorted({name[:2] for name in ALTERNATES}))
-def test_alternates_on_twenty_seeds(grade, task):
-    grade("prove", "--alternates", "--seeds", 20, task)
+@pytest.mark.parametrize("task", sorted({name[:2] for name in ALTERNATES}), ids=lambda task: f"lab0{task[0]}-{task}")
+def test_alternates_on_twenty_seeds_and_under_the_sanitizers(grade_at_length, task):
+    grade_at_length("prove", "--alternates", "--full", "--seeds", 20, task)

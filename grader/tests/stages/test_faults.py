@@ -28,7 +28,7 @@ PROGRAMS = {
     "raft_tests": ("raft-together", "labs/03-raft/given/raft/tests/all_features_test.cpp"),
     "engines_tests": ("engines", "labs/04-mvcc/given/storage/tests/memory_test.cpp"),
     "asio_tests": ("asio-adaptor", "labs/02-concurrency/given/async/tests/asio_test.cpp"),
-    "locks_tests": ("solution", "grader/tests/labs/reference_locks.cpp"),
+    "locks_tests": ("solution-stretch", "grader/tests/labs/reference_locks.cpp"),
     "resp_net_tests": ("resp-and-net", "labs/05-cluster/server/http/tests/http_test.cpp"),
     "cluster_tests": ("cluster-beyond", "labs/05-cluster/server/raftstore/tests/reads_test.cpp"),
 }

@@ -10,11 +10,13 @@ import pytest
 from course_files import ROOT, copy_into, edit, write_script
 
 STAGES = """
-stage(build    ${always}  true)
-stage(checks   ${always}  sh -c "echo x >>build/runs && echo 'ok    one' && echo 'skipped: a part'")
+stage(build    quick,default  true)
+stage(checks   quick,default  sh -c "echo x >>build/runs && echo 'ok    one' && echo 'skipped: a part'")
 stage(silent   default    sh -c :)
 stage(no-tool  default    sh -c "echo There is no tool. && exit 77")
-stage(late     ci,full    sh -c "ls build/fixed && echo 'ok    late'")
+stage(late     ci         sh -c "ls build/fixed && echo 'ok    late'")
+stage(proof    release    sh -c "cp build/stages/proof.elsewhere build/left-out && echo 'ok    proof'")
+stage(soak     full       sh -c "echo 'ok    soak'")
 stage(no-match named      "$ENV{GRADER_TESTS}" "[no-such-tag]")
 """
 PROJECT = """
@@ -75,28 +77,74 @@ def test_ci_runs_both_of_its_parts_and_fails_with_either(course, type_line):
     assert re.search(r"late \.* +Passed", type_line(".ci/run", passes=False))
 
 
-def test_full_resumes_on_the_same_files(course, type_line):
+def passed_stages(printed):
+    return re.findall(r"(checks|late|proof|soak) \.* +Passed", printed)
+
+
+@pytest.mark.parametrize("flag", ["--release", "--full"])
+def test_a_long_run_resumes_on_the_same_files(course, type_line, flag):
     def runs():
         return (course / "build/runs").read_text().count("x")
 
-    type_line("./test")
-    type_line("./test --full", passes=False)
+    type_line(f"./test {flag}", passes=False)
     assert "its-package" in (course / "build/installed").read_text()
-    assert runs() == 2
     (course / "build/fixed").touch()
-    printed = type_line("./test --full")
-    assert re.search(r"late \.* +Passed", printed) and "Resuming" in printed and runs() == 2
-    type_line("./test --full --restart")
-    assert runs() == 3
+    printed = type_line(f"./test {flag}")
+    assert passed_stages(printed) == ["late"] and "Resuming" in printed and runs() == 1
+    type_line(f"./test {flag} --restart")
+    assert runs() == 2
     (course / "README.md").write_text("edited")
-    type_line("./test --full")
-    assert runs() == 4
+    type_line(f"./test {flag}")
+    assert runs() == 3
+
+
+def test_each_command_adds_only_its_own_stages(course, type_line):
+    (course / "build/fixed").touch()
+    assert passed_stages(type_line(".ci/run")) == ["checks", "late"]
+    assert passed_stages(type_line("./test --release")) == ["proof"]
+    assert (course / "build/left-out").read_text() == "one\nlate\n"
+    assert passed_stages(type_line("./test --full")) == ["soak"]
+    assert passed_stages(type_line("./test")) == ["checks"]
+
+
+def test_a_stage_during_which_a_file_was_edited_does_not_count(course, type_line):
+    edit(course / "grader/cmake/stages.cmake", "echo x >>build/runs", "echo x >>CMakePresets.json.orig")
+    type_line("./test")
+    assert not (course / "build/stages/checks.passed").exists()
+
+
+def test_a_test_that_has_passed_in_another_stage_is_left_out(run, tmp_path):
+    tests = [f"stages/test_stages.py::test_{name}" for name in ("an_unknown_stage_gets_the_list", "the_progress_line")]
+    (tmp_path / "passed").write_text(f"{tests[0]}; seconds: 3\n")
+    listed = run("sh", ROOT / "grader/tests/pytest.sh", "--collect-only", *tests,
+                 env={"PATINA_PASSED": tmp_path / "passed"}).stdout
+    assert re.findall(r"\S+::\S+", listed) == tests[1:]
+
+
+def test_the_progress_line(course, run):
+    """The clock is a function here, which a beat moves on by ten seconds."""
+    records = course / "build/stages"
+    records.mkdir()
+    (course / "grader/tests/durations.txt").write_text("build 30\nchecks 200\nlate 60\n")
+    for name, text in {"build.ended": "", "checks.began": "0\n", "checks.log": "[3/9] Building CXX object\n",
+                       "checks.progress": "test 1 of 2\nBuilding 4/40 ... (15 s so far)\n"}.items():
+        (records / name).write_text(text)
+    script = """for part in bootstrap testing test_progress; do . grader/cmake/$part.sh; done
+                date() { echo "$clock"; }
+                for clock in 0 10 20 30 40 50; do patina_progress "$(patina_stages_sentence build checks "$1")"; done"""
+
+    def lines(last_stage):
+        return run("sh", "-euc", script, "sh", last_stage, cwd=course, env={"PATINA_ROOT": course}).stderr.splitlines()
+
+    assert lines("late") == ["  1 of 3 stages done, about 5 min left; checks: Building 4/40 (20 s so far)",
+                             "  1 of 3 stages done, about 4 min left; checks: Building 4/40 (50 s so far)"]
+    assert lines("soak")[0] == "  1 of 3 stages done; checks: Building 4/40 (20 s so far)"
 
 
 def test_shards_run_each_stage_once(course, type_line):
     (course / "build/fixed").touch()
     printed = type_line("./test --full --shard 1/2") + type_line("./test --full --shard 2/2")
-    assert re.findall(r"(checks|late) \.* +Passed", printed) == ["late", "checks"]
+    assert passed_stages(printed) == ["late", "soak", "checks", "proof"]
 
 
 def test_the_table_of_packages_names_only_stages_that_exist():
