@@ -11,7 +11,7 @@
 
 # shellcheck disable=SC2154  # patina_records and patina_build_folder are set by the other two scripts
 
-# What a stage's tests or its grader have last said, or else ninja's last count.
+# What a stage's tests or its grader have last said, otherwise ninja's last count.
 patina_stage_progress() {
   { sed -n 's|^\[\([1-9][0-9]*/[0-9]*\)\].*|Building \1|p' "$patina_records/$1.log"
     sed 's/\( \.\.\.\)\{0,1\} ([0-9]* s so far)$//' "$patina_records/$1.progress"
