@@ -3,9 +3,10 @@
 
 // ./grade watch: judges anew whenever a file is saved, and shows the next test that does not pass.
 //
-// A save starts a preview of the test on screen, and then the whole task, which alone is recorded.
-// The later steps use idle time: they build ahead, and look for undefined behaviour. This file
-// decides which step is due and what interrupts it; watch_screen.hpp has what is shown.
+// A save starts a preview of the test on screen, and of the next ones if it passes. Then comes the
+// whole task, which alone is recorded. The later steps use idle time: they build ahead, and look
+// for undefined behaviour. This file decides which step is due and what interrupts it;
+// watch_screen.hpp has what is shown.
 #include <grader/cli/arguments.hpp>
 #include <grader/cli/context.hpp>
 #include <grader/cli/progress.hpp>
@@ -20,6 +21,7 @@
 #include <grader/engine/os/own_children.hpp>
 #include <grader/engine/tools/watch.hpp>
 #include <grader/gradebook/progress.hpp>
+#include <grader/report/tally.hpp>
 
 #include <unistd.h>
 
@@ -30,6 +32,9 @@
 
 namespace grader {
 namespace {
+
+// After a save that makes more tests pass, the whole task finds the next failure sooner.
+constexpr int further_previews_max = 4;
 
 struct WatchOptions {
   std::vector<std::string> what;
@@ -163,15 +168,24 @@ class WatchLoop {
 
   void preview() {
     screen_.show_checking();
+    int further = saved_.empty() ? 0 : further_previews_max;
+    const Test* test = &screen_.test_on_screen();
+    while (test != nullptr && passes_preview(*test) && further-- > 0)
+      test = screen_.test_to_preview_next();
+  }
+
+  bool passes_preview(const Test& test) {
     Request request;
-    request.tests = {&screen_.test_on_screen()};
+    request.tests = {&test};
     request.is_preview = true;
     request.saved = saved_;
     RunResult run = judge_until_interrupted(request);
     saved_.clear();
     drop_keys(STDIN_FILENO);  // what was typed meanwhile was not meant for this screen
     std::erase_if(events_, [](const WatchEvent& event) { return !ends_watch(event); });
+    const bool has_passed = tests_of(run).front()->verdict == Verdict::pass;
     screen_.show_preview(std::move(run));
+    return has_passed;
   }
 
   void judge_whole() {
@@ -207,7 +221,11 @@ class WatchLoop {
     const auto tests = task != nullptr ? course_.tests_of(*task) : std::vector<const Test*>();
     const os::Interruption interruption([this] { return what_to_stop(); });
     try {
-      if (due_ == Step::next_preview) return build_tests_ahead({&screen_.test_on_screen()}, true);
+      if (due_ == Step::next_preview) {
+        for (const Test* test : {&screen_.test_on_screen(), screen_.test_to_preview_next()})
+          if (test != nullptr) build_tests_ahead({test}, true);
+        return;
+      }
       if (task == nullptr) return;
       build_tests_ahead({tests.front()}, true);
       build_tests_ahead(tests, false);

@@ -20,6 +20,7 @@
 #include <grader/report/told.hpp>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <utility>
@@ -67,6 +68,16 @@ void WatchScreen::choose_first_test() {
     return known.contains(test->id) && known.at(test->id).last != Verdict::pass;
   });
   on_screen_ = failed != tests_.end() ? *failed : tests_.front();
+  for (const auto& [id, record] : known)
+    if (record.last == Verdict::pass) passed_.insert(id);
+}
+
+const Test* WatchScreen::test_to_preview_next() const {
+  const auto next = std::ranges::find_if(tests_, [&](const Test* test) {
+    const bool is_judged = test->modes.empty() || std::ranges::count(test->modes, "none") > 0;
+    return test != on_screen_ && is_judged && !test->is_hidden && !passed_.contains(test->id);
+  });
+  return next != tests_.end() ? *next : nullptr;
 }
 
 // The first task after the present one that is not done.
@@ -118,12 +129,16 @@ const TestResult* WatchScreen::test_to_show(const RunResult& run) const {
 void WatchScreen::show_checking() {
   preview_.reset();
   undefined_.reset();
+  gained_.clear();
   draw(View::checking);
 }
 
 void WatchScreen::show_preview(RunResult run) {
   const Verdict verdict = tests_of(run).front()->verdict;
   if (verdict == Verdict::skipped || verdict == Verdict::grader_error) return;
+  on_screen_ = course_.test(tests_of(run).front()->id);
+  if (verdict == Verdict::pass && passed_.insert(on_screen_->id).second)
+    gained_.push_back(on_screen_->id);
   preview_ = std::move(run);
   draw(View::story);
 }
@@ -132,6 +147,9 @@ void WatchScreen::show_run(RunResult run, std::string notice) {
   const TestResult* const shown = test_to_show(run);
   on_screen_ = shown != nullptr ? course_.test(shown->id) : tests_.front();
   run_ = std::move(run);
+  passed_.clear();
+  for (const TestResult* test : tests_of(run_))
+    if (test->verdict == Verdict::pass) passed_.insert(test->id);
   is_green_rechecked_ = is_green_rechecked_ && is_green();
   notice_ = std::move(notice);
   preview_.reset();
@@ -163,7 +181,10 @@ std::string WatchScreen::story_of(const TestResult& test, const std::string& las
 
 std::string WatchScreen::preview_story() const {
   const TestResult& test = *tests_of(*preview_).front();
-  const std::string line = say("watch.preview", label_) + "\n";
+  std::string line = say("watch.preview", label_) + "\n";
+  if (!gained_.empty() && gained_.front() != test.id)
+    line = Paint(context_.use_color()).good(say("watch.gained", fmt::join(gained_, " "))) + "\n" +
+           line;
   if (test.verdict == Verdict::pass)
     return Paint(context_.use_color()).good(say("watch.passes", test.id)) + "  " +
            translated(test.title) + "\n\n" + line;

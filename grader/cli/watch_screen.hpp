@@ -5,9 +5,10 @@
 //
 // Interface:
 //   tests(), test_on_screen()     what to judge, and which test first
+//   test_to_preview_next()        the first other test that has not passed yet; null if none
 //   task_ahead()                  the task that `n` leads to; null until all tests pass
 //   show_checking()               after a save: the old results are off the screen
-//   show_preview(run)             the test on screen alone, until show_run() replaces it
+//   show_preview(run)             one test, which is then on screen, until show_run() replaces it
 //   show_run(run, notice)         all tests
 //   tests_to_recheck()            the wrong answer on screen, or all tests once they have turned
 //                                 green; none after show_undefined(), or note_rechecked() of all
@@ -23,6 +24,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -34,6 +36,7 @@ class WatchScreen {
 
   const std::vector<const Test*>& tests() const { return tests_; }
   const Test& test_on_screen() const { return *on_screen_; }
+  const Test* test_to_preview_next() const;
   const Task* task_ahead() const;
   const RunResult& whole_run() const { return run_; }
   std::vector<const Test*> tests_to_recheck() const;
@@ -81,6 +84,8 @@ class WatchScreen {
   const Test* on_screen_ = nullptr;
   RunResult run_;  // empty until all of tests_ have been judged once
   std::optional<RunResult> preview_;
+  std::set<std::string> passed_;     // in the last whole run, or in a preview since
+  std::vector<std::string> gained_;  // those of them that the previews of this save have added
   std::optional<RunResult> undefined_;
   bool is_green_rechecked_ = false;  // since the tests last turned green, and nothing was found
   View view_ = View::checking;

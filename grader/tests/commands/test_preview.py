@@ -102,6 +102,19 @@ def test_a_preview_is_not_recorded_and_keys_work_before_the_whole_run_ends(cours
     assert "1a.01" not in recorded(course)
 
 
+def test_after_a_preview_that_passes_comes_the_next_failure(course):
+    box = course / "labs" / BOX
+    with Watching(course, "1a.01", "1a.02", "1a.11") as watch:
+        assert watch.whole_screen().startswith("1a.01 ")
+        watch.await_idle()
+        right = (ROOT / "solutions" / BOX).read_text()
+        box.write_text(right.replace("return Box(raw);", "throw raw;"))
+        assert watch.screen().startswith("1a.01 passes.")
+        assert watch.screen().startswith("1a.02 passes.")
+        assert re.match(rf"(?s)FAIL 1a.11 WRONG.*Passing now: 1a.01 1a.02\n{PREVIEW}", watch.screen())
+        assert re.match(r"(?s)FAIL 1a.11 WRONG.*2 of 3 tests pass", watch.screen())
+
+
 def test_an_error_in_a_header_that_the_test_does_not_include_is_shown(course):
     solve(course, "1c")
     with Watching(course, "1c.01") as watch:
