@@ -111,6 +111,7 @@ struct Failure {
   std::string file;        // where, relative to the root
   unsigned line = 0;
   std::string detail;  // a sanitizer's report, a compiler's first error, stacks; may be long
+  bool is_assertion = false;  // of the judged or the given code, which names its own cause
 };
 
 // Many runs of one simulated test, each with a seed of its own.
@@ -133,6 +134,7 @@ struct TestResult {
   std::string message;  // one sentence; empty for PASS
   std::string rule;     // id
   std::string misconception;
+  std::string caution;  // about a line that the compiler is known to miscompile; told first
   std::string capsule;  // path relative to the root; empty if none was written
   std::int64_t duration_ms = 0;
   std::uint64_t seed = 1;

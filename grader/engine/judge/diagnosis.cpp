@@ -12,6 +12,7 @@
 #include <grader/report/told.hpp>
 
 #include <algorithm>
+#include <array>
 #include <cstdlib>
 
 namespace grader {
@@ -38,6 +39,13 @@ bool explain_library_stop(TestResult& test) {
   test.output.erase(test.output.rfind(lines.back()));
   test.failure->sentence = test.message;
   return !test.message.empty();
+}
+
+// These never explain a failure.
+bool is_harmless_warning(const std::string& line) {
+  const std::array names = {"[-Wmissing-field-initializers]", "[-Wunused-local-typedef",
+                            "[-Wunused-label]", "[-Wcomment]", "[-Wextra-semi]"};
+  return std::ranges::any_of(names, [&](const char* name) { return has(line, name); });
 }
 
 bool has_leaked(const TestResult& test) {
@@ -89,6 +97,7 @@ void attach_warnings(const Course& course, const Program& program) {
     for (std::string line : lines_of(read_text(warnings_file(object)))) {
       if (line.starts_with(root)) line.erase(0, root.size());
       if (!has(line, ": warning: ") || !is_learners_file(line.substr(0, line.find(':')))) continue;
+      if (is_harmless_warning(line)) continue;
       if (!has(warnings, line) && std::ranges::count(warnings, '\n') < shown_warnings_max)
         warnings += line + "\n";
     }

@@ -15,6 +15,7 @@
 #include <grader/engine/judge/enclosed_build.hpp>
 #include <grader/engine/judge/engine.hpp>
 #include <grader/engine/judge/intake.hpp>
+#include <grader/engine/judge/miscompiles.hpp>
 #include <grader/engine/judge/misconceptions.hpp>
 #include <grader/engine/judge/run_program.hpp>
 #include <grader/engine/judge/score.hpp>
@@ -260,6 +261,7 @@ RunResult judge(const Course& course, const Request& request, const Progress& pr
   if (request.tree == Tree::labs && !are_own) {
     blame_redefinitions(course, run);
     name_misconceptions(course, run);
+    note_miscompiles(course, request.sanitize, run);
   }
   if (!are_own) note_outcomes(course, request, states, run);
   if (request.keep_capsules && !request.is_preview) keep_capsules(course, request, run);

@@ -245,7 +245,8 @@ std::string failure_story(const Teller& teller, const TestResult& test) {
     text += (i == 0 ? "" : std::string(indent, ' ')) + teller.paint.strong(title[i]) + "\n";
   text += "\n";
   const std::size_t columns = std::max<std::size_t>(teller.columns - 2, 20);
-  for (const std::string& line : wrap(first_sentence(test), columns))
+  const std::string caution = test.caution.empty() ? "" : translated(test.caution) + "\n";
+  for (const std::string& line : wrap(caution + first_sentence(test), columns))
     text += "  " + line + "\n";
   const std::string steps = steps_block(teller, test);
   const std::string life = life_block(teller, test);

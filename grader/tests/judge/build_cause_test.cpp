@@ -110,6 +110,36 @@ TEST_CASE("An error of the compiler or the linker names the line of the learner'
   }
 }
 
+TEST_CASE("An error in a coroutine names the word that is missing") {
+  const std::string coroutines = R"(#include <coroutine>
+struct Reply { int size; };
+template <class T> struct Task {
+  struct promise_type {
+    Task get_return_object();
+    std::suspend_always initial_suspend();
+    std::suspend_always final_suspend() noexcept;
+    void return_value(T);
+    void unhandled_exception();
+  };
+  bool await_ready();
+  void await_suspend(std::coroutine_handle<>);
+  T await_resume();
+};
+Task<Reply> ask();
+)";
+  const auto advice_on = [&](const std::string& function) {
+    const std::string text = coroutines + function + "\nnamespace patina";
+    const std::string message = SlippedCourse("namespace patina", text).build().message;
+    return message.substr(std::min(message.find("What to do"), message.size()));
+  };
+  CHECK(
+      has(advice_on("Task<Reply> f() {\nReply r = co_await ask();\nreturn r; }"), "co_return in"));
+  CHECK(has(advice_on("Task<int> f() {\nco_return ask().size; }"), "co_await before"));
+  CHECK(has(advice_on("Task<int> f() {\nReply r = ask();\nco_return 1; }"), "co_await before"));
+  CHECK(has(advice_on("int f() {\nco_await ask();\nco_return 1; }"), "return a Task"));
+  CHECK(advice_on("Task<int> f() {\nco_return (co_await ask()).length; }").empty());
+}
+
 TEST_CASE("Code beside a stub is the learner's unless the starter has it too") {
   const auto is_noticed = [](const std::string& right, const std::string& wrong, unsigned line) {
     const SlippedCourse slipped(right, wrong);
