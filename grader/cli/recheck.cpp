@@ -15,8 +15,8 @@ namespace grader {
 namespace {
 
 void run_with_assertions(const Context& context, const Course& course, const Request& request,
-                         const RunResult& run) {
-  fmt::print(stderr, "{}\n", say("recheck.begins"));
+                         const RunResult& run, const std::string& way_out = "") {
+  fmt::print(stderr, "{}{}\n", say("recheck.begins"), way_out.empty() ? "" : "\n" + way_out);
   const std::optional<RunResult> found =
       find_undefined(course, request, run, Recheck::library_assertions, progress_line(context));
   clear_progress();
@@ -42,9 +42,10 @@ void recheck_after_report(const Context& context, const Course& course, Request 
   if (has_passed) return offer_rechecks(course, request);
   const TestResult* const shown = most_direct_failure(run);
   if (shown == nullptr || shown->verdict != Verdict::wrong) return;
+  if (shown->failure && shown->failure->is_assertion) return;
   request.tests = {course.test(shown->id)};
-  if (request.tests.front()->flavour != Flavour::compile)
-    run_with_assertions(context, course, request, run);
+  if (request.tests.front()->flavour == Flavour::compile) return;
+  run_with_assertions(context, course, request, run, say("recheck.skip"));
 }
 
 }  // namespace grader

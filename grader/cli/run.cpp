@@ -41,6 +41,7 @@ struct RunOptions {
   int time_limit_s = 0;
   bool public_only = false;
   bool verbose = false;
+  bool lists_all = false;
   bool is_checked = false;
   bool reveals = false;
   Format format = Format::text;
@@ -85,8 +86,10 @@ bool can_judge(Context& context, Mode mode) {
 
 void report_run(Context& context, const RunOptions& options, const RunResult& result) {
   const bool is_shown = options.out.empty() && context.is_terminal();
-  const ReportOptions style{context.use_color() && options.out.empty(), options.verbose,
-                            context.columns(), !is_shown};
+  ReportOptions style{context.use_color() && options.out.empty(), options.verbose,
+                      context.columns(), !is_shown};
+  style.screen_rows = context.rows();
+  style.lists_all = options.lists_all;
   deliver(write_report(options.format, result, context.course(), style), options.out);
   context.exit_code = result.exit;
 }
@@ -216,6 +219,7 @@ void add_run(Arguments& arguments, Context& context) {
   add_choice(verb, "--mode", options->mode, judging_modes, "run.mode");
   verb.flag("--public-only", options->public_only, say("run.public-only"))
       .flag("--verbose,-v", options->verbose, say("run.verbose"))
+      .flag("--list", options->lists_all, say("run.list"))
       .flag("--checked", options->is_checked, say("checked.option"))
       .flag("--reveal", options->reveals, say("teacher.reveal"))
       .option("--seed", options->request.seed, say("run.seed"))

@@ -25,6 +25,7 @@ std::string relative_to(const fs::path& root, const std::string& compiled) {
 
 StoryFailure read_failure(const Json& record, const std::string& kind, const fs::path& root) {
   StoryFailure read{kind, record.value("rule", ""), {}};
+  read.failure.is_assertion = kind == "assert";
   read.failure.failing_step = record.value("step", 0);
   std::string& sentence = read.failure.sentence = with_own_paths(record.value("text", ""), root);
   // It may name a line, as a RefCell's does: without the way out of the build's folder.

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The learner's report: the first failure in full, the rest folded, then what it all amounts to.
+// The learner's report: the first failure in full, the rest folded, and what it all amounts to. In
+// a terminal that failure comes just before the score, so that it stays on screen.
 #include <grader/course/catalogue.hpp>
 #include <grader/course/starters/edited_file.hpp>
 #include <grader/course/starters/own_tests.hpp>
@@ -28,6 +29,7 @@ namespace {
 
 constexpr std::size_t no_wrapping = 100000;
 constexpr std::size_t todo_indent = 8;
+constexpr std::size_t other_failures_max = 5;
 
 using Tests = std::vector<const TestResult*>;
 
@@ -54,10 +56,31 @@ bool has_same_place(const TestResult& one, const TestResult& other) {
          one.failure->line == other.failure->line;
 }
 
+bool ends_with_failure(const ReportOptions& options) {
+  return !options.is_plain && !options.verbose;
+}
+
+// What does not fit above `end` is left to the report of that test alone.
+std::string last_failure(const Teller& teller, const std::string& end) {
+  const TestResult* const first = most_direct_failure(teller.run);
+  if (first == nullptr || !ends_with_failure(teller.options)) return "";
+  const std::string whole = failure_story(teller, *first) + "\n";
+  const auto rows_of = [](const std::string& text) { return std::ranges::count(text, '\n'); };
+  constexpr int spare_rows = 4;  // the prompt's, and those of a search for undefined behaviour
+  const auto room = teller.options.screen_rows - rows_of(end) - spare_rows;
+  const bool may_be_cut = tests_of(teller.run).size() > 1 && first->visibility == Visibility::open;
+  if (!may_be_cut || teller.options.screen_rows == 0 || rows_of(whole) <= room) return whole;
+  const std::string command = commands_for(teller, *first).front().command;
+  ReportOptions cut = teller.options;
+  cut.rows = std::max(static_cast<int>(room) - 2, 12);
+  const Teller brief{teller.run, teller.course, cut, teller.paint, teller.columns};
+  return failure_story(brief, *first) + "  " + say("report.whole", command) + "\n\n";
+}
+
 std::string red_part(const Teller& teller, const Tests& red) {
   const TestResult* const first = most_direct_failure(teller.run);
   if (first == nullptr) return "";
-  std::string text = failure_story(teller, *first) + "\n";
+  std::string text = ends_with_failure(teller.options) ? "" : failure_story(teller, *first) + "\n";
   Tests others;
   std::size_t same_build = 0;  // one error in a file stops all programs that include it
   for (const TestResult* test : red) {
@@ -73,11 +96,15 @@ std::string red_part(const Teller& teller, const Tests& red) {
     for (const TestResult* test : others) text += failure_story(teller, *test) + "\n";
     return text;
   }
-  if (teller.options.is_plain) return text;  // the list of all tests follows
+  if (teller.options.is_plain || teller.options.lists_all) return text;  // all tests follow
   if (same_build > 0) text += say("report.same-build", same_build) + "\n\n";
   if (others.empty()) return text;
   text += teller.paint.strong(say("report.also-failing", others.size())) + "\n";
-  return text + lines_for(teller, others) + "\n";
+  const std::size_t all = others.size();
+  others.resize(std::min(all, other_failures_max));
+  text += lines_for(teller, others);
+  if (all > others.size()) text += "  " + say("report.more-failing", all - others.size()) + "\n";
+  return text + "\n";
 }
 
 std::string receipt_part(const Teller& teller) {
@@ -242,16 +269,18 @@ std::string text_report(const RunResult& run, const Course& course, const Report
   text += fault_part(teller, faults);
   const bool is_all_there = clean.receipt.missing.empty() && clean.receipt.notes.empty();
   text += todo_part(teller, red.empty() && faults.empty() && is_all_there);
-  if (options.is_plain || options.verbose) text += lines_for(teller, tests_of(clean)) + "\n";
+  if (options.is_plain || options.verbose || options.lists_all)
+    text += lines_for(teller, tests_of(clean)) + "\n";
   text += printed_part(teller) + debrief_part(teller);
-  if (!options.has_totals) return without_workflow_commands(text + lab_lines(teller));
-  text += task_table(teller) + "\n";
-  text += lab_lines(teller);
-  for (const std::string& line : lines_of(campaigns_line(clean, options.verbose)))
-    for (const std::string& part : wrap(line, teller.columns)) text += part + "\n";
-  for (const std::string& line : wrap(race_advice(clean, course), teller.columns))
-    if (!line.empty()) text += line + "\n";
-  return without_workflow_commands(text);
+  std::string end = lab_lines(teller);
+  if (options.has_totals) {
+    text += task_table(teller) + "\n";
+    for (const std::string& line : lines_of(campaigns_line(clean, options.verbose)))
+      for (const std::string& part : wrap(line, teller.columns)) end += part + "\n";
+    for (const std::string& line : wrap(race_advice(clean, course), teller.columns))
+      if (!line.empty()) end += line + "\n";
+  }
+  return without_workflow_commands(text + last_failure(teller, end) + end);
 }
 
 }  // namespace grader

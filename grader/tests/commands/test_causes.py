@@ -42,6 +42,12 @@ def test_run_names_the_line_below_its_unchanged_report(course, grade, rechecks):
         assert "optional or a bad index" not in done.stderr and "Undefined" not in done.stdout
 
 
+def test_run_searches_no_further_after_an_assertion(course, grade, rechecks):
+    slip(course, "1a", "box.hpp", MAKE, r'PATINA_ASSERT(false, "planted"); \g<0>')
+    done = grade("run", "1a.01", course=course, status=1)
+    assert "planted" in done.stdout and "Looking for" not in done.stderr
+
+
 def test_watch_shows_the_verdict_first_and_then_the_line(course, rechecks):
     place = slip(course, "1a", "box.hpp", MAKE, rf"{READ_EMPTY} throw 1; \g<0>")
     with Watching(course, "1a.01") as watch:

@@ -86,6 +86,15 @@ TEST_CASE("text: plain output has one line for every test, and none is cut") {
       has(text, "WRONG            A use after a move asserts, and blames the line of the move\n"));
 }
 
+TEST_CASE("text: a terminal's report ends with the first failure and the score, on one screen") {
+  ReportOptions options = terminal();
+  options.screen_rows = 30;
+  const std::string text = tell(failing_run(), options);
+  const std::string end = text.substr(text.find("FAIL 1a.02 WRONG"));
+  CHECK(count(end, "\n") < 30);
+  CHECK((has(end, "The whole report: ./grade run 1a.02") && has(end, "01 Ownership  13.33/80")));
+}
+
 TEST_CASE("text: no line of a terminal's report is wider than the terminal") {
   for (const int columns : {60, 80, 120}) {
     std::istringstream lines(tell(untouched_run(), terminal(columns)));

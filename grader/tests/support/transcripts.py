@@ -37,7 +37,7 @@ def without_counts(line):
         line = re.sub(rf"{NUMBER}/{NUMBER}", lambda ratio: f"{share(ratio)}/{ratio[2]}", line)
     line = re.sub(rf"{NUMBER} of (?:the )?{NUMBER}(?= tests| points)", share, line)
     line = re.sub(rf"{NUMBER}(?= (more )?tests| points, of tests| in all$)", "N", line)
-    line = re.sub(r"(\(of |Also failing \(|/tests/\S+:)\d+", r"\1N", line)
+    line = re.sub(r"(\(of |Other failing tests \(|/tests/\S+:)\d+", r"\1N", line)
     return re.sub(r"\| +\d+ \|", "| N |", line)  # the margin of a compiler's excerpt
 
 
