@@ -6,6 +6,7 @@
 #include <grader/course/text.hpp>
 #include <grader/engine/build/build.hpp>
 #include <grader/engine/judge/miscompiles.hpp>
+#include <grader/report/tally.hpp>
 
 #include <algorithm>
 
