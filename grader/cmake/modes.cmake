@@ -35,6 +35,17 @@ function(patina_compile_quickly target)
   endif()
 endfunction()
 
+# The modes that judge have the defaults of Debian's GCC 12, so that a verdict is the same everywhere (decision 0065).
+# The grader and the database keep whatever hardening the system adds.
+if(PATINA_MODE MATCHES "^(plain|asan|tsan)$")
+  # From GCC 15 on, the library has its assertions at -O0. Ubuntu, Arch and Gentoo check buffers and stack frames.
+  add_compile_options(-U_GLIBCXX_ASSERTIONS -D_GLIBCXX_NO_ASSERTIONS -U_FORTIFY_SOURCE -fno-stack-protector
+                      -fno-stack-clash-protection)
+  patina_add_since_gcc(13 -fno-unreachable-traps)
+  # Tests count allocations in their own operator new, and `= {0}` has to clear a whole union.
+  patina_add_since_gcc(15 -fno-assume-sane-operators-new-delete -fzero-init-padding-bits=unions)
+endif()
+
 add_library(patina_mode INTERFACE)  # linked by every judged program, never by the runner or grader
 if(PATINA_MODE STREQUAL "grader")
   # Its time goes to compilers and tests. Its own tests run for seconds and are compiled for minutes.

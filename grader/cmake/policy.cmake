@@ -27,6 +27,9 @@ add_compile_options($<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=655360>)
 # A verdict must not depend on the processor. By default, arm64 has an unsigned char, and fuses a * b + c.
 add_compile_options(-fsigned-char -ffp-contract=off)
 
+# GCC 16 draws the notes of an error as a tree without the word "note", which a report would not find.
+patina_add_since_gcc(16 -fno-diagnostics-show-nesting)
+
 # GCC takes a .cpp file in a joined unit for a header, and warns of file-local types in its classes and coroutines.
 add_library(patina_warnings INTERFACE)
 target_compile_options(patina_warnings INTERFACE

@@ -78,6 +78,11 @@ def test_judge_mode_finds_the_compiler(as_user):
     assert {test["verdict"] for test in results(report)} - {"SKIPPED"} == {"PASS"}
 
 
+def test_no_default_of_this_compiler_changes_a_verdict(as_user):
+    as_user("sh", "-c", 'conda=$PWD/build/.conda; PATH=$conda/bin:$PATH CXX=$conda/bin/g++ '
+                        'sh grader/tests/pytest.sh machines/test_compiler_defaults.py')
+
+
 def test_the_explorer_runs_unchanged_code(as_user):
     if os.uname().machine != "x86_64":
         pytest.skip("the explorer runs std::thread only on x86-64")

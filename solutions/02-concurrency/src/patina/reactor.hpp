@@ -77,7 +77,7 @@ class EpollReactor final : public Driver {
     // BEGIN SOLUTION(2l)
     // STUB: not_implemented("2l", "make the eventfd readable");
     const std::uint64_t one = 1;
-    static_cast<void>(::write(bell_.get(), &one, sizeof one));
+    [[maybe_unused]] const auto written = ::write(bell_.get(), &one, sizeof one);
     // END SOLUTION
   }
 
@@ -287,7 +287,7 @@ inline void EpollReactor::take_events(int timeout_ms) {
     const epoll_event& event = events[static_cast<std::size_t>(i)];
     if (event.data.u64 == bell_token) {
       std::uint64_t rings = 0;
-      static_cast<void>(::read(bell_.get(), &rings, sizeof rings));
+      [[maybe_unused]] const auto taken = ::read(bell_.get(), &rings, sizeof rings);
       continue;
     }
     // An earlier wake in this loop may have destroyed the source. (Mutant 2l-known-by-number.)
