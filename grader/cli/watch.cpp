@@ -163,6 +163,7 @@ class WatchLoop {
 
   void preview() {
     screen_.show_checking();
+    preview_began_ = std::filesystem::file_time_type::clock::now();
     Request request;
     request.tests = {&screen_.test_on_screen()};
     request.is_preview = true;
@@ -183,10 +184,17 @@ class WatchLoop {
     screen_.show_run(std::move(run), std::move(notice));
   }
 
-  void recheck(Recheck check) {
+  // One compiler leaves the machine to the learner.
+  Request idle_request(std::vector<const Test*> tests) const {
     Request request;
-    request.tests = screen_.tests_to_recheck();
+    request.tests = std::move(tests);
     request.jobs = 1;
+    request.kept_since = preview_began_;
+    return request;
+  }
+
+  void recheck(Recheck check) {
+    const Request request = idle_request(screen_.tests_to_recheck());
     if (request.tests.empty() || !is_recheck_wanted()) return;
     std::optional<RunResult> found;
     {
@@ -201,7 +209,7 @@ class WatchLoop {
       screen_.note_rechecked();
   }
 
-  // What the next save needs, or what `n` needs. One compiler leaves the machine to the learner.
+  // What the next save needs, or what `n` needs.
   void build_next() {
     const Task* const task = screen_.task_ahead();
     const auto tests = task != nullptr ? course_.tests_of(*task) : std::vector<const Test*>();
@@ -216,10 +224,8 @@ class WatchLoop {
   }
 
   void build_tests_ahead(std::vector<const Test*> tests, bool is_preview) const {
-    Request request;
-    request.tests = std::move(tests);
+    Request request = idle_request(std::move(tests));
     request.is_preview = is_preview;
-    request.jobs = 1;
     build_ahead(course_, request);
   }
 
@@ -228,6 +234,7 @@ class WatchLoop {
   const bool wants_polling_;
   WatchScreen screen_;
   FileWatch files_;
+  std::filesystem::file_time_type preview_began_;
   Step due_ = Step::preview;
   std::deque<WatchEvent> events_;
   std::vector<std::filesystem::path> saved_;  // since the last preview

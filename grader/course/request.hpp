@@ -54,6 +54,8 @@ struct Request {
   std::string refusal;              // judge mode: why the submission was not taken in
   std::set<std::string> own_tasks;  // with base solutions: these tasks' files are the learner's
   std::vector<std::filesystem::path> saved;  // of a preview: the files that have changed
+  // Of a build in idle time: when the last preview began. What the plain mode has used since stays.
+  std::filesystem::file_time_type kept_since = std::filesystem::file_time_type::max();
 };
 
 // Told what is going on, from one thread: a stage ("configure", "build", "run"), how far, of how

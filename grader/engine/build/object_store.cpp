@@ -120,6 +120,7 @@ ObjectStore::ObjectStore(fs::path folder, const TestBuild& options)
       shared_(folder_ / "store"),
       own_(options.variant.empty() ? shared_ : options.variant.parent_path() / "store"),
       sandbox_(options.sandbox),
+      kept_since_(options.kept_since),
       is_preview_(options.is_preview),
       has_short_cuts_(!options.short_cuts.test.empty()) {}
 
@@ -148,6 +149,10 @@ fs::path ObjectStore::header_of(const Prelude& prelude) const {
     store_entry(bench / "prelude.hpp", header);
   }
   return header;
+}
+
+bool ObjectStore::mark_precompiled_used(const Prelude* prelude) const {
+  return prelude != nullptr && mark_used(shared_ / "preludes" / (prelude->key + ".hpp.gch"));
 }
 
 // If it fails, so do the units that include it, and they tell why.
@@ -182,9 +187,9 @@ CompileCommand ObjectStore::command_for(const Unit& unit) const {
     return command;
   }
   const std::string task = unit.task == nullptr ? "" : header_of(*unit.task).string();
-  if (task.empty() || !mark_used(task + ".gch")) {
+  if (!mark_precompiled_used(unit.task)) {
     const std::string base = header_of(*unit.base).string();
-    mark_used(base + ".gch");
+    mark_precompiled_used(unit.base);
     command.arguments.insert(command.arguments.end(), {"-include", base});
   }
   if (!task.empty()) command.arguments.insert(command.arguments.end(), {"-include", task});
@@ -195,6 +200,8 @@ Artifact ObjectStore::compile(const Unit& unit) const {
   fs::path entry = entry_of(unit);
   const std::lock_guard lock(mutex_of_entry(entry));
   mark_used(warnings_file(entry));
+  // Even if the object is there, the next edit needs its precompiled header.
+  if (unit.sees_task && !mark_precompiled_used(unit.task)) mark_precompiled_used(unit.base);
   if (mark_used(entry)) return {true, entry, ""};
   const Workbench bench(shared_);
   const CompileCommand command = command_for(unit);

@@ -12,8 +12,8 @@
 //   store.check_syntax(unit, text)   what the compiler says of `text`, after the unit's prelude
 //   store.link(name, recipe, ..)     a program, or the linker's complaint
 //   store.command_for(unit)          the unit's command, without its file and its output
-//   store.trim(began)                removes what was used longest ago, down to the budget, but
-//                                    nothing that was used since the build began
+//   store.trim(began)                removes what any mode used longest ago, down to the budget,
+//                                    but nothing that was used since the build began
 //
 // Invariants: an object is stored only if the compiler read the files of the unit's closure and no
 // others, and if these are still as they were read. An entry appears whole, by a rename. A joined
@@ -70,6 +70,7 @@ class ObjectStore {
   os::Completed run(const std::vector<std::string>& arguments,
                     os::Stop stopped_with = os::Stop::nothing) const;
   void trim_precompiled() const;
+  bool mark_precompiled_used(const Prelude* prelude) const;
   std::filesystem::path entry_of(const Unit& unit) const;
   std::filesystem::path header_of(const Prelude& prelude) const;
 
@@ -77,6 +78,7 @@ class ObjectStore {
   std::filesystem::path shared_;
   std::filesystem::path own_;  // for what only one variant needs; otherwise the same as shared_
   Sandbox sandbox_;
+  std::filesystem::file_time_type kept_since_;
   bool is_preview_;
   bool has_short_cuts_;
   mutable std::atomic<bool> has_grown_ = false;

@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// How much of the disk the object store may take: the parts of ObjectStore that remove the least
-// recently used entries.
-#include <grader/course/text.hpp>
+// How much of the disk the object stores of all build modes may take together: the parts of
+// ObjectStore that remove the least recently used entries.
 #include <grader/engine/build/object_store.hpp>
+#include <grader/engine/os/file_lock.hpp>
 
 #include <algorithm>
 #include <chrono>
+#include <list>
+#include <tuple>
 #include <utility>
 
 namespace grader {
@@ -23,44 +25,72 @@ struct StoredEntry {
   fs::path path;
   fs::file_time_type used;
   std::uintmax_t bytes = 0;
+  bool is_kept = false;  // whatever the budget says
 };
 
-std::vector<StoredEntry> newest_first(const std::vector<fs::path>& files) {
-  std::vector<StoredEntry> entries;
-  for (const fs::path& file : files) {
-    std::error_code gone;
-    StoredEntry entry{file, fs::last_write_time(file, gone), fs::file_size(file, gone)};
+void add_entries(const fs::path& folder, fs::file_time_type kept_since,
+                 std::vector<StoredEntry>& entries) {
+  std::error_code gone;  // another mode's build may remove a folder while this one reads it
+  for (fs::recursive_directory_iterator file(folder, gone), end; file != end;
+       file.increment(gone)) {
+    StoredEntry entry{file->path(), file->last_write_time(gone), file->file_size(gone)};
+    entry.is_kept = entry.used >= kept_since;
     if (!gone) entries.push_back(std::move(entry));
   }
-  std::sort(entries.begin(), entries.end(), [](auto& a, auto& b) { return a.used > b.used; });
-  return entries;
+}
+
+// What is kept has the first claim on the budget, and the newest of the others get the rest.
+std::vector<fs::path> beyond_budget(std::vector<StoredEntry> entries, std::uintmax_t bytes_max) {
+  std::sort(entries.begin(), entries.end(), [](const auto& a, const auto& b) {
+    return std::tie(a.is_kept, a.used) > std::tie(b.is_kept, b.used);
+  });
+  std::vector<fs::path> surplus;
+  std::uintmax_t bytes = 0;
+  for (const StoredEntry& entry : entries) {
+    bytes += entry.bytes;
+    if (bytes > bytes_max && !entry.is_kept) surplus.push_back(entry.path);
+  }
+  return surplus;
+}
+
+// The build folders beside `folder`, each with the time from which its entries are kept. Previews
+// are built in the plain mode.
+std::map<fs::path, fs::file_time_type> modes_beside(const fs::path& folder,
+                                                    fs::file_time_type kept_since) {
+  const fs::path build = folder.parent_path();
+  return {{build / build_folder(Sanitize::none), kept_since},
+          {build / build_folder(Sanitize::asan), fs::file_time_type::max()},
+          {build / build_folder(Sanitize::tsan), fs::file_time_type::max()}};
 }
 
 }  // namespace
 
 // A compiler that misses a precompiled header reads the header itself, so any may go at any time.
 void ObjectStore::trim_precompiled() const {
-  std::vector<fs::path> files = files_under(shared_ / "preludes");
-  std::erase_if(files, [](const fs::path& file) { return file.extension() != ".gch"; });
-  std::uintmax_t bytes = 0;
-  for (const StoredEntry& entry : newest_first(files)) {
-    bytes += entry.bytes;
-    std::error_code gone;
-    if (bytes > precompiled_bytes_max) fs::remove(entry.path, gone);
-  }
+  std::vector<StoredEntry> entries;
+  for (const auto& [mode, kept_since] : modes_beside(folder_, kept_since_))
+    add_entries(mode / "store/preludes", kept_since, entries);
+  std::erase_if(entries, [](const StoredEntry& entry) { return entry.path.extension() != ".gch"; });
+  std::error_code gone;
+  for (const fs::path& file : beyond_budget(std::move(entries), precompiled_bytes_max))
+    fs::remove(file, gone);
 }
 
+// A mode in which another grader is building is left out. That grader trims when it is done.
 void ObjectStore::trim(fs::file_time_type began) const {
-  std::vector<fs::path> files = files_under(shared_ / "objects");
-  for (fs::path& program : files_under(shared_ / "programs")) files.push_back(std::move(program));
-  const auto recently = began - recent_use;
-  std::uintmax_t bytes = 0;
-  for (const StoredEntry& entry : newest_first(files)) {
-    bytes += entry.bytes;
-    if (bytes <= stored_bytes_max || entry.used > recently) continue;
-    std::error_code kept;
-    fs::remove(entry.path, kept);
-    fs::remove(entry.path.parent_path(), kept);  // a program's own folder
+  trim_precompiled();
+  std::list<FileLock> locks;
+  std::vector<StoredEntry> entries;
+  for (const auto& [mode, kept_since] : modes_beside(folder_, kept_since_)) {
+    if (mode != folder_ && !locks.emplace_back(mode / "grader.lock", std::try_to_lock).is_held())
+      continue;
+    for (const char* const kind : {"store/objects", "store/programs"})
+      add_entries(mode / kind, std::min(kept_since, began - recent_use), entries);
+  }
+  std::error_code kept;
+  for (const fs::path& file : beyond_budget(std::move(entries), stored_bytes_max)) {
+    fs::remove(file, kept);
+    fs::remove(file.parent_path(), kept);  // a program's own folder
   }
 }
 

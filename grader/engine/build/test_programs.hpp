@@ -44,6 +44,7 @@ struct TestBuild {
   FileStates* given_files = nullptr;
   // What is used after this stays in the store, also through a second build with these options.
   std::filesystem::file_time_type began = std::filesystem::file_time_type::clock::now();
+  std::filesystem::file_time_type kept_since = std::filesystem::file_time_type::max();  // Request's
 };
 
 struct WantedTest {

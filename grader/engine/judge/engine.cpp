@@ -143,6 +143,7 @@ BuildResult build_for(const Course& course, const Request& request, std::deque<P
   options.jobs = job_count(request);
   options.wants_variables = request.wants_variables;
   options.checks_library = request.checks_library;
+  options.kept_since = request.kept_since;
   options.is_repeated = request.is_being_edited && request.tree == Tree::labs &&
                         request.tests.front()->task == request.tests.back()->task;
   if (request.is_untrusted) return build_enclosed(course, options, programs, progress);

@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include <cerrno>
+#include <utility>
 
 namespace grader {
 
@@ -22,6 +23,11 @@ FileLock::FileLock(const std::filesystem::path& path)
     ::close(fd_);
     throw os::Interrupted();
   }
+}
+
+FileLock::FileLock(const std::filesystem::path& path, std::try_to_lock_t)
+    : fd_(::open(path.c_str(), O_CREAT | O_RDONLY | O_CLOEXEC, 0644)) {
+  if (fd_ >= 0 && ::flock(fd_, LOCK_EX | LOCK_NB) != 0) ::close(std::exchange(fd_, -1));
 }
 
 FileLock::~FileLock() {
