@@ -34,7 +34,7 @@ USER learner
 WORKDIR /course
 CMD ["bash"]
 
-# Debian has no micromamba. With it, grader/tests/linters.sh gets the linters of ./test when the container is created.
+# Debian has no micromamba. With it, ./test can offer a contributor the linters, which a learner does not need.
 FROM course AS dev-container
 COPY --from=docker.io/mambaorg/micromamba:2 /bin/micromamba /usr/local/bin/micromamba
 ENV PATH=$PATH:/home/learner/.cache/patina/linters/bin

@@ -55,6 +55,7 @@ jobs:
           fetch-depth: 0
       - run: npm install --global @devcontainers/cli
       - run: devcontainer up --workspace-folder .
+      - run: devcontainer exec --workspace-folder . sh grader/tests/linters.sh install
       - run: devcontainer exec --workspace-folder . ./test
       - name: No linter is skipped
         run: |

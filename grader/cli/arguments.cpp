@@ -124,6 +124,11 @@ Verb& Verb::option(const char* names, int& value, const std::string& about, bool
   return *this;
 }
 
+Verb& Verb::path(const char* names, std::string& value, const std::string& about) {
+  app_->add_option(names, value, about)->option_text(say("arguments.path"));
+  return *this;
+}
+
 Verb& Verb::flag(const char* names, bool& value, const std::string& about) {
   app_->add_flag(names, value, about);
   return *this;

@@ -46,6 +46,8 @@ class Verb {
   Verb& option(const char* names, std::string& value, const std::string& about);
   Verb& option(const char* names, std::uint64_t& value, const std::string& about);
   Verb& option(const char* names, int& value, const std::string& about, bool is_positive = true);
+  // An option that names a file or a folder, which container_arguments.sh has to mount.
+  Verb& path(const char* names, std::string& value, const std::string& about);
   Verb& flag(const char* names, bool& value, const std::string& about);
   // One of `words`; anything else is a usage error that lists them.
   Verb& choice(const char* names, const std::vector<std::string>& words,

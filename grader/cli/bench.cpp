@@ -120,7 +120,7 @@ void add_bench(Arguments& arguments, Context& context) {
       .flag("--first", options->is_first, say("waits.first"))
       .choice("--format", {"text", "json"},
               [options](const std::string& word) { options->format = word; }, say("run.format"))
-      .option("--out,-o", options->out, say("run.out"))
+      .path("--out,-o", options->out, say("run.out"))
       .action([&context, options] { run_bench(context, *options); });
 }
 

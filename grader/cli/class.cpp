@@ -157,14 +157,14 @@ void add_class(Arguments& arguments, Context& context) {
       .operand("folder", options->folder, say("class.folder"), "FOLDER", true)
       .option("--lab", options->term.what, say("class.lab"))
       .option("--assignment", options->assignment, say("teacher.assignment"))
-      .option("--out,-o", options->out, say("class.out"))
+      .path("--out,-o", options->out, say("class.out"))
       .flag("--publish", options->term.publishes_all, say("class.publish"))
       .option("--publish-only", options->term.publish_only, say("class.publish-only"))
       .choice(
           "--written-points", {"scale", "keep"},
           [options](const std::string& word) { options->term.written_points = word; },
           say("class.written-points"))
-      .option("--merge", options->term.merge, say("class.merge"))
+      .path("--merge", options->term.merge, say("class.merge"))
       .option("--again", options->term.again, say("class.again"))
       .option("--drop", options->term.drop, say("class.drop"))
       .option("--encoding", options->term.encoding, say("class.encoding"))
@@ -173,8 +173,8 @@ void add_class(Arguments& arguments, Context& context) {
           "--for", {"canvas", "moodle", "blackboard"},
           [options](const std::string& word) { options->term.platform = word; }, say("class.for"))
       .option("--column", options->term.column, say("class.column"))
-      .option("--worksheet", options->term.worksheet, say("class.worksheet"))
-      .option("--roster", options->term.roster, say("class.roster"))
+      .path("--worksheet", options->term.worksheet, say("class.worksheet"))
+      .path("--roster", options->term.roster, say("class.roster"))
       .option("--due", options->term.due, say("class.due"))
       .option("--reviewed", options->term.reviewed, say("class.reviewed"))
       .flag("--public-only", options->public_only, say("run.public-only"))

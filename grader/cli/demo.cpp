@@ -67,7 +67,7 @@ void add_demo(Arguments& arguments, Context& context) {
       .operand("script", options->script, say("demo.script"), "[SCRIPT]")
       .flag("--zones", options->has_zones, say("demo.zones"))
       .flag("--build-only", options->is_build_only, say("demo.build-only"))
-      .option("--keep", options->keep, say("demo.keep"));
+      .path("--keep", options->keep, say("demo.keep"));
   add_tree_choice(verb, options->tree);
   add_base_choice(verb, options->base);
   verb.action([&context, options] { demo(context, *options); });

@@ -89,7 +89,7 @@ void add_package(Arguments& arguments, Context& context) {
       .option("--assignment", options->assignment, say("teacher.assignment"))
       .option("--tasks", options->tasks, say("package.tasks"))
       .option("--minutes", options->minutes, say("package.minutes"))
-      .option("--out,-o", options->out, say("package.out"))
+      .path("--out,-o", options->out, say("package.out"))
       .example(say("package.example"))
       .action([&context, options] { package(context, *options); });
 }

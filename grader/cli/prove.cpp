@@ -121,11 +121,11 @@ void add_prove(Arguments& arguments, Context& context) {
       .flag("--alternates", options->is_for_alternates, say("prove.alternates-only"))
       .option("--seeds", options->seeds, say("prove.more-seeds"), true)
       .option("--sample", options->sample, say("prove.sample"))
-      .option("--trial", options->trial, say("prove.trial"))
+      .path("--trial", options->trial, say("prove.trial"))
       .choice(
           "--format", {"text", "json"},
           [options](const std::string& word) { options->format = word; }, say("run.format"))
-      .option("--out,-o", options->out, say("run.out"))
+      .path("--out,-o", options->out, say("run.out"))
       .option("--jobs,-j", options->jobs, say("run.jobs"))
       .action([&context, options] { prove_all(context, *options); });
 }

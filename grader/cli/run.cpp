@@ -222,8 +222,8 @@ void add_run(Arguments& arguments, Context& context) {
       .option("--seeds", options->request.seeds, say("run.seeds"))
       .option("--jobs,-j", options->request.jobs, say("run.jobs"))
       .option("--timeout", options->request.timeout_s, say("run.timeout"))
-      .option("--out,-o", options->out, say("run.out"))
-      .option("--submission", options->submission, say("run.submission"))
+      .path("--out,-o", options->out, say("run.out"))
+      .path("--submission", options->submission, say("run.submission"))
       .option("--time-limit", options->time_limit_s, say("run.time-limit"))
       .action([&context, options] { run(context, *options); });
 }

@@ -149,7 +149,7 @@ void add_submit(Arguments& arguments, Context& context) {
   const auto options = std::make_shared<SubmitOptions>();
   arguments.verb("submit", say("submit.about"))
       .operand("what", options->what, say("submit.what"), "LAB", true)
-      .option("--out,-o", options->out, say("submit.out"))
+      .path("--out,-o", options->out, say("submit.out"))
       .option("--jobs,-j", options->jobs, say("run.jobs"))
       .example(say("submit.example"))
       .action([&context, options] { submit(context, *options); });

@@ -65,7 +65,7 @@ Verb declare_step(Arguments& arguments, const std::string& name, StepWords& word
   add_base_choice(verb, words.request.base);
   return verb.option("--seed", words.request.seed, say("run.seed"))
       .option("--port", words.port, say("workshop.live-port"), false)
-      .option("--export", words.export_folder, say("step.export"));
+      .path("--export", words.export_folder, say("step.export"));
 }
 
 void add_step(Arguments& arguments, Context& context) {

@@ -103,7 +103,7 @@ add_options --rm --init "--volume=$(native_path "$root"):/course" "--volume=$(na
 choose_user
 plain_options=$options
 add_options "--env=PATINA_HOST_ROOT=$(native_path "$root")" --env=CCACHE_DIR=/course/build/ccache \
-            --env=NO_COLOR --env=PATINA_LANG --env=PATINA_RECHECK
+            --env=CCACHE_MAXSIZE=500M --env=NO_COLOR --env=PATINA_LANG --env=PATINA_RECHECK
 # shellcheck source=grader/cmake/container_arguments.sh
 . "$root/grader/cmake/container_arguments.sh"
 for word; do

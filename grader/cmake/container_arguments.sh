@@ -8,7 +8,7 @@
 #   add_options_of_command   after the last one
 
 : "${root:?}" "${engine:?}"
-verb='' flag='' port='' listen=0.0.0.0 is_live='' is_stepping='' is_export=''
+verb='' operands=0 flag='' port='' listen=0.0.0.0 is_live='' is_stepping='' is_export=''
 
 # Prints the container's name for a path in the course. A volume hides the laptop's build/ at /course/build.
 inside() {
@@ -62,36 +62,64 @@ share() {  # "alone", or "with-folder" if the command writes beside $value
   value=$path
 }
 
+# The grader reads 01, 1a and 1a.08 as a lab, a task and a test, even if a file has that name.
+share_if_file() {
+  case $value in 0[1-5] | [1-5][a-z] | [1-5][a-z].[0-9][0-9] | [1-5][a-z].h[0-9][0-9]) return 0 ;; esac
+  [ ! -e "$value" ] || share alone
+}
+
 take_operand() {
-  case $verb in
-    '') verb=$value ;;
-    class | handout) share with-folder ;;
-    demo | play | replay | reset | show | take-home | update) [ ! -e "$value" ] || share alone ;;
+  case $verb:$operands in
+    :*) verb=$value; return 0 ;;
+    class:* | handout:*) share with-folder ;;
+    demo:* | replay:* | take-home:* | update:*) [ ! -e "$value" ] || share alone ;;
+    play:0) ;;  # the lab; then come the program's name and its own words
+    play:1) case $value in live | step) is_live=yes ;; esac ;;
+    play:* | reset:* | show:*) share_if_file ;;
+  esac
+  operands=$((operands + 1))
+  [ "$verb" != replay ] || ! head -n 1 "$typed" 2>/dev/null | grep -q '"test": *"03-live"' || is_live=capsule
+}
+
+# Prints "path" or "text" if a value follows the option $1. A test compares these lists with the grader's help.
+kind_of_value() {
+  case $1 in
+    -o | --out | --export | --keep | --merge | --open | --program | --replay | --roster | --submission | --trial | \
+    --worksheet) echo path ;;
+    -j | --again | --assignment | --base | --color | --column | --course | --drop | --due | --encoding | --for | \
+    --format | --given | --jobs | --lab | --lang | --listen | --minutes | --mode | --name | --only | --pairs | --port | \
+    --publish-only | --reviewed | --sample | --sanitize | --seed | --seeds | --tasks | --through | --tick | \
+    --time-limit | --timeout | --tree | --withhold | --workshop | --written-points) echo text ;;
   esac
 }
 
-take_word() {
-  value=$word prefix=
-  case $word in
-    --*=*) flag=${word%%=*} prefix=${word%%=*}= value=${word#*=} ;;
-    -o?*) flag=-o prefix=-o value=${word#-o} ;;
-    --step) is_stepping=yes; return 0 ;;
-    -?*) flag=$word; return 0 ;;
-  esac
-  case "$verb $value" in "play live" | "play step") is_live=yes ;; esac
-  [ "$verb" != replay ] || ! head -n 1 "$value" 2>/dev/null | grep -q '"test": *"03-live"' || is_live=capsule
+take_value() {  # of the option $flag
   [ "$flag" != --export ] || is_export=yes
   case $flag in
     -o | --out | --export) if [ -d "$value" ]; then share alone; else share with-folder; fi ;;
-    --submission | --worksheet | --keep) share alone ;;
     --mode) [ "$value" != judge ] || allow_sandbox ;;
     --sanitize) [ "$value" = none ] || allow_debugging ;;
     --port) port=$value ;;
     --listen) [ "$verb" != room ] || listen=$value value=0.0.0.0 ;;
-    --base | --color | --column | --for | --given | -j | --jobs | --lab | --reviewed) ;;  # their values are no paths
-    --through | --tree | --workshop) ;;
-    *) take_operand ;;
+    *) case $verb:$(kind_of_value "$flag") in
+         *:path) share alone ;;
+         play:) share_if_file ;;  # an option of a lab's program
+       esac ;;
   esac
+}
+
+take_word() {
+  value=$word typed=$word prefix=
+  if [ -z "$flag" ]; then
+    case $word in
+      --*=*) flag=${word%%=*} prefix=${word%%=*}= value=${word#*=} ;;
+      -o?* | -vo?*) flag=-o prefix=${word%%o*}o value=${word#*o} ;;
+      -vo) flag=-o; return 0 ;;
+      --step) is_stepping=yes; return 0 ;;
+      -?*) [ -z "$(kind_of_value "$word")" ] || flag=$word; return 0 ;;
+    esac
+  fi
+  if [ -n "$flag" ]; then take_value; else take_operand; fi
   word=$prefix$value flag=
 }
 

@@ -49,7 +49,7 @@ int run_command(int count, char** words) {
       .option("--course", room.course_address, say("room.course"))
       .option("--listen", room.listen, say("room.listen"))
       .option("--port", room.port, say("room.port"), false)
-      .option("--program", room.program, say("join.program"))
+      .path("--program", room.program, say("join.program"))
       .option("--tick", room.tick_ms, say("room.tick"))
       .action([&] { code = host_room(load_course(root), room); });
   JoinOptions guest;
@@ -58,7 +58,7 @@ int run_command(int count, char** words) {
       .operand("code", guest.code, say("join.code"), "[CODE]")
       .option("--name", guest.name, say("join.name"))
       .flag("--node", guest.is_node, say("join.node"))
-      .option("--program", guest.program, say("join.program"))
+      .path("--program", guest.program, say("join.program"))
       .action([&] { code = join(load_course(root), guest); });
   arguments.verb("leave", say("leave.about")).action([&] { code = leave_room(root); });
   bool is_done = false;
@@ -74,16 +74,16 @@ int run_command(int count, char** words) {
   arguments.verb("deliver", "").action([&] { code = deliver(root); });
   LiveOptions live;
   arguments.verb("live", say("workshop.live-title"))
-      .option("--program", live.program, say("join.program"))
+      .path("--program", live.program, say("join.program"))
       .operand("task", live.task, say("workshop.live-task"), "[TASK]")
       .option("--seed", live.seed, say("workshop.live-seed"))
       .option("--port", live.port, say("workshop.live-port"), false)
-      .option("--open", live.open, say("workshop.live-open"))
-      .option("--replay", live.replay, say("workshop.live-replay"))
+      .path("--open", live.open, say("workshop.live-open"))
+      .path("--replay", live.replay, say("workshop.live-replay"))
       .action([&] { code = serve_live(load_course(root), live); });
   StepOptions step;
   arguments.verb("step", "")
-      .option("--program", step.program, "")
+      .path("--program", step.program, "")
       .option("--level", step.level, "")
       .option("--script", step.script, "")
       .option("--port", step.port, say("workshop.live-port"), false)

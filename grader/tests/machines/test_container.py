@@ -1,75 +1,25 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""./grade on a Mac and on Windows. PATH holds only stand-ins and a few POSIX tools, so no real engine is reached."""
+"""./grade on a Mac and on Windows."""
 
+import json
 import os
 import re
 import shutil
 import subprocess
+import termios
 
 import pytest
+from course_files import copy_into, write_script
+from laptop import ENGINE, check_only_paths_are_translated, new_mac
 
-ENGINE = r"""
-printf '%s\t' "${0##*/}" "$@" >>"$HOME/calls"; echo >>"$HOME/calls"
-[ "$MSYS_NO_PATHCONV" = 1 ] || exit 99
-case $1 in
-  info) echo "${INFO-}"; [ "${STOPPED-}" != "${0##*/}" ] ;;
-  image) cat "$HOME/image" ;;
-  build) echo building; [ -z "${OFFLINE-}" ] && echo "map[$5]" | tr = : >"$HOME/image" ;;
-  create) echo c0ffee ;;
-  *) echo report; [ -t 0 ] || cat; exit "${STATUS-0}" ;;
-esac
-"""
-
-
-class Laptop:
-    def __init__(self, home, run):
-        self.home, self.run, self.course = home, run, home / "my course"
-        self.env = {"PATH": str(home / "bin"), "HOME": str(home), "PATINA_ENGINE": ""}
-
-    def install(self, name, script):
-        program = self.home / "bin" / name
-        program.write_text(f"#!/bin/sh\n{script}\n")
-        program.chmod(0o755)
-
-    def grade(self, *words, env=(), cwd=None, **options):
-        return self.run(self.course / "grade", *words, env=self.env | dict(env), cwd=cwd or self.course, **options)
-
-    def calls(self, verb):
-        calls = [line.split("\t")[:-1] for line in (self.home / "calls").read_text().splitlines()]
-        return [call for call in calls if call[1] == verb]
-
-    def options(self, name, verb="run"):
-        return [word.split("=", 1)[1] for word in self.calls(verb)[-1] if word.startswith(f"--{name}=")]
-
-    def shared_folders(self, verb="run"):
-        """The course comes first, and then what the command names."""
-        return [one for one in self.options("volume", verb) if not one.endswith((":/laptop", ":/course/build"))]
-
-    def build_volumes(self):
-        """The volume of each container that was run."""
-        return [word.split("=")[1].removesuffix(":/course/build")
-                for call in self.calls("run") for word in call if word.endswith(":/course/build")]
-
-    def arguments(self):
-        call = self.calls("run")[-1]
-        return call[call.index("/course/grade") + 1:]
+WORKSHOP_VERBS = {"room", "join", "leave", "help-me", "take-home"}  # workshop/test_hosting.py has their program
 
 
 @pytest.fixture(params=["sh", "bash"])  # a Mac's sh is a bash
-def mac(request, tmp_path, root, run):
-    laptop = Laptop(tmp_path, run)
-    shutil.copytree(root / "grader/cmake", laptop.course / "grader/cmake")
-    for name in ("grade", "test", "Containerfile"):
-        shutil.copy(root / name, laptop.course)
-    (tmp_path / "bin").mkdir()
-    for tool in "sh awk basename cat cksum dirname grep head mkdir tr".split():
-        (tmp_path / "bin" / tool).symlink_to(shutil.which(request.param if tool == "sh" else tool))
-    laptop.install("uname", "echo Darwin")
-    laptop.install("ifconfig", r"printf '\tinet %s netmask 0xff000000\n' 127.0.0.1 192.0.2.7")
-    laptop.install("docker", ENGINE)
-    return laptop
+def mac(request, tmp_path, run):
+    return new_mac(tmp_path, run, request.param)
 
 
 def test_without_an_engine_the_routes_are_named(mac):
@@ -183,6 +133,23 @@ def test_files_outside_the_course_are_mounted(mac):
     mac.grade("handout", "/no-such-folder/evening", status=2)
 
 
+def test_only_paths_are_translated_in_every_command(mac, grade):
+    verbs = {line.split("\t")[0] for line in grade("--complete=").stdout.splitlines()}
+    assert verbs > WORKSHOP_VERBS
+    for verb in sorted(verbs - WORKSHOP_VERBS - {"help"}):
+        check_only_paths_are_translated(mac, [verb], grade(verb, "--help").stdout)
+
+
+def test_a_folder_with_the_name_of_a_lab_a_task_or_a_program_is_not_meant(mac):
+    for name in ("03", "3b", "3b.01", "script", "form"):
+        (mac.home / name).mkdir()
+    for line in ("reset 3b", "reset 03", "show 3b.01", "play 03 script 3b"):
+        mac.grade(*line.split(), cwd=mac.home)
+        assert mac.shared_folders()[1:] == []
+    mac.grade("play", "03", "zones", "form", "--", "--from=form", cwd=mac.home)
+    assert mac.arguments()[3:] == [f"{mac.home}/form", "--", f"--from={mac.home}/form"]
+
+
 def test_only_the_guests_port_is_published_beyond_loopback(mac):
     mac.grade("room")
     assert mac.options("publish") == ["0.0.0.0:7400:7400", "127.0.0.1:7401:7401"]
@@ -221,3 +188,27 @@ def test_git_bash_uses_windows_paths_and_gives_none_to_winpty(mac):
     assert mac.shared_folders("create") == [f"C:{mac.course}:/course"]
     assert "PATINA_ROOM_PUBLISHED_AT=192.0.2.9 " in mac.options("env", "create")
     assert mac.calls("start")[0][-1] == "c0ffee"
+
+
+def test_a_learners_containers_get_no_linters_of_contributors(root):
+    steps = json.loads((root / ".devcontainer/devcontainer.json").read_text())
+    installed = json.dumps(steps) + re.sub(r"(?m)^(#|ENV ).*", "", (root / "Containerfile").read_text())
+    pinned = re.findall(r"(?m)^[a-z][\w-]*", (root / "grader/tests/linters.txt").read_text())
+    assert [name for name in ["linters", *pinned] if name in installed] == ["clang-tidy"]  # for ./grade lint
+
+
+@pytest.mark.parametrize("leader, can_stop", [("", False), ("docker-init", False), ("podman-init", False),
+                                              ("tini", False), ("dash", True)])
+def test_ctrl_z_works_only_where_a_shell_can_resume_the_command(tmp_path, leader, can_stop):
+    """A shell under another name stands in for an init process, and the script ends where it would start the grader."""
+    copy_into(tmp_path, "grade")
+    write_script(tmp_path / "grader/cmake/bootstrap.sh", "exit 0")
+    command = ["sh", "./grade", "watch"]
+    if leader:
+        (tmp_path / leader).symlink_to(shutil.which("sh"))
+        command = [tmp_path / leader, "-c", '"$@"; :', "sh", *command]
+    screen, terminal = os.openpty()
+    subprocess.run(["setsid", "--wait", "--ctty", *command], cwd=tmp_path, stdin=terminal, check=True)
+    assert (termios.tcgetattr(terminal)[-1][termios.VSUSP] == b"\x1a") == can_stop
+    os.close(screen)
+    os.close(terminal)

@@ -3,6 +3,7 @@
 
 """What a user can do in the container of ./grade and in the dev container. image.py takes their steps."""
 
+import json
 import re
 import zipfile
 
@@ -27,8 +28,15 @@ def container(run, scratch, laptop):
 @pytest.fixture(scope="module")
 def dev_container(run, scratch, laptop):
     image = Image(run, scratch("dev-container")).build(DEV_CONTAINER["build"]["target"], DEV_CONTAINER["build"]["args"])
-    image.mount(laptop / "course", laptop / "volume").type(DEV_CONTAINER["postCreateCommand"]["linters"])
+    image.mount(laptop / "course", laptop / "volume")
     return image
+
+
+@pytest.fixture(scope="module")
+def with_linters(dev_container):
+    """As after a contributor has accepted the offer of ./test."""
+    dev_container.type("sh grader/tests/linters.sh install")
+    return dev_container
 
 
 def test_a_user_judges_offline(container):
@@ -37,11 +45,19 @@ def test_a_user_judges_offline(container):
     container.type("./grade run 1a --tree solutions", network=False)
 
 
-@pytest.mark.parametrize("command", ["lint", "bench"])
-def test_a_command_of_the_book_needs_nothing_more(container, command):
-    """The exit code 1 is a finding or a missed goal, and a missing package gives 75."""
-    done = container.type(f"./grade {command} 01 --tree solutions", network=False, status=None, merged=True)
+def test_lint_needs_nothing_more(container):
+    """The exit code 1 is a finding, and a missing package gives 75."""
+    done = container.type("./grade lint 01 --tree solutions", network=False, status=None, merged=True)
     assert done.returncode in (0, 1), done.stdout
+
+
+def test_bench_measures_every_row(container):
+    """A busy machine may miss a goal, which gives the same exit code as a row that was not measured."""
+    done = container.type("./grade bench 01 --tree solutions --format json", network=False, status=None)
+    assert done.returncode in (0, 1), done.stderr
+    rows = json.loads(done.stdout)["rows"]
+    assert rows and all(row["measured"] for row in rows)
+    assert all(peer["measured"] for row in rows for peer in row["peers"] if peer.get("goal"))
 
 
 def test_the_laptop_gets_the_zip_and_no_cache(container, laptop):
@@ -55,18 +71,18 @@ def test_the_laptop_gets_the_zip_and_no_cache(container, laptop):
 
 @pytest.mark.parametrize("command", readme.SHOWS)
 def test_a_user_types_the_readme(dev_container, command):
-    dev_container.type(DEV_CONTAINER["postCreateCommand"]["grader"])
+    dev_container.type(DEV_CONTAINER["postCreateCommand"])
     readme.type_command(dev_container.type, command)
 
 
-def test_no_linter_is_skipped(dev_container, record_property):
-    printed = dev_container.type("sh grader/tests/pytest.sh style/test_linters.py style/test_scripts.py").stdout
+def test_no_linter_is_skipped(with_linters, record_property):
+    printed = with_linters.type("sh grader/tests/pytest.sh style/test_linters.py style/test_scripts.py").stdout
     assert "skipped" not in printed, printed
     versions = re.findall(r"(?m)^ok .*\[(.*)\]; version: (.*)", printed)
     assert len(versions) == 5 and all(f"::test_{name};" in printed for name in ("eslint", "tsc")), printed
     record_property("versions", ", ".join(map(" ".join, versions)))
 
 
-def test_a_contributor_calls_the_linter_that_fixes_the_layout(dev_container):
-    fixed = dev_container.type("echo 'int   x ;' >build/a.cpp && clang-format-16 -i build/a.cpp && cat build/a.cpp")
+def test_a_contributor_calls_the_linter_that_fixes_the_layout(with_linters):
+    fixed = with_linters.type("echo 'int   x ;' >build/a.cpp && clang-format-16 -i build/a.cpp && cat build/a.cpp")
     assert fixed.stdout == "int x;\n"

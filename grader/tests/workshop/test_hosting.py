@@ -1,12 +1,14 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""The host's controls in the finale: in any order, a side with a live majority elects a leader."""
+"""The host's controls in the finale, which elect a leader in any order, and the evening's commands in a container."""
 
 import random
+import re
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
+from laptop import check_only_paths_are_translated, new_mac
 from rooms import WORK, FinaleTest, until
 
 REFERENCE = WORK / "reference"
@@ -92,3 +94,12 @@ class Hosting(FinaleTest):
             self.addCleanup(room.doCleanups)
         with ThreadPoolExecutor(len(rooms)) as pool:
             list(pool.map(Hosting.hold_ten_finales, rooms, range(len(rooms))))
+
+
+@pytest.mark.parametrize("command", ["room", "join", "leave", "help-me", "take-home", "play 03 live"])
+def test_a_container_translates_only_the_paths_of_a_command(command, root, run, tmp_path):
+    words = command.split()
+    help_text = run(root / "build/grader/bin/workshop", words[-1], "--help", env={"PATINA_ROOT": root}).stdout
+    if "play" in words:  # play cannot know which operands of a lab's program are files
+        help_text = re.sub("(?i)positionals:", "", help_text)
+    check_only_paths_are_translated(new_mac(tmp_path, run), words, help_text)
