@@ -26,7 +26,7 @@ jobs:
           apt-get install -y --no-remove --no-install-recommends ca-certificates git
           git config --system safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v6
-      - uses: mamba-org/setup-micromamba@v2  # for emscripten
+      - uses: mamba-org/setup-micromamba@v3  # for emscripten
         with:
           init-shell: none
       - run: .ci/run --stage site --no-skips

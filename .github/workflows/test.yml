@@ -53,7 +53,7 @@ jobs:
       - uses: actions/checkout@v6
         with:
           fetch-depth: 0
-      - uses: mamba-org/setup-micromamba@v2  # for the linters
+      - uses: mamba-org/setup-micromamba@v3  # for the linters
         with:
           init-shell: none
       - run: ./grade
