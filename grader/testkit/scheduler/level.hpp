@@ -35,6 +35,12 @@ using std::unique_lock;
 inline constexpr auto relaxed = std::memory_order::relaxed;
 inline constexpr auto acquire = std::memory_order::acquire;
 inline constexpr auto release = std::memory_order::release;
+inline constexpr auto seq_cst = std::memory_order::seq_cst;
+
+// Compare-and-swap, under a name that fits on a phone.
+inline bool cas(atomic<int>& shared, int expected, int desired) {
+  return shared.compare_exchange_strong(expected, desired);
+}
 
 void before_access();
 void note_value(const std::string& value);  // of the access that was just made

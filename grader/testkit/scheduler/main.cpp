@@ -51,8 +51,13 @@ void print_verdicts() {
   }
 }
 
+// The name of a level's file begins with its number.
+int number_of(const GameLevel& level) {
+  return std::stoi(level.file.substr(level.file.rfind('/') + 1));
+}
+
 void run_words(const std::vector<std::string>& words) {
-  std::ranges::sort(game_levels(), {}, &GameLevel::file);
+  std::ranges::sort(game_levels(), {}, number_of);
   if (words.size() == 2 && words[0] == "record") return record_levels(words[1]);
   if (words.size() == 1 && words[0] == "view") return print_views();
   if (words.size() == 1 && words[0] == "explore") return print_verdicts();

@@ -12,7 +12,7 @@ import subprocess
 
 import pytest
 from course_files import ROOT
-from scheduler import schedules_of
+from scheduler import STEP, schedules_of
 from stepper import BROWSERS, served, stepper
 
 
@@ -75,10 +75,28 @@ def test_clicks_win_every_level_of_an_export_in_firefox(exported, win):
         win(url, "firefox-esr")
 
 
+def positions_of(graph):
+    """A script for each move of each state. The story of a setback depends on the past, so small levels get all."""
+    schedules = schedules_of(graph)
+    scripts = {}
+    for moves, _ in schedules:
+        state = -1
+        for count, move in enumerate(moves, 1):
+            script = "".join(moves[:count])
+            scripts.setdefault((state, move) if len(schedules) > 100 else script, script)
+            state = next(offer["to"] for offer in graph["states"][state]["offers"] if offer["move"] == move)
+    return ["", *scripts.values()]
+
+
 def test_phone_keyboard_addresses_motion_and_axe(exported, graphs, browse):
-    schedules = [[["".join(moves) for moves, _ in schedules_of(graph)] for graph in level] for level in graphs]
+    positions = [[positions_of(graph) for graph in level] for level in graphs]
     with served(exported) as url:
-        browse("scheduler_use.mjs", url, schedules=schedules)
+        browse("scheduler_use.mjs", url, positions=positions)
+
+
+def test_a_reload_follows_the_command_to_another_test(exported, browse):
+    with stepper(*STEP, "2a.01", "--tree", "solutions") as page:
+        browse("scheduler_reload.mjs", page.url)
 
 
 def random_request(graphs, seed):

@@ -10,7 +10,8 @@ from course_files import ROOT
 # ./grade step starts this. Called directly, it serves a copy of the course without building that copy's grader.
 STEP = [ROOT / "build/grader/bin/workshop", "scheduler"]
 BUGS = ["failed check", "failed check", "failed check", "double free", "data race", "deadlock", "lost wakeup",
-        "use after free", "failed check"]
+        "use after free", "failed check", "failed check", "failed check", "failed check"]
+PUZZLES = [9, 10, 11]
 
 
 def schedules_of(graph, state=-1):

@@ -9,7 +9,7 @@ import re
 
 import pytest
 from course_files import ROOT
-from scheduler import BUGS, STEP, schedules_of, view_of
+from scheduler import BUGS, PUZZLES, STEP, schedules_of, view_of
 from stepper import stepper
 
 PAGE = ROOT / "grader/workshop/scheduler"
@@ -41,12 +41,57 @@ def test_each_level_has_its_bug_and_needs_a_choice(graphs):
         assert ends[plain[0]] == ends[plain[-1]] == "passed"
 
 
+def chance_to_win(graph, weight_of, state=-1):
+    """Of a player who draws each move with a chance in proportion to weight_of(offer, all offers)."""
+    offers = graph["states"][state]["offers"]
+    if not offers:
+        return float(graph["states"][state]["end"] != "passed")
+    weights = [weight_of(offer, offers) for offer in offers]
+    chances = [chance_to_win(graph, weight_of, offer["to"]) for offer in offers]
+    return sum(weight * chance for weight, chance in zip(weights, chances)) / sum(weights)
+
+
+def can_win_by_turns(graph, state=-1, last_thread=None):
+    """The threads alternate while both can move. Either may begin, and each load may see any value."""
+    offers = graph["states"][state]["offers"]
+    if not offers:
+        return graph["states"][state]["end"] != "passed"
+    turn = [offer for offer in offers if offer["thread"] != last_thread] or offers
+    return any(can_win_by_turns(graph, offer["to"], offer["thread"]) for offer in turn)
+
+
+RANDOM_PLAYERS = {
+    "any move": lambda offer, offers: 1,
+    "a thread, then its outcome": lambda offer, offers: 1 / sum(each["thread"] == offer["thread"] for each in offers),
+}
+
+
+@pytest.mark.parametrize("level", PUZZLES)
+def test_neither_luck_nor_alternation_wins_a_puzzle(graphs, level, record_property):
+    for name, weight_of in RANDOM_PLAYERS.items():
+        chance = chance_to_win(graphs[level][0], weight_of)
+        record_property(name, f"{chance:.2%}")
+        assert 0 < chance < 0.03
+    assert not can_win_by_turns(graphs[level][0])
+
+
+def test_luck_and_alternation_do_win_the_first_level(graphs):
+    assert [chance_to_win(graphs[1][0], weight_of) for weight_of in RANDOM_PLAYERS.values()] == [0.5, 0.5]
+    assert can_win_by_turns(graphs[1][0])
+
+
+def test_the_links_of_version_0_5_still_win(graphs):
+    scripts = ["abab", "abab", "abab", "ababab", "ababab", "ab", "aabba", "bbbaaab", "aabb1b"]
+    for script, (graph, *_), bug in zip(scripts, graphs, BUGS):
+        assert (re.findall(r"[ab]\d*", script), bug) in schedules_of(graph)
+
+
 def test_no_schedule_of_fixed_code_fails_and_the_explorer_agrees(graphs, run):
     for _, fixed in graphs[1:]:
         assert {end for _, end in schedules_of(fixed)} == {"passed"}
     verdicts = run(ROOT / "build/plain/scheduler_levels", "explore").stdout.splitlines()
     assert verdicts[:1] + verdicts[1::2] == [f"{level} 0 {bug}" for level, bug in enumerate(BUGS)]
-    assert verdicts[2::2] == [f"{level} 1 safe" for level in range(1, 9)]
+    assert verdicts[2::2] == [f"{level} 1 safe" for level in range(1, len(BUGS))]
 
 
 def test_the_download_is_small_and_has_no_line_of_the_reference(exported, graphs, record_property):
@@ -65,7 +110,7 @@ def test_both_languages_have_the_same_sentences_and_hints():
     for key, sentence in english.items():
         assert set(re.findall(r"\{\d\}", sentence)) == set(re.findall(r"\{\d\}", chinese[key])), key
     for hints in json.loads((PAGE / "hints.json").read_text()).values():
-        assert {level: len(texts) for level, texts in hints.items()} == {str(level): 3 for level in range(1, 9)}
+        assert {level: len(texts) for level, texts in hints.items()} == {str(level): 3 for level in range(1, len(BUGS))}
 
 
 def test_a_second_export_changes_only_what_it_must(step, exported):

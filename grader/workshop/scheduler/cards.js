@@ -11,6 +11,9 @@ import { button, drawBrief, drawLesson, drawWayOn, drawWin, heading, html, label
 
 /** @import {Position} from "./engine.js" */
 
+const schedulesShownMax = 60;
+const samplesMax = 12;
+
 /** @param {Position} position */
 function drawTestMission({ level, commands }) {
   const [call, memory] = commands[0].split(":");
@@ -37,14 +40,19 @@ export function drawMission(position) {
     html("div", { class: "goal" }, html("p", {}, say("fixed.goal", schedulesOf(graphOf(level)).length)))];
 }
 
-/** Every schedule of the level, as a button that plays it. @param {string} level */
+/** The level's schedules, as buttons that play them. Of too many it shows a few, which fail if any does.
+ * @param {string} level */
 function drawSchedules(level) {
   const schedules = schedulesOf(graphOf(level));
   const failing = schedules.filter(({ fails }) => fails).length;
-  const buttons = schedules.map(({ moves, fails }) => button("script", moves.join(""), fails ? "bad" : "good",
+  const shown = schedules.length <= schedulesShownMax ? schedules
+    : schedules.filter(({ fails }) => fails || failing === 0).slice(0, samplesMax);
+  const isCut = shown.length < (failing || schedules.length);
+  const buttons = shown.map(({ moves, fails }) => button("script", moves.join(""), fails ? "bad" : "good",
     html("span", { class: "beads" }, ...moves.map(beadOfMove)), say(fails ? "schedules.fails" : "schedules.passes")));
   const summary = say(failing > 0 ? "schedules.some" : "schedules.none", failing, schedules.length);
-  return html("details", failing > 0 ? {} : { open: "" }, html("summary", {}, summary), html("div", { class: "schedules" }, ...buttons));
+  return html("details", failing > 0 ? {} : { open: "" }, html("summary", {}, summary),
+    isCut ? html("p", {}, say("schedules.first", shown.length)) : "", html("div", { class: "schedules" }, ...buttons));
 }
 
 /** The lines that change. If both threads get the same change, it is shown once. @param {string} level */

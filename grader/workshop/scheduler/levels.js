@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The levels: "0" is the lesson, "1" to "8" have a bug, and "1-fixed" to "8-fixed" do not. Under ./grade step TEST
+// The levels: "0" is the lesson, "1" to "11" have a bug, and "1-fixed" to "11-fixed" do not. Under ./grade step TEST
 // there is one level instead, with the test's id as its name. The texts are in en.json and zh.json.
 import { schedulesOf } from "./graph.js";
 import { loadJson, say, setup } from "./shell.js";
 
 /** @import {Graph} from "./graph.js" */
 
-export const numbered = ["1", "2", "3", "4", "5", "6", "7", "8"];
+/** These do not say at once that a move was wrong, or trial and error would solve them. */
+export const puzzles = ["9", "10", "11"];
+export const numbered = ["1", "2", "3", "4", "5", "6", "7", "8", ...puzzles];
 export const lesson = ["a", "b", "a", "b"];
 
 /** By level: with the bug, and fixed. @type {Graph[][]} */
@@ -30,10 +32,11 @@ export async function loadLevels() {
 export const isFixed = (level) => level.endsWith("-fixed");
 
 /** @param {string} level */
-export const numberOf = (level) => level.replace("-fixed", "");
+export const numberOf = (level) => level.replace(/-fixed$/, "");
 
 /** @param {string} level */
-export const isLevel = (level) => (isStepper() ? level === setup.level : /^(0|[1-8](-fixed)?)$/.test(level));
+export const isLevel = (level) =>
+  (isStepper() ? level === setup.level : level === "0" || numbered.includes(numberOf(level)));
 
 /** @param {string} level */
 export const graphOf = (level) => graphs[Number(numberOf(level))][isFixed(level) ? 1 : 0];

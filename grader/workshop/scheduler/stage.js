@@ -4,8 +4,8 @@
 // Fills the stage: the shared values, the threads, and what the last move has done.
 import { firstMove, playedMoves } from "./engine.js";
 import { fatalMoveOf, hasFailed } from "./graph.js";
-import { graphOf, isStepper, numbered } from "./levels.js";
-import { beadOf, colourOf, kindOf, objectName, sentenceOf, threadName, withCode } from "./sentences.js";
+import { graphOf, isStepper, numbered, numberOf, puzzles } from "./levels.js";
+import { beadOf, colourOf, kindOf, markOf, objectName, sentenceOf, threadName, withCode } from "./sentences.js";
 import { button, byId, html, prefersStillness, say } from "./shell.js";
 import { drawThreads } from "./threads.js";
 
@@ -41,20 +41,24 @@ function drawValues(position) {
 }
 
 /** In a level, the thread's bead is the first word. @type {(view: View, events: Event[]) => (Node | string)[]} */
-function toldEvents(view, events) {
+function toldEvents(view, allEvents) {
+  const events = allEvents.filter(({ name }) => isStepper() || name !== "check"); // a level has its own words for that
   if (events.length === 0) return ["…"];
   const told = events.length > toldEventsMax ? [events[0], ...events.slice(1 - toldEventsMax)] : events;
   return [beadOf(events[0].thread), " ", ...withCode(told.map((event) => sentenceOf(view, event)).join(" ").replace(/^[AB] /, ""))];
 }
 
-/** Says as soon as the level can no longer be won, and why. A level may have one reason for each kind of event or value.
+/** Says that the level can no longer be won, and why: at once, or at the end of a puzzle. A level may have one reason
+ * for each kind of event, by one thread or by both, and for each value.
  * @param {Position} position */
 function drawSetback(position) {
   const { level, view } = position;
-  const fatal = numbered.includes(level) ? fatalMoveOf(graphOf(level), playedMoves(position)) : -1;
+  const isDue = puzzles.includes(level) ? view.end !== "" : numbered.includes(level);
+  const fatal = isDue ? fatalMoveOf(graphOf(level), playedMoves(position)) : -1;
   if (fatal < 0) return [];
   const [event] = view.past[fatal];
-  const ids = [kindOf(event), objectName(view, event.object)].map((cause) => `${level}.setback.${cause}`);
+  const causes = [`${markOf(event.thread)}.${kindOf(event)}`, kindOf(event), objectName(view, event.object)];
+  const ids = causes.map((cause) => `${level}.setback.${cause}`);
   const why = say(ids.find((id) => say(id) !== id) ?? `${level}.setback`, threadName(event.thread), threadName(1 - event.thread));
   return [html("div", { class: "setback banner warn" }, html("p", {}, html("b", {}, say("story.safe")), " ", ...withCode(why)),
     button("go", fatal, "", say("story.back")))];
@@ -64,7 +68,7 @@ function drawSetback(position) {
 function drawStory(position) {
   const { level, view } = position;
   const events = lastEvents(position);
-  const start = say(isStepper() ? "story.start-test" : level === "0" ? "story.start-lesson" : "story.start");
+  const start = say(`story.start${isStepper() ? "-test" : level === "0" ? "-lesson" : puzzles.includes(level) ? "-puzzle" : ""}`);
   const told = events.length > 0 ? html("p", {}, ...toldEvents(view, events)) : html("p", { class: "faint" }, start);
   if (hasFailed(view) && level !== "0") {
     const failure = isStepper() ? say(`end.${view.end}`) : say(`${level}.harm`);
@@ -101,6 +105,7 @@ function animate(event) {
 
 /** @type {(position: Position, isMove: boolean) => void} */
 export function drawStage(position, isMove) {
+  byId("stage").classList.toggle("puzzle", puzzles.includes(numberOf(position.level)));
   byId("values").replaceChildren(...drawValues(position));
   byId("threads").replaceChildren(...drawThreads(position));
   byId("story").replaceChildren(...drawStory(position));

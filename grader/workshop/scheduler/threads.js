@@ -57,17 +57,19 @@ function levelButtons({ level, view }, thread) {
   return [run];
 }
 
-/** A local variable has the value that the last operation on the line of its declaration came to.
+/** A local variable has the value that the last operation on the line of its declaration came to, or that an exchange
+ * took out. There is room for the last two.
  * @type {(position: Position, thread: number) => Element[]} */
 function drawLocals({ level, view }, thread) {
   const { first, lines } = graphOf(level).code[thread];
   const lineOf = (/** @type {{stack: string[]}} */ { stack: [place = ""] }) => fileAndLine(place)[1] - first;
   return lines.flatMap((line, at) => {
-    const name = line.match(/^ *int (\w+) =/)?.[1];
+    const name = line.match(/\bint (\w+) =/)?.[1];
     const event = view.past.flat().filter((each) => each.thread === thread && lineOf(each) === at).at(-1);
     if (!name || !event || lineOf(view.threads[thread]) === at) return [];
-    return [html("code", { class: "local" }, `${name} = ${event.value.split(" -> ").pop()}`)];
-  });
+    const value = event.value.split(" -> ").at(event.name === "exchange" ? 0 : -1);
+    return [html("code", { class: "local" }, `${name} = ${value}`)];
+  }).slice(-2);
 }
 
 /** @type {(view: View, thread: number, state: string, parts: {notes: Element[], code: Element[], buttons: Element[]}) => Element} */

@@ -17,13 +17,14 @@ export const button = (action, value, look, ...children) =>
  * @param {() => void} draw */
 export function keepingFocus(draw) {
   const focused = document.activeElement;
-  const holder = focused?.parentElement?.closest("[id]");
+  const holderId = focused?.parentElement?.closest("[id]")?.id ?? "";
   draw();
   if (!(focused instanceof HTMLElement) || focused.isConnected || document.activeElement !== document.body) return;
+  const holder = document.getElementById(holderId); // it may have been replaced too
   const near = [...holder?.querySelectorAll("button") ?? []].filter((each) => !each.disabled);
   const alike = near.filter(({ dataset }) => dataset.do === focused.dataset.do);
   const sameTitle = near.find(({ title }) => title !== "" && title === focused.title);
-  const heir = sameTitle ?? alike.find(({ dataset }) => dataset.with === focused.dataset.with) ?? alike[0];
+  const heir = sameTitle ?? alike.find(({ dataset }) => dataset.with === focused.dataset.with) ?? alike[0] ?? near[0];
   (heir ?? [...byId("stage").querySelectorAll("button")].find((each) => !each.disabled))?.focus({ preventScroll: true });
 }
 

@@ -115,6 +115,9 @@ const actions = {
 
 /** A script that is refused opens its level without it, and waits in the editor. */
 async function openAddress() {
+  // At home the page's own address may be from an earlier command, which served another test.
+  if (setup.native && history.state === "own" && !game.isLevel(fieldsOf(location.hash).level ?? "0"))
+    history.replaceState(null, "", location.pathname);
   const fields = fieldsOf(location.hash);
   const isNamed = Boolean(fields.level || fields.script);
   const { level = "0", script = "" } = isNamed ? fields : setup;

@@ -18,20 +18,22 @@ async function faultsOf(fragments) {
     scrollTo(0, 0);
     const story = document.querySelector("#story");
     if (story.lastElementChild.getBoundingClientRect().bottom > top("#bar")) faults.push(`${fragment} is too high`);
-    if ([...document.querySelectorAll(".code, #values, html")].some((each) => each.scrollWidth > each.clientWidth))
+    if ([...document.querySelectorAll(".code, #values, #values li, html")].some((each) => each.scrollWidth > each.clientWidth))
       faults.push(`${fragment} is too wide`);
+    if ([...document.querySelectorAll("#values small")].some((type) => type.offsetHeight === 0))
+      faults.push(`${fragment} hides a type`);
     if (/undefined|NaN|[{}]|\w\.[a-z]{3}/.test(story.textContent) || !document.querySelector("#trouble").hidden)
       faults.push(`${fragment} says ${story.textContent}`);
   }
   return faults;
 }
 
-/** Every position that a player can reach has its code, its values and its sentence on the first screen. */
+/** Every position that a player can reach has its code, its values with their types and its sentence on the first screen. */
 async function fitsOnPhone() {
   const positions = new Set();
-  given.schedules.forEach((variants, level) => variants.forEach((schedules, isFixed) => {
-    for (const moves of level === 0 ? ["abab"] : schedules)
-      for (let at = 1; at <= moves.length; ++at) positions.add(`level=${level}${isFixed ? "-fixed" : ""}&script=${moves.slice(0, at)}`);
+  given.positions.forEach((variants, level) => variants.forEach((scripts, isFixed) => {
+    for (const script of scripts.filter((each) => level > 0 || "abab".startsWith(each)))
+      positions.add(`level=${level}${isFixed ? "-fixed" : ""}&script=${script}`);
   }));
   for (const language of ["en", "zh"]) {
     const fragments = [...positions].map((position) => `${position}&lang=${language}`);
@@ -47,6 +49,24 @@ async function followsLessonByKeyboard() {
   for (let keys = 0; keys < 200 && await has(".wanted"); ++keys)
     await page.keyboard.press(await has(".wanted:focus") ? "Enter" : "Tab");
   assert(await has("#verdict:focus"));
+}
+
+async function keepsFocusOnThread() {
+  await open("#level=11");
+  await page.focus("#thread-1 .run");
+  for (let keys = 0; keys < 3; ++keys) {
+    await page.keyboard.press("Enter");
+    await settled();
+    assert(await has("#thread-1 .run:focus"));
+  }
+}
+
+async function explainsPuzzleAtItsEnd() {
+  await open("#level=9&script=bbbbb");
+  assert(!await has(".setback"));
+  assert.match(await textOf("#thread-1"), /first = 1.*second = 2/);
+  await open("#level=9&script=bbbbbaaa");
+  assert.match(await textOf(".setback"), /B took the stack before/);
 }
 
 async function runsLinesAndExplainsSetbacks() {
@@ -101,9 +121,12 @@ async function movesValues() {
 
 await fitsOnPhone();
 await followsLessonByKeyboard();
+await keepsFocusOnThread();
+await explainsPuzzleAtItsEnd();
 await runsLinesAndExplainsSetbacks();
 await refusesBadAddresses();
-for (const fragment of ["0&script=ab", "9", "3&script=ababab", "6&script=aaa&lang=zh", "7-fixed&script=bbbbaaaa", "8&script=aab"])
+for (const fragment of ["0&script=ab", "12", "9&script=aabbbbba",
+  "3&script=ababab", "6&script=aaa&lang=zh", "7-fixed&script=bbbbaaaa", "8&script=aab"])
   await audit(`#level=${fragment}`);
 await movesValues();
 await browser.close();

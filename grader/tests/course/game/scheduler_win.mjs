@@ -15,7 +15,7 @@ async function play(moves) {
 
 await open();
 await play(given.wins[0]);
-for (let level = 1; level <= 8; ++level) {
+for (let level = 1; level < given.wins.length; ++level) {
   await press(`#verdict [data-do=level][data-with="${level}"]`);
   await play(given.wins[level]);
   assert(await has("#verdict .added"));
@@ -24,5 +24,5 @@ for (let level = 1; level <= 8; ++level) {
   await play(given.fixed[level]);
   assert.match(await textOf("#verdict"), /all \d+ schedules, and each is safe/);
 }
-assert.match(await textOf("#verdict"), /all eight programs/);
+assert.match(await textOf("#verdict"), /all eleven programs/);
 await browser.close();
