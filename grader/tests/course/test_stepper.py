@@ -136,7 +136,7 @@ def test_the_reference_that_stands_in_for_an_earlier_task_is_not_shown(course):
     assert view["end"] == "passed" and any(file.startswith(f"{SOURCES}/channel") for file in files)
 
 
-def test_a_crash_and_a_hang_cost_one_click_and_the_program_starts_again_after_an_exit(course):
+def test_a_crash_a_hang_and_an_exit_cost_one_click(course):
     folder = course / "labs/02-concurrency/my_tests/2a/explore"
     folder.mkdir(parents=True)
     (folder / "trouble.cpp").write_text(OWN_TEST)
@@ -149,5 +149,7 @@ def test_a_crash_and_a_hang_cost_one_click_and_the_program_starts_again_after_an
     with stepper(*STEP, "2a.my2", "--base", "labs", course=course) as page:
         hung = view_of(page, "1:sequential:b")
         assert hung["end"] == "livelock" and hung["culprits"][0]["stack"][0].endswith("trouble.cpp:24")
+        for script in ("", "a", "ab", "abb"):
+            assert view_of(page, f"1:sequential:{script}")["offers"]
         assert "exit code 3" in view_of(page, "1:sequential:abbb")["records"][0]["text"]
         assert view_of(page, "1:sequential:b") == hung

@@ -7,8 +7,10 @@
 
 #include <fcntl.h>
 #include <sys/time.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
+#include <cerrno>
 #include <csignal>
 #include <cstdio>
 #include <cstdlib>
@@ -63,6 +65,19 @@ auto without_prints(const Work& work) {
   return result;
 }
 
+// A copy of the process tries the work, and kills itself if the work returns.
+bool exits_during(const std::function<void()>& work) {
+  const pid_t copy = ::fork();
+  if (copy == 0) {
+    set_watchdog(watchdog_tick_us);  // fork does not copy timers
+    work();
+    ::raise(SIGKILL);
+  }
+  int status = 0;
+  while (copy > 0 && ::waitpid(copy, &status, 0) < 0 && errno == EINTR) continue;
+  return copy > 0 && !(WIFSIGNALED(status) && WTERMSIG(status) == SIGKILL);
+}
+
 std::string answer_view(const Program& program, const std::string& request) {
   const std::size_t cut = request.find("; ");
   if (cut == std::string::npos) return "{}";
@@ -70,7 +85,8 @@ std::string answer_view(const Program& program, const std::string& request) {
   const std::optional<StepMoves> moves = moves_in(request.substr(cut + 2));
   if (!mode || !moves) return "{}";
   const StepSubject subject{program, mode->is_weak, mode->is_unfair};
-  const StepView view = without_prints([&] { return view_of(subject, *moves); });
+  const StepView view =
+      without_prints([&] { return view_of(subject, *moves, {.would_exit = exits_during}); });
   if (view.played == moves->size()) play_moves(subject, *moves, Tracing::nothing);
   return json_of(view);
 }

@@ -37,8 +37,19 @@ StepEvents events_of_move(const StepSubject& subject, const PlayedMoves& played,
   return events;
 }
 
+bool would_exit(const StepSubject& subject, const StepMoves& moves, const StepLooks& looks,
+                int steps_ahead) {
+  return looks.would_exit &&
+         looks.would_exit([&] { play_moves(subject, moves, Tracing::last_move, steps_ahead); });
+}
+
 // The explorer knows neither the name nor the outcomes of a pending operation, so it is tried.
-void add_offers(const StepSubject& subject, StepMoves moves, std::vector<StepOffer>& offers) {
+void add_offers(const StepSubject& subject, StepMoves moves, const StepLooks& looks,
+                std::vector<StepOffer>& offers) {
+  if (would_exit(subject, moves, looks, 0)) {
+    offers.push_back({moves.back(), {{moves.back().thread, "exit", "", "", "", "", {}}}});
+    return;
+  }
   const PlayedMoves played = play_moves(subject, moves, Tracing::last_move);
   offers.push_back({moves.back(), events_of_move(subject, played, moves.size() - 1)});
   const std::vector<int> given = moves.back().outcomes;
@@ -48,7 +59,7 @@ void add_offers(const StepSubject& subject, StepMoves moves, std::vector<StepOff
       moves.back().outcomes = given;
       moves.back().outcomes.resize(at);
       moves.back().outcomes.push_back(outcome);
-      add_offers(subject, moves, offers);
+      add_offers(subject, moves, looks, offers);
     }
 }
 
@@ -129,12 +140,13 @@ StepView view_of(const StepSubject& subject, StepMoves moves, const StepLooks& l
     looks.label(view.values);
   } else {
     add_uses(view.values);
-    if (view.end.empty()) play_moves(subject, moves, Tracing::last_move, scouted_steps);
+    if (view.end.empty() && !would_exit(subject, moves, looks, scouted_steps))
+      play_moves(subject, moves, Tracing::last_move, scouted_steps);
     add_uses(view.values);
   }
   for (Mask rest = played.offered; rest != 0; rest &= rest - 1) {
     moves.push_back({lowest(rest)});
-    add_offers(subject, moves, view.offers);
+    add_offers(subject, moves, looks, view.offers);
     moves.pop_back();
   }
   const std::vector<StepStack*> stacks = stacks_in(view);

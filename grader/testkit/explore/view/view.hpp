@@ -67,10 +67,12 @@ struct StepView {
   StepEvents culprits;  // that broke the rule together
 };
 
-// For a program that knows the names of its values, and shows only some of its lines.
 struct StepLooks {
-  std::function<void(std::vector<StepValue>& values)> label;
-  std::function<void(StepStack& stack)> trim;
+  // For a program that knows the names of its values, and shows only some of its lines.
+  std::function<void(std::vector<StepValue>& values)> label = {};
+  std::function<void(StepStack& stack)> trim = {};
+  // For one that may call exit: would this work end the process? Asked before each look ahead.
+  std::function<bool(const std::function<void()>& work)> would_exit = {};
 };
 
 StepView view_of(const StepSubject& subject, StepMoves moves, const StepLooks& looks = {});
