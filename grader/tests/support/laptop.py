@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""A Mac with a stand-in for the engine. PATH holds only stand-ins and a few POSIX tools, so no real engine is reached."""
+"""A Mac with a stand-in for the engine. PATH holds only stand-ins and POSIX tools, so no real engine is reached."""
 
 import re
 import shutil
