@@ -11,6 +11,7 @@
 #include <grader/course/text.hpp>
 #include <grader/engine/class/class_summary.hpp>
 #include <grader/engine/class/reference_check.hpp>
+#include <grader/engine/class/time_left.hpp>
 #include <grader/engine/class/whole_export.hpp>
 #include <grader/engine/judge/judge_submission.hpp>
 #include <grader/engine/os/os.hpp>
@@ -49,13 +50,14 @@ void tell_platforms(const std::vector<HandedIn>& submissions) {
     fmt::print("{}\n", say("class.export", say("class.platform-" + platform), count));
 }
 
-void tell_judged(const JudgedHandedIn& one, std::size_t done, std::size_t all) {
-  if (one.is_kept) return;
+void tell_judged(const JudgedHandedIn& one, std::size_t done, std::size_t all,
+                 const std::string& estimate) {
   clear_progress();
   const ClassRow row = row_of(one);
   fmt::print("{}\n", row.needs_review()
                          ? say("class.judged-review", done, all, row.label(), review_words(row))
                          : say("class.judged", done, all, row.label(), row.score, row.max));
+  if (!estimate.empty()) fmt::print("{}\n", estimate);
   std::fflush(stdout);
 }
 
@@ -64,7 +66,7 @@ int exit_code_of(const std::vector<JudgedHandedIn>& judged, const ClassOutcome& 
     if (one.judgement.run.exit == exit_fault) return exit_fault;
   for (const ScoreChange& change : outcome.changes)
     if (change.is_held) return exit_failed;
-  return outcome.conflicts.empty() ? exit_ok : exit_failed;
+  return outcome.unmerged.conflicts.empty() ? exit_ok : exit_failed;
 }
 
 void judge_and_publish(Context& context, const Request& request, ClassFolder& results,
@@ -75,9 +77,14 @@ void judge_and_publish(Context& context, const Request& request, ClassFolder& re
     return judge_submission(course, part, submission, progress);
   };
   ReferenceCheck reference(course, request, results.records(), judge_one);
+  const auto start = std::chrono::steady_clock::now();
+  std::size_t judged_now = 0;
   const auto on_judged = [&](const JudgedHandedIn& one, std::size_t done, std::size_t all) {
     reference.confirm(one.judgement.run);
-    tell_judged(one, done, all);
+    if (one.is_kept) return;
+    const auto spent =
+        std::chrono::floor<std::chrono::seconds>(std::chrono::steady_clock::now() - start);
+    tell_judged(one, done, all, time_left(spent, ++judged_now, all - done));
   };
   try {
     const auto judged = judge_class(course, request, results.submissions(), results.records(),

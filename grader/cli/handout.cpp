@@ -6,6 +6,7 @@
 #include <grader/cli/context.hpp>
 #include <grader/course/catalogue.hpp>
 #include <grader/engine/handout/handout.hpp>
+#include <grader/engine/submission/withheld_hints.hpp>
 #include <grader/engine/teacher/teacher.hpp>
 
 #include <fmt/format.h>
@@ -39,9 +40,10 @@ void handout(Context& context, const HandoutOptions& options) {
     context.exit_code = exit_failed;
     return;
   }
+  const bool is_evening = plan.workshop != nullptr;
+  if (!is_evening) remember_withheld(course, plan.syllabus.without_hints);
   fmt::print("{}\n", say("handout.made", options.folder, plan.through->id, made.files));
   for (const std::string& note : plan_notes(course, plan)) fmt::print("{}\n", note);
-  const bool is_evening = plan.workshop != nullptr;
   fmt::print("{}\n", say(is_evening ? "handout.try-workshop" : "handout.try", options.folder));
 }
 

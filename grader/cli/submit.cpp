@@ -13,6 +13,7 @@
 #include <grader/engine/os/os.hpp>
 #include <grader/engine/package/pack.hpp>
 #include <grader/engine/submission/own_work.hpp>
+#include <grader/engine/submission/stamp.hpp>
 #include <grader/engine/submission/written_answers.hpp>
 #include <grader/engine/tools/doctor.hpp>
 #include <grader/gradebook/unanswered.hpp>
@@ -72,12 +73,14 @@ Work work_to_submit(const Course& course, const std::set<const Lab*>& labs,
 }
 
 // Returns the file to judge: what goes into a pipe can't be read back, so that is a copy.
-fs::path pack_work(const Texts& files, const fs::path& folder, const fs::path& zip) {
+fs::path pack_work(const Texts& files, const std::string& stamp, const fs::path& folder,
+                   const fs::path& zip) {
   fs::remove_all(folder);
   for (const auto& [place, text] : files) write_text(folder / place, text);
+  write_text(folder / stamp_file, stamp);
   fs::path packed = is_link_or_stream(zip) ? fs::path(folder.string() + "-copy.zip") : zip;
   std::vector<std::string> entries;
-  for (const char* entry : {"labs", "assignments"})
+  for (const char* entry : {"labs", "assignments", stamp_folder})
     if (fs::exists(folder / entry)) entries.emplace_back(entry);
   pack(folder, entries, packed, Archive::zip);
   if (packed != zip) deliver(read_text(packed), zip.string());
@@ -131,7 +134,7 @@ void submit(Context& context, const SubmitOptions& options) {
     throw UsageError(work.unanswered.substr(0, work.unanswered.rfind('\n')));
   if (assignment == nullptr && !course.syllabus.assignments.empty())
     work.warnings += say("submit.no-assignment") + "\n";
-  const fs::path packed = pack_work(work.files, folder, zip);
+  const fs::path packed = pack_work(work.files, stamp_for(course, labs), folder, zip);
   if (has_tasks) {
     fmt::print(stderr, "{}\n", say("submit.packed", work.files.size(), zip.string()));
     fmt::print(stderr, "{}\n", say("submit.hints"));

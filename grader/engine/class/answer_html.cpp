@@ -13,6 +13,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <map>
 #include <set>
 
 namespace grader {
@@ -49,7 +50,9 @@ std::string question_label(const MarkdownBlock& block) {
 }
 
 bool is_same_block(const MarkdownBlock& one, const MarkdownBlock& other) {
-  return one.kind == other.kind && is_same_code(one.text, other.text);
+  const bool is_renumbered =
+      one.marker.size() + other.marker.size() > 2 && one.marker != other.marker;
+  return one.kind == other.kind && !is_renumbered && is_same_code(one.text, other.text);
 }
 
 std::size_t shared_blocks(const Blocks& asked, const Blocks& answer) {
@@ -59,18 +62,38 @@ std::size_t shared_blocks(const Blocks& asked, const Blocks& answer) {
   return static_cast<std::size_t>(std::ranges::count_if(asked, is_shared));
 }
 
-// If a learner has deleted items of a list, those that are left may be the answer.
+bool has_in_order(const Blocks& answer, const Blocks& asked) {
+  auto next = asked.begin();
+  for (const MarkdownBlock& block : answer)
+    if (next != asked.end() && is_same_block(*next, block)) ++next;
+  return next == asked.end();
+}
+
+// If a learner has deleted, marked or sorted items of a list, the list may be the answer.
 Blocks repeated_questions(const std::vector<std::string>& questions, const Blocks& answer) {
   Blocks asked;
   for (const std::string& text : questions)
     if (Blocks part = markdown_blocks(text);
         shared_blocks(part, answer) > shared_blocks(asked, answer))
       asked = std::move(part);
-  const auto is_choice = [](const MarkdownBlock& block) { return block.marker.size() == 1; };
+  const auto is_choice = [](const MarkdownBlock& block) { return !block.marker.empty(); };
   Blocks choices;
   std::ranges::copy_if(asked, std::back_inserter(choices), is_choice);
-  if (shared_blocks(choices, answer) < choices.size()) std::erase_if(asked, is_choice);
+  if (!has_in_order(answer, choices)) std::erase_if(asked, is_choice);
   return asked;
+}
+
+// From lines such as "[image1]: <heap.png>".
+std::map<std::string, std::string> labelled_addresses(const std::string& text) {
+  std::map<std::string, std::string> addresses;
+  for (const std::string& line : lines_of(text)) {
+    const std::size_t colon = line.find("]:");
+    if (!line.starts_with('[') || colon == std::string::npos) continue;
+    std::string address = without_margins(line.substr(colon + 2));
+    std::erase_if(address, [](char c) { return c == '<' || c == '>'; });
+    addresses.emplace(line.substr(1, colon - 1), address);
+  }
+  return addresses;
 }
 
 class AnswerWriter {
@@ -130,8 +153,9 @@ class AnswerWriter {
   }
 
   std::string markdown_of(const std::string& text) {
-    const PictureMarkup picture = [this](const std::string& address, const std::string& words) {
-      return figure_of(address, words);
+    const std::map<std::string, std::string> addresses = labelled_addresses(text);
+    const PictureMarkup picture = [&](const std::string& address, const std::string& words) {
+      return figure_of(addresses.contains(address) ? addresses.at(address) : address, words);
     };
     const Blocks blocks = markdown_blocks(text);
     Blocks asked = repeated_questions(questions_, blocks);

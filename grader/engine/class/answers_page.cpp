@@ -12,6 +12,7 @@
 #include <grader/report/printable.hpp>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 
@@ -38,11 +39,11 @@ std::string answer_badge(const char* colour, const std::string& words) {
 std::string answer_badges(const ClassRow& row) {
   std::string markup = row.is_late ? answer_badge("bad", say("class.answer-late")) : "";
   if (!row.decision.score.empty()) markup += answer_badge("faint", say("class.page-overridden"));
-  for (std::size_t part = 0; part < row.written_maxima.size(); ++part) {
+  for (const std::size_t part : row.written_parts()) {
     const std::string points = row.decision.written_for(part);
     std::string words = say(points.empty() ? "class.answer-open" : "class.answer-points", points,
                             row.written_maxima[part]);
-    if (row.written_maxima.size() > 1) words = say("class.answer-part", part + 1, words);
+    if (row.written_maxima.size() > 1) words = say("class.answer-part", row.part_name(part), words);
     markup += answer_badge(points.empty() ? "warn" : "good", words);
   }
   return markup;
@@ -92,19 +93,26 @@ std::string learners_card(const std::vector<const ClassRow*>& rows) {
       say("class.answers-count", open, rows.size()), items);
 }
 
+std::string how_to_enter(const Ledger& ledger) {
+  const WrittenColumns& columns = ledger.written_columns;
+  const std::vector<std::string> sentences =
+      column_sentences(maxima_of(columns), labels_of(columns));
+  if (sentences.empty()) return say("class.answers-how");
+  return fmt::format("{}", fmt::join(sentences, " "));
+}
+
 }  // namespace
 
-std::string answers_page(const Course& course, const Lab& lab, const ClassRows& rows) {
+std::string answers_page(const Course& course, const Lab& lab, const Ledger& ledger) {
   const std::vector<std::string> questions = questions_of(course, lab);
   std::vector<const ClassRow*> asked;
-  for (const auto& [key, row] : rows)
+  for (const auto& [key, row] : ledger.rows)
     if (!row.written_max.empty()) asked.push_back(&row);
   std::ranges::stable_sort(asked, {}, &ClassRow::label);
   const std::string title = markup_of(say("class.answers-title", lab.id));
   std::string page = page_head(title, {"answers.css"}, false, true) + page_header(title);
   page += "<main>\n<aside>\n" + questions_card(questions) + learners_card(asked) + "</aside>\n";
-  page +=
-      "<div class=\"stack\">\n<p class=\"faint\">" + markup_of(say("class.answers-how")) + "</p>\n";
+  page += "<div class=\"stack\">\n<p class=\"faint\">" + markup_of(how_to_enter(ledger)) + "</p>\n";
   for (const ClassRow* row : asked) page += answer_card(*row, questions);
   return page + "</div>\n</main>\n</body>\n</html>\n";
 }

@@ -4,15 +4,15 @@
 // answers.html: the questions once, and then a card for each learner, in the order of
 // decisions.csv.
 //
-// Interface: answers_page(course, lab, rows). The page has no script, and loads only the pictures
+// Interface: answers_page(course, lab, ledger). The page has no script, and loads only the pictures
 // in records/answers.
 // Thread rule: pure, but for reading the questions.
 #pragma once
 
-#include <grader/engine/class/class_rows.hpp>
+#include <grader/engine/class/ledger.hpp>
 
 namespace grader {
 
-std::string answers_page(const Course& course, const Lab& lab, const ClassRows& rows);
+std::string answers_page(const Course& course, const Lab& lab, const Ledger& ledger);
 
 }  // namespace grader

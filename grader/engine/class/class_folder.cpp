@@ -5,6 +5,7 @@
 #include <grader/course/syntax/pattern.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/class/class_folder.hpp>
+#include <grader/engine/class/other_tests.hpp>
 #include <grader/engine/class/roster.hpp>
 #include <grader/engine/class/worksheet.hpp>
 #include <grader/report/printable.hpp>
@@ -74,20 +75,22 @@ ClassFolder::ClassFolder(fs::path folder, const Course& course, const Lab& lab, 
   if (ledger_.written.empty() && !ledger_.rows.empty()) adopt_older_results();
   follow_entries(ledger_.rows, submissions_);
   plan_.assignment = course.syllabus.named(lab.id);
-  if (plan_.assignment != nullptr)
-    for (const WrittenPart& part : plan_.assignment->written)
-      written_maxima_.push_back(part.points);
+  place_written_parts();
   if (ledger_.decisions.empty())
     ledger_.decisions =
         decision_table(ledger_.rows, dropped_in_reports(ledger_.rows), written_parts());
+  if (ledger_.history.origins.empty()) {
+    ledger_.history.begin(options_.what.empty() ? lab.id : options_.what, folder_ / "backups");
+    ledger_.history.note(ledger_.decisions);
+  }
   learners_ = ledger_.rows;
   for (const HandedIn& one : submissions_) learners_[one.key()] = identity_of(one);
   note_filled_lines();  // an older grader has not
   remember_options();
   check_roster();
   mark_late_work();
-  std::vector<std::string> conflicts;  // publish_results() tells them
-  const Decisions decisions = read_decisions(conflicts);
+  UnmergedCells unmerged;  // publish_results() tells them
+  const Decisions decisions = read_decisions(unmerged);
   for (HandedIn& one : submissions_)
     if (decisions.of(one.key()).word == "keep") restore_upload(one);
   plan_.again = keys_for(learners_, options_.again);
@@ -109,6 +112,21 @@ void ClassFolder::adopt_older_results() {
       row.findings = printable(read_text(folder_ / report));
     if (!row.needs_review()) row.exported.insert(row.grade());
   }
+}
+
+void ClassFolder::place_written_parts() {
+  if (plan_.assignment == nullptr) return;
+  const std::vector<WrittenPart>& parts = plan_.assignment->written;
+  WrittenColumns& columns = ledger_.written_columns;
+  const bool is_by_position = columns.empty() && !ledger_.rows.empty();
+  if (is_by_position) require_older_order(ledger_.rows, parts);
+  columns = columns_for_parts(columns, parts);
+  written_maxima_ = maxima_of(columns);
+  std::vector<std::string> labels = labels_of(columns);
+  if (is_by_position && parts.size() > 1)
+    for (const WrittenPart& part : parts) labels.push_back(part.file);
+  for (std::string& note : column_sentences(written_maxima_, labels))
+    notes_.push_back(std::move(note));
 }
 
 void ClassFolder::remember_options() {
@@ -171,7 +189,7 @@ std::vector<std::string> ClassFolder::note_filled_lines() {
 
 // A published row may still have a part that the assignment has lost.
 std::size_t ClassFolder::written_parts() const {
-  std::size_t parts = written_maxima_.size();
+  std::size_t parts = ledger_.written_columns.size();
   for (const auto& [key, row] : ledger_.rows) parts = std::max(parts, row.written_maxima.size());
   return parts;
 }
@@ -201,19 +219,20 @@ void ClassFolder::restore_upload(HandedIn& submission) const {
   submission.superseded.clear();
   submission.is_late = row.is_late;
   submission.time = row.time;
-  submission.doubt = row.review == "does-not-build" || row.review == "refused" ? "" : row.review;
+  submission.stamp = row.stamp;
+  const bool is_found_again =
+      row.review == "does-not-build" || row.review == "refused" || row.review == other_tests_review;
+  submission.doubt = is_found_again ? "" : row.review;
 }
 
-Decisions ClassFolder::read_decisions(std::vector<std::string>& conflicts) const {
+Decisions ClassFolder::read_decisions(UnmergedCells& unmerged) const {
   Decisions decisions(folder_ / "decisions.csv", lab_, learners_, options_.encoding,
                       written_parts());
+  ledger_.history.require_own(decisions.origins(), decisions.file());
   if (!options_.merge.empty()) {
     if (!fs::exists(options_.merge)) throw UsageError(say("class.merge-absent", options_.merge));
     const Decisions copy(options_.merge, lab_, learners_, options_.encoding, written_parts());
-    const auto is_open = [&](const auto& learner) { return copy.of(learner.first) == Decision(); };
-    if (copy.dropped().empty() && std::ranges::all_of(learners_, is_open))
-      throw UsageError(say("class.merge-empty", options_.merge));
-    conflicts = decisions.merge(copy);
+    unmerged = merge_copy(copy, ledger_.history, decisions);
   }
   for (const std::string& key : keys_for(learners_, options_.reviewed)) decisions.accept(key);
   for (const CsvRow& tests : read_csv(options_.drop))

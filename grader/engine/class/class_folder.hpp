@@ -18,6 +18,7 @@
 // Thread rule: a second grader with the same folder waits.
 #pragma once
 
+#include <grader/engine/class/copy_merge.hpp>
 #include <grader/engine/class/decisions.hpp>
 #include <grader/engine/class/lost_decisions.hpp>
 #include <grader/engine/class/outputs.hpp>
@@ -50,7 +51,7 @@ struct ClassOutcome {
   std::vector<std::string> notes;
   std::vector<std::string> regraded;  // learners whose new grade Moodle may skip
   LostDecisions lost;
-  std::vector<std::string> conflicts;  // cells that --merge has not taken
+  UnmergedCells unmerged;
 };
 
 class ClassFolder {
@@ -65,6 +66,7 @@ class ClassFolder {
 
  private:
   void adopt_older_results();
+  void place_written_parts();
   void remember_options();
   void check_roster();
   std::vector<std::string> note_filled_lines();
@@ -73,11 +75,12 @@ class ClassFolder {
   void restore_upload(HandedIn& submission) const;
   void store_uploads(const std::vector<JudgedHandedIn>& judged) const;
   void write_outputs(const OutputFiles& files);
-  Decisions read_decisions(std::vector<std::string>& conflicts) const;
-  void apply_to_published(const Decisions& decisions);
+  Decisions read_decisions(UnmergedCells& unmerged) const;
+  void apply_to_published(const std::vector<JudgedHandedIn>& judged, const Decisions& decisions);
   ClassRows rows_of(const std::vector<JudgedHandedIn>& judged, const Decisions& decisions);
   void settle_written_points(ClassRows& rows, Decisions& decisions);
-  LostDecisions remember(const Decisions& decisions);
+  LostDecisions remember(const Decisions& decisions, const std::set<std::string>& with_new_max);
+  void note_unknown_versions(const ClassRows& rows);
   ImportPlan import_plan() const;
 
   const std::filesystem::path folder_;
@@ -89,7 +92,7 @@ class ClassFolder {
   Ledger ledger_;
   ClassRows learners_;  // who is published or has handed in
   ClassPlan plan_;
-  std::vector<int> written_maxima_;  // as the assignment has them now
+  std::vector<int> written_maxima_;  // as the assignment has them now, by column
   std::set<std::string> agreed_;
   std::vector<std::string> notes_;
   bool is_of_older_grader_ = false;

@@ -7,11 +7,15 @@
 #include <grader/engine/class/class_folder.hpp>
 #include <grader/engine/class/feedback.hpp>
 #include <grader/engine/class/older_answers.hpp>
+#include <grader/engine/class/other_tests.hpp>
 #include <grader/engine/class/worksheet.hpp>
 #include <grader/engine/class/written_points.hpp>
+#include <grader/engine/submission/withheld_hints.hpp>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
+
+#include <algorithm>
 
 namespace grader {
 namespace fs = std::filesystem;
@@ -21,7 +25,7 @@ void require_possible_score(const ClassRow& row) {
   const std::string& score = row.decision.score;
   if (!score.empty() && !row.max.empty() && std::stod(score) > std::stod(row.max))
     throw UsageError(say("class.decisions-max", row.label(), score, row.max));
-  for (std::size_t part = 0; part < row.written_maxima.size(); ++part) {
+  for (const std::size_t part : row.written_parts()) {
     const std::string written = row.decision.written_for(part);
     if (!written.empty() && std::stod(written) > row.written_maxima[part])
       throw UsageError(say("class.decisions-written", row.label(), written,
@@ -31,10 +35,14 @@ void require_possible_score(const ClassRow& row) {
 
 }  // namespace
 
-void ClassFolder::apply_to_published(const Decisions& decisions) {
+void ClassFolder::apply_to_published(const std::vector<JudgedHandedIn>& judged,
+                                     const Decisions& decisions) {
+  std::map<std::string, std::string> maxima;
+  for (const JudgedHandedIn& one : judged)
+    maxima[one.from.key()] = max_of(one.judgement.run, written_maxima_);
   for (auto& [key, row] : ledger_.rows) {
     const std::string before = grade_words(row);
-    row.decision = decision_for_published(row, decisions.of(key), written_maxima_);
+    row.decision = decision_for_published(row, decisions.of(key), written_maxima_, maxima[key]);
     if (grade_words(row) != before)
       notes_.push_back(say("class.decided", row.label(), before, grade_words(row)));
   }
@@ -42,10 +50,14 @@ void ClassFolder::apply_to_published(const Decisions& decisions) {
 
 ClassRows ClassFolder::rows_of(const std::vector<JudgedHandedIn>& judged,
                                const Decisions& decisions) {
+  const Course course = with_withheld_hints(course_);
   ClassRows rows;
   for (const JudgedHandedIn& one : judged) {
     ClassRow& row = rows[one.from.key()] = row_of(one, written_maxima_);
-    row.findings = findings_of(course_, one.judgement.run, plan_.dropped);
+    row.findings = findings_of(course, one.judgement.run, plan_.dropped);
+    row.written_labels = labels_of(ledger_.written_columns);
+    if (ledger_.rows.contains(one.from.key()))
+      settle_other_tests(one, ledger_.rows.at(one.from.key()), row);
     row.decision = decisions.of(one.from.key());
     if (!row.decision.score.empty()) row.max = max_of(one.judgement.run, written_maxima_);
   }
@@ -63,28 +75,42 @@ ClassRows ClassFolder::rows_of(const std::vector<JudgedHandedIn>& judged,
 void ClassFolder::settle_written_points(ClassRows& rows, Decisions& decisions) {
   for (auto& [key, row] : rows) {
     if (!agreed_.contains(key) || !ledger_.rows.contains(key)) continue;
-    const std::vector<std::size_t> parts = older_parts(ledger_.rows.at(key), row);
-    if (!parts.empty() && options_.written_points.empty()) agreed_.erase(key);
+    const ClassRow& published = ledger_.rows.at(key);
+    if (options_.written_points.empty() && has_older_points(published, row)) agreed_.erase(key);
     if (options_.written_points != "scale") continue;
-    scale_points(ledger_.rows.at(key), row);
-    for (const std::size_t part : parts)
-      decisions.set_written(key, part, row.decision.written_for(part));
+    for (const auto& [heading, points] : scaled_cells(published, row))
+      decisions.set(key, heading, points);
+    row.decision = decisions.of(key);
   }
 }
 
-LostDecisions ClassFolder::remember(const Decisions& decisions) {
+LostDecisions ClassFolder::remember(const Decisions& decisions,
+                                    const std::set<std::string>& with_new_max) {
   ClassRows decided = learners_;
   for (auto& [key, row] : decided) row.decision = decisions.of(key);
   CsvTable table = decision_table(decided, decisions.dropped(), written_parts());
   LostDecisions lost = back_up_lost(folder_, ledger_.decisions, table);
   lost.has_scaled = options_.written_points == "scale";
-  decisions.add_revisions_to(table);
+  DecisionHistory& history = ledger_.history;
+  if (!lost.lines.empty() || !with_new_max.empty()) history.begin_state(table);
+  history.note(table);
+  for (const std::string& key : with_new_max)
+    history.maximum_since[key] = history.origins.size() - 1;
+  decisions.add_revisions_to(table, history.origins.back());
   ledger_.decisions = table;
   std::error_code no_merge;
   for (const fs::path& copy : unread_copies(folder_))
     if (!fs::equivalent(copy, options_.merge, no_merge))
       notes_.push_back(say("class.merge-unread", copy.string()));
   return lost;
+}
+
+void ClassFolder::note_unknown_versions(const ClassRows& rows) {
+  const auto unknown = std::ranges::count_if(rows, [](const auto& entry) {
+    const ClassRow& row = entry.second;
+    return !row.verdicts.empty() && row.stamp.empty() && row.review != "nothing-found";
+  });
+  if (unknown > 0) notes_.push_back(say("class.unknown-version", unknown));
 }
 
 void ClassFolder::store_uploads(const std::vector<JudgedHandedIn>& judged) const {
@@ -112,17 +138,22 @@ void ClassFolder::write_outputs(const OutputFiles& files) {
 
 ClassOutcome ClassFolder::publish_results(const std::vector<JudgedHandedIn>& judged) {
   // They are read again, because the teacher may have gone on during the judging.
-  std::vector<std::string> conflicts;
-  Decisions decisions = read_decisions(conflicts);
+  UnmergedCells unmerged;
+  Decisions decisions = read_decisions(unmerged);
   if (decisions.dropped() != plan_.dropped) throw UsageError(say("class.drop-meanwhile"));
   if (!plan_.dropped.empty())
     notes_.push_back(say("class.dropped", fmt::format("{}", fmt::join(plan_.dropped, ", "))));
-  apply_to_published(decisions);
+  apply_to_published(judged, decisions);
   ClassRows rows = rows_of(judged, decisions);
+  note_unknown_versions(rows);
   settle_written_points(rows, decisions);
   Publication now = publish(ledger_.rows, rows, agreed_);
-  for (const auto& [key, row] : now.rows)
-    if (ledger_.rows.contains(key) && is_revised(ledger_.rows.at(key), row)) decisions.revise(key);
+  std::set<std::string> with_new_max;
+  for (const auto& [key, row] : now.rows) {
+    if (!ledger_.rows.contains(key)) continue;
+    if (is_revised(ledger_.rows.at(key), row)) decisions.revise(key);
+    if (has_other_max(ledger_.rows.at(key), row)) with_new_max.insert(key);
+  }
   ledger_.rows = std::move(now.rows);
   for (auto& [key, row] : ledger_.rows) {
     require_possible_score(row);
@@ -131,10 +162,10 @@ ClassOutcome ClassFolder::publish_results(const std::vector<JudgedHandedIn>& jud
   ClassOutputs outputs = outputs_of(course_, lab_, ledger_, import_plan());
   const std::vector<std::string> regraded = note_filled_lines();
   store_uploads(judged);
-  const LostDecisions lost = remember(decisions);
-  decisions.save(ledger_.rows);
+  const LostDecisions lost = remember(decisions, with_new_max);
+  decisions.save(ledger_.rows, ledger_.history.origins.back());
   write_outputs(outputs.files);
-  return {ledger_, std::move(now.changes), std::move(outputs), notes_, regraded, lost, conflicts};
+  return {ledger_, std::move(now.changes), std::move(outputs), notes_, regraded, lost, unmerged};
 }
 
 }  // namespace grader

@@ -5,6 +5,7 @@
 #include <grader/course/text.hpp>
 #include <grader/engine/class/class_rows.hpp>
 #include <grader/engine/class/csv.hpp>
+#include <grader/engine/class/other_tests.hpp>
 #include <grader/report/printable.hpp>
 #include <grader/report/receipt.hpp>
 #include <grader/report/tally.hpp>
@@ -91,7 +92,9 @@ std::string review_of(const JudgedHandedIn& judged) {
   const RunResult& run = judged.judgement.run;
   if (std::string attention = attention_of(run); !attention.empty()) return attention;
   const bool is_partial = !judged.from.superseded.empty() && !run.receipt.missing.empty();
-  return is_partial ? "ambiguous" : judged.from.doubt;
+  if (is_partial) return "ambiguous";
+  const bool has_other_tests = judged.from.doubt.empty() && !judged.with_other_tests.empty();
+  return has_other_tests ? other_tests_review : judged.from.doubt;
 }
 
 // Two names that print alike are still two.
@@ -126,9 +129,20 @@ std::string ClassRow::grade() const {
   return (exact_points(score) += exact_points(written_points())).text();
 }
 
+std::vector<std::size_t> ClassRow::written_parts() const {
+  std::vector<std::size_t> parts;
+  for (std::size_t part = 0; part < written_maxima.size(); ++part)
+    if (written_maxima[part] > 0) parts.push_back(part);
+  return parts;
+}
+
+std::string ClassRow::part_name(std::size_t part) const {
+  return part < written_labels.size() ? written_labels[part] : std::to_string(part + 1);
+}
+
 std::string ClassRow::written_points() const {
   Points sum;
-  for (std::size_t part = 0; part < written_maxima.size(); ++part) {
+  for (const std::size_t part : written_parts()) {
     if (decision.written_for(part).empty()) return "";
     sum += exact_points(decision.written_for(part));
   }
@@ -162,6 +176,7 @@ ClassRow row_of(const JudgedHandedIn& judged, const std::vector<int>& written_ma
   const LabResult lab = sum_of_labs(judged.judgement.run);
   ClassRow row = identity_of(judged.from);
   row.submission = judged.judgement.submission;
+  row.stamp = judged.stamp;
   row.hints = judged.judgement.hints;
   row.note = remarks_on(judged);
   if (!written_maxima.empty()) {

@@ -64,13 +64,15 @@ struct ClassRow {
   std::string review;  // why the score is provisional: a word of attention_of(), or a doubt
   std::string time;
   std::string reply_to;
+  std::string stamp;     // as in Submission
   std::string findings;  // the report on the published upload, without its heading
   std::string pending;   // what is held back, in words
   Decision decision;
   std::set<std::string> exported;  // all grades and comments that a worksheet may have from us
 
   std::string written_max;           // its part of `max`; empty if nothing is asked in writing
-  std::vector<int> written_maxima;   // of each written part
+  std::vector<int> written_maxima;   // by column of decisions.csv; 0: that part is gone
+  std::vector<std::string> written_labels;  // likewise; empty if numbers do (written_columns.hpp)
   std::vector<WrittenFile> files;    // the written answer, and what was not used
   std::string hidden_failures;       // for the teacher alone
   std::vector<WrittenFile> pending_files;  // of the upload that is held back, if they differ
@@ -81,6 +83,8 @@ struct ClassRow {
 
   bool is_provisional() const;  // are the tests' points still to be reviewed?
   std::string grade() const;  // empty while it needs review, or points for its written answer
+  std::vector<std::size_t> written_parts() const;  // the columns of those that are asked for
+  std::string part_name(std::size_t part) const;
   std::string written_points() const;  // their sum; empty until each part has some
   std::string reason() const;  // why it has no grade, as in results.csv
   bool needs_review() const { return grade().empty(); }

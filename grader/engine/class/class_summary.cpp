@@ -62,7 +62,9 @@ std::string decisions_part(const ClassOutcome& outcome) {
     text += say(lost.has_scaled ? "class.decisions-scaled" : "class.decisions-backup",
                 lost.backup.string()) +
             "\n";
-  return text + counted_list("class.merge-conflicts", outcome.conflicts);
+  if (outcome.unmerged.is_of_unknown_origin) text += say("class.merge-no-origin") + "\n";
+  return text + counted_list("class.merge-withdrawn", outcome.unmerged.withdrawn) +
+         counted_list("class.merge-conflicts", outcome.unmerged.conflicts);
 }
 
 std::string answers_part(const ClassOutcome& outcome, const std::filesystem::path& folder) {

@@ -2,6 +2,7 @@
 // Copyright The Patina Authors
 
 #include <grader/course/catalogue.hpp>
+#include <grader/course/syntax/pattern.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/class/decisions.hpp>
 #include <grader/report/printable.hpp>
@@ -13,16 +14,14 @@ namespace grader {
 namespace {
 
 const CsvRow decision_headings = {"submission", "id", "decision", "score", "remark", "key"};
-constexpr char key_mark = 'k';  // so that no spreadsheet takes a key for a number
 
 std::string as_text_cell(const std::string& text) {
   return text.empty() ? "" : read_csv(csv_text(text)).front().front();
 }
 
 // Each column that holds a decision, with its cell.
-std::vector<std::pair<std::string, std::string>> decided_cells(const Decision& decision,
-                                                               std::size_t written_parts) {
-  std::vector<std::pair<std::string, std::string>> cells = {
+DecidedCells decided_cells(const Decision& decision, std::size_t written_parts) {
+  DecidedCells cells = {
       {"decision", decision.word}, {"score", decision.score}, {"remark", decision.remark}};
   for (std::size_t part = 0; part < written_parts; ++part)
     cells.emplace_back(written_heading(part), decision.written_for(part));
@@ -164,8 +163,8 @@ void Decisions::drop(const std::string& test) {
   set_cell(line, "decision", "drop");
 }
 
-void Decisions::set_written(const std::string& key, std::size_t part, const std::string& points) {
-  set_cell(line_for(key), written_heading(part), points);
+void Decisions::set(const std::string& key, const std::string& heading, const std::string& text) {
+  set_cell(line_for(key), heading, text);
 }
 
 std::string Decisions::revision_of(const std::string& key) const {
@@ -181,45 +180,42 @@ void Decisions::revise(const std::string& key) {
   set_cell(line_for(key), revision_heading, std::to_string(revision + 1));
 }
 
-void Decisions::add_revisions_to(CsvTable& table) const {
-  table.front().emplace_back(revision_heading);
+void Decisions::add_revisions_to(CsvTable& table, const std::string& origin) const {
+  table.front().insert(table.front().end(), {revision_heading, origin_heading});
   for (std::size_t line = 1; line < table.size(); ++line) {
     const std::string& key = table[line].front();
     table[line].push_back(key.empty() ? "" : revision_of(key.substr(1)));
+    table[line].push_back(origin);
   }
 }
 
-std::vector<std::string> Decisions::merge(const Decisions& copy) {
-  std::vector<std::string> conflicts;
-  for (const auto& [key, learner] : learners_) {
-    const auto ours = decided_cells(of(key), written_parts_);
-    const auto theirs = decided_cells(copy.of(key), written_parts_);
-    const bool is_outdated = revision_of(key) != copy.revision_of(key);
-    for (std::size_t i = 0; i < ours.size(); ++i) {
-      const auto& [heading, text] = theirs[i];
-      if (text.empty() || text == ours[i].second) continue;
-      if (is_outdated && heading != "decision")
-        conflicts.push_back(one_line(say("class.merge-outdated", learner.label(), heading, text)));
-      else if (ours[i].second.empty())
-        set_cell(line_for(key), heading, text);
-      else
-        conflicts.push_back(
-            one_line(say("class.merge-conflict", learner.label(), heading, ours[i].second, text)));
-    }
+DecidedCells Decisions::cells_of(const std::string& key) const {
+  return decided_cells(of(key), written_parts_);
+}
+
+std::set<std::string> Decisions::origins() const {
+  static const Pattern form("[a-z0-9_+.-]+#[0-9a-f]+");
+  constexpr std::size_t origin_bytes_max = 400;
+  std::set<std::string> found;
+  if (column_in(table_.front(), origin_heading) == table_.front().size()) return found;
+  for (std::size_t line = 1; line < table_.size(); ++line) {
+    const std::string text = in_lower_case(cell(line, origin_heading));
+    if (text.size() <= origin_bytes_max && form.matches(text)) found.insert(text);
   }
-  for (const std::string& test : copy.dropped()) drop(test);
-  std::ranges::sort(conflicts);
-  return conflicts;
+  return found;
 }
 
 Decision Decisions::of(const std::string& key) const {
   return lines_.contains(key) ? decision_in(lines_.at(key)) : Decision();
 }
 
-void Decisions::save(const ClassRows& rows) {
+void Decisions::save(const ClassRows& rows, const std::string& origin) {
   std::multimap<std::string, std::string> keys_by_name;
   for (const auto& [key, row] : rows) keys_by_name.emplace(row.label(), key);
   for (const auto& [name, key] : keys_by_name) line_for(key);
+  add_column(origin_heading);
+  for (std::size_t line = 1; line < table_.size(); ++line)
+    if (cell(line, origin_heading) != origin) set_cell(line, origin_heading, origin);
   CsvTable whole = titles_;
   whole.insert(whole.end(), table_.begin(), table_.end());
   if (is_changed_) write_synced(file_, csv_of(whole));

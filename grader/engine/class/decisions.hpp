@@ -6,14 +6,12 @@
 // Interface:
 //   Decisions(file, lab, learners, ..)         reads it; a UsageError names a row that is wrong
 //   accept(key), drop(test)                    what --reviewed and --drop add to it
-//   set_written(key, part, points)             what --written-points scale changes in it
-//   revise(key)                                the answer or a maximum has changed, so the points
-//   in
-//                                              a copy that was made before are no longer taken
-//   merge(copy)                                fills its empty cells from another grader's copy;
-//                                              returns a sentence for each cell that conflicts
+//   set(key, heading, text)                    what --merge and --written-points scale change in it
+//   revise(key)                                the answer or a maximum has changed, so an earlier
+//                                              copy's points are no longer taken
+//   origins()                                  what its rows name (decision_history.hpp)
 //   of(key), dropped()                         what it says
-//   save(rows)                                 with an empty line for each learner who has none
+//   save(rows, origin)                         with an empty line for each learner who has none
 //   written_heading(part)                      "written", "written 2", ..
 //   decision_table(rows, dropped, parts)       a file of this kind, with only what is decided
 //
@@ -29,6 +27,10 @@
 namespace grader {
 
 inline constexpr const char* revision_heading = "revision";
+inline constexpr const char* origin_heading = "origin of file";
+inline constexpr char key_mark = 'k';  // so that no spreadsheet takes a key for a number
+
+using DecidedCells = std::vector<std::pair<std::string, std::string>>;  // heading and text
 
 class Decisions {
  public:
@@ -37,20 +39,25 @@ class Decisions {
 
   void accept(const std::string& key);
   void drop(const std::string& test);
-  void set_written(const std::string& key, std::size_t part, const std::string& points);
+  void set(const std::string& key, const std::string& heading, const std::string& text);
   void revise(const std::string& key);
-  void add_revisions_to(CsvTable& table) const;  // of decision_table(), for its use as a copy
-  std::vector<std::string> merge(const Decisions& copy);
+  // Makes a table of decision_table() fit to be merged as a copy.
+  void add_revisions_to(CsvTable& table, const std::string& origin) const;
   [[nodiscard]] Decision of(const std::string& key) const;
   [[nodiscard]] const std::set<std::string>& dropped() const { return dropped_; }
-  void save(const ClassRows& rows);
+  [[nodiscard]] DecidedCells cells_of(const std::string& key) const;
+  [[nodiscard]] std::string revision_of(const std::string& key) const;  // empty before the first
+  [[nodiscard]] std::set<std::string> origins() const;
+  [[nodiscard]] const std::filesystem::path& file() const { return file_; }
+  [[nodiscard]] const Lab& lab() const { return lab_; }
+  [[nodiscard]] const ClassRows& learners() const { return learners_; }
+  void save(const ClassRows& rows, const std::string& origin);
 
  private:
   [[nodiscard]] std::string cell(std::size_t line, const std::string& heading) const;
   void set_cell(std::size_t line, const std::string& heading, const std::string& text);
   [[nodiscard]] Decision decision_in(std::size_t line) const;
   [[nodiscard]] std::set<std::string> learners_in(std::size_t line) const;
-  [[nodiscard]] std::string revision_of(const std::string& key) const;  // empty before the first
   void add_column(const std::string& heading);
   void read_line(std::size_t line);
   void note_dropped(const std::string& test);

@@ -63,9 +63,13 @@ std::string addressee(const ClassRow& row) {
 
 }  // namespace
 
-std::string findings_of(const Course& course, const RunResult& run,
-                        const std::set<std::string>& dropped) {
+std::string findings_of(const Course& course, RunResult run, const std::set<std::string>& dropped) {
   if (run.labs.empty()) return receipt_text(run);  // the assignment has no task
+  // The verdicts may have been stored before the hints were withheld.
+  for (LabResult& lab : run.labs)
+    for (TaskResult& task : lab.tasks)
+      for (TestResult& test : task.tests)
+        if (course.syllabus.without_hints.contains(task.id)) test.misconception.clear();
   ReportOptions options;
   options.is_plain = true;
   std::string text = write_report(Format::text, run, course, options);
@@ -83,10 +87,10 @@ std::string learner_report(const ClassRow& row) {
   if (!row.decision.score.empty()) text += " " + say("class.report-overridden");
   if (!row.written_max.empty() && !row.needs_review() && row.decision.score.empty())
     text += "\n" + say("class.report-written", row.written_points(), row.written_max);
-  if (row.written_maxima.size() > 1 && !row.needs_review() && row.decision.score.empty())
-    for (std::size_t part = 0; part < row.written_maxima.size(); ++part)
-      text += "\n  " + say("class.written-part", part + 1, row.decision.written_for(part),
-                           row.written_maxima[part]);
+  if (row.written_parts().size() > 1 && !row.needs_review() && row.decision.score.empty())
+    for (const std::size_t part : row.written_parts())
+      text += "\n  " + say("class.written-part", row.part_name(part),
+                           row.decision.written_for(part), row.written_maxima[part]);
   if (row.is_late) text += "\n" + say("class.report-late");
   if (row.decision.word == "keep") text += "\n" + say("class.report-kept");
   if (!row.decision.remark.empty()) text += "\n" + say("class.report-remark", row.decision.remark);

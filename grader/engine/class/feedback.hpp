@@ -17,8 +17,7 @@
 
 namespace grader {
 
-std::string findings_of(const Course& course, const RunResult& run,
-                        const std::set<std::string>& dropped);
+std::string findings_of(const Course& course, RunResult run, const std::set<std::string>& dropped);
 std::string learner_report(const ClassRow& row);
 std::string feedback_zip(const GradedRows& rows);
 

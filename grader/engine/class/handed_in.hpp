@@ -38,6 +38,7 @@ struct HandedIn {
   std::string reply_to;  // how the name of its feedback has to end, for the platform to deliver it
   std::vector<Upload> typed;  // texts from the platform's editor: they count as written answers
   bool is_typed_late = false;
+  std::string stamp;  // of a stored upload, which no longer holds its own
 
   [[nodiscard]] std::string key() const;  // a plain word for it, the same in a later export
 };

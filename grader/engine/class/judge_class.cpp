@@ -6,8 +6,10 @@
 #include <grader/engine/class/dependencies.hpp>
 #include <grader/engine/class/hints_taken.hpp>
 #include <grader/engine/class/judge_class.hpp>
+#include <grader/engine/class/other_tests.hpp>
 #include <grader/engine/judge/score.hpp>
 #include <grader/engine/os/file_lock.hpp>
+#include <grader/engine/submission/stamp.hpp>
 #include <grader/engine/teacher/teacher.hpp>
 #include <grader/report/told.hpp>
 
@@ -121,10 +123,19 @@ class ClassJudge {
         std::erase_if(task.tests, [&](const TestResult& test) { return !counted_.test(test.id); });
     score(counted_, run);
     run.exit = exit_code_for(course_, run);
+    judged.stamp = taken.stamp.empty() ? submission.stamp : taken.stamp;
+    if (!judged.stamp.empty()) note_other_tests(course_, own_stamp(), judged);
     return judged;
   }
 
  private:
+  const std::string& own_stamp() {
+    std::set<const Lab*> labs;
+    for (const Test* test : request_.tests) labs.insert(&course_.lab_of(course_.task_of(*test)));
+    if (stamp_.empty()) stamp_ = stamp_for(course_, labs);
+    return stamp_;
+  }
+
   int hints_in(const HandedIn& submission) const {
     int hints = -1;
     for (const Upload& upload : submission.uploads)
@@ -148,6 +159,7 @@ class ClassJudge {
   const JudgeOne judge_one_;
   const Fingerprints asked_;
   const Lab lab_;
+  std::string stamp_;                       // empty until it is needed
   std::map<std::string, Judgement> twins_;  // by the submission's fingerprint
   std::set<std::string> forgotten_;         // fingerprints
 };

@@ -33,6 +33,8 @@ struct JudgedHandedIn {
   bool is_kept = false;  // from an earlier run, without judging anything
   std::map<std::string, std::string> files = {};  // as in Submission; none if a part is refused
   std::vector<WrittenFile> written = {};          // their copies are in records/answers
+  std::string stamp = {};                         // as in Submission
+  std::set<std::string> with_other_tests = {};    // tasks (other_tests.hpp)
 };
 
 struct ClassPlan {

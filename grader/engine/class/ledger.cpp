@@ -38,9 +38,11 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ClassRow, name, report, submission, score, ma
                                    verdicts, note, hints, platform, id, is_importable, is_late,
                                    review, time, reply_to, findings, pending, decision, exported,
                                    written_max, answers, hidden_failures, written_maxima, files,
-                                   pending_files, has_older_answers)
+                                   pending_files, has_older_answers, stamp, written_labels)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(DecisionHistory, origins, last_seen, maximum_since)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(WrittenColumn, file, checksum, points, position)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Ledger, rows, written, platform, column, due, worksheet, roster,
-                                   filled, decisions)
+                                   filled, decisions, history, written_columns)
 
 bool has_ledger(const std::filesystem::path& folder) {
   std::error_code unreadable;

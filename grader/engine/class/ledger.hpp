@@ -11,6 +11,8 @@
 
 #include <grader/engine/class/class_rows.hpp>
 #include <grader/engine/class/csv.hpp>
+#include <grader/engine/class/decision_history.hpp>
+#include <grader/engine/class/written_columns.hpp>
 
 namespace grader {
 
@@ -18,6 +20,8 @@ struct Ledger {
   ClassRows rows;
   Fingerprints written;  // of each output as the grader left it, by its path in the folder
   CsvTable decisions;    // as the last run has read them (decision_table() in decisions.hpp)
+  DecisionHistory history;
+  WrittenColumns written_columns;
 
   // Options that stay in force for later runs.
   std::string platform;

@@ -49,13 +49,14 @@ class BlockReader {
 
   // Anything but a language's name behind the fence is the first line of the code.
   void begin_fence(const std::string& words) {
-    constexpr std::size_t language_bytes_max = 10;
+    constexpr std::string_view languages =
+        " asm bash c c++ cc cmake console cpp cxx diff go h hpp java json plain plaintext py "
+        "python rs rust sh shell text txt ";
     fence_ = words.substr(0, words.find_first_not_of(words[0]));
     is_open_ = false;
     const std::string rest = without_margins(words.substr(fence_.size()));
-    if (rest.size() > language_bytes_max ||
-        in_lower_case(rest).find_first_not_of("abcdefghijklmnopqrstuvwxyz+") != std::string::npos)
-      add_line(Kind::code, rest);
+    const bool is_language = !has(rest, " ") && has(languages, " " + in_lower_case(rest) + " ");
+    if (!rest.empty() && !is_language) add_line(Kind::code, rest);
   }
 
   void read_fenced(const std::string& line, const std::string& words) {

@@ -26,6 +26,11 @@ bool is_word_byte(char c) {
   return byte >= 0x80 || std::isalnum(byte) != 0;
 }
 
+// Chinese and Japanese have no blanks between words, so any of their characters may end one.
+bool is_outside_ascii(char before, char after) {
+  return static_cast<unsigned char>(before) >= 0x80 || static_cast<unsigned char>(after) >= 0x80;
+}
+
 std::string html_of_inline(std::string_view text, const PictureMarkup& picture);
 
 std::optional<InlineSpan> code_span(std::string_view rest) {
@@ -36,14 +41,33 @@ std::optional<InlineSpan> code_span(std::string_view rest) {
   return InlineSpan{"<code>" + escape_markup(code) + "</code>", end + ticks.size()};
 }
 
+// ![[name|size]] is Obsidian's form, and ![description][label] that of a document's export.
+std::optional<InlineSpan> named_picture_span(std::string_view rest, const PictureMarkup& picture) {
+  const bool is_wiki_link = rest.starts_with("![[");
+  const std::size_t middle = rest.find(']');
+  const std::size_t end = rest.find(']', middle + 1);
+  if (end == std::string_view::npos || has(rest.substr(0, end), "\n")) return std::nullopt;
+  if (is_wiki_link && end == middle + 1) {
+    const std::string inside(rest.substr(3, middle - 3));
+    const std::size_t bar = std::min(inside.find('|'), inside.size());
+    return InlineSpan{picture(inside.substr(0, bar), inside.substr(bar)), end + 1};
+  }
+  if (rest[middle + 1] != '[') return std::nullopt;
+  const std::string label(rest.substr(middle + 2, end - middle - 2));
+  return InlineSpan{picture(label, std::string(rest.substr(2, middle - 2))), end + 1};
+}
+
 std::optional<InlineSpan> picture_span(std::string_view rest, const PictureMarkup& picture) {
   const std::size_t middle = rest.find(']');
   if (!rest.starts_with("![") || middle == std::string_view::npos) return std::nullopt;
-  if (!rest.substr(middle).starts_with("](")) return std::nullopt;
-  const std::size_t end = rest.find(')', middle);
+  if (!rest.substr(middle).starts_with("](")) return named_picture_span(rest, picture);
+  std::size_t end = rest.find(')', middle);
+  // A name may hold one pair of parentheses, as in "figure (1).png".
+  if (rest.find('(', middle + 2) < end && end != std::string_view::npos)
+    end = rest.find(')', end + 1);
   if (end == std::string_view::npos) return std::nullopt;
   const std::string_view target = rest.substr(middle + 2, end - middle - 2);
-  if (target.find_first_of("[(\n") != std::string_view::npos) return std::nullopt;
+  if (target.find_first_of("[\n") != std::string_view::npos) return std::nullopt;
   const std::size_t title = std::min(target.find(" \""), target.size());
   std::string address = without_margins(target.substr(0, title));
   if (address.starts_with('<') && address.ends_with('>'))
@@ -60,7 +84,9 @@ std::optional<InlineSpan> emphasis_span(std::string_view rest, const PictureMark
   if (end == std::string_view::npos || end == mark.size()) return std::nullopt;
   const std::string_view inside = rest.substr(mark.size(), end - mark.size());
   const std::size_t size = end + mark.size();
-  if (size < rest.size() && is_word_byte(rest[size])) return std::nullopt;
+  const bool ends_word = size == rest.size() || !is_word_byte(rest[size]) ||
+                         (mark.size() == 2 && is_outside_ascii(inside.back(), rest[size]));
+  if (!ends_word) return std::nullopt;
   if (inside.front() == ' ' || inside.back() == ' ') return std::nullopt;
   if (mark.size() == 1 && !std::ranges::all_of(inside, is_word_byte)) return std::nullopt;
   const char* const tag = mark.size() == 1 ? "em" : "strong";
@@ -70,7 +96,9 @@ std::optional<InlineSpan> emphasis_span(std::string_view rest, const PictureMark
 std::optional<InlineSpan> span_at(std::string_view text, std::size_t at,
                                   const PictureMarkup& picture) {
   const std::string_view rest = text.substr(at, span_bytes_max);
-  const bool begins_word = at == 0 || has(" \n(\"", text.substr(at - 1, 1));
+  const bool begins_word =
+      at == 0 || has(" \n(\"", text.substr(at - 1, 1)) ||
+      (rest.size() > 2 && rest.starts_with("**") && is_outside_ascii(text[at - 1], rest[2]));
   if (rest[0] == '`') return code_span(rest);
   if (rest[0] == '!') return picture_span(rest, picture);
   if ((rest[0] == '*' || rest[0] == '_') && begins_word) return emphasis_span(rest, picture);
@@ -113,8 +141,9 @@ std::string html_of_table_row(const std::string& line, const char* tag,
 
 std::string html_of_table(const std::string& text, const PictureMarkup& picture) {
   std::string rows;
+  std::size_t number = 0;  // only the second line can be the rule below the headings
   for (const std::string& line : lines_of(text))
-    if (!has(line, "--") || line.find_first_not_of("|-: ") != std::string::npos)
+    if (++number != 2 || !has(line, "--") || line.find_first_not_of("|-: ") != std::string::npos)
       rows += html_of_table_row(line, rows.empty() ? "th" : "td", picture);
   return R"(<div class="wide" tabindex="0"><table>)" + rows + "</table></div>";
 }

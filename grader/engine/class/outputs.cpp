@@ -37,7 +37,7 @@ ClassOutputs outputs_of(const Course& course, const Lab& lab, const Ledger& ledg
     if (!row.hidden_failures.empty())
       files["private/" + row.report] = say("class.private", row.label()) + row.hidden_failures;
     if (!row.written_max.empty() && !files.contains("answers.html"))
-      files["answers.html"] = answers_page(course, lab, ledger.rows);
+      files["answers.html"] = answers_page(course, lab, ledger);
   }
   if (plan.platform.empty()) return outputs;
   outputs.grades = grade_import(plan, ledger.rows);

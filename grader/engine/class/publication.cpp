@@ -2,6 +2,7 @@
 // Copyright The Patina Authors
 
 #include <grader/course/catalogue.hpp>
+#include <grader/engine/class/other_tests.hpp>
 #include <grader/engine/class/publication.hpp>
 #include <grader/engine/class/written_points.hpp>
 
@@ -81,14 +82,19 @@ ScoreChange change_between(const ClassRow& from, const ClassRow& to) {
   causes.insert(causes.begin(), cause_of_change(from, to));
   if (has_other_answer(from, to)) causes.push_back(say("class.why-answer"));
   if (to.review == "given" && from.review != to.review) causes.push_back(say("class.why-given"));
+  if (to.review == other_tests_review && from.review != to.review)
+    causes.push_back(say("class.why-other-tests"));
   std::erase(causes, "");
   if (causes.empty()) causes.push_back(say("class.why-same"));
   std::string why = fmt::format("{}", fmt::join(causes, "; "));
   if (from.max != to.max && !from.max.empty()) why = say("class.why-max", why, from.max, to.max);
-  if (!to.decision.score.empty()) why = say("class.why-overridden", why, to.score);
+  if (const std::string words = score_in_words(from, to); !words.empty())
+    why += "; " + words;
+  else if (!to.decision.score.empty())
+    why = say("class.why-overridden", why, to.score);
   ScoreChange change{to.label(), grade_words(from), grade_words(to), why};
   change.is_late = brings_late_work(from, to);
-  change.has_older_points = !older_parts(from, to).empty();
+  change.has_older_points = has_older_points(from, to);
   return change;
 }
 
@@ -111,9 +117,8 @@ ClassRows with_late_newcomers(ClassRows published, const ClassRows& judged) {
 }  // namespace
 
 bool is_revised(const ClassRow& from, const ClassRow& to) {
-  const auto differ = std::ranges::mismatch(from.written_maxima, to.written_maxima);
   return has_other_answer(from, to) ||
-         (differ.in1 != from.written_maxima.end() && differ.in2 != to.written_maxima.end());
+         !changed_parts(from.written_maxima, to.written_maxima).empty();
 }
 
 Publication publish(const ClassRows& published, const ClassRows& judged,

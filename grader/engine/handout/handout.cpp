@@ -81,10 +81,13 @@ std::vector<std::string> leaks_in_folder(const Course& course, const HandoutPlan
 HandoutPlan plan_handout(const Course& course, const std::string& through,
                          const std::string& workshop, const std::string& given) {
   HandoutPlan plan;
-  if (workshop.empty())
+  if (workshop.empty()) {
     plan_assignments(course, through, plan);
-  else
+  } else {
     plan.through = handed_lab(course, through);
+    plan.syllabus.without_hints = course.syllabus.without_hints;
+    plan.syllabus.without_answers = course.syllabus.without_answers;
+  }
   for (const std::string& word : listed_words(given)) {
     const Task* const task = course.task(word);
     const Lab* const lab = task != nullptr ? &course.lab_of(*task) : handed_lab(course, word);
@@ -119,17 +122,16 @@ Handout make_handout(const Course& course, const HandoutPlan& plan, const fs::pa
     return handout;
   }
   fs::rename(aside, folder);
-  std::set<std::string> given = plan.given_tasks;
-  for (const std::string& lab : plan.given)
-    for (const Task& task : course.lab(lab)->tasks) given.insert(task.id);
-  remember_given(course, given);
+  std::map<std::string, std::string> handed;
+  for (const HandoutFile& file : files)
+    if (file.path.starts_with("labs/")) handed[file.path] = file.text;
+  remember_given(course, handed);
   return handout;
 }
 
 void withhold_everywhere(const Course& course, const std::string& what, HandoutPlan& plan) {
   for (const std::string& word : listed_words(what)) {
-    if ((word != "hints" && word != "answers") || plan.workshop != nullptr)
-      throw UsageError(say("handout.bad-withhold"));
+    if (word != "hints" && word != "answers") throw UsageError(say("handout.bad-withhold"));
     auto& tasks = word == "hints" ? plan.syllabus.without_hints : plan.syllabus.without_answers;
     for (const Lab& lab : course.labs)
       for (const Task& task : lab.tasks) tasks.insert(task.id);

@@ -136,6 +136,8 @@ void name_misconceptions(const Course& course, RunResult& run) {
   if (run.seed != 1) return;  // the rows were measured with this one
   for (LabResult& lab : run.labs) {
     for (TaskResult& task : lab.tasks) {
+      // The name of the mistake is a hint.
+      if (course.syllabus.without_hints.contains(task.id)) continue;
       if (!can_be_matched(course, task)) continue;
       const Json matrix = read_matrix(matrix_file(course, *course.lab(lab.id)));
       if (matrix.empty()) continue;

@@ -3,10 +3,14 @@
 
 #include <grader/course/catalogue.hpp>
 #include <grader/course/sha256.hpp>
+#include <grader/course/starters/starter_files.hpp>
 #include <grader/course/syntax/lexer.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/submission/given_reference.hpp>
 #include <grader/engine/submission/source_text.hpp>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <fstream>
@@ -14,16 +18,51 @@
 namespace grader {
 namespace {
 
-constexpr const char* given_code_file = ".grader/handed-out.txt";  // a checksum on each line
+// A line has the checksum of a whole file, or a file's place and those of its given statements.
+constexpr const char* given_code_file = ".grader/handed-out.txt";
 constexpr const char* solution_marker = "// BEGIN SOLUTION";
+constexpr std::size_t given_statements_min = 10;  // fewer may be anybody's
 
-std::string checksum_of_code(const std::string& text) {
+// A short checksum of each piece of code up to a semicolon or a brace. Stubs have none.
+std::set<std::string> statements_of(const std::string& text) {
+  constexpr std::size_t checksum_digits = 8;
   const std::string source = unspliced(as_source(text));
+  std::set<std::string> statements;
   Sha256 hash;
+  bool is_stub = false;
   Lexer lexer(source);
-  while (const Token token = lexer.next())
-    if (token.is_code()) hash.add(token.text);
-  return hash.hex();
+  while (const Token token = lexer.next()) {
+    if (!token.is_code()) continue;
+    hash.add(token.text);
+    is_stub = is_stub || token.text == "not_implemented";
+    if (token.text != ";" && token.text != "{" && token.text != "}") continue;
+    if (!is_stub) statements.insert(hash.hex().substr(0, checksum_digits));
+    hash = Sha256();
+    is_stub = false;
+  }
+  return statements;
+}
+
+// Empty if the handout gives too little of the file away.
+std::string line_of_given_part(const Starter& starter, const std::string& handed) {
+  std::set<std::string> given = statements_of(handed);
+  for (const std::string& statement : statements_of(starter.text)) given.erase(statement);
+  if (given.size() < given_statements_min) return "";
+  return fmt::format("{} {}", starter.path, fmt::join(given, " "));
+}
+
+// A tenth may be missing, because a guest may touch a line beside the stubs.
+bool has_given_part(const std::string& remembered, const std::string& place,
+                    const std::string& text) {
+  for (const std::string& line : lines_of(remembered)) {
+    if (!line.starts_with(place + " ")) continue;
+    const std::set<std::string> own = statements_of(text);
+    std::vector<std::string> lacking = listed_words(line.substr(place.size()));
+    const std::size_t given = lacking.size();
+    std::erase_if(lacking, [&](const std::string& statement) { return own.contains(statement); });
+    if (lacking.size() * 10 <= given) return true;
+  }
+  return false;
 }
 
 // Empty if the solutions are not here, or if the file has nothing for the learner to write.
@@ -46,20 +85,28 @@ bool is_given_reference(const Course& course, const Task& task, const std::strin
       checksum_of_code(text) == checksum_of_reference(course, task, file))
     return true;
   // No handout has the marker: this is how a teacher tries the reference.
-  return !has(text, solution_marker) && has(remembered_code(course), checksum_of_code(text));
+  if (has(text, solution_marker)) return false;
+  const std::string remembered = remembered_code(course);
+  return has(remembered, checksum_of_code(text)) ||
+         has_given_part(remembered, "labs/" + course.lab_of(task).folder + "/" + file, text);
 }
 
 }  // namespace
 
 // A clone that cannot be written to still makes handouts.
-void remember_given(const Course& course, const std::set<std::string>& tasks) {
+void remember_given(const Course& course, const std::map<std::string, std::string>& handed) {
   const std::string known = remembered_code(course);
   std::string added;
-  for (const std::string& id : tasks)
-    for (const std::string& file : course.task(id)->files)
-      if (const std::string checksum = checksum_of_reference(course, *course.task(id), file);
-          !has(known, checksum))
-        added += checksum + "\n";
+  for (const Lab& lab : course.labs) {
+    for (const Starter& starter : derive_starters(course.root, lab)) {
+      if (starter.regions.empty() || !handed.contains(starter.path)) continue;
+      const std::string& text = handed.at(starter.path);
+      const std::string whole = checksum_of_code(read_text(course.root / starter.solution));
+      const std::string line =
+          checksum_of_code(text) == whole ? whole : line_of_given_part(starter, text);
+      if (!has(known, line)) added += line + "\n";
+    }
+  }
   if (added.empty()) return;
   const std::filesystem::path file = course.root / given_code_file;
   std::error_code read_only;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
+#include <grader/course/sha256.hpp>
+#include <grader/course/syntax/lexer.hpp>
 #include <grader/engine/submission/encoding.hpp>
 #include <grader/engine/submission/source_text.hpp>
 
@@ -35,6 +37,15 @@ std::string as_source(std::string_view bytes) {
       text += '\n';
   }
   return text;
+}
+
+std::string checksum_of_code(std::string_view bytes) {
+  const std::string source = unspliced(as_source(bytes));
+  Sha256 hash;
+  Lexer lexer(source);
+  while (const Token token = lexer.next())
+    if (token.is_code()) hash.add(token.text);
+  return hash.hex();
 }
 
 bool is_same_code(std::string_view one, std::string_view other) {

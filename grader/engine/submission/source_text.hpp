@@ -17,6 +17,7 @@
 namespace grader {
 
 std::string as_source(std::string_view bytes);
+std::string checksum_of_code(std::string_view bytes);  // whatever its comments and layout
 bool is_same_code(std::string_view one, std::string_view other);
 
 }  // namespace grader

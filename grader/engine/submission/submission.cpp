@@ -2,13 +2,13 @@
 // Copyright The Patina Authors
 
 #include <grader/course/catalogue.hpp>
-#include <grader/course/sha256.hpp>
 #include <grader/course/starters/added_files.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/submission/code_page_repair.hpp>
 #include <grader/engine/submission/given_reference.hpp>
 #include <grader/engine/submission/lab_files.hpp>
 #include <grader/engine/submission/source_text.hpp>
+#include <grader/engine/submission/stamp.hpp>
 #include <grader/engine/submission/submission.hpp>
 #include <grader/engine/submission/written_answers.hpp>
 
@@ -249,6 +249,7 @@ Submission submission_of(const Course& course, const std::vector<const Test*>& t
   const std::string names = encoding_of_names(entries);
   const std::set<const Assignment*> with_written = with_written_part(course, tests);
   const std::vector<Entry> all = with_written.empty() ? std::vector<Entry>() : entries;
+  const std::string stamp = stamp_among(entries);
   Submission submission;
   try {
     submission = Intake(course, tests, std::move(entries)).take_in();
@@ -257,6 +258,7 @@ Submission submission_of(const Course& course, const std::vector<const Test*>& t
   } catch (const RefusedError& error) {
     submission = refused_submission("refused", error.what());
   }
+  submission.stamp = stamp;
   take_answers(course, with_written, all, submission);
   note_given_reference(course, tests, submission);
   return repaired(std::move(submission), names);
@@ -266,20 +268,11 @@ Submission take_submission(const Course& course, const std::vector<const Test*>&
                            const std::vector<Upload>& uploads) {
   try {
     return submission_of(course, tests, read_uploads(uploads, [&](std::string_view name) {
-                           return !locate(course, name).is_foreign;
+                           return is_stamp(name) || !locate(course, name).is_foreign;
                          }));
   } catch (const RefusedError& error) {
     return refused_submission("refused", error.what());
   }
-}
-
-std::string fingerprint_of(const Submission& submission) {
-  Sha256 hash;
-  hash.add(submission.refusal + "\n");
-  for (const auto* texts : {&submission.refused_tasks, &submission.files})
-    for (const auto& [key, text] : *texts)
-      hash.add(fmt::format("{}\n{}\n", key, text.size()) + text);
-  return hash.hex();
 }
 
 Submission read_submission(const Course& course, const std::vector<const Lab*>& labs,

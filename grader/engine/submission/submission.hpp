@@ -45,6 +45,7 @@ struct Submission {
   std::vector<std::string> left_out;  // as they were named; the receipt omits the course's own
   Receipt receipt;
   std::vector<WrittenFile> written;  // all that is not judged, if a written answer is asked for
+  std::string stamp;                 // of `submit` (stamp.hpp); empty if there is none
 };
 
 Submission take_submission(const Course& course, const std::vector<const Test*>& tests,

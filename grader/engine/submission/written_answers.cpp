@@ -7,6 +7,7 @@
 #include <grader/engine/submission/file_name.hpp>
 #include <grader/engine/submission/location.hpp>
 #include <grader/engine/submission/source_text.hpp>
+#include <grader/engine/submission/stamp.hpp>
 #include <grader/engine/submission/written_answers.hpp>
 
 #include <algorithm>
@@ -105,9 +106,10 @@ class AnswerFinder {
   std::set<std::string> course_folders_;  // of the submission: a whole course, or a whole lab
 };
 
-WrittenFile listed_file(const Course& course, const Entry& entry, Authorship authorship) {
+WrittenFile listed_file(const Course& course, const Entry& entry, Authorship authorship,
+                        std::vector<WrittenFile>& embedded) {
+  if (authorship != Authorship::beside_the_answer) return written_file(entry, &embedded);
   WrittenFile file = written_file(entry);
-  if (authorship != Authorship::beside_the_answer) return file;
   if (locate(course, entry.name).is_foreign) file.copy.clear();  // it has not been read
   return {file.name, "unused", "", "", file.copy, file.bytes};
 }
@@ -152,19 +154,22 @@ void take_answers(const Course& course, const std::set<const Assignment*>& assig
   const AnswerFinder finder(course, assignments, entries);
   std::multimap<std::pair<Authorship, std::string>, const Entry*> sorted;
   for (const Entry& entry : entries)
-    if (!judged.contains(entry.name))
+    if (!judged.contains(entry.name) && !is_stamp(entry.name))
       sorted.emplace(std::pair(finder.authorship_of(entry), entry.name), &entry);
   std::vector<WrittenFile> files;
+  std::vector<WrittenFile> embedded;
   std::size_t unlisted = 0;
   for (const auto& [rank, entry] : sorted) {
     if (rank.first == Authorship::course_or_tool)
       ++unlisted;
     else
-      files.push_back(listed_file(course, *entry, rank.first));
+      files.push_back(listed_file(course, *entry, rank.first, embedded));
   }
   std::ranges::stable_partition(files, [](const auto& file) { return file.kind != "unused"; });
   shorten_list(files);
   note_answers(files, submission.receipt);
+  embedded.resize(std::min(embedded.size(), files_listed_max));
+  std::ranges::move(embedded, std::back_inserter(files));
   if (unlisted > 0)
     files.push_back({say("syllabus.course-files", unlisted), "unused", "", "", "", ""});
   std::ranges::move(files, std::back_inserter(submission.written));

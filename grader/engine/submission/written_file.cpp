@@ -3,14 +3,15 @@
 
 #include <grader/course/sha256.hpp>
 #include <grader/course/text.hpp>
+#include <grader/engine/submission/embedded_pictures.hpp>
 #include <grader/engine/submission/encoding.hpp>
 #include <grader/engine/submission/file_name.hpp>
+#include <grader/engine/submission/html_text.hpp>
 #include <grader/engine/submission/source_text.hpp>
 #include <grader/engine/submission/written_file.hpp>
 #include <grader/report/printable.hpp>
 
 #include <algorithm>
-#include <cctype>
 #include <utility>
 
 namespace grader {
@@ -40,49 +41,18 @@ std::string as_prose(const std::string& bytes) {
   return printable(readings.empty() ? text : readings.front().text);
 }
 
-void append_entity(std::string_view html, std::size_t& at, std::string& text) {
-  static constexpr std::array<std::pair<std::string_view, char>, 7> entities = {{{"&lt;", '<'},
-                                                                                 {"&gt;", '>'},
-                                                                                 {"&amp;", '&'},
-                                                                                 {"&quot;", '"'},
-                                                                                 {"&#39;", '\''},
-                                                                                 {"&#039;", '\''},
-                                                                                 {"&nbsp;", ' '}}};
-  const auto* const found = std::ranges::find_if(
-      entities, [&](const auto& entity) { return html.substr(at).starts_with(entity.first); });
-  text += found == entities.end() ? '&' : found->second;
-  at += found == entities.end() ? 1 : found->first.size();
-}
-
-// What was typed into a platform's editor, or exported from a word processor. The page links to
-// the whole source.
-std::string words_of_html(const std::string& html) {
-  const std::string lower = in_lower_case(html);
-  std::string text;
-  for (std::size_t at = 0; at < html.size();) {
-    const auto next = static_cast<unsigned char>(html[at + 1]);
-    if (html[at] == '&') {
-      append_entity(html, at, text);
-    } else if (html[at] == '<' && (std::isalpha(next) != 0 || next == '/' || next == '!')) {
-      const std::size_t name_end = std::min(lower.find_first_of(" \n/>", at + 2), html.size());
-      const std::string tag = lower.substr(at + 1, name_end - at - 1);
-      if (has(" head script style ", " " + tag + " ")) at = lower.find("</" + tag, at);
-      at = std::min(html.find('>', at), html.size()) + 1;
-      if (has(" br /p /div /li /tr /pre /h1 /h2 /h3 /h4 ", " " + tag + " ")) text += '\n';
-      if (tag == "/td" || tag == "/th") text += '\t';
-    } else if (html[at++] != '\n' || !(text.empty() || text.ends_with("\n\n"))) {
-      text += html[at - 1];
-    }
-  }
-  return text;
-}
-
-void read_as_text(const std::string& bytes, WrittenFile& file) {
-  const std::string source = as_prose(bytes);
+// A large file keeps the checksum of its bytes, and is shown if only its pictures made it large.
+std::vector<WrittenFile> read_as_text(bool is_small, WrittenFile& file) {
+  if (!is_small && !has(file.bytes, "data:image/")) return {};
+  const std::string source = as_prose(file.bytes);
+  std::string text = source;
+  std::vector<WrittenFile> pictures = take_pictures(text);
+  if (!is_small && text.size() > file_bytes_max) return {};
   file.kind = has_ending_among(file.name, " md markdown ") ? "markdown" : "text";
-  file.text = has_ending_among(file.name, " html htm ") ? words_of_html(source) : source;
-  file.checksum = checksum_of_bytes(source);
+  file.text = has_ending_among(file.name, " html htm ") ? text_of_html(text) : text;
+  if (is_small) file.checksum = checksum_of_bytes(source);
   file.bytes = "\xEF\xBB\xBF" + source;  // a browser knows UTF-8 by this mark
+  return pictures;
 }
 
 }  // namespace
@@ -95,7 +65,7 @@ bool is_picture(const std::string& name) {
   return has_ending_among(name, shown_endings) || has_ending_among(name, unshown_endings);
 }
 
-WrittenFile written_file(const Entry& entry) {
+WrittenFile written_file(const Entry& entry, std::vector<WrittenFile>* embedded) {
   WrittenFile file;
   file.name = entry.name;
   file.kind = is_document(entry.name) || is_picture(entry.name) ? "document" : "unused";
@@ -108,11 +78,12 @@ WrittenFile written_file(const Entry& entry) {
   file.checksum = checksum_of_bytes(file.bytes);
   const bool is_plain = has_ending_among(entry.name, plain_endings);
   std::string ending = FileName(entry.name).ending;
-  if (is_plain && is_small) read_as_text(entry.text, file);
+  if (is_plain)
+    for (WrittenFile& picture : read_as_text(is_small, file))
+      if (embedded != nullptr) embedded->push_back(std::move(picture));
   if (has_ending_among(entry.name, shown_endings)) file.kind = "picture";
   if (is_plain || (file.kind == "unused" && !has(" pptx odp xlsx ods epub ", " " + ending + " ")))
     ending = is_plain || file.bytes.find('\0') == std::string::npos ? "txt" : "bin";
-  constexpr std::size_t copy_name_digits = 32;
   file.copy = file.checksum.substr(0, copy_name_digits) + "." + ending;
   return file;
 }

@@ -6,7 +6,8 @@
 // Interface:
 //   is_document(name)     has it the ending of a text, a PDF or a word processor?
 //   is_picture(name)      or of a photo or a drawing?
-//   written_file(entry)   the entry as a part of a written answer
+//   written_file(entry, embedded)   the entry as a part of a written answer. The pictures inside a
+//                         text are added to `embedded`
 //
 // Invariant: `copy` never ends so that a browser would run what the learner wrote. The exception
 // is .svg, which a page must show and never link to.
@@ -16,8 +17,11 @@
 #include <grader/engine/submission/archive.hpp>
 
 #include <string>
+#include <vector>
 
 namespace grader {
+
+inline constexpr std::size_t copy_name_digits = 32;
 
 struct WrittenFile {
   std::string name;      // in the submission
@@ -30,6 +34,6 @@ struct WrittenFile {
 
 bool is_document(const std::string& name);
 bool is_picture(const std::string& name);
-WrittenFile written_file(const Entry& entry);
+WrittenFile written_file(const Entry& entry, std::vector<WrittenFile>* embedded = nullptr);
 
 }  // namespace grader

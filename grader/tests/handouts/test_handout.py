@@ -80,6 +80,21 @@ def test_a_class_gets_its_handout_its_fixes_and_complete_labs(course, teach, git
     assert 'not_implemented("' in texts(mine, "labs/05-*/src/**/*")
 
 
+@pytest.mark.parametrize("kind", [[], ["--workshop", "01"]], ids=["term", "evening"])
+@pytest.mark.parametrize("option", [[], ["--withhold", "hints,answers"]], ids=["file", "option"])
+def test_every_kind_of_handout_withholds(course, git, grade, kind, option):
+    git(course, "add", "-A")
+    if not option:
+        (course / "teacher").mkdir()
+        (course / "teacher/assignments.ini").write_text("withhold hints = 01\nwithhold answers = 01\n[one]\n1a = 9\n")
+    mine, page = course.parent / "mine", "docs/book/01-ownership/1a-box.md"
+    made = grade("handout", mine, "--through", "01", *kind, *option, course=course)
+    assert "Hints are withheld for: 1a" in made.stdout
+    assert "Nudge" not in (mine / "labs/01-ownership/hints.md").read_text().split("## 1a")[1]
+    assert "<summary>Answer" in (course / page).read_text() and "<summary>Answer" not in (mine / page).read_text()
+    assert "left the hints of task 1a out" in grade("hint", "1a", course=mine).stdout
+
+
 @pytest.mark.parametrize("way", ["git", "zip"])
 def test_work_outlives_a_newer_course(course, git, run, need, way):
     def publish():

@@ -16,11 +16,13 @@ using namespace grader;
 
 namespace {
 
-std::string misconception_where(const std::string& signs, const std::string& failed_check) {
+std::string misconception_where(const std::string& signs, const std::string& failed_check,
+                                const std::set<std::string>& without_hints = {}) {
   const CourseFixture fixture;
   fixture.folder.write("grader/mutants/01-ownership/matrix.json",
                        R"({"format": 1, "mutants": {"1a-one": {"none": ["1a.01"])" + signs + "}}}");
-  const Course course = fixture.load();
+  Course course = fixture.load();
+  course.syllabus.without_hints = without_hints;
   RunResult run;
   run.labs.emplace_back().id = "01";
   TaskResult& task = run.labs[0].tasks.emplace_back();
@@ -41,6 +43,7 @@ TEST_CASE("misconception: named where the same tests fail at the same checks") {
   const std::string signs = R"x(, "signs": {"1a.01": "WRONG death.asserted()"})x";
   CHECK(misconception_where(signs, "death.asserted()").find("It leaks.") != std::string::npos);
   CHECK(misconception_where(signs, "death.line == line_of_move").empty());
+  CHECK(misconception_where(signs, "death.asserted()", {"1a"}).empty());
 }
 
 TEST_CASE("misconception: a row that knows only tests or verdicts names nothing") {

@@ -114,6 +114,11 @@ class Results:
         with open(self.folder / name, encoding="utf-8-sig", newline="") as file:
             return list(csv.DictReader(file))
 
+    def decisions(self):
+        """The rows of decisions.csv, without the column that the grader keeps for --merge."""
+        return [{heading: cell for heading, cell in row.items() if heading != "origin of file"}
+                for row in self.table("decisions.csv")]
+
     def column(self, heading):
         return {row["id"] or row["submission"]: row[heading] for row in self.table("results.csv")}
 

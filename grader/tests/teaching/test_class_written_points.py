@@ -3,6 +3,7 @@
 
 """No points for a written answer change or get lost without a word."""
 
+import itertools
 import shutil
 
 import pytest
@@ -83,6 +84,57 @@ def test_each_written_part_has_a_column(again, results, essay):
     assert "14 of 15 points.\n  Part 1: 10 of 10 points.\n  Part 2: 4 of 5" in results.report("101")
 
 
+@pytest.mark.parametrize("choice, score", [("scale", "80"), ("keep", "8")])
+@pytest.mark.parametrize("lines", ["why.md, 100", "why.md, 10\nwritten = more.md, 90"], ids=["maximum", "part"])
+def test_a_changed_maximum_asks_about_a_score_too(again, results, essay, lines, choice, score):
+    results.decide("103", score="8")
+    again()
+    write(essay.parent, {"more.md": "And?\n", "assignments.ini": f"[one]\nwritten = {lines}\n"})
+    held = again("--publish", status=1)
+    assert "your score 8 was given out of 10" in held.said and held.column("max")["103"] == "10"
+    for _ in range(2):
+        published = again("--publish", "--written-points", choice)
+        assert (published.scores["103"], published.column("max")["103"]) == (score, "100")
+
+
+def test_a_score_that_is_entered_anew_waits_and_is_not_scaled(again, results, essay):
+    results.decide("103", score="8")
+    again()
+    replace(essay, "10", "100")
+    results.decide("103", score="75")
+    assert "your score goes from 8 of 10 to 75 of 100" in again(status=1).said and results.scores["103"] == "8"
+    assert again("--publish", "--written-points", "scale").scores["103"] == "75"
+
+
+def test_points_stay_with_their_questions(graded, teacher, tmp_path):
+    """Parts are removed, brought back and sorted in every way. Each sum of points names its parts."""
+    points = {"a": 1, "b": 2, "c": 4}
+
+    def ask(parts):
+        write(teacher / "assignments.ini", "[one]\n" + "".join(f"written = {part}.md, 20\n" for part in parts))
+
+    write(teacher, {f"{part}.md": f"Question {part}?\n" for part in points})
+    source = write(tmp_path / "in", {"a_101_5001_a.md": "So."})
+    ask("abc")
+    graded(source).decide("101", **{"written": "1", "written 2": "2", "written 3": "4"})
+    before = graded(source).scores
+    for parts in (order for count in (2, 1, 3) for order in itertools.permutations(points, count)):
+        ask(parts)
+        now = {"101": str(sum(points[part] for part in parts))}
+        assert graded(source, status=int(now != before)).scores == before
+        before = graded(source, "--publish").scores
+        assert before == now
+
+    # The first file goes, and the others are renumbered. Then a question is corrected.
+    write(teacher, {"a.md": "Question b?\n", "b.md": "Question c?\n"})
+    ask("ab")
+    results = graded(source, "--publish")
+    assert results.scores == {"101": "6"} and 'b.md go into the column "written 3"' in results.said
+    assert "Part a.md: 2 of 20 points.\n  Part b.md: 4 of 20" in results.report("101")
+    write(teacher, {"a.md": "A better question b?\n"})
+    assert graded(source).scores == {"101": "6"}
+
+
 def copy_with(results, file, **written):
     """Another grader's copy, made before anybody had points, and saved by a German Excel."""
     rows = [{**row, "remark": "", "written": written.get("of_" + row["id"], "")}
@@ -152,7 +204,7 @@ def test_results_of_0_4_0_open_whole(graded, older, tmp_path):
     for heading in set(older.table("results.csv")[0]) - {"note"}:
         assert results.column(heading) == older.column(heading)
     assert results.gradebook() == older.gradebook() == {"101": "37.5", "102": "34", "103": "30", "104": "35"}
-    assert results.table("decisions.csv") == older.table("decisions.csv") and "no longer has" not in results.said
+    assert results.decisions() == older.decisions() and "no longer has" not in results.said
     assert results.report("101").split("\n\n")[0] == older.report("101").split("\n\n")[0]
     assert "you graded, for: b (102), d (104)\n" in results.said and "points of: c (103)\n" in results.said
     assert not (results.folder / "edited").exists()

@@ -25,7 +25,7 @@ def test_the_verdicts_are_the_same_at_home_and_for_the_teacher(git, grade, sandb
     for done in (submit, grade("run", "1a", "--mode", "judge", "--submission", package, status=1)):
         assert verdicts_in(done) == home
         assert f"Taken from {src}: my notes.inl" in done.stdout
-        assert "Copy" not in done.stdout
+        assert "Copy" not in done.stdout and ".patina" not in done.stdout
 
 
 def test_a_report_is_written_at_the_time_limit(root, grade, sandbox, tmp_path):

@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <grader/course/catalogue.hpp>
+#include <grader/engine/class/other_tests.hpp>
+#include <grader/engine/submission/stamp.hpp>
+
+#include <algorithm>
+
+namespace grader {
+namespace {
+
+// A task that is still its starter gets no points from any version of its tests.
+bool was_begun(const Course& course, const Task& task, const Receipt& receipt) {
+  return std::ranges::any_of(task.files, [&](const std::string& file) {
+    const std::string place = "labs/" + course.lab_of(task).folder + "/" + file;
+    return std::ranges::count(receipt.missing, place) == 0 &&
+           std::ranges::count(receipt.unchanged, place) == 0;
+  });
+}
+
+}  // namespace
+
+void note_other_tests(const Course& course, const std::string& own, JudgedHandedIn& judged) {
+  RunResult& run = judged.judgement.run;
+  for (const LabResult& lab : run.labs) {
+    for (const TaskResult& task : lab.tasks) {
+      if (task.score == task.max || !has_other_tests(judged.stamp, own, task.id)) continue;
+      if (!was_begun(course, *course.task(task.id), run.receipt)) continue;
+      judged.with_other_tests.insert(task.id);
+      run.receipt.notes.push_back(
+          say("class.other-tests", task.id, version_in(judged.stamp), version_in(own)));
+    }
+  }
+}
+
+void settle_other_tests(const JudgedHandedIn& judged, const ClassRow& published, ClassRow& row) {
+  if (row.review != other_tests_review || !published.review.empty()) return;
+  if (published.submission != row.submission || published.score.empty()) return;
+  const std::string pass(to_string(Verdict::pass));
+  for (const auto& [test, verdict] : row.verdicts) {
+    if (!judged.with_other_tests.contains(test.substr(0, test.find('.')))) continue;
+    const auto before = published.verdicts.find(test);
+    const bool had_failed = before != published.verdicts.end() && before->second != pass;
+    if (verdict != pass && verdict != to_string(Verdict::skipped) && !had_failed) return;
+  }
+  row.review.clear();
+}
+
+}  // namespace grader

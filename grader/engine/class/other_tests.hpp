@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// Work that was packed with other public tests than those that judge it (docs/decisions/0061).
+//
+// Interface:
+//   note_other_tests(course, own, judged)   `own` is the course's stamp. Each task that has another
+//                                   digest and loses points is noted, also in the learner's report
+//   settle_other_tests(judged, published, row)   ends the review of `row` if these tasks do no
+//                                   worse than when the same files got their published grade
+//
+// Thread rule: pure.
+#pragma once
+
+#include <grader/engine/class/class_rows.hpp>
+
+namespace grader {
+
+inline constexpr const char* other_tests_review = "other-tests";
+
+void note_other_tests(const Course& course, const std::string& own, JudgedHandedIn& judged);
+void settle_other_tests(const JudgedHandedIn& judged, const ClassRow& published, ClassRow& row);
+
+}  // namespace grader

@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <grader/course/sha256.hpp>
+#include <grader/course/syntax/lexer.hpp>
+#include <grader/course/syntax/pattern.hpp>
+#include <grader/course/text.hpp>
+#include <grader/engine/submission/source_text.hpp>
+#include <grader/engine/submission/stamp.hpp>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <map>
+
+namespace grader {
+namespace fs = std::filesystem;
+namespace {
+
+constexpr std::size_t stamp_bytes_max = 8192;
+constexpr std::size_t stamp_line_bytes_max = 80;
+constexpr std::size_t digest_digits = 16;
+
+// Paths are relative to the course's root.
+class TestDigests {
+ public:
+  explicit TestDigests(const Course& course) : course_(course) {}
+
+  std::string of(const Task& task) {
+    const fs::path tests = fs::path("labs") / course_.lab_of(task).folder / "tests";
+    std::set<fs::path> files;
+    for (const fs::path& file : sources_under(tests))
+      if (file.parent_path() == tests) add_with_includes(file, files);
+    for (const fs::path& file : sources_under(tests / task.id)) add_with_includes(file, files);
+    Sha256 digest;
+    for (const Test* test : course_.tests_of(task))
+      if (!test->is_hidden)
+        digest.add(
+            fmt::format("{} {} {}\n", test->id, test->timeout_s, fmt::join(test->modes, ",")));
+    for (const fs::path& file : files) digest.add(scanned(file).checksum);
+    return digest.hex().substr(0, digest_digits);
+  }
+
+ private:
+  struct Scanned {
+    std::string checksum;
+    std::vector<fs::path> needs;
+  };
+
+  // A handout lacks the tests of the testkit itself.
+  const std::vector<fs::path>& sources_under(const fs::path& folder) {
+    const auto [known, is_new] = folders_.try_emplace(folder);
+    if (!is_new) return known->second;
+    for (const fs::path& file : files_under(course_.root / folder)) {
+      const fs::path inside = file.lexically_relative(course_.root / folder);
+      const std::string name = "/" + inside.generic_string();
+      if (name.ends_with(".cpp") && !has(name, "/tests/") && !has(name, "/."))
+        known->second.push_back(folder / inside);
+    }
+    return known->second;
+  }
+
+  // The bodies of testkit/life.hpp are in life.cpp, and those of testkit/raft/*.hpp in raft/.
+  void add_testkit(const fs::path& header, std::vector<fs::path>& needs) {
+    const fs::path testkit = "grader/testkit";
+    const fs::path module = header.begin()->stem();
+    needs.push_back(testkit / "include/testkit" / header);
+    needs.push_back(testkit / (module.string() + ".cpp"));
+    const std::vector<fs::path>& bodies = sources_under(testkit / module);
+    needs.insert(needs.end(), bodies.begin(), bodies.end());
+  }
+
+  const Scanned& scanned(const fs::path& file) {
+    static const Pattern include(R"re( *include *(?:"([^"]+)"|<testkit/([^>]+)>))re");
+    const auto [known, is_new] = files_.try_emplace(file);
+    Scanned& source = known->second;
+    if (!is_new) return source;
+    const std::string text = read_text(course_.root / file);
+    source.checksum = checksum_of_code(text);
+    for (const std::string_view directive : directives_of(text)) {
+      const auto found = include.find(std::string(directive));
+      if (found && (*found)[1].empty()) add_testkit((*found)[2], source.needs);
+      if (found && (*found)[2].empty())
+        source.needs.push_back((file.parent_path() / (*found)[1]).lexically_normal());
+    }
+    return source;
+  }
+
+  void add_with_includes(const fs::path& file, std::set<fs::path>& files) {
+    if (files.contains(file) || !fs::is_regular_file(course_.root / file)) return;
+    files.insert(file);
+    for (const fs::path& needed : scanned(file).needs) add_with_includes(needed, files);
+  }
+
+  const Course& course_;
+  std::map<fs::path, Scanned> files_;
+  std::map<fs::path, std::vector<fs::path>> folders_;
+};
+
+}  // namespace
+
+std::string stamp_for(const Course& course, const std::set<const Lab*>& labs) {
+  TestDigests digests(course);
+  std::string stamp = "version " PATINA_VERSION "\n";
+  for (const Lab* lab : labs)
+    for (const Task& task : lab->tasks)
+      stamp += fmt::format("tests {} {}\n", task.id, digests.of(task));
+  return stamp;
+}
+
+bool is_stamp(std::string_view name) {
+  std::string path = "/" + std::string(name);
+  std::ranges::replace(path, '\\', '/');
+  return path.ends_with(std::string("/") + stamp_file);
+}
+
+std::string stamp_among(const std::vector<Entry>& entries) {
+  static const Pattern form(R"(version \d[\w.+-]*|tests \w+ \w+)");
+  std::string stamp;
+  for (const Entry& entry : entries) {
+    if (entry.kind != Entry::Kind::file || !is_stamp(entry.name)) continue;
+    for (const std::string& typed : lines_of(as_source(entry.text))) {
+      const std::string line = without_margins(typed);
+      const bool fits = line.size() <= stamp_line_bytes_max && stamp.size() < stamp_bytes_max;
+      if (fits && form.matches(line)) stamp += line + "\n";
+    }
+  }
+  return version_in(stamp).empty() ? "" : stamp;
+}
+
+std::string version_in(const std::string& stamp) {
+  constexpr std::string_view start = "version ";
+  for (const std::string& line : lines_of(stamp))
+    if (line.starts_with(start)) return line.substr(start.size());
+  return "";
+}
+
+bool has_other_tests(const std::string& stamp, const std::string& own, const std::string& task) {
+  return std::ranges::any_of(lines_of(stamp), [&](const std::string& line) {
+    return line.starts_with("tests " + task + " ") && !has(own, line + "\n");
+  });
+}
+
+}  // namespace grader

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// What `submit` packs beside the work: the version of Patina, and a digest of each task's public
+// tests (docs/decisions/0061). A stamp has lines like "version 0.6.0" and "tests 1a 3f0c...".
+//
+// Interface:
+//   stamp_for(course, labs)         the stamp of this course folder, for all tasks of these labs
+//   is_stamp(name)                  is this entry of a submission a stamp?
+//   stamp_among(entries)            the well-formed lines of their stamps; empty if there are none
+//   version_in(stamp)               empty if it names none
+//   has_other_tests(stamp, own, task)   true iff it has a digest of the task that `own` has not
+//
+// A digest covers the task's public entries in lab.json, their sources, and the fixtures and the
+// parts of the testkit that these include. Comments, layout and line ends do not count.
+// Invariant: a handout has the digests of the course that it was made from. A learner can edit a
+// stamp, so it never gives or takes points.
+// Thread rule: reads only.
+#pragma once
+
+#include <grader/course/manifest.hpp>
+#include <grader/engine/submission/archive.hpp>
+
+#include <set>
+
+namespace grader {
+
+// Every released grader skips a folder whose name begins with a dot.
+inline constexpr const char* stamp_folder = ".patina";
+inline constexpr const char* stamp_file = ".patina/submitted";
+
+std::string stamp_for(const Course& course, const std::set<const Lab*>& labs);
+bool is_stamp(std::string_view name);
+std::string stamp_among(const std::vector<Entry>& entries);
+std::string version_in(const std::string& stamp);
+bool has_other_tests(const std::string& stamp, const std::string& own, const std::string& task);
+
+}  // namespace grader
