@@ -22,6 +22,7 @@ struct Ruling {
 
 // What a solution may count or not, as bits.
 constexpr unsigned counts_promotion = 1, counts_new_leader = 2, counts_new_replicas = 4;
+constexpr unsigned skips_old_voters = 8;
 
 std::string words_of(Kind kind, NodeId node, const std::string& at) {
   static constexpr const char* kinds[] = {"learner on ", "promote ", "remove ", "lead from "};
@@ -38,7 +39,9 @@ class Referee {
       if (!added.is_well && !added.is_dead) may_move_ = false;
     }
     for (const RegionSeen& region : picture.regions) {
-      for (const NodeId node : region.members.everyone()) ++nodes_[node].replicas;
+      patina::raft::Configuration counted = region.members;
+      if ((counting & skips_old_voters) != 0) counted.old_voters.clear();
+      for (const NodeId node : counted.everyone()) ++nodes_[node].replicas;
       for (const NodeId node : region.members.learners) ++nodes_[node].learners;
       ++nodes_[region.leader].leads;
       if (is_moving(region)) may_move_ = false;
@@ -198,7 +201,7 @@ class Referee {
 std::optional<PlacementFault> placement_fault(const Picture& picture, const Limits& limits,
                                               const std::vector<Instruction>& given) {
   std::optional<PlacementFault> fault = Referee(picture, limits, 0).judge(given);
-  for (unsigned counting = 1; fault && counting < 2 * counts_new_replicas; ++counting)
+  for (unsigned counting = 1; fault && counting < 2 * skips_old_voters; ++counting)
     if (!Referee(picture, limits, counting).judge(given)) return std::nullopt;
   return fault;
 }

@@ -110,6 +110,23 @@ std::optional<std::size_t> outlier_of(std::vector<double> latencies) {
   return static_cast<std::size_t>(worst - latencies.begin());
 }
 
+// The mean may leave out the nodes that lack the events of one metric, or those of both.
+bool depends_on_idle_nodes(const std::vector<WatchedNode>& nodes, std::size_t slow,
+                           const std::vector<double>& lags, const std::vector<double>& syncs,
+                           const std::string& guilty) {
+  std::vector<Profile> with_lags, with_any, with_both;
+  for (std::size_t i = 0; i < nodes.size(); ++i) {
+    if (i == slow) continue;
+    if (lags[i] > 0) with_lags.push_back(nodes[i].profile);
+    if (lags[i] > 0 || syncs[i] > 0) with_any.push_back(nodes[i].profile);
+    if (lags[i] > 0 && syncs[i] > 0) with_both.push_back(nodes[i].profile);
+  }
+  const auto differs = [&](const std::vector<Profile>& others) {
+    return !others.empty() && guilty_of(nodes[slow].profile, others) != guilty;
+  };
+  return differs(with_lags) || differs(with_any) || differs(with_both);
+}
+
 }  // namespace
 
 HistogramCase draw_histogram_case(Random& random, std::uint64_t size) {
@@ -171,7 +188,8 @@ ClusterCase draw_cluster_case(Random& random, std::uint64_t size) {
     std::vector<WatchedNode> nodes(profiles.others.size() + 1);
     const std::vector<double> lags = add_metric(nodes, "patina_loop_late_seconds", random);
     const auto loop = outlier_of(lags);
-    const auto disk = outlier_of(add_metric(nodes, "patina_log_sync_seconds", random));
+    const std::vector<double> syncs = add_metric(nodes, "patina_log_sync_seconds", random);
+    const auto disk = outlier_of(syncs);
     if (disk && loop != disk && (loop || lags[*disk] >= 0.01)) continue;
     const std::size_t slow = loop.value_or(disk.value_or(0));
     profiles.others.insert(profiles.others.begin() + static_cast<std::ptrdiff_t>(slow),
@@ -180,6 +198,7 @@ ClusterCase draw_cluster_case(Random& random, std::uint64_t size) {
       nodes[i].id = patina::raft::NodeId{1 + (size + 3 * i) % 7};
       nodes[i].profile = std::move(profiles.others[i]);
     }
+    if (loop && depends_on_idle_nodes(nodes, slow, lags, syncs, profiles.guilty)) continue;
     const Suspect suspect{nodes[slow].id, loop ? profiles.guilty : ""};
     return {std::move(nodes), loop || disk ? std::optional(suspect) : std::nullopt};
   }

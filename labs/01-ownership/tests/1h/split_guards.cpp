@@ -145,10 +145,7 @@ static bool check_at_full_count(Guard guard, const std::string& kind, int guards
   if (guards > 120 && death_of([&] { static_cast<void>(another()); }).asserted()) {
     // If the map of task 1c needs room in the count, then this task is not to blame.
     const auto low = [](auto& range) -> auto& { return range.low; };
-    if (death_of([&] { static_cast<void>(std::move(guard).map(low)); }).asserted()) return false;
-    step("narrow a " + kind + " with filter_map while the 8-bit count is full: it needs no more");
-    CHECK(filter_map(std::move(guard), kHigh).has_value());
-    return true;
+    return !death_of([&] { static_cast<void>(std::move(guard).map(low)); }).asserted();
   }
   if (check_at_full_count(another(), kind, guards + 1)) {
     step("split a " + kind + " while the 8-bit count has room for one more guard: that is enough");

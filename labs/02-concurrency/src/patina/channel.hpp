@@ -18,7 +18,7 @@
 // Invariants: a channel lives as long as it has an end; each side reports once that its last end is
 // gone; the side that goes second frees the channel.
 // Any use of a moved-from end asserts, except assigning to it and destroying it.
-// Cost: amortised O(1) for a message; receiving it frees its memory. A waiting thread sleeps.
+// Cost: amortised O(1) for a message; received ones take up no memory. A waiting thread sleeps.
 // Thread rule: one end may be used by several threads at once; both are Send and Sync if T is Send.
 // See also: crossbeam-channel; Go's chan, which the program closes explicitly.
 #pragma once

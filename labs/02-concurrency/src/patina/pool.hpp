@@ -17,7 +17,7 @@
 // A worker that waits does other jobs. Thread rule: any thread may call anything; the destructor
 // runs when nobody else uses the pool, and not on one of its workers. See also: rayon_core and its
 // sleep/README.md; Blumofe, Leiserson, "Scheduling multithreaded computations by work stealing",
-// JACM 1999. Cost: the memory of a job is freed when it has ended.
+// JACM 1999. Cost: memory does not grow with the number of jobs that have ended.
 #pragma once
 
 #include <patina/base/assert.hpp>

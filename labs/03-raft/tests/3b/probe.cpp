@@ -66,13 +66,6 @@ TEST_CASE(
   node.propose("x");
   CHECK(node.sent_to(2) == no_messages);
   CHECK(next_index_of_two(node) == Index{4});
-  for (const std::uint64_t index : {1, 2, 2}) {
-    step("the probe begins after entry 3; a late answer agrees only up to " +
-         std::to_string(index));
-    for (const Message& each : for_node(node.receive(accept(2, 5, index)), 2))
-      REQUIRE(each.entries.empty());
-  }
-  node.sent();
   step("the probe is lost, and a heartbeat is due");
   node.tick(node.config().heartbeat_ticks);
   const std::vector<Message> beats = node.sent_to(2);
@@ -92,6 +85,15 @@ TEST_CASE(
   const std::vector<Message> resumed = for_node(other.receive(accept(2, 5, 3)), 2);
   REQUIRE(resumed.size() == 1);
   CHECK(resumed[0].entries.size() == 5);
+  step("a third leader probes after entry 3; node 2 agrees up to 1, 2 and 2, and then up to 3");
+  Solo third = new_leader();
+  probe_after(third, 7, {4, 0});
+  Index last_sent;
+  for (const std::uint64_t index : {1, 2, 2, 3})
+    for (const Message& each : for_node(third.receive(accept(2, 5, index)), 2))
+      if (!each.entries.empty()) last_sent = each.entries.back().index;
+  step("whichever of these answers has ended the probe, the rest of the log has been sent");
+  CHECK(last_sent == Index{8});
 }
 
 TEST_CASE("3b.57 While a probe is out, only the refusal of its own place moves next_index (5.3)",

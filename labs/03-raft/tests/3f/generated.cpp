@@ -137,6 +137,7 @@ struct MemberModel {
     // A later configuration proves that a removal is committed, but a node need not conclude that.
     const auto is_voter = [](const Position& each) { return each.members.is_voter(NodeId{1}); };
     if (!stands && std::any_of(&history[commit], &history.back(), is_voter)) return;
+    if (stands && !members().is_voter(NodeId{1}) && last_change() <= settled) return;
     step_about("raft.outsiders", "the node's election time-out passes");
     node.tick(node.config().election_ticks_max);
     REQUIRE(node.role() == (stands ? Role::pre_candidate : Role::follower));

@@ -177,11 +177,6 @@ TEST_CASE(
     again.tick(node.config().election_ticks_max);
     CHECK(again.role() == row.role);
   }
-  step("node 3 starts with all three entries and commit_index 0; a command replaces entry 3");
-  Solo cut_back = Solo::with(3, 3, changing(), 1, entries);
-  cut_back.receive(append(2, 2, {2, 1}, {entry(3, 2, "x")}));
-  cut_back.tick(cut_back.config().election_ticks_max);
-  CHECK(cut_back.role() == Role::pre_candidate);
   for (const std::uint64_t commit : {1, 2}) {
     step("entry 2 makes the voter 3 a learner; its wait ends with commit_index " +
          std::to_string(commit));

@@ -10,6 +10,7 @@
 
 #include <cstdint>
 #include <string>
+#include <utility>
 #include <vector>
 
 using namespace testkit;
@@ -45,6 +46,7 @@ struct FlowModel {
   Index next{2};
   bool is_replicating = true;
   bool is_probe_out = false;
+  bool may_probe_again = false;  // 3b may have ended the probe at a late agreement
 
   explicit FlowModel(Dice& dice) : node(flowing_leader(drawn_limits(dice))) {}
 
@@ -86,11 +88,13 @@ struct FlowModel {
   void take_answer(const Message& reply) {
     const Index index = reply.log_index;
     if (!reply.is_granted && index >= next) return;  // the contract leaves this refusal open
+    if (!reply.is_granted && may_probe_again && index + 1 != next) return;  // and this one
     step("deliver " + describe(reply));
     node.receive(reply);
     if (reply.is_granted) {
       while (!window.empty() && window.front().last <= index) window.pop_front();
       match = std::max(match, index);
+      may_probe_again = is_probe_out && index + 1 < next;
       if (index + 1 < next) return;
       next = index + 1;
       is_replicating = true;
@@ -103,7 +107,7 @@ struct FlowModel {
   void begin_probing(Index from) {
     window.clear();
     next = from;
-    is_replicating = is_probe_out = false;
+    is_replicating = is_probe_out = may_probe_again = false;
   }
 
   bool fits(std::uint64_t bytes) const {
@@ -135,7 +139,7 @@ struct FlowModel {
     REQUIRE(sent.log_index + 1 == next);
     if (sent.entries.empty()) return;
     const RuleScope of_probe("raft.probe");
-    REQUIRE_FALSE(is_probe_out);
+    if (!std::exchange(may_probe_again, false)) REQUIRE_FALSE(is_probe_out);
     is_probe_out = !is_replicating;
     if (is_probe_out) return;
     const RuleScope of_room("raft.window");
@@ -223,6 +227,8 @@ TEST_CASE(
     step("node 3 acknowledges a command, which commits it");
     other.propose("x");
     other.receive(accept(3, 1, 2));
-    CHECK(other.sent_to(2) == no_messages);
+    const std::vector<Message> news = other.sent_to(2);
+    CHECK(news.size() <= 1);
+    CHECK(entries_in(news) == 0);
   }
 }

@@ -158,7 +158,11 @@ static void check_dropped_turn(bool is_woken, bool moves_up) {
   if (!is_woken) drop_task();
   step(moves_up ? "the first place leaves" : "the lock on a goes");
   moves_up ? ahead.reset() : world.queue.call("a");
-  if (is_woken) drop_task();
+  if (is_woken) {
+    drop_task();
+    step("that call may be lost; the lock on a goes");
+    world.queue.call("a");
+  }
   REQUIRE(gets_turn());
   REQUIRE_FALSE(gets_turn());
 }

@@ -148,10 +148,11 @@ TEST_CASE("5a.25 A malformed frame harms no call that came by another connection
   end.deliver(3, "GET / HTTP/1.1");
   end.settle();
   CHECK(end.at_work() == work_before);
-  step("such bytes come in the name of node 2, by a second connection");
-  end.deliver(2, "GET / HTTP/1.1");
-  end.settle();
-  CHECK(end.at_work() == work_before);
   end.arrive(2, {FrameKind::answer, id, 0us, "fine"});
   CHECK(end.outcome(call) == "fine");
+  step("ask node 2 again, which sends such bytes too: the call does not end before its deadline");
+  const std::size_t second = end.ask(2, "c", 5s);
+  end.deliver(2, "GET / HTTP/1.1");
+  end.settle();
+  CHECK(end.outcome(second) == "waiting");
 }

@@ -85,7 +85,7 @@ struct CallsGenerator {
     const std::string text = draw_text(dice);
     const NodeId from = dice.one_in(2) ? draw_known(dice).first : NodeId{9};
     model.message_arrives(from, text);
-    model.garbage_arrives(from, dice.one_in(2) ? text : encode(Frame{}) + "x");
+    model.garbage_arrives(NodeId{9}, dice.one_in(2) ? text : encode(Frame{}) + "x");
   }
 
   void wait(Dice& dice) {

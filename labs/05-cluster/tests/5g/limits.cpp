@@ -150,10 +150,10 @@ TEST_CASE("5g.16 If tasks wait at a node, its function is guilty, even if its di
   CHECK(text_of(find_slow(nodes)) == "node 12: parse");
   testkit::step_about("seeing.function",
                       "node 12 has 60 % in sort and 40 % in parse, and node 11 has 30 % in sort; "
-                      "node 13 has no samples and no events, which halves the mean");
+                      "node 13 has no samples, which halves the mean");
   nodes[0].profile = shares(30, 0);
   nodes[1].profile = shares(60, 40);
-  nodes[2] = {nodes[2].id, {}, NodeLife().metrics(), {}};
+  nodes[2].profile = {};
   CHECK(text_of(find_slow(nodes)) == "node 12: sort");
   testkit::step_about("seeing.function",
                       "node 11 has 100 % in sort, and the slowest disk: its profile still counts");

@@ -33,7 +33,4 @@ TEST_CASE("5h.34 The replicas of a joint region count for their nodes, once each
   step("region 3 is on 2, 6 and 7, so nodes 3 to 7 have one replica each");
   scene.region(6, {2, 6, 7});
   scene.expect("region 1: learner on 3");
-  step("node 4 is only an old voter of region 2, and still has its replica");
-  scene.picture.regions[1].members.voters = nodes_of({3, 5});
-  scene.expect("region 1: learner on 3");
 }

@@ -71,8 +71,8 @@ template <class U, class Count>
 }
 
 // Turns the guard into a guard of the part that `find` points to. If `find` returns null, returns
-// nothing, and `guard` lives on. Counts no new borrow. REQUIRES: `guard` was not moved from
-// (asserts).
+// nothing, and `guard` lives on. REQUIRES: `guard` was not moved from (asserts). It may assert if
+// the count of borrows is full, but it is better to count no new borrow.
 template <class U, class Count, class F>
   requires std::is_pointer_v<std::invoke_result_t<F, const U&>>
 [[nodiscard]] auto filter_map(Ref<U, Count>&& guard, F&& find)

@@ -15,7 +15,7 @@
 // Invariants: the same entries give the same state and the same answers. Equal states give equal
 // snapshots, byte for byte, even if one of the states was restored from a snapshot. restore does
 // all or nothing: unless it understands every byte, it changes nothing.
-// Cost: no command searches or copies all keys. Erasing a key frees its memory.
+// Cost: no command searches or copies all keys. Memory does not grow with erased keys.
 // Thread rule: one thread.
 #pragma once
 

@@ -30,7 +30,7 @@
 //                             of it may have been replaced: these do not count. A leader checks
 //                             again what is committed
 //   durable_index()           up to here the current log is on disk
-// There is only one Ready at a time; Raft makes sure of that. Keep no list of past Readys.
+// There is only one Ready at a time; Raft makes sure of that. Past ones take up no memory.
 // Invariants: the log really is on disk up to durable_index. All entries before append.first were
 // given out before, and have not changed since.
 // Thread rule: one thread.

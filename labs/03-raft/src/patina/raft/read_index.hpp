@@ -22,7 +22,7 @@
 //   - reads that come while a round is on its way share the next round: a thousand reads cost two
 //     rounds, not a thousand.
 // There is no need to repeat a lost round here, because each heartbeat carries the newest round.
-// Cost: O(peers squared) for each read, however many wait. Forget a read once it is answered.
+// Cost: O(peers squared) for each read, however many wait. Answered reads take up no memory.
 // See also: etcd's ReadOnlySafe; raft-rs's read_index.
 #pragma once
 

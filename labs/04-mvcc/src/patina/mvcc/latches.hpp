@@ -24,7 +24,7 @@
 //     twice counts once;
 //   - a task that is dropped while it waits leaves every line in which it waits, and lets the next
 //     task in.
-// Cost: no call searches the lines of other keys. Remove a line when it becomes empty.
+// Cost: no call searches the lines of other keys. A key that no task wants takes up no memory.
 // Thread rule: the executor's thread.
 // See also: TiKV's latch.rs, whose tasks take their keys one after the other, in sorted order.
 #pragma once

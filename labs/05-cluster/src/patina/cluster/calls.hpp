@@ -44,7 +44,8 @@
 // a reason for people. They harm no call that came by another one. A call to the own node takes the
 // same way as all others. A payload has at most payload_bytes_max bytes (asserts). A longer answer
 // comes in pages: each page is the answer to a question of its own, which says where to go on.
-// A node may have several connections, so bytes that are no frame end no call of their sender.
+// Bytes that are no frame may also end the work on all questions of their sender. It is better to
+// let it go on, because a node may have several connections.
 //
 // Lifetime: this is the duty of the code that uses Calls, and Calls need not check it. The
 // transport, the executor's driver and both handlers outlive the Calls. All Tasks of call() end

@@ -47,7 +47,7 @@
 // regions. Only a learner that you promote may still count as a learner, and the new half of a
 // split need not count. A node's replicas include its learners. Regions that are left alone count
 // in these numbers too. A replica moves while its region has a learner or too many voters.
-// The old voters of a joint region still have their replicas (Configuration::everyone).
+// The old voters of a joint region need not count, but do have replicas (Configuration::everyone).
 //
 // REQUIRES: the picture has all nodes of which its regions speak.
 // Thread rule: pure functions.

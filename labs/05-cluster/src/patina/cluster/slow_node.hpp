@@ -33,8 +33,8 @@
 //     in a stack. Nodes may have been watched for different times, so compare shares of samples.
 //     Guilty is the function whose share is furthest above its mean share at the other nodes.
 //     Each of them counts equally, and one where the function was not seen has a share of 0.
-//     This mean includes nodes without events, and nodes with an empty profile. A slow node is
-//     named even if its own profile is empty.
+//     That includes a node with an empty profile. Nodes without events may be left out of this
+//     mean. A slow node is named even if its own profile is empty.
 // Thread rule: pure functions.
 // See also: prometheus.io, rate() and histogram_quantile(); Gregg, "The flame graph", CACM 2016.
 #pragma once

@@ -25,6 +25,7 @@
 // Peer::is_probing belongs to 3b and 3d: it is true while a message tries next_index.
 // on_append_response resets it, and works here as before: it moves match_index and next_index, and
 // sends through send_append. After a refusal it may send one message itself, and that is the probe.
+// If your 3b resets it at a late agreement, the peer stays in probe, and may get another one.
 // Outside of `replicate` the window is empty, because a probe does not count.
 //
 // Sending. Always send a heartbeat, without entries if none may be sent. Messages begin at
@@ -33,7 +34,7 @@
 // inflight_messages_max messages and inflight_bytes_max bytes of data. Entries without room wait,
 // and are sent later in messages as full as possible, not one by one. A new commit_index is sent
 // with the next message. Only a peer without messages in flight may get one extra message for it.
-// Here an unanswered probe or snapshot is in flight too.
+// It is better to send none to a peer that has not answered its probe or snapshot.
 //
 // Answers. An answer that agrees frees the window up to its log_index. If this is next_index - 1 or
 // more, the peer is in replicate. So the answer to a heartbeat frees a window even if all other

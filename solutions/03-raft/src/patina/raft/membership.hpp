@@ -44,6 +44,7 @@
 // without a leader (become_follower). A voter that an entry removes, or makes a learner, still
 // stands for election until it knows that the entry is committed, because perhaps only its log has
 // this entry (thesis, 4.2.2). Otherwise only voters stand, of either list of a joint configuration.
+// A node may conclude from a later configuration entry that its removal is committed.
 //
 // Sessions. A node may leave and come back during one leadership, with an empty disk. Then its old
 // acknowledgements are no longer true. So Peer::session is different for each membership of a node:

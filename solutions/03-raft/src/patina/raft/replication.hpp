@@ -29,10 +29,11 @@
 // it still lacks. A refusal moves next_index back, with the hint that message.hpp describes: to the
 // place after the last entry of hint_term if this log has that term, and otherwise to hint_index
 // (which is right in both cases, only slower). Then the leader sends one message from there,
-// next_index stays, and no more entries are sent until the peer has agreed to all before it
-// (is_probing). Otherwise each refusal would resend the rest of the log. Send everything else with
-// send_append, which may use a window (3g). Answers may come late or twice. Ignore a refusal at or
-// below match_index. While a probe is out, also ignore refusals of every other place.
+// next_index stays, and no more entries are sent until the peer has agreed (is_probing). Otherwise
+// each refusal would resend the rest of the log. Any answer that agrees may end the probe, but it
+// is better to wait for one that reaches next_index - 1. Send everything else with send_append,
+// which may use a window (3g). Answers may come late or twice. Ignore a refusal at or below
+// match_index. While a probe is out, also ignore refusals of every other place.
 //
 // Invariants for each peer: match_index < next_index <= last + 1; match_index never falls.
 // Cost: only the memory of the messages' entries. A single proposal costs one message and one

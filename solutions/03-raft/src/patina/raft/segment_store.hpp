@@ -29,7 +29,7 @@
 //     one might succeed although the data is lost. (If load() fails, nobody calls the store again.)
 // Invariants: all segments except the last are synced. File names are durable before the store
 // relies on them.
-// Cost: append and load take time in proportion to their data. Forget removed segments.
+// Cost: append and load take time in proportion to their data. Removed segments take up no memory.
 // Thread rule: one thread.
 // Source: etcd's wal and LogCabin's SegmentedLog. What disks do: Pillai et al., OSDI 2014; Rebello
 // et al., "Can applications recover from fsync failures?", ATC 2020; Alagappan et al.,

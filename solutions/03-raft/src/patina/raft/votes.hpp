@@ -16,7 +16,7 @@
 //     old_voters of a configuration that is not joint (3f);
 //   - half of the voters are not a majority, and half that refuse are a loss.
 // How you store them is up to you: a set, a list, a word of bits, or counters and a list of counted
-// nodes. An id may be any 64-bit number. Store nothing of past elections.
+// nodes. An id may be any 64-bit number. Memory does not grow with past elections.
 // Thread rule: one thread.
 #pragma once
 

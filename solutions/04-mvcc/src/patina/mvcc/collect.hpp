@@ -22,7 +22,8 @@
 //             it goes as well, but last: as long as an older version is there, the erase hides it
 //   - `locks` and `remove` begin at request.begin, and look at about request.limit rows. If more is
 //     to do, `next` says where to go on. That may be the same key again: a key can have more
-//     versions than fit into one page. Seek past the versions that are newer than the safepoint;
+//     versions than fit into one page. Versions that are newer than the safepoint need not count
+//     as rows. It is better to seek past them, because a key may have very many;
 //   - a page does some work even if the limit is 1. So whoever asks on and on comes to the end.
 // Thread rule: pure functions.
 // See also: TiKV's txn/actions/gc.rs.

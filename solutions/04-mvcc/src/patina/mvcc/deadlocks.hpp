@@ -18,7 +18,7 @@
 //     It may also ask twice for one key; one stop() ends both waits;
 //   - a transaction that would wait for itself closes a cycle of one wait;
 //   - pass_on() may leave a cycle among the noted waits. wait() ends all the same.
-// Cost: wait() visits a transaction once, however many paths lead to it.
+// Advice: visit each transaction once. A search that follows every path may take exponential time.
 // Thread rule: one thread.
 // See also: TiKV's server/lock_manager/deadlock.rs.
 #pragma once

@@ -18,7 +18,7 @@
 //   - a batch is written once its task was polled, whatever becomes of the task: no task does work
 //     on which others depend;
 //   - after the GroupCommit is destroyed no new write begins. Tasks that still wait get an error.
-// Cost: a batch costs the same however many wait, and its memory is freed once it is written.
+// Cost: a batch costs the same however many wait, and takes up no memory once it is written.
 // REQUIRES: the engine outlives the offload, which may be writing to it.
 // Thread rule: the executor's thread. Only engine.write() runs where the offload runs its work.
 // See also: LevelDB's DBImpl::Write, where the first writer writes for all others.

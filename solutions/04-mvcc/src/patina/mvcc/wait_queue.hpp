@@ -17,8 +17,8 @@
 // Contract:
 //   - places of a key come to be first in the order in which they entered;
 //   - call() wakes the first place alone. All others would find the key locked again;
-//   - a call for a place that is not waiting just now is kept until it asks for its turn. So is a
-//     call whose turn() is dropped before it has ended;
+//   - a call for a place that is not waiting just now is kept until it asks for its turn. If a
+//     call wakes a turn() that is dropped before it ends, the call may be lost, but is better kept;
 //   - a place that goes, wherever it stands, lets the others move up. Whoever becomes first by that
 //     is called: the key may be free.
 // REQUIRES: the queue outlives its places, and a place stays while its turn() runs.
