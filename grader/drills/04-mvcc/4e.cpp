@@ -19,7 +19,14 @@ using testkit::step;
 using testkit::Wire;
 namespace subject = testkit::subject;
 
-TEST_CASE("A commit whose answer is lost still commits", "[4e.my1]") {
+TEST_CASE("A transaction reads what it has written", "[4e.my1]") {
+  testkit::TracedWorld world;
+  auto transaction = *world.run(subject::Transaction::begin(world.wire));
+  transaction.put("a", "1");
+  CHECK(world.run(transaction.get("a"))->value_or("none") == "1");
+}
+
+TEST_CASE("A commit whose answer is lost still commits", "[4e.my2]") {
   testkit::TracedWorld world;
   auto writer = *world.run(subject::Transaction::begin(world.wire));
   writer.put("a", "1");

@@ -153,7 +153,9 @@ def test_the_first_tests_of_a_core_task_count(course, grade, record_property, ta
     assert "a file of tests to begin with" in grade("drill", task, course=course).stdout
     printed = without_progress(grade("drill", task, course=course, merged=True).stdout)
     assert printed.startswith(f"{task}: your tests catch")
-    record_property("caught", caught_in(printed, task))
+    caught = caught_in(printed, task)
+    assert caught > 0
+    record_property("caught", caught)
 
 
 @pytest.mark.full
