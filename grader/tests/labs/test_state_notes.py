@@ -18,16 +18,13 @@ SOURCES = {test: path for path in sorted(ROOT.glob("labs/0[345]*/tests/??/*.cpp"
 GENERATED = re.compile(r"\b(check_sequences|check_cases|check_answers|check_work|check_no_growth|every_run)\b")
 # These call a rule by hand, on a few values that their checks and steps show.
 WITHOUT_NOTES = {"3d.55", "3f.37", "3f.38", "3f.43", "3i.30", "4g.27", "4g.31", "4j.09", "4j.10"}
-# So do some or all tests of these files.
-FILES_WITHOUT_FIXTURE = ["3c/records.cpp", "3c/work.cpp", "4e/settled.cpp"]
 
 
 def body_of(test):
     return SOURCES[test].read_text().split(f'"[{test}]"')[1].split("TEST_CASE")[0]
 
 
-WITH_NOTES = [test for test in SOURCES if not GENERATED.search(body_of(test)) and test not in WITHOUT_NOTES
-              and not any(map(SOURCES[test].match, FILES_WITHOUT_FIXTURE))]
+WITH_NOTES = [test for test in SOURCES if not GENERATED.search(body_of(test)) and test not in WITHOUT_NOTES]
 
 
 def records_of(program, test):

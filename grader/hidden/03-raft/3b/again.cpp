@@ -27,7 +27,7 @@ Solo follower(std::uint64_t term, const Terms& terms) {
 
 }  // namespace
 
-TEST_CASE("3b.h01 Entries are taken behind each position that agrees, and no other (5.3)",
+TEST_CASE("3b.h01 Entries are taken after each position that agrees, and no other (5.3)",
           "[3b.h01]") {
   struct Case {
     At previous;

@@ -4,6 +4,7 @@
 // 3c: read_record, on bytes that are whole, short and damaged.
 #include <testkit/catch.hpp>
 #include <testkit/check.hpp>
+#include <testkit/raft/noted_record.hpp>
 
 #include <patina/raft/record.hpp>
 
@@ -14,8 +15,8 @@
 
 using namespace testkit;
 using patina::raft::put_at;
-using patina::raft::read_record;
 using patina::raft::RecordKind;
+using testkit::noted_record::read_record;
 
 namespace {
 

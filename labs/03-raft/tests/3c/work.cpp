@@ -4,6 +4,7 @@
 // 3c: the functions of persist.hpp, called on a State one by one.
 #include <testkit/catch.hpp>
 #include <testkit/raft/messages.hpp>
+#include <testkit/raft/noted_readies.hpp>
 #include <testkit/raft/print.hpp>
 
 #include <patina/raft/raft.hpp>
@@ -17,6 +18,10 @@ using namespace testkit::raft;
 using patina::raft::features_up_to;
 using patina::raft::IndexRange;
 using patina::raft::State;
+using testkit::noted_readies::has_work;
+using testkit::noted_readies::on_persisted;
+using testkit::noted_readies::take_ready;
+using testkit::noted_readies::waits_for_disk;
 
 // A named namespace keeps this file out of the joined unit of the store's tests, so that an edit
 // of the node does not compile those again.

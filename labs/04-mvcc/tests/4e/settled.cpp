@@ -4,6 +4,8 @@
 // 4e: what settle() asks, and what it tells its caller. The time is 5000 ms.
 #include <testkit/catch.hpp>
 #include <testkit/mvcc/checks.hpp>
+#include <testkit/mvcc/spoken.hpp>
+#include <testkit/notes.hpp>
 
 #include <patina/executor.hpp>
 #include <patina/mvcc/settle.hpp>
@@ -37,7 +39,12 @@ struct ScriptedService final : Service {
     if (silent == "timestamp") co_return patina::unexpected(silence);
     co_return make_timestamp(5000);
   }
-  patina::Task<Served<Answer>> call(Request request) override { co_return answer(request); }
+  patina::Task<Served<Answer>> call(Request request) override {
+    Served<Answer> served = answer(request);
+    testkit::note_event("the client sends " + testkit::mvcc::details_of(request) + ": " +
+                        (served.has_value() ? testkit::mvcc::details_of(*served) : "no answer"));
+    co_return served;
+  }
 
   Served<Answer> answer(const Request& request) {
     if (const auto* const question = std::get_if<CheckStatus>(&request)) {
@@ -55,6 +62,7 @@ struct ScriptedService final : Service {
   }
 
   Served<Settled> settles(std::vector<Blocker> blockers, Timestamp reader = {}) {
+    for (const Blocker& each : blockers) testkit::note_event(testkit::mvcc::in_full(each));
     return executor.block_on(settle(*this, std::move(blockers), reader));
   }
 
