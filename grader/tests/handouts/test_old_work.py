@@ -12,20 +12,18 @@ import shutil
 
 import pytest
 from course_files import ROOT, TASKS, commands_of
-from releases import RELEASES, commit_of
+from releases import RELEASES, commit_of, parameters_of
 from sampling import pick
 
 SEND = "labs/01-ownership/src/patina/send.hpp"
 SHORT_TASKS = ["1a", "1b", "1c", "2a", "3a", "4a", "4b", "5b"]
-# Parts of tests that several tasks share, so they go with their release's tests.
-MODELS = [f"grader/testkit/include/testkit/{name}.hpp" for name in ("sharing_model", "mvcc/drawn_rows")]
 # Their tests only call a judge in the testkit, so they go with today's testkit.
 PROJECTS = ["3k", "5k"]
 # Version 0.2.0 added these tests for bugs of the reference. No other test may cost a released reference a point.
 KNOWN_BUGS = {"0.1.0": {"2h.23", "2i.13", "5h.24", "5h.27"}}
 
 
-@pytest.fixture(params=RELEASES)
+@pytest.fixture(params=parameters_of(RELEASES, in_ci=["0.1.0", *list(RELEASES)[-2:]]))
 def release(request):
     return commit_of(request.param)
 
@@ -56,7 +54,6 @@ def restore(git, run, release, tmp_path):
         labs = git(ROOT, "ls-tree", "-d", "--name-only", release, "labs/").split()
         paths = {path.format(lab=lab) for path in ("grader/hidden", "{lab}/tests", "{lab}/lab.json", *more)
                  for lab in labs}
-        paths.update(git(ROOT, "ls-tree", "--name-only", release, *MODELS).split())
         git(ROOT, "archive", "-o", tmp_path / "old.tar", release, *paths)
         run("rm", "-rf", *paths, cwd=course)
         run("tar", "-xmf", tmp_path / "old.tar", cwd=course)

@@ -10,6 +10,8 @@ The JSON names headers as an #include does, and has:
   facts      for each header, those that it states
   includes   for each header, those that it includes
   symbols    for each function that no header defines, its fact and the name by which it is linked
+
+The flag -DSKIP_BODIES saves time, but then `symbols` also has the functions that headers define.
 """
 
 import collections
@@ -125,8 +127,10 @@ def public_declarations(parent: Cursor, scope: str) -> Iterator[tuple[Cursor, st
 
 
 def main(source: str, *flags: str) -> None:
-    unit = Index.create().parse(source, ["-std=c++20", "-w", *flags],
-                                options=TranslationUnit.PARSE_DETAILED_PROCESSING_RECORD)
+    options = TranslationUnit.PARSE_DETAILED_PROCESSING_RECORD
+    if "-DSKIP_BODIES" in flags:
+        options |= TranslationUnit.PARSE_SKIP_FUNCTION_BODIES
+    unit = Index.create().parse(source, ["-std=c++20", "-w", *flags], options=options)
     errors = [str(each) for each in unit.diagnostics if each.severity >= Diagnostic.Error]
     if errors:
         sys.exit("\n".join(errors))

@@ -1,12 +1,13 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""A header still brings in all that it did in the latest release: users' programs and tests may rely on that."""
+"""A header still brings in all that it did in a release: users' programs and tests may rely on that."""
 
 import re
 
+import pytest
 from course_files import ROOT
-from releases import LATEST, commit_of
+from releases import WITH_OWN_TESTS, commit_of
 from test_released import reached_from
 
 HEADERS = ["labs/*/include/*.hpp", "grader/testkit/include/*.hpp", "solutions/*/src/*.hpp"]
@@ -21,8 +22,9 @@ def includes_of(git, *commit):
     return includes
 
 
-def test_no_header_loses_an_include(git):
-    released, today = includes_of(git, commit_of(LATEST)), includes_of(git)
+@pytest.mark.parametrize("version", WITH_OWN_TESTS)
+def test_no_header_loses_an_include(git, version):
+    released, today = includes_of(git, commit_of(version)), includes_of(git)
     assert "patina/storage/engine.hpp" in released["patina/storage/memory_engine.hpp"]
     lost = [f"{header} no longer includes {other}" for header, included in released.items()
             for other in sorted(included.difference(reached_from(header, today)))]

@@ -10,24 +10,32 @@ import collections
 import functools
 import hashlib
 import json
+import os
 import re
 from pathlib import Path
 
 import pytest
-from releases import LATEST, RELEASES, commit_of
+from releases import LATEST, RELEASES, WITH_OWN_TESTS, commit_of, parameters_of
 
 HERE = Path(__file__).parent
 WHOLE_SERVER = ("0.1.0", "0.2.0")  # later releases promise only those headers of it that their library.md names
 PYTHON = "/usr/bin/python3"  # the one that sees the distribution's bindings
 LIBRARIES = [f"patina_{lab}_solutions_on_solutions_given" for lab in ("04", "05")]
 FOLDERS = ["labs/*/include", "solutions/*/src", "labs/05-cluster", "grader/testkit/include", "build/plain/moved"]
+# The names of these fixtures clash with those of others.
+CLASHING = ("testkit/cluster/stage.hpp", "testkit/cluster/scripted_node.hpp")
 # Each part is one translation unit. The headers of 0.1.0 to 0.3.0 do not compile as a single one.
 PARTS = {
     "foundations": ["labs/0[123]*/include/**/*.hpp", "solutions/0[123]*/src/**/*.hpp"],
     "database": ["labs/0[45]*/include/**/*.hpp", "solutions/0[45]*/src/**/*.hpp", "labs/*/server/*/*.hpp",
                  "build/plain/moved/**/*.hpp"],
     "testkit": [f"grader/testkit/include/testkit/{name}.hpp" for name in ("explore", "history", "sim", "check/*")],
+    "fixtures": ["grader/testkit/include/testkit/catch.hpp", "grader/testkit/include/**/*.hpp"],
+    **{header: [f"grader/testkit/include/{header}"] for header in CLASHING},
 }
+LIBRARY = ("foundations", "database", "testkit")
+FIXTURES = ("fixtures", *CLASHING)
+LEFT_OUT = {"fixtures": ("testkit/explore", "testkit/model.hpp", *CLASHING)}  # The first two need PATINA_EXPLORE.
 
 Interface = collections.namedtuple("Interface", "headers facts includes symbols")
 
@@ -38,8 +46,14 @@ def found(tree, patterns):
 
 def headers_of(tree, part):
     folders = found(tree, FOLDERS)
-    return [next(str(path.relative_to(folder)) for folder in folders if path.is_relative_to(folder))
-            for path in found(tree, PARTS[part])]
+    headers = [next(str(path.relative_to(folder)) for folder in folders if path.is_relative_to(folder))
+               for path in found(tree, PARTS[part])]
+    return [header for header in headers if not header.startswith(LEFT_OUT.get(part, ()))]
+
+
+def include_flags(tree):
+    """The compiler looks into the last folder only if the system has no Catch2 of version 2."""
+    return [f"-I{folder}" for folder in found(tree, FOLDERS)] + [f"-idirafter{HERE.parents[1]}/testkit/catch2_v3"]
 
 
 def internal_headers(tree, version):
@@ -70,6 +84,18 @@ def lost_facts(old, new):
     for header, facts in old.facts.items():
         lost |= facts.difference(*(new.facts.get(each, ()) for each in reached_from(header, new.includes)))
     return lost
+
+
+def with_indirect_bases(interface):
+    """A class still derives from its old base if a new base does so."""
+    def pairs_in(facts):
+        return [fact.split(" derives from ") for fact in facts if " derives from " in fact]
+
+    pairs = pairs_in(set().union(*interface.facts.values()))
+    return interface._replace(facts={
+        header: stated | {f"{derived} derives from {base}" for derived, direct in pairs_in(stated)
+                          for middle, base in pairs if middle == direct}
+        for header, stated in interface.facts.items()})
 
 
 def waived_facts(accepted, old, latest):
@@ -108,18 +134,19 @@ def read(root, run, need, tmp_path_factory):
         key = hashlib.sha256(text.encode() + b"".join(path.read_bytes() for path in inputs)).hexdigest()
         kept = root / "build/released" / f"{key}.json"
         if not kept.exists():
-            unit = tmp_path_factory.mktemp(part) / "unit.cpp"
+            unit = tmp_path_factory.mktemp("unit") / "unit.cpp"
             unit.write_text(text)
-            flags = [f"-I{folder}" for folder in found(tree, FOLDERS)] + ["-DPATINA_EXPLORE"] * (part == "testkit")
+            flags = include_flags(tree) + ["-DPATINA_EXPLORE"] * (part == "testkit")
+            flags += ["-DSKIP_BODIES"] * (part in FIXTURES)
             kept.parent.mkdir(parents=True, exist_ok=True)
             kept.write_text(run(PYTHON, HERE / "interface.py", unit, *flags).stdout)
         # libclang spells a class by one name only. test_patience.py checks that these two are the same.
         return json.loads(kept.read_text().replace("patina::mvcc::Patience", "patina::Patience"))
 
     @functools.cache
-    def read_tree(tree):
+    def read_tree(tree, parts=LIBRARY):
         whole = Interface(set(), collections.defaultdict(set), collections.defaultdict(set), {})
-        for part in filter(lambda part: headers_of(tree, part), PARTS):
+        for part in filter(lambda part: headers_of(tree, part), parts):
             result = read_part(tree, part)
             whole.headers.update(headers_of(tree, part))
             whole.symbols.update(result["symbols"] if part == "database" else {})
@@ -131,17 +158,35 @@ def read(root, run, need, tmp_path_factory):
     return read_tree
 
 
-@pytest.mark.parametrize("version", RELEASES)
+def require_facts(version, released, latest, today, waivers):
+    lines = (HERE / waivers).read_text().splitlines()
+    accepted = {line.removeprefix(f"{version} ") for line in lines if line.startswith(version)}
+    lost = lost_facts(released, with_indirect_bases(today))
+    if broken := sorted(lost - waived_facts(accepted, released, latest)):
+        pytest.fail(f"true in {version}, and no longer:\n" + "\n".join(broken))
+    assert [text for text in accepted if not any(text in fact for fact in lost)] == [], f"not needed in {waivers}"
+
+
+@pytest.mark.parametrize("version", parameters_of(RELEASES, in_ci=[*WHOLE_SERVER, LATEST]))
 def test_names_types_and_defaults_stay(root, read, tree_of, built, version, record_property):
     released = without(internal_headers(tree_of(version), version), read(tree_of(version)))
-    lines = (HERE / "accepted.txt").read_text().splitlines()
-    accepted = {line.removeprefix(f"{version} ") for line in lines if line.startswith(version)}
-    lost = lost_facts(released, read(root))
-    if broken := sorted(lost - waived_facts(accepted, released, read(tree_of(LATEST)))):
-        pytest.fail(f"true in {version}, and no longer:\n" + "\n".join(broken))
-    assert [text for text in accepted if not any(text in fact for fact in lost)] == [], "not needed in accepted.txt"
+    require_facts(version, released, read(tree_of(LATEST)), read(root), "accepted.txt")
     record_property("headers", len(released.headers))
     record_property("facts", sum(map(len, released.facts.values())))
+
+
+@pytest.mark.parametrize("version", parameters_of(WITH_OWN_TESTS, in_ci=[LATEST]))
+def test_the_fixtures_of_own_tests_stay(root, read, tree_of, built, version, record_property):
+    released, latest, today = (read(tree, FIXTURES) for tree in (tree_of(version), tree_of(LATEST), root))
+    released = without(set(released.facts) - released.headers, released)
+    assert released.facts["testkit/mvcc/mvcc_world.hpp"]
+    require_facts(version, released, latest, today, "accepted_fixtures.txt")
+    record_property("facts", sum(map(len, released.facts.values())))
+
+
+def test_old_own_tests_compile(root, run):
+    run(os.environ.get("CXX", "c++"), "-std=c++20", "-fsyntax-only", *include_flags(root),
+        HERE / "own_tests/of_each_release.cpp")
 
 
 def test_only_the_named_headers_of_a_later_server_are_frozen(tree_of):

@@ -6,8 +6,14 @@
 import pytest
 from sampling import git_lines
 
-RELEASES = {"0.1.0": "1e25337a", "0.2.0": "65f659ff", "0.3.0": "8b667669", "0.4.0": "bbab760e"}
+RELEASES = {"0.1.0": "1e25337a", "0.2.0": "65f659ff", "0.3.0": "8b667669", "0.4.0": "bbab760e", "0.5.0": "67196f1e"}
 LATEST = list(RELEASES)[-1]
+WITH_OWN_TESTS = list(RELEASES)[2:]  # Since 0.3.0, users can write tests on the labs' fixtures.
+
+
+def parameters_of(versions, in_ci):
+    """The other versions are left to ./test --full, so that a new release does not make CI slower."""
+    return [pytest.param(version, marks=() if version in in_ci else pytest.mark.full) for version in versions]
 
 
 def commit_of(version):

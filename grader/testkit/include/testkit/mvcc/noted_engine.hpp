@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// NotedEngine: an engine in memory whose rows a report shows, with the changes of the last write
+// NotedEngine: a MemoryEngine whose rows a report shows, with the changes of the last write
 // marked, and its earlier writes (testkit/notes.hpp).
 //
 // Interface:
@@ -11,13 +11,14 @@
 #pragma once
 
 #include <patina/storage/engine.hpp>
-#include <patina/storage/memory_engine.hpp>  // Users' tests get it through the fixtures.
+#include <patina/storage/memory_engine.hpp>
 
 #include <memory>
 
 namespace testkit {
 
-class NotedEngine final : public patina::storage::Engine {
+// Users' tests pass a fixture's engine as a MemoryEngine, so this has to be one.
+class NotedEngine final : public patina::storage::MemoryEngine {
  public:
   using Written = patina::Result<void, patina::storage::EngineError>;
 
@@ -36,7 +37,8 @@ class NotedEngine final : public patina::storage::Engine {
   struct Contents;
   void show() const;
 
-  std::shared_ptr<Contents> contents_;  // which the notes share
+  // The notes outlive this engine. So the rows are here, and the base class stays empty.
+  std::shared_ptr<Contents> contents_;
 };
 
 }  // namespace testkit

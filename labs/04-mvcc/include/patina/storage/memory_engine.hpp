@@ -23,7 +23,7 @@
 
 namespace patina::storage {
 
-class MemoryEngine final : public Engine {
+class MemoryEngine : public Engine {
  public:
   MemoryEngine();
   ~MemoryEngine() override;
