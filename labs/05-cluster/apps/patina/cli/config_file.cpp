@@ -10,6 +10,7 @@
 #include <sstream>
 #include <string>
 #include <string_view>
+#include <utility>
 
 namespace patina::app {
 namespace {
@@ -77,6 +78,8 @@ class ConfigReader {
     item->inputs.insert(item->inputs.end(), values.begin(), values.end());
     if (item->inputs.size() != 1 && option->get_items_expected_max() <= 1)
       refuse(key + " takes one value. Put quotes around one with spaces or commas");
+    // CLI11 would take it for a missing key, and fill it from the environment.
+    if (item->inputs.empty()) refuse(key + " is an empty list. Fill it, or remove the line");
   }
 
   // A list in brackets may go on over several lines.
@@ -148,6 +151,21 @@ void add_config(CLI::App& app) {
         ->type_name("FILE")
         ->configurable(false)
         ->check([](const std::string&) { return std::string("give it once"); });
+}
+
+// Commands share their variables, and CLI11 2.1 also reads the environment for those that do not
+// run. So a command's options get their names in the environment only when it is being parsed.
+void limit_environment_to_command(CLI::App& app) {
+  for (CLI::App* const command : app.get_subcommands([](CLI::App*) { return true; })) {
+    std::vector<std::pair<CLI::Option*, std::string>> names;
+    for (CLI::Option* const option : command->get_options()) {
+      names.emplace_back(option, option->get_envname());
+      option->envname("");
+    }
+    command->preparse_callback([names](std::size_t) {
+      for (const auto& [option, name] : names) option->envname(name);
+    });
+  }
 }
 
 void config_first(std::span<char*> arguments) {

@@ -147,7 +147,7 @@ void add_backups(CLI::App& app, BackupOptions& options) {
 
 void add_wait(CLI::App& app, WaitOptions& options) {
   CLI::App* const wait =
-      app.add_subcommand("wait", "Wait until no replica is behind, so that a node may be stopped");
+      app.add_subcommand("wait", "Wait until all replicas vote and keep up, before a node stops");
   add_servers(*wait, options.servers);
   wait->add_option("--timeout", options.timeout_s, "give up after so many seconds")
       ->check(CLI::Range(1, 1'000'000));
@@ -200,6 +200,7 @@ int run_verb(int count, char** arguments) {
   WaitOptions wait;
   add_wait(app, wait);
   add_config(app);
+  limit_environment_to_command(app);
 
   // As the labs' other programs: a script alone is played.
   if (count == 2 && std::string_view(arguments[1]).ends_with(".txt")) {
