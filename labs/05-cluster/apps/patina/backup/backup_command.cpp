@@ -72,7 +72,9 @@ BackupStep back_up(const BackupOptions& options, const access::Guards& guards) {
     read.back() = page.list.front().text;
   }
   PATINA_TRY(file.finish());
-  PATINA_TRY(target.finish(origin.cluster_id, progress.keys() > 0));
+  const auto positions = nodes.run({"SNAPSHOT", "POSITIONS"});  // a backup can do without them
+  PATINA_TRY(
+      target.finish({origin, progress.keys() > 0, positions.has_value() ? positions->text : ""}));
   std::ostream& summary = target.is_streamed() ? std::cerr : std::cout;
   summary << target.name() << ": " << progress.text() << ", as of " << origin.time_text() << "\n";
   return {};

@@ -5,8 +5,11 @@
 
 #include <poll.h>
 
+#include <array>
+#include <chrono>
 #include <cstdlib>
 #include <cstring>
+#include <thread>
 
 namespace patina::app {
 
@@ -19,6 +22,37 @@ bool await_descriptor(int file, short event) {
   pollfd ready{file, event, 0};
   ::poll(&ready, 1, -1);
   return true;
+}
+
+// A blocking open() would wait for the other end of a named pipe for ever.
+constexpr std::chrono::milliseconds other_end_wait_max{10'000};
+
+int open_pipe_to_write(const std::string& path) {
+  constexpr std::chrono::milliseconds pause{50};
+  for (std::chrono::milliseconds waited{0};; waited += pause) {
+    const int file = ::open(path.c_str(), O_WRONLY | O_NONBLOCK | O_CLOEXEC);
+    if (file >= 0 || errno != ENXIO || waited >= other_end_wait_max) return file;
+    std::this_thread::sleep_for(pause);
+  }
+}
+
+// tee() consumes nothing, and gives 0 only if the pipe is empty and has no writer.
+bool lacks_writer(int file) {
+  std::array<int, 2> ends{};
+  if (::pipe2(ends.data(), O_CLOEXEC) != 0) return false;
+  const BackupDescriptor reading(ends[0]), writing(ends[1]);
+  return ::tee(file, writing.get(), 1, SPLICE_F_NONBLOCK) == 0;
+}
+
+// Until a writer has come, read() reports the end of the file, whereas poll() waits.
+int open_pipe_to_read(const std::string& path) {
+  const int file = ::open(path.c_str(), O_RDONLY | O_NONBLOCK | O_CLOEXEC);
+  if (file < 0) return file;
+  pollfd ready{file, POLLIN, 0};
+  if (::poll(&ready, 1, other_end_wait_max.count()) != 0 || !lacks_writer(file)) return file;
+  ::close(file);
+  errno = ENXIO;
+  return -1;
 }
 
 }  // namespace
@@ -50,10 +84,13 @@ bool is_stream(const std::string& path) {
   return path == "-" || (::stat(path.c_str(), &status) == 0 && S_ISFIFO(status.st_mode));
 }
 
-// With O_NONBLOCK, a named pipe that nobody else has opened is an error and no endless wait.
 OpenedBackup open_stream(const std::string& path, int standard, int flags) {
   BackupDescriptor opened(path == "-" ? ::fcntl(standard, F_DUPFD_CLOEXEC, STDERR_FILENO + 1)
-                                      : ::open(path.c_str(), flags | O_NONBLOCK | O_CLOEXEC));
+                          : flags == O_RDONLY ? open_pipe_to_read(path)
+                                              : open_pipe_to_write(path));
+  if (opened.get() < 0 && errno == ENXIO)
+    return unexpected(CommandFailure{exit_usage, "nobody has opened the other end of the pipe " +
+                                                     path + ": start that program first"});
   if (opened.get() < 0) return system_failure(exit_usage, "open the pipe", path.c_str());
   if (::isatty(opened.get()) == 1)
     return unexpected(CommandFailure{

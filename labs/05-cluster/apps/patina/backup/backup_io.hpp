@@ -6,7 +6,8 @@
 // Interface:
 //   write_fully(file, bytes)            false: errno says why not
 //   read_up_to(file, size)              fewer bytes only at the end; nothing: errno says why
-//   open_stream(path, standard, flags)  "-" is the descriptor `standard`, and may be no terminal
+//   open_stream(path, standard, flags)  "-" is the descriptor `standard`, and may be no terminal.
+//                                       The other end of a named pipe has ten seconds to come
 //   open_spool()                        a private file without a name, in $TMPDIR or /var/tmp
 //   system_failure(code, act, path)     "cannot ACT PATH: " and what errno says
 // Thread rule: any thread.

@@ -3,10 +3,10 @@
 
 #include "backup_target.hpp"
 
-#include <patina/try.hpp>
-#include <server/observability/log_line.hpp>
+#include "kept_backups.hpp"
+#include "log_positions.hpp"
 
-#include <iostream>
+#include <patina/try.hpp>
 
 namespace patina::app {
 
@@ -23,20 +23,6 @@ std::filesystem::path follow_links(const std::string& name) {
   return path;
 }
 
-// PATH.2026-12-23T182416Z, without the colons that some file systems and scp take amiss.
-std::string unused_dated_name(const std::filesystem::path& path, const BackupOrigin& origin) {
-  struct stat status {};
-  ::stat(path.c_str(), &status);
-  const auto changed_ms = static_cast<std::uint64_t>(status.st_mtime) * 1000;
-  std::string time = origin.timestamp != 0 ? origin.time_text() : seeing::time_text(changed_ms);
-  std::erase(time, ':');
-  const std::string dated = path.string() + "." + time.substr(0, time.find('.')) + "Z";
-  std::string name = dated;
-  for (int number = 2; ::lstat(name.c_str(), &status) == 0; ++number)
-    name = dated + "." + std::to_string(number);
-  return name;
-}
-
 }  // namespace
 
 BackupStep BackupTarget::open() {
@@ -51,21 +37,25 @@ BackupStep BackupTarget::open() {
   return partial_.create(path_);
 }
 
-BackupStep BackupTarget::finish(std::uint64_t cluster_id, bool has_keys) {
+BackupStep BackupTarget::finish(const Later& later) {
   if (stream_) {
     if (::fsync(stream_->get()) == 0 || errno == EINVAL || errno == EROFS) return {};
     return system_failure(exit_disk, "write", "the backup");
   }
+  record_positions(partial_.descriptor(), later.positions);
   PATINA_TRY(partial_.seal());
   PATINA_TRY(const std::optional<Earlier> earlier, earlier_backup());
   // Somebody who means `restore` and types `backup` would find their data gone from its place.
-  const bool loses_keys = earlier && earlier->has_keys && !has_keys;
+  const bool loses_keys = earlier && earlier->has_keys && !later.has_keys;
   if (loses_keys && !is_forced_)
     return unexpected(CommandFailure{
         exit_failed, "this cluster is empty, and " + given_ +
                          " has keys. To load them, use `patina restore`; or name another file"});
-  if (loses_keys || (earlier && earlier->origin.cluster_id != cluster_id))
-    PATINA_TRY(keep(earlier->origin));
+  if (loses_keys || (earlier && earlier->origin.cluster_id != later.origin.cluster_id)) {
+    PATINA_TRY(keep_for_good(path_, earlier->origin));
+  } else if (earlier && may_lose_data(*earlier, later)) {
+    PATINA_TRY(keep_in_doubt(path_, earlier->origin));
+  }
   return partial_.rename();
 }
 
@@ -91,15 +81,15 @@ Result<std::optional<BackupTarget::Earlier>, CommandFailure> BackupTarget::earli
       exit_failed, why + ". It is unchanged: name another file, or add --force to replace it"});
 }
 
-// With a hard link, the path names a whole backup at every moment. Not all file systems have them.
-BackupStep BackupTarget::keep(const BackupOrigin& origin) const {
-  const std::string name = unused_dated_name(path_, origin);
-  if (::link(path_.c_str(), name.c_str()) != 0 && ::rename(path_.c_str(), name.c_str()) != 0)
-    return system_failure(exit_disk, "keep the earlier backup as", name.c_str());
-  PATINA_TRY(sync_folder_of(path_));
-  std::cerr << "the earlier backup may hold data that this cluster lacks, and is kept as " + name +
-                   "\n";
-  return {};
+// The cluster has the same id after its folders were put back, or most of its keys were deleted.
+bool BackupTarget::may_lose_data(const Earlier& earlier, const Later& later) const {
+  struct stat before {};
+  struct stat after {};
+  const bool has_shrunk = ::stat(path_.c_str(), &before) == 0 &&
+                          ::fstat(partial_.descriptor(), &after) == 0 &&
+                          before.st_size > 2 * after.st_size;
+  return has_shrunk || later.origin.timestamp < earlier.origin.timestamp ||
+         has_gone_back(path_, later.positions);
 }
 
 }  // namespace patina::app

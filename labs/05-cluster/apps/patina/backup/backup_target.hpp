@@ -7,10 +7,11 @@
 //   BackupTarget target(path, is_forced)     "-" is standard output
 //   target.open()                            refuses early what finish() would refuse
 //   target.descriptor()                      for a BackupWriter
-//   target.finish(cluster_id, has_keys)      the backup is durable, and has its name
+//   target.finish(later)                     the backup is durable, and has its name
 //
 // Invariant: unless it is forced, it destroys only an empty file, or an earlier backup of the same
-// cluster. Any other backup is kept under a dated name, and any other file is refused.
+// cluster that seems to hold no lost data. Any other backup is kept under a dated name
+// (kept_backups.hpp), and any other file is refused.
 // Thread rule: one thread.
 #pragma once
 
@@ -25,13 +26,19 @@ namespace patina::app {
 
 class BackupTarget {
  public:
+  struct Later {  // the new backup
+    BackupOrigin origin;
+    bool has_keys = false;
+    std::string positions;  // log_positions.hpp; empty: unknown
+  };
+
   BackupTarget(std::string path, bool is_forced) : given_(std::move(path)), is_forced_(is_forced) {}
 
   BackupStep open();
   bool is_streamed() const { return stream_.has_value(); }
   int descriptor() const { return stream_ ? stream_->get() : partial_.descriptor(); }
   std::string name() const { return given_ == "-" ? "standard output" : given_; }
-  BackupStep finish(std::uint64_t cluster_id, bool has_keys);
+  BackupStep finish(const Later& later);
 
  private:
   struct Earlier {
@@ -40,7 +47,7 @@ class BackupTarget {
   };
 
   Result<std::optional<Earlier>, CommandFailure> earlier_backup() const;
-  BackupStep keep(const BackupOrigin& origin) const;
+  bool may_lose_data(const Earlier& earlier, const Later& later) const;
 
   std::string given_;
   bool is_forced_;

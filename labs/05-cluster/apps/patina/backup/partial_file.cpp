@@ -5,9 +5,25 @@
 
 #include <patina/try.hpp>
 
+#include <linux/limits.h>
 #include <sys/file.h>
+#include <sys/xattr.h>
 
 namespace patina::app {
+
+namespace {
+
+// If the source has none, the target loses the one that its folder has given it.
+bool copy_acl(const std::filesystem::path& source, int target) {
+  constexpr const char* name = "system.posix_acl_access";
+  const auto has_none = [] { return errno == ENODATA || errno == ENOTSUP; };
+  std::string acl(XATTR_SIZE_MAX, '\0');
+  const ssize_t size = ::getxattr(source.c_str(), name, acl.data(), acl.size());
+  if (size < 0) return has_none() && (::fremovexattr(target, name) == 0 || has_none());
+  return ::fsetxattr(target, name, acl.data(), static_cast<std::size_t>(size), 0) == 0;
+}
+
+}  // namespace
 
 BackupStep sync_folder_of(const std::filesystem::path& path) {
   const BackupDescriptor folder(::open(path.parent_path().c_str(), O_RDONLY | O_CLOEXEC));
@@ -45,11 +61,13 @@ BackupStep PartialFile::remove_leftover() const {
   return {};
 }
 
-// Only root may give a file away, and some file systems have no modes. Neither fails a backup.
+// Only root may give a file away, and some file systems have no modes. Neither fails a backup. But
+// the group's bits must not pass to another group, nor lose the ACL whose mask they are.
 BackupStep PartialFile::seal() {
   if (struct stat old{}; ::stat(path_.c_str(), &old) == 0) {
-    [[maybe_unused]] const int group = ::fchown(file_.get(), static_cast<uid_t>(-1), old.st_gid);
-    ::fchmod(file_.get(), old.st_mode & ACCESSPERMS);
+    const bool keeps_group = ::fchown(file_.get(), static_cast<uid_t>(-1), old.st_gid) == 0 &&
+                             copy_acl(path_, file_.get());
+    ::fchmod(file_.get(), old.st_mode & (keeps_group ? ACCESSPERMS : S_IRWXU | S_IRWXO));
     [[maybe_unused]] const int owner = ::fchown(file_.get(), old.st_uid, static_cast<gid_t>(-1));
   }
   if (::fsync(file_.get()) != 0) return system_failure(exit_disk, "write", partial_.c_str());

@@ -6,8 +6,8 @@
 // Interface:
 //   partial.create(path)      a new, private file. A leftover of that name is deleted, not reused
 //   partial.descriptor()
-//   partial.seal()            gives it the mode and owner of PATH, if that exists, and syncs it
-//   partial.rename()          durably
+//   partial.seal()            gives it the mode, ACL and owner of PATH, if that exists, and syncs
+//   it partial.rename()          durably
 // The destructor removes a file that was not renamed.
 // Invariant: its writer holds a lock on it, so two backups never write one PATH at the same time.
 // Thread rule: one thread.

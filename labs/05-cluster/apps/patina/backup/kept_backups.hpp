@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// The copies that `patina backup` keeps of a file before it replaces it (decision 79).
+//
+// Interface:
+//   keep_for_good(path, origin)    as PATH.2026-12-23T182416Z, which only its owner deletes
+//   keep_in_doubt(path, origin)    as PATH.2026-12-23T182416Z.kept. Of this cluster's earlier files
+//                                  with such a name, only the largest stays
+// Thread rule: one thread.
+#pragma once
+
+#include "backup_file.hpp"
+
+#include <filesystem>
+
+namespace patina::app {
+
+BackupStep keep_for_good(const std::filesystem::path& path, const BackupOrigin& origin);
+BackupStep keep_in_doubt(const std::filesystem::path& path, const BackupOrigin& origin);
+
+}  // namespace patina::app
