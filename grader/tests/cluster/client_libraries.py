@@ -27,10 +27,10 @@ def conda_forges_python(run, need):
 
 
 def npm_modules(run, need):
-    """The folder that holds ioredis, and node-redis under its name in npm, redis."""
+    """The folder that holds ioredis, and node-redis under its name in npm, redis. Its version 4 is redis-4."""
     if int(run(need("node"), "-p", "parseInt(process.versions.node)").stdout) < 20:
         pytest.skip("npm's redis and ioredis need Node.js 20")
     if run(need("npm"), "install", "--prefix", CLIENTS, "--ignore-scripts", "--no-audit", "--prefer-offline",
-           "redis@6", "ioredis@6", status=None).returncode != 0:
+           "redis@6", "ioredis@6", "redis-4@npm:redis@4", status=None).returncode != 0:
         pytest.skip("npm cannot install redis and ioredis")
     return CLIENTS / "node_modules"

@@ -89,6 +89,34 @@ def test_the_pages_transfer_commits(run, nodes, library):
     assert [number(nodes, "alice"), number(nodes, "bob")] == WHOLE
 
 
+DEFEATING = {
+    "redis-py": """
+for settings in [{"connection_pool": redis.ConnectionPool(port=PORT)}, {"retry": None},
+                 {"redis_connect_func": None}, {"single_connection_client": False}]:
+    try:
+        with transaction(port=PORT, **settings) as tx:
+            tx.decrby("alice", 30)
+    except TypeError:
+        print("refused")
+""",
+    "node-redis": """
+const { createClient } = await import("redis-4");
+const client = createClient({ url: "redis://127.0.0.1:PORT" });
+await transaction(client, (tx) => tx.decrBy("alice", 30)).catch((error) => console.log("refused", error.message));
+""",
+}
+
+
+@pytest.mark.parametrize("library", ["redis-py 4", "redis-py 7", "node-redis 6"], indirect=True)
+def test_a_recipe_refuses_what_would_defeat_it(run, nodes, library):
+    assert nodes.ask(2, "SET alice 100") == "OK"
+    example = library.recipe.with_stem("defeating")
+    attempts = DEFEATING[library.name].replace("PORT", str(nodes.ports["redis", 1]))
+    example.write_text(library.recipe.read_text() + attempts)
+    assert "refused" in run(library.program, example, timeout=120).stdout
+    assert number(nodes, "alice") == 100
+
+
 @pytest.mark.parametrize("stop", [signal.SIGTERM, pytest.param(signal.SIGKILL, marks=pytest.mark.full)],
                          ids=lambda stop: stop.name)
 def test_a_restart_at_any_step_leaves_nothing_of_a_transfer(nodes, start_caller, stop):
