@@ -111,6 +111,11 @@ class Nodes:
             link.sendall(b"GET /metrics HTTP/1.1\r\nHost: 127.0.0.1\r\n\r\n")
             return sum(int(line.split()[-1]) for line in link.makefile() if line.startswith(name))
 
+    def health_status(self, node):
+        with self.connect(node, "http") as link:
+            link.sendall(b"GET /health HTTP/1.1\r\nHost: 127.0.0.1\r\n\r\n")
+            return int(link.makefile().readline().split()[1])
+
     def ask(self, node, line):
         """The text of a reply that is no list, or None if the node is down."""
         with contextlib.suppress(ConnectionError), \

@@ -4,10 +4,13 @@
 """What an operator does with the real program: its files, its disk, removals and upgrades."""
 
 import concurrent.futures
+import contextlib
 import itertools
+import lzma
 import os
 import re
 import signal
+import socket
 import subprocess
 import urllib.request
 from pathlib import Path
@@ -48,6 +51,7 @@ def test_files_are_read_as_editors_save_them(patina, run, tmp_path, encoding, ta
     ("password-file = # later", "has no value"),
     ("password-file", "has no value"),
     ("password-file = []", "takes one value"),
+    ("delay = []", "is an empty list"),
     ("id = 1\ndata = d\nnode.id = 2", "takes one value"),
     ('data = "d', "quote is not closed"),
     ("peers = [1", "lacks its closing ]"),
@@ -56,6 +60,53 @@ def test_files_are_read_as_editors_save_them(patina, run, tmp_path, encoding, ta
 def test_a_mistake_in_the_config_is_named(patina, run, tmp_path, text, complaint):
     (tmp_path / "file").write_text(text)
     assert complaint in run(patina, "node", "--config", "file", cwd=tmp_path, status=2).stderr
+
+
+def commands_and_settings(patina, run):
+    """For each command, its flags that have a variable in the environment, as its help lists them."""
+    commands = re.findall(r"^  ([a-z]+) ", run(patina, "--help").stdout, re.M)
+    pattern = r"(--[a-z-]+)(?:(?!\n +-).)*?Env:(PATINA_\w+)"
+    return {command: dict(re.findall(pattern, run(patina, command, "--help").stdout, re.S)) for command in commands}
+
+
+def test_a_flag_beats_the_file_which_beats_the_environment(patina, run, tmp_path):
+    """Each source gives a wrong value, and the complaint shows which of them was used."""
+    arguments = {"get": "k", "put": "k v", "del": "k", "query": "x", "split": "k", "remove": "3", "backup": "b",
+                 "restore": "old"}
+    archive = Path(__file__).parent / "old_backups/0.4.0.backup.xz"
+    (tmp_path / "old").write_bytes(lzma.decompress(archive.read_bytes()))
+    clients = {command: flags for command, flags in commands_and_settings(patina, run).items() if "--server" in flags}
+    assert len(clients) >= 11
+    with contextlib.ExitStack() as held:
+        closed = {source: held.enter_context(socket.socket()) for source in ("flag", "file", "environment")}
+        for each in closed.values():
+            each.bind(("127.0.0.1", 0))
+        servers = {source: f"127.0.0.1:{each.getsockname()[1]}" for source, each in closed.items()}
+        passwords = {source: f"missing-in-{source}" for source in closed}
+        cases = itertools.product(clients, [("--server", servers), ("--password-file", passwords)], closed)
+        for command, (flag, values), winner in cases:
+            (tmp_path / "file").write_text(f'{flag[2:]} = "{values["file"]}"\n')
+            given = {"flag": [flag, values["flag"], "--config=file"], "file": ["--config=file"], "environment": []}
+            words = [*arguments.get(command, "").split(), *given[winner], *["--timeout=1"] * (command == "wait")]
+            said = run(patina, command, *words, env={clients[command][flag]: values["environment"]}, cwd=tmp_path,
+                       status=None).stderr
+            assert [source for source in values if values[source] in said] == [winner], (command, said)
+
+
+def test_only_the_running_commands_unset_flags_read_the_environment(patina, run, tmp_path):
+    settings = commands_and_settings(patina, run)
+    wrong = {variable: "wrong" for flags in settings.values() for variable in flags.values()}
+    assert len(wrong) >= 20
+    assert "cannot open none" in run(patina, "verify", "none", env=wrong, cwd=tmp_path, status=2).stderr
+    with Nodes(patina, tmp_path, 1) as nodes:
+        (tmp_path / "file").write_text("delay = 1=0\njoin = false\ncluster = shop\nmemory = 256\n")
+        overruled = ["ID", "PEERS", "DATA", "REDIS", "HTTP", "DELAY", "JOIN", "MEMORY", "PAGES"]
+        environment = {**os.environ, **{f"PATINA_{name}": "1" for name in overruled}, "PATINA_ZONE": "north"}
+        nodes.launch(1, [*nodes.command(1), "--config=file"], env=environment)
+        wait_until(lambda: "patina_zone:north" in nodes.ask(1, "INFO"))
+        live = {"PATINA_SERVER": nodes.address("redis", 1)}
+        for empty in ("", ","):
+            run(patina, "backup", "b", "--server", empty, env=live, cwd=tmp_path, status=2)
 
 
 def test_a_key_of_another_type_does_not_fit(patina, run, need, tmp_path):
@@ -129,6 +180,39 @@ def test_every_node_shows_a_replica_that_is_behind_and_wait_outlasts_it(patina, 
         assert waiting.returncode == 0
         assert nodes.metric(3, 'patina_region_applied{region="1"}') >= missed
         assert nodes.ask(3, "STATUS").count(" 1 2 3\n") >= 3
+
+
+def test_a_small_cluster_warns_and_a_grown_one_outlives_the_stop_that_wait_allows(patina, run, tmp_path):
+    with Nodes(patina, tmp_path) as nodes:
+        for node in (1, 2, 3):
+            nodes.ids = range(1, node + 1)
+            nodes.launch(node, [*nodes.command(node), *["--join"] * (node > 1)])
+            said = run(patina, "wait", "--server", nodes.address("redis", node), "--timeout=60").stderr
+            assert ("warning: a stop ends the service" in said) == (node < 3)
+            assert nodes.ask(node, "READY") == "OK"
+            metrics = ("patina_ready", "patina_lagging_replicas", "patina_under_replicated_regions")
+            assert [nodes.metric(node, name) for name in metrics] == [1, 0, 0]
+        nodes.stop(1)
+        assert nodes.ask(2, "SET k v") == "OK"
+        assert (nodes.ask(2, "HEALTH"), nodes.health_status(2), nodes.metric(2, "patina_ready")) == ("OK", 200, 0)
+        nodes.running[3].send_signal(signal.SIGSTOP)
+        assert nodes.ask(2, "HEALTH").startswith("UNREACHABLE") and nodes.health_status(2) == 503
+        frozen = "--server=" + ",".join([nodes.address("redis", 3)] * 9)  # ten seconds for each would be too long
+        assert "has not answered" in run(patina, "wait", frozen, "--timeout=1", status=6, timeout=60).stderr
+
+
+def test_info_counts_and_a_refused_select_spares_a_pipeline_of_keys(patina, tmp_path):
+    with Nodes(patina, tmp_path, 1) as nodes:
+        nodes.start_all()
+        assert nodes.ask(1, "SET k v") == "OK"
+        before = dict(re.findall(r"(\w+):(\d+)\r", nodes.ask(1, "INFO")))
+        with nodes.connect(1) as link:
+            link.sendall(b"SELECT 1\r\nSET k w\r\nDEL k\r\nFLUSHDB\r\nSELECT 0\r\nGET k\r\nQUIT\r\n")
+            assert [line.split()[0] for line in link.makefile()] == ["-ERR"] * 4 + ["+OK", "$1", "v", "+OK"]
+        after = dict(re.findall(r"(\w+):(\d+)\r", nodes.ask(1, "INFO")))
+        counters = ("total_connections_received", "total_commands_processed")
+        assert [int(after[name]) - int(before[name]) for name in counters] == [2, 8]
+        assert int(after["used_memory"]) > 1 << 20
 
 
 def check_whole(nodes):

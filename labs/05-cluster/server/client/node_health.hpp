@@ -8,11 +8,13 @@
 //   health.on_heard(node), on_boot(node, id), on_goodbye(node)   news from that node
 //   health.is_down(node)          it is stopping, or has been silent for `timeout` ticks
 //   health.restarts(node)         when this changes, the calls that were under way are lost
+//   health.on_outage(now), last_outage()   a Raft group waits for voters that cannot be reached
 //
 // It counts ticks and not time, so that a node that was paused does not take the others for dead.
 // Invariants: its answers decide speed, never safety. Thread rule: the executor's thread.
 #pragma once
 
+#include <patina/async/driver.hpp>
 #include <patina/raft/types.hpp>
 
 #include <cstdint>
@@ -27,6 +29,7 @@ class NodeHealth {
   void on_heard(raft::NodeId node);
   void on_boot(raft::NodeId node, std::uint64_t boot_id);
   void on_goodbye(raft::NodeId node);
+  void on_outage(Time now) { last_outage_ = now; }
 
   [[nodiscard]] bool is_down(raft::NodeId node) const;
   [[nodiscard]] bool is_stopping(raft::NodeId node) const { return of(node).goodbye_ticks > 0; }
@@ -34,6 +37,7 @@ class NodeHealth {
     return of(node).silent_ticks;
   }
   [[nodiscard]] std::uint64_t restarts(raft::NodeId node) const { return of(node).restarts; }
+  [[nodiscard]] Time last_outage() const { return last_outage_; }
 
  private:
   struct Peer {
@@ -47,6 +51,7 @@ class NodeHealth {
 
   std::map<raft::NodeId, Peer> peers_;
   std::uint64_t timeout_ticks_ = 0;
+  Time last_outage_{};
 };
 
 }  // namespace patina::cluster

@@ -7,7 +7,9 @@
 #include <patina/timer.hpp>
 #include <server/node/bootstrap.hpp>
 #include <server/node/data_folder.hpp>
+#include <server/node/group_status.hpp>
 #include <server/node/periods.hpp>
+#include <server/node/reachability.hpp>
 #include <server/node/rpc_dispatcher.hpp>
 #include <server/node/surveyor.hpp>
 #include <server/pd/gc_worker.hpp>
@@ -57,7 +59,7 @@ struct Node::Parts final : GroupsPort {
 
   void run() {
     calls.on_question([this](NodeId from, std::string question, Time) {
-      if (Surveyor::is_request(question)) return surveyor.answer(!gate.is_stranger(from));
+      if (Surveyor::is_request(question)) return surveyor.answer(question, !gate.is_stranger(from));
       if (!gate.may_ask(from, question)) return PeerGate::turn_away();
       return dispatcher.serve(from, std::move(question));
     });
@@ -96,6 +98,7 @@ struct Node::Parts final : GroupsPort {
       backlogged_ticks = store.is_backlogged() ? backlogged_ticks + 1 : 0;
       if (backlogged_ticks % stall_ticks == stall_ticks - 1) ready_loop.transfer_leaders();
       if (ticks % config.election_ticks == 0) transport.ping_all();
+      if (ticks % outage_period_ticks == 0) reachability.note_outage();
       if (ticks % members_period_ticks == 0) tick_members();
       if (config.planner && ticks % placement_period_ticks == 0) tick_placement();
       if (ticks % leaders_period_ticks == 0) tick_leaders();
@@ -209,7 +212,8 @@ struct Node::Parts final : GroupsPort {
   GcWorker gc_worker{context, map_server.door()};
   Scheduler scheduler{context, map_server.door(), transport, roster};
   RegionHeartbeats heartbeats{context, replicas, membership, splitter};
-  Surveyor surveyor{context, replicas, map_server, transport};
+  Surveyor surveyor{context, replicas, map_server, transport, roster};
+  Reachability reachability{context, map_server, transport};
   RpcDispatcher::Handlers handlers{replicas,  splitter,   receiver, membership, heartbeats,
                                    scheduler, map_server, gate,     roster};
   RpcDispatcher dispatcher{context, handlers};
@@ -248,6 +252,7 @@ std::unique_ptr<storage::View> Node::view() const { return parts_->rows.view(); 
 std::vector<NodeId> Node::silent() const { return parts_->transport.silent(); }
 const std::optional<NodeError>& Node::failure() const { return parts_->failure; }
 void Node::on_served(QuestionWatch::Hear hear) { parts_->dispatcher.on_served(std::move(hear)); }
+Task<std::string> Node::check_health() { return parts_->reachability.check_health(); }
 
 Task<void> Node::hand_over() {
   co_await parts_->ready_loop.hand_over();
@@ -280,17 +285,7 @@ NodeStatus Node::status() const {
   status.clock_ahead_ms = parts.day.drift_ms();
   status.safepoint = parts.store.safepoint;
   status.backlog_bytes = parts.backlog_bytes();
-  for (const auto& [group, node] : parts.groups.all()) {
-    GroupStatus& each = status.groups.emplace_back();
-    each.group = group;
-    each.raft = node->status();
-    each.applied = each.durable = parts.map_server.applied();
-    if (const Replica* const here = parts.replicas.find(group)) {
-      each.region = here->region();
-      each.applied = here->applied().index;
-      each.durable = parts.compactor.durable(group);
-    }
-  }
+  status.groups = group_statuses(parts.groups, parts.replicas, parts.map_server, parts.compactor);
   status.repairing = count_repairs(status, parts.config);
   status.under_replicated = count_under_replicated(status, parts.config, silent());
   parts.gate.describe(status);

@@ -11,6 +11,7 @@
 //   node.view()                    the rows of all its regions, as they are now
 //   node.silent()                  other nodes that have said nothing for an election's time
 //   co_await node.survey(placement)   which replicas of any node are behind (surveyor.hpp)
+//   co_await node.check_health()   why this node cannot serve; empty: it can (reachability.hpp)
 //   co_await node.hand_over()      for an orderly end: other nodes take over what it leads, and its
 //                                  rows go to SQLite
 //   co_await node.remove(id)       retires a node; true once it is removed, so ask again until then
@@ -38,6 +39,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <string>
 #include <vector>
 
 namespace patina::cluster {
@@ -58,6 +60,7 @@ class Node final {
   std::unique_ptr<storage::View> view() const;
   std::vector<NodeId> silent() const;
   Task<ReplicaSurvey> survey(const std::vector<RegionSeen>& placement);
+  Task<std::string> check_health();
   Task<void> hand_over();
   Task<Result<bool, mvcc::Unreachable>> remove(NodeId id);
   void on_address(std::function<void(NodeId, const std::string&)> hear);

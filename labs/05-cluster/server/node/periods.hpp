@@ -9,6 +9,7 @@
 
 namespace patina::cluster {
 
+constexpr std::uint64_t outage_period_ticks = 4;      // does a group wait for silent voters?
 constexpr std::uint64_t members_period_ticks = 20;    // a join or a removal takes its next step
 constexpr std::uint64_t placement_period_ticks = 20;  // regions send heartbeats, and PD plans
 constexpr std::uint64_t leaders_period_ticks = 40;    // leaders report routes, and check for splits

@@ -28,20 +28,85 @@ ReportedLeader reported_leader(GroupId group, const NodeReports& reports) {
   return found;
 }
 
+// A follower applies an entry before it has synced it, but only a synced one helps a quorum.
 // REQUIRES: the node has answered.
 bool is_behind_goal(NodeId node, const ReplicaReport& goal, const ReportedLeader& lead,
                     const NodeReports& reports) {
-  if (reports.outdated.contains(node)) {
-    const auto lags = [&](const FollowerMatch& follower) {
-      return follower.node == node && follower.index < goal.commit;
-    };
-    return lead.report != nullptr && std::ranges::any_of(lead.report->followers, lags);
-  }
+  const auto lags = [&](const FollowerMatch& follower) {
+    return follower.node == node && follower.index < goal.commit;
+  };
+  if (lead.report != nullptr && std::ranges::any_of(lead.report->followers, lags)) return true;
+  if (reports.outdated.contains(node)) return false;
   const GroupReports& groups = reports.current.at(node);
   const auto replica = groups.find(goal.group);
   if (replica == groups.end() || replica->second.applied < goal.commit) return true;
+  if (lead.report != nullptr && replica->second.members != lead.report->members) return true;
   return lead.has_leader && replica->second.leader == raft::no_node;
 }
+
+bool is_among(const std::vector<NodeId>& nodes, NodeId node) {
+  return std::ranges::count(nodes, node) > 0;
+}
+
+// In a joint configuration, a new voter cannot stand in for an old one yet.
+bool has_full_vote(const raft::Configuration& members, NodeId node) {
+  return members.is_joint() ? is_among(members.old_voters, node) : members.is_voter(node);
+}
+
+// Which votes the nodes will give out by themselves, so that it is worth waiting for them.
+class VoteTargets {
+ public:
+  VoteTargets(const NodeReports& reports, const NodeConfig& config, const ClusterShape& shape)
+      : own_factor_(replication_factor(config)),
+        has_zones_(shape.has_zones),
+        has_fixed_voters_(!config.voters.empty()),
+        are_flags_known_(reports.outdated.empty() &&
+                         reports.replicas.size() == reports.current.size()),
+        staying_(config.nodes) {
+    for (const NodeId node : shape.leaving) std::erase(staying_, node);
+    voters_min_ = voters_for(own_factor_);
+    for (const auto& [node, factor] : reports.replicas) {
+      voters_min_ = std::min(voters_min_, voters_for(factor));
+      do_flags_agree_ = do_flags_agree_ && factor == own_factor_;
+    }
+    if (!are_flags_known_) voters_min_ = std::min(voters_min_, voters_for(tolerant_voters));
+    if (has_fixed_voters_) voters_min_ = 0;
+  }
+
+  // How many voters a region needs in order not to be under-replicated.
+  [[nodiscard]] std::size_t wanted(const raft::Configuration& members) const {
+    if (has_fixed_voters_ && own_factor_ > 0) return voters_for(own_factor_);
+    return std::max(voters_min_, std::min(members.voters.size(), voters_for(own_factor_)));
+  }
+
+  [[nodiscard]] bool awaits(NodeId node, const ReplicaReport& goal) const {
+    const raft::Configuration& members = goal.members;
+    if (has_full_vote(members, node) || !is_among(staying_, node)) return false;
+    if (members.is_voter(node)) return true;
+    if (goal.group == map_group)  // zones keep some nodes learners for good
+      return !has_fixed_voters_ && (!has_zones_ || !members.has(node) ||
+                                    members.voters.size() < voters_for(tolerant_voters));
+    if (members.has(node)) return do_flags_agree_;
+    return own_factor_ == 0 && !has_fixed_voters_ && are_flags_known_ && do_flags_agree_;
+  }
+
+  [[nodiscard]] bool is_fragile(const raft::Configuration& members) const {
+    return std::min(members.voters.size(), staying_.size()) < tolerant_voters;
+  }
+
+ private:
+  static constexpr std::size_t tolerant_voters = 3;  // the fewest that outlive one of them
+
+  [[nodiscard]] std::size_t voters_for(std::uint64_t factor) const {
+    return factor == 0 ? staying_.size() : std::min<std::size_t>(factor, staying_.size());
+  }
+
+  std::uint64_t own_factor_;
+  bool has_zones_, has_fixed_voters_, are_flags_known_;
+  bool do_flags_agree_ = true;
+  std::vector<NodeId> staying_;
+  std::size_t voters_min_ = 0;
+};
 
 }  // namespace
 
@@ -50,13 +115,23 @@ bool ReplicaSurvey::has_laggards() const {
 }
 
 bool ReplicaSurvey::is_ready() const {
-  return unanswered.empty() && leaderless == 0 && !has_laggards();
+  return unanswered.empty() && leaderless == 0 && !has_laggards() && without_vote.empty() &&
+         under_replicated == 0;
+}
+
+std::uint64_t ReplicaSurvey::lagging(NodeId node) const {
+  return (behind.contains(node) ? behind.at(node) : 0) +
+         (without_vote.contains(node) ? without_vote.at(node) : 0);
+}
+
+std::uint64_t replication_factor(const NodeConfig& config) {
+  return config.planner ? config.limits.replicas : 0;
 }
 
 // The replica that is furthest also knows the members best. One that was removed is never that one.
 GroupReports goals_of(const NodeReports& reports) {
   const auto rank = [](const ReplicaReport& replica) {
-    return std::tuple(replica.commit, replica.leader != raft::no_node);
+    return std::tuple(replica.commit, replica.leader != raft::no_node, !replica.followers.empty());
   };
   GroupReports goals;
   for (const auto& [node, groups] : reports.current) {
@@ -69,7 +144,7 @@ GroupReports goals_of(const NodeReports& reports) {
 }
 
 ReplicaSurvey judge_replicas(const GroupReports& goals, const NodeReports& reports,
-                             const NodeConfig& config) {
+                             const NodeConfig& config, const ClusterShape& shape) {
   const auto has_answered = [&reports](NodeId node) {
     return reports.current.contains(node) || reports.outdated.contains(node);
   };
@@ -79,19 +154,24 @@ ReplicaSurvey judge_replicas(const GroupReports& goals, const NodeReports& repor
     survey.behind[node] = 0;
     if (!has_answered(node)) survey.unanswered.push_back(node);
   }
+  const VoteTargets targets(reports, config, shape);
   for (const auto& [group, goal] : goals) {
     const ReportedLeader lead = reported_leader(group, reports);
-    if (lead.is_reported && !lead.has_leader) ++survey.leaderless;
+    const bool is_leaderless = lead.is_reported && !lead.has_leader;
     std::size_t fit_voters = 0;
-    for (const NodeId node : goal.members.everyone()) {
+    for (const NodeId node : config.nodes) {
       if (!has_answered(node)) continue;
-      if (is_behind_goal(node, goal, lead, reports))
+      if (goal.members.has(node) && is_behind_goal(node, goal, lead, reports))
         ++survey.behind[node];
-      else if (goal.members.is_voter(node))
+      else if (targets.awaits(node, goal))
+        ++survey.without_vote[node];
+      else if (goal.members.is_voter(node) && !is_leaderless)
         ++fit_voters;
     }
-    const std::size_t wanted = config.planner ? config.limits.replicas : goal.members.voters.size();
-    if (group != map_group && fit_voters < wanted) ++survey.under_replicated;
+    if (is_leaderless) ++survey.leaderless;
+    if (group != map_group && fit_voters < targets.wanted(goal.members)) ++survey.under_replicated;
+    if (targets.is_fragile(goal.members)) ++survey.fragile;
+    survey.commits[group] = goal.commit;
   }
   return survey;
 }

@@ -6,6 +6,7 @@
 #include <patina/cluster/calls.hpp>
 #include <patina/timer.hpp>
 #include <server/pd/map_server.hpp>
+#include <server/pd/roster.hpp>
 #include <server/raftstore/raft_transport.hpp>
 #include <server/raftstore/replica_set.hpp>
 
@@ -21,14 +22,42 @@ namespace {
 // It is the whole request, and it begins the answer. No Question or Reply begins with its byte.
 constexpr std::string_view survey_tag = "\xff survey 1";
 constexpr std::chrono::milliseconds survey_lag_max{500};
+constexpr std::string_view survey_with_factor_tag = "\xff survey 2";
+
+struct NodeReport {
+  std::uint64_t replicas = 0;
+  std::vector<ReplicaReport> groups;
+};
+auto fields(NodeReport& r) { return std::tie(r.replicas, r.groups); }
+
+void take_report(NodeReports& reports, NodeId node, const std::string& bytes) {
+  std::optional<std::vector<ReplicaReport>> report;
+  if (bytes.starts_with(survey_with_factor_tag)) {
+    auto told = from_bytes<NodeReport>(bytes.substr(survey_with_factor_tag.size()));
+    if (!told) return;
+    reports.replicas[node] = told->replicas;
+    report = std::move(told->groups);
+  } else if (bytes.starts_with(survey_tag)) {
+    report = from_bytes<std::vector<ReplicaReport>>(bytes.substr(survey_tag.size()));
+  } else if (from_bytes<Reply>(bytes)) {
+    reports.outdated.insert(node);
+  }
+  if (!report) return;
+  GroupReports& groups = reports.current[node];
+  groups.clear();
+  for (const ReplicaReport& each : *report) groups.emplace(each.group, each);
+}
 
 }  // namespace
 
-bool Surveyor::is_request(std::string_view question) { return question == survey_tag; }
+bool Surveyor::is_request(std::string_view question) {
+  return question == survey_tag || question == survey_with_factor_tag;
+}
 
-Task<std::string> Surveyor::answer(bool is_trusted) {
+Task<std::string> Surveyor::answer(std::string question, bool is_trusted) {
   if (!is_trusted) co_return "";
-  co_return std::string(survey_tag) + to_bytes(own_report());
+  if (question == survey_tag) co_return question + to_bytes(own_report());
+  co_return question + to_bytes(NodeReport{replication_factor(context_.config), own_report()});
 }
 
 Task<ReplicaSurvey> Surveyor::survey(std::vector<RegionSeen> placement) {
@@ -43,8 +72,9 @@ Task<ReplicaSurvey> Surveyor::survey(std::vector<RegionSeen> placement) {
     add_unreported(goals, placement);
   }
   std::erase_if(nodes, [&reports](NodeId node) { return !reports.current.contains(node); });
+  const ClusterShape shape{roster_.leaving(), !roster_.zones().is_empty()};
   for (const Time deadline = context_.driver.now() + survey_lag_max;;) {
-    ReplicaSurvey survey = judge_replicas(goals, reports, context_.config);
+    ReplicaSurvey survey = judge_replicas(goals, reports, context_.config, shape);
     if (!survey.has_laggards() || context_.driver.now() >= deadline) co_return survey;
     co_await sleep_for(context_.config.tick);
     co_await collect(reports, nodes);
@@ -78,21 +108,19 @@ Task<std::string> Surveyor::ask(NodeId node, std::string question) {
   co_return std::move(answer.value());
 }
 
+Task<std::string> Surveyor::ask_for_report(NodeId node) {
+  std::string bytes = co_await ask(node, std::string(survey_with_factor_tag));
+  if (bytes.empty() || bytes.starts_with(survey_with_factor_tag)) co_return bytes;
+  co_return co_await ask(node, std::string(survey_tag));
+}
+
 Task<void> Surveyor::collect(NodeReports& reports, std::vector<NodeId> nodes) {
   std::map<NodeId, JoinHandle<std::string>> asked;
   for (const NodeId node : nodes)
-    asked.emplace(node, context_.executor.spawn(ask(node, std::string(survey_tag))));
+    asked.emplace(node, context_.executor.spawn(ask_for_report(node)));
   for (auto& [node, handle] : asked) {
     const std::string bytes = co_await handle;
-    if (!bytes.starts_with(survey_tag)) {
-      if (from_bytes<Reply>(bytes)) reports.outdated.insert(node);
-      continue;
-    }
-    const auto report = from_bytes<std::vector<ReplicaReport>>(bytes.substr(survey_tag.size()));
-    if (!report) continue;
-    GroupReports& groups = reports.current[node];
-    groups.clear();
-    for (const ReplicaReport& each : *report) groups.emplace(each.group, each);
+    take_report(reports, node, bytes);
   }
 }
 

@@ -7,11 +7,12 @@
 //   co_await surveyor.survey(placement)   takes half a second more while a replica is behind.
 //                                         `placement` is what AskPlacement gave, and may be empty
 //   Surveyor::is_request(question)        is this RPC another node's survey?
-//   co_await surveyor.answer(is_trusted)  this node's report; no bytes unless the caller is trusted
+//   co_await surveyor.answer(question, is_trusted)   this node's report; no bytes for a stranger
 //
 // The RPC is no case of Question, whose cases are part of the released interface. A node before
 // version 0.5.0 refuses it as malformed. If such a node leads a region, it is asked for its read
-// index (5j) instead.
+// index (5j) instead. Version 0.5.0 knows only the first form of the RPC, whose answer lacks the
+// node's replication factor.
 // Thread rule: the executor's thread.
 #pragma once
 
@@ -27,20 +28,26 @@ namespace patina::cluster {
 class MapServer;
 class RaftTransport;
 class ReplicaSet;
+class Roster;
 
 class Surveyor {
  public:
   Surveyor(const StoreContext& context, ReplicaSet& replicas, const MapServer& map_server,
-           const RaftTransport& transport)
-      : context_(context), replicas_(replicas), map_server_(map_server), transport_(transport) {}
+           const RaftTransport& transport, const Roster& roster)
+      : context_(context),
+        replicas_(replicas),
+        map_server_(map_server),
+        transport_(transport),
+        roster_(roster) {}
 
   Task<ReplicaSurvey> survey(std::vector<RegionSeen> placement);
   static bool is_request(std::string_view question);
-  Task<std::string> answer(bool is_trusted);
+  Task<std::string> answer(std::string question, bool is_trusted);
 
  private:
   std::vector<ReplicaReport> own_report();
   Task<std::string> ask(NodeId node, std::string question);
+  Task<std::string> ask_for_report(NodeId node);
   Task<void> collect(NodeReports& reports, std::vector<NodeId> nodes);
   Task<void> ask_outdated_leaders(GroupReports& goals, const NodeReports& reports);
   void add_unreported(GroupReports& goals, const std::vector<RegionSeen>& placement) const;
@@ -49,6 +56,7 @@ class Surveyor {
   ReplicaSet& replicas_;
   const MapServer& map_server_;
   const RaftTransport& transport_;
+  const Roster& roster_;
 };
 
 }  // namespace patina::cluster

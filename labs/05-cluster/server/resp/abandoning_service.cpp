@@ -34,7 +34,8 @@ Abandonment::Progress progress_of_write(const mvcc::Answer& answer) {
   using enum Abandonment::Progress;
   if (const auto* const told = std::get_if<mvcc::Prewrite::Answer>(&answer)) {
     if (told->committed) return committed;
-    return told->conflict || !told->blockers.empty() ? lost : prewritten;
+    if (!told->blockers.empty()) return locked_out;
+    return told->conflict ? lost : prewritten;
   }
   if (const auto* const told = std::get_if<mvcc::Rollback::Answer>(&answer))
     return told->committed ? committed : lost;
@@ -76,24 +77,21 @@ Task<AbandoningService::Stamped> AbandoningService::timestamp_for(
   if (abandonment->gives_up(asked)) co_return abandoned_request();
   Stamped stamped = co_await cluster_.timestamp();
   const Time now = co_await time_now();
-  abandonment->on_wait(now - asked);
+  abandonment->on_pending(asked);
   abandonment->gives_up(now);
   co_return stamped;
 }
 
-// A scan may be slow without waiting, if it passes many deleted keys.
 Task<AbandoningService::Answered> AbandoningService::read_for(
     std::shared_ptr<Abandonment> abandonment, mvcc::Request request) {
   const Time asked = co_await time_now();
   if (abandonment->gives_up(asked)) co_return abandoned_request();
-  const bool is_scan = is_request_of<mvcc::Scan>(request);
   Answered answered = co_await cluster_.call(std::move(request));
   const Time now = co_await time_now();
-  if (!is_scan) {
-    abandonment->on_wait(now - asked);
-    abandonment->gives_up(now);
-  }
-  const bool is_blocked = !answered.has_value() || is_blocked_read(answered.value());
+  abandonment->on_pending(asked);
+  abandonment->gives_up(now);
+  if (!answered.has_value()) co_return answered;
+  const bool is_blocked = is_blocked_read(answered.value());
   abandonment->on_progress(
       is_blocked ? Abandonment::Progress::blocked : Abandonment::Progress::read, asked);
   co_return answered;
@@ -107,9 +105,8 @@ Task<AbandoningService::Answered> AbandoningService::write_for(
     abandonment->on_progress(Abandonment::Progress::prewriting, asked);
   }
   Answered answered = co_await cluster_.call(std::move(request));
-  abandonment->on_progress(
-      answered.has_value() ? progress_of_write(answered.value()) : Abandonment::Progress::blocked,
-      asked);
+  abandonment->on_pending(asked);
+  if (answered.has_value()) abandonment->on_progress(progress_of_write(answered.value()), asked);
   co_return answered;
 }
 

@@ -17,12 +17,20 @@ void Abandonment::on_wait(Time::duration time) {
   if (time > wait_max) step_.is_overdue = true;
 }
 
+// An outage is noted only after a second of silence, so the command has waited for all of it.
+void Abandonment::on_pending(Time since) {
+  if (health_ != nullptr) on_wait(health_->last_outage() - since);
+}
+
 void Abandonment::on_progress(Progress progress, Time asked) {
   switch (progress) {
     case Progress::read:
       if (!step_.is_retrying) step_.waiting_since.reset();
       return;
     case Progress::lost:
+      step_.has_locks = false;
+      return;
+    case Progress::locked_out:
       step_.is_retrying = true;
       step_.has_locks = false;
       [[fallthrough]];

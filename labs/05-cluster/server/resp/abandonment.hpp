@@ -5,21 +5,24 @@
 // have timed out and sent them again (decision 80).
 //
 // Interface:
-//   Abandonment abandonment(has_input_ended)   the function is asked only after a long wait
+//   Abandonment abandonment(has_input_ended, health)   the function is asked after a long wait.
+//                                     With a null `health`, only waits for locks count
 //   abandonment.begin_step()          the connection's next command, or its next batch of them
-//   abandonment.on_wait(time)         the command has waited for so long
+//   abandonment.on_wait(time)         the command has waited for a lock for so long
+//   abandonment.on_pending(since)     it has been under way since then, for whatever reason
 //   abandonment.on_progress(...)      what has become of one of its requests
 //   abandonment.gives_up(now)         must it end, rather than read or write once more?
 //   abandonment.is_abandoned()        gives_up() has said yes, which holds for all later commands
 //   abandonment.final_reply(reply)    abandoned_reply(), if that is true of the command
 //   abandonment.disconnect()          the function must not be called any more
 //
-// Only waiting counts: for a lock, for a quorum, or for another try after a conflict. A command
-// that is slow because it has much to do is never given up.
+// Only waiting counts: for a lock, or for voters that cannot be reached. A command that is slow
+// because it has much to do, or because a disk is slow, is never given up.
 // Thread rule: the executor's thread.
 #pragma once
 
 #include <patina/async/driver.hpp>
+#include <server/client/node_health.hpp>
 
 #include <chrono>
 #include <cstdint>
@@ -39,18 +42,21 @@ class Abandonment {
 
   enum class Progress : std::uint8_t {
     read,
-    blocked,     // a read has met a lock, or has failed
+    blocked,     // a read has met a lock
     prewriting,  // a prewrite is on its way
     prewritten,
-    lost,  // the attempt to commit has failed, so reads that follow belong to a retry
+    locked_out,  // a prewrite has met a lock, so reads that follow belong to that wait
+    lost,        // the attempt to commit has failed for another reason
     committed,
   };
 
-  explicit Abandonment(std::function<bool()> has_input_ended)
-      : has_input_ended_(std::move(has_input_ended)) {}
+  explicit Abandonment(std::function<bool()> has_input_ended,
+                       const cluster::NodeHealth* health = nullptr)
+      : has_input_ended_(std::move(has_input_ended)), health_(health) {}
 
   void begin_step() { step_ = {}; }
   void on_wait(Time::duration time);
+  void on_pending(Time since);
   void on_progress(Progress progress, Time asked);
   bool gives_up(Time now);
   [[nodiscard]] bool is_abandoned() const { return is_abandoned_; }
@@ -68,6 +74,7 @@ class Abandonment {
   };
 
   std::function<bool()> has_input_ended_;
+  const cluster::NodeHealth* health_;
   Step step_;
   bool is_abandoned_ = false;
 };

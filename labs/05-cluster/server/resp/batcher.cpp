@@ -56,7 +56,8 @@ Task<void> Batcher::run_shared(SharedSubmission shared) {
     submission->replies.clear();
     submission->contended_since.reset();
     submission->contended_keys.clear();
-    submission->arrived = now;
+    submission->arrived = submission->accounted_until = now;
+    submission->lock_wait = {};
     done = &submission->done;
     LaneId lane = lane_of(*submission);
     const bool may_share = slow_batches_ == 0 && now >= unshared_until_;
@@ -132,10 +133,11 @@ Task<void> Batcher::lock_contended_keys(Batch& batch, const Queue& waiting) cons
 
 Task<void> Batcher::run_round(Round& round, Batch& batch) {
   Queue& waiting = lanes_.at(round.lane);
-  if (round.lane.regions.empty() && !round.lane.is_of_readers)
-    co_await lock_contended_keys(batch, waiting);
+  const bool takes_locks = round.lane.regions.empty() && !round.lane.is_of_readers;
+  if (takes_locks) co_await lock_contended_keys(batch, waiting);
   const Time now = co_await time_now();
-  drop_abandoned(waiting, now);
+  drop_abandoned(round.lane, now);
+  if (takes_locks) granted_.insert(round.lane);
   round.taken = std::exchange(waiting, {});
   if (round.lane.regions.size() < 2) co_return co_await borrow_and_run(batch, round.taken);
   bool is_slow = false;
@@ -164,6 +166,7 @@ Task<void> Batcher::drive(LaneId id) {
     co_await run_round(round, batch);
     round.now = co_await time_now();
     batch.locks().release();
+    end_grant(id, round.now);
     if (batch.has_met_large_value()) large_values_until_ = round.now + std::chrono::seconds(10);
     if (batch.outcome() == Batch::Outcome::committed) {
       if (is_shared) shared_setbacks_ = 0;
@@ -201,6 +204,7 @@ void Batcher::after_commit(Round& round, const Batch& batch) {
       wait_for_key(round, shared, *each, stop.key,
                    error("UNREACHABLE " + stop.key + " stays locked"));
     } else {
+      each->account(round.now, false);
       round.kept.push_back(shared);
     }
   }
@@ -257,6 +261,7 @@ void Batcher::after_failure(Round& round, const Batch& batch) const {
 void Batcher::wait_for_key(Round& round, const SharedSubmission& shared, Submission& submission,
                            const std::string& key, const std::string& last_error) {
   LaneId lane{{}, key, !submission.commands.front().row->writes};
+  submission.account(round.now, round.is_locked && lane == round.lane);
   if (!submission.contended_since)
     submission.contended_since = lane == round.lane ? submission.arrived : round.now;
   if (submission.contended_keys.insert(key).second && submission.contended_keys.size() > 1)

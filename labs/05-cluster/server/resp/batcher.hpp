@@ -30,6 +30,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -69,7 +70,8 @@ class Batcher {
   Task<void> run_round(Round& round, Batch& batch);
   void after_shared_setback(Round& round);
   void enqueue(LaneId id, SharedSubmission submission);
-  static void drop_abandoned(Queue& waiting, Time now);
+  void drop_abandoned(const LaneId& lane, Time now);
+  void end_grant(const LaneId& lane, Time now);
   Task<void> sweep_lanes();
   Task<void> drive(LaneId id);
   void after_commit(Round& round, const Batch& batch);
@@ -81,6 +83,7 @@ class Batcher {
   BatchContext context_;
   RegionOf region_of_;
   std::map<LaneId, Queue> lanes_;  // each has a task that drives it
+  std::set<LaneId> granted_;       // the lanes of keys whose batch has got its locks, and runs
   Time large_values_until_{};      // one was read lately, so batches read no more than they must
   int slow_batches_ = 0;           // over several regions, and still running
   int shared_setbacks_ = 0;        // batches of the shared lane in a row that did not commit

@@ -11,13 +11,24 @@
 
 namespace patina::resp {
 
-void Batcher::drop_abandoned(Queue& waiting, Time now) {
-  std::erase_if(waiting, [now](const SharedSubmission& shared) {
+// Only the lane of a key waits for a lock. Any other lane leaves the commands on a locked key out.
+void Batcher::drop_abandoned(const LaneId& lane, Time now) {
+  const bool waits_for_lock = lane.regions.empty() && !granted_.contains(lane);
+  std::erase_if(lanes_.at(lane), [now, waits_for_lock](const SharedSubmission& shared) {
     const auto each = shared.borrow_mut();
+    each->account(now, waits_for_lock);
     if (!each->is_given_up(now)) return false;
     each->done.set();
     return true;
   });
+}
+
+void Batcher::end_grant(const LaneId& lane, Time now) {
+  if (granted_.erase(lane) == 0) return;
+  for (const SharedSubmission& shared : lanes_.at(lane)) {
+    const auto each = shared.borrow_mut();
+    each->account(now, false);
+  }
 }
 
 // A lane may wait for a lock or a quorum for many seconds before it looks at its queue again.
@@ -25,7 +36,7 @@ Task<void> Batcher::sweep_lanes() {
   while (!lanes_.empty()) {
     co_await sleep_for(Abandonment::check_period);
     const Time now = co_await time_now();
-    for (auto& [id, waiting] : lanes_) drop_abandoned(waiting, now);
+    for (const auto& [id, waiting] : lanes_) drop_abandoned(id, now);
   }
   is_sweeping_ = false;
 }

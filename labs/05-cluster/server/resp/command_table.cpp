@@ -96,9 +96,10 @@ bool is_word(std::string_view word, std::string_view capitals) {
 
 std::span<const CommandRow> all_commands() {
   static constexpr auto rows = [] {
-    std::array<CommandRow, std::size(command_table) + 2> all{};
+    std::array<CommandRow, std::size(command_table) + 3> all{};
     std::ranges::copy(command_table, all.begin());
-    all.at(std::size(command_table)) = {"READY", CommandKind::cluster, 1, 1};
+    all.at(std::size(command_table)) = {"READY", CommandKind::cluster, 1, 2};
+    all.at(std::size(command_table) + 1) = {"HEALTH", CommandKind::cluster, 1, 1};
     all.back() = {"SNAPSHOT", CommandKind::cluster, 2, 4};
     return all;
   }();

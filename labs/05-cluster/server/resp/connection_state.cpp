@@ -81,6 +81,14 @@ std::string command_reply(const Words& words, Protocol protocol) {
 ConnectionState::ConnectionState(const access::Password* password)
     : admission_(password), id_(next_client_id()) {}
 
+std::optional<std::string> ConnectionState::refusal(const CommandRow& row) const {
+  const bool uses_keys = row.kind == CommandKind::data || row.name == "WATCH" ||
+                         row.name == "QUERY" || row.name == "SNAPSHOT";
+  if (has_database_ || !uses_keys) return std::nullopt;
+  return "ERR this connection has asked for another database, and Patina has only database 0: "
+         "send SELECT 0, or set the client's database to 0";
+}
+
 // Redis notices too many words for PING and AUTH only here, so the rest of a MULTI still runs.
 std::string ConnectionState::run(std::string_view name, const Words& words) {
   if (name == "PING" && words.size() > 2) return error(wrong_arity(name));
@@ -88,6 +96,7 @@ std::string ConnectionState::run(std::string_view name, const Words& words) {
   if (name == "TIME") return time_reply();
   if (name == "SELECT") {
     const std::optional<std::string> trouble = database_complaint(words[1]);
+    has_database_ = !trouble;
     return trouble ? error(*trouble) : simple("OK");
   }
   if (name == "AUTH")
@@ -102,6 +111,7 @@ void ConnectionState::reset() {
   admission_.reset();
   protocol_ = Protocol::resp2;
   name_.reset();
+  has_database_ = true;
 }
 
 // HELLO [version [AUTH user password] [SETNAME name]]. Each option takes effect as it is read.

@@ -7,7 +7,9 @@
 // Interface:
 //   ConnectionState state(password)    null: there is no password
 //   state.run(name, words)             the reply to one of these commands
-//   state.reset()                      RESP2, no name, and not authenticated; the id stays
+//   state.reset()                      RESP2, database 0, no name, not authenticated; the id stays
+//   state.leave_database()             the client has asked for another one than 0
+//   state.refusal(row)                 why that command may not run then; nothing if it may
 //
 // It is a value, so that EXEC can run these commands on a copy, and keep the copy if it commits.
 // REQUIRES: complaint(words) has none, and `name` is that of the command's row.
@@ -15,6 +17,7 @@
 #pragma once
 
 #include <server/resp/admission.hpp>
+#include <server/resp/command_table.hpp>
 #include <server/resp/reply.hpp>
 
 #include <cstdint>
@@ -30,7 +33,10 @@ class ConnectionState {
 
   [[nodiscard]] const Admission& admission() const { return admission_; }
   [[nodiscard]] Protocol protocol() const { return protocol_; }
+  [[nodiscard]] bool has_database() const { return has_database_; }
+  [[nodiscard]] std::optional<std::string> refusal(const CommandRow& row) const;
 
+  void leave_database() { has_database_ = false; }
   std::string run(std::string_view name, const Words& words);
   void reset();
 
@@ -43,6 +49,7 @@ class ConnectionState {
   Protocol protocol_ = Protocol::resp2;
   std::optional<std::string> name_;
   std::int64_t id_;
+  bool has_database_ = true;
 };
 
 }  // namespace patina::resp

@@ -17,8 +17,11 @@ namespace {
 
 Task<void> wait_unless_abandoned(Task<void> waiting, Abandonment* abandonment) {
   if (abandonment == nullptr) co_return co_await std::move(waiting);
-  for (Time now = co_await time_now(); !abandonment->gives_up(now); now = co_await time_now()) {
+  const Time began = co_await time_now();
+  for (Time now = began; !abandonment->gives_up(now);) {
     const auto ended = co_await timeout(Abandonment::check_period, waiting);
+    now = co_await time_now();
+    abandonment->on_wait(now - began);
     if (ended.has_value()) co_return;
   }
 }

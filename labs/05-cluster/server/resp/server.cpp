@@ -5,6 +5,7 @@
 
 #include <patina/async/beside.hpp>
 #include <patina/async/patience.hpp>
+#include <server/client/cluster_service.hpp>
 #include <server/resp/line.hpp>
 #include <server/resp/pipeline.hpp>
 
@@ -12,11 +13,21 @@
 
 namespace patina::resp {
 
+namespace {
+
+const cluster::NodeHealth* health_of(ClusterCommands& commands) {
+  cluster::ClusterService* const service = commands.cluster_service();
+  return service != nullptr ? &service->asker().health() : nullptr;
+}
+
+}  // namespace
+
 struct Server::Connection {
   Connection(Server& server, Line& own, Drain::Member& drained)
       : line(own),
         member(drained),
-        abandonment(std::make_shared<Abandonment>([&own] { return own.has_input_ended(); })),
+        abandonment(std::make_shared<Abandonment>([&own] { return own.has_input_ended(); },
+                                                  health_of(server.cluster_))),
         session(server.abandoning_, server.executor_, server.cursors_, server.cluster_,
                 server.guards_->password(), server.budget_),
         pipeline(session, server.batcher_, server.budget_),
@@ -77,6 +88,7 @@ Task<void> Server::serve(Socket socket) {
     co_return;
   }
   ++clients_;
+  ++connections_received_;
   Line line(std::move(socket), guards_->begin(access::Side::called));
   Drain::Member member(drain_, [&line] { return line.is_settled(); });
   const bool may_be_sending = co_await converse(line, member);

@@ -8,7 +8,7 @@
 //   server.listen(endpoint)      Result: where it listens, or why it can't
 //   server.close()               no new clients; those that are there end after their next reply
 //   co_await server.drain()      after close(): until they have the replies to what has begun
-//   server.clients()             how many there are
+//   server.clients()             how many there are; connections_received(): how many there were
 //   server.on_served(function)   calls it after each command, with what served.hpp says
 //   server.share_port()          a descriptor of the port, for listen(endpoint, descriptor) of the
 //                                next Server. Clients that connect meanwhile wait for that one
@@ -49,6 +49,7 @@
 
 #include <asio/ip/tcp.hpp>
 
+#include <cstdint>
 #include <functional>
 #include <memory>
 #include <string>
@@ -81,6 +82,7 @@ class Server {
   void limit_spool_files(std::size_t count) { spool_space_->files_max = count; }
   void route_by(Batcher::RegionOf region_of) { batcher_.route_by(std::move(region_of)); }
   std::size_t clients() const { return clients_; }
+  std::uint64_t connections_received() const { return connections_received_; }
   void on_served(std::function<void(const Served&)> hear) { hear_served_ = std::move(hear); }
 
  private:
@@ -114,6 +116,7 @@ class Server {
   const std::shared_ptr<MemoryBudget> budget_ = std::make_shared<MemoryBudget>();
   access::RateLimit strangers_{10}, http_requests_{1};
   std::size_t clients_ = 0;
+  std::uint64_t connections_received_ = 0;
   bool is_closing_ = false;
 };
 

@@ -29,6 +29,16 @@ Task<std::string> ClusterCommands::ready() {
   co_return error("ERR this cluster does not know how far its replicas are");
 }
 
+Task<std::string> ClusterCommands::explain_ready() { return ready(); }
+
+Task<std::string> ClusterCommands::health() {
+  co_return error("ERR this cluster has no health check");
+}
+
+Task<std::string> ClusterCommands::log_positions() {
+  co_return error("ERR this cluster does not know how far its logs are");
+}
+
 Task<std::string> ClusterCommands::query(const Words&, mvcc::Service&, Footprint&, Protocol) {
   co_return error("ERR this cluster runs no queries");
 }
@@ -50,7 +60,9 @@ Task<std::string> Session::run(Words words) {
   if (queue_ && !has_expired_) expire_if_due(co_await time_now());
   take_over(words);
   transaction_ = explicit_.start();
+  note_select(words);
   if (auto refusal = connection_.admission().refusal(words)) co_return *refusal;
+  if (auto refusal = database_refusal(words)) co_return *refusal;
   if (is_locking_read(words) && !queue_) co_return co_await explicit_.run(std::move(words));
   if (auto trouble = complaint(words)) co_return reject(words, *trouble);
   const CommandRow& row = *find_command(words.front());
@@ -67,6 +79,25 @@ Task<std::string> Session::run(Words words) {
   if (row.name == "GET") co_return co_await get(words[1]);
   if (row.name.starts_with("FLUSH") && is_valid_flush(words)) co_return co_await flush_all();
   co_return co_await run_alone(words);
+}
+
+// Many clients go on after a failed SELECT, as if it had worked. So it counts however it fails, and
+// even while it is only queued.
+void Session::note_select(const Words& words) {
+  if (words.size() < 2 || !is_word(words.front(), "SELECT")) return;
+  if (words[1] != "0") connection_.leave_database();
+  has_queued_select_0_ = queue_ && words[1] == "0";
+}
+
+// The refusal fails the whole transaction, so that no part of it commits.
+std::optional<std::string> Session::database_refusal(const Words& words) {
+  if (connection_.has_database() || has_queued_select_0_) return std::nullopt;
+  const CommandRow* const row = find_command(words.front());
+  const auto sentence = row != nullptr ? connection_.refusal(*row) : std::nullopt;
+  if (!sentence) return std::nullopt;
+  if (explicit_.is_open()) return explicit_.fail(error(*sentence));
+  if (row->name == "WATCH") watch_.fail();
+  return refuse(*sentence);
 }
 
 // An EXEC with arguments still ends its transaction.
@@ -126,7 +157,12 @@ Task<std::string> Session::run_cluster(std::string_view name, const Words& words
   if (name == "QUERY") co_return co_await cluster_.query(words, service_, footprint_, protocol);
   if (name == "SNAPSHOT") co_return co_await run_snapshot(words, cluster_, footprint_, protocol);
   if (name == "STATUS") co_return bulk(co_await cluster_.status());
-  if (name == "READY") co_return co_await cluster_.ready();
+  if (name == "HEALTH") co_return co_await cluster_.health();
+  if (name == "READY") {
+    if (words.size() == 1) co_return co_await cluster_.ready();
+    if (is_word(words[1], "EXPLAIN")) co_return co_await cluster_.explain_ready();
+    co_return error(detail::syntax_error);
+  }
   if (name == "INFO") co_return verbatim(cluster_.info(), protocol);
   if (name == "REMOVE") {
     std::uint64_t id = 0;

@@ -8,7 +8,7 @@
 //   Session session(service, executor, cursors, cluster, password)     null: there is no password
 //   co_await session.run(words)      the reply to one command
 //   session.is_over()                the client has sent QUIT
-//   session.is_autocommit()          the client is admitted, and in neither MULTI nor BEGIN
+//   session.is_autocommit()          admitted, on database 0, and in neither MULTI nor BEGIN
 //   session.protocol()               RESP2, until HELLO chooses another
 //   session.transaction()            the start timestamp of the last command's; 0: it had none
 //   session.refuse(sentence)         the reply to a command that the server could not read in
@@ -16,7 +16,7 @@
 //   session.take_over(words), release()   around run(): the budget counts the command, and then
 //                                    its reply until the caller has counted that
 //   session.abandon_by(abandonment)  its retries stop waiting for locks once that gives up
-//   ClusterCommands                  answers STATUS, READY, INFO, SPLIT, LEADER, REMOVE and QUERY
+//   ClusterCommands                  answers the commands about the cluster, such as STATUS
 //
 // Each single command is a transaction, and so are all commands between MULTI and EXEC. After a
 // conflict these run again, because the client has not seen any result yet. Between BEGIN and
@@ -75,6 +75,12 @@ class ClusterCommands {
   virtual Task<std::string> remove_node(std::uint64_t id);
   // A reply: OK if a node may be stopped now, and otherwise an error that begins with PENDING.
   virtual Task<std::string> ready();
+  // The same, but in place of OK it may give a bulk string that warns of the stop.
+  virtual Task<std::string> explain_ready();
+  // A reply within a second: OK if this node can serve, and otherwise UNREACHABLE.
+  virtual Task<std::string> health();
+  // A reply: the commit index of each Raft group, as in "0:17 1:4031".
+  virtual Task<std::string> log_positions();
   // The reply to QUERY (server/query/). The arguments are the session's, and outlive the task.
   virtual Task<std::string> query(const Words& words, mvcc::Service& service, Footprint& footprint,
                                   Protocol protocol);
@@ -91,7 +97,9 @@ class Session {
 
   Protocol protocol() const { return connection_.protocol(); }
   bool is_admitted() const { return connection_.admission().is_admitted(); }
-  bool is_autocommit() const { return is_admitted() && !queue_ && !explicit_.is_open(); }
+  bool is_autocommit() const {
+    return is_admitted() && connection_.has_database() && !queue_ && !explicit_.is_open();
+  }
   bool can_expire() const {
     return explicit_.can_expire() || (queue_ && !has_expired_) || watch_.bytes() > 0;
   }
@@ -119,6 +127,8 @@ class Session {
   std::size_t kept_bytes() const { return queued_bytes_ + watch_.bytes(); }
   std::string unreachable(const mvcc::Unreachable& why) const;
   std::string reject(const Words& words, const std::string& sentence);
+  void note_select(const Words& words);
+  std::optional<std::string> database_refusal(const Words& words);
   void register_transaction();
   void end_transaction();
   void expire_if_due(Time now);
@@ -161,6 +171,7 @@ class Session {
   std::size_t last_get_bytes_ = 0;
   bool has_expired_ = false;
   bool is_queue_bad_ = false;
+  bool has_queued_select_0_ = false;  // and no other SELECT since
   bool is_over_ = false;
 };
 

@@ -77,7 +77,7 @@ void Session::end_transaction() {
   entry_.reset();
   footprint_.clear_writes();
   queued_bytes_ = queued_payload_bytes_ = 0;
-  has_expired_ = is_queue_bad_ = false;
+  has_expired_ = is_queue_bad_ = has_queued_select_0_ = false;
 }
 
 void Session::expire_if_due(Time now) {

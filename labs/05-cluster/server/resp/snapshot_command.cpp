@@ -45,6 +45,8 @@ Task<std::string> run_snapshot(const Words& words, ClusterCommands& commands, Fo
   if (commands.cluster_service() == nullptr) co_return error("ERR this cluster has no snapshots");
   cluster::ClusterService& service = *commands.cluster_service();
   cluster::OpenTransactions& open = service.open_transactions();
+  if (is_word(words[1], "POSITIONS") && words.size() == 2)
+    co_return co_await commands.log_positions();
   if (is_word(words[1], "OPEN") && words.size() == 2) {
     const cluster::OpenTransaction until_leased(open);
     const auto now = co_await service.timestamp();
@@ -56,7 +58,8 @@ Task<std::string> run_snapshot(const Words& words, ClusterCommands& commands, Fo
   const bool holds = is_word(words[1], "HOLD") && words.size() == 3;
   const bool reads = is_word(words[1], "READ") && words.size() == 4;
   const std::int64_t given = holds || reads ? detail::integer(words[2]).value_or(0) : 0;
-  if (given <= 0) co_return error("ERR SNAPSHOT takes OPEN, HOLD TIMESTAMP or READ TIMESTAMP KEY");
+  if (given <= 0)
+    co_return error("ERR SNAPSHOT takes OPEN, HOLD TIMESTAMP, READ TIMESTAMP KEY or POSITIONS");
   const mvcc::Timestamp at{static_cast<std::uint64_t>(given)};
   if (!open.lease(at)) co_return error(too_many);
   if (holds) co_return simple("OK");

@@ -6,6 +6,7 @@
 //   SNAPSHOT OPEN           a new timestamp
 //   SNAPSHOT HOLD TS        renews this node's lease on it, which holds back garbage collection
 //   SNAPSHOT READ TS FROM   a page: the key to go on with (null at the end), then keys and values
+//   SNAPSHOT POSITIONS      the commit index of each Raft group, which shows a later rollback
 //
 // OPEN and READ renew the lease too. A snapshot is only its timestamp, so any node can go on with
 // it. If the leases have lapsed and its versions are gone, READ fails; it never skips a row.

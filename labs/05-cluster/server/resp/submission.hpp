@@ -45,11 +45,17 @@ struct Submission {
   std::optional<Time> contended_since;
   std::set<std::string> contended_keys{};      // on which the first command has lost to others
   std::shared_ptr<Abandonment> abandonment{};  // null: it is never given up
+  Time accounted_until{};
+  Time::duration lock_wait{};  // of its time from `arrived` to `accounted_until`
 
-  // All its time in the Batcher counts as waiting, because a batch has little work.
+  void account(Time now, bool has_waited_for_lock) {
+    if (has_waited_for_lock) lock_wait += now - accounted_until;
+    accounted_until = now;
+  }
   [[nodiscard]] bool is_given_up(Time now) const {
     if (abandonment == nullptr) return false;
-    abandonment->on_wait(now - arrived);
+    abandonment->on_wait(lock_wait);
+    abandonment->on_pending(arrived);
     return abandonment->gives_up(now);
   }
 };

@@ -9,7 +9,7 @@ namespace patina::app {
 
 Result<resp::Client, CommandFailure> connect_to_node(const ClientOptions& options,
                                                      const access::Guards& guards,
-                                                     std::chrono::seconds timeout) {
+                                                     std::chrono::milliseconds timeout) {
   const auto fail = [](int code, std::string what) {
     return unexpected(CommandFailure{code, std::move(what)});
   };

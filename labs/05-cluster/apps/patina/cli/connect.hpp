@@ -27,7 +27,7 @@ struct CommandFailure {
 
 Result<resp::Client, CommandFailure> connect_to_node(const ClientOptions& options,
                                                      const access::Guards& guards,
-                                                     std::chrono::seconds timeout);
+                                                     std::chrono::milliseconds timeout);
 CommandFailure failure_of(const resp::Reply& reply);
 
 }  // namespace patina::app

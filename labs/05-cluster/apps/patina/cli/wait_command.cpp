@@ -10,6 +10,7 @@
 
 #include <patina/try.hpp>
 
+#include <algorithm>
 #include <chrono>
 #include <iostream>
 #include <optional>
@@ -20,62 +21,102 @@ namespace patina::app {
 
 namespace {
 
-// Why no node may be stopped yet; nothing if one may.
-using Obstacle = Result<std::optional<std::string>, CommandFailure>;
+using WaitClock = std::chrono::steady_clock;
 
-Obstacle ask_ready(const ClientOptions& node, const access::Guards& guards) {
-  PATINA_TRY(resp::Client client, connect_to_node(node, guards, std::chrono::seconds(10)));
-  const std::optional<resp::Reply> reply = client.run({"READY"});
+struct Readiness {
+  std::string obstacle;  // why no node may be stopped yet; empty if one may
+  std::string warning;
+  bool has_checked_votes = true;
+};
+using ReadyAnswer = Result<Readiness, CommandFailure>;
+
+ReadyAnswer ask_ready(const ClientOptions& node, const access::Guards& guards,
+                      std::chrono::milliseconds timeout) {
+  PATINA_TRY(resp::Client client, connect_to_node(node, guards, timeout));
+  Readiness told;
+  std::optional<resp::Reply> reply = client.run({"READY", "EXPLAIN"});
+  if (reply && reply->text.starts_with("ERR wrong number")) {
+    told.has_checked_votes = false;
+    told.warning = node.server + " runs 0.5.0, which does not check that the other nodes can " +
+                   "keep a quorum: name an upgraded node with --server";
+    reply = client.run({"READY"});
+  }
   if (!reply && !client.trouble().empty())
     return unexpected(CommandFailure{exit_failed, node.server + ": " + client.trouble()});
   if (!reply)
     return unexpected(CommandFailure{exit_unreachable, node.server + " has not answered"});
-  constexpr std::string_view pending = "PENDING ";
-  if (!reply->is_error()) return std::optional<std::string>();
-  if (reply->text.starts_with(pending)) return std::optional(reply->text.substr(pending.size()));
   if (reply->text.starts_with("ERR unknown command"))
     return unexpected(CommandFailure{
         exit_failed, node.server + " is older than 0.5.0: name an upgraded node with --server"});
-  return unexpected(failure_of(*reply));
+  constexpr std::string_view pending = "PENDING ";
+  if (reply->text.starts_with(pending))
+    told.obstacle = reply->text.substr(pending.size());
+  else if (reply->is_error())
+    return unexpected(failure_of(*reply));
+  if (reply->kind == resp::Reply::Kind::text) told.warning = reply->text;
+  return told;
 }
 
-// Of several failures, one that may pass counts.
-Obstacle ask_any_ready(const WaitOptions& options, const access::Guards& guards) {
-  CommandFailure failure{exit_usage, "--server is HOST:PORT,HOST:PORT,..."};
-  for (ClientOptions node = options.client; const std::string& server : options.servers) {
-    node.server = server;
-    Obstacle obstacle = ask_ready(node, guards);
-    if (obstacle.has_value() || obstacle.error().code == exit_usage) return obstacle;
-    if (failure.code != exit_unreachable) failure = obstacle.error();
+// The nodes share the time that is left, so that a frozen one does not take all of it.
+std::chrono::milliseconds time_for_one(WaitClock::time_point end, std::size_t nodes) {
+  using std::chrono::milliseconds;
+  const auto left = std::chrono::duration_cast<milliseconds>(end - WaitClock::now());
+  const milliseconds share = left / static_cast<milliseconds::rep>(nodes);
+  return std::min(left, std::clamp(share, milliseconds(1500), milliseconds(10'000)));
+}
+
+// A node that checks the votes counts before one that does not. Of several failures, one that may
+// pass counts.
+ReadyAnswer ask_any_ready(const WaitOptions& options, const access::Guards& guards,
+                          WaitClock::time_point end) {
+  ReadyAnswer best = unexpected(CommandFailure{exit_usage, "--server is HOST:PORT,HOST:PORT,..."});
+  ClientOptions node = options.client;
+  for (std::size_t i = 0; i < options.servers.size(); ++i) {
+    const std::chrono::milliseconds timeout = time_for_one(end, options.servers.size() - i);
+    if (i > 0 && timeout.count() <= 0) break;
+    node.server = options.servers[i];
+    ReadyAnswer answer = ask_ready(node, guards, std::max(timeout, std::chrono::milliseconds(1)));
+    if (answer.has_value() ? answer->has_checked_votes : answer.error().code == exit_usage)
+      return answer;
+    if (!best.has_value() && (answer.has_value() || best.error().code != exit_unreachable))
+      best = std::move(answer);
   }
-  return unexpected(std::move(failure));
+  return best;
+}
+
+int report_ready(const Readiness& told) {
+  std::cout << "every node is up, and no replica is behind\n";
+  if (!told.warning.empty()) std::cerr << "warning: " << told.warning << "\n";
+  return exit_done;
 }
 
 }  // namespace
 
 int run_wait(const WaitOptions& options) {
-  using Clock = std::chrono::steady_clock;
+  constexpr std::chrono::seconds last_answer_time{1};  // for a survey that the timeout interrupts
   const auto guards = read_guards(options.client.guards);
   if (!guards.has_value()) return complain(exit_usage, guards.error());
-  const Clock::time_point began = Clock::now();
-  Clock::time_point answered = began;
+  WaitClock::time_point answered = WaitClock::now();
+  const WaitClock::time_point deadline = options.timeout_s > 0
+                                             ? answered + std::chrono::seconds(options.timeout_s)
+                                             : WaitClock::time_point::max() - last_answer_time;
+  std::string obstacle;  // that a node has named in the round before
   for (std::string shown;; std::this_thread::sleep_for(std::chrono::milliseconds(250))) {
-    const Obstacle obstacle = ask_any_ready(options, guards.value());
-    if (obstacle.has_value() && !obstacle.value()) break;
-    if (obstacle.has_value()) answered = Clock::now();
+    const ReadyAnswer told = ask_any_ready(options, guards.value(), deadline + last_answer_time);
+    if (told.has_value() && told->obstacle.empty()) return report_ready(told.value());
+    if (told.has_value()) answered = WaitClock::now();
     const CommandFailure failure =
-        obstacle.has_value() ? CommandFailure{exit_failed, *obstacle.value()} : obstacle.error();
-    if (!obstacle.has_value() && failure.code != exit_unreachable)
+        told.has_value() ? CommandFailure{exit_failed, told->obstacle} : told.error();
+    if (!told.has_value() && failure.code != exit_unreachable)
       return complain(failure.code, failure.what);
-    const bool is_late =
-        options.timeout_s > 0 && Clock::now() - began >= std::chrono::seconds(options.timeout_s);
-    if (is_late || Clock::now() - answered >= std::chrono::minutes(1))
+    if (WaitClock::now() >= deadline && !told.has_value() && !obstacle.empty())
+      return complain(exit_failed, "do not stop a node yet: " + obstacle);
+    if (WaitClock::now() >= std::min(deadline, answered + std::chrono::minutes(1)))
       return complain(failure.code, "do not stop a node yet: " + failure.what);
     if (failure.what != shown) std::cerr << "waiting: " << failure.what << "\n";
     shown = failure.what;
+    obstacle = told.has_value() ? told->obstacle : "";
   }
-  std::cout << "every node is up, and no replica is behind\n";
-  return exit_done;
 }
 
 }  // namespace patina::app

@@ -16,6 +16,7 @@
 #include "backup/restore_mark.hpp"
 #include "blocked_clients.hpp"
 #include "measures.hpp"
+#include "status/metrics_text.hpp"
 #include "status/site.hpp"
 #include "status/status_text.hpp"
 #include "status/survey_text.hpp"
@@ -39,6 +40,7 @@ class Commands final : public resp::ClusterCommands {
  public:
   Commands(cluster::Node& node, const BlockedClients& blocked) : node_(node), blocked_(blocked) {}
   void count(const resp::Server& server) { server_ = &server; }
+  void on_served() { ++served_; }
 
   Task<std::string> status() override {
     const std::string restore = co_await restore_status(node_.service());
@@ -48,12 +50,28 @@ class Commands final : public resp::ClusterCommands {
     co_return status_text(status, node_.silent(), survey) + restore;
   }
   Task<std::string> ready() override {
+    const std::string reply = co_await explain_ready();
+    co_return reply.starts_with('-') ? reply : resp::simple("OK");
+  }
+  Task<std::string> explain_ready() override {
     const cluster::ReplicaSurvey survey = co_await survey_cluster(node_);
-    if (survey.is_ready()) co_return resp::simple("OK");
-    co_return resp::error("PENDING " + unready_text(survey, node_.silent()));
+    if (!survey.is_ready())
+      co_return resp::error("PENDING " + unready_text(survey, node_.silent()));
+    co_return survey.fragile > 0 ? resp::bulk(fragile_text(survey)) : resp::simple("OK");
+  }
+  Task<std::string> health() override {
+    const std::string obstacle = co_await node_.check_health();
+    co_return obstacle.empty() ? resp::simple("OK") : resp::error("UNREACHABLE " + obstacle);
+  }
+  Task<std::string> log_positions() override {
+    const cluster::ReplicaSurvey survey = co_await survey_cluster(node_);
+    if (survey.leaderless > 0 || !survey.outdated.empty())
+      co_return resp::error("UNREACHABLE not every leader has told its commit index");
+    co_return resp::bulk(positions_text(survey));
   }
   std::string info() override {
-    return info_text(node_.status(), server_->clients(), blocked_.count());
+    return info_text(node_.status(), {server_->clients(), blocked_.count(),
+                                      server_->connections_received(), served_, resident_bytes()});
   }
   Task<std::string> split(std::string key) override {
     const auto regions = co_await node_.service().split(std::move(key));
@@ -123,6 +141,7 @@ class Commands final : public resp::ClusterCommands {
   const resp::Server* server_ = nullptr;
   std::vector<cluster::RegionSeen> elsewhere_;
   bool is_removal_awaited_ = false;
+  std::uint64_t served_ = 0;
 };
 
 class Front {
@@ -143,7 +162,10 @@ class Front {
       const cluster::Route* const route = node.service().map().find(key);
       return route == nullptr ? 0 : route->region.group.value();
     });
-    clients_.on_served([&measures](const resp::Served& served) { measures.take(served); });
+    clients_.on_served([this, &measures](const resp::Served& served) {
+      commands_.on_served();
+      measures.take(served);
+    });
     node.on_served([&measures](const cluster::ServedQuestion& served) { measures.take(served); });
     if (node.config().planner) executor.spawn(commands_.watch_elsewhere()).detach();
   }

@@ -74,9 +74,10 @@ void add_survey(Exposition& metrics, const cluster::ReplicaSurvey& survey) {
   add_number(metrics, survey.under_replicated, "patina_under_replicated_regions",
              "Regions with too few voters that are up and not behind");
   metrics.begin("patina_lagging_replicas", Exposition::gauge,
-                "Replicas of a node that are far behind, or still being copied");
+                "Replicas of a node that are far behind, still being copied, or not voting yet");
   for (const auto& [node, count] : survey.behind)
-    metrics.add({{"node", raft::to_string(node)}}, count);
+    metrics.add({{"node", raft::to_string(node)}}, survey.lagging(node));
+  add_number(metrics, survey.is_ready() ? 1 : 0, "patina_ready", "1 if patina wait would succeed");
 }
 
 void add_disk(Exposition& metrics, const std::string& folder) {
@@ -96,13 +97,16 @@ void add_process(Exposition& metrics) {
   };
   metrics.begin("process_cpu_seconds_total", Exposition::counter, "CPU time of all threads");
   metrics.add({}, seeing::seconds_text(passed(used.ru_utime) + passed(used.ru_stime)));
-  std::uint64_t all = 0, resident = 0;
-  std::ifstream("/proc/self/statm") >> all >> resident;
-  add_number(metrics, resident * static_cast<std::uint64_t>(::sysconf(_SC_PAGESIZE)),
-             "process_resident_memory_bytes", "Resident memory");
+  add_number(metrics, resident_bytes(), "process_resident_memory_bytes", "Resident memory");
 }
 
 }  // namespace
+
+std::uint64_t resident_bytes() {
+  std::uint64_t all = 0, resident = 0;
+  std::ifstream("/proc/self/statm") >> all >> resident;
+  return resident * static_cast<std::uint64_t>(::sysconf(_SC_PAGESIZE));
+}
 
 std::string metrics_text(const cluster::NodeStatus& status, const cluster::ReplicaSurvey& survey,
                          std::size_t silent, std::size_t clients, const Measures& measures,

@@ -12,6 +12,7 @@
 #include <server/node/replica_survey.hpp>
 
 #include <cstddef>
+#include <cstdint>
 #include <string>
 
 namespace patina::app {
@@ -19,5 +20,6 @@ namespace patina::app {
 std::string metrics_text(const cluster::NodeStatus& status, const cluster::ReplicaSurvey& survey,
                          std::size_t silent, std::size_t clients, const Measures& measures,
                          const std::string& data_folder);
+std::uint64_t resident_bytes();  // of this process
 
 }  // namespace patina::app

@@ -69,6 +69,10 @@ Task<http::Reply> Site::answer(http::Request request) {
     co_return reply(
         json, status_json(node_.status(), survey, node_.silent(), clients_.clients(), measures_));
   }
+  if (path == "/health") {
+    const std::string obstacle = co_await node_.check_health();
+    co_return obstacle.empty() ? reply(http::Reply().type, "OK\n") : http::trouble(503, obstacle);
+  }
   if (path == "/regions") {
     const cluster::NodeStatus status = co_await cluster_status(node_);
     co_return reply(json, regions_json(status));
@@ -79,7 +83,7 @@ Task<http::Reply> Site::answer(http::Request request) {
   if (path == "/debug/audit") co_return co_await audit();
   if (path == "/debug/profile") co_return co_await profile(request.query);
   co_return http::trouble(404,
-                          "Paths: / /metrics /status /regions /slow /debug/txn/START_TS "
+                          "Paths: / /health /metrics /status /regions /slow /debug/txn/START_TS "
                           "/debug/audit /debug/profile?seconds=5");
 }
 

@@ -101,8 +101,8 @@ std::string zones_json(const cluster::NodeStatus& status) {
 
 std::string lagging_json(const cluster::ReplicaSurvey& survey) {
   std::vector<std::string> nodes;
-  for (const auto& [node, count] : survey.behind)
-    if (count > 0)
+  for (const auto& [node, behind] : survey.behind)
+    if (const std::uint64_t count = survey.lagging(node); count > 0)
       nodes.push_back(
           json::object({{"node", json::number(node.value())}, {"replicas", json::number(count)}}));
   return json::list(nodes);

@@ -166,7 +166,7 @@ std::string status_text(const cluster::NodeStatus& status,
   return text;
 }
 
-std::string info_text(const cluster::NodeStatus& status, std::size_t clients, std::size_t blocked) {
+std::string info_text(const cluster::NodeStatus& status, const InfoCounts& counts) {
   std::size_t leads = 0;
   for (const cluster::GroupStatus& group : status.groups)
     leads += group.raft.role == raft::Role::leader ? 1 : 0;
@@ -174,8 +174,11 @@ std::string info_text(const cluster::NodeStatus& status, std::size_t clients, st
   std::string text = "# Server\r\nredis_version:7.0.0\r\nredis_mode:standalone\r\n";
   text += "patina_version:" PATINA_VERSION "\r\n";
   text += "patina_node:" + raft::to_string(status.id) + "\r\n";
-  text += "# Clients\r\nconnected_clients:" + std::to_string(clients) + "\r\n";
-  text += "blocked_clients:" + std::to_string(blocked) + "\r\n";
+  text += "# Clients\r\nconnected_clients:" + std::to_string(counts.clients) + "\r\n";
+  text += "blocked_clients:" + std::to_string(counts.blocked_clients) + "\r\n";
+  text += "# Memory\r\nused_memory:" + std::to_string(counts.memory_bytes) + "\r\n";
+  text += "# Stats\r\ntotal_connections_received:" + std::to_string(counts.connections) + "\r\n";
+  text += "total_commands_processed:" + std::to_string(counts.commands) + "\r\n";
   text += "# Replication\r\nrole:master\r\n";
   text += "# Cluster\r\ncluster_enabled:0\r\n";
   text += "patina_cluster_id:" + std::to_string(status.cluster_id) + "\r\n";

@@ -8,6 +8,7 @@
 #include <server/common/node_config.hpp>
 #include <server/node/replica_survey.hpp>
 
+#include <cstdint>
 #include <string>
 #include <vector>
 
@@ -16,8 +17,13 @@ namespace patina::app {
 std::string status_text(const cluster::NodeStatus& status,
                         const std::vector<cluster::NodeId>& silent,
                         const cluster::ReplicaSurvey& survey);
-std::string info_text(const cluster::NodeStatus& status, std::size_t clients,
-                      std::size_t blocked = 0);
+
+struct InfoCounts {
+  std::uint64_t clients = 0, blocked_clients = 0;
+  std::uint64_t connections = 0, commands = 0;  // since the node's start
+  std::uint64_t memory_bytes = 0;
+};
+std::string info_text(const cluster::NodeStatus& status, const InfoCounts& counts);
 
 // A table with a line for each zone: its nodes, replicas and leaders.
 std::string zones_text(const cluster::Zoning& zones, const std::vector<cluster::RegionSeen>& groups,

@@ -23,6 +23,8 @@ std::vector<std::string> survey_warnings(const cluster::ReplicaSurvey& survey,
   for (const auto& [node, count] : survey.behind)
     if (count > 0)
       warnings.push_back(nodes_text({node}) + " is behind in " + raft_groups_text(count));
+  for (const auto& [node, count] : survey.without_vote)
+    warnings.push_back(nodes_text({node}) + " does not vote yet in " + raft_groups_text(count));
   for (const cluster::NodeId node : survey.unanswered)
     if (std::ranges::count(silent, node) == 0)
       warnings.push_back(nodes_text({node}) + " has not answered, and may be behind");
@@ -37,6 +39,19 @@ std::string unready_text(const cluster::ReplicaSurvey& survey,
   std::string text = silent_text(silent);
   for (const std::string& warning : survey_warnings(survey, silent))
     text += (text.empty() ? "" : "; ") + warning;
+  return text.empty() ? "some regions do not have all their replicas yet" : text;
+}
+
+std::string fragile_text(const cluster::ReplicaSurvey& survey) {
+  if (survey.fragile == 0) return "";
+  return "a stop ends the service until the node is back: there are fewer than three voters in " +
+         raft_groups_text(survey.fragile);
+}
+
+std::string positions_text(const cluster::ReplicaSurvey& survey) {
+  std::string text;
+  for (const auto& [group, commit] : survey.commits)
+    text += (text.empty() ? "" : " ") + to_string(group) + ":" + raft::to_string(commit);
   return text;
 }
 

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What STATUS and READY say of the replicas that are behind.
+// What STATUS and READY say of the replicas that are behind or do not vote yet.
 //
 // Interface:
 //   survey_warnings(survey, silent)   a sentence for each finding, except that nodes are silent
 //   unready_text(survey, silent)      all of them in one line. REQUIRES: !survey.is_ready()
+//   fragile_text(survey)              what a stop would do; empty if the cluster outlives it
+//   positions_text(survey)            the commit indexes, for SNAPSHOT POSITIONS
 // Thread rule: pure functions.
 #pragma once
 
@@ -20,5 +22,7 @@ std::vector<std::string> survey_warnings(const cluster::ReplicaSurvey& survey,
                                          const std::vector<cluster::NodeId>& silent);
 std::string unready_text(const cluster::ReplicaSurvey& survey,
                          const std::vector<cluster::NodeId>& silent);
+std::string fragile_text(const cluster::ReplicaSurvey& survey);
+std::string positions_text(const cluster::ReplicaSurvey& survey);
 
 }  // namespace patina::app

@@ -116,6 +116,23 @@ TEST_CASE("A command is not abandoned if it is only slow, waits briefly, or has 
   });
 }
 
+TEST_CASE("No command is abandoned for a slow disk, its own or that of the work ahead") {
+  sim::simulate(sim::seeds(2), [](sim::Run& run) {
+    LeavingClients cluster(run);
+    for (const char* const script : {waiting_scripts[0], waiting_scripts[1], waiting_scripts[2],
+                                     "SET a 1; SET a 2", "GET b; SLEEP 0; INCR k", "DBSIZE"}) {
+      cluster.run_for(1s);
+      for (const NodeId id : cluster.members()) cluster.machine(id).log_stall = Stall{0, 2500ms};
+      const auto& ahead = cluster.begin(cluster.distant, "SET b 1");
+      cluster.run_for(100ms);
+      const auto& gone = cluster.begin(cluster.distant, script, 0s);
+      cluster.last_reply(gone);
+      check(!gone.has_error(), "a command behind a slow sync is served");
+      check(ahead.answered - ahead.sent > 2s || ahead.replies.empty(), "the sync was slow");
+    }
+  });
+}
+
 TEST_CASE("The reply to a client that has left is true, whenever an outage begins") {
   for (auto moment = 0ms; moment < 400ms; moment += 70ms)
     sim::simulate(sim::seeds(1), [moment](sim::Run& run) {

@@ -57,7 +57,8 @@ Task<ScriptedCluster::Exchange> ScriptedCluster::send(Host& host, std::string sc
   patina::resp::Pipeline pipeline(host.front().session(connection), host.front().batcher());
   if (const std::optional<sim::Time> end = std::exchange(input_ends, std::nullopt)) {
     const auto has_ended = [this, end] { return world().now() >= *end; };
-    pipeline.abandon_by(std::make_shared<patina::resp::Abandonment>(has_ended),
+    const patina::cluster::NodeHealth& health = host.node()->service().asker().health();
+    pipeline.abandon_by(std::make_shared<patina::resp::Abandonment>(has_ended, &health),
                         host.front().abandoning());
   }
   Exchange exchange;

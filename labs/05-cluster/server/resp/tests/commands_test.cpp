@@ -57,7 +57,7 @@ TEST_CASE("An integer is accepted only in its shortest form, as a value and as a
   const std::string bad = GENERATE("007", "+7", "-0", "' 7'", "''", "7.0", "9223372036854775808");
   const std::string refusal = "-ERR value is not an integer or out of range";
   CHECK(world.ann("SET k " + bad + "; INCR k") == "+OK " + refusal);
-  for (const char* const command : {"DECRBY n ", "GETRANGE k 0 ", "SELECT ", "SCAN 0 COUNT "})
+  for (const char* const command : {"DECRBY n ", "GETRANGE k 0 ", "SCAN 0 COUNT ", "SELECT "})
     CHECK(world.ann(command + bad) == refusal);
 }
 

@@ -27,6 +27,36 @@ TEST_CASE("HELLO 3 switches one connection to RESP3's nulls, maps and verbatim s
   CHECK_THAT(world.ann("HELLO 2; GET k"), StartsWith("*14") && EndsWith("$-1"));
 }
 
+TEST_CASE("After a refused SELECT no command touches a key, until SELECT 0 or RESET") {
+  TwoClients world;
+  const std::string select =
+      GENERATE("SELECT 1", "select -1", "SELECT one", "SELECT 1 2", "MULTI; SELECT 1; EXEC");
+  const std::string cure = GENERATE("SELECT 0", "RESET", "MULTI; SELECT 0; GET k; EXEC");
+  CHECK_THAT(world.ann("SET k v; " + select), Contains("-ERR"));
+  for (const resp::CommandRow& row : resp::all_commands()) {
+    if (row.kind != resp::CommandKind::data) continue;
+    std::string command(row.name);
+    for (std::size_t i = 1; i < row.words_min; ++i) command += " k";
+    CHECK_THAT(world.ann(command), StartsWith("-ERR") && Contains("send SELECT 0"));
+  }
+  for (const char* const command : {"QUERY drop k", "SNAPSHOT OPEN", "GET k FOR UPDATE", "WATCH k"})
+    CHECK_THAT(world.ann(command), Contains("send SELECT 0"));
+  CHECK_THAT(world.ann("MULTI; SELECT 0; DISCARD; DEL k"), Contains("send SELECT 0"));
+  CHECK(world.ann("PING; INFO") == "+PONG $4 fine");
+  CHECK_THAT(world.ann("HELLO 2"), StartsWith("*14"));
+  CHECK_FALSE(world.first.is_autocommit());
+  CHECK(world.bob("GET k") == "$1 v");
+  CHECK_THAT(world.ann(cure + "; GET k"), EndsWith("$1 v") && !Contains("-ERR"));
+}
+
+TEST_CASE("A transaction that goes on after a refused SELECT commits nothing") {
+  TwoClients world;
+  CHECK_THAT(world.ann("MULTI; SET a 1; SELECT 1; SET b 1; EXEC"), Contains("-EXECABORT"));
+  CHECK_THAT(world.ann("SELECT 0; BEGIN; SET a 1; SELECT 1; SET b 1; SELECT 0; COMMIT"),
+             !EndsWith("+OK"));
+  CHECK(world.ann("DBSIZE") == ":0");
+}
+
 TEST_CASE("A HELLO that fails leaves the protocol as it was") {
   TwoClients world;
   CHECK(world.ann("HELLO 4") == "-NOPROTO unsupported protocol version");

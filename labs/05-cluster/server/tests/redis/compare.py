@@ -31,6 +31,10 @@ def asks_for_expiry(words):
     return words[0] in EXPIRY_COMMANDS or bool(options & {b"EX", b"PX", b"EXAT", b"PXAT"})
 
 
+def selects_another_database(words):
+    return words[0] == b"SELECT" and words[1:2] not in ([], [b"0"])
+
+
 def stand_in(words):
     """What Redis gets instead of a command that would leave it in another state."""
     if asks_for_expiry(words):
@@ -129,6 +133,13 @@ class Comparison:
     def send(self, number, client, pipeline):
         """Returns true iff the servers have closed the connection."""
         capitals = [[word.upper() for word in command.words] for command in pipeline]
+        if refused := [i for i, words in enumerate(capitals) if selects_another_database(words)]:
+            self.listed["Other databases"] += 1  # Patina refuses what follows, so the connection ends here
+            self.send_all(number, client, pipeline[:refused[0] + 1], capitals)
+            return True
+        return self.send_all(number, client, pipeline, capitals)
+
+    def send_all(self, number, client, pipeline, capitals):
         wires = [pack(stand_in(w)) if stand_in(w) else c.wire for w, c in zip(capitals, pipeline)]
         client.theirs.socket.sendall(b"".join(wires))
         client.ours.socket.sendall(b"".join(command.wire for command in pipeline))

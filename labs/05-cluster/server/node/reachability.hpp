@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// Reachability: can this node reach the voters and leaders that its clients' commands need?
+//
+// Interface:
+//   reachability.note_outage()           tells NodeHealth if a Raft group waits for silent voters
+//   co_await reachability.check_health() within a second: why this node cannot serve; empty: it can
+//
+// Both look only at which nodes are silent, and a node with a slow disk still pings. A region that
+// has lost its quorum does not fail the health check, or a load balancer would drop every node.
+// Thread rule: the executor's thread.
+#pragma once
+
+#include <server/raftstore/store_context.hpp>
+
+#include <string>
+
+namespace patina::cluster {
+
+class MapServer;
+class RaftTransport;
+
+class Reachability {
+ public:
+  Reachability(const StoreContext& context, const MapServer& map_server,
+               const RaftTransport& transport)
+      : context_(context), map_server_(map_server), transport_(transport) {}
+
+  void note_outage();
+  Task<std::string> check_health();
+
+ private:
+  struct Losses {
+    bool quorum = false;  // of some group
+    bool leader = false;  // of some group, although a quorum of its voters can be reached
+  };
+
+  [[nodiscard]] Losses losses_here() const;
+  [[nodiscard]] bool may_have_loss_elsewhere() const;
+
+  const StoreContext& context_;
+  const MapServer& map_server_;
+  const RaftTransport& transport_;
+};
+
+}  // namespace patina::cluster
