@@ -12,7 +12,7 @@ import shutil
 
 import pytest
 from course_files import ROOT, TASKS, commands_of
-from releases import RELEASES, commit_of, parameters_of
+from releases import RELEASES, commit_of
 from sampling import pick
 
 SEND = "labs/01-ownership/src/patina/send.hpp"
@@ -23,7 +23,7 @@ PROJECTS = ["3k", "5k"]
 KNOWN_BUGS = {"0.1.0": {"2h.23", "2i.13", "5h.24", "5h.27"}}
 
 
-@pytest.fixture(params=parameters_of(RELEASES, in_ci=["0.1.0", *list(RELEASES)[-2:]]))
+@pytest.fixture(params=RELEASES)
 def release(request):
     return commit_of(request.param)
 

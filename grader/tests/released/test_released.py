@@ -167,7 +167,7 @@ def require_facts(version, released, latest, today, waivers):
     assert [text for text in accepted if not any(text in fact for fact in lost)] == [], f"not needed in {waivers}"
 
 
-@pytest.mark.parametrize("version", parameters_of(RELEASES, in_ci=[*WHOLE_SERVER, LATEST]))
+@pytest.mark.parametrize("version", RELEASES)
 def test_names_types_and_defaults_stay(root, read, tree_of, built, version, record_property):
     released = without(internal_headers(tree_of(version), version), read(tree_of(version)))
     require_facts(version, released, read(tree_of(LATEST)), read(root), "accepted.txt")

@@ -12,7 +12,7 @@ WITH_OWN_TESTS = list(RELEASES)[2:]  # Since 0.3.0, users can write tests on the
 
 
 def parameters_of(versions, in_ci):
-    """The other versions are left to ./test --full, so that a new release does not make CI slower."""
+    """The other versions are left to ./test --release."""
     return [pytest.param(version, marks=() if version in in_ci else pytest.mark.full) for version in versions]
 
 
