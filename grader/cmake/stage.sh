@@ -33,7 +33,7 @@ read -r status <"$record.status"
 
 if [ "$status" = 77 ]; then
   grep -q '^skipped: ' "$record.log" || { reason=$(tail -n 1 "$record.log"); echo "skipped: $reason" >>"$record.log"; }
-elif [ "$status" = 0 ] && [ "$1" = sh ] && ! grep -qE '^(ok |All tests passed|Test cases: [1-9])' "$record.log"; then
+elif [ "$status" = 0 ] && [ "$1" = sh ] && ! grep -qE '^(ok |All tests passed|[Tt]est cases: +[1-9])' "$record.log"; then
   echo "skipped: its script reports no check" | tee -a "$record.log"
   status=77
 fi

@@ -61,6 +61,11 @@ def test_only_a_stage_that_reports_a_check_passes(course, type_line):
     assert not (course / "build/installed").exists()
 
 
+def test_a_simulation_that_checks_only_rules_counts_as_a_check(course, type_line):
+    edit(course / "grader/cmake/stages.cmake", "sh -c :", r"""sh -c "echo 'test cases: 1 | 1 passed'" """)
+    assert re.search(r"silent \.* +Passed", type_line("./test --stage silent"))
+
+
 def test_a_tag_that_matches_no_test_fails(type_line):
     assert "0 passed" in type_line("./test --stage no-match", passes=False)
 
