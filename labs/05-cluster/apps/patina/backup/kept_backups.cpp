@@ -83,7 +83,9 @@ BackupStep keep_in_doubt(const std::filesystem::path& path, const BackupOrigin& 
   auto earlier = kept_in_doubt(path, origin.cluster_id);
   PATINA_TRY(keep_as(path, unused_dated_name(path, origin, doubt_suffix)));
   if (!earlier.empty()) earlier.erase(std::prev(earlier.end()));
-  for (const auto& [size, name] : earlier) ::unlink(name.c_str());
+  for (const auto& [size, name] : earlier)
+    if (::unlink(name.c_str()) == 0)
+      std::cerr << "only the newest and the largest such copy stay, so " + name + " is deleted\n";
   return {};
 }
 
