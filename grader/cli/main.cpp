@@ -106,7 +106,7 @@ int run(int count, char** words) {
   Context context = prepare_context(typed);
 
   Arguments arguments("./grade", say("main.about"), say("main.footer"));
-  add_general_options(arguments, context);
+  declare_general_options(arguments, context);
   add_verbs(arguments, context);
   if (!is_translated(arguments.expected(typed).verb)) keep_to_english();
   if (count == 2 && std::string_view(words[1]).starts_with(completion_option)) {

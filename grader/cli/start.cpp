@@ -55,7 +55,7 @@ Context prepare_context(const std::vector<std::string>& typed) {
   return context;
 }
 
-void add_general_options(Arguments& arguments, Context& context) {
+void declare_general_options(Arguments& arguments, Context& context) {
   arguments.all().choice(
       "--color", {"auto", "always", "never"},
       [&context](const std::string& word) { context.color = word; }, say("main.color"));

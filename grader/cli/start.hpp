@@ -5,7 +5,7 @@
 //
 // Interface:
 //   prepare_context(typed)                finds the course, and loads the sentences of the language
-//   add_general_options(arguments, ..)    --color and --lang
+//   declare_general_options(arguments..)  --color and --lang
 //   run_guarded(program, count, words)    turns an exception into a sentence and an exit code
 //   start_larger_program(variable)        starts ./grade again with the words that were typed. The
 //                                         variable asks bootstrap.sh for a program (decision 0039)
@@ -25,7 +25,7 @@ inline constexpr const char* for_learner = "PATINA_LEARNER";
 inline constexpr const char* for_staff = "PATINA_WHOLE";
 
 Context prepare_context(const std::vector<std::string>& typed);
-void add_general_options(Arguments& arguments, Context& context);
+void declare_general_options(Arguments& arguments, Context& context);
 int run_guarded(int (*program)(int, char**), int count, char** words);
 [[noreturn]] void start_larger_program(const char* variable);
 

@@ -36,7 +36,7 @@ int run_demo(int count, char** words) {
   typed.emplace_back();
   Context context = prepare_context(typed);
   Arguments arguments("./grade", say("main.about"), say("main.footer"));
-  add_general_options(arguments, context);
+  declare_general_options(arguments, context);
   add_demo(arguments, context);
   const os::Foreground foreground(context.root);
   arguments.parse(count, words);
