@@ -6,11 +6,12 @@
 PATINA_OLD_PROGRAM=FILE with -k VERSION saves the build of that release.
 """
 
+import contextlib
 import os
 
 import pytest
 from bank import running_bank
-from real_nodes import Nodes, wait_until
+from real_nodes import Nodes, ReplyError, wait_until
 from releases import commit_of
 
 pytestmark = pytest.mark.full
@@ -87,7 +88,8 @@ def test_an_upgraded_node_knows_what_it_lacks_among_old_ones(patina, old_patina,
         for number in range(40):
             nodes.client(1)("SET", f"k{number:02}", b"v" * (1 << 20))
         for key in ("k10", "k30"):
-            nodes.client(1)("SPLIT", key)
+            with contextlib.suppress(ReplyError):  # the cluster may have split there by itself
+                nodes.client(1)("SPLIT", key)
         regions = nodes.ask(1, "STATUS").count(" 1 2 3\n")
         nodes.program = patina
         nodes.launch(3, nodes.command(3))
