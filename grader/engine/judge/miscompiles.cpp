@@ -13,8 +13,8 @@
 namespace grader {
 namespace {
 
-// A task's file has about 10 KB, but a submission may be huge.
-constexpr std::uintmax_t searched_bytes_max = 200'000;
+// A task's file has about 10 KB. The search is quadratic at worst, and a submission may be huge.
+constexpr std::uintmax_t searched_bytes_max = 50'000;
 
 // CMake has a folder for each of its versions, with what it found out about the compiler.
 bool is_built_by_gcc_12(const std::filesystem::path& folder) {
