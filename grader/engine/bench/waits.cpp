@@ -6,6 +6,7 @@
 #include <grader/course/text.hpp>
 #include <grader/engine/bench/bench.hpp>
 #include <grader/engine/bench/learner_copy.hpp>
+#include <grader/engine/bench/next_failure.hpp>
 #include <grader/engine/bench/waits.hpp>
 #include <grader/engine/os/os.hpp>
 #include <grader/report/printable.hpp>
@@ -25,14 +26,6 @@ namespace fs = std::filesystem;
 namespace {
 
 // In seconds, on two idle cores (docs/measuring.md).
-constexpr double watch_median_goal_s = 1.2;
-constexpr double watch_max_goal_s = 5;
-constexpr double typo_median_goal_s = 0.6;
-constexpr double typo_max_goal_s = 1.5;
-constexpr double test_median_goal_s = 3;
-constexpr double test_max_goal_s = 8;
-constexpr double task_median_goal_s = 8;
-constexpr double task_max_goal_s = 20;
 constexpr double first_tests_goal_cpu_s = 60;
 constexpr double first_demo_goal_s = 90;
 constexpr double first_kv_goal_s = 30;
@@ -145,6 +138,8 @@ TaskWaits measure_task(const Course& course, const Task& task, TimedLearner& lea
     if (has_failed(waits.tests.back())) return waits;
   }
   if (task.is_core) waits.watch = measure_watch(course, task, learner.copy(), learner.grader());
+  if (waits.watch && waits.watch->error.empty())
+    waits.watch->next_failure_s = time_next_failure(course, task, learner.copy(), learner.grader());
   learner.copy().edit(task);
   if (waits.watch && !waits.watch->error.empty()) {
     waits.error = say("waits.failed", "watch " + waits.watch->test, waits.watch->error);
@@ -184,18 +179,6 @@ Wait first_kv(const Course& course, const Lab& lab, const fs::path& grader) {
   return learner.time({"play", lab.id, "kv"});
 }
 
-void add_goals(const std::string& id, std::vector<double> seconds, bool is_complete,
-               double median_goal_s, double max_goal_s, std::vector<WaitGoal>& goals) {
-  WaitGoal median{id + "-median", std::nullopt, median_goal_s};
-  WaitGoal max{id + "-max", std::nullopt, max_goal_s};
-  if (is_complete) {
-    std::sort(seconds.begin(), seconds.end());
-    median.seconds = seconds[(seconds.size() - 1) / 2];
-    max.seconds = seconds.back();
-  }
-  goals.insert(goals.end(), {median, max});
-}
-
 }  // namespace
 
 const Wait& TaskWaits::slowest_test() const {
@@ -205,12 +188,6 @@ const Wait& TaskWaits::slowest_test() const {
                            [](const Wait& a, const Wait& b) { return a.wall_s < b.wall_s; });
 }
 
-bool WaitsResult::is_all_met() const {
-  const std::vector<WaitGoal> goals = goals_of(*this);
-  return std::all_of(goals.begin(), goals.end(),
-                     [](const WaitGoal& goal) { return goal.is_met(); });
-}
-
 std::vector<const Test*> sample_tests(const Course& course, const Task& task) {
   std::vector<const Test*> tests;
   std::set<Flavour> seen = {Flavour::compile};
@@ -218,37 +195,6 @@ std::vector<const Test*> sample_tests(const Course& course, const Task& task) {
     if (!test->is_hidden && is_run_plainly(course, *test) && seen.insert(test->flavour).second)
       tests.push_back(test);
   return tests;
-}
-
-std::vector<WaitGoal> goals_of(const WaitsResult& result) {
-  std::vector<WaitGoal> goals;
-  std::vector<double> tests_s;
-  std::vector<double> tasks_s;
-  std::vector<double> wrong_edits_s;
-  std::vector<double> typos_s;
-  for (const TaskWaits& waits : result.tasks) {
-    if (!waits.error.empty()) continue;
-    tests_s.push_back(waits.slowest_test().wall_s);
-    tasks_s.push_back(waits.whole_task.wall_s);
-    if (!waits.watch) continue;
-    wrong_edits_s.push_back(waits.watch->wrong_edit_s);
-    typos_s.push_back(waits.watch->typo_s);
-  }
-  if (!result.tasks.empty()) {
-    const bool is_complete = tasks_s.size() == result.tasks.size();
-    add_goals("test", tests_s, is_complete, test_median_goal_s, test_max_goal_s, goals);
-    add_goals("task", tasks_s, is_complete, task_median_goal_s, task_max_goal_s, goals);
-    if (!typos_s.empty()) {
-      add_goals("watch", wrong_edits_s, is_complete, watch_median_goal_s, watch_max_goal_s, goals);
-      add_goals("typo", typos_s, is_complete, typo_median_goal_s, typo_max_goal_s, goals);
-    }
-  }
-  for (const FirstWait& first : result.firsts) {
-    goals.push_back({first.id, std::nullopt, first.goal_s});
-    if (first.wait.error.empty())
-      goals.back().seconds = first.is_goal_of_cpu ? first.wait.cpu_s : first.wait.wall_s;
-  }
-  return goals;
 }
 
 WaitsResult measure_waits(const Course& course, const std::vector<const Task*>& tasks,

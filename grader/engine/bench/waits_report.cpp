@@ -58,15 +58,20 @@ std::string tasks_table(const std::vector<TaskWaits>& tasks) {
   return text;
 }
 
+std::string watch_line(const std::string& task, const WatchWaits& watch) {
+  const std::string next =
+      watch.next_failure_s ? fmt::format("{:.2f}", *watch.next_failure_s) : "-";
+  return fmt::format("{}{:13.2f}{:13.2f}{:>15}     {}\n", pad(task, task_id_columns),
+                     watch.wrong_edit_s, watch.typo_s, next, watch.test);
+}
+
 std::string watch_table(const std::vector<TaskWaits>& tasks) {
   std::string rows;
   for (const TaskWaits& waits : tasks)
-    if (waits.watch && waits.error.empty())
-      rows += fmt::format("{}{:13.2f}{:13.2f}     {}\n", pad(waits.task, task_id_columns),
-                          waits.watch->wrong_edit_s, waits.watch->typo_s, waits.watch->test);
+    if (waits.watch && waits.error.empty()) rows += watch_line(waits.task, *waits.watch);
   if (rows.empty()) return "";
-  return fmt::format("\n{}{:>13}{:>13}     {}\n", pad("watch", task_id_columns),
-                     say("waits.column-wrong"), say("waits.column-typo"),
+  return fmt::format("\n{}{:>13}{:>13}{:>15}     {}\n", pad("watch", task_id_columns),
+                     say("waits.column-wrong"), say("waits.column-typo"), say("waits.column-next"),
                      say("waits.column-shown")) +
          rows;
 }
@@ -85,7 +90,7 @@ std::string firsts_table(const std::vector<FirstWait>& firsts) {
 
 std::string goal_line(const WaitGoal& goal) {
   const std::string title = pad(say("waits.goal-" + goal.id), goal_columns);
-  const std::string bound = fmt::format("{:g} s", goal.goal_s);
+  const std::string bound = fmt::format("{:.3g} s", goal.goal_s);
   if (!goal.seconds) return title + pad("", 11) + say("bench.unjudged", bound) + "\n";
   return title + fmt::format("{:6.1f} s   ", *goal.seconds) +
          say(goal.is_met() ? "bench.met" : "bench.missed", bound) + "\n";
@@ -128,7 +133,10 @@ nlohmann::ordered_json task_json(const TaskWaits& waits) {
     all["watch"] = {{"test", waits.watch->test},
                     {"mutant", waits.watch->mutant},
                     {"wrong_edit_s", waits.watch->wrong_edit_s},
-                    {"typo_s", waits.watch->typo_s}};
+                    {"typo_s", waits.watch->typo_s},
+                    {"next_failure_s", nullptr}};
+  if (waits.watch && waits.watch->next_failure_s)
+    all["watch"]["next_failure_s"] = *waits.watch->next_failure_s;
   return all;
 }
 

@@ -6,7 +6,7 @@
 #include <grader/course/mutants/proofs.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/bench/watch_waits.hpp>
-#include <grader/engine/os/pseudo_terminal.hpp>
+#include <grader/engine/bench/watched_terminal.hpp>
 
 #include <algorithm>
 #include <chrono>
@@ -60,37 +60,12 @@ std::string with_typo(const WrongEdit& edit) {
   return text.insert(text.rfind('\n', at) + 1, "retrun 1;\n");
 }
 
-class WatchedTerminal {
- public:
-  WatchedTerminal(const os::Command& command, const std::string& test)
-      : terminal_(command), preview_mark_(say("watch.preview", test)) {}
-
-  // Returns false if it never comes. What was printed up to it is forgotten.
-  bool await(const std::string& text) {
-    const auto deadline = std::chrono::steady_clock::now() + std::chrono::minutes(20);
-    while (!has(printed_, text)) {
-      const std::optional<std::string> piece = terminal_.read(1000);
-      if (!piece || std::chrono::steady_clock::now() > deadline) return false;
-      printed_ += *piece;
-    }
-    screen_ = printed_.substr(0, printed_.find(text));
-    printed_.erase(0, screen_.size() + text.size());
-    return true;
-  }
-
-  // Returns whether the next preview has this verdict. Screens of the whole task are skipped.
-  bool await_preview(const std::string& verdict) {
-    while (await(say("watch.keys")))
-      if (has(screen_, preview_mark_)) return has(screen_, verdict);
-    return false;
-  }
-
- private:
-  os::PseudoTerminal terminal_;
-  const std::string preview_mark_;
-  std::string printed_;
-  std::string screen_;
-};
+// Returns whether the next preview has this verdict. Screens of the whole task are skipped.
+bool await_preview(WatchedTerminal& terminal, const std::string& verdict) {
+  while (const std::optional<std::string> screen = terminal.next_screen())
+    if (terminal.is_preview(*screen)) return has(*screen, verdict);
+  return false;
+}
 
 }  // namespace
 
@@ -101,23 +76,18 @@ std::optional<WatchWaits> measure_watch(const Course& course, const Task& task,
   if (!edit) return std::nullopt;
   WatchWaits waits{edit->test, edit->mutant, 0, 0, ""};
   write_text(edit->file, edit->wrong_text);
-  WatchedTerminal terminal({{grader.string(), "watch", edit->test},
-                            copy.root(),
-                            {"CCACHE_DISABLE=1", "PATINA_ROOT=" + copy.root().string(),
-                             "PATINA_LANG=en", "TERM=xterm", "NO_COLOR=1"},
-                            {}},
-                           edit->test);
+  WatchedTerminal terminal(grader, copy.root(), edit->test);
   const auto time_save = [&](const std::string& text, const char* verdict, double& seconds) {
     std::this_thread::sleep_for(std::chrono::seconds(1));
     const auto start = std::chrono::steady_clock::now();
     write_text(edit->file, text);
-    const bool is_shown = terminal.await_preview(edit->test + " " + verdict);
+    const bool is_shown = await_preview(terminal, edit->test + " " + verdict);
     seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - start).count();
     return is_shown;
   };
   // The store knows a file by its text, so a comment is enough to compile it again.
   const bool is_measured =
-      terminal.await_preview(edit->test + " WRONG") &&
+      await_preview(terminal, edit->test + " WRONG") &&
       time_save(edit->wrong_text + "// Edited.\n", "WRONG", waits.wrong_edit_s) &&
       time_save(with_typo(*edit), "BUILD", waits.typo_s);
   if (!is_measured) waits.error = say("waits.no-screen", edit->mutant);

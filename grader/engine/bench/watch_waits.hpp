@@ -26,7 +26,8 @@ struct WatchWaits {
   std::string mutant;
   double wrong_edit_s = 0;
   double typo_s = 0;
-  std::string error;  // if not empty, the figures mean nothing
+  std::string error;                          // if not empty, the figures mean nothing
+  std::optional<double> next_failure_s = {};  // next_failure.hpp
 };
 
 // Nothing if the task has no such mutant, as in a handout.
