@@ -113,6 +113,8 @@ os::Job make_job(const fs::path& program, const Test& test, const Place& place, 
   job.program = program;
   job.folder = place.work();
   job.environment = environment(place);
+  if (const char* const file = std::getenv("PATINA_REACH"))
+    job.environment.push_back("PATINA_REACH=" + fs::absolute(file).string());
   job.assignment =
       fmt::format("PATINA1 {} {} {} {}\n", proof.nonce, proof.exit_code, test.id, seed);
   job.limits.cpu_ms = timeout_s * 1000 * (is_plain ? 1 : 4);

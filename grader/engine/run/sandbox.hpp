@@ -10,7 +10,8 @@
 //   enclose(job, place)                    the job in a sandbox, for code that nobody trusts
 //
 // Learn mode makes no promise against hostile code; it bounds what an accident can do. The
-// program's environment is made here from nothing: no secret and no setting leaks into it.
+// program's environment is made here from nothing: no secret leaks into it, and no setting
+// but PATINA_REACH (testkit/reach.hpp).
 // Thread rule: places are independent of each other.
 #pragma once
 

@@ -1,13 +1,14 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""The reference passes every test, in joined units, and each value in a check can be printed."""
+"""The reference passes every test, in joined units. Generators reach all they should, and checks can be printed."""
 
 import re
 import shutil
 
 import pytest
 from course_files import LABS, TASKS
+from reach import counts_of, faults_of, read_reach
 
 KINDS = ["core", "stretch"]
 
@@ -17,9 +18,22 @@ def test_the_reference_passes_in_joined_units(root, grade_at_length, kind):
     """Units that do not join are compiled file by file: each verdict is right, and everybody waits much longer."""
     unjoined = root / "build/plain/unjoined"
     shutil.rmtree(unjoined, ignore_errors=True)
-    grade_at_length("run", *(task for task in TASKS if TASKS[task]["kind"] == kind), "--tree", "solutions")
+    reach = root / f"build/reach-{kind}.txt"
+    reach.write_text("")
+    tasks = [task for task in TASKS if TASKS[task]["kind"] == kind]
+    grade_at_length("run", *tasks, "--tree", "solutions", env={"PATINA_REACH": reach})
     errors = [line for log in unjoined.glob("*.log") for line in re.findall(r".*error.*", log.read_text())[:3]]
     assert not unjoined.exists(), "\n".join(["Two files may define the same name:", *errors])
+
+
+@pytest.mark.parametrize("kind", KINDS)
+def test_the_generators_reach_each_legal_pair_of_operation_and_state(root, kind):
+    """It reads what the run above has measured, on the graded seed."""
+    measured = read_reach(root / f"build/reach-{kind}.txt")
+    print(*counts_of(measured), sep="\n")
+    assert faults_of(measured) == []
+    if kind == "core":
+        assert {name[:2] for name in measured} == {task for task in TASKS if TASKS[task]["kind"] == kind}
 
 
 def test_the_locks_of_the_reference_beyond_their_points(run, build):

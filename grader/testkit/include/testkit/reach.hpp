@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// Measures which operations a generated test performs in which kinds of state.
+//
+// Interface:
+//   const Reach reach("2c", {"send", "recv"}, {{"send", "no sender"}});
+//       a name that begins with the task, all operations, and the pairs that cannot occur
+//   Kinds kinds() const { return {{"full", size == capacity}, {"no sender", senders == 0}}; }
+//       in the model: all kinds of state, and which of them hold now. Several may
+//   reach.count("send", model);    just before the operation; also takes the Kinds themselves
+//
+// It changes no verdict. It does nothing, and does not call kinds(), unless PATINA_REACH names a
+// file. Then it appends lines of name, operation, kind and "legal", "illegal" or "reached", with
+// tabs between them. grader/tests/support/reach.py reads them.
+// Thread rule: count() may be called from any thread and from a forked child.
+#pragma once
+
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace testkit {
+
+using Kinds = std::vector<std::pair<std::string_view, bool>>;
+
+class Reach {
+ public:
+  // An operation and a kind, of which one may be "*" for all.
+  using Pairs = std::vector<std::pair<std::string_view, std::string_view>>;
+
+  Reach(std::string_view name, std::vector<std::string_view> operations, Pairs illegal = {});
+
+  void count(std::string_view operation, const Kinds& kinds) const;
+
+  template <class Model>
+  void count(std::string_view operation, const Model& model) const {
+    if (is_measured()) count(operation, model.kinds());
+  }
+
+ private:
+  static bool is_measured();
+  bool is_illegal(std::string_view operation, std::string_view kind) const;
+
+  std::string_view name_;
+  std::vector<std::string_view> operations_;
+  Pairs illegal_;
+};
+
+}  // namespace testkit
