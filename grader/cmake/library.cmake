@@ -56,7 +56,7 @@ function(patina_library name)
       install(DIRECTORY "${folder}/" DESTINATION "${headers}" FILES_MATCHING PATTERN "*.hpp" PATTERN "*.h"
               REGEX "testkit/(attack|cluster|machine|mvcc|raft|storage|store)$" EXCLUDE
               REGEX "testkit/(by_field|differences|explore/held_clock|explore/timed_wait)\\.hpp$" EXCLUDE
-              REGEX "testkit/(catch|growth|noted_call|sequences|sharing_model|signals|work)\\.hpp$" EXCLUDE)
+              REGEX "testkit/(catch|growth|noted_call|reach|reentrant|sequences|sharing_model|signals|work)\\.hpp$" EXCLUDE)
     endif()
   endforeach()
   target_include_directories(${target} ${scope} "$<INSTALL_INTERFACE:${headers}>")

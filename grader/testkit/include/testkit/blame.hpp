@@ -43,10 +43,14 @@ inline std::string ending_of(const std::function<void()>& forbidden) {
   return death.asserted() ? kAssertion : death.describe();
 }
 
-// The line that the assertion blames, or how `forbidden` ended without one.
+// This line of the caller's file.
+std::string own_line(unsigned line, std::source_location where = std::source_location::current());
+
+// The line that the assertion blames, or how the code ended without one.
+std::string blame_in(const Death& death);
+
 inline std::string blame_of(const std::function<void()>& forbidden) {
-  const Death death = death_of(forbidden);
-  return death.asserted() ? detail::file_and_line(death.file, death.line) : death.describe();
+  return blame_in(death_of(forbidden));
 }
 
 // `text`, if the message of the assertion contains it; otherwise all that is known of the death.

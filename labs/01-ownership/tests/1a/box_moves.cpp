@@ -2,6 +2,7 @@
 // Copyright The Patina Authors
 
 // 1a: ownership moves; what was moved from is gone.
+#include <testkit/blame.hpp>
 #include <testkit/catch.hpp>
 
 #include <patina/box.hpp>
@@ -34,7 +35,7 @@ TEST_CASE("1a.08 A use after a move asserts, and blames the line of the move", "
   const Death death = death_of([&] { *first = 8; });
   CHECK(death.asserted());
   CHECK(death.says("moved"));
-  CHECK(death.line == line_of_move);
+  CHECK(blame_in(death) == own_line(line_of_move));
 }
 
 TEST_CASE("1a.09 Assignment destroys the old value and takes the new one", "[1a.09]") {

@@ -2,6 +2,7 @@
 // Copyright The Patina Authors
 
 // 1b: a value with several owners, and how they are counted.
+#include <testkit/blame.hpp>
 #include <testkit/catch.hpp>
 #include <testkit/rule.hpp>
 
@@ -62,7 +63,7 @@ TEST_CASE("1b.04 A move hands an owner's share over, and the moved-from Rc can't
   const Death death = death_of([&] { static_cast<void>(first->value()); });
   CHECK(death.asserted());
   CHECK(death.says("moved"));
-  CHECK(death.line == line_of_move);
+  CHECK(blame_in(death) == own_line(line_of_move));
 }
 
 TEST_CASE("1b.05 Assignment gives up the old value and shares the new one", "[1b.05]") {

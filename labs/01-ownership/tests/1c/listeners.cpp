@@ -3,6 +3,7 @@
 
 // 1c, the story: a list of listeners that is changed by a listener while the list is walked.
 // With a bare std::vector that is undefined behaviour, and often seems to work.
+#include <testkit/blame.hpp>
 #include <testkit/catch.hpp>
 
 #include <patina/ref_cell.hpp>
@@ -33,7 +34,7 @@ TEST_CASE(
     for (const Listener& listener : *list) listener();
   });
   CHECK(death.asserted());
-  CHECK(death.line == line_of_push);
+  CHECK(blame_in(death) == own_line(line_of_push));
   CHECK(death.says("listeners.cpp:" + line_of_walk));
 }
 

@@ -2,6 +2,7 @@
 // Copyright The Patina Authors
 
 // 1c: a RefCell has many readers or one writer, and counts them.
+#include <testkit/blame.hpp>
 #include <testkit/catch.hpp>
 
 #include <patina/ref_cell.hpp>
@@ -57,7 +58,7 @@ TEST_CASE(
   const Death death = death_of([&] { static_cast<void>(cell.borrow()); });
   const unsigned line_of_newcomer = __LINE__ - 1;
   CHECK(death.asserted());
-  CHECK(death.line == line_of_newcomer);
+  CHECK(blame_in(death) == own_line(line_of_newcomer));
   CHECK(death.says("ref_cell.cpp:" + line_of_writer));
 }
 
@@ -128,7 +129,7 @@ TEST_CASE("1c.12 A RefCell is not destroyed while a guard points to it", "[1c.12
     delete cell;
   });
   CHECK(death.asserted());
-  CHECK(death.line == line_of_borrow);
+  CHECK(blame_in(death) == own_line(line_of_borrow));
 }
 
 template <class Guard>

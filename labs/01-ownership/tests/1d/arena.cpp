@@ -2,6 +2,7 @@
 // Copyright The Patina Authors
 
 // 1d: a Handle names one value of an Arena, and never comes to name another.
+#include <testkit/blame.hpp>
 #include <testkit/catch.hpp>
 #include <testkit/rule.hpp>
 
@@ -58,7 +59,7 @@ TEST_CASE("1d.10 [] with a Handle whose value was removed asserts, and blames th
   const Death death = death_of([&] { arena[handle] = 8; });
   const unsigned line_of_use = __LINE__ - 1;
   CHECK(death.asserted());
-  CHECK(death.line == line_of_use);
+  CHECK(blame_in(death) == own_line(line_of_use));
 }
 
 TEST_CASE("1d.11 A Handle of another Arena is caught, wherever it is used", "[1d.11]") {

@@ -2,6 +2,7 @@
 // Copyright The Patina Authors
 
 // 1d: a Borrow is a reference that knows when its referent has died.
+#include <testkit/blame.hpp>
 #include <testkit/catch.hpp>
 
 #include <patina/owner.hpp>
@@ -52,7 +53,7 @@ TEST_CASE("1d.03 A Borrow used after its Owner left its scope asserts, and says 
   step("use the Borrow");
   const Death death = death_of([&] { **borrow = 8; });
   CHECK(death.asserted());
-  CHECK(death.line == line_of_borrow);
+  CHECK(blame_in(death) == own_line(line_of_borrow));
 }
 
 TEST_CASE("1d.04 A Borrow used after a reset asserts, and blames the line of the reset",
@@ -66,7 +67,7 @@ TEST_CASE("1d.04 A Borrow used after a reset asserts, and blames the line of the
   CHECK_FALSE(borrow.is_alive());
   const Death death = death_of([&] { *borrow = 8; });
   CHECK(death.asserted());
-  CHECK(death.line == line_of_reset);
+  CHECK(blame_in(death) == own_line(line_of_reset));
   CHECK(death_of([&] { *owner = 8; }).asserted());
 }
 

@@ -2,6 +2,7 @@
 // Copyright The Patina Authors
 
 // 1e: a Result holds a value or an error, exactly one of both, and says which.
+#include <testkit/blame.hpp>
 #include <testkit/catch.hpp>
 #include <testkit/rule.hpp>
 
@@ -47,13 +48,13 @@ TEST_CASE(
   step("read the value of a Result that holds an error");
   const Death death = death_of([&] { static_cast<void>(bad.value()); });
   CHECK(death.asserted());
-  CHECK(death.line == __LINE__ - 2);
+  CHECK(blame_in(death) == own_line(__LINE__ - 2));
   CHECK(death_of([&] { static_cast<void>(*bad); }).asserted());
   step("read the error of a Result that holds a value");
   Result<int, std::string> good = 7;
   const Death other = death_of([&] { static_cast<void>(good.error()); });
   CHECK(other.asserted());
-  CHECK(other.line == __LINE__ - 2);
+  CHECK(blame_in(other) == own_line(__LINE__ - 2));
 }
 
 TEST_CASE("1e.04 value_or and error_or give a substitute if the Result holds the other half",

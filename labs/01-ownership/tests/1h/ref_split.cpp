@@ -2,6 +2,7 @@
 // Copyright The Patina Authors
 
 // 1h: one borrow becomes two, and none is ever lost count of.
+#include <testkit/blame.hpp>
 #include <testkit/catch.hpp>
 
 #include <patina/ref_cell.hpp>
@@ -62,7 +63,7 @@ TEST_CASE("1h.09 Halves that write never overlap; halves that read may", "[1h.09
   const unsigned line_of_split = __LINE__ - 1;
   CHECK(death.asserted());
   CHECK(death.says("overlap"));
-  CHECK(death.line == line_of_split);
+  CHECK(blame_in(death) == own_line(line_of_split));
   step("split a Ref in the same way");
   const auto [point, y] = map_split(cell.borrow(), overlapping);
   CHECK((&point->y == &*y));

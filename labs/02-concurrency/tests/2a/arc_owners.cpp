@@ -2,6 +2,7 @@
 // Copyright The Patina Authors
 
 // 2a: the owners of a value, in one thread: what Arc keeps of Rc.
+#include <testkit/blame.hpp>
 #include <testkit/catch.hpp>
 #include <testkit/rule.hpp>
 
@@ -50,7 +51,7 @@ TEST_CASE("2a.03 A move hands an owner's share over, and the moved-from Arc can'
   const Death death = death_of([&] { static_cast<void>(first->value()); });
   CHECK(death.asserted());
   CHECK(death.says("moved"));
-  CHECK(death.line == line_of_move);
+  CHECK(blame_in(death) == own_line(line_of_move));
   step("assign to it");
   first = second;
   CHECK(strong_count(second) == 2);

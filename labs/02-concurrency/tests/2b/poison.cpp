@@ -2,6 +2,7 @@
 // Copyright The Patina Authors
 
 // 2b: what becomes of a value whose holder an exception threw out.
+#include <testkit/blame.hpp>
 #include <testkit/catch.hpp>
 
 #include <patina/mutex.hpp>
@@ -68,7 +69,7 @@ TEST_CASE("2b.11 with asserts on a poisoned value, and poisons the value if its 
   const Death death = death_of([&] { mutex.with([](Ledger& ledger) { ledger.to = 1; }); });
   CHECK(death.asserted());
   CHECK(death.says("poison"));
-  CHECK(death.line == line);
+  CHECK(blame_in(death) == own_line(line));
 }
 
 // Writes a line into a log, whatever it is that ends its scope.

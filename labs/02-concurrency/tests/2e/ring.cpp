@@ -2,6 +2,7 @@
 // Copyright The Patina Authors
 
 // 2e: the ring in one thread: how much there is room for, in which order, and who destroys.
+#include <testkit/blame.hpp>
 #include <testkit/catch.hpp>
 
 #include <patina/ring.hpp>
@@ -120,7 +121,7 @@ TEST_CASE("2e.08 A ring with no places, or with more than its positions can numb
   const unsigned line = __LINE__ + 1;
   const Death death = death_of([] { Ring<int, std::uint8_t> ring(64); });
   CHECK(death.asserted());
-  CHECK(death.line == line);
+  CHECK(blame_in(death) == own_line(line));
 }
 
 TEST_CASE("2e.09 A ring is Send and Sync where its values are Send", "[2e.09]") {
