@@ -16,6 +16,7 @@ GROWTH = {
 }
 WAITS = {
     "watch": ("`watch`: from a wrong edit to its verdict", "watch", "wrong_edit_s"),
+    "next": ("`watch`: from a fix to the next failure", "watch", "next_failure_s"),
     "typo": ("`watch`: from a typo to the compiler's error", "watch", "typo_s"),
     "test": ("`run`: one test, after an edit", "one_test", "wall_s"),
     "task": ("`run`: the whole task, after an edit", "whole_task", "wall_s"),
@@ -104,7 +105,7 @@ def waits(result: Result) -> str:
     goals = {goal["id"]: goal for goal in result["goals"]}
     rows = []
     for name, (text, part, field) in WAITS.items():
-        seconds = [(task[part][field], task["id"]) for task in result["tasks"] if task[part]]
+        seconds = [(task[part][field], task["id"]) for task in result["tasks"] if task[part] and task[part][field]]
         slowest, task = max(seconds)
         median = statistics.median_low(wait for wait, _ in seconds)
         rows.append([f"{text} (n={len(seconds)})", against_goal(median, goals.get(f"{name}-median")),

@@ -9,6 +9,7 @@
 import sys
 from pathlib import Path
 
+import lab_01
 import lab_02
 import lab_03
 import lab_04
@@ -17,6 +18,6 @@ import lab_05
 if __name__ == "__main__":
     if len(sys.argv) != 2:
         sys.exit(__doc__)
-    for lab in (lab_02.PICTURES, lab_03.PICTURES, lab_04.PICTURES, lab_05.PICTURES):
+    for lab in (lab_01.PICTURES, lab_02.PICTURES, lab_03.PICTURES, lab_04.PICTURES, lab_05.PICTURES):
         for task, draw in lab.items():
             Path(sys.argv[1], f"{task}.svg").write_text(draw().svg(), encoding="utf-8")

@@ -3,7 +3,7 @@
 
 """The page of benchmarks has every row of every bench, and its tables show where we lose.
 
-Each core task from lab 02 on has a picture, and the pictures are what their source draws.
+Each core task has a picture, and the pictures are what their source draws.
 """
 
 import importlib
@@ -37,8 +37,8 @@ def test_a_table_has_the_spread_and_marks_a_loss(write):
 
 def test_the_waits_stand_beside_their_goals_and_a_miss_is_bold(write):
     wait = {"wall_s": 4.0, "cpu_s": 7.0}
-    tasks = [{"id": task, "watch": {"wrong_edit_s": seconds, "typo_s": 0.5}, "one_test": wait, "whole_task": wait,
-              "first_run": wait} for task, seconds in (("1a", 0.9), ("4e", 8.0))]
+    tasks = [{"id": task, "watch": {"wrong_edit_s": seconds, "typo_s": 0.5, "next_failure_s": 3.0}, "one_test": wait,
+              "whole_task": wait, "first_run": wait} for task, seconds in (("1a", 0.9), ("4e", 8.0))]
     goals = [{"id": "watch-median", "goal_s": 1.2, "met": True}, {"id": "watch-max", "goal_s": 5, "met": False},
              {"id": "lab-03", "seconds": 7.0, "goal_s": 60, "met": True}]
     table = write.tables.waits({"tasks": tasks, "goals": goals, "first": [{"id": "lab-03", "wait": wait}],
@@ -63,9 +63,8 @@ def test_the_books_pictures_are_up_to_date(root, run, tmp_path, pytestconfig):
     assert [name for name in drawn | kept if drawn.get(name) != kept.get(name)] == [], "run this test with --rewrite"
 
 
-def test_each_core_task_from_lab_02_on_has_a_diagram_or_a_described_picture(root):
-    pages = {name: (root / task["chapter"]).read_text() for name, task in TASKS.items()
-             if task["kind"] == "core" and task["lab"] >= "02"}
+def test_each_core_task_has_a_diagram_or_a_described_picture(root):
+    pages = {name: (root / task["chapter"]).read_text() for name, task in TASKS.items() if task["kind"] == "core"}
     assert pages
     assert [name for name, page in pages.items()
             if not re.search(rf"```mermaid|!\[[^]]{{40,}}\]\(\.\./\.\./pictures/book/{name}\.svg\)", page)] == []
