@@ -23,6 +23,7 @@ std::atomic<bool> was_asked_for_seed{false};  // by any thread
 bool is_traced = false;
 bool is_autopsy = false;
 bool is_shrunk = true;
+bool is_ended_by_stub = false;
 constexpr std::uint64_t run_limit_s_max = 10;
 std::uint64_t asked_run_limit_s = run_limit_s_max;
 std::string current_choices;
@@ -121,6 +122,7 @@ bool is_seeded() { return was_asked_for_seed.load(std::memory_order_relaxed); }
 std::uint64_t asked_seeds() { return current_seeds; }
 bool wants_trace() { return is_traced; }
 bool wants_autopsy() { return is_autopsy; }
+bool ends_at_stub() { return is_connected() && is_ended_by_stub; }
 std::uint64_t run_limit_s() {
   return std::clamp<std::uint64_t>(asked_run_limit_s, 1, run_limit_s_max);
 }
@@ -149,6 +151,7 @@ bool connect(std::string_view argument, Assignment& assignment) {
     if (word == "seeds") words >> assignment.seeds;
     if (word == "trace") assignment.wants_trace = true;
     if (word == "autopsy") assignment.wants_autopsy = true;
+    if (word == "end-at-stub") is_ended_by_stub = true;
     if (word == "run-limit") words >> asked_run_limit_s;
     if (word == "unshrunk") assignment.wants_shrinking = false;
     if (word == "follow") std::getline(words >> std::ws, assignment.choices);

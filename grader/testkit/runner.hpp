@@ -40,6 +40,8 @@ void tell_not_implemented(std::string_view task, std::string_view what,
                     .add("what", what)
                     .add("file", where.file_name())
                     .add("line", where.line()));
+  // A client that retries whatever fails would otherwise meet the stub until the time is up.
+  if (testkit::ends_at_stub()) std::_Exit(EXIT_FAILURE);
 }
 
 void tell_todo_line(const patina::base::Todo& todo) {

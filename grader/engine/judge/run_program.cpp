@@ -96,6 +96,8 @@ class ProgramRun {
       job.assignment += fmt::format("autopsy\nrun-limit {}\n", job.limits.cpu_ms / 2000);
     else if (purpose == Purpose::trace || request_.wants_trace)
       job.assignment += "trace\n";
+    else
+      job.assignment += "end-at-stub\n";
     if (!request_.wants_shrinking) job.assignment += "unshrunk\n";
     if (!request_.choices.empty()) job.assignment += "follow " + request_.choices + "\n";
     if (request_.wants_event_log) ask_for_event_log(job);

@@ -3,6 +3,7 @@
 
 """A report finds the learner's line: of undefined behaviour, after the verdict (decision 0065), and of a throw."""
 
+import json
 import re
 import sqlite3
 
@@ -46,6 +47,14 @@ def test_run_searches_no_further_after_an_assertion(course, grade, rechecks):
     slip(course, "1a", "box.hpp", MAKE, r'PATINA_ASSERT(false, "planted"); \g<0>')
     done = grade("run", "1a.01", course=course, status=1)
     assert "planted" in done.stdout and "Looking for" not in done.stderr
+
+
+def test_a_stub_ends_its_test_although_the_code_tries_again_for_ever(course, grade):
+    retry = r'for (;;) try { not_implemented("1a", "the rest"); } catch (...) { puts("caught"); } \g<0>'
+    slip(course, "1a", "box.hpp", MAKE, retry)
+    report = json.loads(grade("run", "1a.01", "--format", "json", course=course, status=1).stdout)
+    [test] = report["labs"][0]["tasks"][0]["tests"]
+    assert test["verdict"] == "NOT_IMPLEMENTED" and "caught" not in json.dumps(test)
 
 
 def test_watch_shows_the_verdict_first_and_then_the_line(course, rechecks):

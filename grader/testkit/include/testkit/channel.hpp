@@ -45,6 +45,7 @@ const std::string& choices();  // Assignment::choices
 std::uint64_t asked_seeds();
 bool wants_trace();
 bool wants_autopsy();
+bool ends_at_stub();  // nothing that follows a stub can change the verdict
 std::uint64_t run_limit_s();  // of an autopsy: a run that needs more CPU time never ends
 bool wants_shrinking();
 
