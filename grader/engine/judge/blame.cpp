@@ -4,10 +4,10 @@
 #include <grader/course/catalogue.hpp>
 #include <grader/course/starters/added_files.hpp>
 #include <grader/course/starters/starter_files.hpp>
-#include <grader/course/syntax/pattern.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/judge/blame.hpp>
 #include <grader/engine/judge/build_cause.hpp>
+#include <grader/engine/judge/error_advice.hpp>
 #include <grader/engine/judge/gate.hpp>
 #include <grader/engine/judge/unclosed.hpp>
 #include <grader/report/diagnostics/compiler_error.hpp>
@@ -123,24 +123,6 @@ bool refuse_added_file(const Course& course, const Lab& lab, LabResult& result) 
   return false;
 }
 
-// The compiler speaks of conversions and members here, and never of the word that is missing.
-std::string coroutine_advice(const Course& course, const CompilerError& error) {
-  if (!is_learners_file(error.file) || !has_content(course.root / error.file)) return "";
-  if (has(error.sentence, "promise type") || has(error.sentence, "promise_type"))
-    return say("cause.no-coroutine");
-  const std::size_t task = error.sentence.find("Task<");
-  if (task == std::string::npos) return "";
-  const std::vector<std::string> lines = lines_of(read_text(course.root / error.file));
-  if (error.line == 0 || error.line > lines.size()) return "";
-  const bool is_target = has(error.sentence.substr(0, task), " to ");
-  static const Pattern plain_return(R"(\breturn\b)");
-  if (is_target)
-    return plain_return.all(lines[error.line - 1]).empty() ? "" : say("cause.co-return");
-  const bool is_used_as_value = has(error.sentence, "member named") ||
-                                has(error.sentence, "operand") || has(error.sentence, "conver");
-  return is_used_as_value && !has(lines[error.line - 1], "co_await") ? say("cause.co-await") : "";
-}
-
 }  // namespace
 
 void blame_build(const Course& course, Tree tree, Program& program) {
@@ -163,7 +145,7 @@ void blame_build(const Course& course, Tree tree, Program& program) {
     error.advice = say("engine.defined-twice");
   }
   if (has(error.sentence, "undefined reference to")) error.advice = say("engine.not-defined");
-  if (error.advice.empty()) error.advice = coroutine_advice(course, error);
+  if (error.advice.empty()) error.advice = advice_for(course, error);
   const std::string compiler_file = error.file;
   if (tree == Tree::labs && !program.tests.front()->is_own())
     trace_to_learner(course, task, program.built.output, error);

@@ -2,7 +2,9 @@
 // Copyright The Patina Authors
 
 #include <grader/course/catalogue.hpp>
+#include <grader/course/text.hpp>
 #include <grader/engine/judge/blame.hpp>
+#include <grader/engine/judge/error_advice.hpp>
 #include <grader/engine/run/records.hpp>
 #include <grader/engine/run/sim_records.hpp>
 #include <grader/tests/support/course_fixture.hpp>
@@ -41,6 +43,25 @@ RunResult run_of(Verdict verdict) {
 }
 
 }  // namespace
+
+TEST_CASE("Each compiler error that beginners meet gets its advice, but only in their own files") {
+  const CourseFixture fixture;
+  fixture.folder.write(box, "int x;\n");
+  const std::string errors = PATINA_ROOT "/grader/tests/judge/beginners_errors.txt";
+  for (const std::string& line : lines_of(read_text(errors))) {
+    if (line.starts_with("#")) continue;
+    const std::string kind = line.substr(0, line.find('\t'));
+    CompilerError error;
+    error.sentence = line.substr(kind.size() + 1);
+    error.file = box;
+    error.line = 1;
+    load_catalogue(PATINA_ROOT);
+    CAPTURE(line);
+    CHECK(advice_for(fixture.load(), error) == (kind == "none" ? "" : say("cause." + kind)));
+    error.file = "labs/01-ownership/tests/1a/box.cpp";
+    CHECK(advice_for(fixture.load(), error).empty());
+  }
+}
 
 TEST_CASE("An error in a test is the learner's if a bracket of theirs stays open") {
   const CourseFixture fixture;
