@@ -69,9 +69,11 @@ def test_an_old_clone_or_its_handout_gets_the_book_and_keeps_its_edits(old, old_
 
 
 @pytest.mark.parametrize("page", ["docs/grader.md", "docs/courses.md"])
-def test_a_split_manual_keeps_the_headings_of_every_release(git, page):
-    def headings(text):
-        return set(re.findall(r"(?m)^##+ (.*)", text))
+def test_a_split_manual_keeps_the_anchors_of_every_release(git, page):
+    def anchors(text):
+        headings = re.findall(r"(?m)^##+ (.*)", text)
+        return {*re.findall(r'<a id="(.*?)">', text),
+                *(re.sub(r"[^\w -]", "", heading.lower()).replace(" ", "-") for heading in headings)}
 
     for version in RELEASES:
-        assert headings(git(ROOT, "show", f"{commit_of(version)}:{page}")) <= headings((ROOT / page).read_text())
+        assert anchors(git(ROOT, "show", f"{commit_of(version)}:{page}")) <= anchors((ROOT / page).read_text())

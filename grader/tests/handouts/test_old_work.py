@@ -167,7 +167,7 @@ def test_an_old_clone_by_the_commands_of_the_guide(clone, run):
     begun = re.sub(r"//.*\nPATINA_TODO.*\n", "", clone.starters[SEND])
     clone.work[SEND] = re.sub(r"(?m)^((?:concept|#define) .*)true", r"\1mine", begun)
     (clone.folder / SEND).write_text(clone.work[SEND])
-    commands = re.sub(r"(?m)^\./grade", '"$0"', commands_of("docs/student.md", "older clone"))
+    commands = re.sub(r"(?m)^\./grade", '"$0"', commands_of("CHANGELOG.md", "older clone"))
     clone.check(run("sh", "-ec", commands, ROOT / "build/grader/grader", cwd=clone.folder, merged=True).stdout)
     assert code_of(clone.read(SEND)) == code_of(clone.work[SEND])
 
