@@ -19,7 +19,7 @@ namespace grader {
 namespace fs = std::filesystem;
 namespace {
 
-constexpr std::chrono::seconds time_to_mend{10};
+constexpr std::chrono::seconds time_to_fix{10};
 
 struct MadeMistake {
   fs::path patch;
@@ -83,14 +83,14 @@ std::size_t place_on(const std::string& screen, const MadeMistake& mistake) {
   return place;
 }
 
-std::optional<double> time_mending(WatchedTerminal& terminal, const MistakenFiles& files,
-                                   const MadeMistake& one, const MadeMistake& other) {
+std::optional<double> time_fix(WatchedTerminal& terminal, const MistakenFiles& files,
+                               const MadeMistake& one, const MadeMistake& other) {
   std::optional<std::string> screen = terminal.next_screen();
   while (screen && terminal.is_preview(*screen)) screen = terminal.next_screen();
   if (!screen || place_on(*screen, one) == place_on(*screen, other)) return std::nullopt;
   const MadeMistake& left = place_on(*screen, one) < place_on(*screen, other) ? other : one;
   if (!files.prepare({&left})) return std::nullopt;
-  std::this_thread::sleep_for(time_to_mend);
+  std::this_thread::sleep_for(time_to_fix);
   const auto start = std::chrono::steady_clock::now();
   files.save();
   for (screen = terminal.next_screen(); screen; screen = terminal.next_screen()) {
@@ -114,7 +114,7 @@ std::optional<double> time_next_failure(const Course& course, const Task& task,
         continue;
       files.save();
       WatchedTerminal terminal(grader, copy.root(), task.id);
-      return time_mending(terminal, files, *one, *other);
+      return time_fix(terminal, files, *one, *other);
     }
   return std::nullopt;
 }

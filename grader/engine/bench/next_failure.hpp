@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// How long `watch` takes from a save that mends the test on screen to the next failure.
+// How long `watch` takes from a save that fixes the test on screen to the next failure.
 //
 // Interface: time_next_failure(course, task, copy, grader). The learner has made two mistakes: the
 // task's first two mutants that fail different public tests, as the kill matrix says. Ten seconds

@@ -198,6 +198,17 @@ TEST_CASE("The waits meet their goals if every task meets one bound, and half of
   CHECK_FALSE(result_of({{3, 8}, {3, 9}, {3, 9}}).is_all_met());
 }
 
+TEST_CASE("The next failure has a goal for the median, and one of two previews for each task") {
+  WaitsResult result = result_of({{1, 1}, {1, 1}, {1, 1}});
+  result.tasks[0].watch = {"1a.01", "", 1, 0.1, "", 1.5};
+  result.tasks[1].watch = {"1b.01", "", 1, 0.1, "", 2.5};
+  result.tasks[2].watch = {"1c.01", "", 4, 0.1, "", 7};
+  CHECK_THAT(waits_text(result),
+             Contains("2.5 s   goal 4 s: met") && Contains("2.5 s   goal 2 s: MISSED"));
+  result.tasks[1].watch = {"1b.01", "", 1, 0.1, "", std::nullopt};
+  CHECK_THAT(waits_text(result), Contains("goal 4 s: not judged"));
+}
+
 TEST_CASE("The table of waits shows the slowest test, a missed goal and a busy machine") {
   WaitsResult result = result_of({{9, 7}});
   CHECK_THAT(waits_text(result),
