@@ -104,7 +104,7 @@ target_link_libraries(testkit_isolation PUBLIC testkit_sim)
 # The unit `solo` calls make_node, and `cluster` calls make_replica. A program without a subject links the others.
 file(GLOB sources CONFIGURE_DEPENDS "${PATINA_TESTKIT}/raft/*.cpp")
 patina_take_unit(solo "digests|drive|ensemble|node_[a-z]*|noted_node|promises|run_[a-z]*|script|small_scope|solo|spoken")
-patina_take_unit(values "disk_change|noted_kv|payload|print|store_model|trial_disk")
+patina_take_unit(values "disk_change|file_records|noted_kv|payload|print|store_model|trial_disk")
 patina_take_unit(cluster "campaign|changes|clients|cluster[a-z_]*|kv_clients|lease_hunt")
 patina_take_unit(referee "[^/]*")
 patina_testkit_part(testkit_03_nodes ${solo} ${values})

@@ -5,10 +5,12 @@
 #include <grader/engine/build/addr2line.hpp>
 #include <grader/engine/os/os.hpp>
 #include <grader/engine/run/callers.hpp>
+#include <grader/engine/run/object_names.hpp>
 #include <grader/report/diagnostics/stack_frames.hpp>
 #include <grader/report/diagnostics/stacks.hpp>
 #include <grader/report/told.hpp>
 
+#include <algorithm>
 #include <iterator>
 #include <map>
 #include <set>
@@ -90,15 +92,44 @@ std::vector<std::vector<StackFrame>> samples_of(const Story& story, const Frames
 }
 
 // Moves the end of a step's words, too: "thread 1: lock mutex 1  solutions/..:8".
-void move_event(ThreadEvent& event, const OwnPlace& own, std::vector<Step>& steps) {
+void move_event(ThreadEvent& event, const OwnPlace& own, Story& story) {
+  Failure* const failure = story.explored ? &story.explored->failure : nullptr;
+  if (failure != nullptr && failure->file == event.file && failure->line == event.line) {
+    failure->file = own.file;
+    failure->line = own.line;
+  }
   const std::string before = event.file + ":" + std::to_string(event.line);
   event.file = own.file;
   event.line = own.line;
-  for (Step& step : steps) {
+  for (Step& step : story.steps) {
     if (step.number != event.step || !step.text.ends_with(before)) continue;
     step.text.resize(step.text.size() - before.size());
     step.text += own.file + ":" + std::to_string(own.line);
     step.line = own.line;
+  }
+}
+
+bool is_task_file(const std::string& file, const std::vector<std::string>& task_files) {
+  const auto is_it = [&](const std::string& own) { return file.ends_with("/" + own); };
+  return std::ranges::any_of(task_files, is_it);
+}
+
+bool is_in_earlier_task(const ThreadEvent& event, const std::vector<std::string>& task_files) {
+  return has(event.file, "/src/") && !is_task_file(event.file, task_files);
+}
+
+// A lock of an earlier task is told by what this task calls it, and at the line of that call.
+void name_locks(Story& story, const Frames& frames, const fs::path& root,
+                const std::vector<std::string>& task_files) {
+  std::map<std::string, bool> is_lock;  // by object; its first event decides
+  for (ThreadEvent& event : story.threads) {
+    if (event.object.empty() || !is_in_earlier_task(event, task_files)) continue;
+    const auto frame = own_frame(tidy_stacks(stack_of(event.callers, frames), root), task_files);
+    const auto place = frame ? own_place(" " + frame->place + "\n") : std::nullopt;
+    if (!place || !is_task_file(place->file, task_files)) continue;
+    if (!is_lock.contains(event.object))
+      is_lock[event.object] = name_lock(story, event.object, *place, root);
+    if (is_lock[event.object]) move_event(event, *place, story);
   }
 }
 
@@ -117,7 +148,8 @@ void name_callers(Story& story, const fs::path& program, const fs::path& root,
   for (const std::string& callers : story.stacks) add(callers);
   for (const std::string& callers : story.samples) add(callers);
   for (std::size_t i = 0; i < story.threads.size(); ++i)
-    if (is_given(i)) add(story.threads[i].callers);
+    if (is_given(i) || is_in_earlier_task(story.threads[i], task_files))
+      add(story.threads[i].callers);
   const Frames frames = frames_at(addresses, program, sandbox);
   story.stack = busiest_stack(samples_of(story, frames, root), task_files);
   const bool is_told = !story.stack.empty() && story.stacks.size() == 1;
@@ -125,17 +157,12 @@ void name_callers(Story& story, const fs::path& program, const fs::path& root,
     if (story.stacks.size() > 1) story.stack += "Thread " + std::to_string(i + 1) + ":\n";
     story.stack += tidy_stacks(stack_of(story.stacks[i], frames), root);
   }
+  name_locks(story, frames, root, task_files);
   for (std::size_t i = 0; i < story.threads.size(); ++i) {
     ThreadEvent& event = story.threads[i];
     if (!is_given(i)) continue;
     const auto own = own_place(tidy_stacks(stack_of(event.callers, frames), root));
-    if (!own || !is_learners_file(own->file)) continue;
-    Failure* const failure = story.explored ? &story.explored->failure : nullptr;
-    if (failure != nullptr && failure->file == event.file && failure->line == event.line) {
-      failure->file = own->file;
-      failure->line = own->line;
-    }
-    move_event(event, *own, story.steps);
+    if (own && is_learners_file(own->file)) move_event(event, *own, story);
   }
 }
 

@@ -7,6 +7,7 @@
 
 #include <map>
 #include <set>
+#include <utility>
 
 namespace grader {
 namespace {
@@ -44,43 +45,60 @@ class Lines {
   std::map<std::string, std::vector<std::string>> files_;
 };
 
-void name_in_words(const std::string& object, const std::string& name, std::string& words) {
-  const std::size_t at = words.find(" " + object);
-  if (at == std::string::npos) return;
-  words.insert(at + 1 + object.size(), " (" + name + ")");
+// It replaces the name that the object has had. "atomic 1" is no part of "atomic 12".
+void name_in_words(const std::string& object, const std::string& before, const std::string& name,
+                   std::string& words) {
+  const std::string named = " " + object + (before.empty() ? "" : " (" + before + ")");
+  for (std::size_t at = 0; (at = words.find(named, at)) != std::string::npos; ++at) {
+    const std::size_t end = at + named.size();
+    if (end < words.size() && words[end] >= '0' && words[end] <= '9') continue;
+    words.replace(at, named.size(), " " + object + " (" + name + ")");
+    return;
+  }
 }
 
-}  // namespace
+void give_name(Story& story, const std::string& object, const std::string& name) {
+  if (name.empty()) return;
+  const std::string before = std::exchange(story.object_names[object], name);
+  std::set<int> numbers;
+  for (ThreadEvent& event : story.threads) {
+    if (event.object != object) continue;
+    numbers.insert(event.step);
+    name_in_words(object, before, name, event.words);
+  }
+  for (Step& step : story.steps)
+    if (numbers.contains(step.number)) name_in_words(object, before, name, step.text);
+}
 
-std::string object_name_in(const std::string& line, const std::string& operation) {
-  const std::string calls = calls_of(operation);
-  if (calls.empty()) return "";
+std::string name_before(const std::string& calls, const std::string& line) {
   const Pattern call(R"(([A-Za-z_]\w*)(?:\.|->)(?:)" + calls + R"()\()");
   std::set<std::string> names;
   for (const Pattern::Found& found : call.all(line)) names.insert(found[1]);
   return names.size() == 1 ? *names.begin() : "";
 }
 
+}  // namespace
+
+std::string object_name_in(const std::string& line, const std::string& operation) {
+  const std::string calls = calls_of(operation);
+  return calls.empty() ? "" : name_before(calls, line);
+}
+
 void name_objects(Story& story, const fs::path& root) {
   Lines lines(root);
-  std::map<std::string, std::string> names;
-  for (const ThreadEvent& event : story.threads) {
-    if (event.object.empty() || names.contains(event.object)) continue;
-    const std::string name = object_name_in(lines.at(event.file, event.line), event.name);
-    if (!name.empty()) names[event.object] = name;
+  for (std::size_t i = 0; i < story.threads.size(); ++i) {
+    const ThreadEvent event = story.threads[i];
+    if (event.object.empty() || story.object_names.contains(event.object)) continue;
+    give_name(story, event.object, object_name_in(lines.at(event.file, event.line), event.name));
   }
-  std::map<int, const ThreadEvent*> by_step;
-  for (ThreadEvent& event : story.threads) {
-    by_step[event.step] = &event;
-    if (const auto found = names.find(event.object); found != names.end())
-      name_in_words(event.object, found->second, event.words);
-  }
-  for (Step& step : story.steps) {
-    const auto event = by_step.find(step.number);
-    if (event == by_step.end()) continue;
-    if (const auto found = names.find(event->second->object); found != names.end())
-      name_in_words(found->first, found->second, step.text);
-  }
+}
+
+bool name_lock(Story& story, const std::string& object, const OwnPlace& place,
+               const fs::path& root) {
+  const std::string line = Lines(root).at(place.file, place.line);
+  const std::string name = name_before(R"((?:try_)?lock|wait\w*|notify_\w+)", line);
+  give_name(story, object, name);
+  return !name.empty();
 }
 
 }  // namespace grader

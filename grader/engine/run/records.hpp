@@ -54,6 +54,7 @@ struct Story {
   std::vector<Step> steps;
   std::vector<LifeEvent> life;
   std::vector<ThreadEvent> threads;
+  std::map<std::string, std::string> object_names;  // in the code, of the objects of `threads`
   std::vector<Moment> moments;
   int told_call = 0;                         // which simulation of the test they are of
   std::map<std::string, std::string> drawn;  // of a simulated run, green or red

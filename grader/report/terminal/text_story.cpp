@@ -12,6 +12,7 @@
 
 #include <algorithm>
 #include <set>
+#include <span>
 
 namespace grader {
 namespace {
@@ -20,6 +21,7 @@ constexpr std::size_t lines_max = 24;  // of one block, unless --verbose
 constexpr std::size_t moments_max = 48;  // what a shrunk run comes to, with the test's own steps
 constexpr std::size_t opening_lines = 3;
 constexpr std::size_t object_columns_max = 24;
+constexpr std::size_t later_lines_max = 2;  // of what a test did after its first failure
 
 std::string lead(const Teller& teller, bool is_marked) {
   return is_marked ? "  " + teller.paint.bad(">>") + " " : "     ";
@@ -65,6 +67,15 @@ std::string block(const Teller& teller, std::size_t count, const std::set<std::s
   return text;
 }
 
+// A test goes on after a failed check. What it did from line `end` on is only counted.
+template <class LineOf>
+std::string block_up_to(const Teller& teller, std::size_t end, std::size_t count,
+                        const std::set<std::size_t>& wanted, LineOf line_of) {
+  if (teller.options.verbose || count - end <= later_lines_max)
+    return block(teller, count, wanted, line_of);
+  return block(teller, end, wanted, line_of) + "     " + say("report.left-out", count - end) + "\n";
+}
+
 // If the steps end in a long spin: its first two rounds and what led to them, which say more than
 // its last rounds. Nothing otherwise.
 std::set<std::size_t> start_of_spin(const std::vector<Step>& steps) {
@@ -82,7 +93,7 @@ std::set<std::size_t> start_of_spin(const std::vector<Step>& steps) {
 }
 
 // Events of the objects that the broken ones came from or went to.
-std::set<std::size_t> related(const std::vector<LifeEvent>& life) {
+std::set<std::size_t> related(std::span<const LifeEvent> life) {
   std::set<std::string> objects;
   for (std::size_t i = life.size(); i-- > 0;) {
     const bool concerns = !life[i].broken.empty() || objects.contains(life[i].object);
@@ -200,6 +211,8 @@ std::string steps_block(const Teller& teller, const TestResult& test) {
   if (!has_time && has_all_events(test)) most = steps.size();
   std::set<std::size_t> shown = wanted;
   if (wanted == std::set{steps.size() - 1}) shown.merge(start_of_spin(steps));
+  if (test.moments.empty() && test.threads.empty() && wanted.size() == 1)
+    return heading + block_up_to(teller, *wanted.begin() + 1, steps.size(), shown, line_of);
   return heading + block(teller, steps.size(), shown, line_of, most) + events_left_out(test) +
          folded;
 }
@@ -215,9 +228,14 @@ std::string life_block(const Teller& teller, const TestResult& test) {
   }
   object_width = std::min(object_width, object_columns_max);
   const std::string heading = "\n  " + teller.paint.strong(say("report.life")) + "\n";
-  return heading + block(teller, life.size(), related(life), [&](std::size_t i) {
-           return life_line(teller, life[i], step_width, object_width);
-         });
+  const auto line_of = [&](std::size_t i) {
+    return life_line(teller, life[i], step_width, object_width);
+  };
+  const int failing = test.failure && test.threads.empty() ? test.failure->failing_step : 0;
+  const auto later = std::ranges::find_if(life, [&](const auto& it) { return it.step > failing; });
+  const std::span before(life.begin(), failing == 0 ? life.end() : later);
+  if (before.empty()) return "";
+  return heading + block_up_to(teller, before.size(), life.size(), related(before), line_of);
 }
 
 }  // namespace grader

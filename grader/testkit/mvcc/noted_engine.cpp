@@ -4,6 +4,7 @@
 #include <testkit/mvcc/noted_engine.hpp>
 
 #include <patina/storage/memory_engine.hpp>
+#include <testkit/mvcc/noted_view.hpp>
 #include <testkit/mvcc/row_words.hpp>
 #include <testkit/notes.hpp>
 
@@ -17,6 +18,13 @@ struct NotedEngine::Contents {
   patina::storage::MemoryEngine engine;
   // The rows that the last write touched, as they were before. Only the test's thread uses it.
   std::optional<std::vector<patina::storage::Change>> before;
+  std::optional<mvcc::Lookup> lookup;  // the last one since that write
+
+  std::string key_of_interest() const {
+    if (lookup && lookup->key) return *lookup->key;
+    if (lookup && lookup->found) return lookup->found->first;
+    return before && !before->empty() ? before->front().key : "";
+  }
 };
 
 NotedEngine::NotedEngine() : contents_(std::make_shared<Contents>()) {}
@@ -24,13 +32,14 @@ NotedEngine::~NotedEngine() = default;
 
 std::unique_ptr<patina::storage::View> NotedEngine::view() const {
   show();
-  return peek();
+  return mvcc::with_noted_lookups(peek(), {contents_, &contents_->lookup});
 }
 
 NotedEngine::Written NotedEngine::write(const patina::storage::Batch& batch) {
   if (keeps_notes()) {
     // A view that is still open during the write would make the engine copy its rows.
     const auto old = peek();
+    contents_->lookup.reset();
     auto& before = contents_->before.emplace();
     for (const patina::storage::Change& change : batch.changes())
       before.push_back({change.family, change.key, old->get(change.family, change.key)});
@@ -45,14 +54,20 @@ std::unique_ptr<patina::storage::View> NotedEngine::peek() const {
 }
 
 NotedEngine::Written NotedEngine::set_up(const patina::storage::Batch& batch) {
-  if (keeps_notes()) contents_->before.reset();
+  if (keeps_notes()) {
+    contents_->before.reset();
+    contents_->lookup.reset();
+  }
   return contents_->engine.write(batch);
 }
 
 void NotedEngine::show() const {
   if (!keeps_notes()) return;
   note_state("rows", [contents = contents_] {
-    return mvcc::rows_text(*contents->engine.view(), contents->before);
+    std::string rows =
+        mvcc::rows_text(*contents->engine.view(), contents->before, contents->key_of_interest());
+    if (!contents->lookup) return rows;
+    return "The last lookup, in the " + mvcc::lookup_text(*contents->lookup) + "\n" + rows;
   });
 }
 

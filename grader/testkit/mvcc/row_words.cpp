@@ -10,6 +10,7 @@
 #include <testkit/mvcc/words.hpp>
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 #include <utility>
 
@@ -18,15 +19,17 @@ namespace {
 
 constexpr std::size_t listed_rows_max = 12;
 constexpr std::size_t listed_changes_max = 3;
-constexpr std::size_t scanned_rows_max = 100;  // of each family
 
 using RowPlace = std::pair<std::string, patina::storage::Family>;  // sorts as a Table's text
 
+std::string family_words(patina::storage::Family family) {
+  return std::string(family == patina::storage::Family::data ? "data" : name_of(family));
+}
+
 // As the call that makes it.
-std::string place_words(const RowPlace& place) {
+std::string encoded_key_words(const RowPlace& place) {
   const auto& [key, family] = place;
-  const bool is_data = family == patina::storage::Family::data;
-  NoteText text{std::string(is_data ? "data" : name_of(family)) + " row under "};
+  NoteText text;
   const auto version = patina::mvcc::decode_version(key);
   const auto plain = patina::mvcc::decode_key(key);
   if (plain && (!version || family == patina::storage::Family::lock))
@@ -35,6 +38,10 @@ std::string place_words(const RowPlace& place) {
     return text.add("encode_version(", version->key, ", ", row_time(version->at).c_str(), ")")
         .words;
   return text.add("the bytes ", key).words;
+}
+
+std::string place_words(const RowPlace& place) {
+  return family_words(place.second) + " row under " + encoded_key_words(place);
 }
 
 std::string row_words(const RowPlace& place, const std::string& value) {
@@ -76,26 +83,51 @@ std::map<RowPlace, std::string> marked_rows(const patina::storage::View& view,
   return lines;
 }
 
+// Of each family, one row more than can be listed on either side of the key.
+std::map<RowPlace, std::string> rows_around(const patina::storage::View& view,
+                                            const std::string& key) {
+  std::map<RowPlace, std::string> rows;
+  for (const patina::storage::Family family : patina::storage::families) {
+    const auto cursor = view.cursor(family);
+    cursor->seek(key);
+    for (std::size_t i = 0; cursor->is_valid() && i <= listed_rows_max; ++i, cursor->next())
+      rows.emplace(RowPlace(cursor->key(), family), cursor->value());
+    cursor->seek_before(key);
+    for (std::size_t i = 0; cursor->is_valid() && i <= listed_rows_max; ++i, cursor->previous())
+      rows.emplace(RowPlace(cursor->key(), family), cursor->value());
+  }
+  return rows;
+}
+
+// Adds the lines of the rows that there is room for, the nearest to the key first. The others get
+// an empty line.
+void add_nearest_rows(const std::map<RowPlace, std::string>& rows, const std::string& key,
+                      std::map<RowPlace, std::string>& lines) {
+  const auto add = [&](const auto& row) {
+    const auto& [place, value] = row;
+    if (lines.contains(place)) return;
+    lines.emplace(place, lines.size() < listed_rows_max ? "\n  " + row_words(place, value) : "");
+  };
+  auto after = std::ranges::find_if(rows, [&](const auto& row) { return row.first.first >= key; });
+  auto before = std::make_reverse_iterator(after);
+  while (after != rows.end() || before != rows.rend()) {
+    if (after != rows.end()) add(*after++);
+    if (before != rows.rend()) add(*before++);
+  }
+}
+
 }  // namespace
 
 std::string rows_text(const patina::storage::View& view,
-                      const std::optional<std::vector<patina::storage::Change>>& before) {
+                      const std::optional<std::vector<patina::storage::Change>>& before,
+                      const std::string& around) {
   std::map<RowPlace, std::string> lines;
   if (before) lines = marked_rows(view, *before);
   std::string text = "The rows";
   if (before)
     text += lines.empty() ? ", which the last write did not change"
                           : "; the last write added those with +, and removed those with -";
-  std::map<RowPlace, std::string> values;
-  for (const patina::storage::Family family : patina::storage::families) {
-    const auto cursor = view.cursor(family);
-    cursor->seek("");
-    for (std::size_t i = 0; cursor->is_valid() && i < scanned_rows_max; ++i, cursor->next())
-      values.emplace(RowPlace(cursor->key(), family), cursor->value());
-  }
-  for (const auto& [place, value] : values)
-    if (!lines.contains(place))
-      lines.emplace(place, lines.size() < listed_rows_max ? "\n  " + row_words(place, value) : "");
+  add_nearest_rows(rows_around(view, around), around, lines);
   text += lines.empty() ? ": none" : ":";
   bool is_cut = false;
   for (const auto& [place, line] : lines) {
@@ -117,6 +149,14 @@ std::string batch_text(const patina::storage::Batch& batch) {
   if (changes.size() <= listed_changes_max) return text;
   return text + "\n         and " + std::to_string(changes.size() - listed_changes_max) +
          " more changes";
+}
+
+std::string lookup_text(const Lookup& lookup) {
+  const std::string argument = lookup.key ? encoded_key_words({*lookup.key, lookup.family}) : "";
+  const std::string call = family_words(lookup.family) + " rows: " + lookup.call;
+  if (!lookup.found) return call + "(" + argument + ") finds nothing";
+  const auto& [key, value] = *lookup.found;
+  return call + "(" + argument + ") finds " + row_words({key, lookup.family}, value);
 }
 
 }  // namespace testkit::mvcc

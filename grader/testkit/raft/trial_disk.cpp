@@ -6,6 +6,7 @@
 #include <testkit/notes.hpp>
 
 #include "disk_change.hpp"
+#include "file_records.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -231,6 +232,8 @@ void TrialDisk::note_files() const {
       text += "\n  " + name + ": " + std::to_string(inode->live.size()) + " bytes";
       if (!inode->unsynced.empty())
         text += ", changes that are not synced: " + std::to_string(inode->unsynced.size());
+      if (const std::string records = records_text(inode->live); !records.empty())
+        text += ": " + records;
     }
     return text;
   });

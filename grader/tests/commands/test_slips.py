@@ -114,6 +114,22 @@ def test_a_crash_says_what_became_of_each_write(course, report):
     assert re.search(r"(?s)\.log, unsynced write of \d+ bytes at byte \d+: (torn|lost).*stopped at", report("3c.24"))
 
 
+def test_a_file_says_which_entries_it_holds(course, report):
+    slip(course, "3c", "segment_store.hpp", r"if \(end_ > 0\) PATINA_TRY\(file_.sync\(\)\);",
+         "if (end_ > 0) PATINA_TRY(sync());")
+    assert re.search(r"\.log: \d+ bytes.*: term \d+ vote \d+, .*entry \d+:\d+", report("3c.24"))
+
+
+def test_a_lookup_says_what_it_found(course, report):
+    slip(course, "4b", "read.hpp", r"const std::string prefix =", "const std::string_view prefix =")
+    assert re.search(r"write rows: seek\(encode_version\(.*\)\) finds ", report("4b"))
+
+
+def test_a_condition_variable_goes_by_its_name(course, report):
+    slip(course, "2c", "channel_locked.hpp", r"if \(message\) room_", "if (message) arrived_")
+    assert re.search(r"(?s)\(room_\).*channel_locked.hpp:\d+", report("2c"))
+
+
 def test_a_key_that_is_not_encoded(course, report):
     slip(course, "4c", "prewrite.hpp", r"encode_key\(mutation->key\)", "mutation->key")
     assert '"a" where the result of encode_key belongs' in report("4c.01")

@@ -4,6 +4,7 @@
 // What the schedule explorer tells: from its records to a story, a verdict, a capsule, a drawing.
 #include <grader/course/catalogue.hpp>
 #include <grader/engine/judge/judge.hpp>
+#include <grader/engine/run/object_names.hpp>
 #include <grader/report/capsules/capsule.hpp>
 #include <grader/report/drawings/drawing.hpp>
 #include <grader/report/drawings/show.hpp>
@@ -162,6 +163,19 @@ TEST_CASE("explored: an object is called what its code calls it, where a line sa
   CHECK(story.threads[2].file == "a.hpp");
   CHECK(story.threads[2].words.starts_with("load atomic 1 (ready_) = 1 (acquire)"));
   CHECK(story.steps[2].text.find("atomic 1 (ready_)") != std::string::npos);
+}
+
+TEST_CASE("explored: a part of a lock is called what the task's code calls the lock") {
+  const TempFolder folder;
+  folder.write("a.hpp", "\n\n\n\n  word_.store(1);\n  room_.wait_while(guard, is_full);\n  ++n;\n");
+  std::string lines = records;
+  lines.replace(lines.find("/c/a.hpp"), 2, "../..");
+  Story story = parse_records(lines, "2a.01", folder.path());
+  CHECK_FALSE(name_lock(story, "atomic 1", {"a.hpp", 7}, folder.path()));
+  CHECK(story.threads[1].words == "store atomic 1 (word_) = 1 (release)");
+  CHECK(name_lock(story, "atomic 1", {"a.hpp", 6}, folder.path()));
+  CHECK(story.threads[1].words == "store atomic 1 (room_) = 1 (release)");
+  CHECK(story.steps[3].text.starts_with("thread 1: load atomic 1 (room_) = 1"));
 }
 
 TEST_CASE("explored: of several explorations the first that failed is told, and no other") {

@@ -52,7 +52,8 @@ Ready write_all(State& state) {
   REQUIRE(has_work(state));
   Ready ready = take_ready(state);
   on_persisted(state, ready.number);
-  CHECK_FALSE(has_work(state));
+  const bool has_work_after_its_ready_was_taken = has_work(state);
+  CHECK_FALSE(has_work_after_its_ready_was_taken);
   return ready;
 }
 

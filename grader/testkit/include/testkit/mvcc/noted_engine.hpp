@@ -2,7 +2,7 @@
 // Copyright The Patina Authors
 
 // NotedEngine: a MemoryEngine whose rows a report shows, with the changes of the last write
-// marked, and its earlier writes (testkit/notes.hpp).
+// marked, and its earlier writes and lookups (testkit/notes.hpp).
 //
 // Interface:
 //   view(), write(batch)    as of any Engine; a report is then about this one

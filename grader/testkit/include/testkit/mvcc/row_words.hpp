@@ -7,7 +7,9 @@
 // Interface:
 //   rows_text(view, before)   `before` has the old values of the rows that the last write touched;
 //                             + and - mark what differs, and these rows are the last to be left out
+//   rows_text(.., around)     of many rows, those near this encoded key
 //   batch_text(batch)         its first changes
+//   lookup_text(lookup)       the call, and the row that it found
 // It decodes with the code under judgement (4a), so only a note's `describe` calls it.
 // Thread rule: one thread.
 #pragma once
@@ -16,12 +18,23 @@
 
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 namespace testkit::mvcc {
 
+// A call of a view or of one of its cursors.
+struct Lookup {
+  const char* call;
+  patina::storage::Family family;
+  std::optional<std::string> key;                            // the argument, if the call has one
+  std::optional<std::pair<std::string, std::string>> found;  // a row's key and value
+};
+
 std::string rows_text(const patina::storage::View& view,
-                      const std::optional<std::vector<patina::storage::Change>>& before);
+                      const std::optional<std::vector<patina::storage::Change>>& before,
+                      const std::string& around = "");
 std::string batch_text(const patina::storage::Batch& batch);
+std::string lookup_text(const Lookup& lookup);
 
 }  // namespace testkit::mvcc

@@ -30,10 +30,12 @@ using patina::raft::State;
 inline void note_bare_state(const State& state) {
   note_state("the State", [term = state.current_term, vote = state.voted_for,
                            commit = state.commit_index, base = state.log.base().index,
-                           last = state.log.last_entry()] {
+                           last = state.log.last_entry(), handed = state.handed_index,
+                           unwritten = state.log.first_unwritten()] {
     NoteText text;
     text.add("the State: term ", term, ", vote ", vote, ", commit ", commit, "; its log is after ");
-    return text.add(base, ", up to index ", last.index, " of term ", last.term).words;
+    text.add(base, ", up to index ", last.index, " of term ", last.term);
+    return text.add("\n  handed_index ", handed, ", log.first_unwritten() ", unwritten).words;
   });
 }
 

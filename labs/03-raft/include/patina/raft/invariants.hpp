@@ -35,7 +35,8 @@ class Invariants {
   static void check_order(const State& state) {
     PATINA_ASSERT(state.log.base().index <= state.commit_index,
                   "a log is compacted only up to what is committed");
-    PATINA_ASSERT(state.applied_index <= state.handed_index, "applied was handed out before");
+    PATINA_ASSERT(state.applied_index <= state.handed_index,
+                  "applied_index <= handed_index: an installed snapshot moves handed_index too");
     PATINA_ASSERT(state.handed_index <= state.commit_index,
                   "only committed entries are handed out");
     PATINA_ASSERT(state.commit_index <= state.log.last(), "what is committed is in the log");
