@@ -61,10 +61,13 @@ class MistakenFiles {
     return true;
   }
 
-  void save() const {
-    for (const std::string& file : files_)
-      if (const std::string text = read_text(patched_ / file); text != read_text(learner_ / file))
-        write_text(learner_ / file, text);
+  // A changed file ends in the comment, so that no cache knows its text.
+  void save(const std::string& comment) const {
+    for (const std::string& file : files_) {
+      const std::string text = read_text(patched_ / file) + "// ";
+      if (!read_text(learner_ / file).starts_with(text))
+        write_text(learner_ / file, text + comment + "\n");
+    }
   }
 
  private:
@@ -91,8 +94,9 @@ std::optional<double> time_fix(WatchedTerminal& terminal, const MistakenFiles& f
   const MadeMistake& left = place_on(*screen, one) < place_on(*screen, other) ? other : one;
   if (!files.prepare({&left})) return std::nullopt;
   std::this_thread::sleep_for(time_to_fix);
+  terminal.skip_screens();
   const auto start = std::chrono::steady_clock::now();
-  files.save();
+  files.save("One mistake.");
   for (screen = terminal.next_screen(); screen; screen = terminal.next_screen()) {
     if (place_on(*screen, left) != std::string::npos)
       return std::chrono::duration<double>(std::chrono::steady_clock::now() - start).count();
@@ -109,10 +113,10 @@ std::optional<double> time_next_failure(const Course& course, const Task& task,
   const MistakenFiles files(course, task, copy.root());
   for (auto other = mistakes.begin(); other != mistakes.end(); ++other)
     for (auto one = mistakes.begin(); one != other; ++one) {
-      const auto is_shared = [&](const std::string& id) { return other->failing.contains(id); };
-      if (std::ranges::any_of(one->failing, is_shared) || !files.prepare({&*one, &*other}))
-        continue;
-      files.save();
+      const bool are_distinct = !other->failing.contains(*one->failing.begin()) &&
+                                !one->failing.contains(*other->failing.begin());
+      if (!are_distinct || !files.prepare({&*one, &*other})) continue;
+      files.save("Two mistakes.");
       WatchedTerminal terminal(grader, copy.root(), task.id);
       return time_fix(terminal, files, *one, *other);
     }

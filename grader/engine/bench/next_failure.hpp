@@ -4,8 +4,8 @@
 // How long `watch` takes from a save that fixes the test on screen to the next failure.
 //
 // Interface: time_next_failure(course, task, copy, grader). The learner has made two mistakes: the
-// task's first two mutants that fail different public tests, as the kill matrix says. Ten seconds
-// after the whole task is judged, a save removes the one on screen.
+// task's first two mutants that each pass the other's first failing test, as the kill matrix says.
+// Ten seconds after the whole task is judged, a save removes the one on screen.
 //
 // Invariant: the task's files stay broken, so the caller writes them again.
 // Thread rule: as measure_waits().

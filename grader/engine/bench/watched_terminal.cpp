@@ -32,6 +32,12 @@ std::optional<std::string> WatchedTerminal::next_screen() {
   return screen;
 }
 
+void WatchedTerminal::skip_screens() {
+  unread_.clear();
+  std::optional<std::string> piece = terminal_.read(0);
+  while (piece && !piece->empty()) piece = terminal_.read(0);
+}
+
 bool WatchedTerminal::is_preview(const std::string& screen) const {
   return has(screen, preview_mark_);
 }

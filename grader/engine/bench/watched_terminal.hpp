@@ -6,6 +6,7 @@
 // Interface:
 //   WatchedTerminal terminal(grader, copy, "1b")   starts `watch 1b`; the destructor ends it
 //   terminal.next_screen()                         waits for it; nothing if it never comes
+//   terminal.skip_screens()                        forgets those that are drawn by now
 //   terminal.is_preview(screen)                    is it of a preview, and not of the whole task?
 //
 // Thread rule: one thread.
@@ -25,6 +26,7 @@ class WatchedTerminal {
                   const std::string& what);
 
   std::optional<std::string> next_screen();
+  void skip_screens();
   bool is_preview(const std::string& screen) const;
 
  private:

@@ -9,6 +9,8 @@
 #include <patina/timer.hpp>
 #include <server/raftstore/snapshot_pages.hpp>
 
+#include <algorithm>
+
 namespace patina::cluster {
 
 namespace {
@@ -33,9 +35,25 @@ void SnapshotSender::send(GroupId group, NodeId to, raft::Message message) {
   const Replica* const source = replicas_.find(group);
   const Target target{group, to};
   if (source == nullptr || sending_.contains(target)) return;
+  if (!is_first_in_line(target)) return;
   if (streaming_.size() == streams_max || !streaming_.insert(to).second) return;
+  lines_[to].pop_front();
   sending_[target] = {source->applied().index, outrun_.contains(target)};
   context_.executor.spawn(transfer(target, std::move(message))).detach();
+}
+
+// A group keeps its place for as long as it asks again within an election timeout.
+bool SnapshotSender::is_first_in_line(Target target) {
+  const auto [group, to] = target;
+  const Time now = context_.driver.now();
+  const Time past = now - context_.config.tick * context_.config.election_ticks;
+  std::deque<Waiter>& line = lines_[to];
+  if (const auto own = std::ranges::find(line, group, &Waiter::group); own != line.end())
+    own->asked = now;
+  else
+    line.push_back({group, now});
+  while (line.front().asked < past) line.pop_front();
+  return line.front().group == group;
 }
 
 std::vector<SnapshotSender::Need> SnapshotSender::needs(GroupId group) const {

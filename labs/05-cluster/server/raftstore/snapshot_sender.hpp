@@ -14,6 +14,8 @@
 //
 // Invariants:
 //   - two transfers run at a time at most, one to each node, with one page in flight each;
+//   - groups take turns at a node. It refuses a region that has split off until it has the parent's
+//     snapshot, so the attempts of such regions must not crowd that one out;
 //   - no page of a view that has failed is sent;
 //   - a follower catches up under any load. If the log was compacted past one transfer, the next
 //     one holds it, and the region's writes back off if that takes too much memory.
@@ -23,6 +25,7 @@
 #include <server/raftstore/replica_set.hpp>
 
 #include <cstdint>
+#include <deque>
 #include <map>
 #include <set>
 #include <utility>
@@ -45,7 +48,12 @@ class SnapshotSender {
 
  private:
   using Target = std::pair<GroupId, NodeId>;
+  struct Waiter {
+    GroupId group;
+    Time asked;  // most recently
+  };
 
+  bool is_first_in_line(Target target);
   Task<void> transfer(Target target, raft::Message message);
   Task<bool> stream(Target target, raft::Message message);  // returns true iff all pages arrived
 
@@ -53,6 +61,7 @@ class SnapshotSender {
   ReplicaSet& replicas_;
   std::map<Target, Need> sending_;  // also during the backoff that follows
   std::set<NodeId> streaming_;
+  std::map<NodeId, std::deque<Waiter>> lines_;
   std::set<Target> outrun_;
   std::uint64_t last_transfer_ = 0;
 };

@@ -129,6 +129,32 @@ TEST_CASE("A snapshot whose install outlasts its RPC still takes effect") {
     });
 }
 
+TEST_CASE("A far node that has missed many splits gets the snapshot of their parent") {
+  const auto short_logs = [](NodeConfig& config) {
+    config.memory.log_bytes = 0;
+    config.flush_rows = 1;
+  };
+  sim::simulate([&](sim::Run& run) {
+    FaultyCluster cluster(run, 3, short_logs);
+    cluster.settle();
+    run.world().isolate(actor(node_three));
+    for (const char* key : {"j", "i", "h", "g", "f", "e", "d", "c", "b", "a"}) cluster.split(key);
+    cluster.run_for(2s);
+    run.world().heal();
+    for (const NodeId from : {node_one, node_two}) {
+      sim::NetworkOptions far = run.world().options_of(actor(from), actor(node_three));
+      far.delay_min = far.delay_max = 100ms;
+      run.world().set_link(actor(from), actor(node_three), far);
+    }
+    const auto has_all_regions = [&] {
+      return cluster.node(node_three)->status().groups.size() ==
+             cluster.node(node_one)->status().groups.size();
+    };
+    cluster.run_until("node 3 has a replica of every region", has_all_regions, 30s);
+    check_recovery(cluster);
+  });
+}
+
 TEST_CASE("A node whose flushes stall takes in a bounded backlog") {
   sim::simulate([](sim::Run& run) {
     FaultyCluster cluster(run);
