@@ -38,7 +38,7 @@ constexpr std::array error_kinds = {
     ErrorKind{"cause.strong",
               "Strong<.*'(long |unsigned )*(int|long)'|'(long |unsigned )*(int|long)'.*Strong<",
               "no matching|member"},
-    ErrorKind{"cause.semicolon", "^expected (',' or )?';'"},
+    ErrorKind{"cause.semicolon", "^expected (',' or )?';'|^expected initializer before"},
     ErrorKind{"cause.capture", "is not captured|cannot be implicitly captured"},
     ErrorKind{"cause.typename", "(need|missing) 'typename'"},
     ErrorKind{"cause.undeclared", "was not declared in this scope|undeclared identifier"},

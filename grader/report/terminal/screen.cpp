@@ -41,7 +41,9 @@ class ShownPart {
   std::string text() const {
     std::string all;
     if (shown_ == 1 && lines_.size() > 1) return all;  // a heading alone
-    for (std::size_t i = 0; i < shown_; ++i)
+    const bool ends_in_heading =
+        !keeps_end_ && shown_ > 1 && shown_ < lines_.size() && lines_[shown_ - 1].ends_with(':');
+    for (std::size_t i = 0; i < shown_ - (ends_in_heading ? 1 : 0); ++i)
       all += lines_[keeps_end_ && i > 0 ? lines_.size() - shown_ + i : i] + "\n";
     return all;
   }

@@ -84,15 +84,25 @@ std::string sibling_of(const Teller& teller, const TestResult& test) {
   return say("report.sibling-unknown", entry->sibling);
 }
 
+// A terminal would break a long line inside a word, and go on without the bar.
+std::string barred_line(const Teller& teller, const std::string& line, bool is_prose) {
+  const std::size_t room = teller.columns - 10;
+  if (!is_prose || display_width(line) <= room + 4) return "    | " + line + "\n";
+  std::string text;
+  for (const std::string& part : wrap(line, room))
+    text += (text.empty() ? "    | " : "    |     ") + part + "\n";
+  return text;
+}
+
 // A long text with a bar before each line, so that it can't be taken for ours.
 std::string quoted(const Teller& teller, const std::string& heading, const std::string& body,
-                   std::size_t head_lines, std::size_t tail_lines) {
+                   std::size_t head_lines, std::size_t tail_lines, bool is_prose = false) {
   if (body.find_first_not_of(" \n\t") == std::string::npos) return "";
   const Excerpt cut = head_and_tail(body, head_lines, tail_lines);
   std::string text = "\n  " + teller.paint.strong(heading) + "\n";
   const auto append = [&](const std::string& part) {
     for (const std::string& line : lines_of(part))
-      text += "    | " + shorten(line, line_columns_max) + "\n";
+      text += barred_line(teller, shorten(line, line_columns_max), is_prose);
   };
   append(cut.head);
   if (cut.left_out_lines > 0) text += "    | " + say("report.left-out", cut.left_out_lines) + "\n";
@@ -232,7 +242,8 @@ std::string headline(const Teller& teller, const TestResult& test) {
 
 std::string detail_block(const Teller& teller, const TestResult& test) {
   return quoted(teller, say(test.verdict == Verdict::build ? "report.compiler" : "report.detail"),
-                test.failure ? test.failure->detail : "", detail_head_lines, detail_tail_lines);
+                test.failure ? test.failure->detail : "", detail_head_lines, detail_tail_lines,
+                test.verdict == Verdict::wrong);
 }
 
 std::string failure_story(const Teller& teller, const TestResult& test) {

@@ -168,6 +168,16 @@ bool has_all_events(const TestResult& test) {
   return left_out != test.options.end() && left_out->second == "0";
 }
 
+// An explored execution runs to its end after a failed check.
+int failing_step_of(const TestResult& test) {
+  if (!test.failure) return 0;
+  const auto check = std::ranges::find_if(test.threads, [](const ThreadEvent& event) {
+    return event.is_broken && event.name == "check";
+  });
+  const bool is_by_check = test.verdict == Verdict::wrong && check != test.threads.end();
+  return is_by_check ? check->step : test.failure->failing_step;
+}
+
 // Removes them, and returns a line that says so.
 std::string fold_idle_steps(const TestResult& test, int failing, std::vector<Step>& steps) {
   const std::set<int> idle = idle_steps(test.moments, test.choices);
@@ -183,7 +193,7 @@ std::string steps_block(const Teller& teller, const TestResult& test) {
   const bool has_failed = test.failure.has_value();
   std::vector<Step> steps =
       has_failed && !test.failure->steps.empty() ? test.failure->steps : test.steps;
-  const int failing = has_failed ? test.failure->failing_step : 0;
+  const int failing = failing_step_of(test);
   const std::string folded = teller.options.verbose ? "" : fold_idle_steps(test, failing, steps);
   if (steps.empty()) return "";
   std::set<std::size_t> wanted;

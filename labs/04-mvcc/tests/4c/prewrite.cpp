@@ -66,9 +66,10 @@ TEST_CASE("4c.03 Another transaction's lock blocks a prewrite", "[4c.03]") {
   for (const std::string other : {"a lock put 10 y of b", "a lock put 30 y", "a lock erase 10"}) {
     Table table(other);
     step("the key has this row: " + other);
+    const Blocker holder{"a", *lock_on(*table.view(), "a")};
     const Prewrite::Answer answer = prewrite(table, request({"a"}));
     REQUIRE(answer.blockers.size() == 1);
-    CHECK(answer.blockers[0] == Blocker{"a", *lock_on(*table.view(), "a")});
+    CHECK(answer.blockers[0] == holder);
     CHECK_FALSE(answer.committed.has_value());
     CHECK(table.text() == other);
   }
