@@ -19,10 +19,11 @@
 //   lost             the command may have happened            pause: the same request again is safe
 //   failed           asking again won't help                  give_up
 //
-// A not_leader without a name also clears the leader of the route. An epoch_changed may name any
-// number of regions, and is news if one of them is; their routes name the node that was asked.
-// Routes of other regions stay as they are. If a not_leader comes so late that the map has a newer
-// route already, the client may ask by that route at once, or pause.
+// A not_leader with a name is news, even if it names the node that was asked. Without one it clears
+// the leader of the route, which map.report alone does not. An epoch_changed may name any number of
+// regions, and is news if one of them is; their routes name the node that was asked. Routes of
+// other regions stay as they are. If a not_leader comes so late that the map has a newer route (one
+// of a higher epoch) already, the client may ask by that route at once, or pause.
 //
 // So an old route costs one more question at most, and none to the map group.
 // Invariants: after a trouble without news there is a pause, so that no client asks in a tight
