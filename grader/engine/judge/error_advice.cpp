@@ -32,7 +32,7 @@ constexpr std::array error_kinds = {
     ErrorKind{"cause.unwrap",
               R"((convert |from |expression of type |are |expression \(|' in |^))"
               R"('(const |class )*(std::optional|patina::Result)<)",
-              R"( to .*'(const )?(std::optional|patina::Result)<)"},
+              R"(['})] to .*'(const )?(std::optional|patina::Result)<)"},
     ErrorKind{"cause.arrow", "to use '->'"},
     ErrorKind{"cause.dot", "has non-pointer type|is not a pointer"},
     ErrorKind{"cause.strong",

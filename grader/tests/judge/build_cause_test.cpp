@@ -137,7 +137,7 @@ Task<Reply> ask();
   CHECK(has(advice_on("Task<int> f() {\nco_return ask().size; }"), "co_await before"));
   CHECK(has(advice_on("Task<int> f() {\nReply r = ask();\nco_return 1; }"), "co_await before"));
   CHECK(has(advice_on("int f() {\nco_await ask();\nco_return 1; }"), "return a Task"));
-  CHECK(advice_on("Task<int> f() {\nco_return (co_await ask()).length; }").empty());
+  CHECK(has(advice_on("Task<int> f() {\nco_return (co_await ask()).length; }"), "spelling"));
 }
 
 TEST_CASE("Code beside a stub is the learner's unless the starter has it too") {
