@@ -139,6 +139,7 @@ TEST_CASE("A far node that has missed many splits gets the snapshot of their par
     cluster.settle();
     run.world().isolate(actor(node_three));
     for (const char* key : {"j", "i", "h", "g", "f", "e", "d", "c", "b", "a"}) cluster.split(key);
+    write_through(cluster, node_one);  // a flush compacts the logs
     cluster.run_for(2s);
     run.world().heal();
     for (const NodeId from : {node_one, node_two}) {
