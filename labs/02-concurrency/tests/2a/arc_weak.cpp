@@ -3,6 +3,7 @@
 
 // 2a: an ArcWeak in one thread, and what may go to another one.
 #include <testkit/catch.hpp>
+#include <testkit/reentrant.hpp>
 
 #include <patina/arc.hpp>
 #include <patina/base/forward.hpp>
@@ -46,19 +47,15 @@ TEST_CASE("2a.08 An ArcWeak upgrades while the value lives, but does not keep it
   CHECK_FALSE(ArcWeak<Tracked>().upgrade().has_value());
 }
 
-struct Curious {
-  Tracked self{"a"};
-  mutable ArcWeak<Curious> weak{};
-  bool* came_back;
-  explicit Curious(bool* flag) : came_back(flag) {}
-  ~Curious() { *came_back = weak.upgrade().has_value(); }
-};
-
 TEST_CASE("2a.09 While a value is being destroyed, an ArcWeak to it gives no owner", "[2a.09]") {
   bool came_back = true;
+  Callbacks callbacks;
+  ArcWeak<Reentrant> weak;
+  // "One more owner of the value, or nothing if it has no owner any more."
+  callbacks.on_drop = [&] { came_back = std::exchange(weak, {}).upgrade().has_value(); };
   {
-    const auto arc = Arc<Curious>::make(&came_back);
-    arc->weak = arc.downgrade();
+    const auto arc = Arc<Reentrant>::make("a", 0, callbacks);
+    weak = arc.downgrade();
     step(
         "drop the only owner: the value's destructor tries to upgrade its ArcWeak, and then drops "
         "it");
