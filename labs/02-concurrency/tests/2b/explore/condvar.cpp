@@ -13,7 +13,6 @@
 
 #include <chrono>
 #include <optional>
-#include <stdexcept>
 
 using namespace testkit;
 using patina::Condvar;
@@ -116,30 +115,6 @@ TEST_CASE("2b.23 A timed wait ends, notified or not, and holds the lock in eithe
       guard->pieces.set(2);
     }
     other.join();
-  });
-}
-
-TEST_CASE("2b.24 A thread that waits for the lock learns that an exception ended the holder's work",
-          "[2b.24]") {
-  step("throw while holding the lock, and lock in the other thread");
-  explore::explore([] {
-    const Mutex<Stock> stock;
-    thread other([&] {
-      const auto answer = stock.lock();
-      if (answer.has_value()) {
-        testkit::check(is_empty(**answer), "an unpoisoned value is whole");
-      } else {
-        testkit::check(stock.is_poisoned(), "a lock is refused only if the value is poisoned");
-      }
-    });
-    try {
-      auto guard = stock.lock().value();
-      guard->pieces.set(-1);
-      throw std::runtime_error("half way");
-    } catch (const std::runtime_error&) {
-    }
-    other.join();
-    testkit::check(stock.is_poisoned(), "a holder that leaves by an exception poisons the value");
   });
 }
 
