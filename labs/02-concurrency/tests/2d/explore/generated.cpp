@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 2d under the explorer: random sequences of jobs, on pools of several sizes.
+// 2d under the explorer: random trees of jobs, joins and scopes, on pools of several sizes.
 #include <testkit/catch.hpp>
-#include <testkit/explore.hpp>
-#include <testkit/sequences.hpp>
+#include <testkit/drawn_programs.hpp>
 
 #include <patina/pool.hpp>
+#include <patina/rt/cell.hpp>
 #include <patina/rt/mutex.hpp>
-#include <patina/rt/thread.hpp>
+#include <patina/scope.hpp>
+
+#include <array>
 
 using namespace testkit;
 using patina::call;
@@ -64,11 +66,217 @@ static void play_jobs(Dice dice, std::size_t length) {
   check(leaves_left == 0, "pool.runs-once", "each job has run once when the pool is gone");
 }
 
-TEST_CASE("2d.38 After any sequence of jobs, each has run once, and the workers sleep", "[2d.38]") {
-  Dice dice(seed());
-  for (std::size_t i = 0; i < 60; ++i) {
-    const auto body = [i, drawn = dice.next()] { play_jobs(Dice(drawn), 1 + i / 15); };
-    if (explore::explore({.plan = explore::Plan::random, .executions_max = 8}, body).has_failed())
-      return;
+struct Thrown {
+  std::size_t node;
+};
+
+// A node of a tree of calls. It hands its children to join, to a pool or to a scope.
+struct Node {
+  Node(Dice its_dice, std::size_t its_size, patina::Pool* its_pool, bool it_throws)
+      : dice(its_dice), size(its_size), pool(its_pool), throws(it_throws) {}
+
+  Dice dice;
+  std::size_t size;    // of its tree
+  patina::Pool* pool;  // on which it must run; null: on no worker
+  bool throws;
+  const patina::Scope* scope = nullptr;  // if it is the body or a thread of one
+  bool is_left_side = false;             // of a join
+  patina::rt::cell<int> runs{0};         // The explorer checks that its accesses are ordered.
+  bool has_ended = false;
+  int thread = -1;
+};
+
+// Only the first pool waits for the second, so that two workers never wait for each other.
+struct Forest {
+  std::optional<patina::Pool> second;
+  std::optional<patina::Pool> first;
+  patina::Pool* first_pool = nullptr;  // also while it is being destroyed
+  std::array<std::optional<Node>, 16> nodes;
+  std::size_t count = 0;
+  int running = 0;
+  bool is_stopping = false;
+};
+static Forest* forest = nullptr;
+
+// Workers open no scope here, since its threads may wait for them. Other threads do not join, since
+// Pool::shared() outlives an execution; 2d.39 has that case.
+static const Reach pool_reach("2d on a worker", {"join", "install", "spawn"});
+static const Reach caller_reach("2d outside", {"install", "spawn", "scope", "Scope::spawn"});
+
+static std::size_t run_node(std::size_t index);
+
+class NodeRun {
+ public:
+  explicit NodeRun(Node& node) : node_(node), dice_(node.dice) {}
+
+  void run() {
+    if (node_.size == 1) return;
+    const std::size_t way = dice_.next() % 4;
+    if (way == 0) return install();
+    if (way == 1) return spawn();
+    if (node_.pool != nullptr) return join();
+    node_.scope != nullptr&& way == 2 ? spawn_thread() : open_scope();
   }
+
+  Kinds kinds() const {
+    const bool is_alone = forest->running == 1;
+    if (node_.pool == nullptr)
+      return {{"in a scope", node_.scope != nullptr},
+              {"other calls run", !is_alone},
+              {"the caller throws afterwards", node_.throws}};
+    return {{"one worker", node_.pool->size() == 1},
+            {"several workers", node_.pool->size() > 1},
+            {"no other call runs", is_alone},
+            {"in the left side of a join", node_.is_left_side},
+            {"in a job from another pool", node_.pool != forest->first_pool},
+            {"the caller throws afterwards", node_.throws},
+            {"the pool is being destroyed", forest->is_stopping}};
+  }
+
+ private:
+  void begin(std::string_view operation) const {
+    begin_operation(node_.pool != nullptr ? pool_reach : caller_reach, operation, *this);
+  }
+
+  std::size_t add_child(std::size_t size, patina::Pool* pool, bool may_throw) {
+    const Dice dice(dice_.next());
+    const bool throws = may_throw && dice_.one_in(3);
+    forest->nodes.at(forest->count).emplace(dice, size, pool, throws);
+    return forest->count++;
+  }
+  static Node& at(std::size_t index) { return *forest->nodes[index]; }
+
+  patina::Pool& draw_pool() {
+    const bool is_second = node_.pool != nullptr && dice_.one_in(3);
+    if (is_second) return *forest->second;
+    return node_.pool != nullptr ? *node_.pool : *forest->first_pool;
+  }
+
+  // "g is called even if f throws. Both have ended when join returns or throws; if both throw, the
+  // caller gets the exception of f."
+  void join() {
+    begin("join");
+    const std::size_t left_size = 1 + dice_.below(node_.size - 1);
+    const std::size_t left = add_child(left_size, node_.pool, true);
+    const std::size_t right = add_child(node_.size - left_size, node_.pool, true);
+    at(left).is_left_side = true;
+    try {
+      const auto results = patina::join(call(run_node, left), call(run_node, right));
+      check(results == std::pair(left, right) && !at(left).throws && !at(right).throws,
+            "pool.join-both", "join returns both results, unless a side throws");
+    } catch (const Thrown& thrown) {
+      check(thrown.node == (at(left).throws ? left : right), "pool.first-exception",
+            "join throws the exception of f, or else that of g");
+    }
+    check(has_run(left) && has_run(right), "pool.join-both", "both sides of a join have ended");
+    check(at(left).thread == explore::this_thread_id(), "pool.join-both",
+          "join calls f on the caller's thread");
+  }
+
+  // "If this thread is such a worker, calls f here. Returns what f returns, throws what f throws."
+  void install() {
+    begin("install");
+    patina::Pool& pool = draw_pool();
+    const std::size_t child = add_child(node_.size - 1, &pool, true);
+    try {
+      check(pool.install(call(run_node, child)) == child && !at(child).throws, "pool.install",
+            "install returns what f returns");
+    } catch (const Thrown& thrown) {
+      check(thrown.node == child, "pool.install", "install throws what f throws");
+    }
+    check(has_run(child), "pool.install", "f has ended when install returns");
+    check(&pool != node_.pool || at(child).thread == explore::this_thread_id(), "pool.install",
+          "a worker of the pool calls f itself");
+  }
+
+  void spawn() {
+    begin("spawn");
+    patina::Pool& pool = draw_pool();
+    pool.spawn(run_node, add_child(node_.size - 1, &pool, false));
+  }
+
+  // "When scope returns or throws, all of its threads have ended, and the caller sees everything
+  // that they did. If the function or several threads throw, the caller gets the first exception."
+  void open_scope() {
+    begin("scope");
+    const std::size_t thread_size = 1 + dice_.below(node_.size - 1);
+    const std::size_t thread = add_child(thread_size, nullptr, true);
+    const std::size_t body = add_child(node_.size - thread_size, nullptr, true);
+    std::optional<std::size_t> thrower;
+    try {
+      patina::scope([&](patina::Scope& scope) {
+        at(thread).scope = at(body).scope = &scope;
+        scope.spawn(run_node, thread);
+        run_node(body);
+      });
+    } catch (const Thrown& thrown) {
+      thrower = thrown.node;
+    }
+    check_scope(at(body).scope, thrower);
+  }
+
+  static void check_scope(const patina::Scope* scope, std::optional<std::size_t> thrower) {
+    bool has_thrower = false;
+    check(!thrower || at(*thrower).scope == scope, "pool.first-exception",
+          "a scope throws only the exception of its body or of one of its threads");
+    for (std::size_t i = 0; i < forest->count; ++i) {
+      if (at(i).scope != scope) continue;
+      check(has_run(i), "pool.scope-ends", "all threads of a scope end before it does");
+      has_thrower = has_thrower || at(i).throws;
+      at(i).scope = nullptr;  // A later Scope may have the same address.
+    }
+    check(thrower || !has_thrower, "pool.first-exception", "a scope passes an exception on");
+  }
+
+  void spawn_thread() {
+    begin("Scope::spawn");
+    const std::size_t child = add_child(node_.size - 1, nullptr, true);
+    at(child).scope = node_.scope;
+    node_.scope->spawn(run_node, child);
+  }
+
+  static bool has_run(std::size_t index) {
+    return at(index).has_ended && at(index).runs.get() == 1;
+  }
+
+  Node& node_;
+  Dice dice_;
+};
+
+static std::size_t run_node(std::size_t index) {
+  Node& node = *forest->nodes[index];
+  node.thread = explore::this_thread_id();
+  check(node.pool == nullptr || node.pool == &patina::Pool::current(), "pool.own-workers",
+        "a job runs on a worker of the pool that it was given to");
+  ++forest->running;
+  NodeRun(node).run();
+  --forest->running;
+  node.runs.set(node.runs.get() + 1);
+  node.has_ended = true;
+  if (node.throws) step(numbered("throw in thread ", node.thread));
+  if (node.throws) throw Thrown{index};
+  return index;
+}
+
+static void play_tree(Dice dice, std::size_t length) {
+  Forest trees;
+  forest = &trees;
+  trees.second.emplace(1);
+  trees.first_pool = &trees.first.emplace(1 + dice.below(3));
+  step(numbered("make a pool of 1, and a pool of ", trees.first->size()));
+  if (dice.one_in(2)) explore::await_sleep_of_others();
+  trees.nodes[trees.count++].emplace(Dice(dice.next()), 2 + length, nullptr, false);
+  run_node(0);
+  step("destroy the pools");
+  trees.is_stopping = true;
+  trees.first.reset();
+  trees.second.reset();
+  for (std::size_t i = 0; i < trees.count; ++i)
+    check(trees.nodes[i]->runs.get() == 1, "pool.runs-once",
+          "each job has run once when the pool is gone");
+}
+
+TEST_CASE("2d.38 After any sequence of jobs, each has run once, and the workers sleep", "[2d.38]") {
+  if (!explore_programs({.count = 60, .length_max = 4}, play_jobs)) return;
+  explore_programs({.count = 300, .length_max = 5, .executions_each = 4}, play_tree);
 }
