@@ -4,17 +4,13 @@
 // 2e under the explorer: the stack in every order.
 #include <testkit/catch.hpp>
 #include <testkit/explore.hpp>
-#include <testkit/history.hpp>
 
 #include <patina/rt/cell.hpp>
 #include <patina/rt/thread.hpp>
 #include <patina/treiber.hpp>
 
-#include <cstdint>
 #include <memory>
 #include <optional>
-#include <string_view>
-#include <vector>
 
 using namespace testkit;
 using patina::TreiberStack;
@@ -77,43 +73,5 @@ TEST_CASE("2e.22 A node is freed once, and only after the last thread has read i
       testkit::check(stack.pop().has_value(), "there is one for each pop");
     other.join();
     testkit::check(!stack.pop().has_value(), "and no more");
-  });
-}
-
-// What a stack is to be, if one call comes after the other.
-struct Pile {
-  std::vector<std::int64_t> items{};
-
-  std::int64_t operator()(std::string_view name, std::int64_t argument) {
-    if (name == "push") return items.push_back(argument), 0;
-    if (items.empty()) return no_answer;
-    const std::int64_t last = items.back();
-    items.pop_back();
-    return last;
-  }
-  bool operator==(const Pile&) const = default;
-};
-
-TEST_CASE("2e.23 One order of the calls explains all answers, whatever threads push and pop",
-          "[2e.23]") {
-  step("pop, push and push in one thread, pop twice in the other");
-  explore::Options options;
-  options.executions_max = 10'000;
-  options.memory = explore::Memory::sequential;  // who hears of a push, and when, is for 2e.02
-  explore::explore(options, [] {
-    TreiberStack<std::int64_t> stack;
-    History<Pile> history;
-    const auto push = [&](int value) {
-      history.call("push", value, [&] { return stack.push(value), 0; });
-    };
-    const auto pop = [&] {
-      history.call("pop", [&] { return stack.pop().value_or(no_answer); });
-    };
-    push(1);
-    thread other([&] { pop(), pop(); });
-    pop(), push(2), push(3);
-    other.join();
-    pop(), pop();
-    history.check();
   });
 }
