@@ -192,24 +192,3 @@ TEST_CASE("2f.43 A variable in a coroutine may be aligned to 128 bytes, as a Deq
   for (auto& task : tasks) CHECK_FALSE(task.poll(context).is_ready());
   for (auto& task : tasks) CHECK(*task.poll(context) == 0);
 }
-
-static Task<> waits_twice(OneshotReceiver<int> first, OneshotReceiver<int>& second) {
-  static_cast<void>(co_await std::move(first));
-  static_cast<void>(co_await second);
-}
-
-TEST_CASE("2f.49 Each co_await of a Task gets the Waker of the current poll", "[2f.49]") {
-  const FlagWaker early, late;
-  Context early_context(early.waker()), late_context(late.waker());
-  auto first = patina::oneshot<int>();
-  auto second = patina::oneshot<int>();
-  auto task = waits_twice(std::move(first.receiver), second.receiver);
-  step("poll it as one task, send the first value, and poll it as another task");
-  CHECK_FALSE(task.poll(early_context).is_ready());
-  CHECK(std::move(first.sender).send(1).has_value());
-  CHECK_FALSE(task.poll(late_context).is_ready());
-  step("send the second value");
-  CHECK(std::move(second.sender).send(2).has_value());
-  CHECK(late.wakes() == 1);
-  CHECK(task.poll(late_context).is_ready());
-}

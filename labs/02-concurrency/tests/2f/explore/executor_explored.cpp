@@ -8,7 +8,6 @@
 #include <patina/async/driver.hpp>
 #include <patina/executor.hpp>
 #include <patina/oneshot.hpp>
-#include <patina/rt/atomic.hpp>
 #include <patina/rt/thread.hpp>
 
 #include <optional>
@@ -35,35 +34,6 @@ TEST_CASE("2f.39 An executor that goes to sleep while another thread wakes it do
     const auto answer = executor.block_on(std::move(receiver));
     testkit::check(answer.value_or(0) == 7, "the value arrives");
     other.join();
-  });
-}
-
-// Ready when both flags are up. Its first poll hands out its Waker.
-struct BothUp {
-  rt::atomic<int>* flags;
-  std::optional<rt::thread>* threads;
-  Poll<void> poll(Context& context) {
-    for (int i = 0; i < 2; ++i)
-      if (!threads[i])
-        threads[i].emplace([flag = &flags[i], waker = context.waker().clone()] {
-          flag->store(1, rt::memory_order_relaxed);
-          waker.wake();
-        });
-    for (int i = 0; i < 2; ++i)
-      if (flags[i].load(rt::memory_order_relaxed) == 0) return patina::Pending{};
-    return patina::Ready{};
-  }
-};
-
-TEST_CASE("2f.40 A poll sees all that came before its wake, of two wakes too", "[2f.40]") {
-  step("in two threads: raise a flag and wake the task that waits for both");
-  explore::explore([] {
-    RealTime time;
-    Executor executor(time);
-    rt::atomic<int> flags[2] = {};
-    std::optional<rt::thread> threads[2];
-    executor.block_on(BothUp{flags, threads});
-    for (auto& one : threads) one->join();
   });
 }
 

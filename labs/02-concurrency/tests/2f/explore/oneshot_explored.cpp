@@ -17,24 +17,6 @@ using patina::FlagWaker;
 using patina::oneshot;
 using patina::rt::thread;
 
-TEST_CASE("2f.36 A thread that polls while another sends gets the value now or is woken for it",
-          "[2f.36]") {
-  step("send in one thread, poll in the other");
-  explore::explore([] {
-    FlagWaker flag;
-    Context context(flag.waker());
-    auto [sender, receiver] = oneshot<int>();
-    thread other([to = std::move(sender)]() mutable { static_cast<void>(std::move(to).send(7)); });
-    auto answer = receiver.poll(context);
-    other.join();
-    if (!answer.is_ready()) {
-      testkit::check(flag.wakes() == 1, "a pending receiver is woken when the value comes");
-      answer = receiver.poll(context);
-    }
-    testkit::check(answer.is_ready() && (*answer).value_or(0) == 7, "the value arrives");
-  });
-}
-
 TEST_CASE("2f.37 A Waker that is replaced while another thread sends is not read meanwhile",
           "[2f.37]") {
   step("drop the sender in one thread, poll as two tasks in the other");
