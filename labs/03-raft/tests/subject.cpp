@@ -4,6 +4,7 @@
 // The subject of all tests of lab 03: a node, made of the code under judgement. The testkit knows
 // no learner's type and asks for them here, and in surroundings.cpp.
 #include <patina/raft/raft.hpp>
+#include <testkit/raft/bare_node_of.hpp>
 #include <testkit/raft/replica.hpp>
 #include <testkit/raft/stepping_down.hpp>
 
@@ -13,6 +14,10 @@ namespace testkit::raft {
 
 std::unique_ptr<Node> make_node(const Config& config, const Restored& restored) {
   return std::make_unique<patina::raft::Raft>(config, restored);
+}
+
+std::unique_ptr<BareNode> make_bare_node(const Config& config, const Restored& restored) {
+  return std::make_unique<bare::BareNodeOf>(config, restored);
 }
 
 patina::raft::Ticks wait_after_stepping_down(const Config& config,
