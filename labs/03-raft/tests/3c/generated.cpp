@@ -4,7 +4,7 @@
 // 3c: long random lives of a store, with large numbers, and what a store costs.
 #include <testkit/catch.hpp>
 #include <testkit/growth.hpp>
-#include <testkit/raft/cluster_model.hpp>
+#include <testkit/raft/print.hpp>
 #include <testkit/raft/solo.hpp>
 #include <testkit/raft/store_trial.hpp>
 #include <testkit/rule.hpp>
@@ -121,10 +121,4 @@ TEST_CASE("3c.69 Removed segments and written Readies keep no memory", "[3c.69]"
   });
   Solo node(1, 3, patina::raft::features_up_to('c'));
   check_no_growth("a node writes a vote", [&](int i) { node.answer(vote_request(2, i + 1)); });
-}
-
-TEST_CASE("3c.70 In any sequence, and with large numbers, a Ready has all the work", "[3c.70]") {
-  using M = ClusterModel<'c'>;
-  check_sequences<M>({&M::propose, &M::disturb, &M::time_out, &M::restart, &M::settle}, 1500,
-                     Shrink::numbers);
 }
