@@ -1,95 +1,34 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 5c: random logs. First come the contracts in recovery.hpp and log_use.hpp as a model, and then
-// the generator of its records.
+// 5c: random logs. group_log_model.hpp has the contracts in recovery.hpp and log_use.hpp as a
+// model. First come the checks against it, and then the generator of the records.
 #include <patina/cluster/log_use.hpp>
 #include <patina/cluster/recovery.hpp>
 #include <testkit/by_field.hpp>
 #include <testkit/cluster/drawn_records.hpp>
+#include <testkit/cluster/group_log_model.hpp>
+#include <testkit/reach.hpp>
 
 using namespace testkit;
 using namespace testkit::cluster;
 
-constexpr std::uint64_t no_segment = UINT64_MAX;
-
-// What the log says about one group, and in which segments.
-struct GroupModel {
-  Restored state;
-  Index base;       // of the snapshot
-  Index after_gap;  // a recovery may have given up the entries before this one
-  std::uint64_t state_segment = no_segment;
-  std::uint64_t snapshot_segment = no_segment;
-  std::map<Index, std::uint64_t> segments;               // where each index was written last
-  std::vector<std::pair<Index, std::uint64_t>> written;  // also the overwritten entries
-
-  Index last() const { return state.entries.empty() ? base : state.entries.back().index; }
-  bool has_gap() const { return last() - base != state.entries.size(); }
-  bool had_gap() const { return after_gap > base + 1; }
-
-  // A hard state replaces the one before.
-  void take(const HardState& hard_state, std::uint64_t segment) {
-    state.hard_state = hard_state;
-    state_segment = segment;
-  }
-
-  // An entry replaces the one at its index, and removes all later ones.
-  void take(const Entry& added, std::uint64_t segment) {
-    if (added.index > last() + 1 || added.index < after_gap) after_gap = added.index;
-    while (last() >= added.index) state.entries.pop_back();
-    state.entries.push_back(added);
-    segments[added.index] = segment;
-    written.emplace_back(added.index, segment);
-  }
-
-  // A snapshot replaces the entries up to its index. Later ones stay only with keeps_log.
-  void take(const KeptSnapshot& kept, std::uint64_t segment) {
-    state.snapshot = kept.snapshot;
-    base = kept.snapshot->index;
-    snapshot_segment = segment;
-    const auto goes = [&](Index index) { return index <= base || !kept.keeps_log; };
-    std::erase_if(state.entries, [&](const Entry& each) { return goes(each.index); });
-    std::erase_if(written, [&](const auto& each) { return goes(each.first); });
-    if (!kept.keeps_log) after_gap = {};
-  }
-
-  // A Restored replaces all earlier records.
-  void take(const Restored& whole, std::uint64_t segment) {
-    *this = GroupModel();
-    take(whole.hard_state, segment);
-    if (whole.snapshot) take(KeptSnapshot{whole.snapshot}, segment);
-    for (const Entry& each : whole.entries) take(each, segment);
-  }
-
-  // A group needs its newest hard state, its newest snapshot, and the entries after that.
-  std::uint64_t must_keep() const {
-    const std::uint64_t first = std::min(state_segment, snapshot_segment);
-    if (state.entries.empty()) return first;
-    return std::min(first, segments.at(state.entries.front().index));
-  }
-
-  // An entry that was only overwritten may still count as needed.
-  std::uint64_t may_keep() const {
-    if (written.empty()) return must_keep();
-    return std::min(must_keep(), written.front().second);
-  }
-};
-
 struct LogModel {
   std::map<GroupId, GroupModel> groups;
-  std::vector<LogRecord> log;
+  std::vector<std::pair<LogRecord, std::uint64_t>> log;  // each record with its segment
   LogUse use;
-  std::uint64_t first_needed_before = 0;
+  // "first_needed() never falls", not even from what it is before the first record.
+  std::uint64_t first_needed_before = use.first_needed();
 
   void write(const LogRecord& record, std::uint64_t segment) {
     std::visit([&](const auto& what) { groups[record.group].take(what, segment); }, record.what);
-    log.push_back(record);
-    use.note(log.back(), segment);
+    log.emplace_back(record, segment);
+    use.note(record, segment);
   }
 
   void check_recovery() const {
     Recovery recovery;
-    for (const LogRecord& record : log) recovery.take(record);
+    for (const auto& [record, segment] : log) recovery.take(record);
     const auto found = std::move(recovery).finish();
     if (!found) {
       const auto had_gap = [](const auto& each) { return each.second.had_gap(); };
@@ -126,13 +65,17 @@ struct LogModel {
     REQUIRE(by_field(named) == by_field(pinning));
   }
 
+  std::uint64_t first_to_keep() const {
+    std::uint64_t first = no_segment;
+    for (const auto& [id, group] : groups) first = std::min(first, group.must_keep());
+    return first;
+  }
+
   void check_first_needed() {
+    if (log.empty()) return;
+    const std::uint64_t must_keep = first_to_keep();
     std::uint64_t may_keep = no_segment;
-    std::uint64_t must_keep = no_segment;
-    for (const auto& [id, group] : groups) {
-      may_keep = std::min(may_keep, group.may_keep());
-      must_keep = std::min(must_keep, group.must_keep());
-    }
+    for (const auto& [id, group] : groups) may_keep = std::min(may_keep, group.may_keep());
     const std::uint64_t first_needed = use.first_needed();
     REQUIRE(first_needed <= must_keep);
     REQUIRE(first_needed >= may_keep);
@@ -141,19 +84,69 @@ struct LogModel {
   }
 };
 
+// What the log has of the group of an operation.
+struct GroupInLog {
+  const LogModel& model;
+  GroupId id;
+  bool was_cut;
+
+  Kinds kinds() const {
+    const auto found = model.groups.find(id);
+    const GroupModel group = found == model.groups.end() ? GroupModel() : found->second;
+    const auto& [hard_state, snapshot, entries] = group.state;
+    const bool is_new = group.must_keep() == no_segment;
+    return {{"an empty log", model.log.empty()},
+            {"only other groups", is_new && !model.log.empty()},
+            {"no hard state", !is_new && group.state_segment == no_segment},
+            {"no entries", !is_new && entries.empty()},
+            {"entries without a snapshot", !entries.empty() && !snapshot},
+            {"entries after a snapshot", !entries.empty() && snapshot},
+            {"overwritten entries", group.written.size() > entries.size()},
+            {"missing entries", group.has_gap()},
+            {"a Restored is the last record",
+             !is_new && model.log.back().first.group == id &&
+                 std::holds_alternative<Restored>(model.log.back().first.what)},
+            {"segments were removed", was_cut}};
+  }
+};
+
+// Only a group with entries can replace some, or take a snapshot below its last one.
+static Reach::Pairs pairs_that_need_entries() {
+  Reach::Pairs pairs;
+  for (const char* const operation :
+       {"replace entries", "own snapshot before the end", "leader's snapshot before the end"})
+    for (const char* const kind : {"an empty log", "only other groups", "no entries"})
+      pairs.emplace_back(operation, kind);
+  return pairs;
+}
+
+static const Reach reach("5c logs",
+                         {"hard state", "next entries", "replace entries", "entries after a gap",
+                          "own snapshot", "own snapshot before the end", "leader's snapshot",
+                          "leader's snapshot before the end", "Restored", "finish", "first_needed",
+                          "pinned_by"},
+                         pairs_that_need_entries());
+
 struct LogGenerator {
-  LogModel model;
+  std::optional<LogModel> model{std::in_place};  // a restart makes a new one
   std::size_t groups_max;
   std::size_t lossy;  // this group may leave entries out
   std::uint64_t segment;
   DrawnIds ids;
-  std::size_t next_recovery = 0;  // when the log is longer than this
+  std::size_t next_recovery = 0;  // when the log is this long
+  bool was_cut = false;
 
   explicit LogGenerator(Dice& dice)
       : groups_max(1 + dice.size(dice.one_in(3) ? 300 : 2)),
         lossy(dice.below(groups_max + 1)),
         segment(draw_number(dice)),
-        ids(dice) {}
+        ids(dice) {
+    compare();
+  }
+
+  void count(const char* operation, GroupId id) const {
+    reach.count(operation, GroupInLog{*model, id, was_cut});
+  }
 
   // The log may move on to a later segment, too.
   GroupId draw_group(Dice& dice) {
@@ -168,60 +161,94 @@ struct LogGenerator {
 
   void append(Dice& dice) {
     const GroupId id = draw_group(dice);
-    const GroupModel& group = model.groups[id];
+    const GroupModel& group = model->groups[id];
     Index first = group.last() + 1;
-    if (dice.one_in(5)) first = first - dice.size(group.last() - group.base);
-    if (id.value() == ids[lossy] - 1 && dice.one_in(5)) first = first + dice.size(256);
-    const Index last = first + (dice.one_in(40) ? dice.size(300) : 0);
+    if (dice.one_in(3)) first = first - dice.size(group.last() - group.base);
+    if (id.value() == ids[lossy] - 1 && dice.one_in(3)) first = first + dice.size(256);
+    const Index last = first + (dice.one_in(40) ? dice.size(300) : dice.below(3));
+    const char* const operation = first <= group.last() ? "replace entries" : "next entries";
+    count(first > group.last() + 1 ? "entries after a gap" : operation, id);
     announce(id, numbered("entries ", first.value()) + numbered(" to ", last.value()));
-    for (Index i = first; i <= last; ++i) model.write({id, draw_entry(i, dice)}, segment);
+    for (Index i = first; i <= last; ++i) model->write({id, draw_entry(i, dice)}, segment);
   }
 
   void vote(Dice& dice) {
     const GroupId id = draw_group(dice);
     announce(id, "a hard state");
-    model.write({id, draw_state(dice)}, segment);
+    count("hard state", id);
+    model->write({id, draw_state(dice)}, segment);
   }
 
   void snapshot(Dice& dice) {
     const GroupId id = draw_group(dice);
-    const GroupModel& group = model.groups[id];
+    const GroupModel& group = model->groups[id];
     const bool keeps_log = !dice.one_in(3);
     Index base = std::max(Index{1}, group.base + dice.below(group.last() - group.base + 2));
     if (dice.one_in(8)) base = std::max(base, Index{draw_number(dice)});
     const std::uint64_t term = 1 + dice.below(2);
     announce(id, numbered(keeps_log ? "own snapshot " : "leader's snapshot ", base.value()) +
                      numbered(" of term ", term));
-    model.write({id, KeptSnapshot{snapshot_up_to(base, term), keeps_log}}, segment);
+    if (base < group.last())
+      count(keeps_log ? "own snapshot before the end" : "leader's snapshot before the end", id);
+    else
+      count(keeps_log ? "own snapshot" : "leader's snapshot", id);
+    model->write({id, KeptSnapshot{snapshot_up_to(base, term), keeps_log}}, segment);
   }
 
   void restore(Dice& dice) {
     const GroupId id = draw_group(dice);
-    const std::array bases = {Index{}, Index{draw_number(dice)}, model.groups[id].base};
+    const std::array bases = {Index{}, Index{draw_number(dice)}, model->groups[id].base};
     const Index base = bases[dice.below(3)];
     Restored whole{draw_state(dice), nullptr, {}};
     if (base != Index{}) whole.snapshot = snapshot_up_to(base);
     const Index last = base + dice.size(dice.one_in(20) ? 300 : 3);
     for (Index i = base + 1; i <= last; ++i) whole.entries.push_back(draw_entry(i, dice));
     announce(id, numbered("Restored, ", base.value()) + numbered(" to ", last.value()));
-    model.write({id, whole}, segment);
+    count("Restored", id);
+    model->write({id, whole}, segment);
+  }
+
+  // The node removes segments that nobody needs, and then reads the others after a crash. So "a
+  // group's first entries may be missing", and a new LogUse notes many records before any query.
+  void restart(Dice& dice) {
+    if (model->log.empty()) return;
+    const std::uint64_t removable = model->first_to_keep() - model->log.front().second;
+    if (removable == 0) return;
+    const std::uint64_t first = model->first_to_keep() - dice.below(removable);
+    step(numbered("remove the segments before ", first) + ", and restart");
+    const auto log = std::move(model->log);
+    model.emplace();
+    for (const auto& [record, its_segment] : log)
+      if (its_segment >= first) model->write(record, its_segment);
+    was_cut = true;
+    next_recovery = 0;
+  }
+
+  // A query is about every group, also about one that has no record yet.
+  void count_query(const char* query) const {
+    for (std::size_t n = 0; n < std::min<std::size_t>(groups_max, 3); ++n)
+      count(query, GroupId{ids[n] - 1});
   }
 
   // A recovery reads the whole log, so a long one is recovered less often.
   void compare() {
-    const std::size_t size = model.log.size();
-    if (size > next_recovery) {
-      model.check_recovery();
-      next_recovery = size < 50 ? size : size + size / 4;
+    const std::size_t size = model->log.size();
+    if (size >= next_recovery) {
+      count_query("finish");
+      model->check_recovery();
+      next_recovery = size < 50 ? size + 1 : size + size / 4;
     }
     const RuleScope scope("log.cut");
-    model.check_pinned_by(segment + 1 - Dice(size).size(std::min<std::uint64_t>(segment, 500)));
-    model.check_first_needed();
+    count_query("pinned_by");
+    count_query("first_needed");
+    model->check_pinned_by(segment + 1 - Dice(size).size(std::min<std::uint64_t>(segment, 500)));
+    model->check_first_needed();
   }
 };
 
 TEST_CASE("5c.36 Any log gives its groups back, and keeps just the needed segments", "[5c.36]") {
   using Draw = LogGenerator;
-  check_sequences<Draw>({&Draw::append, &Draw::vote, &Draw::snapshot, &Draw::restore}, 4000,
-                        Shrink::numbers);
+  check_sequences<Draw>(
+      {&Draw::append, &Draw::vote, &Draw::snapshot, &Draw::restore, &Draw::restart}, 6000,
+      Shrink::numbers);
 }

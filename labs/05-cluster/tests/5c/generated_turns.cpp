@@ -4,7 +4,8 @@
 // 5c: random Readys, turns and syncs. First comes the contract in turn.hpp as a model, and then the
 // generator of its inputs.
 #include <testkit/by_field.hpp>
-#include <testkit/cluster/drawn_records.hpp>
+#include <testkit/cluster/drawn_readys.hpp>
+#include <testkit/reach.hpp>
 
 using namespace testkit;
 using namespace testkit::cluster;
@@ -142,73 +143,55 @@ struct TurnModel {
   }
 };
 
+// One group, when a call of take() or synced() begins.
+struct GroupState {
+  const TurnModel& model;
+  const TurnModel::Group& group;
+  bool is_replaced;
+
+  Kinds kinds() const {
+    const auto is_other_waiting = [&](const auto& each) {
+      return &each.second != &group && each.second.is_waiting();
+    };
+    const bool waits = group.is_waiting();
+    return {
+        {"nothing was taken yet", group.taken == 0},
+        {"all is released", group.taken > 0 && !waits},
+        {"a Ready waits", waits},
+        {"Readys wait for several syncs",
+         waits && group.readys[group.released].earliest != group.needs_turn},
+        {"only other groups wait", !waits && std::ranges::any_of(model.groups, is_other_waiting)},
+        {"several Readys are to come", group.readys.size() > group.taken + 1},
+        {"one Ready at a time", group.node.is_one_at_a_time},
+        {"a new node for a known group", is_replaced}};
+  }
+};
+
+// The operations from "must_sync" on are a take() that finds this field in the group's next Ready.
+static const Reach reach("5c turns", {"synced", "synced for an earlier turn", "synced again",
+                                      "take without the group", "take with the group", "must_sync",
+                                      "snapshot", "is_install", "append", "hard_state", "committed",
+                                      "reads", "now", "after_persist", "nothing"});
+
 struct TurnGenerator {
-  struct Progress {
-    Index last;
-    Index commit;
-  };
+  using Groups = decltype(TurnModel::groups);
 
   TurnModel model;
-  std::map<GroupId, Progress> logs;
+  std::map<GroupId, LogEnds> logs;
+  std::map<GroupId, std::vector<Groups::node_type>> former_nodes;
   std::size_t groups_max;
   DrawnIds ids;
 
   explicit TurnGenerator(Dice& dice)
       : groups_max(1 + dice.size(dice.one_in(2) ? 2 : 300)), ids(dice) {}
 
-  static std::size_t draw_count(Dice& dice) {
-    return dice.one_in(60) ? dice.size(1100) : dice.below(2);
-  }
-
-  static std::vector<Message> draw_messages(Dice& dice) {
-    std::vector<Message> messages;
-    for (std::size_t left = draw_count(dice); left > 0; --left)
-      messages.push_back(message(static_cast<MessageType>(dice.below(9)), 1 + left % 3));
-    return messages;
-  }
-
-  static const Ready& draw_ready(ScriptedNode& node, Progress& log, Dice& dice) {
-    if (dice.one_in(4)) log.last = log.commit;  // a new leader replaces the rest
-    std::vector<Entry> entries(draw_count(dice));
-    for (Entry& each : entries) each = draw_entry(++log.last, dice);
-    Ready& ready = node.next(entries);
-    ready.must_sync = dice.one_in(3);
-    if (dice.one_in(2)) ready.hard_state = draw_state(dice);
-    if (dice.one_in(4)) {
-      ready.snapshot = snapshot_up_to(log.commit);
-      ready.is_install = dice.one_in(2);
-    }
-    if (dice.one_in(2)) {
-      ready.committed = {log.commit + 1, log.last};
-      log.commit = log.last;
-    }
-    ready.reads.resize(draw_count(dice));
-    for (ReadState& read : ready.reads) read = {dice.below(4), log.last, dice.one_in(3)};
-    ready.now = draw_messages(dice);
-    ready.after_persist = draw_messages(dice);
-    return ready;
-  }
-
-  // Shrinking leaves only the fields that matter.
-  static std::string fields_of(const Ready& ready) {
-    const std::pair<bool, const char*> parts[] = {
-        {ready.must_sync, " must_sync"},
-        {ready.snapshot != nullptr, " snapshot"},
-        {ready.is_install, " is_install"},
-        {ready.append.first <= ready.append.last, " append"},
-        {ready.hard_state.has_value(), " hard_state"},
-        {ready.committed.first <= ready.committed.last, " committed"},
-        {!ready.reads.empty(), " reads"},
-        {!ready.now.empty(), " now"},
-        {!ready.after_persist.empty(), " after_persist"}};
-    std::string text;
-    for (const auto& [is_set, name] : parts)
-      if (is_set) text += name;
-    return "{" + text + " }";
+  GroupState state_of(GroupId id) const {
+    return {model, model.groups.at(id), former_nodes.contains(id)};
   }
 
   void make_ready(Dice& dice) {
     const GroupId id{ids[dice.below(groups_max)] - 1};
+    if (dice.one_in(8)) replace_node(id);
     TurnModel::Group& group = model.groups[id];
     if (group.readys.empty()) {
       group.node.is_one_at_a_time = dice.one_in(3);
@@ -216,14 +199,32 @@ struct TurnGenerator {
       logs[id] = {first, first};
     }
     const Ready& ready = draw_ready(group.node, logs[id], dice);
-    step(numbered("group ", id.value()) + " has a Ready with " + fields_of(ready));
+    std::string text = numbered("group ", id.value()) + " has a Ready with {";
+    for (const char* const field : fields_of(ready)) text.append(" ").append(field);
+    step(text + " }");
     group.readys.push_back({ready});
+  }
+
+  // A replica leaves and comes back. "Nothing stays of a Ready that was released", so the new node
+  // gets the calls of persisted(), and its Readys count from 1.
+  void replace_node(GroupId id) {
+    const auto found = model.groups.find(id);
+    if (found == model.groups.end() || found->second.is_waiting()) return;
+    step(numbered("another node takes the place of group ", id.value()));
+    former_nodes[id].push_back(model.groups.extract(found));
   }
 
   void take(Dice& dice) {
     std::vector<GroupNode> given;
-    for (auto& [id, group] : model.groups)
-      if (!dice.one_in(8)) given.push_back({id, &group.node});
+    for (auto& [id, group] : model.groups) {
+      const bool is_left_out = dice.one_in(8);
+      reach.count(is_left_out ? "take without the group" : "take with the group", state_of(id));
+      if (is_left_out) continue;
+      given.push_back({id, &group.node});
+      if (!group.has_ready()) continue;
+      for (const char* const field : fields_of(group.readys[group.taken].ready))
+        reach.count(field, state_of(id));
+    }
     if (dice.one_in(2)) std::reverse(given.begin(), given.end());
     model.take(given);
   }
@@ -232,7 +233,11 @@ struct TurnGenerator {
   void sync(Dice& dice) {
     const std::size_t last = model.syncs.size() - 1;
     const std::uint64_t turn = model.syncs[last - dice.size(last)];
-    if (turn != 0) model.synced(turn);
+    if (turn == 0) return;
+    const char* operation = turn == model.syncs.back() ? "synced" : "synced for an earlier turn";
+    if (turn <= model.turn_on_disk) operation = "synced again";
+    for (const auto& [id, group] : model.groups) reach.count(operation, state_of(id));
+    model.synced(turn);
   }
 
   void compare() const {}

@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// 5c: the contracts in recovery.hpp and log_use.hpp as a model, for one group. take() gets each of
+// its records with the record's segment. Test 5c.36 chooses the records.
+// Thread rule: one thread.
+#pragma once
+
+#include <testkit/cluster/scripted_node.hpp>
+
+#include <algorithm>
+#include <cstdint>
+#include <map>
+#include <utility>
+#include <vector>
+
+namespace testkit::cluster {
+
+inline constexpr std::uint64_t no_segment = UINT64_MAX;
+
+// What the log says about one group, and in which segments.
+struct GroupModel {
+  Restored state;
+  Index base;       // of the snapshot
+  Index after_gap;  // a recovery may have given up the entries before this one
+  std::uint64_t state_segment = no_segment;
+  std::uint64_t snapshot_segment = no_segment;
+  std::map<Index, std::uint64_t> segments;               // where each index was written last
+  std::vector<std::pair<Index, std::uint64_t>> written;  // also the overwritten entries
+
+  Index last() const { return state.entries.empty() ? base : state.entries.back().index; }
+  bool has_gap() const { return last() - base != state.entries.size(); }
+  bool had_gap() const { return after_gap > base + 1; }
+
+  // A hard state replaces the one before.
+  void take(const HardState& hard_state, std::uint64_t segment) {
+    state.hard_state = hard_state;
+    state_segment = segment;
+  }
+
+  // An entry replaces the one at its index, and removes all later ones.
+  void take(const Entry& added, std::uint64_t segment) {
+    if (added.index > last() + 1 || added.index < after_gap) after_gap = added.index;
+    while (last() >= added.index) state.entries.pop_back();
+    state.entries.push_back(added);
+    segments[added.index] = segment;
+    written.emplace_back(added.index, segment);
+  }
+
+  // A snapshot replaces the entries up to its index. Later ones stay only with keeps_log.
+  void take(const KeptSnapshot& kept, std::uint64_t segment) {
+    state.snapshot = kept.snapshot;
+    base = kept.snapshot->index;
+    snapshot_segment = segment;
+    const auto goes = [&](Index index) { return index <= base || !kept.keeps_log; };
+    std::erase_if(state.entries, [&](const Entry& each) { return goes(each.index); });
+    std::erase_if(written, [&](const auto& each) { return goes(each.first); });
+    if (!kept.keeps_log) after_gap = {};
+  }
+
+  // A Restored replaces all earlier records.
+  void take(const Restored& whole, std::uint64_t segment) {
+    *this = GroupModel();
+    take(whole.hard_state, segment);
+    if (whole.snapshot) take(KeptSnapshot{whole.snapshot}, segment);
+    for (const Entry& each : whole.entries) take(each, segment);
+  }
+
+  // A group needs its newest hard state, its newest snapshot, and the entries after that.
+  std::uint64_t must_keep() const {
+    const std::uint64_t first = std::min(state_segment, snapshot_segment);
+    if (state.entries.empty()) return first;
+    return std::min(first, segments.at(state.entries.front().index));
+  }
+
+  // An entry that was only overwritten may still count as needed.
+  std::uint64_t may_keep() const {
+    if (written.empty()) return must_keep();
+    return std::min(must_keep(), written.front().second);
+  }
+};
+
+}  // namespace testkit::cluster
