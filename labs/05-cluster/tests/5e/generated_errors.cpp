@@ -5,6 +5,7 @@
 // in region_errors.hpp as a model, and then the generator of its inputs.
 #include <patina/cluster/region_errors.hpp>
 #include <testkit/cluster/drawn_map.hpp>
+#include <testkit/reach.hpp>
 
 using namespace patina::cluster;
 using namespace testkit;
@@ -80,7 +81,11 @@ struct ReactionModel {
         explained.insert(old.region.group);
         continue;
       }
-      const bool is_replaced = newest_in(told, old) >= old.region.epoch;
+      // "Only of an unknown_region may the newest route go": a region that the node merely names
+      // again may get another leader, but it stays.
+      const Epoch newest = newest_in(told, old);
+      const bool is_replaced =
+          newest > old.region.epoch || (newest == old.region.epoch && has_region(old));
       const bool is_wrong = is_asked && trouble.kind == Kind::unknown_region;
       check(is_replaced || is_wrong, "the map keeps the route of " + show_region(old.region));
     }
@@ -107,26 +112,83 @@ struct ReactionModel {
   }
 };
 
+// What the map has in the range of the route by which the request went.
+struct AskedRange {
+  const RegionMap& map;
+  const Route& asked;
+
+  Kinds kinds() const {
+    const std::vector<Route> routes = map.routes();
+    const Epoch newest = ReactionModel::newest_in(routes, asked);
+    const Route* const first = map.find(asked.region.keys.begin);
+    const bool has_region = first != nullptr && first->region == asked.region;
+    const bool is_late = newest > asked.region.epoch;
+    return {{"an empty map", routes.empty()},
+            {"a gap", !routes.empty() && newest == Epoch{0}},
+            {"the same route", has_region && first->leader == asked.leader},
+            {"the region with another leader", has_region && first->leader != asked.leader},
+            {"the region without a leader", has_region && first->leader == NodeId{}},
+            {"an older region", newest != Epoch{0} && newest < asked.region.epoch},
+            {"a newer region of its group", is_late && first != nullptr},
+            {"only newer regions of other groups", is_late && first == nullptr}};
+  }
+};
+
+// The first seven are the names of the kinds of Trouble.
+static const Reach reach("5e troubles",
+                         {"not leader", "epoch changed", "unknown region", "not ready",
+                          "overloaded", "lost", "failed", "not leader, without a name",
+                          "epoch changed, without regions", "epoch changed, with one region"});
+
 struct TroubleGenerator : DrawnMap {
   using DrawnMap::DrawnMap;
+  using Kind = Trouble::Kind;
+
+  static std::string_view operation_of(const Trouble& trouble) {
+    if (trouble.kind == Kind::not_leader && trouble.leader == NodeId{})
+      return "not leader, without a name";
+    if (trouble.kind == Kind::epoch_changed && trouble.regions.empty())
+      return "epoch changed, without regions";
+    if (trouble.regions.size() == 1) return "epoch changed, with one region";
+    return name_of(trouble.kind);
+  }
+
+  // A route that the map has now, or one that the client may have had at another time.
+  Route draw_asked(Dice& dice) const {
+    const Route drawn{draw_recent_region(dice), draw_node(dice)};
+    const Route* const known = map.find(drawn.region.keys.begin);
+    return dice.one_in(5) && known != nullptr ? *known : drawn;
+  }
+
+  // The asked region itself, what has become of a part of it, or any other region.
+  Region draw_named(const Region& asked, Dice& dice) const {
+    if (!dice.one_in(2)) return draw_recent_region(dice);
+    std::vector<const Region*> parts;
+    for (const Region& each : history)
+      if (asked.keys.has(each.keys)) parts.push_back(&each);
+    return *parts[dice.below(parts.size())];
+  }
 
   void hear(Dice& dice) {
-    const Route asked{draw_recent_region(dice), draw_node(dice)};
-    const auto kind = static_cast<Trouble::Kind>(dice.below(dice.one_in(2) ? 2 : 7));
+    const Route asked = draw_asked(dice);
+    const auto kind = static_cast<Kind>(dice.below(dice.one_in(2) ? 2 : 7));
     Trouble trouble{kind, draw_node(dice), {}, dice.one_in(2) ? "" : "why"};
     step(show_region(asked.region) + numbered(" at node ", asked.leader.value()) + " answers " +
          std::string(name_of(kind)) + numbered(", leader ", trouble.leader.value()));
-    if (kind == Trouble::Kind::epoch_changed)
-      trouble.regions.resize(dice.size(dice.one_in(8) ? 70 : 3));
+    if (kind == Kind::epoch_changed) trouble.regions.resize(dice.size(dice.one_in(8) ? 70 : 3));
     for (Region& region : trouble.regions) {
-      region = draw_recent_region(dice);
+      region = draw_named(asked.region, dice);
       step("it names " + show_region(region));
     }
+    reach.count(operation_of(trouble), AskedRange{map, asked});
     ReactionModel{trouble, asked, map}.check_reaction();
   }
 };
 
 TEST_CASE("5e.36 After any region error, a client has the news and its other routes", "[5e.36]") {
   using Draw = TroubleGenerator;
-  check_sequences<Draw>({&Draw::split_partly_heard, &Draw::hear}, 4000, Shrink::numbers);
+  // Troubles have the most cases, so they get half of the calls.
+  check_sequences<Draw>({&Draw::split_partly_heard, &Draw::forget, &Draw::look_up, &Draw::hear,
+                         &Draw::hear, &Draw::hear, &Draw::hear},
+                        10'000, Shrink::numbers);
 }

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 5e: random requests and answers. First comes the contract in route_request.hpp as a model, and
-// then the generator of its inputs.
+// 5e: random requests and answers. First comes the contract of divide() as a model, and then the
+// generator of the inputs. join_model.hpp has the contract of join().
 #include <patina/cluster/route_request.hpp>
+#include <testkit/cluster/drawn_fields.hpp>
 #include <testkit/cluster/drawn_map.hpp>
+#include <testkit/cluster/join_model.hpp>
+#include <testkit/reach.hpp>
 #include <testkit/work.hpp>
 
 using namespace patina::cluster;
@@ -65,97 +68,157 @@ struct DivisionModel {
   }
 };
 
+// The keys of a request, and where the map has them.
+struct KeysInMap {
+  const RegionMap& map;
+  std::vector<std::string> keys;
+
+  Kinds kinds() const {
+    const std::vector<Route> routes = map.routes();
+    std::vector<const Route*> visits;  // neighbours in the request share a visit to their region
+    bool is_at_border = false;
+    bool lacks_leader = false;
+    for (const std::string& key : keys) {
+      const Route* const route = map.find(key);
+      if (visits.empty() || visits.back() != route) visits.push_back(route);
+      is_at_border |= route != nullptr && route->region.keys.begin == key;
+      lacks_leader |= route != nullptr && route->leader == NodeId{};
+    }
+    const std::set<const Route*> regions(visits.begin(), visits.end());
+    const bool is_known = !regions.contains(nullptr);
+    return {
+        {"an empty map", routes.empty()},
+        {"the first key is in a gap", !routes.empty() && visits.front() == nullptr},
+        {"a region's first key", is_known && is_at_border},
+        {"a region without a leader", is_known && lacks_leader},
+        {"one region", is_known && regions.size() == 1},
+        {"only a later key is in a gap", !is_known && visits.front() != nullptr},
+        {"regions in key order", is_known && regions.size() > 1 && std::ranges::is_sorted(keys)},
+        {"a region comes again", is_known && visits.size() > regions.size()},
+        {"more than 8 regions", is_known && regions.size() > 8}};
+  }
+};
+
+// A request with one key has no later key, and no second region.
+static Reach::Pairs pairs_that_need_two_keys() {
+  Reach::Pairs pairs;
+  for (const char* const request : {"Get", "CheckStatus", "Heartbeat"})
+    for (const char* const kind : {"only a later key is in a gap", "regions in key order",
+                                   "a region comes again", "more than 8 regions"})
+      pairs.emplace_back(request, kind);
+  return pairs;
+}
+
+static const Reach divide_reach("5e divide",
+                                {"Prewrite", "Commit", "Rollback", "Resolve", "Get", "CheckStatus",
+                                 "Heartbeat"},
+                                pairs_that_need_two_keys());
+
+// The answers of the pieces. A piece objects if its answer is not the plain success.
 template <class Reply>
-static Reply joined_answer(const std::vector<Reply>& pieces) {
-  return get<Reply>(join(std::vector<mvcc::Answer>(pieces.begin(), pieces.end())));
-}
+struct PieceAnswers {
+  const std::vector<Reply>& pieces;
 
-static void check_joined(const std::vector<mvcc::Prewrite::Answer>& pieces) {
-  std::multiset<std::string> blockers;
-  std::set<std::string> conflicts;
-  for (const auto& piece : pieces) {
-    for (const auto& each : piece.blockers) blockers.insert(to_bytes(each));
-    if (piece.conflict) conflicts.insert(to_bytes(piece.conflict));
+  Kinds kinds() const {
+    const auto count = std::ssize(pieces);
+    const auto objections = count - std::count(pieces.begin(), pieces.end(), Reply{});
+    const bool is_first = pieces.front() != Reply{};
+    const bool is_last = pieces.back() != Reply{};
+    return {{"a single piece", count == 1},
+            {"more than 16 pieces", count > 16},
+            {"no piece objects", count > 1 && objections == 0},
+            {"only the first objects", count > 1 && objections == 1 && is_first},
+            {"only an inner one objects", objections == 1 && !is_first && !is_last},
+            {"only the last objects", count > 1 && objections == 1 && is_last},
+            {"all object", count > 1 && objections == count}};
   }
-  const auto all = joined_answer(pieces);
-  std::multiset<std::string> named;
-  for (const auto& each : all.blockers) named.insert(to_bytes(each));
-  check(named == blockers, "the Prewrite has the blockers of all pieces");
-  check(!all.committed, "a Prewrite of several pieces is not committed");
-  if (conflicts.empty())
-    check(!all.conflict, "the Prewrite has no conflict");
-  else
-    check(conflicts.contains(to_bytes(all.conflict)), "the Prewrite has the conflict of a piece");
-}
+};
 
-static void check_joined(const std::vector<mvcc::Commit::Answer>& pieces) {
-  using Outcome = mvcc::Commit::Outcome;
-  const auto all = joined_answer(pieces);
-  mvcc::Commit::Answer expected{Outcome::committed, {}};
-  for (const auto& piece : pieces) {
-    if (piece.outcome == Outcome::rolled_back)
-      return check(all.outcome == Outcome::rolled_back, "the Commit is rolled back, as a piece is");
-    if (piece.outcome == Outcome::too_early)
-      expected = {Outcome::too_early, std::max(expected.min_commit, piece.min_commit)};
-  }
-  check(all.outcome == expected.outcome, "the Commit is too early just if a piece is");
-  REQUIRE(all.min_commit.value() == expected.min_commit.value());
-}
-
-static void check_joined(const std::vector<mvcc::Rollback::Answer>& pieces) {
-  mvcc::Rollback::Answer expected;
-  for (const auto& piece : pieces)
-    if (piece.committed) expected = piece;
-  check(joined_answer(pieces) == expected, "the Rollback is too late just if a piece is");
-}
-
-// Gives every field of a request or an answer a random value.
-template <class T>
-static void draw_fields(T& value, Dice& dice, std::size_t items_max) {
-  if constexpr (std::is_same_v<T, std::string>) {
-    value = draw_key(dice);
-  } else if constexpr (requires { fields(value); }) {
-    std::apply([&](auto&... each) { (draw_fields(each, dice, items_max), ...); }, fields(value));
-  } else if constexpr (requires { value.resize(0); }) {
-    value.resize(dice.size(items_max));
-    for (auto& each : value) draw_fields(each, dice, 1);
-  } else if constexpr (requires { value.reset(); }) {
-    if (dice.one_in(2)) draw_fields(*(value = typename T::value_type{}), dice, 3);
-  } else {
-    value = T(sizeof(T) == 1 ? dice.below(2) : draw_number(dice));
-  }
-}
+// The answer of a Resolve has no fields. The other requests are never divided, and request() joins
+// their single answers.
+static const Reach join_reach("5e join", {"Prewrite", "Commit", "Rollback", "Resolve"},
+                              {{"Resolve", "only the first objects"},
+                               {"Resolve", "only an inner one objects"},
+                               {"Resolve", "only the last objects"},
+                               {"Resolve", "all object"}});
 
 struct RequestGenerator : DrawnMap {
-  using DrawnMap::DrawnMap;
+  explicit RequestGenerator(Dice& dice) : DrawnMap(dice) {
+    for (int left = dice.one_in(2) ? 24 : 0; left > 0; --left) split(dice);
+  }
 
-  static std::string show(const std::string& key) { return " " + show_key(key); }
-  static std::string show(const mvcc::Mutation& mutation) { return show(mutation.key); }
-  template <class Item>
-  static std::string show(const std::vector<Item>& items) {
-    if (items.size() > 8) return numbered(" ", items.size()) + " keys";
+  static std::string show(const std::vector<std::string>& keys) {
+    if (keys.size() > 8) return numbered(" ", keys.size()) + " keys";
     std::string text;
-    for (const Item& item : items) text += show(item);
+    for (const std::string& key : keys) text += " " + show_key(key);
     return text;
+  }
+
+  // Often where a region begins, or just after that.
+  std::string draw_key_of_request(Dice& dice) const {
+    if (!dice.one_in(3)) return draw_key(dice);
+    const std::string& begin = current[dice.below(current.size())].keys.begin;
+    return dice.one_in(2) ? begin + '\0' : begin;
+  }
+
+  // Some requests have only keys that the map knows, and some have them in order.
+  std::vector<std::string> draw_keys(Dice& dice) const {
+    const std::size_t count = dice.one_in(6) ? 20 + dice.size(280) : 1 + dice.size(3);
+    const bool avoids_gaps = dice.one_in(2);
+    std::vector<std::string> keys = {draw_key_of_request(dice)};
+    for (std::size_t i = 1; i < count; ++i) {
+      const std::string key = draw_key_of_request(dice);
+      if (!avoids_gaps || map.find(key) != nullptr) keys.push_back(key);
+    }
+    if (dice.one_in(4)) std::sort(keys.begin(), keys.end());
+    return keys;
+  }
+
+  // Each key comes once. Usually one of them is the primary key, and the others are the
+  // secondaries of an async commit.
+  static void set_keys(mvcc::Prewrite& asked, std::vector<std::string>& keys, Dice& dice) {
+    std::set<std::string> seen;
+    std::erase_if(keys, [&](const std::string& key) { return !seen.insert(key).second; });
+    asked.mutations.clear();
+    for (const std::string& key : keys) {
+      const auto kind = static_cast<mvcc::LockKind>(dice.below(2));
+      asked.mutations.push_back({kind, key, draw_key(dice)});
+    }
+    if (!dice.one_in(2)) return;
+    asked.primary = keys[dice.below(keys.size())];
+    seen.erase(asked.primary);
+    if (asked.secondaries) asked.secondaries->assign(seen.begin(), seen.end());
   }
 
   template <class Asked, auto member>
   void request(Dice& dice) {
+    std::vector<std::string> keys = draw_keys(dice);
     Asked asked;
-    draw_fields(asked, dice, dice.one_in(12) ? 300 : 4);
+    draw_fields(asked, dice, 2);
     if constexpr (std::is_same_v<Asked, mvcc::Prewrite>) {
-      std::set<std::string> keys;
-      std::erase_if(asked.mutations, [&](auto& each) { return !keys.insert(each.key).second; });
+      set_keys(asked, keys, dice);
+    } else if constexpr (requires { asked.keys; }) {
+      asked.keys = keys;
+    } else {
+      keys.resize(1);
+      asked.*member = keys[0];
     }
-    const std::string shown_keys = show(asked.*member);
-    if (shown_keys.empty()) return;
     const std::string kind = testkit::detail::type_text(testkit::detail::type_signature<Asked>());
-    step("divide a " + kind + " of" + shown_keys);
+    step("divide a " + kind + " of" + show(keys));
+    divide_reach.count(kind, KeysInMap{map, std::move(keys)});
     DivisionModel<Asked, member>(asked, map).compare_with(divide(asked, map));
 
     std::vector<typename Asked::Answer> single(1);
     draw_fields(single[0], dice, 3);
-    check(joined_answer(single) == single[0], "join leaves a single answer unchanged");
+    if constexpr (std::is_same_v<Asked, mvcc::Prewrite> || requires { asked.keys; })
+      join_reach.count(kind, PieceAnswers<typename Asked::Answer>{single});
+    check(join_model::joined_answer(single) == single[0], "join leaves a single answer unchanged");
+  }
+
+  template <class Reply>
+  static void check_join(const char* request, const std::vector<Reply>& pieces) {
+    join_reach.count(request, PieceAnswers<Reply>{pieces});
+    join_model::check_joined(pieces);
   }
 
   void answers(Dice& dice) {
@@ -171,12 +234,13 @@ struct RequestGenerator : DrawnMap {
       if (dice.one_in(rarity))
         commits[i] = {Outcome::too_early, mvcc::Timestamp{draw_number(dice)}};
       if (dice.one_in(2 * count)) commits[i] = {Outcome::rolled_back, {}};
-      if (prewrites[i].conflict) rollbacks[i].committed = committed;
+      if (dice.one_in(rarity + 1)) rollbacks[i].committed = committed;
     }
-    step(numbered("join the answers to a Prewrite, a Commit and a Rollback; pieces: ", count));
-    check_joined(prewrites);
-    check_joined(commits);
-    check_joined(rollbacks);
+    step(numbered("join the answers to each kind of divided request; pieces: ", count));
+    check_join("Prewrite", prewrites);
+    check_join("Commit", commits);
+    check_join("Rollback", rollbacks);
+    check_join("Resolve", std::vector<mvcc::Resolve::Answer>(count));
   }
 };
 
@@ -207,11 +271,11 @@ TEST_CASE("5e.35 Any request is divided and joined without loss, with linear wor
   using namespace mvcc;
   using Draw = RequestGenerator;
   check_sequences<Draw>(
-      {&Draw::split, &Draw::split_partly_heard, &Draw::request<Prewrite, &Prewrite::mutations>,
-       &Draw::request<Commit, &Commit::keys>, &Draw::request<Rollback, &Rollback::keys>,
-       &Draw::request<Resolve, &Resolve::keys>, &Draw::request<Get, &Get::key>,
-       &Draw::request<CheckStatus, &CheckStatus::primary>,
+      {&Draw::split, &Draw::split_partly_heard, &Draw::forget,
+       &Draw::request<Prewrite, &Prewrite::mutations>, &Draw::request<Commit, &Commit::keys>,
+       &Draw::request<Rollback, &Rollback::keys>, &Draw::request<Resolve, &Resolve::keys>,
+       &Draw::request<Get, &Get::key>, &Draw::request<CheckStatus, &CheckStatus::primary>,
        &Draw::request<Heartbeat, &Heartbeat::primary>, &Draw::answers},
-      4000, Shrink::numbers);
+      5000, Shrink::numbers);
   if (broken_rules() == 0) check_routing_cost();
 }

@@ -45,6 +45,24 @@ struct DrawnMap {
       if (!dice.one_in(2)) learn(half, draw_node(dice));
   }
 
+  // The map loses a route, and now and then all of them.
+  void forget(Dice& dice) {
+    if (dice.one_in(8)) {
+      step("the map forgets all regions");
+      for (const auto& route : map.routes()) map.forget(route.region.group);
+      return;
+    }
+    const patina::cluster::GroupId group = draw_recent_region(dice).group;
+    step(numbered("the map forgets group ", group.value()));
+    map.forget(group);
+  }
+
+  // The region may have split since.
+  void look_up(Dice& dice) {
+    const Region region = draw_recent_region(dice);
+    learn(region, draw_node(dice));
+  }
+
   void compare() const {}
 
  private:
