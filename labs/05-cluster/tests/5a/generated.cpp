@@ -1,18 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 5a: random inputs for a node that asks and serves. calls_model.hpp says what must follow.
+// 5a: random inputs for a node that asks and serves. calls_model.hpp says what must follow,
+// and calls_reach.hpp lists the inputs and the kinds of state.
 #include <testkit/cluster/calls_model.hpp>
+#include <testkit/cluster/calls_reach.hpp>
 #include <testkit/cluster/drawn.hpp>
 
 using namespace std::chrono_literals;
 using namespace patina::cluster;
 using namespace testkit;
 using patina::Time;
+using testkit::cluster::count_input;
 using testkit::cluster::WiredNode;
 
 struct CallsGenerator {
   using Key = WiredNode::Key;
+  using Work = WiredNode::Work;
 
   testkit::cluster::CallsModel model;
   DrawnIds ids;
@@ -29,14 +33,47 @@ struct CallsGenerator {
     return dice.one_in(50) ? std::string(70'000, 'x') : draw_key(dice);
   }
 
-  Key draw_known(Dice& dice) { return known[known.size() - 1 - dice.size(known.size() - 1)]; }
+  Work draw_work(Dice& dice) {
+    const Time now = model.time.now();
+    Work work{now + draw_wait(dice), now + draw_wait(dice), draw_text(dice)};
+    if (work.finish == work.deadline) work.finish += 1us;  // a tie may end either way
+    return work;
+  }
 
+  // Mostly a recent one. It may be the id of another node, or differ from one in a high bit.
+  Key draw_known(Dice& dice) {
+    Key key = known[known.size() - 1 - dice.size(known.size() - 1)];
+    if (dice.one_in(6)) key.first = NodeId{ids[dice.below(4)]};
+    if (dice.one_in(12)) key.second ^= std::uint64_t{1} << 62;
+    return key;
+  }
+
+  // Most calls are polled at once, and the others by poll().
   void ask(Dice& dice) {
     const NodeId to{ids[dice.one_in(4) ? dice.below(4) : 0]};
     Time::duration duration =
         dice.one_in(20) ? Time::max() - model.time.now() : 2 * draw_wait(dice);
     if (dice.one_in(4)) duration -= 1500ns;
-    if (const auto key = model.call(to, draw_text(dice), duration)) known.push_back(*key);
+    count_input("call", model);
+    model.make_call(to, draw_text(dice), duration);
+    if (!dice.one_in(6)) poll(dice);
+  }
+
+  void poll(Dice&) {
+    if (model.unpolled.empty()) return;
+    count_input("first poll", model);
+    if (const auto key = model.poll_last_call()) known.push_back(*key);
+  }
+
+  void set_handler(Dice& dice) {
+    const bool is_for_messages = dice.one_in(2);
+    if (is_for_messages && !model.takes_messages) {
+      count_input("on_message", model);
+      model.take_messages();
+    } else if (!is_for_messages && !model.takes_questions) {
+      count_input("on_question", model);
+      model.take_questions();
+    }
   }
 
   // The contract does not say what such a reply does.
@@ -45,52 +82,109 @@ struct CallsGenerator {
     return !model.asked.contains(key) && std::ranges::any_of(model.asked, has_its_id);
   }
 
-  void reply(Dice& dice) {
-    Key key = draw_known(dice);
-    if (dice.one_in(8)) key.second ^= std::uint64_t{1} << 62;
+  void reply_to(Key key, Dice& dice) {
     if (is_from_wrong_node(key)) return;
-    do {
-      if (dice.one_in(3))
-        model.refusal_arrives(key);
-      else
-        model.answer_arrives(key, draw_text(dice));
-    } while (dice.one_in(3));
+    const bool is_refusal = dice.one_in(3);
+    count_input(is_refusal ? "refusal" : "answer", model, key);
+    if (is_refusal)
+      model.refusal_arrives(key);
+    else
+      model.answer_arrives(key, draw_text(dice));
   }
 
-  // A cancel may overtake the question, or come before the handler's first poll.
-  void question(Dice& dice) {
-    if (dice.one_in(2)) model.begin_serving();
-    Key key{NodeId{1}, ids[known.size()]};
-    if (dice.one_in(4)) key = draw_known(dice);
-    if (dice.one_in(4)) key.first = NodeId{ids[dice.below(4)]};
-    known.push_back(key);
-
-    if (dice.one_in(8)) model.cancel_arrives(key);
-    const Time now = model.time.now();
-    WiredNode::Work work{now + draw_wait(dice), now + draw_wait(dice), draw_text(dice)};
-    if (work.finish == work.deadline) work.finish += 1us;  // a tie may end either way
+  void question_with(Key key, const Work& work) {
+    count_input("question", model, key);
     model.question_arrives(key, work);
-    if (model.next.finish > now && dice.one_in(10)) model.cancel_arrives(key);
   }
 
-  void drop(Dice& dice) { model.drop_call(draw_known(dice)); }
+  void cancel_with(Key key) {
+    count_input("cancel", model, key);
+    model.cancel_arrives(key);
+  }
 
-  void cancel(Dice& dice) { model.cancel_arrives(draw_known(dice)); }
+  void drop_with(Key key) {
+    if (!model.asked.contains(key)) return;
+    count_input("drop", model, key);
+    model.drop_call(key);
+  }
+
+  void reply(Dice& dice) { reply_to(draw_known(dice), dice); }
+  void cancel(Dice& dice) { cancel_with(draw_known(dice)); }
+  void drop(Dice& dice) { drop_with(draw_known(dice)); }
+
+  void question(Dice& dice) {
+    if (dice.one_in(3)) set_handler(dice);
+    Key key{NodeId{1}, ids[known.size()]};
+    if (dice.one_in(2)) key = draw_known(dice);
+    known.push_back(key);
+    question_with(key, draw_work(dice));
+  }
+
+  // Several inputs about one id come before any task runs. Its questions all have the same
+  // deadline, and none of them ends at once or exactly then.
+  void burst(Dice& dice) {
+    const Key key = draw_known(dice);
+    const Time now = model.time.now();
+    const Time deadline = model.served.contains(key) ? model.served.at(key).deadline : now + 2s;
+    for (std::size_t left = 1 + dice.below(4); left > 0; --left) {
+      const std::size_t input = dice.below(5);
+      if (input < 2)
+        question_with(key, {deadline, now + 1s + 1ns, draw_text(dice)});
+      else if (input < 4)
+        reply_to(key, dice);
+      else
+        cancel_with(key);
+    }
+    if (dice.one_in(12)) {
+      count_input("close", model, key);
+      model.close();
+    } else if (dice.one_in(3)) {
+      drop_with(key);
+    }
+  }
 
   void close(Dice& dice) {
-    if (dice.one_in(8)) model.close();
+    if (!dice.one_in(10)) return;
+    const Key key = draw_known(dice);
+    const bool is_served_anew =
+        model.takes_questions && !model.is_closed && !model.served.contains(key);
+    if (is_served_anew && dice.one_in(2)) {
+      count_input("close in a handler", model);
+      using Closer = WiredNode::Closer;
+      model.closing_question_arrives(key, dice.one_in(2) ? Closer::function : Closer::task);
+    } else if (model.takes_messages && dice.one_in(2)) {
+      count_input("close in a handler", model);
+      model.closing_message_arrives(key.first);
+    } else {
+      count_input("close", model, key);
+      model.close();
+    }
   }
 
   void message(Dice& dice) {
-    const std::string text = draw_text(dice);
-    const NodeId from = dice.one_in(2) ? draw_known(dice).first : NodeId{9};
-    model.message_arrives(from, text);
-    model.garbage_arrives(NodeId{9}, dice.one_in(2) ? text : encode(Frame{}) + "x");
+    const NodeId peer = draw_known(dice).first;
+    const bool is_sent = dice.one_in(3);
+    count_input(is_sent ? "tell" : "message", model);
+    if (is_sent)
+      model.tell(peer, draw_text(dice));
+    else
+      model.message_arrives(peer, draw_text(dice));
+  }
+
+  // The contract protects only calls over other connections, so no call waits for the sender.
+  void garbage(Dice& dice) {
+    auto [from, id] = draw_known(dice);
+    for (const auto& [key, call] : model.asked)
+      if (key.first == from) from = NodeId{9};
+    const auto kind = static_cast<FrameKind>(1 + dice.below(5));
+    count_input("malformed frame", model);
+    model.garbage_arrives(from, dice.one_in(2) ? draw_text(dice) : encode(Frame{kind, id}) + "x");
   }
 
   void wait(Dice& dice) {
     const Time::duration duration = draw_wait(dice);
     step(std::to_string(duration / 1us) + " us pass");
+    count_input("time passes", model);
     model.pass(duration);
   }
 
@@ -119,11 +213,12 @@ static void check_large_loads() {
 
 TEST_CASE("5a.32 In any sequence, each call and each question ends once, and in time", "[5a.32]") {
   using Draw = CallsGenerator;
-  std::vector operations = {&Draw::ask,    &Draw::question, &Draw::reply, &Draw::drop,
-                            &Draw::cancel, &Draw::message,  &Draw::wait,  &Draw::close};
+  std::vector operations = {&Draw::ask,     &Draw::question, &Draw::poll,        &Draw::reply,
+                            &Draw::drop,    &Draw::cancel,   &Draw::burst,       &Draw::message,
+                            &Draw::garbage, &Draw::wait,     &Draw::set_handler, &Draw::close};
   // Long sequences begin with many calls, and then with many questions.
   for (int round = 0; round < 2; ++round) {
-    check_sequences(operations, 2500, Shrink::numbers);
+    check_sequences(operations, 6000, Shrink::numbers);
     if (broken_rules() > 0) return;
     std::swap(operations[0], operations[1]);
   }

@@ -10,6 +10,7 @@
 #include <testkit/sequences.hpp>
 
 #include <algorithm>
+#include <list>
 
 namespace testkit::cluster {
 
@@ -20,15 +21,27 @@ struct CallsModel : WiredNode {
     std::string outcome = "waiting";
   };
 
+  struct UnpolledCall {
+    NodeId to;
+    std::string text;
+    Time deadline;
+    patina::Task<patina::cluster::Answer> task;
+  };
+
+  std::list<UnpolledCall> unpolled;
   std::map<Key, Call> asked;
   std::set<Key> used;  // by all calls so far
   std::map<Key, Work> served;
+  std::set<Key> heard;       // of all questions so far
+  std::set<Key> just_heard;  // of those that have arrived since tasks last ran
   std::vector<Work> stopped;
   std::multiset<Event> must_send;
   std::multiset<Event> may_send;
   const std::uint64_t first_id;
-  bool has_handlers = false;
+  bool takes_questions = false;
+  bool takes_messages = false;
   bool is_closed = false;
+  bool has_met_garbage = false;
 
   explicit CallsModel(Time start)
       : WiredNode(start), first_id(static_cast<std::uint64_t>(start.time_since_epoch().count())) {}
@@ -37,12 +50,22 @@ struct CallsModel : WiredNode {
     return numbered(" id ", key.second) + numbered(" of node ", key.first.value());
   }
 
-  // The question is sent once, at the first poll, unless its deadline has come. Returns its key.
-  std::optional<Key> call(NodeId to, const std::string& text, Time::duration wait) {
+  // A call does nothing until it is polled.
+  void make_call(NodeId to, const std::string& text, Time::duration wait) {
     step(numbered("call node ", to.value()) + " for " + std::to_string(wait / 1ns) + " ns");
     const Time deadline = time.now() + wait;
     static_cast<void>(calls->call(to, "never polled", deadline));
-    auto task = executor.spawn(calls->call(to, text, deadline));
+    unpolled.push_back({to, text, deadline, calls->call(to, text, deadline)});
+  }
+
+  // "The question is sent once, when the Task of call() is first polled. If its deadline has come
+  // by then, it is not sent." Returns its key.
+  std::optional<Key> poll_last_call() {
+    step("poll the newest call that has not been polled");
+    auto [to, text, deadline, lazy_task] = std::move(unpolled.back());
+    unpolled.pop_back();
+    const Time::duration wait = deadline - time.now();
+    auto task = executor.spawn(std::move(lazy_task));
     pass(0s);
     if (wait <= 0s) {
       asked.emplace(Key{to, 0}, Call{deadline, std::move(task), "timed out"});
@@ -57,6 +80,17 @@ struct CallsModel : WiredNode {
     asked.emplace(key, Call{deadline, std::move(task)});
     must_send.insert({FrameKind::question, key, text});
     return key;
+  }
+
+  std::optional<Key> call(NodeId to, const std::string& text, Time::duration wait) {
+    make_call(to, text, wait);
+    return poll_last_call();
+  }
+
+  void tell(NodeId to, const std::string& text) {
+    step(numbered("tell node ", to.value()));
+    calls->tell(to, text);
+    must_send.insert({FrameKind::message, Key{to, 0}, text});
   }
 
   void answer_arrives(Key key, const std::string& text) {
@@ -76,18 +110,25 @@ struct CallsModel : WiredNode {
     if (asked.contains(key) && asked.at(key).outcome == "waiting") asked.at(key).outcome = outcome;
   }
 
-  // Dropping the Task of a call cancels the work at the other node.
+  // Dropping the Task of a call cancels the work at the other node, unless it has replied.
   void drop_call(Key key) {
     if (!asked.contains(key)) return;
     step("drop the call:" + show(key));
+    auto& cancels = asked.at(key).outcome == "waiting" ? must_send : may_send;
+    cancels.insert({FrameKind::cancel, key, ""});
     asked.erase(key);
-    must_send.insert({FrameKind::cancel, key, ""});
   }
 
-  void begin_serving() {
-    if (std::exchange(has_handlers, true)) return;
-    step("set the handlers");
-    set_handlers();
+  void take_questions() {
+    if (std::exchange(takes_questions, true)) return;
+    step("set the handler for questions");
+    set_question_handler();
+  }
+
+  void take_messages() {
+    if (std::exchange(takes_messages, true)) return;
+    step("set the handler for messages");
+    set_message_handler();
   }
 
   // Without a handler, or after close(), a question is refused. One that arrives again while its
@@ -102,7 +143,9 @@ struct CallsModel : WiredNode {
     step("a question arrives:" + show(key) + numbered(", ", (next.deadline - time.now()) / 1us) +
          numbered(" us left, work for ", (next.finish - time.now()) / 1us));
     arrive(FrameKind::question, key, next.text);
-    if (has_handlers && !is_closed)
+    heard.insert(key);
+    just_heard.insert(key);
+    if (takes_questions && !is_closed)
       served.emplace(key, next);
     else if (next.deadline > time.now())
       must_send.insert({FrameKind::refusal, key, ""});
@@ -117,10 +160,37 @@ struct CallsModel : WiredNode {
     if (served.contains(key)) stopped.push_back(served.extract(key).mapped());
   }
 
-  // It refuses the questions that are being served, and affects nothing else.
   void close() {
     step("close");
     calls->close();
+    expect_closed();
+  }
+
+  // "If a handler itself calls close(), its answer may still be sent."
+  // REQUIRES: the node takes questions, and does not serve this one.
+  void closing_question_arrives(Key key, Closer part) {
+    step(std::string("a question arrives, whose handler calls close() ") +
+         (part == Closer::task ? "in its Task:" : "before it returns its Task:") + show(key));
+    closer = part;
+    next = {time.now() + 1s, time.now(), "closed"};
+    arrive(FrameKind::question, key, next.text);
+    pass(0s);
+    const std::size_t answers = sent.erase({FrameKind::answer, key, next.text});
+    const std::size_t refusals = sent.erase({FrameKind::refusal, key, ""});
+    check(answers + refusals > 0, "calls.refusal", "this question is answered or refused");
+    expect_closed();
+  }
+
+  // REQUIRES: the node takes messages.
+  void closing_message_arrives(NodeId from) {
+    step("the handler of the next message calls close()");
+    closer = Closer::function;
+    message_arrives(from, "close");
+    expect_closed();
+  }
+
+  // close() refuses the questions that are being served, and affects nothing else.
+  void expect_closed() {
     is_closed = true;
     for (const auto& [key, work] : std::exchange(served, {})) {
       must_send.insert({FrameKind::refusal, key, ""});
@@ -131,18 +201,28 @@ struct CallsModel : WiredNode {
   void message_arrives(NodeId from, const std::string& text) {
     step(numbered("a message arrives, which a handler sends back to node ", from.value()));
     arrive(FrameKind::message, {from, 0}, text);
-    if (has_handlers) must_send.insert({FrameKind::message, Key{from, 0}, text});
+    if (takes_messages) must_send.insert({FrameKind::message, Key{from, 0}, text});
   }
 
+  // "Bytes that are no frame may also end the work on all questions of their sender."
   void garbage_arrives(NodeId from, const std::string& bytes) {
     step(numbered("bytes that are no frame arrive from node ", from.value()));
     receiver->receive(from, bytes);
+    has_met_garbage = true;
     check(std::exchange(rejected, {}) == from, "calls.bad-frame", "the bytes are rejected");
+    pass(0s);
+    std::erase_if(served, [&](const auto& each) {
+      const bool has_ended = each.first.first == from && each.second.handlers.use_count() == 1;
+      if (has_ended) may_send.insert({FrameKind::refusal, each.first, ""});
+      return has_ended;
+    });
   }
 
   void compare() {
     pass(0s);
     next = {};
+    closer = Closer::nobody;
+    just_heard.clear();
     compare_calls();
     compare_handlers();
     compare_frames();

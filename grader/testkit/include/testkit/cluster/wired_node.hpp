@@ -5,6 +5,7 @@
 //
 // Interface:
 //   node.set_handlers()            messages are sent back, and questions echoed at `next.finish`
+//   node.set_message_handler(), node.set_question_handler()   only one of the two
 //   node.arrive(kind, key, text)   a frame arrives, and no task runs yet
 //   node.pass(1s)                  time passes, and all tasks go on
 //   node.sent, node.rejected       the frames that it has sent, and the node that it has cut off
@@ -40,7 +41,11 @@ struct WiredNode : patina::cluster::Transport {
     std::shared_ptr<int> handlers = std::make_shared<int>();  // each holds a copy
   };
 
+  // The part of a handler that calls close(): the function itself, or the Task that it returns.
+  enum class Closer { nobody, function, task };
+
   Work next;  // of the next question that arrives
+  Closer closer = Closer::nobody;
   std::multiset<Event> sent;
   Frame last;  // that was sent
   NodeId rejected;
@@ -72,10 +77,28 @@ struct WiredNode : patina::cluster::Transport {
     co_return question;
   }
 
+  patina::Task<std::string> close_and_echo(std::string question) {
+    calls->close();
+    co_return question;
+  }
+
   void set_handlers() {
-    calls->on_message([this](NodeId from, std::string text) { calls->tell(from, text); });
+    set_message_handler();
+    set_question_handler();
+  }
+
+  void set_message_handler() {
+    calls->on_message([this](NodeId from, std::string text) {
+      if (closer != Closer::nobody) calls->close();
+      calls->tell(from, text);
+    });
+  }
+
+  void set_question_handler() {
     calls->on_question([this](NodeId, std::string question, Time deadline) {
       check(deadline == next.deadline, "calls.time-left", "the handler gets the asker's deadline");
+      if (closer == Closer::task) return close_and_echo(std::move(question));
+      if (closer == Closer::function) calls->close();
       return echo(next, std::move(question));
     });
   }
