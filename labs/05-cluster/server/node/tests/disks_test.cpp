@@ -142,10 +142,11 @@ TEST_CASE("A far node that has missed many splits gets the snapshot of their par
     write_through(cluster, node_one);  // a flush compacts the logs
     cluster.run_for(2s);
     run.world().heal();
-    for (const NodeId from : {node_one, node_two}) {
-      sim::NetworkOptions far = run.world().options_of(actor(from), actor(node_three));
-      far.delay_min = far.delay_max = 100ms;
-      run.world().set_link(actor(from), actor(node_three), far);
+    sim::NetworkOptions far;  // without jitter, so that it keeps the order as TCP does
+    far.delay_min = far.delay_max = 100ms;
+    for (const NodeId near : {node_one, node_two}) {
+      run.world().set_link(actor(near), actor(node_three), far);
+      run.world().set_link(actor(node_three), actor(near), far);
     }
     const auto has_all_regions = [&] {
       return cluster.node(node_three)->status().groups.size() ==
