@@ -5,12 +5,15 @@
 #include <patina/mvcc/commit.hpp>
 #include <patina/mvcc/prewrite.hpp>
 #include <testkit/catch.hpp>
+#include <testkit/mvcc/drawn_history.hpp>
 #include <testkit/mvcc/drawn_table.hpp>
 #include <testkit/work.hpp>
 
 using namespace testkit;
 using namespace patina::mvcc;
+using testkit::mvcc::DrawnHistory;
 using testkit::mvcc::DrawnTable;
+using testkit::mvcc::KeyHistory;
 
 TEST_CASE("4c.34 A large request handles all keys, and takes no more work for each", "[4c.34]") {
   check_work([](Meter& meter) {
@@ -125,11 +128,152 @@ static void check_commit(DrawnTable& rows) {
   }
 }
 
+// drawn_history.cpp lists the kinds of state.
+static const Reach reach("4c", {"prewrite", "prewrite in one phase", "commit"},
+                         // A transaction that holds keys sets `for_update`, and 4g answers it.
+                         {{"prewrite", "own pessimistic lock"},
+                          {"prewrite in one phase", "own pessimistic lock"}});
+
+// What the table in prewrite.hpp says about the keys of a request.
+struct Findings {
+  bool has_own_lock = false;
+  std::optional<Timestamp> committed;
+  std::vector<Prewrite::Conflict> conflicts;  // the answer may name any of them
+  std::vector<Blocker> blockers;
+
+  // "Go through these cases from above, and do what the first that fits says."
+  void add(const KeyHistory& key, Timestamp start) {
+    if (key.is_locked_by(start)) {
+      has_own_lock = true;
+    } else if (key.commit_of(start) != nullptr) {
+      committed = key.commit_of(start)->at;
+    } else if (key.record_of(start) != nullptr) {
+      conflicts.push_back({key.name, start, start});
+    } else {
+      for (const auto& [at, record] : key.records)
+        if (at > start && record.kind != RecordKind::rollback)
+          conflicts.push_back({key.name, record.start, at});
+      if (key.lock) blockers.push_back({key.name, *key.lock});
+    }
+  }
+
+  const char* rule(bool is_whole) const {
+    if (committed) return "mvcc.late-prewrite";
+    if (!conflicts.empty() || !blockers.empty()) return "mvcc.conflict";
+    if (is_whole) return "mvcc.one-phase";
+    return has_own_lock ? "mvcc.late-prewrite" : "mvcc.prewrite";
+  }
+
+  // Beside a conflict, a client does not look at the blockers.
+  Prewrite::Answer nearest_to(const Prewrite::Answer& given) const {
+    if (committed) return {{}, std::nullopt, committed};
+    if (conflicts.empty()) return {blockers, std::nullopt, std::nullopt};
+    for (const Prewrite::Conflict& conflict : conflicts)
+      if (conflict == given.conflict) return {given.blockers, conflict, std::nullopt};
+    return {{}, conflicts.front(), std::nullopt};
+  }
+};
+
+// "Each key gets its lock, with `min_commit` one later than `start` (or two [...])."
+static void add_lock(KeyHistory& key, const Prewrite& request,
+                     const patina::storage::Batch& batch) {
+  const std::optional<Lock> written = DrawnHistory::lock_in(batch, key.name);
+  const bool is_two_later = written && written->min_commit == request.start + 2;
+  const Timestamp min_commit = request.start + (is_two_later ? 2 : 1);
+  key.add_lock({{}, request.primary, request.start, request.ttl_ms, min_commit, {}}, key.written);
+}
+
+static void prewrite_on(const DrawnHistory& rows, Dice& dice, bool is_whole) {
+  DrawnHistory::Named named = rows.without_held(DrawnHistory::draw_named(dice));
+  const Timestamp newest_read = rows.draw_moment(dice);
+  if (!DrawnHistory::is_needed(dice) || named.empty()) return;
+  if (is_whole && std::find(named.begin(), named.end(), rows.primary) == named.end()) {
+    if (rows.keys[rows.primary].is_held_by(rows.start)) return;
+    named.push_back(rows.primary);
+  }
+  Prewrite request{rows.start, rows.keys[rows.primary].name, {}, 3000, is_whole};
+  Findings findings;
+  for (const std::size_t index : named) {
+    request.mutations.push_back(rows.keys[index].mutation());
+    findings.add(rows.keys[index], rows.start);
+  }
+  const char* const call = is_whole ? "prewrite in one phase" : "prewrite";
+  step_about(findings.rule(is_whole), std::string("on these rows, ") + call + ": " +
+                                          rows.show(named) + ", after a read at " +
+                                          DrawnHistory::show_time(newest_read));
+  reach.count(call, rows.select(named));
+  const auto result = prewrite(rows.view(), request, newest_read);
+
+  Prewrite::Answer expected = findings.nearest_to(result.answer);
+  DrawnHistory::Keys after = rows.keys;
+  if (expected == Prewrite::Answer{}) {
+    if (is_whole && !findings.has_own_lock)
+      expected.committed = computed_after(std::max(newest_read, rows.start));
+    for (const std::size_t index : named) {
+      KeyHistory& key = after[index];
+      if (expected.committed)
+        key.add_commit(rows.start, *expected.committed, key.written);
+      else if (!key.lock)
+        add_lock(key, request, result.batch);
+    }
+  }
+  REQUIRE(result.answer == expected);
+  rows.expect(result.batch, after);
+}
+
+// The table in commit.hpp. "The first key that is not committed decides the answer."
+static Commit::Answer expected_commit(const DrawnHistory& rows, const DrawnHistory::Named& named,
+                                      Timestamp at) {
+  for (const std::size_t index : named) {
+    const KeyHistory& key = rows.keys[index];
+    if (key.is_locked_by(rows.start) && key.lock->min_commit > at)
+      return {Commit::Outcome::too_early, key.lock->min_commit};
+    if (!key.is_locked_by(rows.start) && key.commit_of(rows.start) == nullptr)
+      return {Commit::Outcome::rolled_back, {}};
+  }
+  return {Commit::Outcome::committed, {}};
+}
+
+static void commit_on(const DrawnHistory& rows, Dice& dice) {
+  const DrawnHistory::Named named = DrawnHistory::draw_named(dice);
+  const bool is_early = dice.one_in(3);
+  if (!DrawnHistory::is_needed(dice)) return;
+  // A committed transaction has one timestamp. Another may try just before a raised min_commit.
+  Timestamp at = rows.commit;
+  for (const KeyHistory& key : rows.keys) {
+    if (!is_early || rows.keys[rows.primary].commit_of(rows.start) != nullptr) break;
+    if (!key.is_locked_by(rows.start) || key.is_held_by(rows.start)) continue;
+    if (key.lock->min_commit > rows.start + 2) at = key.lock->min_commit - 1;
+  }
+  const Commit::Answer expected = expected_commit(rows, named, at);
+  const bool is_too_early = expected.outcome == Commit::Outcome::too_early;
+  step_about(is_too_early ? "mvcc.min-commit" : "mvcc.commit",
+             "on these rows, commit " + rows.show(named) + " at " + DrawnHistory::show_time(at));
+  reach.count("commit", rows.select(named));
+  const auto result = commit(rows.view(), {rows.start, at, rows.names(named)});
+  REQUIRE(result.answer.outcome == expected.outcome);
+  if (is_too_early) REQUIRE(result.answer.min_commit == expected.min_commit);
+  DrawnHistory::Keys after = rows.keys;
+  for (const std::size_t index : named) {
+    if (expected.outcome == Commit::Outcome::committed && after[index].is_locked_by(rows.start))
+      after[index].commit_lock(at);
+  }
+  rows.expect(result.batch, after);
+}
+
+static void check_history(Dice& dice) {
+  const DrawnHistory rows(dice);
+  prewrite_on(rows, dice, false);
+  prewrite_on(rows, dice, true);
+  commit_on(rows, dice);
+}
+
 TEST_CASE("4c.35 Both phases are right with any keys, histories and timestamps", "[4c.35]") {
-  check_cases(150, [](Dice& dice) {
+  check_cases(120, [](Dice& dice) {
     DrawnTable rows(dice, dice.one_in(2) ? DrawnTable::locked : DrawnTable::untouched);
     check_prewrite(rows, dice.next());
     if (rows.are_all({DrawnTable::locked})) check_early_commit(rows);
     check_commit(rows);
   });
+  if (broken_rules() == 0) check_cases(300, check_history);
 }

@@ -6,12 +6,15 @@
 #include <patina/mvcc/rollback.hpp>
 #include <patina/mvcc/status.hpp>
 #include <testkit/catch.hpp>
+#include <testkit/mvcc/drawn_history.hpp>
 #include <testkit/mvcc/drawn_table.hpp>
 #include <testkit/work.hpp>
 
 using namespace testkit;
 using namespace patina::mvcc;
+using testkit::mvcc::DrawnHistory;
 using testkit::mvcc::DrawnTable;
+using testkit::mvcc::KeyHistory;
 
 TEST_CASE("4d.34 A large request handles all keys, and takes no more work for each", "[4d.34]") {
   check_work([](Meter& meter) {
@@ -102,8 +105,147 @@ static void check_resolve(DrawnTable& rows, DrawnTable::Fate fate) {
   rows.expect(resolve(*rows.table.view(), request).batch, {DrawnTable::locked}, fate);
 }
 
+// drawn_history.cpp lists the kinds of state.
+static const Reach reach("4d",
+                         {"outcome_on", "rollback", "is_expired", "check_status", "heartbeat",
+                          "resolve as committed", "resolve as rolled back"},
+                         // is_expired takes a lock, and a pessimistic lock "can't be committed".
+                         {{"is_expired", "no rows"},
+                          {"resolve as committed", "own pessimistic lock"}});
+
+// At the lock's start or before it, in its last millisecond, or in the first one after that.
+static Timestamp draw_now(Dice& dice, Timestamp start, std::uint64_t ttl_ms) {
+  const std::uint64_t end_ms = milliseconds_of(start) + std::min<std::uint64_t>(ttl_ms, 1ULL << 40);
+  return std::array{start, make_timestamp(end_ms + 1), make_timestamp(end_ms + 1) - 2,
+                    Timestamp{2}}[dice.below(4)];
+}
+
+// "At exactly ttl_ms it is still alive. `now` may be before the start."
+static bool has_expired(const Lock& lock, Timestamp now) {
+  return now > lock.start && milliseconds_of(now) - milliseconds_of(lock.start) > lock.ttl_ms;
+}
+
+static void look_at_key(const DrawnHistory& rows, Dice& dice, std::size_t index) {
+  const KeyHistory& key = rows.keys[index];
+  const Timestamp now = key.lock ? draw_now(dice, key.lock->start, key.lock->ttl_ms)
+                                 : draw_now(dice, rows.start, rows.ttl_ms);
+  if (!DrawnHistory::is_needed(dice)) return;
+  step("outcome_on " + rows.show({index}));
+  reach.count("outcome_on", rows.select({index}));
+  const KeyHistory::Entry* const own = key.record_of(rows.start);
+  const std::optional<Version> outcome = outcome_on(rows.view(), key.name, rows.start);
+  check(own == nullptr ? !outcome : outcome == Version{own->at, own->record},
+        "it gives the transaction's record, or none if there is none");
+  if (!key.lock) return;
+  step_about("mvcc.time-to-live", "is its lock expired at " + DrawnHistory::show_time(now) + "?");
+  reach.count("is_expired", rows.select({index}));
+  REQUIRE(is_expired(*key.lock, now) == has_expired(*key.lock, now));
+}
+
+// The table in rollback.hpp.
+static void roll_back_on(const DrawnHistory& rows, Dice& dice) {
+  const DrawnHistory::Named named = DrawnHistory::draw_named(dice);
+  if (!DrawnHistory::is_needed(dice)) return;
+  std::optional<Timestamp> committed;
+  DrawnHistory::Keys after = rows.keys;
+  for (const std::size_t index : named) {
+    if (after[index].commit_of(rows.start) != nullptr) committed = rows.commit;
+    if (after[index].record_of(rows.start) == nullptr) after[index].roll_back(rows.start);
+  }
+  step_about(committed ? "mvcc.rollback-limits" : "mvcc.rollback",
+             "on these rows, roll back " + rows.show(named));
+  reach.count("rollback", rows.select(named));
+  const auto result = rollback(rows.view(), {rows.start, rows.names(named)});
+  REQUIRE(result.answer.committed == committed);
+  rows.expect(result.batch, committed ? rows.keys : after);
+}
+
+// The table in status.hpp. Rolls the key back where that says so.
+static CheckStatus::State decide_status(KeyHistory& key, const CheckStatus& asked) {
+  using enum CheckStatus::State;
+  if (key.commit_of(asked.start) != nullptr) return committed;
+  if (key.record_of(asked.start) != nullptr) return rolled_back;
+  if (key.is_locked_by(asked.start) && !has_expired(*key.lock, asked.now)) return live;
+  if (!key.is_locked_by(asked.start) && !asked.is_overdue) return unknown;
+  key.roll_back(asked.start);
+  return rolled_back;
+}
+
+static void check_status_on(const DrawnHistory& rows, Dice& dice) {
+  DrawnHistory::Keys after = rows.keys;
+  KeyHistory& key = after[rows.primary];
+  const Timestamp moment = rows.draw_moment(dice);
+  CheckStatus asked{key.name, rows.start, {}, draw_now(dice, rows.start, rows.ttl_ms)};
+  asked.reader = std::array{Timestamp(), moment, newest, moment}[dice.below(4)];
+  asked.is_overdue = dice.one_in(2);
+  asked.is_two_phase = key.is_async;  // otherwise task 4h answers
+  if (!DrawnHistory::is_needed(dice)) return;
+  step("on these rows, a reader at " + DrawnHistory::show_time(asked.reader) +
+       " checks the status at " + DrawnHistory::show_time(asked.now) +
+       (asked.is_overdue ? ", with is_overdue" : ""));
+  reach.count("check_status", rows.select({rows.primary}));
+  const auto [batch, status] = check_status(rows.view(), asked);
+  const CheckStatus::State state = decide_status(key, asked);
+  REQUIRE(status.state == state);
+  if (state == CheckStatus::State::committed) REQUIRE(status.commit == rows.commit);
+  if (state == CheckStatus::State::live) {
+    REQUIRE(status.ttl_ms == rows.ttl_ms);
+    // "If `reader` >= its min_commit, raise min_commit above `reader`", but not for `newest`.
+    if (asked.reader >= key.lock->min_commit && asked.reader != newest)
+      key.lock->min_commit = std::max(status.min_commit, asked.reader + 1);
+    REQUIRE_ABOUT("mvcc.min-commit", status.min_commit == key.lock->min_commit);
+  }
+  rows.expect(batch, after);
+}
+
+// "The time to live of the transaction's lock grows to `ttl_ms`, and never shrinks. Somebody else's
+// lock is left alone."
+static void heartbeat_on(const DrawnHistory& rows, Dice& dice) {
+  const std::uint64_t ttl_ms = rows.ttl_ms + 1 - dice.below(3);
+  if (!DrawnHistory::is_needed(dice)) return;
+  DrawnHistory::Keys after = rows.keys;
+  KeyHistory& key = after[rows.primary];
+  step_about("mvcc.time-to-live", numbered("on these rows, a heartbeat says ", ttl_ms));
+  reach.count("heartbeat", rows.select({rows.primary}));
+  const auto result = heartbeat(rows.view(), {key.name, rows.start, ttl_ms});
+  REQUIRE(result.answer.ttl_ms.has_value() == key.is_locked_by(rows.start));
+  if (result.answer.ttl_ms) {
+    key.lock->ttl_ms = std::max(rows.ttl_ms, ttl_ms);
+    REQUIRE(*result.answer.ttl_ms == key.lock->ttl_ms);
+  }
+  rows.expect(result.batch, after);
+}
+
+// "A key with a lock of the transaction is committed at `commit`, or rolled back if there is none.
+// [...] Any other key stays as it is [...]. A key may be named twice."
+static void resolve_on(const DrawnHistory& rows, Dice& dice, std::optional<Timestamp> at) {
+  DrawnHistory::Named named = DrawnHistory::draw_named(dice);
+  if (dice.one_in(4)) named.push_back(named.front());
+  if (at) named = rows.without_held(named);
+  if (!DrawnHistory::is_needed(dice) || named.empty()) return;
+  const char* const call = at ? "resolve as committed" : "resolve as rolled back";
+  step_about("mvcc.resolve", std::string("on these rows, ") + call + ": " + rows.show(named));
+  reach.count(call, rows.select(named));
+  DrawnHistory::Keys after = rows.keys;
+  for (const std::size_t index : named) {
+    KeyHistory& key = after[index];
+    if (key.is_locked_by(rows.start)) at ? key.commit_lock(*at) : key.roll_back(rows.start);
+  }
+  rows.expect(resolve(rows.view(), {rows.start, at, rows.names(named)}).batch, after);
+}
+
+static void check_history(Dice& dice) {
+  const DrawnHistory rows(dice);
+  look_at_key(rows, dice, dice.below(3));
+  roll_back_on(rows, dice);
+  check_status_on(rows, dice);
+  heartbeat_on(rows, dice);
+  resolve_on(rows, dice, rows.commit);
+  resolve_on(rows, dice, std::nullopt);
+}
+
 TEST_CASE("4d.35 Locks are resolved with any keys, histories and timestamps", "[4d.35]") {
-  check_cases(200, [](Dice& dice) {
+  check_cases(160, [](Dice& dice) {
     using enum DrawnTable::Fate;
     DrawnTable rows(dice, std::array{locked, untouched, rolled_back, locked}[dice.below(4)]);
     const bool commits = dice.one_in(3) || rows.odd.fate == committed;
@@ -118,4 +260,5 @@ TEST_CASE("4d.35 Locks are resolved with any keys, histories and timestamps", "[
     const auto result = rollback(*rows.table.view(), {rows.start, rows.names});
     rows.expect(result.batch, {untouched, locked, overwritten, blocked}, rolled_back);
   });
+  if (broken_rules() == 0) check_cases(300, check_history);
 }

@@ -1,0 +1,224 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <testkit/mvcc/drawn_history.hpp>
+
+#include <patina/mvcc/key.hpp>
+#include <patina/mvcc/record.hpp>
+#include <patina/mvcc/safepoint.hpp>
+#include <patina/storage/bytes_io.hpp>
+#include <testkit/by_field.hpp>
+#include <testkit/mvcc/decoded.hpp>
+#include <testkit/mvcc/noted_engine.hpp>
+#include <testkit/mvcc/words.hpp>
+
+#include <algorithm>
+#include <utility>
+
+namespace testkit::mvcc {
+namespace {
+
+using patina::mvcc::Lock;
+using patina::mvcc::RecordKind;
+using patina::mvcc::Timestamp;
+using patina::storage::Batch;
+using patina::storage::Family;
+
+std::string key_words(const std::string& key) { return "\"" + printable(key) + "\""; }
+
+std::string record_words(Timestamp at, const patina::mvcc::Record& record) {
+  std::string text = std::string(name_of(record.kind)) + " " + to_string(record.start);
+  if (record.kind != RecordKind::rollback || at != record.start) text += "@" + to_string(at);
+  return record.short_value ? text + " \"" + short_text(*record.short_value) + "\"" : text;
+}
+
+std::string history_words(const KeyHistory& key) {
+  std::string text;
+  if (key.lock) text += "; " + in_full(*key.lock);
+  if (key.lock && key.is_async) text += " of an async commit";
+  if (key.lock && is_held(*key.lock)) text += ", which is pessimistic";
+  for (const auto& [at, record] : key.records) text += "; " + record_words(at, record);
+  for (const auto& [start, value] : key.long_values)
+    text += "; long " + to_string(start) + " " + short_text(value);
+  return text.substr(2);
+}
+
+// As async_lock.hpp writes it. That header is left out, because it includes the code of task 4b.
+std::string secondaries_field(const KeyHistory& key) {
+  patina::storage::ByteWriter others;
+  if (key.lock->primary == key.name) others.text("other");
+  patina::storage::ByteWriter field;
+  field.byte(128);
+  field.text(std::move(others).take());
+  return std::move(field).take();
+}
+
+Batch batch_of(const DrawnHistory::Keys& keys, Timestamp safepoint) {
+  Batch batch;
+  if (safepoint != Timestamp()) patina::mvcc::keep_safepoint(batch, safepoint);
+  for (const KeyHistory& key : keys) {
+    if (key.lock) {
+      const std::string later = key.is_async ? secondaries_field(key) : "";
+      batch.put(Family::lock, patina::mvcc::encode_key(key.name), encode(*key.lock) + later);
+    }
+    for (const auto& [at, record] : key.records)
+      batch.put(Family::write, patina::mvcc::encode_version(key.name, at), encode(record));
+    for (const auto& [start, value] : key.long_values)
+      batch.put(Family::data, patina::mvcc::encode_version(key.name, start), value);
+  }
+  return batch;
+}
+
+// Does the batch turn the rows `before` into the very bytes of `after`? This saves two engines.
+bool has_effect(const Batch& before, const Batch& batch, const Batch& after) {
+  using patina::storage::Change;
+  std::vector<Change> rows = before.changes();
+  for (const Change& change : batch.changes()) {
+    std::erase_if(rows, [&](const Change& row) {
+      return row.family == change.family && row.key == change.key;
+    });
+    if (change.value) rows.push_back(change);
+  }
+  return std::is_permutation(rows.begin(), rows.end(), after.changes().begin(),
+                             after.changes().end());
+}
+
+// A lock's later fields are left out: a rule that writes the lock again need not keep them.
+std::string row_words(Family family, std::string_view row, std::string_view value) {
+  if (family == Family::data && row == patina::mvcc::safepoint_row) return "the safepoint";
+  if (family == Family::lock)
+    return key_words(decoded(patina::mvcc::decode_key, "encode_key", row)) + " " +
+           in_full(decoded(patina::mvcc::decode_lock, "encode(Lock)", value));
+  const auto [key, at] = decoded(patina::mvcc::decode_version, "encode_version", row);
+  if (family == Family::data)
+    return key_words(key) + " long " + to_string(at) + " " + short_text(value);
+  return key_words(key) + " " +
+         record_words(at, decoded(patina::mvcc::decode_record, "encode(Record)", value));
+}
+
+std::string rows_words(const patina::storage::View& view) {
+  std::string text;
+  for (const Family family : {Family::lock, Family::write, Family::data}) {
+    const auto cursor = view.cursor(family);
+    for (cursor->seek(""); cursor->is_valid(); cursor->next())
+      text += (text.empty() ? "" : "; ") + row_words(family, cursor->key(), cursor->value());
+  }
+  return text;
+}
+
+Kinds kinds_of(const KeyHistory& key, Timestamp start, Timestamp safepoint) {
+  const KeyHistory::Entry* const before = key.version_at(start);
+  const KeyHistory::Entry* const own = key.record_of(start);
+  bool has_newer_commit = false;
+  bool has_other_rollback = false;
+  for (const auto& [at, record] : key.records) {
+    if (record.start == start) continue;
+    has_newer_commit |= record.kind != RecordKind::rollback && at > start;
+    has_other_rollback |= record.kind == RecordKind::rollback;
+  }
+  const bool is_pessimistic = key.lock && is_held(*key.lock);
+  const bool is_prewritten = key.is_locked_by(start) && !is_pessimistic;
+  const bool is_others = key.lock && !key.is_locked_by(start);
+  return {{"no rows", !key.lock && key.records.empty()},
+          {"empty key", key.name.empty()},
+          {"earlier put", before != nullptr && before->record.kind == RecordKind::put},
+          {"earlier erase", before != nullptr && before->record.kind == RecordKind::erase},
+          {"long value", !key.long_values.empty()},
+          {"collected history", safepoint != Timestamp()},
+          {"rollback of another", has_other_rollback},
+          {"newer commit of another", has_newer_commit},
+          {"own lock", is_prewritten},
+          {"own lock with a raised min_commit", is_prewritten && key.lock->min_commit > start + 2},
+          {"own lock above a newer commit", is_prewritten && has_newer_commit},
+          {"own async-commit lock", is_prewritten && key.is_async},
+          {"own pessimistic lock", key.is_held_by(start)},
+          {"own commit", key.commit_of(start) != nullptr},
+          {"own rollback", own != nullptr && own->record.kind == RecordKind::rollback},
+          {"own record below another", own != nullptr && own != key.records.data()},
+          {"older lock of another", is_others && key.lock->start < start},
+          {"younger lock of another", is_others && key.lock->start > start},
+          {"async-commit lock of another", is_others && key.is_async},
+          {"pessimistic lock of another", is_others && is_pessimistic}};
+}
+
+}  // namespace
+
+DrawnHistory::DrawnHistory(Dice& dice) {
+  draw_history(*this, dice);
+  step("transaction " + show_time(start) + " has the primary key " + key_words(keys[primary].name));
+  if (safepoint != Timestamp())
+    step("the history before " + show_time(safepoint) + " is collected");
+  for (const KeyHistory& key : keys) {
+    if (key.lock || !key.records.empty())
+      step(key_words(key.name) + " has the rows: " + history_words(key));
+  }
+  drawn_ = batch_of(keys, safepoint);
+  auto engine = std::make_unique<NotedEngine>();
+  REQUIRE(engine->set_up(drawn_).has_value());
+  view_ = engine->view();
+  engine_ = std::move(engine);
+}
+
+DrawnHistory::~DrawnHistory() = default;
+
+DrawnHistory::Named DrawnHistory::without_held(Named named) const {
+  std::erase_if(named, [&](std::size_t index) { return keys[index].is_held_by(start); });
+  return named;
+}
+
+std::vector<std::string> DrawnHistory::names(const Named& named) const {
+  std::vector<std::string> list;
+  for (const std::size_t index : named) list.push_back(keys[index].name);
+  return list;
+}
+
+std::string DrawnHistory::show(const Named& named) const {
+  std::string text;
+  for (const std::size_t index : named)
+    text += (text.empty() ? "" : ", ") + key_words(keys[index].name);
+  return text;
+}
+
+// Rows have plain numbers, but a failed check splits off the milliseconds of a large timestamp.
+std::string DrawnHistory::show_time(Timestamp moment) {
+  if (moment == patina::mvcc::newest) return "newest";
+  if (milliseconds_of(moment) == 0) return to_string(moment);
+  return to_string(moment) + " (" + in_full(moment) + ")";
+}
+
+void DrawnHistory::expect(const Batch& batch, const Keys& after) const {
+  const Batch rows_after = batch_of(after, safepoint);
+  const bool changes = drawn_ != rows_after;
+  if (changes ? has_effect(drawn_, batch, rows_after) : batch.is_empty()) return;
+  NotedEngine stored;
+  NotedEngine expected;
+  REQUIRE(stored.set_up(drawn_).has_value());
+  REQUIRE(stored.write(batch).has_value());
+  REQUIRE(expected.set_up(rows_after).has_value());
+  const std::string stored_rows = rows_words(*stored.peek());
+  const std::string expected_rows = rows_words(*expected.peek());
+  REQUIRE(by_field(stored_rows) == by_field(expected_rows));
+  // The contracts of 4c and 4d: "If nothing changes, the batch is empty."
+  check(changes, "mvcc.request-work", "a request that changes nothing has an empty batch");
+  static_cast<void>(engine_->view());  // a later failure shows the drawn rows again
+}
+
+std::optional<Lock> DrawnHistory::lock_in(const Batch& batch, const std::string& key) {
+  std::optional<Lock> lock;
+  for (const patina::storage::Change& change : batch.changes()) {
+    if (change.family == Family::lock && change.key == patina::mvcc::encode_key(key))
+      lock = patina::mvcc::decode_lock(change.value.value_or(""));
+  }
+  return lock;
+}
+
+Kinds DrawnHistory::Selection::kinds() const {
+  Kinds all;
+  for (const std::size_t index : named) {
+    for (const auto& kind : kinds_of(rows.keys[index], rows.start, rows.safepoint))
+      all.push_back(kind);
+  }
+  return all;
+}
+
+}  // namespace testkit::mvcc
