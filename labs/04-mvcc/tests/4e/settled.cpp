@@ -6,6 +6,8 @@
 #include <testkit/mvcc/checks.hpp>
 #include <testkit/mvcc/spoken.hpp>
 #include <testkit/notes.hpp>
+#include <testkit/reach.hpp>
+#include <testkit/sequences.hpp>
 
 #include <patina/executor.hpp>
 #include <patina/mvcc/settle.hpp>
@@ -75,6 +77,135 @@ struct ScriptedService final : Service {
   patina::Executor executor{time};
 };
 
+const testkit::Reach reach("4e settle", {"settle for a reader", "settle for a writer"},
+                           // A writer has no timestamp to read at.
+                           {{"settle for a writer", "live, after the reader"}});
+
+// A transaction whose two locks are in the way, and what its primary key says.
+struct Met {
+  std::uint64_t start_ms;
+  std::uint64_t ttl_ms;  // of the locks that were met
+  CheckStatus::Answer status;
+  bool is_in_the_way = true;
+
+  Met(testkit::Dice& dice, std::uint64_t begun_ms)
+      : start_ms(begun_ms), ttl_ms(5000 - begun_ms + 100 * (1 + dice.below(9))) {
+    static constexpr const char* states[] = {"live", "committed", "rolled back", "unknown"};
+    status.state = static_cast<State>(dice.below(4));
+    const std::uint64_t primary_ttl_ms = ttl_ms + 100 * dice.below(3);
+    const bool is_raised = dice.one_in(2);
+    if (dice.one_in(3) && status.state != State::unknown) ttl_ms = 100;
+    if (status.state == State::committed) status.commit = make_timestamp(start_ms + 50);
+    std::string text = "a transaction has locked two keys at " + std::to_string(start_ms) +
+                       " ms, for " + std::to_string(ttl_ms) + " ms; it is " +
+                       states[static_cast<int>(status.state)];
+    if (status.state == State::live) {
+      status.ttl_ms = primary_ttl_ms;
+      status.min_commit = make_timestamp(start_ms) + 1;
+      if (is_raised) status.min_commit = make_timestamp(4000) + 1;
+      text += " for " + std::to_string(status.ttl_ms) + " ms, with min_commit " +
+              testkit::mvcc::in_full(status.min_commit);
+    }
+    step(text);
+  }
+
+  std::string key(char letter) const { return letter + std::to_string(start_ms); }
+  bool has_ended() const {
+    return status.state == State::committed || status.state == State::rolled_back;
+  }
+  bool may_be_passed(Timestamp reader) const {
+    return status.state == State::live && reader != Timestamp() && status.min_commit > reader;
+  }
+  bool makes_wait(Timestamp reader) const { return !has_ended() && !may_be_passed(reader); }
+  // "The lock on the primary key counts if there is one: heartbeats prolong no other."
+  std::int64_t left_ms() const {
+    const std::uint64_t life_ms = status.state == State::live ? status.ttl_ms : ttl_ms;
+    return static_cast<std::int64_t>(start_ms + life_ms) - 5000 + 1;
+  }
+
+  testkit::Kinds kinds(Timestamp reader) const {
+    return {{"live", status.state == State::live && makes_wait(reader)},
+            {"live, after the reader", may_be_passed(reader)},
+            {"prolonged", status.ttl_ms > ttl_ms},
+            {"committed", status.state == State::committed},
+            {"rolled back", status.state == State::rolled_back},
+            {"unknown", status.state == State::unknown}};
+  }
+};
+
+// "`wait` is the time_left() of the transaction in `live`, or of another one in the way if that is
+// shorter." `live` is "of the oldest transaction that is under way".
+void check_wait(const std::vector<Met>& all, const Settled& settled, Timestamp reader) {
+  const Met* oldest = nullptr;
+  bool is_some_time_left = false;
+  for (const Met& met : all) {
+    if (!met.makes_wait(reader)) continue;
+    if (oldest == nullptr) oldest = &met;
+    const std::int64_t early_ms = met.left_ms() - settled.wait.count();
+    is_some_time_left |= early_ms == 0 || early_ms == 1;
+  }
+  REQUIRE(settled.live.has_value() == (oldest != nullptr));
+  if (oldest == nullptr) return;
+  REQUIRE(settled.live->lock.start == make_timestamp(oldest->start_ms));
+  REQUIRE_ABOUT("client.dead", settled.wait.count() <= oldest->left_ms());
+  testkit::check(is_some_time_left, "client.alive", "`wait` is the time left of one in the way");
+}
+
+// Notes which locks are no longer in the way. "A lock is removed only after its primary key has
+// told the fate of the transaction."
+void check_fate(Met& met, const ScriptedService& service, const Settled& settled,
+                Timestamp reader) {
+  const testkit::RuleScope scope("client.atomic");
+  const bool is_committed = met.status.state == State::committed;
+  const std::string fate =
+      std::to_string(met.start_ms) +
+      (is_committed ? " committed " + testkit::mvcc::in_full(met.status.commit) : " rolled back");
+  if (service.resolved.contains(met.key('a')) || service.resolved.contains(met.key('b'))) {
+    testkit::check(met.has_ended(), "only the locks of a transaction that has ended are resolved");
+    for (const char letter : {'a', 'b'}) {
+      const auto found = service.resolved.find(met.key(letter));
+      testkit::check(found != service.resolved.end() && found->second == fate,
+                     "both locks are resolved as their transaction has ended");
+    }
+    met.is_in_the_way = false;
+  }
+  for (const Timestamp start : settled.passes) {
+    if (start != make_timestamp(met.start_ms)) continue;
+    testkit::check(met.may_be_passed(reader) || !met.is_in_the_way, "client.snapshot",
+                   "only a transaction that commits after the reader is passed");
+    met.is_in_the_way = false;
+  }
+}
+
+// "One call may deal with the oldest transaction alone", so the caller asks again.
+void check_drawn_locks(testkit::Dice& dice) {
+  const Timestamp reader = dice.one_in(2) ? make_timestamp(4000) : Timestamp();
+  const char* const call = reader == Timestamp() ? "settle for a writer" : "settle for a reader";
+  ScriptedService service;
+  std::vector<Met> all;
+  for (std::size_t i = 1, count = 1 + dice.below(3); i <= count; ++i) {
+    const Met& met = all.emplace_back(dice, 1000 * i);
+    service.statuses[met.start_ms] = met.status;
+    reach.count(call, met.kinds(reader));
+  }
+  Settled settled;
+  for (std::size_t calls = 0; calls < all.size() && !settled.live; ++calls) {
+    std::vector<Blocker> blockers;
+    for (const char letter : {'a', 'b'}) {
+      for (const Met& met : all)
+        if (met.is_in_the_way)
+          blockers.insert(blockers.begin(), lock_of(met.key(letter), met.start_ms, met.ttl_ms));
+    }
+    if (blockers.empty()) break;
+    step(std::string(call) + " at " + testkit::mvcc::in_full(reader));
+    settled = service.settles(blockers, reader).value();
+    for (Met& met : all) check_fate(met, service, settled, reader);
+  }
+  check_wait(all, settled, reader);
+  for (const Met& met : all)
+    testkit::check(settled.live || !met.is_in_the_way, "client.progress", "no lock is in the way");
+}
+
 }  // namespace
 
 TEST_CASE(
@@ -93,6 +224,7 @@ TEST_CASE(
   CHECK(settled.passes.empty());
   CHECK_ABOUT("client.dead", settled.wait.count() <= 2001);
   CHECK_ABOUT("client.alive", settled.wait.count() >= 2000);
+  if (testkit::broken_rules() == 0) testkit::check_cases(100, check_drawn_locks);
 }
 
 TEST_CASE("4e.44 settle lets a reader pass only a transaction that commits after the read",
