@@ -5,6 +5,7 @@
 #include <testkit/blame.hpp>
 #include <testkit/catch.hpp>
 #include <testkit/heap_growth.hpp>
+#include <testkit/reentrant.hpp>
 #include <testkit/rule.hpp>
 
 #include <patina/box.hpp>
@@ -106,31 +107,25 @@ TEST_CASE("1a.23 Assignment is no swap: the old value dies at once, and the sour
   CHECK(ending_of([&] { source->set(3); }) == kAssertion);
 }
 
-struct Wagon {
-  int number;
+struct Wagon : Reentrant {
+  using Reentrant::Reentrant;
   std::optional<Box<Wagon>> next{};
-  const Box<Wagon>* holder = nullptr;  // the destructor looks into this Box
-  int* number_seen = nullptr;
-
-  explicit Wagon(int own_number) : number(own_number) {}
-  ~Wagon() {
-    if (holder != nullptr) *number_seen = (*holder)->number;
-  }
 };
 
 TEST_CASE("1a.24 Assignment puts the new value in place before it destroys the old one",
           "[1a.24]") {
   int number_seen = 0;
-  auto head = Box<Wagon>::make(1);
-  head->holder = &head;
-  head->number_seen = &number_seen;
+  Callbacks of_first;
+  Callbacks of_others;
+  auto head = Box<Wagon>::make("wagon 1", 1, of_first);
+  of_first.on_drop = [&] { number_seen = head->value(); };
   step("assign wagon 2 over wagon 1, whose destructor reads the Box: it must find wagon 2");
-  head = Box<Wagon>::make(2);
+  head = Box<Wagon>::make("wagon 2", 2, of_others);
   REQUIRE(number_seen == 2);
   step("pop the head of a list, head = std::move(*head->next): the old value owns the source");
-  head->next = Box<Wagon>::make(3);
+  head->next = Box<Wagon>::make("wagon 3", 3, of_others);
   head = std::move(*head->next);
-  CHECK(head->number == 3);
+  CHECK(head->value() == 3);
 }
 
 TEST_CASE("1a.25 make forwards its arguments: it copies an lvalue and moves an rvalue", "[1a.25]") {
