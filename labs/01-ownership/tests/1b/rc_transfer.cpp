@@ -4,6 +4,7 @@
 // 1b: every way in which an Rc gets its value, and hands it on.
 #include <testkit/blame.hpp>
 #include <testkit/catch.hpp>
+#include <testkit/reentrant.hpp>
 #include <testkit/rule.hpp>
 
 #include <patina/rc.hpp>
@@ -122,31 +123,25 @@ TEST_CASE("1b.25 Move assignment takes one owner from the old value at once, and
   CHECK(strong_count(target) == 1);
 }
 
-struct Wagon {
-  int number;
+struct Wagon : Reentrant {
+  using Reentrant::Reentrant;
   mutable std::optional<Rc<Wagon>> next{};
-  const Rc<Wagon>* holder;  // the destructor looks into this Rc
-  int* number_seen;
-
-  explicit Wagon(int own_number, const Rc<Wagon>* rc = nullptr, int* seen = nullptr)
-      : number(own_number), holder(rc), number_seen(seen) {}
-  ~Wagon() {
-    if (holder != nullptr) *number_seen = (*holder)->number;
-  }
 };
 
 TEST_CASE("1b.26 Assignment puts the new value in place before the old one loses its owner",
           "[1b.26]") {
   int number_seen = 0;
-  auto head = Rc<Wagon>::make(0);
-  head = Rc<Wagon>::make(1, &head, &number_seen);
+  Callbacks of_first;
+  Callbacks of_others;
+  auto head = Rc<Wagon>::make("wagon 1", 1, of_first);
+  of_first.on_drop = [&] { number_seen = head->value(); };
   step("assign wagon 2 over wagon 1, whose destructor reads the Rc: it must find wagon 2");
-  head = Rc<Wagon>::make(2);
+  head = Rc<Wagon>::make("wagon 2", 2, of_others);
   REQUIRE(number_seen == 2);
   step("pop the head of a list, head = std::move(*head->next): the old value owns the source");
-  head->next = Rc<Wagon>::make(3);
+  head->next = Rc<Wagon>::make("wagon 3", 3, of_others);
   head = std::move(*head->next);
-  CHECK(head->number == 3);
+  CHECK(head->value() == 3);
 }
 
 // Makes `count` objects with `make`, and never destroys them. For the child of a death test.

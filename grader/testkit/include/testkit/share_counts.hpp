@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// The counts that a shared pointer must show, as a model keeps them.
+//
+// Interface:
+//   Share owner, weak;                 each stands for some owners, or some Weaks, of one value
+//   owner.own_new(address, copies);    the first owner of a value
+//   other.own(owner), weak.watch(owner), crowd.own(owner, 256)
+//   other.take(owner), owner.let_go()
+//   owner.owners(), owner.weaks()      all holders of the same value; 0 if there is no value
+//
+// Thread rule: one thread at a time.
+#pragma once
+
+#include <cstddef>
+
+namespace testkit {
+
+class Share {
+ public:
+  Share() = default;
+  Share(const Share&) = delete;
+  Share& operator=(const Share&) = delete;
+  ~Share() { let_go(); }
+
+  void own_new(const void* address, int copies);
+  void own(const Share& other, std::size_t count = 1) { hold(other.value_, count, 0); }
+  void watch(const Share& other, std::size_t count = 1) { hold(other.value_, 0, count); }
+  void take(Share& other);  // REQUIRES: `other` is another Share
+  void let_go() { hold(nullptr, 0, 0); }
+
+  bool has_value() const { return value_ != nullptr; }  // also if that value is dead
+  bool shares_with(const Share& other) const { return has_value() && value_ == other.value_; }
+  const void* address() const;
+  int copies() const;
+  std::size_t owners() const;
+  std::size_t weaks() const;
+  bool is_alone() const { return owners() + weaks() == 1; }
+
+  static int values_alive();  // of all Shares of the process
+
+ private:
+  struct Value;
+  void hold(Value* value, std::size_t owners, std::size_t weaks);
+
+  Value* value_ = nullptr;
+  std::size_t owners_ = 0;  // what this Share adds to the counts of its value
+  std::size_t weaks_ = 0;
+};
+
+}  // namespace testkit
