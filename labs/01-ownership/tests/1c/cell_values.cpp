@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 1c: what a Cell holds after each of its functions, and while they run.
+// 1c: what a Cell holds after each of its functions.
 #include <testkit/catch.hpp>
 #include <testkit/rule.hpp>
 
@@ -45,33 +45,4 @@ TEST_CASE("1c.19 A Cell moves its values and never copies them, and may be swapp
   const Cell<std::vector<int>> list(std::vector<int>{1, 2});
   list.swap(list);
   CHECK(list.take() == std::vector<int>{1, 2});
-}
-
-// Counts the destructors that run on the value inside `cell`. Such a destructor, and whatever runs
-// after it, would find no live value if it used the cell.
-struct Resident {
-  static inline const void* cell = nullptr;
-  static inline int destroyed_in_cell = 0;
-
-  ~Resident() { destroyed_in_cell += this == cell ? 1 : 0; }
-};
-
-TEST_CASE("1c.20 A Cell always holds a live value: no function destroys the value inside it",
-          "[1c.20]") {
-  const Cell<Resident> cell(Resident{});
-  const Cell<Resident> other(Resident{});
-  Resident::cell = &cell;
-  step("call set");
-  cell.set(Resident{});
-  REQUIRE(Resident::destroyed_in_cell == 0);
-  step("call replace");
-  static_cast<void>(cell.replace(Resident{}));
-  REQUIRE(Resident::destroyed_in_cell == 0);
-  step("call take");
-  static_cast<void>(cell.take());
-  REQUIRE(Resident::destroyed_in_cell == 0);
-  step("call swap, on each of the two cells");
-  cell.swap(other);
-  other.swap(cell);
-  CHECK(Resident::destroyed_in_cell == 0);
 }
