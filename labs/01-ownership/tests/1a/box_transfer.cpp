@@ -10,6 +10,7 @@
 
 #include <patina/box.hpp>
 
+#include <functional>
 #include <memory>
 #include <optional>
 #include <stdexcept>
@@ -117,13 +118,13 @@ TEST_CASE("1a.24 Assignment puts the new value in place before it destroys the o
   int number_seen = 0;
   Callbacks of_first;
   Callbacks of_others;
-  auto head = Box<Wagon>::make("wagon 1", 1, of_first);
+  auto head = Box<Wagon>::make("wagon 1", 1, std::ref(of_first));
   of_first.on_drop = [&] { number_seen = head->value(); };
   step("assign wagon 2 over wagon 1, whose destructor reads the Box: it must find wagon 2");
-  head = Box<Wagon>::make("wagon 2", 2, of_others);
+  head = Box<Wagon>::make("wagon 2", 2, std::ref(of_others));
   REQUIRE(number_seen == 2);
   step("pop the head of a list, head = std::move(*head->next): the old value owns the source");
-  head->next = Box<Wagon>::make("wagon 3", 3, of_others);
+  head->next = Box<Wagon>::make("wagon 3", 3, std::ref(of_others));
   head = std::move(*head->next);
   CHECK(head->value() == 3);
 }

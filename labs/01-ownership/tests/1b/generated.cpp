@@ -74,12 +74,12 @@ struct RcModel {
   }
 
   void assign_new(Slot& slot, Slot&) {
-    Rc fresh = Rc::make(values);
+    Rc fresh = Rc::make(std::ref(values));
     slot.owned.own_new(&*fresh, 0);
     assign(slot, std::move(fresh));
   }
   void destroy(Slot& slot, Slot&) {
-    slot.rc.emplace(Rc::make(values));
+    slot.rc.emplace(Rc::make(std::ref(values)));
     slot.owned.own_new(&**slot.rc, 0);
   }
   void assign_to_itself(Slot& slot, Slot&) {

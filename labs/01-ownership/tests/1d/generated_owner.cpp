@@ -14,6 +14,7 @@
 #include <patina/arena.hpp>
 #include <patina/owner.hpp>
 
+#include <functional>
 #include <optional>
 #include <string>
 #include <utility>
@@ -95,7 +96,7 @@ struct OwnerModel {
     assigned = nullptr;
   }
   Owner make_for(Slot& slot) {
-    Owner fresh = Owner::make("value", values_made, callbacks);
+    Owner fresh = Owner::make("value", values_made, std::ref(callbacks));
     expect(slot, values_made++, &*fresh);
     return fresh;
   }
