@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What Rc (task 1b) and Arc (task 2a) promise in one thread. The model is std::shared_ptr.
+// What a shared owner, such as Arc (task 2a), promises in one thread. The model is std::shared_ptr.
 // Interface: SharingModel<Rc, Weak>::check_all. Thread rule: the test has no other thread.
 #pragma once
 

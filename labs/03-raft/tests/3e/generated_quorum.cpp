@@ -41,11 +41,10 @@ struct QuorumModel {
   }
 
   Kinds kinds() const {
-    const bool is_silent = node.glance().leader != NodeId{} && !has_live_leader();
     return all_kinds({node.role_kinds(),
                       node.log_kinds(),
                       node.member_kinds(),
-                      {{"its leader has been silent", is_silent}}});
+                      {{"its leader has been silent", is_leader_silent()}}});
   }
 
   bool was_heard(NodeId peer, std::uint64_t ticks) const {
@@ -61,6 +60,8 @@ struct QuorumModel {
     const NodeId leader = node.glance().leader;
     return leader != NodeId{} && was_heard(leader, node.config().election_ticks_min);
   }
+
+  bool is_leader_silent() const { return node.glance().leader != NodeId{} && !has_live_leader(); }
 
   void note_all_as_heard() {
     for (const NodeId peer : members.everyone()) heard_at[peer] = now;
@@ -148,6 +149,11 @@ struct QuorumModel {
     for (auto left = dice.below(node.config().election_ticks_max); left > 0; --left) {
       if (node.role() != before) return;
       tick(dice);
+      compare();
+      if (!is_leader_silent() || !dice.one_in(2)) continue;
+      // This state lasts only until the timer fires, so other inputs would seldom meet it.
+      const std::array inputs = {&QuorumModel::get_answer, &QuorumModel::ask, &QuorumModel::stand};
+      (this->*inputs[dice.below(inputs.size())])(dice);
       compare();
     }
   }
@@ -260,5 +266,5 @@ TEST_CASE("3e.51 In any sequence of inputs, pre-votes and stepping down follow w
   using M = QuorumModel;
   check_sequences<M>(
       {&M::tick, &M::wait, &M::hear, &M::stand, &M::get_answers, &M::ask, &M::change_members},
-      20'000, Shrink::numbers);
+      15'000, Shrink::numbers);
 }

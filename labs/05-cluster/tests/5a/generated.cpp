@@ -21,8 +21,10 @@ struct CallsGenerator {
   testkit::cluster::CallsModel model;
   DrawnIds ids;
   std::vector<Key> known = {{NodeId{1}, 0}};  // of calls and questions, also of ended ones
+  bool may_close;  // a closed node stays closed, so only some sequences close early
 
-  explicit CallsGenerator(Dice& dice) : model(Time(dice.below(500'000) * 1h)), ids(dice) {}
+  explicit CallsGenerator(Dice& dice)
+      : model(Time(dice.below(500'000) * 1h)), ids(dice), may_close(dice.one_in(2)) {}
 
   static Time::duration draw_wait(Dice& dice) {
     const auto count = static_cast<int>(dice.size(90));
@@ -43,6 +45,7 @@ struct CallsGenerator {
   // Mostly a recent one. It may be the id of another node, or differ from one in a high bit.
   Key draw_known(Dice& dice) {
     Key key = known[known.size() - 1 - dice.size(known.size() - 1)];
+    if (!model.asked.empty() && dice.one_in(4)) key = model.asked.rbegin()->first;
     if (dice.one_in(6)) key.first = NodeId{ids[dice.below(4)]};
     if (dice.one_in(12)) key.second ^= std::uint64_t{1} << 62;
     return key;
@@ -120,11 +123,22 @@ struct CallsGenerator {
     question_with(key, draw_work(dice));
   }
 
+  Key ask_anew() {
+    count_input("call", model);
+    known.push_back(*model.call(NodeId{1}, "new", 3s));
+    return known.back();
+  }
+
   // Several inputs about one id come before any task runs. Its questions all have the same
   // deadline, and none of them ends at once or exactly then.
   void burst(Dice& dice) {
-    const Key key = draw_known(dice);
+    if (dice.one_in(2)) set_handler(dice);
+    const Key key = dice.one_in(2) ? ask_anew() : draw_known(dice);
     const Time now = model.time.now();
+    if (dice.one_in(3)) {
+      question_with({NodeId{8}, key.second}, {now + 2s, now + 1s, "the same id"});
+      model.compare();
+    }
     const Time deadline = model.served.contains(key) ? model.served.at(key).deadline : now + 2s;
     for (std::size_t left = 1 + dice.below(4); left > 0; --left) {
       const std::size_t input = dice.below(5);
@@ -135,7 +149,7 @@ struct CallsGenerator {
       else
         cancel_with(key);
     }
-    if (dice.one_in(12)) {
+    if (dice.one_in(may_close ? 4 : 100)) {
       count_input("close", model, key);
       model.close();
     } else if (dice.one_in(3)) {
@@ -144,7 +158,7 @@ struct CallsGenerator {
   }
 
   void close(Dice& dice) {
-    if (!dice.one_in(10)) return;
+    if (!may_close || !dice.one_in(2)) return;
     const Key key = draw_known(dice);
     const bool is_served_anew =
         model.takes_questions && !model.is_closed && !model.served.contains(key);
@@ -152,7 +166,7 @@ struct CallsGenerator {
       count_input("close in a handler", model);
       using Closer = WiredNode::Closer;
       model.closing_question_arrives(key, dice.one_in(2) ? Closer::function : Closer::task);
-    } else if (model.takes_messages && dice.one_in(2)) {
+    } else if (model.takes_messages && !dice.one_in(3)) {
       count_input("close in a handler", model);
       model.closing_message_arrives(key.first);
     } else {

@@ -54,7 +54,7 @@ struct ReactionModel {
   // A region is news if it is newer than the map and the request. If it is newer than only one of
   // them, and the map has nothing newer, it may count as news.
   void check_epoch_changed(Next next) {
-    for (const Region& region : trouble.regions) told.push_back({region, asked.leader});
+    for (const Region& region : trouble.regions) told.push_back({region, leader_after(region)});
     bool may_be_news = false;
     for (const Route& route : told) {
       const Epoch epoch = route.region.epoch;
@@ -67,6 +67,17 @@ struct ReactionModel {
       check(next == Next::ask_again, "it asks again after news");
     }
     check(may_be_news || next != Next::ask_again, "it pauses after old news");
+  }
+
+  // The node that was asked. If the request's route named none, 5d leaves open whether the group's
+  // leader outlasts a new epoch.
+  NodeId leader_after(const Region& region) const {
+    const Route* const now = map.find(region.keys.begin);
+    if (asked.leader != NodeId{} || now == nullptr || now->region != region) return asked.leader;
+    const bool is_kept = std::ranges::any_of(before, [&](const Route& old) {
+      return old.region.group == region.group && old.leader == now->leader;
+    });
+    return is_kept ? now->leader : asked.leader;
   }
 
   // Routes of other regions stay as they are, and none is made up.
@@ -89,8 +100,11 @@ struct ReactionModel {
       const bool is_wrong = is_asked && trouble.kind == Kind::unknown_region;
       check(is_replaced || is_wrong, "the map keeps the route of " + show_region(old.region));
     }
-    check(map.routes().size() == explained.size(),
-          "each route was known, or is what the node said");
+    for (const auto& [region, leader] : map.routes())
+      if (!explained.contains(region.group))
+        check(false, numbered("the route to node ", leader.value()) + " of " + show_region(region) +
+                         " was known, or is what the node said");
+    check(map.routes().size() == explained.size(), "each group has one route");
   }
 
   bool has_region(const Route& route) const {
@@ -144,6 +158,10 @@ struct TroubleGenerator : DrawnMap {
   using DrawnMap::DrawnMap;
   using Kind = Trouble::Kind;
 
+  static std::string leader_words(NodeId node) {
+    return node == NodeId{} ? "no leader" : numbered("leader ", node.value());
+  }
+
   static std::string_view operation_of(const Trouble& trouble) {
     if (trouble.kind == Kind::not_leader && trouble.leader == NodeId{})
       return "not leader, without a name";
@@ -173,8 +191,8 @@ struct TroubleGenerator : DrawnMap {
     const Route asked = draw_asked(dice);
     const auto kind = static_cast<Kind>(dice.below(dice.one_in(2) ? 2 : 7));
     Trouble trouble{kind, draw_node(dice), {}, dice.one_in(2) ? "" : "why"};
-    step(show_region(asked.region) + numbered(" at node ", asked.leader.value()) + " answers " +
-         std::string(name_of(kind)) + numbered(", leader ", trouble.leader.value()));
+    step(show_region(asked.region) + ", asked with " + leader_words(asked.leader) + ", answers " +
+         std::string(name_of(kind)) + ", and names " + leader_words(trouble.leader));
     if (kind == Kind::epoch_changed) trouble.regions.resize(dice.size(dice.one_in(8) ? 70 : 3));
     for (Region& region : trouble.regions) {
       region = draw_named(asked.region, dice);

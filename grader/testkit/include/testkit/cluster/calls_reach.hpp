@@ -13,6 +13,7 @@
 #include <testkit/cluster/calls_model.hpp>
 #include <testkit/reach.hpp>
 
+#include <algorithm>
 #include <string_view>
 
 namespace testkit::cluster {
@@ -39,6 +40,9 @@ struct IdState {
   Kinds kinds() const {
     const bool is_asked = model.asked.contains(key);
     const bool is_served = model.served.contains(key);
+    const auto is_of_another = [&](const auto& each) {
+      return each.first.second == key.second && each.first.first != key.first;
+    };
     return {{"a new id", !model.used.contains(key) && !model.heard.contains(key)},
             {"its call waits", is_asked},
             {"its call has a reply, but has not run",
@@ -47,7 +51,8 @@ struct IdState {
             {"its question is served", is_served},
             {"its question has come, but no task has run", model.just_heard.contains(key)},
             {"its question has ended", !is_served && model.heard.contains(key)},
-            {"a call and a question have it", is_asked && is_served}};
+            {"a call and a question have it", is_asked && is_served},
+            {"another node's question has it", std::ranges::any_of(model.served, is_of_another)}};
   }
 };
 
