@@ -87,9 +87,9 @@ def test_an_upgraded_node_knows_what_it_lacks_among_old_ones(patina, old_patina,
         nodes.stop(3)
         for number in range(40):
             nodes.client(1)("SET", f"k{number:02}", b"v" * (1 << 20))
-        for key in ("k10", "k30"):
-            with contextlib.suppress(ReplyError):  # the cluster may have split there by itself
-                nodes.client(1)("SPLIT", key)
+        # One split, because in these releases several new regions can crowd out their parent's snapshot.
+        with contextlib.suppress(ReplyError):  # the cluster may have split there by itself
+            nodes.client(1)("SPLIT", "k30")
         regions = nodes.ask(1, "STATUS").count(" 1 2 3\n")
         nodes.program = patina
         nodes.launch(3, nodes.command(3))
