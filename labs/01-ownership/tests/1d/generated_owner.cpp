@@ -263,7 +263,7 @@ void OwnerModel::call_borrow_of(std::size_t index, Dice& dice) {
   const char* const subject = dying == kNone ? "Borrow" : "in the value's destructor, Borrow";
   step(call_text(subject, index, operation.name, other));
   if (!must_assert) return act();
-  // The contract: it "blames the line of the reset() that destroyed the value", or else "the line
+  // The contract: it "blames the line of the reset() that destroyed the value", otherwise "the line
   // where this Borrow was taken". A solution that recycles its records knows only the last reset.
   const RuleScope rule("own.referent-outlived");
   if (slot.borrowed == dying || (slot.died_by_reset && slot.borrowed != last_reset)) {

@@ -166,7 +166,7 @@ class NodeRun {
             "pool.join-both", "join returns both results, unless a side throws");
     } catch (const Thrown& thrown) {
       check(thrown.node == (at(left).throws ? left : right), "pool.first-exception",
-            "join throws the exception of f, or else that of g");
+            "join throws the exception of f, otherwise that of g");
     }
     check(has_run(left) && has_run(right), "pool.join-both", "both sides of a join have ended");
     check(at(left).thread == explore::this_thread_id(), "pool.join-both",
