@@ -152,6 +152,7 @@ struct OwnerModel {
     expect_copy(slot, other);
   }
   void move_assign_borrow(Slot& slot, Slot& other) {
+    // NOLINTNEXTLINE(performance-move-const-arg): a learner's Borrow may have a move assignment.
     *other.borrow = std::move(*slot.borrow);
     expect_copy(slot, other);
   }
