@@ -153,7 +153,8 @@ struct QuorumModel {
       if (!is_leader_silent() || !dice.one_in(2)) continue;
       // This state lasts only until the timer fires, so other inputs would seldom meet it.
       const std::array inputs = {&QuorumModel::get_answer, &QuorumModel::ask, &QuorumModel::stand};
-      (this->*inputs[dice.below(inputs.size())])(dice);
+      const auto input = inputs[dice.below(inputs.size())];
+      (this->*input)(dice);
       compare();
     }
   }

@@ -118,9 +118,10 @@ class PageUser {
         {"read and count", &U::look}};
     std::size_t drawn = dice_.next() % std::size(calls);
     if (!own_ && drawn > 3) drawn = 0;
-    begin_operation(reach, calls[drawn].first, *this);
+    const auto [name, call] = calls[drawn];
+    begin_operation(reach, name, *this);
     ++shelf_.calls;
-    (this->*calls[drawn].second)();
+    (this->*call)();
     --shelf_.calls;
     if (own_) check((*own_)->text.get() >= 0, "arc.shared-life", "an owner finds its value alive");
   }
