@@ -168,7 +168,10 @@ struct CallsGenerator {
       model.closing_question_arrives(key, dice.one_in(2) ? Closer::function : Closer::task);
     } else if (model.takes_messages && !dice.one_in(3)) {
       count_input("close in a handler", model);
-      model.closing_message_arrives(key.first);
+      step("the handler of the next message calls close()");
+      model.closer = WiredNode::Closer::function;
+      model.message_arrives(key.first, "close");
+      model.expect_closed();
     } else {
       count_input("close", model, key);
       model.close();

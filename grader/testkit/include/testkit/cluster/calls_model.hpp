@@ -28,20 +28,21 @@ struct CallsModel : WiredNode {
     patina::Task<patina::cluster::Answer> task;
   };
 
-  std::list<UnpolledCall> unpolled;
   std::map<Key, Call> asked;
   std::set<Key> used;  // by all calls so far
   std::map<Key, Work> served;
-  std::set<Key> heard;       // of all questions so far
-  std::set<Key> just_heard;  // of those that have arrived since tasks last ran
   std::vector<Work> stopped;
   std::multiset<Event> must_send;
   std::multiset<Event> may_send;
   const std::uint64_t first_id;
+  bool has_handlers = false;  // both of them
+  bool is_closed = false;
   bool takes_questions = false;
   bool takes_messages = false;
-  bool is_closed = false;
   bool has_met_garbage = false;
+  std::list<UnpolledCall> unpolled;
+  std::set<Key> heard;       // of all questions so far
+  std::set<Key> just_heard;  // of those that have arrived since tasks last ran
 
   explicit CallsModel(Time start)
       : WiredNode(start), first_id(static_cast<std::uint64_t>(start.time_since_epoch().count())) {}
@@ -123,12 +124,19 @@ struct CallsModel : WiredNode {
     if (std::exchange(takes_questions, true)) return;
     step("set the handler for questions");
     set_question_handler();
+    has_handlers = takes_messages;
   }
 
   void take_messages() {
     if (std::exchange(takes_messages, true)) return;
     step("set the handler for messages");
     set_message_handler();
+    has_handlers = takes_questions;
+  }
+
+  void begin_serving() {
+    take_messages();
+    take_questions();
   }
 
   // Without a handler, or after close(), a question is refused. One that arrives again while its
@@ -178,14 +186,6 @@ struct CallsModel : WiredNode {
     const std::size_t answers = sent.erase({FrameKind::answer, key, next.text});
     const std::size_t refusals = sent.erase({FrameKind::refusal, key, ""});
     check(answers + refusals > 0, "calls.refusal", "this question is answered or refused");
-    expect_closed();
-  }
-
-  // REQUIRES: the node takes messages.
-  void closing_message_arrives(NodeId from) {
-    step("the handler of the next message calls close()");
-    closer = Closer::function;
-    message_arrives(from, "close");
     expect_closed();
   }
 

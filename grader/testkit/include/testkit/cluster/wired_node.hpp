@@ -45,7 +45,6 @@ struct WiredNode : patina::cluster::Transport {
   enum class Closer { nobody, function, task };
 
   Work next;  // of the next question that arrives
-  Closer closer = Closer::nobody;
   std::multiset<Event> sent;
   Frame last;  // that was sent
   NodeId rejected;
@@ -53,6 +52,7 @@ struct WiredNode : patina::cluster::Transport {
   patina::VirtualTime time;
   std::optional<patina::cluster::Calls> calls;
   patina::Executor executor{time};
+  Closer closer = Closer::nobody;
 
   explicit WiredNode(Time start) {
     time.wait(start);
