@@ -123,13 +123,17 @@ void name_locks(Story& story, const Frames& frames, const fs::path& root,
                 const std::vector<std::string>& task_files) {
   std::map<std::string, bool> is_lock;  // by object; its first event decides
   for (ThreadEvent& event : story.threads) {
-    if (event.object.empty() || !is_in_earlier_task(event, task_files)) continue;
-    const auto frame = own_frame(tidy_stacks(stack_of(event.callers, frames), root), task_files);
-    const auto place = frame ? own_place(" " + frame->place + "\n") : std::nullopt;
-    if (!place || !is_task_file(place->file, task_files)) continue;
-    if (!is_lock.contains(event.object))
-      is_lock[event.object] = name_lock(story, event.object, *place, root);
-    if (is_lock[event.object]) move_event(event, *place, story);
+    if (!is_in_earlier_task(event, task_files)) continue;
+    std::vector<OwnPlace> places;  // in this task's files, the innermost first
+    const std::string stack = tidy_stacks(stack_of(event.callers, frames), root);
+    for (const StackFrame& frame : course_frames(stack))
+      if (const auto place = own_place(frame.place); place && is_task_file(place->file, task_files))
+        places.push_back(*place);
+    if (places.empty()) continue;
+    if (!event.object.empty() && !is_lock.contains(event.object))
+      is_lock[event.object] = name_lock(story, event.object, places, root);
+    if (event.name == "wait for ever" || is_lock[event.object])
+      move_event(event, places.front(), story);
   }
 }
 

@@ -93,12 +93,24 @@ void name_objects(Story& story, const fs::path& root) {
   }
 }
 
-bool name_lock(Story& story, const std::string& object, const OwnPlace& place,
+bool name_lock(Story& story, const std::string& object, const std::vector<OwnPlace>& places,
                const fs::path& root) {
-  const std::string line = Lines(root).at(place.file, place.line);
-  const std::string name = name_before(R"((?:try_)?lock|wait\w*|notify_\w+)", line);
+  Lines lines(root);
+  const std::string line = lines.at(places.front().file, places.front().line);
+  std::string name = name_before(R"((?:try_)?lock|wait\w*|notify_\w+)", line);
+  if (name.empty()) return false;
+  if (!name.ends_with('_') && places.size() > 1) {
+    static const Pattern member_argument(R"([(,] *(\w+_) *[,)])");
+    const auto passed = member_argument.all(lines.at(places[1].file, places[1].line));
+    if (passed.size() == 1) name = passed.front()[1];
+  }
   give_name(story, object, name);
-  return !name.empty();
+  // A deadlock's last events, and its sentence, name what each thread waits for.
+  for (Step& step : story.steps)
+    if (has(step.text, "wait for ever")) name_in_words(object, "", name, step.text);
+  if (story.explored && story.explored->verdict == Verdict::deadlock)
+    name_in_words(object, "", name, story.explored->failure.sentence);
+  return true;
 }
 
 }  // namespace grader

@@ -6,8 +6,9 @@
 // Interface: name_objects(story, root). A name is that before the first call by which a thread
 // touches the object, such as balance_ in `balance_.get()`, where its line has no other such call.
 // An object whose lines are less clear keeps its number alone.
-// name_lock(story, object, place, root): the object is a part of the lock or the condition variable
-// that the task's code calls at this place. It gets that name: room_ for `room_.wait(guard)`.
+// name_lock(story, object, places, root): the object is a part of the lock or condition variable
+// that the task's code calls at the first place, and gets its name: room_ for `room_.wait(guard)`.
+// If that is a parameter, the member that the caller at the second place passes is the better name.
 // Thread rule: reads files under `root`.
 #pragma once
 
@@ -16,12 +17,13 @@
 
 #include <filesystem>
 #include <string>
+#include <vector>
 
 namespace grader {
 
 void name_objects(Story& story, const std::filesystem::path& root);
 // Returns false if no such call is there.
-bool name_lock(Story& story, const std::string& object, const OwnPlace& place,
+bool name_lock(Story& story, const std::string& object, const std::vector<OwnPlace>& places,
                const std::filesystem::path& root);
 std::string object_name_in(const std::string& line, const std::string& operation);  // or empty
 

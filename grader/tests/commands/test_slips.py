@@ -127,6 +127,8 @@ def test_a_lookup_says_what_it_found(course, report):
 
 def test_a_condition_variable_goes_by_its_name(course, report):
     slip(course, "2c", "channel_locked.hpp", r"if \(message\) room_", "if (message) arrived_")
+    for _ in range(2):
+        edit(course / "labs/02-concurrency/src/patina/channel_fast.hpp", r"= FastFlavour<T, .*;", "= LockedFlavour<T>;")
     assert re.search(r"(?s)\(room_\).*channel_locked.hpp:\d+", report("2c"))
 
 

@@ -171,9 +171,9 @@ TEST_CASE("explored: a part of a lock is called what the task's code calls the l
   std::string lines = records;
   lines.replace(lines.find("/c/a.hpp"), 2, "../..");
   Story story = parse_records(lines, "2a.01", folder.path());
-  CHECK_FALSE(name_lock(story, "atomic 1", {"a.hpp", 7}, folder.path()));
+  CHECK_FALSE(name_lock(story, "atomic 1", {{"a.hpp", 7}}, folder.path()));
   CHECK(story.threads[1].words == "store atomic 1 (word_) = 1 (release)");
-  CHECK(name_lock(story, "atomic 1", {"a.hpp", 6}, folder.path()));
+  CHECK(name_lock(story, "atomic 1", {{"a.hpp", 6}}, folder.path()));
   CHECK(story.threads[1].words == "store atomic 1 (room_) = 1 (release)");
   CHECK(story.steps[3].text.starts_with("thread 1: load atomic 1 (room_) = 1"));
 }
