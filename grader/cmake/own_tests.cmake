@@ -55,7 +55,8 @@ function(patina_reference_testkit room)
   set_target_properties(reference_testkit_${room} PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0 PATINA_IS_SIMULATED ON)
   patina_compile_quickly(reference_testkit_${room})
 endfunction()
-patina_reference_testkit(mvcc patina_04_solutions_on_solutions_given testkit_03_nodes testkit_isolation)
+patina_reference_testkit(mvcc patina_04_solutions_on_solutions_given testkit_03_nodes testkit_isolation
+                         testkit_generated)
 patina_reference_testkit(cluster patina_05_solutions_on_solutions_given reference_testkit_mvcc)
 
 # The reference's programs of a whole lab link the same libraries, so that ./test compiles them once
