@@ -69,8 +69,8 @@ struct ChannelUser {
 
   void run(std::size_t length) {
     for (std::size_t i = 0; i < length; ++i) call_one();
-    if (!shares_ends && sender && dice.one_in(2)) call("drop the sender");
-    if (!shares_ends && receiver && dice.one_in(3)) call("drop the receiver");
+    if (!shares_ends && sender && dice.one_in(2)) make_call("drop the sender");
+    if (!shares_ends && receiver && dice.one_in(3)) make_call("drop the receiver");
     has_ended = true;
   }
 
@@ -82,10 +82,10 @@ struct ChannelUser {
     if (!sender || !receiver) calls.insert(calls.end(), 2, sender ? "send" : "recv");
     if (sender && !shares_ends) calls.emplace_back("drop the sender");
     if (receiver && !shares_ends) calls.emplace_back("drop the receiver");
-    if (sender || receiver) call(calls[dice.next() % calls.size()]);
+    if (sender || receiver) make_call(calls[dice.next() % calls.size()]);
   }
 
-  void call(std::string_view name) {
+  void make_call(std::string_view name) {
     begin_operation(reach, name, *this);
     if (name == "drop the sender") return drop(sender, ledger.now.senders);
     if (name == "drop the receiver") return drop_receiver();
@@ -252,7 +252,7 @@ static void gather_sleepers(Dice dice, std::size_t length) {
     ChannelUser user{ledger, callbacks, threads.size(), dice, false};
     if (is_send) user.sender = std::make_shared<Sender>(ends.sender);
     if (!is_send) user.receiver = std::make_shared<Receiver>(ends.receiver);
-    threads.emplace_back([name, user = std::move(user)]() mutable { user.call(name); });
+    threads.emplace_back([name, user = std::move(user)]() mutable { user.make_call(name); });
     if (dice.one_in(2) && threads.size() < length) continue;
     explore::await_sleep_of_others();
     ledger.check_sleepers();
