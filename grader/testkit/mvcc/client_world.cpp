@@ -195,8 +195,13 @@ sim::Lane ClientWorld::lane_of(sim::Actor* actor) {
 }
 
 patina::Task<> ClientWorld::until_end(patina::Task<> task, std::shared_ptr<bool> has_ended) {
-  co_await std::move(task);
-  *has_ended = true;
+  // Nobody awaits this task, so an exception would otherwise be lost.
+  try {
+    co_await std::move(task);
+    *has_ended = true;
+  } catch (const std::exception& error) {
+    testkit::broke_rule(std::string("an exception ends the work of a client: ") + error.what());
+  }
 }
 
 }  // namespace testkit::mvcc

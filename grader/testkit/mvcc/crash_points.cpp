@@ -24,7 +24,11 @@ bool CrashPoint::play(CrashAt at, std::uint64_t nth) {
   begin(clients_[0], 1, first);
   begin(clients_[1], 2, second);
   const auto is_over = [&] { return (*first && *second) || !world.is_up(id); };
-  for (std::uint64_t i = 1; !is_over() && (at != CrashAt::event || i < nth); ++i) world.step();
+  // A client that is stuck writes nothing, so the crash would never come.
+  std::uint64_t events = 0;
+  const auto is_due = [&] { return is_over() || (at == CrashAt::event && ++events >= nth); };
+  testkit::check(world.run_until(is_due, 60s), "client.progress",
+                 "the transactions of two clients end within a minute if nothing fails");
   world.crash_at_write(id, 0);  // the crash that has not come does not come later either
   world.crash_at_sync(id, 0);
   if (*first && *second) return false;

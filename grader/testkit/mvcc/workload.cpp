@@ -67,7 +67,8 @@ patina::Task<Held> read_accounts(Client& client, Ledger& ledger,
   std::string text;
   std::int64_t sum = 0;
   for (const patina::mvcc::Pair& row : *rows) {
-    sum += held.emplace_back(std::stoll(row.value));
+    // A client that ignores a lock reads an empty value, and the sum shows that.
+    sum += held.emplace_back(row.value.empty() ? 0 : std::stoll(row.value));
     text += " " + row.key + "=" + row.value;
   }
   if (sum != money) ledger.suspect_writers("accounts");

@@ -24,10 +24,12 @@ def test_watch_meets_the_tests_in_the_order_of_the_page(labs, task):
 
 @pytest.mark.full
 @pytest.mark.parametrize("task, count", [(task, count + 1) for task in STEPS for count in range(len(STEPS[task]))])
-def test_the_promised_tests_pass(grade, copy_course, task, count):
+def test_the_promised_tests_pass_and_no_other_waits_out_its_limit(grade, copy_course, task, count):
     course = copy_course(ROOT / "build/page-steps")
     for name, text in files_after(task, count).items():
         (course / "labs" / TASKS[task]["lab"] / name).write_text(text)
     promised = promises_of(task)[count - 1]
-    results = results_of(grade("run", *promised, "--base", "solutions", "--format", "json", course=course, status=None))
-    assert {test["id"]: test["verdict"] for test in results} == dict.fromkeys(promised, "PASS")
+    results = results_of(grade("run", task, "--base", "solutions", "--format", "json", course=course, status=None))
+    verdicts = {test["id"]: test["verdict"] for test in results}
+    assert {test: verdicts[test] for test in promised} == dict.fromkeys(promised, "PASS")
+    assert [test for test, verdict in verdicts.items() if verdict == "TIMEOUT"] == []
