@@ -3,6 +3,8 @@
 
 // 2f: a client that asks twice, with callbacks or as a Task.
 #include <testkit/catch.hpp>
+#include <testkit/reach.hpp>
+#include <testkit/sequences.hpp>
 
 #include <patina/client/reactor.hpp>
 #include <patina/executor.hpp>
@@ -34,6 +36,76 @@ struct Done {
 // The clock of this test: everything due until then happens.
 static void run_for(Executor& executor, std::chrono::milliseconds duration) {
   executor.block_on(patina::sleep_for(duration));
+}
+
+// The fate of one lookup, in milliseconds from its start. No two things happen at the same time.
+struct DrawnLookup {
+  static constexpr int never = 1000;
+  int first_answer = never;
+  int second_answer = never;
+  int cancel = never;
+
+  explicit DrawnLookup(Dice& dice) {
+    const auto tens = [&](std::size_t bound) { return 10 * static_cast<int>(dice.next() % bound); };
+    if (dice.one_in(2)) first_answer = 5 + tens(25);
+    if (first_answer > 100 && dice.one_in(2)) second_answer = 103 + tens(15);
+    if (dice.one_in(2)) cancel = dice.one_in(5) ? 0 : 1 + tens(25);
+  }
+
+  bool has_answer_before(int now) const { return first_answer < now || second_answer < now; }
+
+  Kinds kinds(int now) const {
+    const bool is_answered = has_answer_before(now < 200 ? now : 200);
+    return {{"not run yet", now == 0},
+            {"asked once", now > 0 && now < 100 && !is_answered},
+            {"asked twice", now > 100 && now < 200 && !is_answered},
+            {"answered", is_answered},
+            {"given up", now > 200 && !is_answered}};
+  }
+};
+
+static void count_reach(const DrawnLookup& drawn) {
+  static const Reach reach("2f Lookup", {"first answer", "second answer", "cancel"},
+                           {{"first answer", "not run yet"},
+                            {"second answer", "not run yet"},
+                            {"second answer", "asked once"}});
+  if (drawn.first_answer < drawn.cancel)
+    reach.count("first answer", drawn.kinds(drawn.first_answer));
+  if (drawn.second_answer < drawn.cancel)
+    reach.count("second answer", drawn.kinds(drawn.second_answer));
+  if (drawn.cancel != DrawnLookup::never) reach.count("cancel", drawn.kinds(drawn.cancel));
+}
+
+static void script_answer(Reactor& reactor, const std::string& which, int time, int asked) {
+  if (time == DrawnLookup::never) return reactor.server_is_silent();
+  step("the answer to the " + which + " question will come at " + std::to_string(time) + " ms");
+  reactor.server_answers(std::chrono::milliseconds(time - asked), "red");
+}
+
+// "done is called once, with the answer or NoAnswer{}". After a cancel it "is destroyed, and not
+// called".
+static void check_drawn_lookup(Dice& dice) {
+  const DrawnLookup drawn(dice);
+  count_reach(drawn);
+  Reactor reactor;
+  Executor executor(reactor);
+  std::vector<std::string> log;
+  script_answer(reactor, "first", drawn.first_answer, 0);
+  script_answer(reactor, "second", drawn.second_answer, 100);
+  std::optional<Lookup<Done>> lookup;
+  lookup.emplace(executor, reactor, "colour", Done{Tracked("done", 1), &log});
+  const int end = drawn.cancel < 300 ? drawn.cancel : 300;
+  step(numbered("start a lookup, and destroy it at ", end) + " ms");
+  if (end > 0) run_for(executor, std::chrono::milliseconds(end));
+  const std::vector<std::string> expected{drawn.has_answer_before(200) ? "red" : "no answer"};
+  if (end > 200 || !log.empty()) REQUIRE(log == expected);
+  if (end > 100) REQUIRE(reactor.questions() == (drawn.has_answer_before(100) ? 1U : 2U));
+  const std::vector<std::string> before_cancel = log;
+  lookup.reset();
+  step("let time go on");
+  run_for(executor, 300ms);
+  REQUIRE(log == before_cancel);
+  REQUIRE(lives().alive == 0);
 }
 
 TEST_CASE("2f.28 A lookup gives the answer to its first or its second question, or no answer",
@@ -90,6 +162,7 @@ TEST_CASE("2f.30 A lookup that is cancelled after its second question calls nobo
   step("let time go on");
   run_for(executor, 300ms);
   CHECK(log.empty());
+  if (log.empty() && lives().alive == 0) check_cases(200, check_drawn_lookup);
 }
 
 TEST_CASE(

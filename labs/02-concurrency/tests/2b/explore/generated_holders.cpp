@@ -26,6 +26,8 @@ struct Counter {
   bool is_poisoned = false;
   std::size_t throwers = 0;
 
+  Kinds kinds() const { return {{"not poisoned", !is_poisoned}, {"poisoned", is_poisoned}}; }
+
   void enter(int found) {
     check(!is_held, "lock.exclusive", "at most one thread holds the lock");
     is_held = true;
@@ -211,6 +213,22 @@ class Visitor {
   int added_ = 0;  // tickets of which the waiting threads were not notified yet
 };
 
+static const Reach reach_alone("2b alone", {"get_mut", "into_inner"});
+
+// "The value, poisoned or not, without a lock. For the only user of the Mutex".
+static void use_alone(Counter& counter) {
+  const auto count = [&](std::string_view operation) {
+    const OutsideArena outside;
+    reach_alone.count(operation, counter);
+  };
+  step("all threads have ended; use the value without the lock");
+  count("get_mut");
+  counter.enter(counter.tickets.get_mut());
+  count("into_inner");
+  check(std::move(counter.tickets).into_inner() == counter.tickets_expected, "lock.exclusive",
+        "into_inner gives what the last holder wrote");
+}
+
 static void visit_counter(Dice dice, std::size_t visits) {
   Counter counter;
   std::vector<Visitor> visitors;
@@ -229,8 +247,7 @@ static void visit_counter(Dice dice, std::size_t visits) {
   }
   counter.changed.notify_all();
   for (rt::thread& thread : threads) thread.join();
-  step("all threads have ended; use the value without the lock");
-  counter.enter(counter.tickets.get_mut());
+  use_alone(counter);
 }
 
 TEST_CASE("2b.24 A thread that waits for the lock learns that an exception ended the holder's work",
