@@ -7,6 +7,7 @@
 
 #include "adversary.hpp"
 #include "walk.hpp"
+#include "walk_restarts.hpp"
 
 namespace testkit::store {
 
@@ -19,6 +20,8 @@ void take_walk(sim::Run& run, const Search& search) {
   if (const auto& decisions = run.world().only()) {
     for (const sim::Decision& decision : *decisions)
       if (decision.stream == WalkStep::stream) walk.take(WalkStep::decode(decision.nth));
+  } else if (Dice(run.world().stream("kind of walk")).percent(odds::restart_walk)) {
+    RestartEpisodes(walk, run.world().stream("adversary"), search.has_cas).play();
   } else {
     Adversary(walk, run.world().stream("adversary"), search.has_cas).play();
   }

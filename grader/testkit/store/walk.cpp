@@ -29,8 +29,13 @@ class WalkClient final : public sim::Actor {
 }  // namespace
 
 Walk::Walk(sim::Run& run, std::uint32_t nodes)
-    : world_(run.world()), nodes_(nodes), network_(world_), clients_(run, network_, nodes) {
+    : world_(run.world()),
+      nodes_(nodes),
+      network_(world_),
+      clients_(run, network_, nodes),
+      starts_(nodes + 1) {
   const auto make_node = [this](sim::Process& process) {
+    ++starts_[process.id()];
     return std::make_unique<WalkNode>(process, world_, network_, nodes_, WalkClients::count);
   };
   const auto make_client = [this](sim::Process&) { return std::make_unique<WalkClient>(clients_); };

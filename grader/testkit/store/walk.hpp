@@ -26,6 +26,7 @@ class Walk {
   WalkNode& node(sim::ActorId id) const;
   const WalkClients& clients() const { return clients_; }
   const std::vector<WalkMessage>& messages() const { return network_.messages(); }
+  std::uint32_t starts(sim::ActorId id) const { return starts_[id]; }  // so far, of a node
   std::uint64_t effort() const;  // the events, and an equivalent for ticks and restarts
 
  private:
@@ -40,6 +41,7 @@ class Walk {
   const std::uint32_t nodes_;
   WalkNetwork network_;
   WalkClients clients_;
+  std::vector<std::uint32_t> starts_;  // by id
   std::uint64_t further_effort_ = 0;
   std::size_t delivered_bytes_ = 0;
 };

@@ -15,12 +15,16 @@ namespace testkit::store::odds {
 
 using Percent = std::uint32_t;
 
-// The kind of a walk.
+// The kind of a walk. Each is a share of the walks that the kinds before it leave.
 
+// One node serves requests before and after a restart (walk_restarts.hpp).
+constexpr Percent restart_walk = 12;
 // Only a long walk makes a design compact its log, and it costs as much as seven others.
 constexpr Percent long_walk = 2;
 // Two proposers race through their rounds. Bugs of this kind need many right choices in a row.
 constexpr Percent duel = 33;
+// Leaders follow each other without other faults, which would hide a commit that comes too early.
+constexpr Percent succession = 30;
 
 // The group of a phase.
 
@@ -105,5 +109,22 @@ constexpr Percent reuse_busy_client = 20;
 constexpr Percent chained_cas = 15;
 // Most gets look for a lost write. The others may see a write that is not yet committed.
 constexpr Percent read_newest_key = 30;
+
+// The episodes of a walk with restarts.
+
+// Some designs take a shorter way once a node has served a request.
+constexpr Percent serve_before_episode = 30;
+// If the first life is as young as the second, their counters have the same values.
+constexpr Percent short_life = 60;
+// A fast quorum needs every answer. Otherwise some node should miss the first life.
+constexpr Percent first_life_reaches_all = 40;
+// The node then forgets its own vote, which would keep it from proposing another value.
+constexpr Percent first_life_ends_at_sync = 60;
+// Such a write makes the old answers stale, but it also ends the round that they belong to.
+constexpr Percent write_between_lives = 20;
+// Without peers, only old answers can complete the node's rounds.
+constexpr Percent second_life_alone = 55;
+// Old answers may also complete one round, and new ones the next.
+constexpr Percent repeat_answers_in_group = 30;
 
 }  // namespace testkit::store::odds

@@ -10,6 +10,7 @@ namespace {
 constexpr std::uint64_t walk_effort = 1200;
 constexpr std::uint64_t long_walk_effort = 8000;
 constexpr std::uint64_t duel_effort = 900;  // one race takes only three phases
+constexpr std::uint64_t restart_walk_effort = 900;
 
 sim::ActorId draw_member(Dice& dice, std::uint32_t nodes, const WalkPhase& last) {
   for (;;) {
@@ -52,11 +53,27 @@ WalkWeights draw_duel_weights(Dice& dice, bool has_cas) {
           .stall = 80};
 }
 
+// Leaders are cut off in quick succession, and the next one often gets no request, so that it has
+// only the entries of its predecessors to commit. Figure 8 of the Raft paper is such a history.
+WalkWeights draw_succession_weights(bool has_cas) {
+  return {.effort = walk_effort,
+          .clients = 9,
+          .window = 4,
+          .replies_max = 1,
+          .get = 20,
+          .cas = has_cas ? 100U : 0U,
+          .new_key = 30,
+          .requests = 0,
+          .cut_off = 62,
+          .backlog = 20};
+}
+
 }  // namespace
 
 WalkWeights draw_weights(Dice& dice, bool has_cas) {
   const bool is_long = dice.percent(odds::long_walk);
   if (!is_long && dice.percent(odds::duel)) return draw_duel_weights(dice, has_cas);
+  if (!is_long && dice.percent(odds::succession)) return draw_succession_weights(has_cas);
   return {.effort = is_long ? long_walk_effort : walk_effort,
           .clients = dice.one_of({3, 9, 9, 9}),
           .window = dice.one_of({1, 2, 4, 16}),
@@ -79,6 +96,15 @@ WalkWeights draw_weights(Dice& dice, bool has_cas) {
           .requests = dice.one_of({30, 70}),
           .cut_off = dice.one_of({30, 50, 70}),
           .backlog = dice.one_of({0, 20, 60})};
+}
+
+WalkWeights draw_restart_weights(Dice& dice, bool has_cas) {
+  return {.effort = restart_walk_effort,
+          .clients = 9,
+          .window = 1,
+          .get = dice.one_of({20, 50}),
+          .cas = has_cas ? dice.one_of({0, 30}) : 0,
+          .new_key = dice.one_of({30, 100})};
 }
 
 WalkPhase draw_phase(Dice& dice, const WalkWeights& weights, std::uint32_t nodes,

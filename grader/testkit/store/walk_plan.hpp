@@ -73,6 +73,7 @@ struct WalkPhase {
 };
 
 WalkWeights draw_weights(Dice& dice, bool has_cas);
+WalkWeights draw_restart_weights(Dice& dice, bool has_cas);  // for walk_restarts.hpp
 WalkPhase draw_phase(Dice& dice, const WalkWeights& weights, std::uint32_t nodes,
                      const WalkPhase& last, bool has_stalled_links);
 WalkPhase draw_last_phase(Dice& dice, std::uint32_t nodes, const WalkPhase& last);

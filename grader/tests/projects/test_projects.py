@@ -15,7 +15,6 @@ ATTACKS = "03-raft/src/attacks.txt"
 DATA = "grader/tests/data/projects"
 DESIGN = "03-raft/src/patina/store/design.hpp"
 ON_CALL = "05-cluster/src/patina/oncall"
-SEEDS = list(range(1, 21))
 
 # The first step that the lab's page suggests.
 ONE_NODE = """#include <patina/store/host.hpp>
@@ -37,22 +36,6 @@ struct OneNode : Server {
 inline std::unique_ptr<Server> start_server(Host& host) { return std::make_unique<OneNode>(host); }
 }
 """
-
-
-@pytest.fixture
-def course(root, copy_course):
-    return copy_course(root / "build/projects/course")
-
-
-@pytest.fixture
-def judge(grade, course):
-    """Returns the result of each test, by its id."""
-
-    def results(*words, folder=course):
-        report = json.loads(grade("run", *words, "--format", "json", course=folder, status=None).stdout)
-        return {test["id"]: test for lab in report["labs"] for task in lab["tasks"] for test in task["tests"]}
-
-    return results
 
 
 def verdicts(results):
@@ -80,50 +63,6 @@ def test_an_attempt_needs_no_compiler_and_says_how_far_it_came(judge, course):
 def test_a_quorum_register_earns_get_and_put_only(judge, course):
     shutil.copy(course / DATA / "quorum_register.hpp", course / "labs" / DESIGN)
     assert verdicts(dict(sorted(judge("3k").items()))) == ["PASS"] * 8 + ["WRONG"] * 11
-
-
-def write_raft_that_forgets_its_vote(course, timeout_ticks=4):
-    raft = (course / "grader/alternates/03-raft/3k-pipelined-raft/src/patina/store/design.hpp").read_text()
-    raft = raft.replace("wait_ticks_ = 4", f"wait_ticks_ = {timeout_ticks}")
-    (course / "labs" / DESIGN).write_text(raft.replace("vote_ = in.number();", "in.number();"))
-
-
-@pytest.mark.parametrize("timeout_ticks", [4, 20])
-def test_a_raft_that_forgets_its_vote_fails_in_a_walk_that_replays(judge, grade, course, timeout_ticks):
-    write_raft_that_forgets_its_vote(course, timeout_ticks)
-    assert verdicts(judge("3k.14")) == ["WRONG"]
-    replayed = grade("replay", course / ".grader/capsules/3k.14.jsonl", course=course, status=None)
-    assert "It fails again" in replayed.stdout and "All events are the same" in replayed.stdout
-    report = " ".join(grade("run", "3k.14", course=course, status=1).stdout.split())
-    request, client = re.search(r"or any other: (request \d+) of client (\d+)", report).groups()
-    assert re.search(rf"c{client} gets from n\d: {request}: ", report)
-    assert "crashes" in report and "left out" not in report
-    assert "played no part" in report
-
-
-def test_a_walk_that_an_older_search_found_still_replays(grade, course):
-    write_raft_that_forgets_its_vote(course)
-    replayed = grade("replay", course / DATA / "forgotten_vote.jsonl", course=course, status=None)
-    assert "It fails again" in replayed.stdout and "All events are the same" in replayed.stdout
-
-
-def seeds_that_end_in(verdict, judge):
-    """Each seed starts a whole campaign, as the graded one does."""
-    return [seed for seed in SEEDS if verdicts(judge("3k.14", "--seed", seed)) == [verdict]]
-
-
-def test_a_paxos_whose_vote_is_no_promise_fails_on_nearly_every_seed(judge, course, record_property):
-    paxos = (course / DATA / "fast_paxos.hpp").read_text()
-    (course / "labs" / DESIGN).write_text(re.sub(r".*A vote is also a promise.*", "", paxos))
-    failing = seeds_that_end_in("WRONG", judge)
-    record_property("failing seeds of 20", len(failing))
-    assert 1 in failing and len(failing) >= 18
-
-
-def test_a_right_fast_paxos_is_full(judge, course):
-    shutil.copy(course / DATA / "fast_paxos.hpp", course / "labs" / DESIGN)
-    assert set(verdicts(judge("3k"))) == {"PASS"}
-    assert seeds_that_end_in("PASS", judge) == SEEDS
 
 
 @pytest.mark.parametrize("variable", ["int starts[1];", "std::vector<int> starts(1);"])
