@@ -131,7 +131,10 @@ class TrialDisk::Files final : public Directory {
     const auto found = names.find(name);
     if (found == names.end()) return Errno::not_found;
     names.erase(found);
-    return disk_.change_names(std::move(names), "remove " + std::string(name));
+    const Errno error = disk_.change_names(std::move(names), "remove " + std::string(name));
+    if (disk_.has_unsynced_rename_ && !disk_.live_.contains(name))
+      disk_.removed_after_rename_.emplace_back(name);
+    return error;
   }
 
   Errno rename(std::string_view from, std::string_view to) override {
@@ -141,7 +144,9 @@ class TrialDisk::Files final : public Directory {
     if (found == names.end()) return Errno::not_found;
     names.insert_or_assign(std::string(to), found->second);
     names.erase(std::string(from));
-    return disk_.change_names(std::move(names), "rename " + std::string(from));
+    const Errno error = disk_.change_names(std::move(names), "rename " + std::string(from));
+    if (!disk_.live_.contains(from)) disk_.has_unsynced_rename_ = true;
+    return error;
   }
 
   Errno sync() override {
@@ -149,7 +154,7 @@ class TrialDisk::Files final : public Directory {
     const Fate fate = disk_.begin("sync the directory", true);
     if (fate.error == Errno::none) {
       disk_.durable_ = disk_.live_;
-      disk_.unsynced_names_.clear();
+      disk_.forget_unsynced_names();
     }
     return fate.error;
   }
@@ -184,13 +189,18 @@ void TrialDisk::fail_at(std::uint64_t nth, Errno error) {
 void TrialDisk::crash(Keep keep, std::uint64_t seed) {
   is_alive_ = false;
   Random random(seed + 1);
-  // A journal keeps changes of names in their order.
   if (keep == Keep::everything) durable_ = live_;
-  if (keep == Keep::part && !unsynced_names_.empty()) {
+  // Changes of names stay in their order, except that a removal may overtake a rename.
+  if (keep == Keep::part && !removed_after_rename_.empty() && random.chance(1, 2)) {
+    for (const std::string& name : removed_after_rename_) {
+      durable_.erase(name);
+      add_note(name + " is removed, although the rename before that is lost: no sync lay between");
+    }
+  } else if (keep == Keep::part && !unsynced_names_.empty()) {
     const std::uint64_t kept = random.below(unsynced_names_.size() + 1);
     if (kept > 0) durable_ = unsynced_names_[kept - 1];
   }
-  unsynced_names_.clear();
+  forget_unsynced_names();
   for (const auto& [name, inode] : live_)
     if (!durable_.contains(name)) add_note(name + " is lost: the directory was not synced");
   for (const auto& [name, inode] : durable_)
@@ -200,6 +210,12 @@ void TrialDisk::crash(Keep keep, std::uint64_t seed) {
   note_event("the power fails");
   note_files();
   add_note("-- the power failed; the last operation was \"" + last_ + "\"");
+}
+
+void TrialDisk::forget_unsynced_names() {
+  unsynced_names_.clear();
+  has_unsynced_rename_ = false;
+  removed_after_rename_.clear();
 }
 
 TrialDisk::Fate TrialDisk::begin(std::string what, bool is_sync) {

@@ -111,6 +111,21 @@ TEST_CASE("3c.26 A store that is stopped during its restart can be restarted aga
       trial.reopen();
     }
   }
+  // "File names are durable before the store relies on them."
+  step("a kill at each operation of a snapshot, and then a crash at each operation of load()");
+  for (std::uint64_t kill = 1; kill < 16 && broken_rules() == 0; ++kill) {
+    for (std::uint64_t round = 0; round < 24 && broken_rules() == 0; ++round) {
+      StoreTrial trial(make_small);
+      trial.play({StoreCall::append(long_log(1, {1, 1, 1})), StoreCall::sync()});
+      trial.disk.stop_at(kill);
+      trial.install({9, 2}, "nine");
+      trial.disk.kill();
+      trial.stop_next_load_at(1 + round % 4);
+      trial.reopen();
+      trial.crash(Keep::part, round);
+      trial.reopen();
+    }
+  }
   CHECK(broken_rules() == 0);
 }
 

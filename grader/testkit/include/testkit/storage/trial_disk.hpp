@@ -73,6 +73,7 @@ class TrialDisk {
   };
   Fate begin(std::string what, bool is_sync);
   Errno change_names(Names names, std::string what);
+  void forget_unsynced_names();
   void note_files() const;
 
   std::uint64_t operations_ = 0, syncs_ = 0, stop_ = 0, failure_ = 0;
@@ -83,6 +84,8 @@ class TrialDisk {
   std::vector<std::unique_ptr<Files>> dead_;
   Names live_, durable_;
   std::vector<Names> unsynced_names_;  // after each change
+  bool has_unsynced_rename_ = false;
+  std::vector<std::string> removed_after_rename_;
 };
 
 }  // namespace testkit::storage

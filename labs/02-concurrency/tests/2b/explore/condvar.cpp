@@ -118,11 +118,32 @@ TEST_CASE("2b.23 A timed wait ends, notified or not, and holds the lock in eithe
   });
 }
 
+// "a thread that changes the value under the lock, and then notifies, ... wakes every thread that
+// saw the old value". That also holds after a timeout and a notification have met.
+static void notify_at_the_deadline() {
+  const Mutex<bool> is_set(false);
+  const Condvar changed;
+  thread other([&] {
+    auto guard = is_set.lock().value();
+    patina::rt::this_thread::sleep_for(std::chrono::seconds(2));
+    changed.notify_one();
+    changed.wait_while(guard, [](bool value) { return !value; });
+  });
+  {
+    auto guard = is_set.lock().value();
+    const auto deadline = patina::rt::clock::now() + std::chrono::seconds(1);
+    static_cast<void>(changed.wait_until(guard, deadline));
+    *guard = true;
+    changed.notify_all();
+  }
+  other.join();
+}
+
 TEST_CASE("2b.31 A notification ends a timed wait, which says that its time ran out only if it did",
           "[2b.31]") {
   using patina::rt::clock;
   step("wait for a second, while another thread sets the value and notifies");
-  explore::explore({.steps_total_max = 100'000}, [] {
+  const auto wait_and_notify = [] {
     const Mutex<bool> is_set(false);
     const Condvar changed;
     thread other([&] {
@@ -138,5 +159,8 @@ TEST_CASE("2b.31 A notification ends a timed wait, which says that its time ran 
             "wait_until returns true only when the deadline has passed");
     }
     other.join();
-  });
+  };
+  if (explore::explore({.steps_total_max = 100'000}, wait_and_notify).has_failed()) return;
+  step("let a wait run out while the other thread holds the lock, notifies, and then waits too");
+  explore::explore({.steps_total_max = 100'000}, notify_at_the_deadline);
 }

@@ -250,6 +250,20 @@ static void visit_counter(Dice dice, std::size_t visits) {
   use_alone(counter);
 }
 
+// "every later holder learns it". For `with`, that is an assertion, which ends the execution.
+static void poison_while_with_waits() {
+  const patina::Mutex<int> pieces(0);
+  std::optional<rt::thread> other;
+  try {
+    const auto guard = pieces.lock().value();
+    other.emplace([&] { pieces.with([](int&) { broke_rule("with uses a poisoned value"); }); });
+    explore::await_sleep_of_others();
+    throw Thrown{};
+  } catch (const Thrown&) {
+    other->join();
+  }
+}
+
 TEST_CASE("2b.24 A thread that waits for the lock learns that an exception ended the holder's work",
           "[2b.24]") {
   step("throw while holding the lock, and lock in the other thread");
@@ -273,6 +287,10 @@ TEST_CASE("2b.24 A thread that waits for the lock learns that an exception ended
     check(pieces.is_poisoned(), "a holder that leaves by an exception poisons the value");
   };
   if (explore::explore(throw_and_lock).has_failed()) return;
+  step("throw while holding the lock, for which with() waits in the other thread");
+  const explore::Result quiet = explore::explore({.is_quiet = true}, poison_while_with_waits);
+  const bool has_asserted = quiet.has_failed() && quiet.failure.kind == explore::Kind::assertion;
+  if (!has_asserted && explore::explore(poison_while_with_waits).has_failed()) return;
   step("lock, wait, notify and throw at random, in several threads");
   explore_programs({.count = 240, .length_max = 3}, visit_counter);
 }

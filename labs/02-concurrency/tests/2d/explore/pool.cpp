@@ -4,6 +4,7 @@
 // 2d under the explorer: ending a scope, falling asleep, waking up, leaving a frame.
 #include <testkit/catch.hpp>
 #include <testkit/explore.hpp>
+#include <testkit/rule.hpp>
 
 #include <patina/lend.hpp>
 #include <patina/pool.hpp>
@@ -93,23 +94,6 @@ TEST_CASE("2d.25 A thread that waits for a thief wakes when the thief is done", 
   });
 }
 
-static void throw_beside(Lent<Page> page) { join(throw_at_once, call(write_page, page)); }
-
-TEST_CASE("2d.26 join passes an exception on only when no thread refers to the caller's variables",
-          "[2d.26]") {
-  step("throw in f at any moment of g, and look at the page where the exception arrives");
-  explore::explore(three_threads, [] {
-    const Page page;
-    Pool pool(2);
-    try {
-      pool.install(call(throw_beside, lend(page)));
-      check(false, "join passes on what f throws");
-    } catch (const std::runtime_error&) {
-      check(page.words.get() == 300, "g has ended when join passes the exception on");
-    }
-  });
-}
-
 struct Door {
   mutable patina::rt::atomic<bool> is_open{false};
   PATINA_UNSAFE_SYNC(Door, true);
@@ -120,6 +104,51 @@ static void wait_at(Lent<Door> door) {
 }
 
 static void open_door(Lent<Door> door) { door->is_open = true; }
+
+// Only the worker that has left f is free to steal the job that opens `second`.
+static void wait_for_a_thief(Lent<Door> first, Lent<Door> second) {
+  open_door(first);
+  join(call(wait_at, second), call(open_door, second));
+}
+
+static void throw_behind(Lent<Door> door) {
+  wait_at(door);
+  throw_at_once();
+}
+
+// "A worker that waits does other jobs", also while it holds the exception of f.
+static void throw_while_g_needs_help(Lent<Door> first, Lent<Door> second) {
+  try {
+    join(call(throw_behind, first), call(wait_for_a_thief, first, second));
+  } catch (const std::runtime_error&) {
+    check(second->is_open, "g has ended when join passes the exception on");
+  }
+}
+
+static void throw_beside(Lent<Page> page) { join(throw_at_once, call(write_page, page)); }
+
+TEST_CASE("2d.26 join passes an exception on only when no thread refers to the caller's variables",
+          "[2d.26]") {
+  step("throw in f at any moment of g, and look at the page where the exception arrives");
+  const auto throw_and_look = [] {
+    const Page page;
+    Pool pool(2);
+    try {
+      pool.install(call(throw_beside, lend(page)));
+      check(false, "join passes on what f throws");
+    } catch (const std::runtime_error&) {
+      check(page.words.get() == 300, "g has ended when join passes the exception on");
+    }
+  };
+  if (explore::explore(three_threads, throw_and_look).has_failed()) return;
+  step_about("pool.no-lost-wakeup", "throw in f, while the stolen g waits for a job of its own");
+  explore::explore({.steps_total_max = 100'000}, [] {
+    const Door first;
+    const Door second;
+    Pool pool(2);
+    pool.install(call(throw_while_g_needs_help, lend(first), lend(second)));
+  });
+}
 
 TEST_CASE("2d.37 A thief that loses the race for a queue tries again before it sleeps", "[2d.37]") {
   step("spawn a job that waits at a door, and install the job that opens it");
