@@ -22,6 +22,10 @@ using namespace testkit;
 // NOLINTBEGIN(bugprone-use-after-move): the model knows what a move leaves behind.
 
 struct Value {
+  Value() = default;
+  // A Box that wrongly copies its value still compiles, and so gets a report with steps.
+  Value(const Value& /*other*/) {}
+  Value& operator=(const Value&) = delete;
   virtual ~Value() = default;
   std::optional<Reentrant> life;  // empty while memory is measured, because the life log grows
   std::optional<patina::Box<Value>> next;
