@@ -22,7 +22,10 @@ MISTAKES = {
         "host_.random().next()": "++rounds_begun_",
         "  Journal journal_;": "  Journal journal_;\n  std::uint64_t rounds_begun_ = 0;"}),
     "the number of a proposal": (PAXOS, {"life_ = at;": ""}),
-    "a ballot that was not synced": (f"solutions/{DESIGN}", {"journal_.sync();  // a ballot": "// a ballot"}),
+    "a ballot, in a Paxos without fast rounds": (PAXOS, {
+        "enter(Phase::offering": "return prepare();\n    enter(Phase::offering",
+        "seen_ = std::max(seen_, slots_[at].promised);": "",
+        "slots_[at].promised = seen_;\n    save(at);\n    journal_.sync();": ""}),
     "Figure 8": (RAFT, {"    propose({});": "    replicate();", "&& log_[index].term == term_": ""}),
 }
 
