@@ -14,6 +14,8 @@
 
 extern "C" {
 [[gnu::weak]] void __asan_handle_no_return();
+[[gnu::weak]] std::uintptr_t __asan_stack_malloc_0(std::uintptr_t size);
+[[gnu::weak]] void __asan_stack_free_0(std::uintptr_t frame, std::uintptr_t size);
 }
 
 namespace testkit::explore {
@@ -21,15 +23,22 @@ namespace {
 
 [[maybe_unused]] const unsigned long processor_abilities = ::getauxval(AT_HWCAP2);
 
+// No fiber returns from its first function, so it leaves frames in its fake stack. Once that is
+// full, each call searches all of it, and a frame that finds no room is not watched. After
+// __asan_handle_no_return, the next allocation frees all frames below itself, so it is made here.
+void release_left_frames() {
+  constexpr std::uintptr_t frame_size = 64;
+  __asan_handle_no_return();
+  const std::uintptr_t frame = __asan_stack_malloc_0(frame_size);
+  if (frame != 0) __asan_stack_free_0(frame, frame_size);
+}
+
 // For AddressSanitizer, on the new stack. Only the first thread is entered from home.
 void enter_watched() {
   const bool is_first = world.current == 0;
   __sanitizer_finish_switch_fiber(me().stack.fake_stack, is_first ? &home_stack.bottom : nullptr,
                                   is_first ? &home_stack.size : nullptr);
-  // The frames that were left would stay in the fake stack for good: once it is full, each call
-  // looks through all of it, and a frame that finds no room is not watched. This is what is called
-  // before a longjmp, and lets go of all frames below the caller's, which here are all.
-  if (me().stack.was_left) __asan_handle_no_return();
+  release_left_frames();
 }
 
 // One mapping each, its lowest page out of bounds.
@@ -78,7 +87,6 @@ void clean_stacks() {
   for (int i = 0; i < world.thread_count; ++i) {
     Stack& stack = world.threads[i].stack;
     __asan_unpoison_memory_region(stack.top - stack.room, stack_size - page);
-    stack.was_left = world.threads[i].phase != Phase::done;
   }
 }
 

@@ -122,7 +122,6 @@ struct Stack {
   char* top = nullptr;   // where the first frame begins; next_room() is above
   std::size_t room = 0;  // below it
   void* fake_stack = nullptr;
-  bool was_left = false;  // in the middle, by the fiber before
 };
 struct Exceptions {  // those that are being handled: what __cxa_get_globals() points to
   void* caught = nullptr;
@@ -255,7 +254,7 @@ struct World {
   std::uint32_t spins = 0;  // steps of the spinner
   std::uint64_t spins_total = 0;
   PlainVector<std::uint64_t> endless_keys;
-  unsigned gaps = 0;  // a bit for each Gap of this exploration
+  unsigned gaps = 0;                    // a bit for each Gap of this exploration
   bool has_weaker_access = false;       // than seq_cst, in this exploration
   bool has_used_seq_cst_order = false;  // that order alone has ruled out a store
 
@@ -264,8 +263,8 @@ struct World {
   PlainVector<ConditionRecord> conditions;
   PlainVector<CellRecord> cells;
   PlainVector<std::uintptr_t> misused_bytes;  // of plain memory, found in this exploration
-  PlainVector<std::uint32_t> accepted_sites;   // of accesses whose races are ignored
-  std::uint32_t race_sites[2] = {};            // of the race on plain memory that failed
+  PlainVector<std::uint32_t> accepted_sites;  // of accesses whose races are ignored
+  std::uint32_t race_sites[2] = {};           // of the race on plain memory that failed
   std::uint32_t atom_count = 0, lock_count = 0, condition_count = 0, cell_count = 0;
   std::uint32_t object_count = 0;
 
