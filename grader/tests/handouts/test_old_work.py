@@ -4,6 +4,7 @@
 """Work that was finished on a released version survives an update, and still passes that version's tests.
 
 Its solutions stand for the work. An update brings HEAD, without what is not committed.
+Each version of a solution, an alternate or a file of tests is judged once, with the last release that had it.
 """
 
 import json
@@ -21,11 +22,38 @@ SHORT_TASKS = ["1a", "1b", "1c", "2a", "3a", "4a", "4b", "5b"]
 PROJECTS = ["3k", "5k"]
 # Version 0.2.0 added these tests for bugs of the reference. No other test may cost a released reference a point.
 KNOWN_BUGS = {"0.1.0": {"2h.23", "2i.13", "5h.24", "5h.27"}}
+FOLDERS_OF_TESTS = [":(glob)labs/*/tests/[0-9][a-z]/**", ":(glob)grader/hidden/*/[0-9][a-z]/**"]
+FOLLOWING = dict(zip(RELEASES.values(), [*list(RELEASES.values())[1:], "HEAD"]))
 
 
 @pytest.fixture(params=RELEASES)
 def release(request):
     return commit_of(request.param)
+
+
+def code_of(text):
+    return re.sub(r"//.*|[ \t\r]", "", text).split()
+
+
+@pytest.fixture
+def replaced(git, release):
+    """Returns the release's files in these folders whose code the next release has changed or removed."""
+
+    def replaced_in(*folders):
+        following = FOLLOWING[release]
+        listed = git(ROOT, "diff", "--name-status", "--no-renames", "--diff-filter=DM", release, following, *folders)
+        return {file for status, file in map(str.split, listed.splitlines()) if status == "D" or
+                code_of(git(ROOT, "show", f"{release}:{file}")) != code_of(git(ROOT, "show", f"{following}:{file}"))}
+
+    return replaced_in
+
+
+def files_of(task, tree):
+    return {f"{tree}/{TASKS[task]['lab']}/{file}" for file in TASKS[task]["files"]}
+
+
+def tasks_with(files, tree):
+    return [task for task in TASKS if files_of(task, tree) & files]
 
 
 def renew_project(course, task):
@@ -36,7 +64,7 @@ def renew_project(course, task):
         return
     shutil.rmtree(course / tests)
     shutil.copytree(ROOT / tests, course / tests)
-    for file in (f"{tree}/{lab}/{file}" for tree in ("labs", "solutions") for file in TASKS[task]["files"]):
+    for file in files_of(task, "labs") | files_of(task, "solutions"):
         if not (course / file).exists():
             shutil.copy(ROOT / file, course / file)
     path = f"labs/{lab}/lab.json"
@@ -63,37 +91,40 @@ def restore(git, run, release, tmp_path):
     return restore_in
 
 
-@pytest.mark.parametrize("extent", ["sample", pytest.param("all", marks=pytest.mark.full)])
-def test_old_solutions_pass_on_todays_given_code(grade, copy_course, restore, extent):
+@pytest.fixture
+def old_solutions(copy_course, restore):
+    """Today's course with the release's solutions, alternates and tests."""
     course = copy_course(ROOT / "build/old-solutions")
     restore(course, "solutions", "grader/alternates", "{lab}/src")
     shutil.rmtree(course / "grader/mutants")
-    grade("run", *(pick(1, SHORT_TASKS) if extent == "sample" else []), "--tree", "solutions", course=course)
-    if extent == "all":
-        grade("prove", "--alternates", course=course)
+    return course
 
 
-def code_of(text):
-    return re.sub(r"//.*|[ \t\r]", "", text).split()
+def test_old_solutions_pass_on_todays_given_code(grade, old_solutions):
+    grade("run", *pick(1, SHORT_TASKS), "--tree", "solutions", course=old_solutions)
 
 
 @pytest.mark.full
-@pytest.mark.parametrize("version, following", zip(RELEASES, [*list(RELEASES.values())[1:], "HEAD"]), ids=RELEASES)
-def test_old_solutions_keep_their_points_on_todays_tests(grade, git, copy_course, version, following):
-    """Each version of a task's code is judged once, with the last release that had it."""
+def test_old_solutions_in_another_style_pass_on_todays_given_code(grade_at_length, old_solutions, replaced,
+                                                                  record_property):
+    """An alternate that is a patch changes with the solution of its task."""
+    names = {file.split("/")[3] for file in replaced("grader/alternates") if not file.endswith((".json", ".md"))}
+    for task in tasks_with(replaced("solutions"), "solutions"):
+        names |= {patch.parent.name for patch in old_solutions.glob(f"grader/alternates/*/{task}-*/patch.diff")}
+    if names:  # Without a name, `prove` would judge them all.
+        grade_at_length("prove", *sorted(names), course=old_solutions)
+    record_property("alternates", len(names))
+
+
+@pytest.mark.full
+@pytest.mark.parametrize("version, release", zip(RELEASES, RELEASES), ids=RELEASES, indirect=["release"])
+def test_old_solutions_keep_their_points_on_todays_tests(grade, git, copy_course, version, release, replaced):
     course = copy_course(ROOT / "build/old-solutions")
-    release = commit_of(version)
-    changed = git(ROOT, "diff", "--name-only", "--diff-filter=M", release, following, "solutions").split()
-    released = git(ROOT, "ls-tree", "-r", "--name-only", release, "solutions").split()
-    tasks = []
-    for name, task in TASKS.items():
-        files = (f"solutions/{task['lab']}/{file}" for file in task["files"])
-        old = {file: git(ROOT, "show", f"{release}:{file}") for file in files if file in released}
-        newer = {file: git(ROOT, "show", f"{following}:{file}") for file in old if file in changed}
-        if any(code_of(old[file]) != code_of(text) for file, text in newer.items()):
-            tasks.append(name)
-            for file, text in old.items():
-                (course / file).write_text(text)
+    released = set(git(ROOT, "ls-tree", "-r", "--name-only", release, "solutions").split())
+    tasks = tasks_with(replaced("solutions"), "solutions")
+    for task in tasks:
+        for file in files_of(task, "solutions") & released:
+            (course / file).write_text(git(ROOT, "show", f"{release}:{file}"))
     known = KNOWN_BUGS.get(version, set())
     if not tasks:  # Without a task, `run` would judge all of today's reference again.
         assert not known
@@ -138,6 +169,15 @@ class OldClone:
     def solution(self, file):
         return self.read(file.replace("labs/", "solutions/", 1))
 
+    def tasks_with_merged_code(self):
+        merged = {file for file, work in self.work.items() if code_of(self.read(file)) != code_of(work)}
+        return tasks_with(merged, "labs")
+
+    def tests_in(self, file):
+        """A file that names no test, such as a shared header, stands for its whole task."""
+        task = re.search(r"/(\d[a-z])/", file)[1]
+        return [] if task in PROJECTS else re.findall(rf"\[({task}\.h?\d+)\]", self.read(file)) or [task]
+
     def check(self, said):
         for file, old in self.starters.items():
             mine, new = self.read(file), self.git(ROOT, "show", f"HEAD:{file}")
@@ -172,14 +212,20 @@ def test_an_old_clone_by_the_commands_of_the_guide(clone, run):
     assert code_of(clone.read(SEND)) == code_of(clone.work[SEND])
 
 
-@pytest.mark.parametrize("extent", ["files", pytest.param("tests", marks=pytest.mark.full)])
-def test_an_old_clone_by_update_alone(clone, grade, restore, extent):
+@pytest.mark.parametrize("extent", ["files", pytest.param("tests", marks=pytest.mark.full),
+                                    pytest.param("whole", marks=pytest.mark.full)])
+def test_an_old_clone_by_update_alone(clone, grade, grade_at_length, restore, replaced, extent):
     messages = "grader/report/messages"  # today's grader needs its sentences
     shutil.copytree(ROOT / messages, clone.folder / messages, dirs_exist_ok=True)
     clone.check(grade("update", course=clone.folder, merged=True).stdout)
+    if extent == "files":
+        return
+    restore(clone.folder)
+    chosen = set()  # With no name, `run` judges everything.
     if extent == "tests":
-        restore(clone.folder)
-        grade("run", "--base", "labs", course=clone.folder)
+        chosen = {*clone.tasks_with_merged_code(), *tasks_with(replaced("solutions"), "solutions")}
+        chosen.update(*map(clone.tests_in, replaced(*FOLDERS_OF_TESTS)))
+    grade_at_length("run", *sorted(chosen), "--base", "labs", course=clone.folder)
 
 
 @pytest.mark.full
@@ -196,7 +242,7 @@ def test_the_handout_of_an_old_clone_needs_no_further_task(clone, git, grade, co
     git(old.parent, "clone", "-q", "older", mine)
     needed = json.loads((old / "labs/05-cluster/lab.json").read_text())["programs"][0]["needs"]
     for task in needed:
-        for file in (f"labs/{TASKS[task]['lab']}/{file}" for file in TASKS[task]["files"]):
+        for file in files_of(task, "labs"):
             (mine / file).write_text(clone.work[file])
 
     grade("handout", newer, "--through", "05")
