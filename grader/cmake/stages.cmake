@@ -107,7 +107,9 @@ stage(compiler-cache    quick,default ${pytest} builds/test_compiler_cache.py)
 set(side_by_side OFF)
 
 # A run may be cut short, so the stages that guard released versions come first, and the longest last.
+# abuse-judge runs alone, because it searches the whole machine for what its submissions have left.
 stage(kill-matrix       release       "${grader}" prove --check)
+stage(abuse-judge       release       ${pytest} abuse)
 set(side_by_side ON)
 stage(released-names-all release       ${pytest} released)
 stage(library-all       release       ${pytest} library)
@@ -115,7 +117,6 @@ stage(apps-all          release       ${pytest} labs/test_apps.py cluster/test_o
 stage(class-all         release       ${pytest} teaching -k "test_class_ or test_written_files")
 stage(old-clone         release       ${pytest} handouts/test_old_work.py handouts/test_moved_pages.py -k "old_clone and not whole")
 stage(old-solutions     release       ${long} handouts/test_old_work.py -k old_solutions)
-stage(abuse-judge       release       ${pytest} abuse)
 stage(starter-warnings  release       "${grader_tests}" "[warnings]")
 stage(debian-13-all     release       ${pytest} machines/test_debian.py)
 stage(starter-all       release       ${long} labs/test_starter.py -k auto)
