@@ -107,7 +107,7 @@ stage(compiler-cache    quick,default ${pytest} builds/test_compiler_cache.py)
 set(side_by_side OFF)
 
 # A run may be cut short, so the stages that guard released versions come first, and the longest last.
-# abuse-judge runs alone, because it searches the whole machine for what its submissions have left.
+# abuse-judge runs alone, because it searches the temporary folders for what its submissions have left.
 stage(kill-matrix       release       "${grader}" prove --check)
 stage(abuse-judge       release       ${pytest} abuse)
 set(side_by_side ON)

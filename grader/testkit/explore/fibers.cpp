@@ -23,7 +23,7 @@ namespace {
 
 [[maybe_unused]] const unsigned long processor_abilities = ::getauxval(AT_HWCAP2);
 
-// No fiber returns from its first function, so it leaves frames in its fake stack. Once that is
+// No fiber returns from its first function, so each leaves frames in its fake stack. Once that is
 // full, each call searches all of it, and a frame that finds no room is not watched. After
 // __asan_handle_no_return, the next allocation frees all frames below itself, so it is made here.
 void release_left_frames() {

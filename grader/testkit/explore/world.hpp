@@ -254,7 +254,7 @@ struct World {
   std::uint32_t spins = 0;  // steps of the spinner
   std::uint64_t spins_total = 0;
   PlainVector<std::uint64_t> endless_keys;
-  unsigned gaps = 0;                    // a bit for each Gap of this exploration
+  unsigned gaps = 0;  // a bit for each Gap of this exploration
   bool has_weaker_access = false;       // than seq_cst, in this exploration
   bool has_used_seq_cst_order = false;  // that order alone has ruled out a store
 
@@ -263,8 +263,8 @@ struct World {
   PlainVector<ConditionRecord> conditions;
   PlainVector<CellRecord> cells;
   PlainVector<std::uintptr_t> misused_bytes;  // of plain memory, found in this exploration
-  PlainVector<std::uint32_t> accepted_sites;  // of accesses whose races are ignored
-  std::uint32_t race_sites[2] = {};           // of the race on plain memory that failed
+  PlainVector<std::uint32_t> accepted_sites;   // of accesses whose races are ignored
+  std::uint32_t race_sites[2] = {};            // of the race on plain memory that failed
   std::uint32_t atom_count = 0, lock_count = 0, condition_count = 0, cell_count = 0;
   std::uint32_t object_count = 0;
 
