@@ -55,5 +55,11 @@ def test_each_mutant_dies_by_its_killers(grade_at_length, task):
 
 @pytest.mark.full
 @pytest.mark.parametrize("task", sorted({name[:2] for name in ALTERNATES}), ids=lambda task: f"lab0{task[0]}-{task}")
-def test_alternates_on_twenty_seeds_and_under_the_sanitizers(grade_at_length, task):
-    grade_at_length("prove", "--alternates", "--full", "--seeds", 20, task)
+def test_alternates_are_full_also_under_the_sanitizers(grade_at_length, task):
+    grade_at_length("prove", "--alternates", "--full", task)
+
+
+@pytest.mark.full
+@pytest.mark.parametrize("task", sorted({name[:2] for name in ALTERNATES}))
+def test_alternates_on_twenty_seeds(grade_at_length, task):
+    grade_at_length("prove", "--alternates", "--seeds", 20, task)
