@@ -56,11 +56,13 @@ std::uintptr_t disguised(const void* address) { return ~reinterpret_cast<std::ui
 
 void tell(std::string_view event, const std::string& object, const std::string& from,
           std::string_view broken) {
-  Record record("life");
-  record.add("step", current_step()).add("event", event).add("object", object);
-  if (!from.empty()) record.add("from", from);
-  if (!broken.empty()) record.add("broken", broken);
-  if (detail::watcher == nullptr) send(record);
+  if (detail::watcher == nullptr) {
+    Record record("life");
+    record.add("step", current_step()).add("event", event).add("object", object);
+    if (!from.empty()) record.add("from", from);
+    if (!broken.empty()) record.add("broken", broken);
+    send(record);
+  }
   if (!broken.empty()) broke_rule_in_step(object + ": " + std::string(broken));
 }
 
