@@ -155,4 +155,26 @@ SourceList IncludeGraph::closure(const SourceList& roots) {
   return all;
 }
 
+std::map<const SourceFile*, std::string> IncludeGraph::components(
+    const SourceList& roots, const std::set<std::string>& shared) {
+  std::map<std::string, std::string> parents;  // a union-find forest of the shared files
+  const auto name_of = [&](std::string path) {
+    while (parents.contains(path)) path = parents.at(path);
+    return path;
+  };
+  std::map<const SourceFile*, std::string> names;
+  for (const SourceFile* root : roots) {
+    std::string& name = names[root];
+    if (shared.empty()) continue;
+    for (const SourceFile* file : closure({root})) {
+      if (!shared.contains(file->path)) continue;
+      const std::string other = name_of(file->path);
+      if (name.empty()) name = other;
+      if (other != name) parents.emplace(other, name);
+    }
+  }
+  for (auto& [root, name] : names) name = name_of(name);
+  return names;
+}
+
 }  // namespace grader

@@ -9,6 +9,7 @@
 //   IncludeGraph graph(files, folders)     the files as one include path sees them
 //   graph.resolve(from, include)           null for a header of the system
 //   graph.closure(roots)                   the roots and all that they include, each once
+//   graph.components(roots, shared)        which roots are connected by these shared files
 //
 // The scan ignores #if, so a closure may hold too much. It misses an include whose name a macro
 // makes: the object store compares with what the compiler read, and does not keep such an object.
@@ -64,6 +65,9 @@ class IncludeGraph {
 
   const SourceFile* resolve(const SourceFile* from, const Include& include);
   SourceList closure(const SourceList& roots);
+  // Names each root's component by one of the shared files. The name is empty if it includes none.
+  std::map<const SourceFile*, std::string> components(const SourceList& roots,
+                                                      const std::set<std::string>& shared);
 
  private:
   const SourceList& included_by(const SourceFile& file);

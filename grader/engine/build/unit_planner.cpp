@@ -249,11 +249,12 @@ std::vector<SourceList> UnitPlanner::join(UnitKind kind, Flavour flavour, const 
                                           const Joining& joining) {
   std::vector<SourceList> lists;
   std::map<std::string, std::pair<std::size_t, std::size_t>> open;  // a list's index and bytes
+  const auto components = toolchain(flavour).graph.components(files, edited_);
   for (const SourceFile* file : files) {
     const bool is_test = kind == UnitKind::tests;
     const bool is_edited = sees_task(flavour, *file);
     const bool is_subject = std::find(subjects_.begin(), subjects_.end(), file) != subjects_.end();
-    std::string group = is_edited ? "edited " : "";
+    std::string group = components.at(file);
     if (is_test && task_ == nullptr && is_stretch_test(course_, lab_, flavour, *file))
       group += "stretch ";
     if (joining.alone.contains(file) || is_subject || (is_test && !file->can_be_wrapped))

@@ -11,8 +11,9 @@
 //
 // A given source is needed if the tests, or another needed source, reach the header that it
 // implements: its first #include. What sees the task's files is joined apart from what does not,
-// which an edit then leaves alone. Without a task, as for the reference of a whole lab, no file
-// counts as edited, and CMake's libraries of the given code serve where there are any.
+// which an edit then leaves alone. So are sources that share none of the task's files. Without a
+// task, as for the reference of a whole lab, no file counts as edited, and CMake's libraries of the
+// given code serve where there are any.
 // Invariant: a test file has the same prelude alone and joined, at home and in judge mode. It is
 // made from public files only. Thread rule: one thread.
 #pragma once

@@ -128,6 +128,14 @@ TEST_CASE("One test compiles its own file, and an edit compiles only what includ
   CHECK(course.compiled == 0);
 }
 
+TEST_CASE("Tests that share no file of the learner's are compiled apart") {
+  LittleCourse course;
+  course.folder.write("labs/01-a/src/patina/other.hpp", "inline int other() { return 4; }\n");
+  course.add_test("1a.04", "other", "other()");
+  CHECK(course.run({"1a.01", "1a.04"}) == 5);
+  CHECK(course.compiled == 3);  // with the given source that no edit will touch
+}
+
 TEST_CASE("The grader builds again what a power cut has left empty in the store") {
   LittleCourse course;
   REQUIRE(course.run({"1a.01", "1a.02", "1a.03"}) == 13);

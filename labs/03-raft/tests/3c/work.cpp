@@ -23,9 +23,7 @@ using testkit::noted_readies::on_persisted;
 using testkit::noted_readies::take_ready;
 using testkit::noted_readies::waits_for_disk;
 
-// A named namespace keeps this file out of the joined unit of the store's tests, so that an edit
-// of the node does not compile those again.
-namespace work {
+namespace {
 
 // Node 1 has just started in term 3, without a vote, and has four entries on disk.
 State started() {
@@ -61,9 +59,7 @@ bool waits(const State& state, MessageType type) {
   return waits_for_disk(state, message(type, 1, state.current_term.value()));
 }
 
-}  // namespace work
-
-using namespace work;
+}  // namespace
 
 TEST_CASE(
     "3c.51 Answers and RequestVote always wait for the disk, a leader's messages only for its term",
