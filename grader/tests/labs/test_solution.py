@@ -36,6 +36,15 @@ def test_the_generators_reach_each_legal_pair_of_operation_and_state(root, kind)
         assert {name[:2] for name in measured} == {task for task in TASKS if TASKS[task]["kind"] == kind}
 
 
+def test_an_unreached_pair_and_a_reached_illegal_one_are_faults(tmp_path):
+    lines = ["2c send empty legal", "2c send empty reached", "2c send full legal",
+             "2c send closed illegal", "2c send closed reached"]
+    (tmp_path / "reach.txt").write_text("\n".join(lines).replace(" ", "\t"))
+    assert faults_of(read_reach(tmp_path / "reach.txt")) == [
+        "2c never does 'send' in the state 'full'",
+        "2c does 'send' in the state 'closed', which is not among its legal pairs"]
+
+
 def test_the_locks_of_the_reference_beyond_their_points(run, build):
     run("timeout", 60, build("locks_tests") / "locks_tests")
 
