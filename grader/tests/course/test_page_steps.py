@@ -3,8 +3,10 @@
 
 """The tests that a page promises after a step pass without the code of the later steps."""
 
+import json
+
 import pytest
-from course_files import ROOT, TASKS, TESTS, results_of
+from course_files import ROOT, TASKS, results_of
 from page_steps import STEPS, files_after, promises_of
 
 
@@ -32,7 +34,6 @@ def test_the_promised_tests_pass_and_no_other_waits_out_its_limit(grade, copy_co
     results = results_of(grade("run", task, "--base", "solutions", "--format", "json", course=course, status=None))
     verdicts = {test["id"]: test["verdict"] for test in results}
     assert {test: verdicts[test] for test in promised} == dict.fromkeys(promised, "PASS")
-    # The explorer's verdict on a livelock is TIMEOUT too, but it comes long before the limit.
-    limits_ms = {test["id"]: 1000 * test["timeout_s"] for test in TESTS}
-    assert [test["id"] for test in results
-            if test["verdict"] == "TIMEOUT" and test["duration_ms"] >= limits_ms[test["id"]]] == []
+    # The explorer's verdict on a livelock is TIMEOUT too, but it comes long before the limit, with another message.
+    at_limit = json.loads((ROOT / "grader/report/messages/en.json").read_text())["judge.timeout"]
+    assert [test["id"] for test in results if at_limit in test["message"]] == []
