@@ -152,11 +152,17 @@ Failure failure_from(const Evidence& evidence, Verdict verdict) {
   return failure;
 }
 
+// These are the words of glibc's allocator before it aborts.
+bool tells_of_bad_free(const std::string& output) {
+  return has(output, "double free ") || has(output, "(): invalid pointer");
+}
+
 std::string crash_sentence(const os::Ended& ended) {
   if (ended.cut == os::Cut::stopped) return say("judge.stopped");
   if (ended.cut == os::Cut::threads) return say("judge.threads");
   if (ended.signal == SIGABRT && has(ended.output, "terminate called"))
     return say("judge.crash-exception");
+  if (ended.signal == SIGABRT && tells_of_bad_free(ended.output)) return say("judge.crash-free");
   if (ended.signal == SIGSEGV) return say("judge.crash-segv");
   if (ended.signal == SIGILL) return say("judge.crash-trap");
   return say("judge.crash", ended.signal, ::strsignal(ended.signal));

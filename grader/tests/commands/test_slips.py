@@ -65,6 +65,12 @@ def test_an_index_out_of_range(course, report):
     assert re.search(rf"(?s)index that is out of range.*where +\S+{place}", report("1a.01"))
 
 
+@pytest.mark.parametrize("bad_free", ["delete pointer_;", "delete (pointer_ + 1);"])
+def test_a_bad_free_in_a_destructor(course, report, bad_free):
+    place = slip(course, "1a", "box.hpp", r"delete pointer_;", rf"{bad_free} \g<0>")
+    assert re.search(rf"(?s)freed memory twice, or .*where +\S+{place}", report("1a.01"))
+
+
 def test_checked_explains_a_wrong_answer(course, report):
     slip(course, "1a", "box.hpp", MAKE, r"std::optional<int> none; *none = 1; throw 1; \g<0>")
     plain, checked = report("1a.01"), report("1a.01", "--checked")
