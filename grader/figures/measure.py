@@ -49,11 +49,14 @@ def peer_versions() -> list[str]:
     return [f"{side} {version}" for side, version in versions.items()]
 
 
+def processor() -> str:
+    return str(re.findall(r"Model name: +(.*)", output("lscpu"))[0])
+
+
 def machine() -> str:
-    processor = re.findall(r"Model name: +(.*)", output("lscpu"))[0]
     tools = {"Patina": "./grade --version", "GCC": "g++ -dumpfullversion", "Rust": "rustc -V", "Go": "go version"}
     versions = [name + " " + re.findall(r"\d[\d.]+", output(*command.split()))[0] for name, command in tools.items()]
-    text = (f"The machine has {len(os.sched_getaffinity(0))} cores of an {processor}, and runs "
+    text = (f"The machine has {len(os.sched_getaffinity(0))} cores of an {processor()}, and runs "
             f"{platform.freedesktop_os_release()['PRETTY_NAME']}. Versions: {', '.join(versions + peer_versions())}.")
     return textwrap.fill(text, 120) + "\n"
 
@@ -123,5 +126,6 @@ def part(name: str) -> Result:
     if name == "waits":
         return waits()
     if name == "judge":
-        return {lab: judge(lab) for lab in LABS}
+        return {"labs": {lab: judge(lab) for lab in LABS}, "versions": versions(),
+                "processors": len(os.sched_getaffinity(0)), "processor": processor()}
     return explorer() if name == "explorer" else room()

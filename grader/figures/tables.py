@@ -101,6 +101,10 @@ def against_goal(seconds: float, goal: Result | None) -> str:
     return f"{figure if goal['met'] else f'**{figure}**'}, goal {goal['goal_s']:g} s"
 
 
+def measured_with(result: Result) -> str:
+    return f"\nMeasured with {result['versions']}, on {result['processors']} cores of an {result['processor']}.\n"
+
+
 def waits(result: Result) -> str:
     goals = {goal["id"]: goal for goal in result["goals"]}
     rows = []
@@ -117,11 +121,12 @@ def waits(result: Result) -> str:
         firsts.append([FIRST_BUILDS[first["id"]],
                        *(against_goal(clock, goal if clock == goal["seconds"] else None) for clock in clocks)])
     return (table(["Wait", "Median task", "Slowest"], rows) + "\n" + table(["First build", "Wall", "CPU"], firsts)
-            + f"\nMeasured with {result['versions']}, on {result['processors']} cores of an {result['processor']}.\n")
+            + measured_with(result))
 
 
-def judge(labs: Result) -> str:
-    return table(["Lab", *labs], [["seconds (n=1)", *(f"{seconds:.0f}" for seconds in labs.values())]])
+def judge(result: Result) -> str:
+    row = ["seconds (n=1)", *(f"{seconds:.0f}" for seconds in result["labs"].values())]
+    return table(["Lab", *result["labs"]], [row]) + measured_with(result)
 
 
 def room(result: Result) -> str:

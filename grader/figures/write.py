@@ -18,6 +18,7 @@ import tables  # noqa: E402
 
 PAGE = measure.ROOT / "docs/benchmarks.md"
 PARTS = [*measure.LABS, "explorer", "waits", "judge", "room"]
+PARTS_THAT_NAME_THEIR_MACHINE = {"waits", "judge"}
 
 
 def with_section(page: str, part: str, text: str) -> str:
@@ -47,7 +48,7 @@ def main() -> None:
     parser.add_argument("--resume", action="store_true", help="keep what build/figures has of an interrupted run")
     options = parser.parse_args()
     try:
-        names_own_machine = options.only == ["waits"]
+        names_own_machine = set(options.only or PARTS) <= PARTS_THAT_NAME_THEIR_MACHINE
         machine = "" if names_own_machine else measure.machine()
         if options.only and not names_own_machine and machine not in PAGE.read_text():
             sys.exit("The page is from another machine or version. Leave out --only, to measure all of it here.")

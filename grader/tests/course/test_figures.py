@@ -47,6 +47,20 @@ def test_the_waits_stand_beside_their_goals_and_a_miss_is_bold(write):
     assert "workshop | 4.0 s | 7.0 s, goal 60 s |" in table
 
 
+def test_the_waits_and_judge_mode_are_renewed_on_another_machine(write, monkeypatch):
+    written = []
+    monkeypatch.setattr(write, "write", written.append)
+    monkeypatch.setattr(write.measure, "machine", lambda: "another machine")
+    monkeypatch.setattr(sys, "argv", ["write.py", "--resume", "--only", "waits", "judge"])
+    write.main()
+    sys.argv.append("room")
+    with pytest.raises(SystemExit, match="from another machine"):
+        write.main()
+    assert written == ["waits", "judge"]
+    table = write.tables.judge({"labs": {"01": 9.6}, "versions": "v", "processors": 2, "processor": "p"})
+    assert table.endswith("| seconds (n=1) | 10 |\n\nMeasured with v, on 2 cores of an p.\n")
+
+
 def test_a_part_replaces_only_its_own_section(write):
     page = write.PAGE.read_text()
     for part in write.PARTS:
