@@ -5,6 +5,7 @@
 #include <grader/course/text.hpp>
 #include <grader/engine/handout/handout.hpp>
 #include <grader/engine/submission/stamp.hpp>
+#include <grader/tests/main/skip.hpp>
 #include <grader/tests/support/course_fixture.hpp>
 
 #include <catch2/catch.hpp>
@@ -23,6 +24,8 @@ std::string stamp_of_all_labs(const Course& course) {
 
 TEST_CASE("a handout has the digests of its course", "[stamp]") {
   const Course course = load_course(PATINA_ROOT);
+  if (!std::filesystem::exists(course.root / ".git"))
+    return tests::skip("this course has no git history, and so it cannot make a handout");
   HandoutPlan plan = plan_handout(course, course.labs.back().id, "");
   withhold_everywhere(course, "hints,answers", plan);
   const TempFolder handout;
