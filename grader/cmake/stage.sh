@@ -19,13 +19,21 @@ export PATINA_PROGRESS="$record.progress"  # the stage's tests say there how far
 : >"$record.log"
 date +%s >"$record.began"
 
-# In a run that resumes, an end-to-end test that has passed in another stage does not run again (conftest.py).
-export PATINA_PASSED="$record.elsewhere"
-: >"$PATINA_PASSED"
+fingerprint=${PATINA_FINGERPRINT-}  # set by ./test
+is_untouched_since() { [ -z "$(patina_find_sources -cnewer "$1" -print -quit)" ]; }
+continues_last_attempt() {
+  [ -n "${PATINA_RESUMED_STAGES-}" ] && grep -qsx "$fingerprint" "$record.attempt" &&
+    is_untouched_since "$record.attempt"
+}
+
+# In a run that resumes, an end-to-end test does not run again if it has passed in another stage, or in an earlier
+# attempt at this one. conftest.py reads this list, and adds each test that passes.
+export PATINA_PASSED="$record.passed-tests"
+continues_last_attempt || : >"$PATINA_PASSED"
+echo "$fingerprint" >"$record.attempt"
 for other in ${PATINA_RESUMED_STAGES-}; do
   ! patina_has_passed "$other" || sed -n 's/^ok    //p' "$patina_records/$other.log" >>"$PATINA_PASSED"
 done
-fingerprint=${PATINA_FINGERPRINT-}  # set by ./test
 unset PATINA_FINGERPRINT PATINA_RESUMED_STAGES
 
 { "$@" 2>&1 && echo 0 >"$record.status" || echo $? >"$record.status"; } | tee "$record.log"
@@ -39,10 +47,7 @@ elif [ "$status" = 0 ] && [ "$1" = sh ] && ! grep -qE '^(ok |All tests passed|[T
 fi
 
 # The fingerprint takes a second, so it is taken again only if a file was touched since ./test began.
-is_unedited() {
-  [ -z "$(patina_find_sources -cnewer "$patina_records/.began" -print -quit)" ] ||
-    [ "$fingerprint" = "$(patina_fingerprint)" ]
-}
+is_unedited() { is_untouched_since "$patina_records/.began" || [ "$fingerprint" = "$(patina_fingerprint)" ]; }
 if [ "$status" = 0 ] && [ -n "$fingerprint" ] && is_unedited; then
   echo "$fingerprint" >"$record.passed"
 fi

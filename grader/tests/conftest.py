@@ -15,7 +15,8 @@ from course_files import LABS, ROOT, without_progress
 
 # Two files of the stage that runs these tests (stage.sh). A stage that a test starts has its own.
 PROGRESS = Path(os.environ.pop("PATINA_PROGRESS", os.devnull))
-PASSED_ELSEWHERE = Path(os.environ.pop("PATINA_PASSED", os.devnull))
+PASSED_TESTS = Path(os.environ.pop("PATINA_PASSED", os.devnull))
+OUTCOMES = {}  # of the setup, the call and the teardown, by the test's id
 
 
 def excerpt(output):
@@ -30,8 +31,8 @@ def pytest_addoption(parser):
 
 @pytest.hookimpl(trylast=True)
 def pytest_collection_modifyitems(config, items):
-    """Leaves out what another stage has run on the same files. One test stays, so that the stage reports a check."""
-    passed = {line.split("; ")[0] for line in PASSED_ELSEWHERE.read_text().splitlines()}
+    """Leaves out what has already passed on the same files. One test stays, so that the stage reports a check."""
+    passed = {line.split("; ")[0] for line in PASSED_TESTS.read_text().splitlines()}
     left = [item for item in items if item.nodeid not in passed] or items[:1]
     config.hook.pytest_deselected(items=[item for item in items if item not in left])
     items[:] = left
@@ -41,6 +42,15 @@ def pytest_runtest_setup(item):
     items = item.session.items
     with PROGRESS.open("a") as progress:
         progress.write(f"test {items.index(item) + 1} of {len(items)}\n")
+
+
+def pytest_runtest_logreport(report):
+    """Notes each test as soon as it has passed, so that a stage that is stopped later can go on after it."""
+    outcomes = OUTCOMES.setdefault(report.nodeid, [])
+    outcomes.append(report.outcome)
+    if outcomes == ["passed", "passed", "passed"]:
+        with PASSED_TESTS.open("a") as passed:
+            passed.write(f"{report.nodeid}\n")
 
 
 @pytest.fixture(scope="session")

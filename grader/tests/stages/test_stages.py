@@ -15,7 +15,7 @@ stage(checks   quick,default  sh -c "echo x >>build/runs && echo 'ok    one' && 
 stage(silent   default    sh -c :)
 stage(no-tool  default    sh -c "echo There is no tool. && exit 77")
 stage(late     ci         sh -c "ls build/fixed && echo 'ok    late'")
-stage(proof    release    sh -c "cp build/stages/proof.elsewhere build/left-out && echo 'ok    proof'")
+stage(proof    release    sh -c "cp build/stages/proof.passed-tests build/left-out && echo 'ok    proof'")
 stage(soak     full       sh -c "echo 'ok    soak'")
 stage(no-match named      "$ENV{GRADER_TESTS}" "[no-such-tag]")
 """
@@ -124,6 +124,48 @@ def test_a_test_that_has_passed_in_another_stage_is_left_out(run, tmp_path):
     listed = run("sh", ROOT / "grader/tests/pytest.sh", "--collect-only", *tests,
                  env={"PATINA_PASSED": tmp_path / "passed"}).stdout
     assert re.findall(r"\S+::\S+", listed) == tests[1:]
+
+
+THREE_TESTS = """
+import os, pytest
+
+@pytest.fixture
+def fails_afterwards():
+    yield
+    assert os.path.exists("{course}/build/fixed")
+
+@pytest.fixture(autouse=True)
+def noted(request):
+    with open("{course}/build/tests-run", "a") as log:
+        print(request.node.name, file=log)
+
+def test_green(): pass
+def test_red(): assert os.path.exists("{course}/build/fixed")
+def test_red_in_teardown(fails_afterwards): pass
+"""
+
+
+def test_a_stage_resumes_after_its_tests_that_have_passed(course, type_line):
+    copy_into(course, "grader/tests/conftest.py", "grader/tests/pytest.ini")
+    (course / "grader/tests/test_three.py").write_text(THREE_TESTS.format(course=course))
+    edit(course / "grader/cmake/stages.cmake", r"(?m)^stage\(proof .*",
+         f'stage(proof release env "PATINA_ROOT={ROOT}" sh "{ROOT}/grader/tests/pytest.sh" '
+         f'"{course}/grader/tests/test_three.py")')
+
+    def tests_run_by(line, passes=False):
+        (course / "build/tests-run").write_text("")
+        type_line(line, passes=passes)
+        return (course / "build/tests-run").read_text().split()
+
+    red = ["test_red", "test_red_in_teardown"]
+    assert tests_run_by("./test --stage proof") == ["test_green", *red]
+    assert tests_run_by("./test --release") == red
+    assert tests_run_by("./test --stage proof") == ["test_green", *red]
+    assert tests_run_by("./test --release --restart") == ["test_green", *red]
+    (course / "CMakeLists.txt").touch()  # It may have had another text while the stage ran.
+    assert tests_run_by("./test --release") == ["test_green", *red]
+    (course / "build/fixed").touch()
+    assert tests_run_by("./test --release", passes=True) == red
 
 
 def test_the_progress_line(course, run):
