@@ -17,7 +17,7 @@ from pathlib import Path
 
 import pytest
 from old_folders import ROWS
-from real_nodes import Nodes, wait_until
+from real_nodes import Nodes, packed, wait_until
 
 ARCHIVES = sorted(Path(__file__).parent.glob("old_folders/*.tar.xz"))
 assert ARCHIVES
@@ -155,6 +155,24 @@ def test_a_node_removes_itself_and_missing_replicas_are_counted(patina, run, tmp
         metrics = direct.open(f"http://{nodes.address('http', 2)}/metrics").read().decode()
         assert "\npatina_under_replicated_regions 1\n" in metrics
         assert re.search(r"^patina_disk_available_bytes [1-9]", metrics, re.M)
+
+
+def test_a_node_confirms_its_removal_to_a_request_that_is_still_in_flight(patina, run, tmp_path):
+    """Without node 3 the placement driver cannot answer, so node 1 learns of its removal from node 2's refusal."""
+    with Nodes(patina, tmp_path) as nodes:
+        nodes.start_all()
+        run(patina, "wait", nodes.servers(), timeout=60)
+        client = nodes.client(1)
+        client("PING")
+        nodes.running[1].send_signal(signal.SIGSTOP)
+        run(patina, "remove", 1, "--server", nodes.address("redis", 2), timeout=60)
+        wait_until(lambda: "node 1" not in nodes.ask(2, "STATUS"))
+        nodes.running[3].kill()
+        wait_until(lambda: nodes.health_status(2) != 200)
+        client.link.sendall(packed("REMOVE", 1))
+        nodes.running[1].send_signal(signal.SIGCONT)
+        assert client.read() == "OK"
+        assert nodes.running[1].wait(30) == 0
 
 
 def test_every_node_shows_a_replica_that_is_behind_and_wait_outlasts_it(patina, run, tmp_path):

@@ -23,12 +23,14 @@
 #include "status/zone_status.hpp"
 
 #include <patina/cluster/region_map.hpp>
+#include <patina/timer.hpp>
 #include <server/http/server.hpp>
 #include <server/net/descriptors.hpp>
 #include <server/node/node.hpp>
 #include <server/query/run_query.hpp>
 #include <server/resp/server.hpp>
 
+#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <string>
@@ -93,13 +95,13 @@ class Commands final : public resp::ClusterCommands {
     const cluster::NodeId node{id};
     const bool is_own = node == node_.config().id;
     is_removal_awaited_ = is_removal_awaited_ || is_own;
-    if (is_own && owes_removal()) co_return resp::simple("OK");
-    const auto is_removed = co_await node_.remove(node);
-    if (!is_removed.has_value())
-      co_return resp::error((is_removed.error().is_final ? "ERR " : "UNREACHABLE ") +
-                            is_removed.error().why);
-    if (is_removed.value()) co_return resp::simple("OK");
-    co_return resp::error("PENDING node " + std::to_string(id) + " is still in some Raft groups");
+    // A node that learns of its removal from a peer stops its RPCs, so this one may get no answer.
+    Task<std::string> asking = ask_to_remove(node);
+    while (!is_own || !owes_removal()) {
+      auto reply = co_await timeout(std::chrono::milliseconds(100), asking);
+      if (reply.has_value() && !(is_own && owes_removal())) co_return std::move(reply.value());
+    }
+    co_return resp::simple("OK");
   }
 
   // Has this node been removed at the request of its own client, who still asks once a second?
@@ -136,6 +138,16 @@ class Commands final : public resp::ClusterCommands {
   }
 
  private:
+  Task<std::string> ask_to_remove(cluster::NodeId node) {
+    const auto is_removed = co_await node_.remove(node);
+    if (!is_removed.has_value())
+      co_return resp::error((is_removed.error().is_final ? "ERR " : "UNREACHABLE ") +
+                            is_removed.error().why);
+    if (is_removed.value()) co_return resp::simple("OK");
+    co_return resp::error("PENDING node " + raft::to_string(node) +
+                          " is still in some Raft groups");
+  }
+
   cluster::Node& node_;
   const BlockedClients& blocked_;
   const resp::Server* server_ = nullptr;
