@@ -29,11 +29,16 @@ continues_last_attempt() {
 # In a run that resumes, an end-to-end test does not run again if it has passed in another stage, or in an earlier
 # attempt at this one. conftest.py reads this list, and adds each test that passes.
 export PATINA_PASSED="$record.passed-tests"
-continues_last_attempt || : >"$PATINA_PASSED"
+export PATINA_FAILURES="$record.failures"  # the reports of its failed tests, also those of the earlier attempts
+if ! continues_last_attempt; then
+  : >"$PATINA_PASSED"
+  rm -f "$PATINA_FAILURES"
+fi
 echo "$fingerprint" >"$record.attempt"
 for other in ${PATINA_RESUMED_STAGES-}; do
   ! patina_has_passed "$other" || sed -n 's/^ok    //p' "$patina_records/$other.log" >>"$PATINA_PASSED"
 done
+sort -u -o "$PATINA_PASSED" "$PATINA_PASSED"
 unset PATINA_FINGERPRINT PATINA_RESUMED_STAGES
 
 { "$@" 2>&1 && echo 0 >"$record.status" || echo $? >"$record.status"; } | tee "$record.log"

@@ -13,9 +13,10 @@ from pathlib import Path
 import pytest
 from course_files import LABS, ROOT, without_progress
 
-# Two files of the stage that runs these tests (stage.sh). A stage that a test starts has its own.
+# Three files of the stage that runs these tests (stage.sh). A stage that a test starts has its own.
 PROGRESS = Path(os.environ.pop("PATINA_PROGRESS", os.devnull))
 PASSED_TESTS = Path(os.environ.pop("PATINA_PASSED", os.devnull))
+FAILURES = Path(os.environ.pop("PATINA_FAILURES", os.devnull))
 OUTCOMES = {}  # of the setup, the call and the teardown, by the test's id
 
 
@@ -40,17 +41,23 @@ def pytest_collection_modifyitems(config, items):
 
 def pytest_runtest_setup(item):
     items = item.session.items
+    failed = sum("failed" in outcomes for outcomes in OUTCOMES.values())
+    remark = f", {failed} failed" if failed else ""
     with PROGRESS.open("a") as progress:
-        progress.write(f"test {items.index(item) + 1} of {len(items)}\n")
+        progress.write(f"test {items.index(item) + 1} of {len(items)}{remark}\n")
 
 
 def pytest_runtest_logreport(report):
-    """Notes each test as soon as it has passed, so that a stage that is stopped later can go on after it."""
+    """Notes each result at once, so that a stage that is stopped later can resume, and loses no failure's report."""
     outcomes = OUTCOMES.setdefault(report.nodeid, [])
     outcomes.append(report.outcome)
     if outcomes == ["passed", "passed", "passed"]:
         with PASSED_TESTS.open("a") as passed:
             passed.write(f"{report.nodeid}\n")
+    if report.failed:
+        with FAILURES.open("a", errors="replace") as failures:
+            print(f"FAILED {report.nodeid}", report.longreprtext, report.capstdout, report.capstderr, sep="\n",
+                  file=failures)
 
 
 @pytest.fixture(scope="session")

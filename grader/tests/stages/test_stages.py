@@ -107,7 +107,7 @@ def test_each_command_adds_only_its_own_stages(course, type_line):
     (course / "build/fixed").touch()
     assert passed_stages(type_line(".ci/run")) == ["checks", "late"]
     assert passed_stages(type_line("./test --release")) == ["proof"]
-    assert (course / "build/left-out").read_text() == "one\nlate\n"
+    assert (course / "build/left-out").read_text() == "late\none\n"
     assert passed_stages(type_line("./test --full")) == ["soak"]
     assert passed_stages(type_line("./test")) == ["checks"]
 
@@ -145,12 +145,16 @@ def test_red_in_teardown(fails_afterwards): pass
 """
 
 
-def test_a_stage_resumes_after_its_tests_that_have_passed(course, type_line):
+def let_pytest_run_the_proof(course, tests):
     copy_into(course, "grader/tests/conftest.py", "grader/tests/pytest.ini")
-    (course / "grader/tests/test_three.py").write_text(THREE_TESTS.format(course=course))
+    (course / "grader/tests/test_proof.py").write_text(tests.format(course=course))
     edit(course / "grader/cmake/stages.cmake", r"(?m)^stage\(proof .*",
          f'stage(proof release env "PATINA_ROOT={ROOT}" sh "{ROOT}/grader/tests/pytest.sh" '
-         f'"{course}/grader/tests/test_three.py")')
+         f'"{course}/grader/tests/test_proof.py")')
+
+
+def test_a_stage_resumes_after_its_tests_that_have_passed(course, type_line):
+    let_pytest_run_the_proof(course, THREE_TESTS)
 
     def tests_run_by(line, passes=False):
         (course / "build/tests-run").write_text("")
@@ -166,6 +170,31 @@ def test_a_stage_resumes_after_its_tests_that_have_passed(course, type_line):
     assert tests_run_by("./test --release") == ["test_green", *red]
     (course / "build/fixed").touch()
     assert tests_run_by("./test --release", passes=True) == red
+
+
+A_FAILURE_AND_A_STOP = """
+import os, signal
+
+def test_flaky():
+    print("what the test printed")
+    assert os.path.exists("{course}/build/fixed"), "why it failed"
+
+def test_stopped():
+    if not os.path.exists("{course}/build/fixed"):
+        os.kill(os.getpid(), signal.SIGKILL)
+"""
+
+
+def test_the_report_of_a_failure_outlasts_a_stop_and_a_green_second_attempt(course, type_line):
+    let_pytest_run_the_proof(course, A_FAILURE_AND_A_STOP)
+    failures = course / "build/stages/proof.failures"
+    type_line("./test --stage proof", passes=False)
+    assert (course / "build/stages/proof.progress").read_text() == "test 1 of 2\ntest 2 of 2, 1 failed\n"
+    (course / "build/fixed").touch()
+    type_line("./test --release")
+    assert re.search(r"(?s)test_flaky.*why it failed.*what the test printed", failures.read_text())
+    type_line("./test --stage proof")
+    assert not failures.exists()
 
 
 def test_the_progress_line(course, run):
