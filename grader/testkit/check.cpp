@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
+#include "early_end.hpp"
+
 #include <testkit/channel.hpp>
 #include <testkit/check.hpp>
 #include <testkit/notes.hpp>
@@ -45,6 +47,7 @@ void broke_rule_at(std::string_view sentence, const char* file, unsigned line,
   if (!is_connected())
     std::fprintf(stderr, "%s:%u: %.*s\n", file, line,
                  static_cast<int>(sentence.size()), sentence.data());
+  detail::count_failure();
 }
 
 const char* watched_rule = nullptr;  // a watcher runs all threads in one
@@ -70,7 +73,11 @@ void begin_story(const char* file, unsigned line) {
 int current_step() { return steps; }
 int asked_rules() { return asked; }
 int broken_rules() { return rules_broken; }
-void ask_rule() { ++asked; }
+
+void ask_rule() {
+  detail::end_if_failed();
+  ++asked;
+}
 
 detail::NamedRules detail::named_rules() { return {rule_of_scope, rule_of_step}; }
 
@@ -102,6 +109,7 @@ void step_about(const char* rule, std::string_view text, std::source_location wh
   rule_of_step = rule;
   ++steps_taken;
   if (detail::watcher != nullptr) return detail::watcher->step(text, where);
+  detail::count_step();
   const int number = ++steps;
   note_step(number);
   be_at(where.file_name(), where.line());
@@ -112,12 +120,12 @@ void step_about(const char* rule, std::string_view text, std::source_location wh
 }
 
 void check(bool ok, std::string_view sentence, std::source_location where) {
-  ask_rule();
+  ++asked;
   if (!ok) broke_rule(expected(sentence), where);
 }
 
 void check(bool ok, std::string_view rule, std::string_view sentence, std::source_location where) {
-  ask_rule();
+  ++asked;
   if (ok) return;
   if (detail::watcher == nullptr)
     return broke_rule_at(expected(sentence), where.file_name(), where.line(), rule);

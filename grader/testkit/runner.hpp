@@ -9,6 +9,8 @@
 // Catch2 does not count the testkit's checks, so the runner fails a test that has broken a rule.
 #pragma once
 
+#include "early_end.hpp"
+
 #include <patina/base/hooks.hpp>
 #include <patina/base/not_implemented.hpp>
 #include <testkit/catch.hpp>
@@ -117,6 +119,7 @@ void tell_if_failed(const Catch::AssertionResult& result) {
   record.add("file", result.getSourceInfo().file);
   record.add("line", static_cast<std::int64_t>(result.getSourceInfo().line));
   testkit::send(record);
+  testkit::detail::count_failure();
 }
 
 void tell_end(const Catch::Counts& counts) {
@@ -150,6 +153,7 @@ int run_assigned(const char* program, const char* channel) {
   std::setvbuf(stdout, nullptr, _IONBF, 0);  // a crash or a timeout flushes no buffer
   testkit::answer_signals();  // whoever has greeted can be asked
   testkit::send(testkit::Record("hello").add("nonce", assignment.nonce));
+  testkit::detail::allow_early_end();
   patina::base::hooks.not_implemented = tell_not_implemented;
   patina::base::hooks.assertion = tell_assertion;
   for (auto* todo = patina::base::Todo::first; todo != nullptr; todo = todo->next)

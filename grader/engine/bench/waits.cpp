@@ -137,7 +137,7 @@ TaskWaits measure_task(const Course& course, const Task& task, TimedLearner& lea
     waits.tests.push_back(learner.time_run({test->id}));
     if (has_failed(waits.tests.back())) return waits;
   }
-  if (task.is_core) waits.watch = measure_watch(course, task, learner.copy(), learner.grader());
+  if (!task.is_project) waits.watch = measure_watch(course, task, learner.copy(), learner.grader());
   if (waits.watch && waits.watch->error.empty())
     waits.watch->next_failure_s = time_next_failure(course, task, learner.copy(), learner.grader());
   learner.copy().edit(task);

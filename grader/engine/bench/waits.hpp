@@ -41,7 +41,7 @@ struct TaskWaits {
   std::vector<Wait> tests;  // one for each of sample_tests(), each after an edit
   Wait whole_task;          // after another edit
   std::string error;        // of the wait that failed; those after it were not measured
-  std::optional<WatchWaits> watch = {};  // of a core task
+  std::optional<WatchWaits> watch = {};  // of a task that is not a project
 
   const Wait& slowest_test() const;  // REQUIRES: no error
 };

@@ -64,8 +64,8 @@ void broke_history(std::string_view sentence, std::source_location where);
 // The same where the source of the fault has no place of its own: blames the last step.
 void broke_rule_in_step(std::string_view sentence);
 
-// Used by check() and explore(): a rule has been asked, however that ends. A test that asks none
-// proves nothing.
+// Used by searches such as explore(): a rule has been asked, however that ends. A test that asks
+// none proves nothing. Under the grader, a test that has already failed ends here.
 void ask_rule();
 
 // Used by the runner: how many rules were asked, and how many broke, since the last begin_story(),

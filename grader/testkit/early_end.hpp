@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// Ends a test soon after its first failed check, so that a failing run is as quick as a passing
+// one (decision 0071).
+//
+// The test does not end at once, because the next few lines often explain the failure: they reach
+// a stub, fail one of the learner's assertions, or touch freed memory. All limits are counts, so a
+// replay ends at the same place.
+//
+// Thread rule: the runner calls allow_early_end() before the test. Any thread may call the others.
+#pragma once
+
+namespace testkit::detail {
+
+// Without this call no test is ended: a program that is started by hand runs many tests.
+void allow_early_end();
+
+// Each of these ends the process if the test has failed and has used up its limit.
+void count_failure();  // call it after the failure's record has been sent
+void count_step();
+
+// Ends the process if the test has failed. A second search would only shrink a second failure,
+// which no report shows.
+void end_if_failed();
+
+}  // namespace testkit::detail
