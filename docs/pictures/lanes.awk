@@ -10,6 +10,11 @@ function x_of(node) { return 430 + 85 * substr(node, 2) }
 function label(class, x, at, text) {
   body = body sprintf("<text class=\"%s\" x=\"%d\" y=\"%d\">%s</text>\n", class, x, at, escaped(text))
 }
+# A straight arrow would run through the dots of a broadcast's earlier deliveries, and seem to start there.
+function arrow(class, from_x, from_y, to_x, to_y) {
+  body = body sprintf("<path class=\"arrow %s\" d=\"M%d %dQ%d %d %d %d\"/>\n", class, from_x, from_y,
+                      (from_x + 3 * to_x) / 4, from_y, to_x, to_y)
+}
 
 BEGIN { y = 62 }
 NR == 1 { title = $1 " " $2 }
@@ -26,8 +31,7 @@ NR == 1 { title = $1 " " $2 }
   words = $0
   sub(/^.* ms +/, "", words); sub(/ (\[|last ).*/, "", words); sub(/ [0-9]>[0-9]/, "", words)
   label(class, 16, y + 5, sprintf("%s%d ms: %s", class ? ">> " : "", $2, words))
-  if ($5 == "gets")
-    body = body sprintf("<path class=\"arrow %s\" d=\"M%d %dL%d %d\"/>\n", class, x_of(peer), sent[peer, node], x_of(node), y)
+  if ($5 == "gets") arrow(class, x_of(peer), sent[peer, node], x_of(node), y)
   body = body sprintf("<circle class=\"%s\" cx=\"%d\" cy=\"%d\" r=\"3\"/>\n", class, x_of(node), y)
   if (match($0, /vote [0-9]/)) label("state", x_of(node) - 44, y - 4, substr($0, RSTART, RLENGTH))
 }
@@ -39,8 +43,8 @@ END {
   print "<style>svg { --paper: #fff; --ink: #1f2328; --rule: #8c959f; --bad: #cf222e; font-size: 15px }"
   print "@media (prefers-color-scheme: dark) { svg { --paper: #0d1117; --ink: #e6edf3; --bad: #ff7b72 } }"
   print "rect { fill: var(--paper) } text, circle, marker { fill: var(--ink) } .bad { fill: var(--bad); font-weight: bold }"
-  print ".state { font-size: 13px } .lane { stroke: var(--rule) } .arrow { stroke: var(--ink); marker-end: url(#head) }"
-  print ".arrow.bad { stroke: var(--bad); stroke-width: 2 }</style>"
+  print ".state { font-size: 13px } .lane { stroke: var(--rule) } .arrow { fill: none; stroke: var(--ink); marker-end: url(#head) }"
+  print ".arrow.bad { fill: none; stroke: var(--bad); stroke-width: 2 }</style>"
   print "<marker id=\"head\" refX=\"13\" refY=\"4\" markerWidth=\"10\" markerHeight=\"8\" markerUnits=\"userSpaceOnUse\""
   print " orient=\"auto\"><path d=\"M0 0L10 4L0 8z\"/></marker><rect width=\"100%\" height=\"100%\"/>"
   for (i = 1; i <= count; ++i) {

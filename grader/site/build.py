@@ -34,6 +34,17 @@ def add_scheduler(public: Path, base: str) -> None:
     (public / "scheduler/setup.json").write_text(json.dumps({"course": base}))
 
 
+def add_evenings(public: Path, base: str, address: str | None) -> None:
+    """Call it once Break Raft is built, because lab 03's evening takes a copy of that game."""
+    for lab in contents.EVENINGS:
+        folder = public / "evenings" / lab
+        published = ["--address", f"{address}evenings/{lab}"] if address else []
+        subprocess.run([ROOT / "grade", "room", lab, "--export", folder, *published], check=True,
+                       env={**os.environ, "PATINA_LANG": "en"})
+        for setup in folder.glob("*/setup.json"):
+            setup.write_text(json.dumps({"course": base}))
+
+
 def build(base: str, address: str | None) -> None:
     has_game = game.get_emscripten(may_install=False)
     if not has_game:
@@ -54,6 +65,7 @@ def build(base: str, address: str | None) -> None:
     add_scheduler(source / "public", base)
     if has_game:
         game.add_to_site(source / "public", base)
+    add_evenings(source / "public", base, address)
     (source / "index.md").write_text(contents.home(has_game) + drawings.figure(ROOT, "3a", base))
     (source / ".vitepress/theme/colours.css").write_text(pages.colours(ROOT))
     settings = {"base": base, "nav": contents.navigation(has_game), "sidebar": contents.sidebar(ROOT)}

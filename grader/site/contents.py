@@ -11,7 +11,7 @@ Entry = dict[str, object]
 # The first page for each kind of reader, and what the home page promises them.
 READERS = {
     "Learn": ("docs/book/README", "Five labs, from ownership to a cluster, with one page for each task."),
-    "Host": ("docs/workshop", "Two evenings of 90 minutes: guests catch their own race, or elect a leader."),
+    "Host": ("docs/workshop", "Three evenings of 90 minutes: guests write a Box, catch a race, or elect a leader."),
     "Teach": ("docs/courses", "Handouts without solutions, packages for course platforms, and a term's grades."),
     "Operate": ("docs/operations", "Run the finished store, and talk to it with a Redis client."),
     "Reuse": ("docs/library", "Use the types and the schedule explorer in your own C++ code."),
@@ -21,6 +21,7 @@ READERS = {
 # With a target, the router of VitePress leaves the link to the browser.
 GAME = {"link": "/game/index.html", "target": "_self"}
 SCHEDULER = {"link": "/scheduler/index.html", "target": "_self"}
+EVENINGS = {"01": "Ownership", "02": "Threads", "03": "Raft"}
 
 START = ["README", "docs/README", "docs/book/README", "docs/install", "docs/containers", "docs/00-before-you-start",
          "docs/book/cpp-for-raft", "docs/student", "docs/book/writing-tests", "docs/scheduler", "docs/game"]
@@ -66,7 +67,9 @@ def sidebar(root: Path) -> list[Entry]:
 def navigation(has_game: bool) -> list[Entry]:
     entries: list[Entry] = [{"text": reader, "link": f"/{page}"} for reader, (page, _) in READERS.items()]
     games = [{"text": "You Are the Scheduler", **SCHEDULER}, *([{"text": "Break Raft", **GAME}] if has_game else [])]
-    return [{"text": "Play", "items": games}, *entries]
+    talks = [{"text": title, "link": f"/evenings/{lab}/index.html", "target": "_self"}
+             for lab, title in EVENINGS.items()]
+    return [{"text": "Play", "items": games}, {"text": "Talks", "items": talks}, *entries]
 
 
 def home(has_game: bool) -> str:

@@ -4,11 +4,15 @@
 /// <reference path="./modules.d.ts" />
 
 import { env } from "node:process";
+import { accessibleTheme } from "./accessible_theme.mjs";
+import { search } from "./search.mjs";
 
 const { base, nav, sidebar } = JSON.parse(env.PATINA_SITE);
 
 // GitHub Actions names the repository, so that the published site says where to get the course.
 if (env.GITHUB_REPOSITORY) nav.push({ text: "Clone", link: `${env.GITHUB_SERVER_URL}/${env.GITHUB_REPOSITORY}` });
+
+const codeColours = { light: "github-light-high-contrast", dark: "github-dark-high-contrast" };
 
 /**
  * GitHub's anchors, which the pages' links use.
@@ -39,7 +43,7 @@ export default {
   head: [["link", { rel: "icon", href: "data:," }]],
   ignoreDeadLinks: "localhostLinks",
   metaChunk: true,
-  markdown: { anchor: { slugify }, attrs: { disable: true }, config },
-  themeConfig: { nav, sidebar, outline: [2, 3], search: { provider: "local" } },
-  vite: { build: { chunkSizeWarningLimit: 2000 } },
+  markdown: { theme: codeColours, anchor: { slugify }, attrs: { disable: true }, config },
+  themeConfig: { nav, sidebar, outline: [2, 3], search },
+  vite: { plugins: [accessibleTheme], build: { chunkSizeWarningLimit: 2000 } },
 };

@@ -9,6 +9,7 @@ from urllib.parse import unquote, urljoin, urlsplit
 
 import pytest
 from course_files import TASKS
+from stepper import served
 
 
 class Page(html.parser.HTMLParser):
@@ -67,3 +68,34 @@ def test_every_page_has_a_preview_with_a_picture_of_the_site(built_site, site):
     for file in built_site.rglob("*.html"):
         [picture] = re.findall(r'<meta property="og:image" content="https://example.org([^"]*)"', file.read_text())
         assert picture in site, file
+
+
+def test_the_three_evenings_are_linked_from_the_home_page(site):
+    for lab in ("01", "02", "03"):
+        assert f"/book/evenings/{lab}/index.html" in site["/book/"].links
+        assert f"/book/evenings/{lab}/slides.zh.html" in site
+
+
+QUERIES = {"Arc<T>": "2a-", "Box<T>": "1a-", "Rc<T>": "1b-", "事务": "README.zh-CN", "分片": "README.zh-CN",
+           "ABA": "docs/book/", "NOT_IMPLEMENTED": "docs/"}
+
+
+@pytest.fixture(scope="module")
+def reading(built_site, browse, tmp_path_factory):
+    top = tmp_path_factory.mktemp("site")
+    (top / "book").symlink_to(built_site)
+    pages = ["index.html", "README.html", *(TASKS[task]["chapter"].replace(".md", ".html") for task in ("1a", "3a"))]
+    with served(top) as url:
+        return browse("site_use.mjs", url + "book/", pages=pages, queries=list(QUERIES))
+
+
+def test_axe_finds_no_serious_violation_and_the_diagrams_fit_a_phone(reading):
+    assert reading["violations"] == []
+    assert reading["wideDiagrams"] == []
+
+
+@pytest.mark.parametrize("query", QUERIES, ids=range(len(QUERIES)))
+def test_the_search_finds_a_page_for_learners_first(reading, query):
+    first_three = reading["results"][query]
+    assert any(QUERIES[query] in address for address in first_three)
+    assert not re.search("decisions|architecture|CONTRIBUTING", first_three[0])

@@ -10,6 +10,15 @@ import "./site.css";
 const smallestScale = 0.65; // a diagram that is still too wide scrolls
 let diagramsDrawn = 0;
 
+/**
+ * On a phone, a diagram runs from top to bottom, so that none of its boxes is off the screen.
+ * @param {string} source
+ */
+function fitted(source) {
+  if (!matchMedia("(max-width: 600px)").matches) return source;
+  return source.replace(/^( *(?:direction|flowchart|graph)) LR/gm, "$1 TB");
+}
+
 const Diagram = {
   props: ["source"],
   /** @param {{source: string}} props */
@@ -19,13 +28,16 @@ const Diagram = {
     async function draw() {
       const { default: mermaid } = await import("mermaid");
       mermaid.initialize({ startOnLoad: false, theme: isDark.value ? "dark" : "neutral" });
-      picture.value = (await mermaid.render(`diagram-${++diagramsDrawn}`, decodeURIComponent(props.source))).svg;
+      const source = fitted(decodeURIComponent(props.source));
+      picture.value = (await mermaid.render(`diagram-${++diagramsDrawn}`, source)).svg;
     }
     onMounted(draw);
     watch(isDark, draw);
     return () => {
       const width = Number(picture.value.match(/max-width: ([\d.]+)px/)?.[1] ?? 0);
-      return h("div", { class: "diagram", style: { "--legible": `${width * smallestScale}px` }, innerHTML: picture.value });
+      const style = { "--legible": `${width * smallestScale}px` };
+      const forKeyboard = { tabindex: 0, role: "group", "aria-label": "Diagram" }; // the arrow keys scroll it
+      return h("div", { class: "diagram", style, ...forKeyboard, innerHTML: picture.value });
     };
   },
 };
