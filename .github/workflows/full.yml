@@ -12,14 +12,24 @@ permissions:
 jobs:
   full:
     runs-on: ubuntu-24.04
+    container:  # Several stages install a bare Debian, for which they must be root on Debian, and be allowed to mount.
+      image: debian:bookworm
+      options: --privileged --init --shm-size=1g
     timeout-minutes: 360
     strategy:
       fail-fast: false
       matrix:
         shard: [1, 2, 3, 4, 5, 6, 7, 8]
     steps:
+      - name: Install git, without which the checkout has no history
+        run: |
+          apt-get update
+          apt-get install -y --no-remove --no-install-recommends ca-certificates git
+          git config --system safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v6
         with:
           fetch-depth: 0
-      - uses: ./.github/actions/prepare
-      - run: .ci/run --full --shard ${{ matrix.shard }}/${{ strategy.job-total }}
+      - uses: mamba-org/setup-micromamba@v3  # for emscripten, and for the stage conda
+        with:
+          init-shell: none
+      - run: .ci/run --full --shard ${{ matrix.shard }}/${{ strategy.job-total }} --no-skips

@@ -118,7 +118,7 @@ def main() -> int:
             carried += 1
     faults = unmatched_faults(ROOT)
     for name in faults:
-        print(f"no match  the planted fault [{name}] in grader/tests/stages/faults")
+        print(f"no match  the planted fault [{name}] in grader/tests/stages/table")
     print(f"Carried over: {carried}. Conflicts: {conflicts}. Planted faults that no longer match: {len(faults)}.")
     if carried > 0:
         print("Now check that the mutants still die and the alternates still pass: ./grade prove TASK")

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""The faults that each stage of ./test has to find. grader/tests/stages/test_faults.py explains their fields."""
+"""The faults that each stage of ./test has to find. CONTRIBUTING.md explains their fields."""
 
 import configparser
 import subprocess
@@ -9,20 +9,20 @@ from collections.abc import Mapping
 from pathlib import Path
 
 
-def read_faults(root: Path) -> configparser.ConfigParser:
+def read_stages(root: Path) -> dict[str, dict[str, str]]:
+    """The fields of each stage. Two declarations of one name are an error."""
     table = configparser.ConfigParser(interpolation=None)
-    table.read(sorted(root.glob("grader/tests/stages/faults/*.ini")), encoding="utf-8")
-    return table
+    table.read_string("".join(file.read_text("utf-8") for file in sorted(root.glob("grader/tests/stages/table/*.ini"))))
+    return {name: dict(table[name]) for name in table.sections()}
 
 
 def planted(root: Path, fault: Mapping[str, str]) -> dict[Path, str]:
     """The new text of each file that the fault changes."""
-    edited = {path: subprocess.check_output(["sed", "-e", fault["edit"], path], encoding="utf-8")
-              for path in root.glob(fault["file"])}
+    edited = {path: subprocess.check_output(["sed", "-e", fault["fault_edit"], path], encoding="utf-8")
+              for path in root.glob(fault["fault_file"])}
     return {path: text for path, text in edited.items() if text != path.read_text(encoding="utf-8")}
 
 
 def unmatched_faults(root: Path) -> list[str]:
-    """The names of the faults that change no file."""
-    table = read_faults(root)
-    return [name for name in table.sections() if not planted(root, table[name])]
+    """The stages whose own fault changes no file."""
+    return [name for name, stage in read_stages(root).items() if "fault_file" in stage and not planted(root, stage)]

@@ -11,7 +11,8 @@ add_custom_target(programs ALL COMMAND sh "${script}" build "${CMAKE_CXX_COMPILE
 
 enable_testing()
 execute_process(COMMAND sh "${script}" stages OUTPUT_VARIABLE stages)
-set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${CMAKE_CURRENT_LIST_DIR}/stages.cmake")
+file(GLOB tables CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/grader/tests/stages/table/*.ini")
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${tables})
 string(REGEX MATCHALL "[^\n]+" stages "${stages}")
 foreach(stage ${stages})
   add_test(NAME ${stage} COMMAND sh "${script}" test "${CMAKE_CXX_COMPILER}" ${stage})

@@ -24,7 +24,7 @@ patina_find_inputs() {
       grader/report grader/gradebook grader/workshop grader/cmake "$@" 2>/dev/null) || :  # a room may be absent
 }
 # Name, size, both times and inode. Every start asks, so it leaves out what only the grader's tests are made of.
-patina_states() { patina_find_inputs -type f -printf '%p %s %T@ %C@ %i\n'; }
+patina_states() { patina_find_inputs grader/tests/stages/table -type f -printf '%p %s %T@ %C@ %i\n'; }
 patina_sums() {
   (cd "$PATINA_ROOT" && patina_find_inputs grader/testkit grader/tests -type f -print0 |
     xargs -0 sha256sum | LC_ALL=C sort)

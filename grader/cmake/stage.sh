@@ -2,15 +2,22 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# stage.sh NAME COMMAND...: runs one stage of ./test for ctest, and keeps its output (testing.sh).
+# stage.sh NAME BUILD_FOLDER: runs one stage of ./test for ctest, and keeps its output (testing.sh).
 #
+# A command that exits with 77 has nothing to check here, because a tool is absent, and counts as skipped.
 # A script passes only if it reports a check, by a line that begins with "ok" or by Catch2's count of what
 # passed. One that ends with 0 and no such line has checked nothing, and so it counts as skipped.
 set -eu
 # shellcheck source=grader/cmake/testing.sh
 . "$PATINA_ROOT/grader/cmake/testing.sh"
 record=$patina_records/$1
-shift
+
+# shellcheck disable=SC2034  # the stages' commands use them
+build=$2 pytest="sh grader/tests/pytest.sh" own_tests="sh grader/tests/own_tests.sh"
+# shellcheck disable=SC2016  # eval expands them
+command=$(patina_field_of command "$1" | sed 's/^[$]short /$pytest -m "not full" /; s/^[$]long /$pytest -m full /')
+eval "set -- $command"
+
 mkdir -p "$patina_records"
 rm -f "$record.passed"
 echo 1 >"$record.status"

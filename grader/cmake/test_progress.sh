@@ -18,30 +18,40 @@ patina_stage_progress() {
   } 2>/dev/null | tail -n 1 | cut -c 1-60
 }
 
-# Reads lines of a stage and the seconds that it has run. Prints nothing unless each stage has a known duration.
+# Reads a line for each stage: its name, "ended", "running" or "waiting", and the seconds since it began.
+# Prints nothing unless each stage has a known duration.
+#
+# As in grader/report/time_left.hpp, the rest is expected to go at the pace of what is done. A stage's duration is what
+# it adds to a run, so two stages that run side by side each get half of every second. `build` is often done before
+# the run begins, and says nothing about the pace.
 patina_time_left() {
-  table=$PATINA_ROOT/grader/tests/durations.txt
-  [ -f "$table" ] || return 0
-  awk 'NR == FNR { if (!/^#/) seconds[$1] = $2; next }
-       !($1 in seconds) { is_unknown = 1 }
-       seconds[$1] > $2 { left += seconds[$1] - $2 }
-       END { if (!is_unknown && left > 0) printf ", about %d min left", left / 60 + 1 }' "$table" -
+  { patina_stage_table seconds alone; cat; } | awk -F '\t' '
+    $2 !~ /^[a-z]/ { seconds[$1] = $2; lanes[$1] = $3 == "yes" ? 1 : 2; next }
+    seconds[$1] == "" { is_unknown = 1 }
+    { part = $2 == "ended" || $3 / lanes[$1] > seconds[$1] ? seconds[$1] : $3 / lanes[$1]
+      rest = seconds[$1] - part
+      left += rest
+      if (rest * lanes[$1] > longest) longest = rest * lanes[$1]
+      if ($1 != "build") { done += part; if ($3 > spent) spent = $3 } }
+    END { if (longest > left) left = longest  # a second core does not shorten the last stage
+          if (done >= 60) left *= spent / done
+          if (!is_unknown && left > 0) printf ", about %d min left", left / 60 + 1 }'
 }
 
 patina_stages_sentence() {
-  ended=0 running='' open='' now=$(date +%s)
+  ended=0 running='' states='' now=$(date +%s)
   for stage; do
+    state=running
+    { read -r began <"$patina_records/$stage.began"; } 2>/dev/null || state=waiting began=$now
     if [ -e "$patina_records/$stage.ended" ]; then
-      ended=$((ended + 1))
-    elif { read -r began <"$patina_records/$stage.began"; } 2>/dev/null; then
+      state=ended ended=$((ended + 1))
+    elif [ "$state" = running ]; then
       said=$(patina_stage_progress "$stage")
       running="$running; $stage${said:+: $said}"
-      open="$open$stage $((now - began))\n"
-    else
-      open="$open$stage 0\n"
     fi
+    states="$states$stage\t$state\t$((now - began))\n"
   done
-  echo "$ended of $# stages done$(printf '%b' "$open" | patina_time_left)$running"
+  echo "$ended of $# stages done$(printf '%b' "$states" | patina_time_left)$running"
 }
 
 patina_run_stages() {

@@ -5,7 +5,8 @@
 #
 # Interface:
 #   patina_stages LABELS        the stages with one of these labels, such as "default|ci", in their order; of "", all
-#   patina_install_for STAGE... installs what grader/tests/packages.txt lists for them, if it can
+#   patina_field_of FIELD STAGE... a line for each of these stages, with that field of its declaration
+#   patina_install_for STAGE... installs their packages and those of the stage `build`, if it can
 #   patina_offer_linters STAGE... offers conda-forge's build of their linters, where the system has another version
 #   patina_fingerprint          the content of the course and the compiler, as one checksum
 #   patina_has_passed STAGE     on the files whose fingerprint is PATINA_FINGERPRINT?
@@ -17,9 +18,12 @@
 export PATINA_LANG=en  # tests read English sentences, whatever the locale
 patina_records=$PATINA_ROOT/build/stages
 
-patina_stages() {
-  [ -d "$PATINA_ROOT/grader/tests" ] && indent='' || indent='  '  # a handout's stages are those in the if()
-  sed -n -E "s/^${indent}stage\\(([^ ]*) +[a-z,]*(${1:-[a-z]})[a-z,]* .*/\\1/p" "$PATINA_ROOT/grader/cmake/stages.cmake"
+patina_stage_table() { sh "$PATINA_ROOT/grader/cmake/stage_table.sh" "$@"; }
+
+patina_stages() { patina_stage_table runs | awk -F '\t' -v "labels=$1" 'labels == "" || $2 ~ labels { print $1 }'; }
+
+patina_field_of() {
+  patina_stage_table "$1" | { shift; awk -F '\t' -v "stages= $* " 'index(stages, " " $1 " ") { print $2 }'; }
 }
 
 # A learner's environment has no Python, so the first ./test adds it.
@@ -41,10 +45,9 @@ patina_install_for() (
   fi
   command -v apt-get >/dev/null || exit 0
   patina_packages=$PATINA_ROOT/build/stage-packages.txt
-  awk -v "stages= * $* " '/^#/ { next }
-    $1 !~ /:/ { print; next }
-    { for (i = 3; i <= NF; ++i) if (index(stages, " " $i " ")) { print "wanted", $1, $2; next } }' \
-    "$table" >"$patina_packages"
+  patina_field_of packages build "$@" | awk 'NR == FNR { if (/^[a-z]+:/) probe[$2] = $1; else if (!/^#/) print; next }
+    { for (i = 1; i <= NF; ++i) if (!seen[$i]++) print "wanted", ($i in probe ? probe[$i] : "package:" $i), $i }' \
+    "$table" - >"$patina_packages"
   missing=$(patina_missing debian wanted)
   [ -n "$missing" ] || exit 0
   if (patina_install_by_apt); then
@@ -55,7 +58,9 @@ patina_install_for() (
 )
 
 patina_offer_linters() {
-  [ ! -f "$PATINA_ROOT/grader/tests/linters.sh" ] || sh "$PATINA_ROOT/grader/tests/linters.sh" offer "$@" ||
+  linters=$(patina_field_of linters "$@" | tr " " "\n" | sort -u)
+  # shellcheck disable=SC2086  # one linter a word
+  [ -z "$linters" ] || sh "$PATINA_ROOT/grader/tests/linters.sh" offer $linters ||
     patina_say "Going on without them: what needs them will be skipped."
 }
 

@@ -5,7 +5,7 @@
 # Finds the linters of linters.txt in their pinned versions, and gets from conda-forge those that the system lacks.
 #
 #   linters.sh install          gets all that are missing, without a question (exit 75 if one is still missing)
-#   linters.sh offer STAGE...   asks first, and only for those that these stages run; ./test calls this
+#   linters.sh offer LINTER...  asks first, and gets only these; ./test calls this
 #   linters.sh path LINTER      prints its path, or says on stderr why it cannot (exit 1)
 #
 # Each linter has its own environment, which all clones share, so one that conda-forge lacks does not hold up the others.
@@ -18,10 +18,10 @@ folder=${XDG_CACHE_HOME:-${HOME:-$PATINA_ROOT/build}/.cache}/patina/linters
 
 rows() { grep '^[a-z]' "$PATINA_ROOT/grader/tests/linters.txt"; }
 
-# Sets `version`, `stages` and `packages` to the row of the linter $1.
+# Sets `version` and `packages` to the row of the linter $1.
 read_row() {
   row=$(rows | grep "^$1 ") || patina_fail 2 "grader/tests/linters.txt has no linter \"$1\"."
-  read -r _ version stages packages <<END
+  read -r _ version packages <<END
 $row
 END
 }
@@ -38,15 +38,10 @@ find_pinned() {
   return 1
 }
 
-# Prints the linters that are missing and that one of the stages runs. Without a stage it looks at all linters.
-missing_for() {
-  for linter in $(rows | cut -d ' ' -f 1); do
-    read_row "$linter"
-    is_run=$(($# == 0))
-    for stage; do
-      case ,$stages, in *,"$stage",*) is_run=1 ;; esac
-    done
-    [ "$is_run" = 0 ] || find_pinned "$linter" >/dev/null || printf '%s ' "$linter"
+# Prints those of the named linters that are missing.
+missing_of() {
+  for linter; do
+    find_pinned "$linter" >/dev/null || printf '%s ' "$linter"
   done
 }
 
@@ -83,9 +78,10 @@ offer_missing() {
   if [ -n "${CI:-}" ] || patina_ask "Get them from conda-forge now?"; then install_missing; fi
 }
 
+# shellcheck disable=SC2046  # one linter a word
 case ${1-}:$# in
-  install:1) missing=$(missing_for); [ -z "$missing" ] || install_missing ;;
-  offer:*) shift; missing=$(missing_for "$@"); [ -z "$missing" ] || offer_missing ;;
+  install:1) missing=$(missing_of $(rows | cut -d ' ' -f 1)); [ -z "$missing" ] || install_missing ;;
+  offer:*) shift; missing=$(missing_of "$@"); [ -z "$missing" ] || offer_missing ;;
   path:2)
     find_pinned "$2" ||
       patina_fail 1 "$2 is pinned to version $version, and this machine has $found: see CONTRIBUTING.md" ;;

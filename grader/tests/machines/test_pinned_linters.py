@@ -11,7 +11,7 @@ import pytest
 from course_files import copy_into, write_script
 
 ESSENTIAL = "sh chmod cut dirname flock grep head ln mkdir readlink rm sed".split()
-PINS = "one 2.0 first,both one=2.0 helper\ntwo 3 second,both two=3\n"
+PINS = "one 2.0 one=2.0 helper\ntwo 3 two=3\n"
 MICROMAMBA = r"""
 echo "$*" >>"$HOME/log"
 name=${9%=*}
@@ -45,20 +45,20 @@ def linters(tmp_path, run):
 
 
 def test_nothing_is_installed_without_consent(linters, tmp_path):
-    assert "skipped: one two." in linters("offer", "both")
-    linters("offer", "both", answer="n")
+    assert "skipped: one two." in linters("offer", "one", "two")
+    linters("offer", "one", "two", answer="n")
     assert (tmp_path / "log").read_text() == ""
     assert "pinned to version 2.0, and this machine has 2.01.0" in linters("path", "one", status=1)
 
 
 @pytest.mark.parametrize("consent", [{"answer": "y"}, {"CI": "true"}])
-def test_only_the_linters_of_the_stages_are_installed_and_only_once(linters, tmp_path, consent):
+def test_only_the_named_linters_are_installed_and_only_once(linters, tmp_path, consent):
     for _ in range(2):
-        linters("offer", "first", "other", **consent)
+        linters("offer", "one", **consent)
     [call] = (tmp_path / "log").read_text().splitlines()
     assert call.endswith("--override-channels --channel conda-forge one=2.0 helper")
     assert linters("path", "one") == f"{tmp_path}/.cache/patina/linters/bin/one-2.0\n"
-    assert linters("offer", "first") == ""
+    assert linters("offer", "one") == ""
 
 
 def test_the_systems_linter_is_taken_if_it_has_the_version(linters, tmp_path):
@@ -78,5 +78,5 @@ def test_a_failed_installation_is_not_used_and_holds_up_no_other(linters):
 
 def test_without_conda_the_way_is_named(linters, tmp_path):
     (tmp_path / "bin/micromamba").unlink()
-    assert "docs/install.md" in linters("offer", "both", CI="true")
+    assert "docs/install.md" in linters("offer", "one", "two", CI="true")
     assert "docs/install.md" in linters("install", status=75)

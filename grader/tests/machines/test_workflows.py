@@ -8,7 +8,8 @@ import re
 
 import pytest
 import readme
-from course_files import ROOT, copy_into, edit, write_script
+from course_files import ROOT, copy_into, write_script
+from planted_faults import read_stages
 
 PROJECT = """
 cmake_minimum_required(VERSION 3.22)
@@ -32,14 +33,21 @@ def jobs_of(workflow):
 def test_the_site_is_published_only_after_all_its_tests_have_passed(tmp_path, run, script, status):
     jobs = jobs_of("site")
     assert "needs: test\n" in jobs["build"] and "needs: build\n" in jobs["publish"]
-    assert re.search(r"(?m)^stage\(site .*test_game.py", (ROOT / "grader/cmake/stages.cmake").read_text())
+    assert "test_game.py" in read_stages(ROOT)["site"]["command"]
     copy_into(tmp_path, "test", ".ci", "CMakePresets.json", "grader/cmake")
     (tmp_path / "CMakeLists.txt").write_text(PROJECT)
     (tmp_path / "grader/cmake/packages.txt").write_text("")
     write_script(tmp_path / "grader/tests/site.sh", script)
-    edit(tmp_path / "grader/cmake/stages.cmake", r"(?s)^# +name +runs.*",
-         "stage(build full true)\nstage(site full sh grader/tests/site.sh)\n")
+    (tmp_path / "grader/tests/stages/table").mkdir(parents=True)
+    (tmp_path / "grader/tests/stages/table/all.ini").write_text(
+        "[build]\nruns = full\ncommand = true\n[site]\nruns = full\ncommand = sh grader/tests/site.sh\n")
     run("sh", "-c", re.findall("- run: (.*)", jobs["test"])[-1], cwd=tmp_path, status=status)
+
+
+def test_the_weekly_run_can_make_bare_roots_and_fails_on_a_skip():
+    job = jobs_of("full")["full"]
+    assert "image: debian:" in job and "--privileged" in job
+    assert re.search("- run: .ci/run --full .*--no-skips", job)
 
 
 def test_the_readme_is_typed_through_both_engines():

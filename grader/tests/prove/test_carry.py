@@ -13,7 +13,7 @@ from merging import merge
 from patches import applied, note_of
 
 SOLUTION = f"solutions/{BOX}"
-FAULT = f"[leak]\nfile = {SOLUTION}\nedit = s/delete pointer_;//\n"
+FAULT = f"[leak]\nfault_file = {SOLUTION}\nfault_edit = s/delete pointer_;//\n"
 
 
 @pytest.fixture
@@ -21,8 +21,8 @@ def course(git, tmp_path):
     """A repository with lab 01's reference, all that is built on it, and one planted fault."""
     copy_into(tmp_path, "grader/carry", *(f"{top}/01-ownership" for top in (
         "solutions", "grader/mutants", "grader/alternates", "grader/abuse")))
-    (tmp_path / "grader/tests/stages/faults").mkdir(parents=True)
-    (tmp_path / "grader/tests/stages/faults/course.ini").write_text(FAULT)
+    (tmp_path / "grader/tests/stages/table").mkdir(parents=True)
+    (tmp_path / "grader/tests/stages/table/course.ini").write_text(FAULT)
     for words in (["init"], ["add", "."], ["commit", "-m", "Base"]):
         git(tmp_path, *words)
     return tmp_path

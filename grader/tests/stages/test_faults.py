@@ -1,21 +1,20 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""Every stage can fail: faults/*.ini has a fault for it, and the stage `planted-faults` sees each one turn it red.
+"""Every stage can fail: it declares a fault, and the stage `planted-faults` sees that fault turn it red.
 
-A section is named after its stages. `edit` is a sed expression for `file`, which may be a glob, and `shows` is a
-pattern that the red stage must print. The fault is planted in this course and then taken out, so run nothing else
-meanwhile. For one stage: sh grader/tests/pytest.sh 'stages/test_faults.py::test_it_turns_red[apps]'
+The fault is planted in this course and then taken out, so run nothing else meanwhile.
+For one stage: sh grader/tests/pytest.sh 'stages/test_faults.py::test_it_turns_red[apps]'
 """
 
 import re
 
 import pytest
 from course_files import ROOT
-from planted_faults import planted, read_faults, unmatched_faults
+from planted_faults import planted, read_stages, unmatched_faults
 
-TABLE = read_faults(ROOT)
-FAULTS = {stage: TABLE[section] for section in TABLE.sections() for stage in section.split()}
+STAGES = read_stages(ROOT)
+FAULTS = {name: STAGES[stage.get("fault", name)] for name, stage in STAGES.items() if name != "planted-faults"}
 
 # For each of our own test programs: a stage that runs it, and one of its files.
 PROGRAMS = {
@@ -37,8 +36,8 @@ $a TEST_CASE("Planted") { CHECK(true); ::testkit::check(false, "it holds"); }"""
 
 
 def test_every_stage_has_a_fault_that_still_applies():
-    stages = re.findall(r"^stage\((\S+)", (ROOT / "grader/cmake/stages.cmake").read_text(), re.M)
-    assert set(FAULTS) == set(stages) - {"planted-faults"}
+    fields = {"fault_file", "fault_edit", "fault_shows"}
+    assert [name for name, fault in FAULTS.items() if not fields <= set(fault)] == []
     assert unmatched_faults(ROOT) == []
 
 
@@ -54,7 +53,7 @@ def expect_red(run, stage, fault):
             path.write_bytes(content)
     if re.search(rf" {stage} \.*\*+Skipped", done.stdout):
         pytest.skip("the stage cannot run here")
-    if not (re.search(rf" {stage} \.*\*+Failed", done.stdout) and re.search(fault["shows"], done.stdout)):
+    if not (re.search(rf" {stage} \.*\*+Failed", done.stdout) and re.search(fault["fault_shows"], done.stdout)):
         pytest.fail(f"not red, or for another reason:\n{done.stdout[-6000:]}", pytrace=False)
 
 
@@ -74,4 +73,5 @@ def test_every_own_program_has_a_place_for_a_false_check():
 @pytest.mark.parametrize("program", PROGRAMS)
 def test_a_false_check_turns_it_red(run, program):
     stage, file = PROGRAMS[program]
-    expect_red(run, stage, {"file": file, "edit": FALSE_CHECK, "shows": "FAIL  Planted: it breaks a rule"})
+    shows = "FAIL  Planted: it breaks a rule"
+    expect_red(run, stage, {"fault_file": file, "fault_edit": FALSE_CHECK, "fault_shows": shows})

@@ -9,16 +9,16 @@ import re
 import pytest
 from course_files import ROOT, copy_into, edit, write_script
 
-STAGES = """
-stage(build    quick,default  true)
-stage(checks   quick,default  sh -c "echo x >>build/runs && echo 'ok    one' && echo 'skipped: a part'")
-stage(silent   default    sh -c :)
-stage(no-tool  default    sh -c "echo There is no tool. && exit 77")
-stage(late     ci         sh -c "ls build/fixed && echo 'ok    late'")
-stage(proof    release    sh -c "cp build/stages/proof.passed-tests build/left-out && echo 'ok    proof'")
-stage(soak     full       sh -c "echo 'ok    soak'")
-stage(no-match named      "$ENV{GRADER_TESTS}" "[no-such-tag]")
-"""
+TABLE = "grader/tests/stages/table/all.ini"
+STAGES = "".join(f"[{name}]\nruns = {runs}\nalone = yes\ncommand = {command}\n" for name, runs, command in [
+    ("build", "quick default", "true"),
+    ("checks", "quick default", """sh -c "echo x >>build/runs && echo 'ok    one' && echo 'skipped: a part'\""""),
+    ("silent", "default", "sh -c :"),
+    ("no-tool", "default", 'sh -c "echo There is no tool. && exit 77"'),
+    ("late", "ci", """sh -c "ls build/fixed && echo 'ok    late'"\npackages = its-package unlisted-package"""),
+    ("proof", "release", """sh -c "cp build/stages/proof.passed-tests build/left-out && echo 'ok    proof'\""""),
+    ("soak", "full", """sh -c "echo 'ok    soak'\""""),
+    ("no-match", "named", '"$GRADER_TESTS" "[no-such-tag]"')])
 PROJECT = """
 cmake_minimum_required(VERSION 3.22)
 project(small NONE)
@@ -32,10 +32,11 @@ def course(scratch):
     """Its apt-get only notes what it is asked for."""
     folder = scratch("stages-course")
     copy_into(folder, "test", ".ci", "CMakePresets.json", "grader/cmake", "grader/tests/packages.txt")
-    edit(folder / "grader/cmake/stages.cmake", r"(?s)^# +name +runs.*", STAGES)
+    (folder / TABLE).parent.mkdir(parents=True)
+    (folder / TABLE).write_text(STAGES)
     (folder / "CMakeLists.txt").write_text(PROJECT)
     (folder / "grader/cmake/packages.txt").write_text("")
-    (folder / "grader/tests/packages.txt").write_text("command:no-such-tool|nor-this its-package late\n")
+    (folder / "grader/tests/packages.txt").write_text("command:no-such-tool|nor-this its-package\n")
     for tool in ("apt-get", "apt-cache", "sudo"):
         write_script(folder / "build/bin" / tool, f'echo "$*" >>"{folder}/build/installed"')
     return folder
@@ -62,7 +63,7 @@ def test_only_a_stage_that_reports_a_check_passes(course, type_line):
 
 
 def test_a_simulation_that_checks_only_rules_counts_as_a_check(course, type_line):
-    edit(course / "grader/cmake/stages.cmake", "sh -c :", r"""sh -c "echo 'test cases: 1 | 1 passed'" """)
+    edit(course / TABLE, "sh -c :", r"""sh -c "echo 'test cases: 1 | 1 passed'" """)
     assert re.search(r"silent \.* +Passed", type_line("./test --stage silent"))
 
 
@@ -78,7 +79,7 @@ def test_ci_runs_both_of_its_parts_and_fails_with_either(course, type_line):
     assert re.search(r"late \.*\*+Failed", type_line(".ci/run", passes=False))
     (course / "build/fixed").touch()
     type_line(".ci/run")
-    edit(course / "grader/cmake/stages.cmake", "sh -c :", "false")
+    edit(course / TABLE, "sh -c :", "false")
     assert re.search(r"late \.* +Passed", type_line(".ci/run", passes=False))
 
 
@@ -92,7 +93,7 @@ def test_a_long_run_resumes_on_the_same_files(course, type_line, flag):
         return (course / "build/runs").read_text().count("x")
 
     type_line(f"./test {flag}", passes=False)
-    assert "its-package" in (course / "build/installed").read_text()
+    assert "its-package unlisted-package" in (course / "build/installed").read_text()
     (course / "build/fixed").touch()
     printed = type_line(f"./test {flag}")
     assert passed_stages(printed) == ["late"] and "Resuming" in printed and runs() == 1
@@ -113,7 +114,7 @@ def test_each_command_adds_only_its_own_stages(course, type_line):
 
 
 def test_a_stage_during_which_a_file_was_edited_does_not_count(course, type_line):
-    edit(course / "grader/cmake/stages.cmake", "echo x >>build/runs", "echo x >>CMakePresets.json.orig")
+    edit(course / TABLE, "echo x >>build/runs", "echo x >>CMakePresets.json.orig")
     type_line("./test")
     assert not (course / "build/stages/checks.passed").exists()
 
@@ -148,9 +149,8 @@ def test_red_in_teardown(fails_afterwards): pass
 def let_pytest_run_the_proof(course, tests):
     copy_into(course, "grader/tests/conftest.py", "grader/tests/pytest.ini")
     (course / "grader/tests/test_proof.py").write_text(tests.format(course=course))
-    edit(course / "grader/cmake/stages.cmake", r"(?m)^stage\(proof .*",
-         f'stage(proof release env "PATINA_ROOT={ROOT}" sh "{ROOT}/grader/tests/pytest.sh" '
-         f'"{course}/grader/tests/test_proof.py")')
+    edit(course / TABLE, "^command = .*proof.*", f'command = env "PATINA_ROOT={ROOT}" '
+         f'sh "{ROOT}/grader/tests/pytest.sh" "{course}/grader/tests/test_proof.py"')
 
 
 def test_a_stage_resumes_after_its_tests_that_have_passed(course, type_line):
@@ -201,7 +201,8 @@ def test_the_progress_line(course, run):
     """The clock is a function here, which a beat moves on by ten seconds."""
     records = course / "build/stages"
     records.mkdir()
-    (course / "grader/tests/durations.txt").write_text("build 30\nchecks 200\nlate 60\n")
+    for stage, seconds in {"build": 30, "checks": 200, "late": 60}.items():
+        edit(course / TABLE, rf"\[{stage}\]", rf"\g<0>\nseconds = {seconds}")
     for name, text in {"build.ended": "", "checks.began": "0\n", "checks.log": "[3/9] Building CXX object\n",
                        "checks.progress": "test 1 of 2\nBuilding 4/40 ... (15 s so far)\n"}.items():
         (records / name).write_text(text)
@@ -217,20 +218,21 @@ def test_the_progress_line(course, run):
     assert lines("soak")[0] == "  1 of 3 stages done; checks: Building 4/40 (20 s so far)"
 
 
+@pytest.mark.parametrize("states, minutes", [
+    ("a waiting 0, b waiting 0, c waiting 0", 30),
+    ("a running 600, b running 600, c waiting 0", 20),  # Each of the two has had half of those ten minutes.
+    ("a ended 1200, b ended 1200, c running 0", 20),  # The last stage has no neighbour to share the time with.
+    ("a ended 2400, b ended 2400, c running 0", 40),  # This machine is half as fast.
+])
+def test_the_time_left_when_stages_run_side_by_side(course, run, states, minutes):
+    (course / TABLE).write_text("".join(f"[{stage}]\nseconds = 599\n" for stage in "abc"))
+    script = "for part in bootstrap testing test_progress; do . grader/cmake/$part.sh; done; patina_time_left"
+    lines = states.replace(", ", "\n").replace(" ", "\t")
+    printed = run("sh", "-euc", script, input=lines, cwd=course, env={"PATINA_ROOT": course}).stdout
+    assert abs(int(re.search(r"about (\d+) min", printed)[1]) - minutes) <= 1
+
+
 def test_shards_run_each_stage_once(course, type_line):
     (course / "build/fixed").touch()
     printed = type_line("./test --full --shard 1/2") + type_line("./test --full --shard 2/2")
     assert passed_stages(printed) == ["late", "soak", "checks", "proof"]
-
-
-def test_the_table_of_packages_names_only_stages_that_exist():
-    known = re.findall(r"^stage\((\S+)", (ROOT / "grader/cmake/stages.cmake").read_text(), re.M)
-    named = re.findall(r"^[a-z]+:\S+ +\S+ +(.*)", (ROOT / "grader/tests/packages.txt").read_text(), re.M)
-    assert set(" ".join(named).split()) - set(known) == {"*"}
-
-
-def test_every_file_of_tests_belongs_to_a_stage():
-    paths = re.findall(r"[\w/.]+", " ".join(re.findall(r"\$\{(?:pytest|short|long)\}(.*)",
-                                                       (ROOT / "grader/cmake/stages.cmake").read_text())))
-    files = [file.relative_to(ROOT / "grader/tests") for file in ROOT.glob("grader/tests/*/test_*.py")]
-    assert [file for file in files if not any(file.is_relative_to(path) for path in paths)] == []
