@@ -1,28 +1,53 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""CONTRIBUTING.md's recipe for a test and a mutant works as it is written."""
+"""CONTRIBUTING.md's recipes work as they are written."""
 
 import re
 
 import pytest
 from course_files import ROOT, TESTS, write_script
 
+pytestmark = pytest.mark.full
+MATRIX = "grader/mutants/01-ownership/matrix.json"
 
-@pytest.mark.full
-def test_the_example_for_lab01(copy_course, git, grade, run, scratch):
+
+@pytest.fixture
+def course(copy_course, git, scratch):
+    if any(test["id"] in ("1a.40", "1z.01") for test in TESTS):
+        pytest.skip("this course has followed an example")
+    folder = copy_course(scratch("recipe"))
+    write_script(folder / "grade", f'exec "{ROOT}/build/grader/grader" "$@"')
+    write_script(folder / "test", "")  # its build of the grader would take minutes
+    git(folder, "init", "-q")
+    git(folder, "add", "-A")
+    git(folder, "commit", "-qm", "Base")
+    return folder
+
+
+@pytest.fixture
+def follow(course, grade, run):
+    """Types the commands of a section, and returns the lines that course-check did not print before."""
     def findings():
-        return re.sub(r"\d+", "", grade("course-check", course=course, status=None).stdout)
+        printed = grade("course-check", "--quick", course=course, status=None).stdout
+        return set(re.sub(r"\b\d+\b", "N", printed).splitlines())
 
-    if any(test["id"] == "1a.40" for test in TESTS):
-        pytest.skip("this course has followed the example")
-    recipe = (ROOT / "CONTRIBUTING.md").read_text().split("## Add a test and a mutant")[1].split("\n## ")[0]
-    course = copy_course(scratch("recipe"))
-    write_script(course / "grade", f'exec "{ROOT}/build/grader/grader" "$@"')
-    write_script(course / "test", "")  # its build of the grader would take minutes
-    git(course, "init", "-q")
-    git(course, "add", "-A")
-    before = findings()
-    run("sh", "-ec", "".join(re.findall(r"```sh\n(.*?)```", recipe, re.S)), cwd=course)
-    assert '"1a-assign-skips-moved"' in (course / "grader/mutants/01-ownership/matrix.json").read_text()
-    assert findings() == before
+    def type_section(title):
+        recipe = (ROOT / "CONTRIBUTING.md").read_text().split(f"\n## {title}\n")[1].split("\n## ")[0]
+        before = findings()
+        run("sh", "-ec", "".join(re.findall(r"```sh\n(.*?)```", recipe, re.S)), cwd=course)
+        return findings() - before
+
+    return type_section
+
+
+def test_a_test_and_a_mutant_for_lab01(course, follow):
+    assert follow("Add a test and a mutant") == set()
+    assert '"1a-assign-skips-moved"' in (course / MATRIX).read_text()
+
+
+def test_a_task_for_lab01(course, follow, grade):
+    new = [line for line in follow("Add a task") if not re.match("1z: |Findings|The kill matrix", line.strip())]
+    assert len(new) == 1 and "lines between the markers" in new[0], new
+    assert '"1z-moves-nothing"' in (course / MATRIX).read_text()
+    assert "take the value" in grade("run", "1z", course=course, status=1).stdout
