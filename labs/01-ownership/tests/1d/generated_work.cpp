@@ -30,6 +30,7 @@ TEST_CASE("1d.37 No operation gets slower with more values, free slots or Borrow
     meter.each("get a removed value", [&](int i) { arena.get(handles[i]); });
     meter.each("insert and remove the only value", [&](int i) { arena.remove(arena.insert(i)); });
     meter.each("insert into a free slot", [&](int i) { arena.insert(i); });
+    meter.each("emplace", [&](int i) { arena.emplace(i); });
     std::deque<patina::Owner<int>> owners;
     std::deque<patina::Borrow<int>> borrows;
     meter.each("make an Owner", [&](int i) { owners.push_back(patina::Owner<int>::make(i)); });

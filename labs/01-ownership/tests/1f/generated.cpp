@@ -97,6 +97,7 @@ constexpr Whole kWholes[] = {
     {"std::tuple<T, int>", &kAsPart, kOf<std::tuple<T, int>>},
     {"std::tuple<int, int, int, T>", &kAsPart, kOf<std::tuple<int, int, int, T>>},
     {"std::variant<T>", &kAsPart, kOf<std::variant<T>>},
+    {"std::variant<T, int>", &kAsPart, kOf<std::variant<T, int>>},
     {"std::optional<const T>", &kAsPart, kOf<std::optional<const T>>},
     {"std::vector<T>", &kAsPart, kOf<std::vector<T>>},
     {"std::unique_ptr<const T>", &kAsPart, kOf<std::unique_ptr<const T>>},
