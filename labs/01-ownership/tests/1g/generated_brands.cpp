@@ -51,8 +51,9 @@ static void enter_brand(std::size_t way, const Inside& inside) {
   if (way == 2) patina::with_token(F{&inside});
   check(way == 2 || f.calls == 1, "own.called-once", "with_token calls f itself, once");
 }
-constexpr void (*kEnterBrand[])(std::size_t, const Inside&) = {
-    enter_brand<Branded<0, void>>, enter_brand<Branded<1, int>>, enter_brand<Branded<2, int&>>};
+using EnterBrand = void (*)(std::size_t way, const Inside& inside);
+constexpr EnterBrand kEnterBrand[] = {enter_brand<Branded<0, void>>, enter_brand<Branded<1, int>>,
+                                      enter_brand<Branded<2, int&>>};
 
 // Every pair is legal: with a brand that is in use, with_token asserts.
 const Reach brand_reach("1g brands", {std::begin(kWaysToPass), std::end(kWaysToPass)});

@@ -117,6 +117,12 @@ struct CellModel {
     std::destroy_at(&cells[index]);
     ::new (&cells[index]) Cell(Values::make(number));
   }
+  void call_with_token(Dice& dice) {
+    patina::with_token(WithCells{[&](Token& token) { call(dice, token); }});
+  }
+  void compare() const {
+    patina::with_token(WithCells{[&](Token& token) { compare_with(token); }});
+  }
   void compare_with(Token& token) const {
     // The contract: replace, swap and into_inner work "by a move".
     check(lives().copies == 0, "no value is copied");
@@ -136,15 +142,7 @@ struct CellModel {
 template <class Values>
 static void check_cells() {
   if (broken_rules() > 0) return;
-  check_cases(12, [](Dice& dice) {
-    CellModel<Values> model;
-    for (std::size_t left = 1 + dice.below(15); left > 0; --left) {
-      patina::with_token(WithCells{[&](auto& token) {
-        model.call(dice, token);
-        model.compare_with(token);
-      }});
-    }
-  });
+  check_sequences<CellModel<Values>>({&CellModel<Values>::call_with_token}, 600, Shrink::numbers);
 }
 
 TEST_CASE("1g.12 In any sequence, each cell holds the value that was last moved into it",

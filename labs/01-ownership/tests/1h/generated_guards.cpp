@@ -210,7 +210,8 @@ struct GuardModel {
   // The contract: "The cell is free again when all halves are destroyed, in whatever order."
   void compare() const {
     const bool is_cell_free = cell.try_borrow_mut().has_value();
-    REQUIRE(is_cell_free == (borrows() == 0));
+    const bool has_no_guard = borrows() == 0;
+    REQUIRE(is_cell_free == has_no_guard);
     check(cell.try_borrow().has_value() == (!kWrites || is_cell_free),
           "the cell can be read iff no RefMut lives");
     for (const Slot& slot : slots)
