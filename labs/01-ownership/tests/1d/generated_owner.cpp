@@ -188,6 +188,10 @@ struct OwnerModel {
   void compare() {
     dying = kNone;
     compare_borrows();
+    // The contract: "A const Owner gives const access."
+    for (const Slot& slot : slots)
+      check(slot.owned == kNone || slot.owner->operator->() == slot.address, "own.borrow-reaches",
+            "-> of a const Owner reaches its value");
     int values_owned = 0;
     for (const Slot& slot : slots) values_owned += slot.owned != kNone ? 1 : 0;
     const RuleScope rule("own.value-dies-with-owner");
