@@ -11,18 +11,73 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+#include <utility>
+
 namespace grader {
 namespace {
 
-void run_with_assertions(const Context& context, const Course& course, const Request& request,
-                         const RunResult& run, const std::string& way_out = "") {
-  fmt::print(stderr, "{}{}\n", say("recheck.begins"), way_out.empty() ? "" : "\n" + way_out);
+// Returns true iff it has found undefined behaviour, which it then has printed.
+bool search(const Context& context, const Course& course, const Request& request,
+            const RunResult& run, Recheck check) {
   const std::optional<RunResult> found =
-      find_undefined(course, request, run, Recheck::library_assertions, progress_line(context));
+      find_undefined(course, request, run, check, progress_line(context));
   clear_progress();
-  if (!found) return fmt::print(stderr, "{}\n", say("recheck.nothing"));
+  if (!found) return false;
   const ReportOptions style{context.use_color(), false, context.columns(), !context.is_terminal()};
   deliver("\n" + undefined_report(*found, open_tests(run).empty(), course, style), "");
+  return true;
+}
+
+bool has_mode(const Test& test, Sanitize mode) {
+  return test.modes.empty() || std::ranges::count(test.modes, to_string(mode)) > 0;
+}
+
+// The crash that the report shows, or else the first other one, unless its cause is known.
+const TestResult* unexplained_crash(const Course& course, const RunResult& run) {
+  std::vector<const TestResult*> tests = open_tests(run);
+  tests.insert(tests.begin(), most_direct_failure(run));
+  const auto crash = std::ranges::find_if(tests, [&](const TestResult* test) {
+    return is_unexplained_crash(*test) && has_mode(*course.test(test->id), Sanitize::asan);
+  });
+  return crash != tests.end() ? *crash : nullptr;
+}
+
+// After a search without a result: the next check that could explain `failed`, if one is left.
+std::string closing_sentence(const Course& course, const RunResult& run, const TestResult& failed,
+                             bool is_memory_searched) {
+  const Test& test = *course.test(failed.id);
+  if (!is_memory_searched && run.sanitize != "asan" && has_mode(test, Sanitize::asan))
+    return say("recheck.next-asan", sanitized_command(run, failed.id, course, "asan"));
+  if (test.flavour == Flavour::threads && run.sanitize != "tsan" && has_mode(test, Sanitize::tsan))
+    return say("recheck.next-tsan", sanitized_command(run, failed.id, course, "tsan"));
+  return say(is_memory_searched ? "recheck.no-memory-error" : "recheck.nothing");
+}
+
+// AddressSanitizer needs a build of its own, so `run` starts it only for a crash. A crash that the
+// report shows has had the library's assertions already, and with `is_asked` any failure has.
+void explain_failure(const Context& context, const Course& course, Request request,
+                     const RunResult& run, bool is_asked) {
+  const TestResult* const shown = most_direct_failure(run);
+  if (shown == nullptr || shown->verdict == Verdict::build) return;
+  if (shown->failure && shown->failure->is_assertion) return;
+  const bool is_wrong = !is_asked && shown->verdict == Verdict::wrong &&
+                        course.test(shown->id)->flavour != Flavour::compile;
+  const TestResult* const crash = run.sanitize == "asan" ? nullptr : unexplained_crash(course, run);
+  if (is_wrong) {
+    fmt::print(stderr, "{}\n{}\n", say("recheck.begins"), say("recheck.skip"));
+    request.tests = {course.test(shown->id)};
+    if (search(context, course, request, run, Recheck::library_assertions)) return;
+  }
+  if (crash != nullptr) {
+    fmt::print(stderr, "{}\n", say("recheck.begins-memory", crash->id));
+    if (!is_wrong) fmt::print(stderr, "{}\n", say("recheck.skip"));
+    request.tests = {course.test(crash->id)};
+    if (search(context, course, request, run, Recheck::address_sanitizer)) return;
+  }
+  if (is_wrong || crash != nullptr)
+    fmt::print(stderr, "{}\n",
+               closing_sentence(course, run, is_wrong ? *shown : *crash, !is_wrong));
 }
 
 void offer_rechecks(const Course& course, const Request& request) {
@@ -37,15 +92,15 @@ void recheck_after_report(const Context& context, const Course& course, Request 
                           const RunResult& run, bool is_asked) {
   if (request.tree != Tree::labs || request.tests.empty()) return;
   const bool has_passed = open_tests(run).empty();
-  if (is_asked && has_passed) run_with_assertions(context, course, request, run);
-  if (is_asked || !is_recheck_wanted()) return;  // with --checked, the report has checked a failure
+  if (is_asked && has_passed) {
+    fmt::print(stderr, "{}\n", say("recheck.begins"));
+    if (!search(context, course, request, run, Recheck::library_assertions))
+      fmt::print(stderr, "{}\n", say("recheck.nothing"));
+    return;
+  }
+  if (!is_recheck_wanted()) return;
   if (has_passed) return offer_rechecks(course, request);
-  const TestResult* const shown = most_direct_failure(run);
-  if (shown == nullptr || shown->verdict != Verdict::wrong) return;
-  if (shown->failure && shown->failure->is_assertion) return;
-  request.tests = {course.test(shown->id)};
-  if (request.tests.front()->flavour == Flavour::compile) return;
-  run_with_assertions(context, course, request, run, say("recheck.skip"));
+  explain_failure(context, course, std::move(request), run, is_asked);
 }
 
 }  // namespace grader

@@ -10,6 +10,7 @@
 #include <grader/course/parts.hpp>
 #include <grader/course/selection.hpp>
 #include <grader/course/translation.hpp>
+#include <grader/engine/judge/diagnosis.hpp>
 #include <grader/gradebook/standing.hpp>
 #include <grader/report/formats/report.hpp>
 #include <grader/report/tally.hpp>
@@ -104,7 +105,8 @@ std::vector<const Test*> WatchScreen::tests_to_recheck() const {
   if (is_undefined_shown() || is_green_rechecked_) return {};
   if (is_green()) return tests_;
   const TestResult* const test = open_test_on_screen();
-  if (test == nullptr || test->verdict != Verdict::wrong) return {};
+  if (test == nullptr || (test->verdict != Verdict::wrong && !is_unexplained_crash(*test)))
+    return {};
   return {on_screen_};
 }
 

@@ -10,7 +10,7 @@
 //   show_checking()               after a save: the old results are off the screen
 //   show_preview(run)             one test, which is then on screen, until show_run() replaces it
 //   show_run(run, notice)         all tests
-//   tests_to_recheck()            the wrong answer on screen, or all tests once they have turned
+//   tests_to_recheck()            the wrong answer or crash on screen, or all tests once they turn
 //                                 green; none after show_undefined(), or note_rechecked() of all
 //   show_undefined(found)         takes the place of its test's report until the next save
 //   next(), list(), hint()        the keys. next() returns true iff it has moved to another task

@@ -38,7 +38,8 @@ bool explain_library_stop(TestResult& test) {
   test.message = library_sentence(lines.back());
   test.output.erase(test.output.rfind(lines.back()));
   test.failure->sentence = test.message;
-  return !test.message.empty();
+  test.failure->is_assertion = !test.message.empty();
+  return test.failure->is_assertion;
 }
 
 // These never explain a failure.
@@ -151,6 +152,10 @@ std::optional<RunResult> find_undefined(const Course& course, Request request, c
   } catch (const std::exception&) {  // the verdict is out, and no trouble here may change it
     return std::nullopt;
   }
+}
+
+bool is_unexplained_crash(const TestResult& test) {
+  return test.verdict == Verdict::crash && !(test.failure && test.failure->is_assertion);
 }
 
 bool is_recheck_wanted() {

@@ -10,6 +10,7 @@
 //                                      library's assertions. If one stops it, that is the failure
 //   find_undefined(..., run, check, ...)   runs tests of a finished run once more, to look for
 //                                      undefined behaviour. The run itself stays as it is
+//   is_unexplained_crash(test)         true iff it has crashed, and no assertion names the cause
 //   is_recheck_wanted()                false iff PATINA_RECHECK=0: then nobody looks unasked
 //
 // Invariant: no passing test fails by them, and no points change.
@@ -38,6 +39,8 @@ enum class Recheck : std::uint8_t { library_assertions, address_sanitizer };
 // Returns nothing if there is none, or if the tests could not run.
 std::optional<RunResult> find_undefined(const Course& course, Request request, const RunResult& run,
                                         Recheck check, const Progress& progress);
+
+bool is_unexplained_crash(const TestResult& test);
 
 bool is_recheck_wanted();
 

@@ -33,6 +33,7 @@ constexpr std::array error_kinds = {
               "conversion from 'const [^']*\\*'|rvalue of type 'const [^']*\\*'"},
     ErrorKind{"cause.const-inside",
               R"('(patina::)?(\w+)<const [^']*'.* to .*'(patina::)?\2<(?!const))"},
+    ErrorKind{"cause.braces-const", R"(from '<brace-enclosed initializer list>' to '.*\w<const )"},
     ErrorKind{"cause.braces",
               "from '<brace-enclosed initializer list>'|"
               "no matching constructor for initialization of '(std::)?(pair|tuple)<"},

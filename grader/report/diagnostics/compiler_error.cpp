@@ -18,7 +18,6 @@ namespace fs = std::filesystem;
 namespace {
 
 constexpr std::size_t sentence_bytes_max = 400;
-constexpr std::size_t expression_bytes_max = 80;
 constexpr std::size_t notes_max = 3;
 
 // Whose line is it? The less, the better it is to show it to the learner.
@@ -171,16 +170,6 @@ std::string excerpt_of(const ErrorReport& report, const Blamed& blamed, const fs
   return text;
 }
 
-// GCC prints the expression in its own expanded form, which hides the two types that matter.
-std::string without_long_expression(std::string sentence) {
-  constexpr std::string_view start = "could not convert ";
-  const std::size_t end = sentence.rfind(" from ");
-  if (sentence.starts_with(start) && end != std::string::npos &&
-      end > start.size() + expression_bytes_max)
-    sentence.replace(start.size(), end - start.size(), "this value");
-  return sentence;
-}
-
 }  // namespace
 
 CompilerError first_error(std::string_view output, const fs::path& root) {
@@ -194,7 +183,7 @@ CompilerError first_error(std::string_view output, const fs::path& root) {
     return error;
   }
   const Blamed blamed = choose(*report, root);
-  const std::string sentence = without_long_expression(report->error.sentence);
+  const std::string& sentence = report->error.sentence;
   error.sentence = cut_bytes(sentence, sentence_bytes_max);
   if (error.sentence.size() < sentence.size()) error.sentence += "...";
   error.file = blamed.place.file;

@@ -11,6 +11,8 @@
 namespace grader {
 namespace {
 
+constexpr std::size_t expression_bytes_max = 80;
+
 // Reads digits and the colon after them; 0 if there are none.
 unsigned take_number(std::string_view& text) {
   unsigned number = 0;
@@ -128,6 +130,16 @@ void read_sequel(const std::vector<std::string>& lines, std::size_t next, ErrorR
   }
 }
 
+// GCC prints the expression in its own expanded form, which hides the two types that matter.
+std::string without_long_expression(std::string sentence) {
+  constexpr std::string_view start = "could not convert ";
+  const std::size_t end = sentence.rfind(" from ");
+  if (sentence.starts_with(start) && end != std::string::npos &&
+      end > start.size() + expression_bytes_max)
+    sentence.replace(start.size(), end - start.size(), "this value");
+  return sentence;
+}
+
 }  // namespace
 
 std::optional<ErrorReport> parse_first_error(std::string_view output) {
@@ -139,6 +151,7 @@ std::optional<ErrorReport> parse_first_error(std::string_view output) {
     switch (line.kind) {
       case Kind::error:
         report.error = std::move(line.diagnostic);
+        report.error.sentence = without_long_expression(report.error.sentence);
         read_sequel(lines, i + 1, report);
         return report;
       case Kind::link_error:

@@ -81,6 +81,7 @@ std::string red_part(const Teller& teller, const Tests& red) {
   const TestResult* const first = most_direct_failure(teller.run);
   if (first == nullptr) return "";
   std::string text = ends_with_failure(teller.options) ? "" : failure_story(teller, *first) + "\n";
+  text += build_beside(teller, *first);
   Tests others;
   std::size_t same_build = 0;  // one error in a file stops all programs that include it
   for (const TestResult* test : red) {

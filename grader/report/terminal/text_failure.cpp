@@ -191,7 +191,8 @@ std::vector<AgainCommand> commands_for(const Teller& teller, const TestResult& t
     return commands;
   }
   add("run", run);
-  if (test.verdict == Verdict::wrong && teller.run.tree == "labs" && !is_handed_in &&
+  const bool may_be_memory_error = test.verdict == Verdict::wrong || test.verdict == Verdict::crash;
+  if (may_be_memory_error && teller.run.tree == "labs" && !is_handed_in &&
       !is_compiled_only && teller.run.sanitize == "none")
     commands.push_back({"./grade " + run + " --sanitize asan", say("recheck.offer-asan")});
   const std::string show = "show " + (is_rare ? test.capsule : test.id + options);
@@ -256,6 +257,20 @@ std::string failure_story(const Teller& teller, const TestResult& test) {
                      {printed, 4, 3, true},
                      {step_offer(teller, test), 0, 1}},
                     static_cast<std::size_t>(teller.options.rows), teller.columns);
+}
+
+// Only an error with advice is worth the room: its message has a second line for that.
+std::string build_beside(const Teller& teller, const TestResult& shown) {
+  if (shown.verdict == Verdict::build || teller.options.verbose) return "";
+  for (const TestResult* test : tests_of(teller.run)) {
+    if (test->verdict != Verdict::build || !test->failure || !has(test->message, "\n")) continue;
+    const std::string heading = say("report.also-build", test->id, place_of(*test->failure));
+    std::string text = teller.paint.strong(heading) + "\n";
+    for (const std::string& line : wrap(test->message, teller.columns - 2))
+      text += "  " + line + "\n";
+    return text + "\n";
+  }
+  return "";
 }
 
 std::string printed_by(const Teller& teller, const TestResult& test) {

@@ -33,6 +33,8 @@ struct Teller {
 
 std::string failure_story(const Teller& teller, const TestResult& test);
 std::string plain_story(const RunResult& run, const Course& course, const TestResult& test);
+// A compiler error in another test than the one that the report shows; empty if there is none.
+std::string build_beside(const Teller& teller, const TestResult& shown);
 std::string test_line(const Teller& teller, const TestResult& test);
 std::string task_table(const Teller& teller);
 std::string lab_lines(const Teller& teller);

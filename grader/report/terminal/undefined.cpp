@@ -7,6 +7,7 @@
 #include <grader/course/text.hpp>
 #include <grader/report/printable.hpp>
 #include <grader/report/tally.hpp>
+#include <grader/report/terminal/focus.hpp>
 #include <grader/report/terminal/screen.hpp>
 #include <grader/report/terminal/text_parts.hpp>
 #include <grader/report/told.hpp>
@@ -57,6 +58,16 @@ std::string undefined_report(const RunResult& found, bool has_passed, const Cour
   if (options.rows == 0) return without_workflow_commands(cause + detail + advice);
   return fit_screen({{cause, 0, 6}, {detail, 2, 3}, {advice, 1, 4}},
                     static_cast<std::size_t>(options.rows), teller.columns);
+}
+
+std::string sanitized_command(const RunResult& run, const std::string& id, const Course& course,
+                              const std::string& sanitizer) {
+  RunResult one = only_test(run, id);
+  one.sanitize = sanitizer;
+  const ReportOptions options;
+  return commands_for({one, course, options, Paint(false), 0}, *tests_of(one).front())
+      .front()
+      .command;
 }
 
 }  // namespace grader

@@ -43,6 +43,42 @@ def test_run_names_the_line_below_its_unchanged_report(course, grade, rechecks):
         assert "optional or a bad index" not in done.stderr and "Undefined" not in done.stdout
 
 
+def test_run_finds_the_memory_error_behind_a_crash(course, grade, rechecks):
+    """A copy of a Borrow does not count itself. The plain build crashes later, outside the learner's code."""
+    slip(course, "1d", "owner.hpp", r"\+\+shared_->holders;  // 64.*", "")
+    done = grade("run", "1d", course=course, status=1)
+    print(done.stdout, done.stderr)
+    report, finding = re.split(TIMES, done.stdout)
+    assert " CRASH " in report and "UB" not in verdicts_recorded(course)
+    assert re.match(r"(?s)\nUndefined behaviour at \S+owner.hpp:\d+\n.*freed.*--sanitize asan", finding)
+
+
+@full
+def test_watch_finds_the_memory_error_behind_a_crash(course, rechecks):
+    code = "int* volatile gone = new int; delete gone; *gone = 1;"
+    place = slip(course, "1a", "box.hpp", MAKE, rf"{code} __builtin_trap(); \g<0>")
+    with Watching(course, "1a.01") as watch:
+        assert watch.whole_screen().startswith("FAIL 1a.01 CRASH")
+        assert re.match(rf"(?s)Undefined behaviour at \S+{place}\n.*freed", watch.screen())
+    assert verdicts_recorded(course) == {"CRASH"}
+
+
+@pytest.mark.parametrize("code, options, last_line", [
+    ("throw 1;", ["--seed", "2"], "To check: ./grade run 1a.01 --sanitize asan --seed 2"),
+    ("throw 1;", ["--sanitize", "asan"], "The library assertions found nothing in your code."),
+    ("abort();", [], "AddressSanitizer found no memory error in your code."),
+], ids=["wrong", "wrong under the sanitizer", "crash"])
+def test_a_search_without_a_result_ends_with_the_check_that_is_left(course, grade, rechecks, code, options, last_line):
+    slip(course, "1a", "box.hpp", MAKE, rf"{code} \g<0>")
+    assert grade("run", "1a.01", *options, course=course, status=1).stderr.endswith(f"{last_line}\n")
+
+
+def test_run_searches_no_further_after_a_crash_that_the_library_explains(course, grade, rechecks):
+    slip(course, "1a", "box.hpp", MAKE, rf"{READ_EMPTY} __builtin_trap(); \g<0>")
+    done = grade("run", "1a.01", course=course, status=1)
+    assert "empty std::optional" in done.stdout and "Looking for" not in done.stderr
+
+
 def test_run_searches_no_further_after_an_assertion(course, grade, rechecks):
     slip(course, "1a", "box.hpp", MAKE, r'PATINA_ASSERT(false, "planted"); \g<0>')
     done = grade("run", "1a.01", course=course, status=1)

@@ -24,3 +24,13 @@ def test_the_error_says_what_to_do(course, grade, test, file, pattern, replaceme
     place = slip(course, test[:2], file, pattern, replacement)
     printed = " ".join(grade("run", test, course=course, status=3).stdout.split())
     assert advice in printed and re.search(rf"where \S+{place} ", printed), printed
+
+
+def test_an_error_that_stops_only_some_tests_says_what_to_do(course, grade):
+    """With `auto` for `auto&` a half is a copy. That compiles unless the half is const."""
+    slip(course, "1h", "ref_split.hpp", r"auto& second = ", "auto second = ")
+    done = grade("run", "1h.07", "1h.17", course=course, status=None)
+    print(done.stdout, done.stderr)
+    assert re.search(r"FAIL 1h.07 (WRONG|CRASH)", done.stdout)
+    assert re.search(r"fails too, at \S+ref_split.hpp:\d+\n.*\n.*write auto& to refer to the original", done.stdout)
+    assert re.search("error: could not convert this value from", done.stderr)
