@@ -33,7 +33,7 @@ bool has_mode(const Test& test, Sanitize mode) {
   return test.modes.empty() || std::ranges::count(test.modes, to_string(mode)) > 0;
 }
 
-// The crash that the report shows, or else the first other one, unless its cause is known.
+// The first crash whose cause is not known. The one that the report shows comes before all others.
 const TestResult* unexplained_crash(const Course& course, const RunResult& run) {
   std::vector<const TestResult*> tests = open_tests(run);
   tests.insert(tests.begin(), most_direct_failure(run));
