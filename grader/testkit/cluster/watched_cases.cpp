@@ -4,10 +4,12 @@
 #include <testkit/cluster/watched_cases.hpp>
 
 #include <testkit/cluster/watched_words.hpp>
+#include <testkit/reach.hpp>
 
 #include <algorithm>
 #include <array>
 #include <cstddef>
+#include <numeric>
 #include <utility>
 
 namespace testkit::cluster {
@@ -20,29 +22,58 @@ using patina::seeing::LabelMap;
 using patina::seeing::Profile;
 using patina::seeing::Scrape;
 
-// No bound is exactly ten times another.
-constexpr std::array bounds{"0.0001", "0.005", "0.01", "0.25", "2", "10", "+Inf"};
-constexpr std::array profiled{"parse", "sort", "encode", "apply"};
+// Some bounds are exactly ten times another, in doubles too, and some are nearly so.
+constexpr std::array bounds{"2.5e-05", "0.001", "0.005", "0.0099", "0.01", "0.095",
+                            "0.1",     "0.25",  "1",     "10",     "+Inf"};
+constexpr std::array profiled{"parse",     "sort", "encode",    "apply",
+                              "sort_keys", "main", "Node::turn"};
 
-// For each event, the index of the lowest bound that it keeps to.
-using Events = std::vector<std::size_t>;
+// For each bound, the number of events for which it is the lowest that they keep to.
+using Events = std::array<std::uint64_t, bounds.size()>;
 
-Events draw_events(Random& random, std::uint64_t count) {
+Events draw_events(Random& random, std::uint64_t count, std::uint64_t weight = 1) {
   const std::size_t usual = random.below(bounds.size());
-  Events events;
-  while (events.size() < count)
-    events.push_back(random.chance(1, 2) ? usual : random.below(bounds.size()));
+  Events events{};
+  for (; count > 0; --count)
+    events[random.chance(1, 2) ? usual : random.below(bounds.size())] += weight;
+  return events;
+}
+
+Events joined(Events events, const Events& more) {
+  for (std::size_t i = 0; i < events.size(); ++i) events[i] += more[i];
+  return events;
+}
+
+// The counts of the buckets.
+Events cumulated(Events events) {
+  for (std::size_t i = 1; i < events.size(); ++i) events[i] += events[i - 1];
   return events;
 }
 
 void add_series(Scrape& scrape, const std::string& metric, LabelMap labels, const Events& events) {
-  scrape.metrics[metric + "_count"].push_back({labels, static_cast<double>(events.size())});
-  double count = 0;
+  const Events counts = cumulated(events);
+  scrape.metrics[metric + "_count"].push_back({labels, static_cast<double>(counts.back())});
+  std::vector<patina::seeing::Sample>& buckets = scrape.metrics[metric + "_bucket"];
   for (std::size_t i = 0; i < bounds.size(); ++i) {
     labels["le"] = bounds[i];
-    count += static_cast<double>(std::count(events.begin(), events.end(), i));
-    scrape.metrics[metric + "_bucket"].push_back({labels, count});
+    buckets.push_back({labels, static_cast<double>(counts[i])});
   }
+}
+
+// Old events, after which a restart lets some buckets of `events` fall, and maybe not all. The page
+// says of samples: "Each is a counter of its own: find its growth first". So `events` become those
+// that the growths show.
+Events draw_events_before_restart(Events& events, Random& random, std::uint64_t size) {
+  const Events after = cumulated(events);
+  Events old = draw_events(random, random.below(3 + 3 * size));
+  Events grown = cumulated(old);
+  for (std::size_t i = 0; i < grown.size(); ++i)
+    grown[i] = after[i] < grown[i] ? after[i] : after[i] - grown[i];
+  if (random.chance(1, 2) && std::is_sorted(grown.begin(), grown.end()))
+    std::adjacent_difference(grown.begin(), grown.end(), events.begin());
+  else
+    old.front() += after.back() + 1;  // so that every bucket falls
+  return old;
 }
 
 std::string series_text(const Scrape& scrape) {
@@ -55,10 +86,12 @@ std::string series_text(const Scrape& scrape) {
 // Functions call each other, and themselves.
 Profile draw_stacks(Random& random, std::uint64_t size) {
   Profile profile;
-  const std::uint64_t length = random.chance(1, 3) ? 1000 : 1;
-  for (std::uint64_t left = random.chance(1, 4) ? 0 : 2 + size / 2; left > 0; --left) {
+  const std::uint64_t length = !random.chance(1, 3) ? 1 : size < 6 ? 1000 : 1ULL << 31;
+  const std::size_t names = std::min<std::size_t>(4 + size / 2, profiled.size());
+  for (std::uint64_t left = random.chance(1, 4) ? 0 : 1 + random.below(2 + 2 * size); left > 0;
+       --left) {
     patina::seeing::Stack stack(1 + random.below(3));
-    for (std::string& function : stack) function = profiled[random.below(profiled.size())];
+    for (std::string& function : stack) function = profiled[random.below(names)];
     profile[stack] += length * (1 + random.below(20));
   }
   return profile;
@@ -85,19 +118,37 @@ std::string guilty_of(const Profile& slow, const std::vector<Profile>& others) {
   return ranking[0].first > std::max(ranking[1].first, 0.0) + 1e-4 ? ranking[0].second : "";
 }
 
+// Events whose p99 is this bound. Often exactly 99 of 100 keep to it, or one too few to the next
+// lower bound.
+Events draw_events_with_p99(std::size_t bound, Random& random) {
+  Events events{};
+  if (random.chance(1, 2)) {
+    events[bound] = 1 + random.below(20);
+    return events;
+  }
+  const std::uint64_t hundreds = 1 + random.below(10);
+  const std::uint64_t faster = random.chance(1, 2) ? 99 * hundreds - 1 : 0;
+  events[random.below(bound + 1)] += faster;
+  events[bound] += 99 * hundreds - faster;
+  events[bound + random.below(bounds.size() - bound)] += hundreds;
+  return events;
+}
+
 // Gives each node the metric, and returns their p99 latencies; 0: a node has no new events.
 std::vector<double> add_metric(std::vector<WatchedNode>& nodes, const std::string& metric,
                                Random& random) {
-  const std::size_t usual = random.below(bounds.size() - 2);
+  const std::size_t usual = random.below(1 + random.below(bounds.size()));
+  const std::size_t odd = random.below(nodes.size());
   std::vector<double> latencies;
   for (WatchedNode& node : nodes) {
-    const std::size_t bound = random.chance(1, 2) ? usual : random.below(bounds.size());
-    const std::size_t count = random.chance(1, 5) ? 0 : 1 + random.below(20);
-    latencies.push_back(count == 0 ? 0 : std::stod(bounds[bound]));
-    Events events = draw_events(random, random.below(2));
-    if (!events.empty()) add_series(node.before, metric, {}, events);
-    events.insert(events.end(), count, bound);
-    if (!events.empty()) add_series(node.after, metric, {}, events);
+    const bool is_usual = latencies.size() != odd && random.chance(3, 4);
+    const std::size_t bound = is_usual ? usual : random.below(bounds.size());
+    const bool is_idle = random.chance(1, 5);
+    latencies.push_back(is_idle ? 0 : std::stod(bounds[bound]));
+    const Events old = draw_events(random, random.below(2), 50);
+    const Events all = is_idle ? old : joined(old, draw_events_with_p99(bound, random));
+    if (old != Events{}) add_series(node.before, metric, {}, old);
+    if (all != Events{} || random.chance(1, 2)) add_series(node.after, metric, {}, all);
   }
   return latencies;
 }
@@ -106,7 +157,8 @@ std::optional<std::size_t> outlier_of(std::vector<double> latencies) {
   const auto worst = std::max_element(latencies.begin(), latencies.end());
   const double highest = std::exchange(*worst, 0);
   const double second = *std::max_element(latencies.begin(), latencies.end());
-  if (highest < 0.01 || second == 0 || highest <= 10 * second) return std::nullopt;
+  if (highest < 0.01 || second == 0 || highest == second || highest < 10 * second)
+    return std::nullopt;
   return static_cast<std::size_t>(worst - latencies.begin());
 }
 
@@ -127,36 +179,55 @@ bool depends_on_idle_nodes(const std::vector<WatchedNode>& nodes, std::size_t sl
   return differs(with_lags) || differs(with_any) || differs(with_both);
 }
 
+const Reach slow_node_reach("5g", {"nobody", "a disk", "a function"});
+
+void count_cluster_case(const ClusterCase& drawn, std::vector<double> latencies) {
+  std::sort(latencies.rbegin(), latencies.rend());
+  latencies.push_back(0);
+  const char* const answer = !drawn.slow                    ? "nobody"
+                             : drawn.slow->function.empty() ? "a disk"
+                                                            : "a function";
+  slow_node_reach.count(answer, Kinds{{"two nodes", drawn.nodes.size() == 2},
+                                      {"over four nodes", drawn.nodes.size() > 4},
+                                      {"an idle node", latencies[drawn.nodes.size() - 1] == 0},
+                                      {"the worst p99 is 10 ms", latencies[0] == 0.01},
+                                      {"the worst p99 is infinite", latencies[0] > 10},
+                                      {"exactly ten times", latencies[0] == 10 * latencies[1]}});
+}
+
 }  // namespace
 
 HistogramCase draw_histogram_case(Random& random, std::uint64_t size) {
   HistogramCase drawn;
   drawn.node.id = patina::raft::NodeId{1};
   const bool has_restarted = random.chance(1, 3);
+  const std::uint64_t weight = size >= 6 && random.chance(1, 3) ? (1ULL << 32) + 1 : 1;
   std::vector<std::pair<LabelMap, Events>> after;
-  Events all_new;
+  Events all_new{};
   for (const char* const kind : {"DEL", "GET", "SET"}) {
-    const LabelMap labels{{"kind", kind}, {"port", "6379"}};
-    Events events = draw_events(random, random.below(3 + 3 * size));
-    all_new.insert(all_new.end(), events.begin(), events.end());
+    // Two series may differ only in a label that comes after `le`.
+    LabelMap labels{{"kind", kind}, {"port", "6379"}};
+    if (after.size() == 1 && random.chance(1, 3))
+      labels = {{"kind", after[0].first.at("kind")}, {"port", "6380"}};
+    Events events = draw_events(random, random.below(3 + 3 * size), weight), shown = events;
     if (random.chance(1, 2)) {
-      Events old = draw_events(random, random.below(3 + size));
-      if (has_restarted)
-        old.insert(old.end(), events.size() + 1, 0);  // so that every bucket falls
-      else
-        events.insert(events.end(), old.begin(), old.end());
+      const Events old = has_restarted
+                             ? draw_events_before_restart(events, random, size)
+                             : draw_events(random, random.below(3 + size), 1ULL << 6 * size);
+      if (!has_restarted) shown = joined(shown, old);
       add_series(drawn.node.before, "t", labels, old);
     }
-    if (!has_restarted || !events.empty()) after.emplace_back(labels, events);
+    all_new = joined(all_new, events);
+    if (!has_restarted || shown != Events{} || after.empty()) after.emplace_back(labels, shown);
   }
   if (random.chance(1, 4)) std::reverse(after.begin(), after.end());
   for (const auto& [labels, events] : after) add_series(drawn.node.after, "t", labels, events);
   add_series(drawn.node.after, "t_other", {}, draw_events(random, size / 4));
-  const std::uint64_t eighths = 1 + random.below(8);
-  drawn.share = static_cast<double>(eighths) / 8;
-  std::sort(all_new.begin(), all_new.end());
-  if (!all_new.empty())
-    drawn.bound = std::stod(bounds[all_new[(eighths * all_new.size() - 1) / 8]]);
+  const std::uint64_t parts = size < 4 ? 8 : 128, wanted = 1 + random.below(parts);
+  drawn.share = static_cast<double>(wanted) / static_cast<double>(parts);
+  const Events counts = cumulated(all_new);
+  for (std::size_t i = 0; counts.back() > 0 && !drawn.bound; ++i)
+    if (counts[i] * parts >= counts.back() * wanted) drawn.bound = std::stod(bounds[i]);
   return drawn;
 }
 
@@ -169,7 +240,7 @@ ProfileCase draw_profile_case(Random& random, std::uint64_t size) {
   ProfileCase drawn;
   while (drawn.guilty.empty()) {
     drawn.slow = draw_stacks(random, size);
-    drawn.others.resize(1 + random.below(2 + size / 3));
+    drawn.others.resize(1 + random.below(2 + size / 2));
     for (Profile& other : drawn.others) other = draw_stacks(random, size);
     drawn.guilty = guilty_of(drawn.slow, drawn.others);
   }
@@ -191,16 +262,19 @@ ClusterCase draw_cluster_case(Random& random, std::uint64_t size) {
     const std::vector<double> syncs = add_metric(nodes, "patina_log_sync_seconds", random);
     const auto disk = outlier_of(syncs);
     if (disk && loop != disk && (loop || lags[*disk] >= 0.01)) continue;
+    if (random.chance(1, 3)) add_metric(nodes, "patina_command_seconds", random);
     const std::size_t slow = loop.value_or(disk.value_or(0));
     profiles.others.insert(profiles.others.begin() + static_cast<std::ptrdiff_t>(slow),
                            profiles.slow);
     for (std::size_t i = 0; i < nodes.size(); ++i) {
-      nodes[i].id = patina::raft::NodeId{1 + (size + 3 * i) % 7};
+      nodes[i].id = patina::raft::NodeId{size < 7 ? 1 + (size + 3 * i) % 7 : 1 + (3 * i % 7 << 32)};
       nodes[i].profile = std::move(profiles.others[i]);
     }
     if (loop && depends_on_idle_nodes(nodes, slow, lags, syncs, profiles.guilty)) continue;
     const Suspect suspect{nodes[slow].id, loop ? profiles.guilty : ""};
-    return {std::move(nodes), loop || disk ? std::optional(suspect) : std::nullopt};
+    ClusterCase drawn{std::move(nodes), loop || disk ? std::optional(suspect) : std::nullopt};
+    count_cluster_case(drawn, loop ? lags : syncs);
+    return drawn;
   }
 }
 

@@ -96,7 +96,7 @@ TEST_CASE("5g.12 The new events of all labels are added up", "[5g.12]") {
   CHECK(bound_of(restarted, "t", 0.7) == 1);
   CHECK(bound_of(restarted, "t", 0.8) == 5);
   using testkit::cluster::HistogramCase;
-  check_answers(300, testkit::cluster::draw_histogram_case, &HistogramCase::bound,
+  check_answers(1000, testkit::cluster::draw_histogram_case, &HistogramCase::bound,
                 [](const HistogramCase& drawn) { return bound_of(drawn.node, "t", drawn.share); });
 }
 
@@ -187,8 +187,14 @@ TEST_CASE("5g.17 A share is compared with the mean of the shares at all other no
   step("at the other node sort is in every stack, but only calls others: its own share is 0");
   const Profile calling = {{{"main", "sort", "idle"}, 100}};
   CHECK(guilty_function(shares(60, 40), {calling}) == "sort");
+  step("sort and parse are equally far above their means: either will do, but not idle");
+  const std::string tied = guilty_function(shares(25, 25), {idle});
+  if (tied != "parse") CHECK(tied == "sort");
+  step("there are no other nodes, or no samples: any name will do");
+  guilty_function(shares(25, 25), {});
+  guilty_function({}, {idle});
   using testkit::cluster::ProfileCase;
-  check_answers(500, testkit::cluster::draw_profile_case, &ProfileCase::guilty,
+  check_answers(1500, testkit::cluster::draw_profile_case, &ProfileCase::guilty,
                 [](const ProfileCase& drawn) { return guilty_function(drawn.slow, drawn.others); });
 }
 

@@ -58,12 +58,18 @@ TEST_CASE("5g.01 A counter has grown by the difference between two moments", "[5
   step("a counter goes from 10 to 25, and another one stays at 10");
   CHECK(growth(10, 25) == 15);
   CHECK(growth(10, 10) == 0);
+  step("a counter of seconds has fractions, and one of bytes gets large");
+  CHECK(growth(0.5, 0.75) == 0.25);
+  CHECK(growth(1e15, 1e15 + 1) == 1);
 }
 
 TEST_CASE("5g.02 A counter that is lower than before has begun at zero again", "[5g.02]") {
   step("a node has counted 100 requests, restarts, and counts 30");
   CHECK(growth(100, 30) == 30);
   CHECK(growth(100, 0) == 0);
+  step("a counter that is only a little lower has restarted too");
+  CHECK(growth(0.75, 0.5) == 0.5);
+  CHECK(growth(1e15, 1e15 - 1) == 1e15 - 1);
 }
 
 TEST_CASE("5g.03 The bound of a share is the lowest one that enough events keep to", "[5g.03]") {
@@ -159,7 +165,7 @@ TEST_CASE("5g.10 In every cluster the slow node and its function are found", "[5
   }
   testkit::check(true, "all slow nodes are found");
   using testkit::cluster::ClusterCase;
-  testkit::cluster::check_answers(250, testkit::cluster::draw_cluster_case, &ClusterCase::slow,
+  testkit::cluster::check_answers(1000, testkit::cluster::draw_cluster_case, &ClusterCase::slow,
                                   [](const ClusterCase& drawn) { return find_slow(drawn.nodes); });
 }
 

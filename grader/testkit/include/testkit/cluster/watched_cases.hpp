@@ -4,7 +4,8 @@
 // Random cases of 5g with their answers, for check_answers.
 //
 // The answers come from the events that were drawn, not from the scrapes. No case depends on
-// rounding or on a choice that the contract leaves open, such as one between two slow nodes.
+// rounding or on a choice that the contract leaves open, such as one between two slow nodes. The
+// buckets of a series are ascending, as Prometheus' format demands.
 // Thread rule: value types.
 #pragma once
 
