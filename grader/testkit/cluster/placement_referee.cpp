@@ -3,6 +3,8 @@
 
 #include <testkit/cluster/placement_referee.hpp>
 
+#include <testkit/reach.hpp>
+
 #include <algorithm>
 #include <cstddef>
 #include <map>
@@ -20,6 +22,24 @@ struct Ruling {
   std::string at{};
 };
 
+// All that the contract allows for a region. A report names the first.
+using Rulings = std::vector<Ruling>;
+const Rulings no_rule{Ruling{}};
+
+// By the number of the rule. The illegal pairs follow from the order of the rules.
+const std::vector<std::string_view> rule_names{"no rule", "rule 1", "rule 2", "rule 3",
+                                               "rule 4",  "rule 5", "rule 6"};
+const Reach placement_reach("5h", rule_names,
+                            {{"rule 6", "a silent voter"},
+                             {"rule 6", "a dead voter"},
+                             {"rule 6", "a voter too few"},
+                             {"rule 3", "a voter too few"},
+                             {"rule 4", "a voter too many"},
+                             {"rule 5", "a voter too many"},
+                             {"rule 6", "a voter too many"},
+                             {"rule 5", "too large"},
+                             {"rule 6", "too large"}});
+
 // What a solution may count or not, as bits.
 constexpr unsigned counts_promotion = 1, counts_new_leader = 2, counts_new_replicas = 4;
 constexpr unsigned skips_old_voters = 8;
@@ -27,6 +47,10 @@ constexpr unsigned skips_old_voters = 8;
 std::string words_of(Kind kind, NodeId node, const std::string& at) {
   static constexpr const char* kinds[] = {"learner on ", "promote ", "remove ", "lead from "};
   return kind == Kind::split ? "split at " + at : kinds[static_cast<int>(kind)] + to_string(node);
+}
+
+std::string words_of(const Ruling& ruling) {
+  return ruling.rule == 0 ? "nothing" : words_of(ruling.kind, ruling.node, ruling.at);
 }
 
 class Referee {
@@ -53,19 +77,16 @@ class Referee {
   std::optional<PlacementFault> judge(const std::vector<Instruction>& given) {
     std::vector<const RegionSeen*> whole;
     for (const RegionSeen& region : picture_.regions) {
-      const Ruling ruling = is_left_alone(region) ? Ruling{} : repair(region);
-      if (ruling.rule == 0 && !is_left_alone(region) && !is_moving(region))
+      const Rulings allowed = is_left_alone(region) ? no_rule : repair(region);
+      if (allowed.front().rule == 0 && !is_left_alone(region) && !is_moving(region))
         whole.push_back(&region);
-      else if (auto fault = compare(region, ruling, given))
+      else if (auto fault = follow(region, allowed, given))
         return fault;
-      count(region, ruling);
     }
-    for (const RegionSeen* const region : whole) {
-      const Ruling ruling = balance(*region);
-      if (auto fault = compare(*region, ruling, given)) return fault;
-      count(*region, ruling);
-    }
-    return std::nullopt;
+    for (const RegionSeen* const region : whole)
+      if (auto fault = follow(*region, balance(*region), given)) return fault;
+    if (found_count_ == given.size()) return std::nullopt;
+    return PlacementFault{"placement.current", "each instruction names a region of the picture"};
   }
 
  private:
@@ -99,50 +120,76 @@ class Referee {
     return best;
   }
 
-  NodeId leaving(const RegionSeen& region) {
-    const std::vector<NodeId> dead = those(region.members.voters, &Node::is_dead);
-    std::vector<NodeId> candidates = dead.empty() ? region.members.voters : dead;
-    std::erase(candidates, region.leader);
-    NodeId fullest = candidates.front();
+  // REQUIRES: a candidate is not the leader.
+  NodeId fullest(std::vector<NodeId> candidates, NodeId leader) {
+    std::erase(candidates, leader);
+    NodeId best = candidates.front();
     for (const NodeId node : candidates)
-      if (nodes_[node].replicas > nodes_[fullest].replicas) fullest = node;
-    if (dead.size() > 1) has_choice_ = true;
-    return fullest;
+      if (nodes_[node].replicas > nodes_[best].replicas) best = node;
+    return best;
   }
 
-  Ruling repair(const RegionSeen& region) {
-    if (!region.members.learners.empty()) {
-      const std::vector<NodeId> dead = those(region.members.learners, &Node::is_dead);
-      const std::vector<NodeId> ready = those(region.caught_up, &Node::is_well);
-      if (!dead.empty() && !ready.empty()) has_choice_ = true;
-      if (!dead.empty()) return {1, Kind::remove, dead.front()};
-      return ready.empty() ? Ruling{} : Ruling{1, Kind::promote, ready.front()};
-    }
-    if (lacks_voters(region)) {
-      const std::optional<NodeId> node = target(region);
-      return node ? Ruling{2, Kind::add_learner, *node} : Ruling{};
-    }
-    const std::size_t well = those(region.members.voters, &Node::is_well).size();
-    if (!is_moving(region) || well < limits_.replicas) return {};
-    const NodeId node = leaving(region);
-    if (nodes_[node].is_well && well == limits_.replicas) return {};
-    // Rule 3 may name a silent voter, from which "nothing is taken".
-    if (!nodes_[node].is_well && !nodes_[node].is_dead) has_choice_ = true;
-    return {3, Kind::remove, node};
+  Rulings settle_learners(const RegionSeen& region) {
+    const std::vector<NodeId> dead = those(region.members.learners, &Node::is_dead);
+    const std::vector<NodeId> ready = those(region.caught_up, &Node::is_well);
+    Rulings allowed;
+    if (!dead.empty()) allowed.push_back({1, Kind::remove, dead.front()});
+    if (!ready.empty())
+      allowed.push_back({1, Kind::promote, *std::min_element(ready.begin(), ready.end())});
+    return allowed.empty() ? no_rule : allowed;
   }
 
-  Ruling balance(const RegionSeen& region) {
-    if (region.middle) return {4, Kind::split, NodeId{}, *region.middle};
-    if (region.requests > limits_.requests_max && region.asked[0] != region.asked[1])
-      return {4, Kind::split, NodeId{}, region.asked[1]};
+  Rulings remove_voter(const RegionSeen& region) {
+    const std::vector<NodeId> well = those(region.members.voters, &Node::is_well);
+    if (well.size() < limits_.replicas) return no_rule;
+    Rulings allowed;
+    for (const NodeId node : those(region.members.voters, &Node::is_dead))
+      allowed.push_back({3, Kind::remove, node});
+    if (!allowed.empty()) return allowed;
+    const NodeId node = fullest(region.members.voters, region.leader);
+    // "If that one is silent, you may remove it, or pass over silent voters." The page also allows
+    // to wait for it.
+    if (!nodes_[node].is_well) allowed = {{3, Kind::remove, node}, {}};
+    if (well.size() > limits_.replicas)
+      allowed.push_back({3, Kind::remove, fullest(well, region.leader)});
+    return allowed.empty() ? no_rule : allowed;
+  }
+
+  Rulings repair(const RegionSeen& region) {
+    if (!region.members.learners.empty()) return settle_learners(region);
+    if (!lacks_voters(region)) return is_moving(region) ? remove_voter(region) : no_rule;
+    const std::optional<NodeId> node = target(region);
+    return node ? Rulings{{2, Kind::add_learner, *node}} : no_rule;
+  }
+
+  Rulings balance(const RegionSeen& region) {
+    std::optional<std::string> cut = region.middle;
+    if (!cut && region.requests > limits_.requests_max) cut = best_cut(region.asked);
+    if (cut) return {{4, Kind::split, NodeId{}, *cut}};
     NodeId next = region.leader;
     for (const NodeId node : those(region.members.voters, &Node::is_well))
       if (nodes_[node].leads < nodes_[next].leads) next = node;
-    if (nodes_[region.leader].leads >= nodes_[next].leads + 2) return {5, Kind::lead, next};
+    if (nodes_[region.leader].leads >= nodes_[next].leads + 2) return {{5, Kind::lead, next}};
     const std::optional<NodeId> node = may_move_ ? target(region) : std::nullopt;
-    if (!node || nodes_[leaving(region)].replicas < nodes_[*node].replicas + 2) return {};
-    if (may_wait_) has_choice_ = true;
-    return {6, Kind::add_learner, *node};
+    if (!node) return no_rule;
+    const NodeId leaving = fullest(region.members.voters, region.leader);
+    if (nodes_[leaving].replicas < nodes_[*node].replicas + 2) return no_rule;
+    Rulings allowed{{6, Kind::add_learner, *node}};
+    if (may_wait_) allowed.emplace_back();
+    return allowed;
+  }
+
+  Kinds kinds_of(const RegionSeen& region) {
+    const std::vector<NodeId>& voters = region.members.voters;
+    const std::size_t dead = those(voters, &Node::is_dead).size();
+    return {{"a silent voter", dead + those(voters, &Node::is_well).size() < voters.size()},
+            {"a dead voter", dead > 0},
+            {"a voter too few", voters.size() < limits_.replicas},
+            {"a voter too many", voters.size() > limits_.replicas},
+            {"too large", region.middle.has_value()},
+            {"hot", region.requests > limits_.requests_max},
+            {"other limits than three replicas", limits_.replicas != 3},
+            {"after three other instructions", found_count_ > 3}};
   }
 
   void count(const RegionSeen& region, const Ruling& ruling) {
@@ -159,8 +206,9 @@ class Referee {
       for (const NodeId voter : region.members.voters) ++nodes_[voter].replicas;
   }
 
-  std::optional<PlacementFault> compare(const RegionSeen& region, const Ruling& ruling,
-                                        const std::vector<Instruction>& given) const {
+  // Counts the region's instruction, if it is an allowed one.
+  std::optional<PlacementFault> follow(const RegionSeen& region, const Rulings& allowed,
+                                       const std::vector<Instruction>& given) {
     const std::string name = "region " + to_string(region.region.group);
     const Instruction* found = nullptr;
     for (const Instruction& each : given) {
@@ -173,9 +221,17 @@ class Referee {
       found = &each;
     }
     const std::string actual = found ? words_of(found->kind, found->node, found->at) : "nothing";
-    const std::string expected =
-        ruling.rule == 0 ? "nothing" : words_of(ruling.kind, ruling.node, ruling.at);
-    if (has_choice_ || actual == expected) return std::nullopt;
+    found_count_ += found != nullptr ? 1 : 0;
+    for (const Ruling& each : allowed) {
+      if (actual != words_of(each)) continue;
+      if (counting_ == 0)
+        placement_reach.count(rule_names[static_cast<std::size_t>(each.rule)], kinds_of(region));
+      count(region, each);
+      return std::nullopt;
+    }
+    const Ruling& ruling = allowed.front();
+    std::string expected = words_of(ruling);
+    for (std::size_t i = 1; i < allowed.size(); ++i) expected += "\" or \"" + words_of(allowed[i]);
     const std::string reason = ruling.rule == 0 ? "no rule applies to " + name
                                                 : "rule " + std::to_string(ruling.rule) +
                                                       " gives " + name + " \"" + expected + "\"";
@@ -192,11 +248,26 @@ class Referee {
   unsigned counting_;
   std::map<NodeId, Node> nodes_;
   bool may_move_ = true;
-  bool may_wait_ = false;    // a move may wait for a region that is left alone
-  bool has_choice_ = false;  // from here on, the contract allows several answers
+  bool may_wait_ = false;        // a move may wait for a region that is left alone
+  std::size_t found_count_ = 0;  // instructions for the regions that were judged
 };
 
 }  // namespace
+
+std::optional<std::string> best_cut(const std::vector<std::string>& asked) {
+  std::map<std::string, std::size_t> counts;
+  for (const std::string& key : asked) ++counts[key];
+  std::optional<std::string> cut;
+  std::size_t before = 0, best = 0;
+  for (const auto& [key, count] : counts) {
+    const std::size_t smaller = std::min(before, asked.size() - before);
+    before += count;
+    if (smaller <= best || 4 * smaller < asked.size()) continue;
+    best = smaller;
+    cut = key;
+  }
+  return cut;
+}
 
 std::optional<PlacementFault> placement_fault(const Picture& picture, const Limits& limits,
                                               const std::vector<Instruction>& given) {

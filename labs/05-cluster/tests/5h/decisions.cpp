@@ -148,6 +148,12 @@ TEST_CASE("5h.17 The limits say when a node is silent and when it is dead", "[5h
   CHECK(health_of({NodeId{1}, 9s}, limits) == Health::well);
   CHECK(health_of({NodeId{1}, 10s}, limits) == Health::silent);
   CHECK(health_of({NodeId{1}, 20s}, limits) == Health::dead);
+  step("the limits are 150 ms and 400 ms, and the last node has been silent for 50 days");
+  limits.silent_after = 150ms;
+  limits.dead_after = 400ms;
+  CHECK(health_of({NodeId{1}, 149ms}, limits) == Health::well);
+  CHECK(health_of({NodeId{1}, 399ms}, limits) == Health::silent);
+  CHECK(health_of({NodeId{1}, 4'294'967'296ms}, limits) == Health::dead);
 }
 
 TEST_CASE("5h.18 An instruction is refused if the epoch or any list of members differs",
@@ -161,6 +167,10 @@ TEST_CASE("5h.18 An instruction is refused if the epoch or any list of members d
   CHECK_FALSE(members_after(split, Epoch{5}, {three.voters, nodes_of({1, 2}), {}}).has_value());
   step("there are as many voters as before, but other ones");
   CHECK_FALSE(members_after(split, Epoch{5}, {nodes_of({1, 2, 3}), {}, {}}).has_value());
+  using testkit::cluster::MembersCase;
+  testkit::cluster::check_answers(
+      2000, testkit::cluster::draw_members_case, &MembersCase::after,
+      [](const MembersCase& drawn) { return members_after(drawn.given, drawn.epoch, drawn.members); });
 }
 
 TEST_CASE("5h.19 Of equal cuts the lowest counts, and less than a quarter is no cut", "[5h.19]") {
@@ -175,7 +185,7 @@ TEST_CASE("5h.19 Of equal cuts the lowest counts, and less than a quarter is no 
   CHECK(halving_key(keys("a")) == std::optional<std::string>());
   using testkit::cluster::RequestsCase;
   testkit::cluster::check_answers(
-      500, testkit::cluster::draw_requests_case, &RequestsCase::cut,
+      2000, testkit::cluster::draw_requests_case, &RequestsCase::cut,
       [](const RequestsCase& drawn) { return halving_key(drawn.asked); });
 }
 

@@ -25,7 +25,7 @@ namespace {
 void check_random_pictures() {
   step("try random pictures");
   const auto drawn = testkit::cluster::find_misjudged_picture(
-      3000, [](const Picture& picture, const Limits& limits) {
+      6000, [](const Picture& picture, const Limits& limits) {
         return instructions_for(picture, limits);
       });
   if (!drawn) return;

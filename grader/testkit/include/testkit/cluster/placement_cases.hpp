@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Random cases of 5h: pictures for the referee, and requests for check_answers.
+// Random cases of 5h: pictures for the referee, and requests and members for check_answers.
 // Thread rule: one thread.
 #pragma once
 
@@ -36,5 +36,15 @@ struct RequestsCase {
   std::string story() const;
 };
 RequestsCase draw_requests_case(patina::base::Random& random, std::uint64_t size);
+
+// An instruction of any kind, which half of the regions have to refuse.
+struct MembersCase {
+  patina::cluster::Instruction given;
+  patina::cluster::Epoch epoch;
+  patina::raft::Configuration members;
+  std::optional<patina::raft::Configuration> after;
+  std::string story() const;
+};
+MembersCase draw_members_case(patina::base::Random& random, std::uint64_t size);
 
 }  // namespace testkit::cluster

@@ -4,7 +4,7 @@
 // Judges the instructions for a picture by the six rules of 5h.
 //
 // Where the contract leaves a choice, such as which of two dead voters goes, the referee accepts
-// whatever follows. It calls none of the learner's functions.
+// each answer, and goes on from the one that was given. It calls none of the learner's functions.
 // Thread rule: a pure function.
 #pragma once
 
@@ -21,7 +21,10 @@ struct PlacementFault {
   std::string sentence;  // what was expected of the first region that is wrong
 };
 
-// REQUIRES: limits.replicas >= 2, and each region's `asked` has two keys in ascending order.
+// What halving_key has to give.
+std::optional<std::string> best_cut(const std::vector<std::string>& asked);
+
+// REQUIRES: limits.replicas >= 2.
 std::optional<PlacementFault> placement_fault(
     const patina::cluster::Picture& picture, const patina::cluster::Limits& limits,
     const std::vector<patina::cluster::Instruction>& given);
