@@ -17,7 +17,7 @@ using namespace patina::cluster;
 namespace noted = testkit::noted_zones;
 using testkit::step;
 using testkit::cluster::check_answers;
-using testkit::cluster::draw_zone_case;
+using testkit::cluster::draw_any_zone_case;
 using testkit::cluster::nodes_of;
 using testkit::cluster::sites_in;
 using testkit::cluster::ZoneCase;
@@ -70,6 +70,8 @@ TEST_CASE("5i.16 A majority is one of all voters: silent ones help, dead ones an
 TEST_CASE("5i.17 place_for counts silent replicas, and takes the lowest of equal nodes",
           "[5i.17]") {
   Nine nine;
+  step("the region has no replica yet");
+  CHECK(nine.place_for({}) == 1);
   step("the west has a replica, and all nodes of the south and the north are equal");
   CHECK(nine.place_for({1}) == 4);
   step("the west and the south have two replicas each, and the north has one");
@@ -77,7 +79,7 @@ TEST_CASE("5i.17 place_for counts silent replicas, and takes the lowest of equal
   step("the replica in the west is silent, which is not dead: only the north has none");
   nine.set(1, Health::silent);
   CHECK(nine.place_for({1, 4}) == 7);
-  check_answers(1000, draw_zone_case, &ZoneCase::place, [](const ZoneCase& drawn) {
+  check_answers(4000, draw_any_zone_case, &ZoneCase::place, [](const ZoneCase& drawn) {
     return testkit::noted_zones::place_for(drawn.members.voters, drawn.sites);
   });
 }
@@ -102,8 +104,8 @@ TEST_CASE("5i.19 goes_first takes a silent voter for a living one, and never a d
   step("node 4, the leader, is dead");
   nine.set(4, Health::dead);
   CHECK(nine.goes_first({1, 2, 4, 7}, 4) == 1);
-  check_answers(1000, draw_zone_case, &ZoneCase::goes_first, [](const ZoneCase& drawn) {
-    return testkit::noted_zones::goes_first(drawn.removable, drawn.leader, drawn.sites);
+  check_answers(4000, draw_any_zone_case, &ZoneCase::goes_first, [](const ZoneCase& drawn) {
+    return drawn.judged_removal(noted::goes_first(drawn.members.voters, drawn.leader, drawn.sites));
   });
 }
 
@@ -133,7 +135,7 @@ TEST_CASE("5i.21 is_worth_moving compares the numbers of living replicas in both
   CHECK(nine.is_worth_moving({1, 2, 4}, 1, 5));
   step("from the south, which has a dead replica and a living one, to the north, which has none");
   CHECK_FALSE(nine.is_worth_moving({1, 4, 5}, 5, 7));
-  check_answers(1000, draw_zone_case, &ZoneCase::is_worth_moving, [](const ZoneCase& drawn) {
+  check_answers(4000, draw_any_zone_case, &ZoneCase::is_worth_moving, [](const ZoneCase& drawn) {
     return testkit::noted_zones::is_worth_moving(drawn.members.voters, drawn.from, drawn.to,
                                                  drawn.sites);
   });
@@ -153,7 +155,7 @@ TEST_CASE("5i.22 leader_for takes the first well voter, and keeps any leader in 
   step("node 6 leads, and is silent");
   nine.set(6, Health::silent);
   CHECK(nine.leader_in_south({1, 4, 6}, 6) == 6);
-  check_answers(1000, draw_zone_case, &ZoneCase::next_leader, [](const ZoneCase& drawn) {
+  check_answers(4000, draw_any_zone_case, &ZoneCase::next_leader, [](const ZoneCase& drawn) {
     return leader_for(drawn.members.voters, drawn.leader, drawn.preferred, drawn.sites);
   });
 }

@@ -3,8 +3,8 @@
 
 // A random region on random sites, with what each function of 5i says about it (check_answers).
 //
-// Node numbers have gaps, and the nodes of a zone are not neighbours. No case depends on a choice
-// that the contract leaves open.
+// Node numbers have gaps, and the nodes of a zone are not neighbours. The larger cases also have
+// many nodes, and numbers beyond 32 bits. Only the answer of goes_first may be one of several.
 // Thread rule: a value type.
 #pragma once
 
@@ -31,8 +31,12 @@ struct ZoneCase {
   patina::raft::Configuration exchanged;  // if the region is not joint
 
   std::string story() const;
+  // `goes_first`, if the contract allows this answer for all voters; otherwise the answer itself.
+  NodeId judged_removal(NodeId answer) const;
 };
 
 ZoneCase draw_zone_case(patina::base::Random& random, std::uint64_t size);
+// The same, but the leader may be the only voter.
+ZoneCase draw_any_zone_case(patina::base::Random& random, std::uint64_t size);
 
 }  // namespace testkit::cluster
