@@ -8,8 +8,10 @@
 #include <testkit/cluster/mixed_rows.hpp>
 #include <testkit/cluster/noted_pages.hpp>
 #include <testkit/cluster/orders.hpp>
+#include <testkit/cluster/page_cases.hpp>
 #include <testkit/cluster/shelf.hpp>
 
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -65,6 +67,24 @@ void check_random_plan(patina::base::Random& random, std::uint64_t row_count) {
   REQUIRE(result == expected);
   REQUIRE_FALSE(asks_in_vain);
 }
+
+class LearnersPages final : public testkit::cluster::PagesUnderTest {
+ public:
+  std::vector<Row> run(const Plan& plan, const std::vector<Row>& rows) const override {
+    return patina::cluster::run(plan, rows);
+  }
+  void begin(const Plan& plan, const KeyRange& keys, Timestamp at) override {
+    pages_.emplace(plan, keys, at);
+  }
+  bool is_done() const override { return pages_->is_done(); }
+  std::string next() const override { return pages_->next(); }
+  AskPlan question(const Region& region) const override { return pages_->question(region); }
+  void take(const AskPlan& asked, PlanPage page) override { pages_->take(asked, std::move(page)); }
+  std::vector<Row> result() const override { return pages_->result(); }
+
+ private:
+  std::optional<PlanPages> pages_;
+};
 
 }  // namespace
 
@@ -180,4 +200,9 @@ TEST_CASE("5f.24 The rows of all pages count towards a limit", "[5f.24]") {
   step("the second page brings the third row");
   pages.take(pages.question(region), {{Row{std::string("c")}}, "d"});
   CHECK(pages.is_done());
+}
+
+TEST_CASE("5f.26 Whatever its keys, regions and pages are, a plan sees each row once", "[5f.26]") {
+  LearnersPages pages;
+  testkit::cluster::check_plan_pages(pages);
 }

@@ -9,6 +9,7 @@
 #include <testkit/cluster/mixed_rows.hpp>
 #include <testkit/cluster/noted_plans.hpp>
 #include <testkit/cluster/orders.hpp>
+#include <testkit/cluster/plan_cases.hpp>
 #include <testkit/cluster/sql.hpp>
 #include <testkit/rule.hpp>
 
@@ -175,6 +176,16 @@ TEST_CASE("5f.09 Every plan gives what SQLite's SELECT gives, however its rows c
     }
   }
   CHECK(same == 1750);
+}
+
+TEST_CASE("5f.25 Each run, merge and finish of any plan gives what the contract says", "[5f.25]") {
+  using Rows = std::vector<Row>;
+  testkit::cluster::check_plan_functions(
+      {[](const Plan& plan, const Rows& rows) { return patina::cluster::run(plan, rows); },
+       [](const Plan& plan, Rows left, Rows right) {
+         return patina::cluster::merge(plan, std::move(left), std::move(right));
+       },
+       [](const Plan& plan, Rows rows) { return patina::cluster::finish(plan, std::move(rows)); }});
 }
 
 }  // namespace

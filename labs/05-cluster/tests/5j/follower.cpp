@@ -4,6 +4,8 @@
 // 5j: what a follower and its leader tell each other, and what changes while they wait.
 #include <patina/cluster/replica_reads.hpp>
 #include <testkit/catch.hpp>
+#include <testkit/cluster/follower_cases.hpp>
+#include <testkit/cluster/leader_cases.hpp>
 #include <testkit/cluster/noted_reads.hpp>
 #include <testkit/cluster/scripted_reads.hpp>
 
@@ -106,4 +108,19 @@ TEST_CASE("5j.23 A reader waits for the last entry of the leader's log, and for 
   leader.write();
   leader.write();
   CHECK(reply_of(leader) == "from entry 2 on");
+}
+
+TEST_CASE("5j.25 Whatever happens during its wait, a leader notes each reader and names its entry",
+          "[5j.25]") {
+  check_read_points([](patina::cluster::LeadingReplica& leader, Timestamp at) {
+    return patina::cluster::read_point(leader, at);
+  });
+}
+
+TEST_CASE(
+    "5j.26 Whatever happens during its waits, a replica gives fresh rows or the right refusal",
+    "[5j.26]") {
+  check_follower_reads([](patina::cluster::FollowingReplica& replica, AskRegion question) {
+    return patina::cluster::read_here(replica, std::move(question));
+  });
 }

@@ -4,11 +4,11 @@
 // 5j: when a lease ends, and rounds that overlap with each other or with a change of terms.
 #include <patina/cluster/leader_lease.hpp>
 #include <testkit/catch.hpp>
-#include <testkit/cluster/lease_model.hpp>
+#include <testkit/cluster/lease_sequences.hpp>
 #include <testkit/cluster/noted_reads.hpp>
 #include <testkit/cluster/scripted_reads.hpp>
-#include <testkit/notes.hpp>
 
+#include <optional>
 #include <string>
 
 using namespace testkit::cluster;
@@ -38,6 +38,18 @@ class Reader {
   LeaderLease lease;
 };
 
+class LearnersLease final : public LeaseUnderTest {
+ public:
+  void begin() override { lease_.emplace(); }
+  Task<bool> still_leads(patina::cluster::Leadership& leadership) override {
+    return lease_->still_leads(leadership);
+  }
+  void give_up(Term term) override { lease_->give_up(term); }
+
+ private:
+  std::optional<patina::cluster::LeaderLease> lease_;
+};
+
 }  // namespace
 
 TEST_CASE("5j.14 The end of a lease is not included", "[5j.14]") {
@@ -63,12 +75,9 @@ TEST_CASE("5j.15 A lease lasts for lease_length(), and only a new round makes a 
   step("that round gives a new lease; read 899 ms after its question");
   leader.stage.pass(899ms);
   CHECK(leader.read() == "uses the lease");
-  step("begin again with a new leader in term 3, and take random steps");
-  const testkit::NotesPaused paused;
-  testkit::check_sequences<LeaseModel>(
-      {&LeaseModel::read, &LeaseModel::wait, &LeaseModel::read, &LeaseModel::read,
-       &LeaseModel::lead_again, &LeaseModel::give_up, &LeaseModel::cancel},
-      10'000, testkit::Shrink::numbers);
+  step("begin again with a new leader, and take random steps");
+  LearnersLease lease;
+  check_lease_sequences(lease);
 }
 
 TEST_CASE("5j.16 There is no lease until the others have answered", "[5j.16]") {

@@ -6,7 +6,8 @@
 //
 // A read may skip its round only during a lease that the answers prove, and then it must. After a
 // failed round or an answer of an earlier term, a solution may ask more often until the next term.
-// Thread rule: one thread.
+// The course's tests use the stricter lease_sequences.hpp. This model stays for learners' own
+// tests. Thread rule: one thread.
 #pragma once
 
 #include <patina/cluster/leader_lease.hpp>

@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// check_many_cases(2000, [](Dice& dice) { ... }): independent random cases, of which a failing one
+// is shrunk. Unlike check_cases, many cases share a child process, so a test can afford thousands.
+// Thread rule: that of testkit/sequences.hpp.
+#pragma once
+
+#include <testkit/sequences.hpp>
+
+#include <cstddef>
+#include <functional>
+
+namespace testkit::cluster {
+
+// Some of the `count` cases are repeats, which are skipped.
+void check_many_cases(std::size_t count, const std::function<void(Dice&)>& one_case);
+
+}  // namespace testkit::cluster

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// Leads PlanPages (5f) through random keys, regions and pages, and compares it with a model.
+//
+// Questions are lost and asked again, regions change between any two calls, and a page may end at
+// any key of its question. A question may carry another plan, such as one with a lower limit, and a
+// plan may end earlier than the contract demands, as long as its result is right.
+// Thread rule: the test has no other thread.
+#pragma once
+
+#include <patina/cluster/questions.hpp>
+#include <testkit/cluster/plan_model.hpp>
+
+#include <string>
+
+namespace testkit::cluster {
+
+// The learner's run and PlanPages. Behind this class, an edit does not compile the generator again.
+class PagesUnderTest {
+ public:
+  virtual PlanRows run(const patina::cluster::Plan& plan, const PlanRows& rows) const = 0;
+  // Makes a new PlanPages, which the other functions then call.
+  virtual void begin(const patina::cluster::Plan& plan, const patina::cluster::KeyRange& keys,
+                     patina::mvcc::Timestamp at) = 0;
+  virtual bool is_done() const = 0;
+  virtual std::string next() const = 0;
+  virtual patina::cluster::AskPlan question(const patina::cluster::Region& region) const = 0;
+  virtual void take(const patina::cluster::AskPlan& asked, patina::cluster::PlanPage page) = 0;
+  virtual PlanRows result() const = 0;
+
+ protected:
+  ~PagesUnderTest() = default;
+};
+
+void check_plan_pages(PagesUnderTest& pages);
+
+}  // namespace testkit::cluster

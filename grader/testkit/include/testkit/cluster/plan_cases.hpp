@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// Compares run, merge and finish (5f) with the model on random plans. The rows come in random
+// pages, whose results are merged in any order that keeps neighbours together.
+// Thread rule: the test has no other thread.
+#pragma once
+
+#include <testkit/cluster/plan_model.hpp>
+
+namespace testkit::cluster {
+
+// The learner's functions. With these pointers, an edit does not compile the generator again.
+struct PlanFunctions {
+  PlanRows (*run)(const patina::cluster::Plan&, const PlanRows&);
+  PlanRows (*merge)(const patina::cluster::Plan&, PlanRows, PlanRows);
+  PlanRows (*finish)(const patina::cluster::Plan&, PlanRows);
+};
+
+void check_plan_functions(const PlanFunctions& functions);
+
+}  // namespace testkit::cluster
