@@ -188,7 +188,6 @@ ZoneCase draw_zone_case(Random& random, std::uint64_t size) {
 }
 
 NodeId ZoneCase::judged_removal(NodeId answer) const {
-  if (members.voters.size() == 1) return goes_first;
   const bool is_dead_follower = has(members.voters, answer) && answer != leader &&
                                 site_of(sites, answer).health == Health::dead;
   return is_dead_follower ? goes_first : answer;

@@ -202,7 +202,7 @@ TEST_CASE("5f.24 The rows of all pages count towards a limit", "[5f.24]") {
   CHECK(pages.is_done());
 }
 
-TEST_CASE("5f.26 Whatever its keys, regions and pages are, a plan sees each row once", "[5f.26]") {
+TEST_CASE("5f.26 A plan sees each row once, for any keys, regions and pages", "[5f.26]") {
   LearnersPages pages;
   testkit::cluster::check_plan_pages(pages);
 }

@@ -170,7 +170,7 @@ TEST_CASE("5h.18 An instruction is refused if the epoch or any list of members d
   using testkit::cluster::MembersCase;
   testkit::cluster::check_answers(
       2000, testkit::cluster::draw_members_case, &MembersCase::after,
-      [](const MembersCase& drawn) { return members_after(drawn.given, drawn.epoch, drawn.members); });
+      [](const MembersCase& each) { return members_after(each.given, each.epoch, each.members); });
 }
 
 TEST_CASE("5h.19 Of equal cuts the lowest counts, and less than a quarter is no cut", "[5h.19]") {

@@ -110,16 +110,14 @@ TEST_CASE("5j.23 A reader waits for the last entry of the leader's log, and for 
   CHECK(reply_of(leader) == "from entry 2 on");
 }
 
-TEST_CASE("5j.25 Whatever happens during its wait, a leader notes each reader and names its entry",
-          "[5j.25]") {
+TEST_CASE("5j.25 A leader notes each reader and names its entry, while its log grows", "[5j.25]") {
   check_read_points([](patina::cluster::LeadingReplica& leader, Timestamp at) {
     return patina::cluster::read_point(leader, at);
   });
 }
 
-TEST_CASE(
-    "5j.26 Whatever happens during its waits, a replica gives fresh rows or the right refusal",
-    "[5j.26]") {
+TEST_CASE("5j.26 A replica that changes during its waits gives fresh rows or the right refusal",
+          "[5j.26]") {
   check_follower_reads([](patina::cluster::FollowingReplica& replica, AskRegion question) {
     return patina::cluster::read_here(replica, std::move(question));
   });
