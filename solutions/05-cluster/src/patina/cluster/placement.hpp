@@ -226,6 +226,7 @@ inline std::optional<Instruction> balance(const RegionSeen& region, Loads& loads
   std::optional<std::string> cut = region.middle;
   if (!cut && region.requests > limits.requests_max) cut = halving_key(region.asked);
   if (cut) return instruct(Kind::split, region, raft::no_node, std::move(*cut));
+  if (region.members.voters.size() == 1) return std::nullopt;  // rule 3 never removes the leader
   NodeId next = region.leader;
   for (const NodeId node : region.members.voters)
     if (loads[node].health == Health::well && loads[node].leads < loads[next].leads) next = node;
