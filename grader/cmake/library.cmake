@@ -56,7 +56,7 @@ function(patina_library name)
       install(DIRECTORY "${folder}/" DESTINATION "${headers}" FILES_MATCHING PATTERN "*.hpp" PATTERN "*.h"
               REGEX "testkit/(attack|cluster|machine|mvcc|raft|storage|store)$" EXCLUDE
               REGEX "testkit/(by_field|differences|explore/held_clock|explore/timed_wait)\\.hpp$" EXCLUDE
-              REGEX "testkit/(borrow_counts|channel_ledger|drawn_programs|operation_table)\\.hpp$" EXCLUDE
+              REGEX "testkit/(borrow_counts|channel_ledger|drawn_programs|drawn_selects|item_ledger|operation_table|polled_task)\\.hpp$" EXCLUDE
               REGEX "testkit/(share_counts|shared_value|task_model)\\.hpp$" EXCLUDE
               REGEX "testkit/(catch|growth|noted_call|noted_parts|reach|reentrant|sequences|sharing_model|signals|work)\\.hpp$" EXCLUDE)
     endif()

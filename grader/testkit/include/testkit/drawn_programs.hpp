@@ -10,6 +10,7 @@
 //   begin_operation(reach, "send", user)   in the body: a step that names the thread and the
 //                                          operation, which is counted in user.kinds()
 //   run_together(users)                    in the body: user.run() for each, in its own thread
+//   Gate gate; gate.wait(); gate.open();   in the body: holds a thread back, and orders no memory
 //
 // Short programs come first, so the one that fails is short. All choices come from seed().
 // Thread rule: as for explore(). One thread runs at a time, so a model needs no lock.
@@ -18,6 +19,8 @@
 #include <testkit/arena.hpp>
 #include <testkit/channel.hpp>
 #include <testkit/explore.hpp>
+#include <testkit/explore/atomic.hpp>
+#include <testkit/explore/park.hpp>
 #include <testkit/explore/thread.hpp>
 #include <testkit/reach.hpp>
 #include <testkit/sequences.hpp>
@@ -38,6 +41,7 @@ struct DrawnPrograms {
   explore::Memory memory = explore::Memory::weak;
   // A program gets no further execution after so many steps, which code that spins needs soon.
   std::uint64_t steps_each_max = 4'000'000;
+  int spurious_max = 1;  // as in explore::Options
 };
 
 inline bool explore_programs(const DrawnPrograms& programs, void (*play)(Dice, std::size_t),
@@ -45,7 +49,8 @@ inline bool explore_programs(const DrawnPrograms& programs, void (*play)(Dice, s
   const explore::Options options{.plan = explore::Plan::random,
                                  .memory = programs.memory,
                                  .executions_max = programs.executions_each,
-                                 .steps_total_max = programs.steps_each_max};
+                                 .steps_total_max = programs.steps_each_max,
+                                 .spurious_max = programs.spurious_max};
   Dice dice(seed());
   for (std::size_t i = 0; i < programs.count; ++i) {
     const std::size_t length = 1 + i * programs.length_max / programs.count;
@@ -72,5 +77,23 @@ void run_together(Users& users) {
   users[0].run();
   for (patina::rt::thread& thread : threads) thread.join();
 }
+
+// Its accesses are relaxed, so it can't hide a data race of the code under test.
+class Gate {
+ public:
+  void wait() const {
+    while (word_.load(patina::rt::memory_order_relaxed) == 0) patina::rt::park(word_, 0);
+  }
+  void open() {
+    is_open_ = true;
+    word_.store(1, patina::rt::memory_order_relaxed);
+    patina::rt::unpark_all(word_);
+  }
+  bool is_open() const { return is_open_; }
+
+ private:
+  patina::rt::atomic<std::uint32_t> word_{0};
+  bool is_open_ = false;
+};
 
 }  // namespace testkit

@@ -5,7 +5,6 @@
 #include <testkit/catch.hpp>
 #include <testkit/notes.hpp>
 #include <testkit/rule.hpp>
-#include <testkit/sequences.hpp>
 
 #include <patina/epoch.hpp>
 #include <patina/queue.hpp>
@@ -30,66 +29,6 @@ static void let_time_pass(Collector& collector) {
   for (int i = 0; i < 5; ++i) collector.pin().flush();
 }
 
-// A guard can't be moved, so an optional has to make it in place.
-struct Pinned {
-  explicit Pinned(Collector& collector) : guard(collector.pin()) {}
-  Collector::Guard guard;
-};
-
-// Up to three guards. Each holds back the calls that were deferred since it pinned or repinned.
-class Guards {
- public:
-  void pin_or_drop(Dice& dice) {
-    const std::size_t index = dice.below(3);
-    if (!guards_[index]) return pin(index);
-    step(numbered("drop guard ", index));
-    first_held_back_[index] = none;
-    guards_[index].reset();
-  }
-  void repin(Dice& dice) {
-    const std::size_t index = choose(dice, "repin guard ");
-    first_held_back_[index] = is_made_.size();
-    guards_[index]->guard.repin();
-  }
-  void flush(Dice& dice) { guards_[choose(dice, "flush guard ")]->guard.flush(); }
-  void defer(Dice& dice) {
-    const std::size_t index = choose(dice, "defer a call through guard ");
-    is_made_.push_back(false);
-    guards_[index]->guard.defer([this, call = is_made_.size() - 1] {
-      if (is_made_[call]) ++calls_made_twice_;
-      is_made_[call] = true;
-      for (const std::size_t first : first_held_back_)
-        if (call >= first) ++calls_made_too_early_;
-    });
-  }
-  void compare() const {
-    REQUIRE(calls_made_too_early_ == 0);
-    REQUIRE(calls_made_twice_ == 0);
-  }
-
- private:
-  static constexpr std::size_t none = ~std::size_t{0};
-
-  void pin(std::size_t index) {
-    step(numbered("pin guard ", index));
-    guards_[index].emplace(collector_);
-    first_held_back_[index] = is_made_.size();
-  }
-  std::size_t choose(Dice& dice, const char* action) {
-    const std::size_t index = dice.below(3);
-    if (!guards_[index]) pin(index);
-    step(numbered(action, index));
-    return index;
-  }
-
-  std::vector<bool> is_made_;
-  std::size_t first_held_back_[3] = {none, none, none};
-  int calls_made_too_early_ = 0;
-  int calls_made_twice_ = 0;
-  Collector collector_;
-  std::optional<Pinned> guards_[3];
-};
-
 TEST_CASE("2j.02 A deferred call waits for all living guards, and is made once", "[2j.02]") {
   Collector collector;
   int calls = 0;
@@ -111,9 +50,6 @@ TEST_CASE("2j.02 A deferred call waits for all living guards, and is made once",
   step("let more time pass");
   let_time_pass(collector);
   CHECK(calls == 1);
-  step("with a new collector: pin, drop, repin, defer and flush in a random order");
-  check_sequences<Guards>({&Guards::defer, &Guards::pin_or_drop, &Guards::repin, &Guards::flush},
-                          6000);
 }
 
 TEST_CASE("2j.03 A guard that repins no longer holds back earlier calls, but holds back later ones",

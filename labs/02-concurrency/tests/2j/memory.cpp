@@ -17,4 +17,6 @@ TEST_CASE("2j.17 A queue frees its nodes while it lives, and not only at its end
     for (int left = 16; left > 0; --left) static_cast<void>(queue.pop());
   };
   check_no_growth("push and pop 16 values", round, 100);  // 1000 nodes may wait for their epoch
+  step("destroy a queue of 200,000 values, which is too long for a recursion");
+  for (int i = 0; i < 200'000; ++i) queue.push(i);
 }

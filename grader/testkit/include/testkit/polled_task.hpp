@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// The Waker of a future that a model polls by hand, for tasks 2k and 2l.
+//
+// Interface:
+//   task.poll(future)          polls with the Waker of the poll before
+//   task.poll(future, true)    polls with a new Waker, as if the future had moved to another task
+//   task.waits()               the latest poll was pending
+//   task.is_woken()            the Waker of the latest poll was woken, in or after that poll
+//   task.sleeps()              it waits, and is not woken
+//   task.forget()              the future was dropped
+// Thread rule: the test has no other thread.
+#pragma once
+
+#include <patina/async/context.hpp>
+#include <patina/async/flag_waker.hpp>
+
+namespace testkit {
+
+class PolledTask {
+ public:
+  template <class Future>
+  auto poll(Future& future, bool has_new_waker = false) {
+    if (has_new_waker) flag_ = {};
+    wakes_before_ = flag_.wakes();
+    patina::Context context(flag_.waker());
+    auto answer = future.poll(context);
+    waits_ = !answer.is_ready();
+    return answer;
+  }
+  bool waits() const { return waits_; }
+  bool is_woken() const { return flag_.wakes() > wakes_before_; }
+  bool sleeps() const { return waits() && !is_woken(); }
+  void forget() { waits_ = false; }
+
+ private:
+  patina::FlagWaker flag_;
+  int wakes_before_ = 0;
+  bool waits_ = false;
+};
+
+// For a step.
+inline const char* waker_words(bool has_new_waker) {
+  return has_new_waker ? " with a new Waker" : "";
+}
+
+}  // namespace testkit

@@ -1,0 +1,143 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// 2i: sorts of random sizes and shapes, in pools of random sizes, with comparisons that may throw.
+#include <testkit/catch.hpp>
+#include <testkit/reach.hpp>
+#include <testkit/sequences.hpp>
+
+#include <patina/parallel_sort.hpp>
+#include <patina/pool.hpp>
+
+#include <atomic>
+#include <bit>
+
+using namespace testkit;
+
+namespace drawn_sorts {
+
+constexpr std::string_view shapes[] = {
+    "random",      "ascending",          "descending",        "sorted but for one",
+    "in two runs", "in many short runs", "equal but for one", "of three keys"};
+
+static const Reach reach("2i sort", {std::begin(shapes), std::end(shapes)});
+
+// An item is key * items_max + its first index. Only keys are compared, so equal items differ.
+constexpr int items_max = 1 << 14;
+
+struct Thrown {};
+
+// A comparison captures nothing, so it finds its state here.
+struct Sort {
+  std::vector<int> items;
+  bool is_boxed = false;
+  bool is_descending = false;
+  long throws_at = 0;  // the number of the comparison; 0: none throws
+  std::atomic<long> comparisons{0};
+  std::atomic<bool> has_compared_a_hole{false};
+};
+static Sort* current = nullptr;
+
+static bool is_before(int left, int right) {
+  if (current->is_descending) std::swap(left, right);
+  return left / items_max < right / items_max;
+}
+static bool compare(int left, int right) {
+  if (++current->comparisons == current->throws_at) throw Thrown{};
+  return is_before(left, right);
+}
+static bool compare_boxes(const std::unique_ptr<int>& left, const std::unique_ptr<int>& right) {
+  if (left && right) return compare(*left, *right);
+  current->has_compared_a_hole = true;
+  throw Thrown{};
+}
+
+template <class Items, class Less>
+static bool throws(Items& items, Less less) {
+  try {
+    patina::parallel_sort(items, less);
+    return false;
+  } catch (const Thrown&) {
+    return true;
+  }
+}
+
+// returns true iff the sort throws
+static bool run_sort() {
+  std::vector<int>& items = current->items;
+  if (!current->is_boxed) return throws(items, compare);
+  std::vector<std::unique_ptr<int>> boxes(items.size());
+  for (std::size_t i = 0; i < items.size(); ++i) boxes[i] = std::make_unique<int>(items[i]);
+  const bool has_thrown = throws(boxes, compare_boxes);
+  for (std::size_t i = 0; i < items.size(); ++i) items[i] = boxes[i] ? *boxes[i] : -1;
+  return has_thrown;
+}
+
+static std::vector<int> draw_items(Dice& dice, std::string_view shape, std::size_t size) {
+  const std::size_t special = dice.below(size + 1);
+  const std::size_t special_key = dice.below(size + 1);
+  Dice keys(dice.next());
+  std::vector<int> items(size);
+  for (std::size_t i = 0; i < size; ++i) {
+    std::size_t key = i;
+    if (shape == "random") key = keys.next() % size;
+    if (shape == "descending") key = size - i;
+    if (shape == "in two runs") key = (i + special) % size;
+    if (shape == "in many short runs") key = i % (2 + special % 30);
+    if (shape == "of three keys") key = keys.next() % 3;
+    if (shape == "equal but for one") key = size / 2;
+    if (shape.ends_with("but for one") && i == std::min(special, size - 1)) key = special_key;
+    items[i] = static_cast<int>(key * items_max + i);
+  }
+  return items;
+}
+
+static void expect_same_items(const std::vector<int>& before, const std::vector<int>& after,
+                              const char* rule) {
+  std::vector<int> unseen = before;
+  for (const int item : after) {
+    const auto index = static_cast<std::size_t>(item % items_max);
+    if (item < 0 || index >= unseen.size() || std::exchange(unseen[index], -1) != item)
+      return check(false, rule, "each item is still there, once, even if it equals another one");
+  }
+}
+
+static void sort_one(Dice& dice, std::size_t size) {
+  const std::string_view shape = shapes[dice.next() % std::size(shapes)];
+  const std::vector<int> before = draw_items(dice, shape, size);
+  Sort sort{before, dice.one_in(3), dice.one_in(2)};
+  const std::size_t n_log_n = size * std::bit_width(size);
+  if (dice.one_in(3)) sort.throws_at = 1 + static_cast<long>(dice.size(n_log_n));
+  const std::size_t workers = 1 + dice.below(4);
+  reach.count(shape, Kinds{{"at most few_items", size <= patina::few_items},
+                           {"hundreds", size > 100 && size < 1000},
+                           {"more than 4096", size > 4096},
+                           {"can only be moved", sort.is_boxed},
+                           {"a comparison throws", sort.throws_at != 0},
+                           {"several workers", workers > 1}});
+  std::string text = numbered("sort ", size) + (sort.is_boxed ? " unique_ptrs" : " ints");
+  text += (sort.is_descending ? " by > of their keys, " : " by < of their keys, ");
+  step(text + numbered("in a pool of ", workers) + "; the keys are " + std::string(shape));
+  if (sort.throws_at != 0) step("throw at comparison " + std::to_string(sort.throws_at));
+  current = &sort;
+  const bool has_thrown = patina::Pool(workers).install([] { return run_sort(); });
+  check(!sort.has_compared_a_hole, "no item is compared after it was moved from");
+  check(has_thrown == (sort.throws_at != 0 && sort.comparisons >= sort.throws_at),
+        "deque.sort-throws", "the exception of a comparison reaches the caller");
+  expect_same_items(before, sort.items, has_thrown ? "deque.sort-throws" : "deque.sorts");
+  check(has_thrown || std::is_sorted(sort.items.begin(), sort.items.end(), is_before),
+        "the items are in the order of the given comparison");
+  // A quadratic sort of a few hundred items is fine.
+  check(std::cmp_less(sort.comparisons.load(), 8 * n_log_n + 40'000), "deque.never-quadratic",
+        "the sort makes fewer than 8 n log n + 40,000 comparisons");
+}
+
+}  // namespace drawn_sorts
+
+TEST_CASE("2i.19 Items of any number and in any order are sorted by the given comparison",
+          "[2i.19]") {
+  using drawn_sorts::sort_one;
+  check_cases(200, [](Dice& dice) { sort_one(dice, dice.size(600)); });
+  if (broken_rules() > 0) return;
+  check_cases(40, [](Dice& dice) { sort_one(dice, 4090 + dice.below(6000)); });
+}

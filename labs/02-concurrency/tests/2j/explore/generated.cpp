@@ -1,0 +1,197 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// 2j under the explorer: random programs on a collector, and on a queue.
+#include <testkit/catch.hpp>
+#include <testkit/drawn_programs.hpp>
+#include <testkit/item_ledger.hpp>
+
+#include <patina/epoch.hpp>
+#include <patina/queue.hpp>
+#include <patina/rt/cell.hpp>
+
+using namespace testkit;
+
+namespace drawn_guards {
+
+namespace rt = patina::rt;
+
+static const Reach reach("2j guards",
+                         {"read", "replace", "flush", "repin", "drop and pin", "nest"});
+
+struct Page {
+  rt::cell<int> text{0};
+};
+
+struct Shared {
+  rt::atomic<Page*> current{new Page};
+  int garbage = 0;  // pages that are deferred, and not freed yet
+  int readers = 0;  // threads that keep a pointer
+  patina::Collector collector{};
+};
+
+// The explorer reports a page that is freed too early, twice or never.
+struct User {
+  Shared& shared;
+  Dice dice;
+  std::size_t length;
+  Page* page = nullptr;  // read under the current guard
+
+  Kinds kinds() const {
+    return {{"keeps no page", page == nullptr},
+            {"keeps a page", page != nullptr},
+            {"another thread keeps a page", shared.readers > (page == nullptr ? 0 : 1)},
+            {"garbage waits", shared.garbage > 0}};
+  }
+
+  void run() {
+    while (length > 0) {
+      auto guard = shared.collector.pin();
+      while (length > 0 && call_one(guard)) continue;
+      let_go();
+    }
+  }
+
+  // returns false if the guard is to be dropped
+  bool call_one(patina::Collector::Guard& guard) {
+    constexpr std::string_view names[] = {"read",  "read",  "replace",      "replace", "flush",
+                                          "flush", "repin", "drop and pin", "nest"};
+    const std::string_view name = names[dice.next() % std::size(names)];
+    --length;
+    begin_operation(reach, name, *this);
+    if (name == "read" && page == nullptr) {
+      ++shared.readers;
+      page = shared.current.load(rt::memory_order_acquire);
+    } else if (name == "replace") {
+      Page* const old = shared.current.exchange(new Page, rt::memory_order_acq_rel);
+      ++shared.garbage;
+      guard.defer([old, garbage = &shared.garbage] {
+        --*garbage;
+        old->text.set(-1);
+        delete old;
+      });
+    } else if (name == "flush") {
+      guard.flush();
+    } else if (name == "repin") {
+      let_go();
+      guard.repin();
+    } else if (name == "nest") {
+      shared.collector.pin().flush();
+    }
+    return name != "drop and pin";
+  }
+
+  void let_go() {
+    if (page == nullptr) return;
+    check(std::exchange(page, nullptr)->text.get() == 0, "a page lives as long as its guard");
+    --shared.readers;
+  }
+};
+
+static void play(Dice dice, std::size_t length) {
+  Shared shared;
+  for (auto flushes = dice.next() % 3; flushes > 0; --flushes) shared.collector.pin().flush();
+  std::vector<User> users;
+  for (auto left = 2 + dice.next() % 2; left > 0; --left)
+    users.push_back({shared, Dice(dice.next()), length});
+  run_together(users);
+  delete shared.current.load();
+}
+
+}  // namespace drawn_guards
+
+namespace drawn_queue {
+
+static const Reach reach("2j LinkedQueue", {"push", "pop", "is_empty"});
+
+struct Shared {
+  patina::LinkedQueue<MoveOnly> queue;
+  patina::rt::cell<int> letters[20]{};  // written before the push, and read after the pop
+  ItemLedger ledger{"lockfree.once"};
+  int pushing = 0;
+  int popping = 0;
+};
+
+struct User {
+  Shared& shared;
+  Dice dice;
+  std::size_t length;
+
+  Kinds kinds() const {
+    const std::size_t values = shared.ledger.length();
+    return {{"empty", values == 0},
+            {"several values", values > 1},
+            {"empty, and another thread pushes", values == 0 && shared.pushing > 0},
+            {"one value, and another thread pops", values == 1 && shared.popping > 0},
+            {"others push and pop", shared.pushing > 0 && shared.popping > 0}};
+  }
+
+  void run() {
+    constexpr std::string_view names[] = {"push", "push", "pop", "pop", "is_empty"};
+    for (std::size_t i = 0; i < length; ++i) call(names[dice.next() % std::size(names)]);
+  }
+
+  void call(std::string_view name) {
+    begin_operation(reach, name, *this);
+    if (name == "push") return push();
+    if (name == "pop") return pop();
+    const int began = shared.ledger.now();
+    shared.queue.is_empty() ? shared.ledger.answered_empty(began)
+                            : shared.ledger.answered_not_empty(began);
+  }
+
+  void push() {
+    ++shared.pushing;
+    const std::size_t item = shared.ledger.begin_put();
+    shared.letters[item].set(1);
+    shared.queue.push(MoveOnly("item", static_cast<int>(item)));
+    shared.ledger.end_put(item);
+    --shared.pushing;
+  }
+
+  void pop() {
+    ++shared.popping;
+    const int began = shared.ledger.now();
+    const std::optional<MoveOnly> value = shared.queue.pop();
+    --shared.popping;
+    if (!value) return shared.ledger.answered_empty(began);
+    const auto item = static_cast<std::size_t>(value->value());
+    shared.ledger.took_oldest(item, began);
+    static_cast<void>(shared.letters[item].get());
+  }
+};
+
+static void play(Dice dice, std::size_t length, bool is_sequential) {
+  Shared shared;
+  std::vector<User> users;
+  for (auto left = 2 + dice.next() % 2; left > 0; --left)
+    users.push_back({shared, Dice(dice.next()), length});
+  for (auto held = dice.below(3); held > 0; --held) users[0].call("push");
+  run_together(users);
+  check(std::cmp_equal(lives().alive, shared.ledger.length()), "lockfree.value-once",
+        "the queue keeps only the values that were not popped");
+  if (dice.one_in(4)) return step("destroy the queue with the values that are left");
+  for (auto left = shared.ledger.length() + 1; left > 0; --left) users[0].call("pop");
+  shared.ledger.check_each_taken();
+  if (!is_sequential) return;
+  shared.ledger.check_order("lockfree.fifo");
+  shared.ledger.check_answers("lockfree.truthful");
+}
+
+}  // namespace drawn_queue
+
+TEST_CASE("2j.21 Whatever threads read, replace, repin and flush, no page is freed under a guard",
+          "[2j.21]") {
+  explore_programs({.count = 400, .length_max = 7}, drawn_guards::play);
+}
+
+TEST_CASE("2j.22 Whatever threads push and pop, each value comes out once, and each answer is true",
+          "[2j.22]") {
+  using drawn_queue::play;
+  DrawnPrograms programs{.count = 300, .length_max = 4};
+  programs.memory = explore::Memory::sequential;
+  const auto sequential = [](Dice dice, std::size_t length) { play(dice, length, true); };
+  const auto weak = [](Dice dice, std::size_t length) { play(dice, length, false); };
+  if (explore_programs(programs, sequential))
+    explore_programs({.count = 100, .length_max = 4}, weak);
+}
