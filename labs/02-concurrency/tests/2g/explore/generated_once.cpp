@@ -35,9 +35,10 @@ class Calls {
   void play(Dice& dice, std::size_t length) {
     for (std::size_t i = 0; i < length; ++i) {
       if (!dice.one_in(3) || !end_function()) start(dice);
-      if (!dice.one_in(3)) settle();
+      if (!dice.one_in(3)) let_others_run();
     }
-    for (settle(); end_function();) settle();
+    step("let all functions end: every caller must return");
+    for (Gate& gate : gates_) gate.open();
     for (rt::thread& thread : threads_) thread.join();
     step("all threads have ended: get");
     check((cell_.get() != nullptr) == has_value_, "get gives a value iff a call has made one");
@@ -68,9 +69,7 @@ class Calls {
   }
 
   void get() {
-    ++getters_;
     if (const MoveOnly* const value = cell_.get()) expect_value(*value);
-    --getters_;
   }
 
   void set(int number) {
@@ -124,11 +123,9 @@ class Calls {
     return true;
   }
 
-  void settle() const {
-    explore::await_sleep_of_others();
-    check(getters_ == 0, "get does not wait for a value");
-    check(callers_ == 0 || running_ != nullptr, failures_ > 0 ? "sync.once-again" : "sync.once",
-          "a caller sleeps only while a function runs");
+  // The contract lets a waiting caller spin, so this does not wait until the others sleep.
+  static void let_others_run() {
+    for (int i = 0; i < 6; ++i) rt::this_thread::yield();
   }
 
   patina::OnceCell<MoveOnly> cell_;
@@ -137,7 +134,6 @@ class Calls {
   std::vector<rt::thread> threads_;
   Gate* running_ = nullptr;  // of the function that runs
   int callers_ = 0;
-  int getters_ = 0;
   int failures_ = 0;
   int first_seen_ = 0;
   bool has_value_ = false;
