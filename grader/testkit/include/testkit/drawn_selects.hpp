@@ -76,7 +76,7 @@ struct Clock {
   std::optional<rt::clock::duration> period;
 
   void open(Dice& dice) {
-    constexpr std::uint64_t times_ms[] = {0, 1000, 1500, 330, 730, 1730};
+    constexpr std::uint64_t times_ms[] = {0, 900, 1500, 330, 730, 1730};
     const std::size_t kind = dice.next() % (std::size(times_ms) + 1);
     if (kind == std::size(times_ms)) {
       step("the clock is never()");

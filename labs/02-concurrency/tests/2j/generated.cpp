@@ -19,7 +19,6 @@ static const Reach reach("2j Collector", {"pin", "drop", "repin", "defer", "flus
                           {"repin", "no guard"},
                           {"defer", "no guard"},
                           {"flush", "no guard"},
-                          {"drop", "in a deferred call"},
                           {"repin", "in a deferred call"},
                           {"destroy", "in a deferred call"},
                           {"destroy", "one guard"},
@@ -27,12 +26,11 @@ static const Reach reach("2j Collector", {"pin", "drop", "repin", "defer", "flus
 
 // A guard can't be moved, so an optional has to make it in place.
 struct Pinned {
-  Pinned(Collector& collector, std::size_t calls)
-      : guard(collector.pin()), first_held_back(calls) {}
+  explicit Pinned(Collector& collector) : guard(collector.pin()) {}
 
   Collector::Guard guard;
-  std::size_t first_held_back;         // and all later calls
-  std::vector<std::size_t> unflushed;  // the calls that it has deferred since its last flush
+  std::size_t first_held_back = SIZE_MAX;  // and all later calls
+  std::vector<std::size_t> unflushed;      // the calls that it has deferred since its last flush
 };
 
 // One collector with its guards. The extra slot is for the guard of a deferred call.
@@ -45,7 +43,8 @@ class Site {
   Site& operator=(const Site&) = delete;
   ~Site() {
     is_silent_ = true;
-    for (auto& guard : guards_) guard.reset();
+    for (std::size_t slot = 0; slot < slots; ++slot)
+      if (has(slot)) drop(slot);
     collector_.reset();
   }
 
@@ -61,7 +60,8 @@ class Site {
   bool has(std::size_t slot) const { return guards_[slot].has_value(); }
   void pin(std::size_t slot) {
     announce("pin", slot);
-    guards_[slot].emplace(*address_, calls_.size());
+    guards_[slot].emplace(*address_);
+    guards_[slot]->first_held_back = calls_.size();
   }
   void drop(std::size_t slot) {
     announce("drop", slot);
@@ -70,8 +70,9 @@ class Site {
   }
   void repin(std::size_t slot) {
     announce("repin", slot);
-    guards_[slot]->first_held_back = calls_.size();
+    guards_[slot]->first_held_back = SIZE_MAX;
     guards_[slot]->guard.repin();
+    guards_[slot]->first_held_back = calls_.size();
   }
   void flush(std::size_t slot) {
     announce("flush", slot);
@@ -87,15 +88,15 @@ class Site {
     guards_[slot]->guard.defer([this, call = calls_.size() - 1] { on_call(call); });
   }
 
-  // "flush() hands over this guard's calls, and makes due ones."
+  // "flush() hands over this guard's calls, and makes due ones." It may make only a few at a time.
   void let_time_pass(bool keeps_guards) {
-    step(name_ + (keeps_guards ? "ten times: repin all guards, and flush a new one"
-                               : "drop all guards; ten times: flush a new one"));
+    step(name_ + (keeps_guards ? "again and again: repin all guards, and flush a new one"
+                               : "drop all guards; again and again: flush a new one"));
     std::vector<std::size_t> due;
     for (std::size_t call = 0; call < calls_.size(); ++call)
       if (calls_[call].is_handed_over && !calls_[call].is_made) due.push_back(call);
     is_silent_ = true;
-    for (int round = 0; round < 10; ++round) {
+    for (std::size_t round = 0; round < 10 + due.size(); ++round) {
       for (std::size_t slot = 0; slot < slots; ++slot)
         if (has(slot)) keeps_guards ? repin(slot) : drop(slot);
       address_->pin().flush();
@@ -148,8 +149,8 @@ class Site {
     pin(slots);
     defer(slots, offspring);
     if (offspring % 2 == 0) flush(slots);
-    is_in_call_ = false;
     drop(slots);
+    is_in_call_ = false;
   }
 
   std::string name_;
@@ -220,7 +221,7 @@ static void come_and_go(Dice& dice) {
   Collector collector;
   std::deque<Pinned> guards;
   for (std::size_t deferred = 0, i = 0; deferred < 3000; ++i) {
-    Collector::Guard& guard = guards.emplace_back(collector, 0).guard;
+    Collector::Guard& guard = guards.emplace_back(collector).guard;
     if (overlap == 2 && guards.size() == 2) guards.pop_front();
     for (std::size_t call = 0; i % (idle_guards + 1) == 0 && call < calls_each; ++call) {
       ++waiting;
