@@ -180,12 +180,12 @@ static void play(Dice dice, std::size_t length, bool is_sequential) {
 
 }  // namespace drawn_queue
 
-TEST_CASE("2j.21 Whatever threads read, replace, repin and flush, no page is freed under a guard",
+TEST_CASE("2j.21 A guard keeps its page alive while threads replace, repin and flush at random",
           "[2j.21]") {
   explore_programs({.count = 400, .length_max = 7}, drawn_guards::play);
 }
 
-TEST_CASE("2j.22 Whatever threads push and pop, each value comes out once, and each answer is true",
+TEST_CASE("2j.22 A queue gives each value once, and true answers, to threads that call at random",
           "[2j.22]") {
   using drawn_queue::play;
   DrawnPrograms programs{.count = 300, .length_max = 4};
