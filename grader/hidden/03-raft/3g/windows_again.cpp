@@ -122,12 +122,14 @@ TEST_CASE("3g.h04 A leader finds the place in a log that went astray before it s
 
 TEST_CASE("3g.h05 A hole in the middle of a window has the rest sent once more, not once a refusal",
           "[3g.h05]") {
-  Solo node = flowing_leader(narrow(50));
+  Config config = narrow(50);
+  config.message_entries_max = 1;
+  Solo node = flowing_leader(config);
   Follower two{2, 1};
-  for (int i = 0; i < 50; ++i) node.propose("x");
+  for (int i = 0; i < 69; ++i) node.propose("x");
   auto sent = with_entries(node.sent_to(2));
   REQUIRE(sent.size() == 50);
-  step("the twentieth of fifty messages is lost");
+  step("the twentieth of fifty messages is lost, and nineteen more fill the window again");
   std::vector<Message> answers;
   for (std::size_t i = 0; i < sent.size(); ++i)
     if (i != 19) answers.push_back(two.answer_to(sent[i]));
@@ -139,7 +141,7 @@ TEST_CASE("3g.h05 A hole in the middle of a window has the rest sent once more, 
     for (const Message& message : sent) node.receive(two.answer_to(message));
     node.tick(node.config().heartbeat_ticks);
   }
-  CHECK(two.has == 51);
+  CHECK(two.has == 70);
   CHECK(again <= 100);
 }
 

@@ -13,7 +13,7 @@ using namespace testkit;
 using namespace testkit::raft;
 
 // Two states need the rules of later tasks, whose tests reach them: a leader whose own entries are
-// not durable (3c.70), and a follower that needs compacted entries (3d.63).
+// not durable (3c.70), and a follower that needs compacted entries (3d.63; 3b.73 checks 3b's part).
 static const Reach leader_reach("3b leader", {"begin_leadership", "append_commands", "a heartbeat",
                                               "an agreement", "a refusal",
                                               "advance_commit after a change of members"});

@@ -108,6 +108,21 @@ TEST_CASE("3c.68 The work for an entry does not grow with the log", "[3c.68]") {
     SegmentStore again(disk.start());
     meter.all("load", [&] { REQUIRE(again.load().has_value()); });
   });
+  // "append and load take time in proportion to their data", however many segments there are.
+  const auto with_many_segments = [](Meter& meter) {
+    TrialDisk disk;
+    SegmentStore store(disk.start(), 1);
+    REQUIRE(store.load().has_value());
+    const std::uint64_t size = meter.size();
+    for (std::uint64_t index = 1; index <= size; ++index)
+      REQUIRE((store.append(log(index, {1})) && store.sync()));
+    disk.kill();
+    SegmentStore again(disk.start());
+    meter.all("load a segment for each entry", [&] { REQUIRE(again.load().has_value()); });
+    meter.each("append one, after a segment for each earlier entry",
+               [&](int i) { REQUIRE(again.append(log(size + i + 1, {1})).has_value()); });
+  };
+  check_work(with_many_segments, 30);
 }
 
 TEST_CASE("3c.69 Removed segments and written Readies keep no memory", "[3c.69]") {

@@ -4,7 +4,9 @@
 // 3f: random histories of one node, which follows, restarts, and sometimes leads.
 #include <testkit/catch.hpp>
 #include <testkit/raft/changing.hpp>
+#include <testkit/raft/drawn_cluster.hpp>
 #include <testkit/raft/print.hpp>
+#include <testkit/reach.hpp>
 #include <testkit/rule.hpp>
 #include <testkit/sequences.hpp>
 
@@ -13,6 +15,10 @@ using namespace testkit::raft;
 using patina::raft::Refusal;
 
 namespace {
+
+const Reach follower_reach("3f follower",
+                           {"commands", "a configuration", "a commit", "replace entries",
+                            "undo a whole change", "compact", "restart", "a snapshot", "time out"});
 
 // Node 2 always votes. Each of the nodes 1, 3 and 4 is a voter, a learner, or outside.
 Configuration drawn_members(Dice& dice) {
@@ -36,22 +42,24 @@ std::string quoted_members(const Configuration& members) {
   return " '" + std::string(members.encode().view()) + "'";
 }
 
-// Node 1 follows node 2 between two operations.
+// The node follows node 2 between two operations.
 struct MemberModel {
   struct Position {
     std::uint64_t term = 0;
     Configuration members;
   };
+  NodeId self;
   std::vector<Position> history;  // by index
   std::uint64_t term = 1;
-  std::uint64_t commit = 0;   // as far as node 1 knows
+  std::uint64_t commit = 0;   // as far as the node knows
   std::uint64_t settled = 0;  // no leader replaces the entries up to here
   Solo node;
 
   explicit MemberModel(Dice& dice)
-      : history(1, Position{0, drawn_members(dice)}),
-        node(Config{.id = NodeId{1}, .configuration = members(), .features = changing()}) {
-    step("node 1 starts with" + quoted_members(members()));
+      : self(dice.one_in(2) ? 3 + dice.below(2) : 1),
+        history(1, Position{0, drawn_members(dice)}),
+        node(Config{.id = self, .configuration = members(), .features = changing()}) {
+    step("node " + to_string(self) + " starts with" + quoted_members(members()));
     hear({});  // The node learns the term with which the model begins.
   }
 
@@ -63,12 +71,28 @@ struct MemberModel {
     while (index > commit && history[index - 1].members == members()) --index;
     return index;
   }
+  bool is_being_removed() const {
+    return !members().is_voter(self) && last_change() > commit &&
+           history[last_change() - 1].members.is_voter(self);
+  }
+
+  Kinds kinds() const {
+    return {{"the last configuration is not committed", last_change() > commit},
+            {"a joint configuration", members().is_joint()},
+            {"it is a voter", members().is_voter(self)},
+            {"its removal is not committed", is_being_removed()},
+            {"it is a learner", members().is_learner(self)},
+            {"it is no member", !members().has(self)},
+            {"the log is compacted", node.glance().base.index > Index{}}};
+  }
+
   void hear(const std::vector<Entry>& entries) {
     node.receive(append(2, term, {last(), history.back().term}, entries, commit));
   }
 
   void add_commands(Dice& dice) {
     const std::size_t count = 1 + dice.below(4);
+    follower_reach.count("commands", *this);
     step(numbered("commands arrive, up to entry ", last() + count));
     hear(raft::log(last() + 1, std::vector<std::uint64_t>(count, term)));
     history.insert(history.end(), count, Position{term, members()});
@@ -81,6 +105,7 @@ struct MemberModel {
     const Configuration next =
         next_members(members(), dice.one_in(3) ? first : drawn_members(dice));
     if (next == members()) return;
+    follower_reach.count("a configuration", *this);
     commit = last_change();
     step(numbered("entry ", last() + 1) + quoted_members(next) +
          numbered(" arrives, with commit ", commit));
@@ -88,7 +113,25 @@ struct MemberModel {
     history.push_back({term, next});
   }
 
+  // One message brings two configurations, and one truncation removes both.
+  void undo_change(Dice& dice) {
+    const Configuration first = next_members(members(), drawn_members(dice));
+    const Configuration second = next_members(first, drawn_members(dice));
+    if (first == members() || second == first) return;
+    follower_reach.count("undo a whole change", *this);
+    commit = last_change();
+    step(numbered("after entry ", last()) + quoted_members(first) + " and" +
+         quoted_members(second) + numbered(" arrive, with commit ", commit));
+    hear({configured(last() + 1, term, first), configured(last() + 2, term, second)});
+    REQUIRE(node.status().configuration == second);
+    step("a command of a new term replaces both");
+    ++term;
+    hear({entry(last() + 1, term, "x")});
+    history.push_back({term, members()});
+  }
+
   void commit_entries(Dice& dice) {
+    follower_reach.count("a commit", *this);
     commit += dice.below(last() - commit + 1);
     step(numbered("a heartbeat arrives, with commit ", commit));
     hear({});
@@ -96,6 +139,7 @@ struct MemberModel {
 
   void replace_entries(Dice& dice) {
     if (settled == last()) return;
+    follower_reach.count("replace entries", *this);
     history.resize(settled + 1 + dice.below(last() - settled));
     step(numbered("a command of a new term replaces all entries after ", last()));
     ++term;
@@ -104,11 +148,13 @@ struct MemberModel {
   }
 
   void compact(Dice&) {
+    follower_reach.count("compact", *this);
     step(numbered("the node compacts up to entry ", commit));
     node->compact(Index{commit}, Bytes("state"));
   }
 
   void restart(Dice& dice) {
+    follower_reach.count("restart", *this);
     if (dice.one_in(2)) commit = node.glance().base.index.value();
     step(numbered("the node restarts, and its disk says commit ", commit));
     node.disk.hard_state.commit = Index{commit};
@@ -117,6 +163,7 @@ struct MemberModel {
   }
 
   void install_snapshot(Dice& dice) {
+    follower_reach.count("a snapshot", *this);
     commit = settled + 1 + dice.below(4);
     const bool replaces_log = dice.one_in(2) || commit > last();
     if (replaces_log) {
@@ -131,13 +178,12 @@ struct MemberModel {
   }
 
   void time_out(Dice& dice) {
-    const bool stands =
-        members().is_voter(NodeId{1}) ||
-        (last_change() > commit && history[last_change() - 1].members.is_voter(NodeId{1}));
+    const bool stands = members().is_voter(self) || is_being_removed();
     // A later configuration proves that a removal is committed, but a node need not conclude that.
-    const auto is_voter = [](const Position& each) { return each.members.is_voter(NodeId{1}); };
+    const auto is_voter = [&](const Position& each) { return each.members.is_voter(self); };
     if (!stands && std::any_of(&history[commit], &history.back(), is_voter)) return;
-    if (stands && !members().is_voter(NodeId{1}) && last_change() <= settled) return;
+    if (stands && !members().is_voter(self) && last_change() <= settled) return;
+    follower_reach.count("time out", *this);
     step_about("raft.outsiders", "the node's election time-out passes");
     node.tick(node.config().election_ticks_max);
     REQUIRE(node.role() == (stands ? Role::pre_candidate : Role::follower));
@@ -154,16 +200,16 @@ struct MemberModel {
     commit_as_leader(dice);
     if (was_joint) commit_as_leader(dice);
     const RuleScope of_role("raft.leader-leaves");
-    REQUIRE(node.role() == (members().is_voter(NodeId{1}) ? Role::leader : Role::follower));
+    REQUIRE(node.role() == (members().is_voter(self) ? Role::leader : Role::follower));
     const Configuration wanted = drawn_members(dice);
     if (node.role() != Role::leader || wanted == members()) return;
     step_about("raft.one-change-at-a-time", "ask for" + quoted_members(wanted));
     REQUIRE(ask(node, wanted).refusal == Refusal::none);
     history.push_back({term, next_members(members(), wanted)});
     step_about("raft.peers-follow", "the leader's peers are the other members");
-    std::vector<NodeId> nodes = {NodeId{1}};
-    for (const auto& peer : node.status().peers) nodes.push_back(peer.id);
-    REQUIRE(nodes == members().everyone());
+    std::vector<NodeId> peers;
+    for (const auto& peer : node.status().peers) peers.push_back(peer.id);
+    REQUIRE(peers == others_of(members(), self));
   }
 
   void commit_as_leader(Dice& dice) {
@@ -174,7 +220,7 @@ struct MemberModel {
       history.push_back({term, members()});
     }
     step_about("raft.joint-consensus", numbered("all acknowledge the entries up to ", commit));
-    for (const std::uint64_t peer : {2, 3, 4}) node.receive(accept(peer, term, commit));
+    for (const std::uint64_t peer : {1, 2, 3, 4}) node.receive(accept(peer, term, commit));
     if (members().is_joint()) history.push_back({term, next_members(members(), {})});
     compare();
   }
@@ -208,6 +254,6 @@ TEST_CASE("3f.44 However configurations come and go, a node follows, stands and 
   using M = MemberModel;
   check_sequences<M>(
       {&M::add_commands, &M::add_configuration, &M::commit_entries, &M::replace_entries,
-       &M::compact, &M::restart, &M::install_snapshot, &M::time_out},
+       &M::undo_change, &M::compact, &M::restart, &M::install_snapshot, &M::time_out},
       8000, Shrink::numbers);
 }

@@ -130,6 +130,20 @@ TEST_CASE("3g.13 If all answers were lost, the answer to a heartbeat frees the w
 
 TEST_CASE("3g.14 A refusal empties the window, and its entries are sent again (etcd e419ba5)",
           "[3g.14]") {
+  Config one_by_one = narrow(4);
+  one_by_one.message_entries_max = 1;
+  Solo full = flowing_leader(one_by_one);
+  Follower late{2, 1};
+  step("four messages fill the window; the first is lost, and node 2 refuses the others");
+  for (int i = 0; i < 4; ++i) full.propose("x");
+  const auto window = with_entries(full.sent_to(2));
+  REQUIRE(window.size() == 4);
+  for (std::size_t i = 1; i < window.size(); ++i) full.receive(late.answer_to(window[i]));
+  step("node 2 agrees to the probe and a heartbeat; the empty window has room for all the rest");
+  full.tick();
+  for (const Message& message : full.sent_to(2)) full.receive(late.answer_to(message));
+  REQUIRE(entries_in(full.sent_to(2)) == 5 - late.has);
+
   Config config = narrow(4);
   config.inflight_bytes_max = 100;
   Solo node = flowing_leader(config);

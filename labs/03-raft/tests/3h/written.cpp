@@ -3,10 +3,8 @@
 
 // 3h: up to where a log is on disk, when several Readies are on their way there.
 #include <testkit/catch.hpp>
-#include <testkit/raft/messages.hpp>
-#include <testkit/raft/noted_readies.hpp>
+#include <testkit/raft/disk_model.hpp>
 #include <testkit/raft/print.hpp>
-#include <testkit/rule.hpp>
 #include <testkit/sequences.hpp>
 
 #include <patina/raft/raft.hpp>
@@ -16,107 +14,7 @@
 
 using namespace testkit;
 using namespace testkit::raft;
-using patina::raft::features_up_to;
-
-namespace {
-
-// A follower's state, and the doors by which rules change its log.
-struct Log {
-  Log() : state(config()) { state.writes.begin(Term{}, Index{}); }
-
-  static Config config() {
-    Config config;
-    config.id = NodeId{1};
-    config.configuration = voters_up_to(3);
-    config.features = features_up_to('h');
-    return config;
-  }
-
-  // What is at or behind `first` goes, and these come.
-  void replace(std::uint64_t first, const std::vector<std::uint64_t>& terms) {
-    note_parts("from index ", first, " on, the log now has entries of the terms ", terms);
-    if (Index{first} <= state.log.last()) patina::raft::truncate_log(state, Index{first});
-    for (const Entry& each : raft::log(first, terms)) patina::raft::append_to_log(state, each);
-  }
-  std::uint64_t take() {
-    const Ready ready = noted_readies::take_ready(state);
-    noted_readies::on_ready_taken(state, ready);
-    return ready.number;
-  }
-  void persist(std::uint64_t number) { noted_readies::on_written(state, number); }
-  std::uint64_t written() const { return noted_readies::written_index(state).value(); }
-
-  patina::raft::State state;
-};
-
-// Each entry has the number of the Ready that writes it, and counts once that Ready is on disk.
-struct DiskModel {
-  Log log;
-  std::vector<std::uint64_t> writers;  // of the entries 1, 2, ..., compacted or not
-  std::uint64_t term_writer = 0;
-  std::uint64_t taken = 0;
-  std::uint64_t confirmed = 0;
-
-  std::uint64_t commit() const { return log.state.commit_index.value(); }
-  std::uint64_t term() const { return log.state.current_term.value(); }
-
-  void change_term(Dice&) {
-    ++log.state.current_term;
-    step(numbered("the term becomes ", term()));
-    term_writer = taken + 1;
-  }
-
-  void receive(Dice& dice) {
-    const std::size_t kept = writers.size() - dice.size(writers.size() - commit());
-    const std::size_t count = 1 + dice.below(4);
-    if (kept < writers.size() || term() == 0) change_term(dice);
-    step(numbered("the log gets new entries ", kept + 1) + numbered(" to ", kept + count));
-    log.replace(kept + 1, std::vector<std::uint64_t>(count, term()));
-    writers.resize(kept);
-    writers.resize(kept + count, taken + 1);
-  }
-
-  void install_snapshot(Dice& dice) {
-    change_term(dice);
-    const std::uint64_t index = commit() + 1 + dice.below(4);
-    step(numbered("install a snapshot of entry ", index));
-    patina::raft::on_install_snapshot(
-        log.state, install(2, term(), snapshot({index, term()}, voters_up_to(3), "state")));
-    writers.assign(index, taken + 1);
-  }
-
-  void take(Dice&) {
-    step(numbered("hand out Ready ", ++taken));
-    log.take();
-  }
-
-  void compact(Dice& dice) {
-    log.state.commit_index = Index{commit() + dice.below(writers.size() - commit() + 1)};
-    take(dice);
-    step(numbered("apply and compact the entries up to ", commit()));
-    log.state.applied_index = log.state.commit_index;
-    patina::raft::compact_log(log.state, log.state.commit_index, Bytes("state"));
-  }
-
-  void confirm(Dice& dice) {
-    if (taken == 0) return;
-    const std::uint64_t number = taken - dice.size(taken - 1);
-    step(numbered("the disk confirms Ready ", number));
-    log.persist(number);
-    confirmed = std::max(confirmed, number);
-  }
-
-  void compare() const {
-    const auto on_disk = static_cast<std::uint64_t>(
-        std::upper_bound(writers.begin(), writers.end(), confirmed) - writers.begin());
-    REQUIRE(log.written() == on_disk);
-    const RuleScope of_term("raft.async-says-what-is-written");
-    const Message reply = message(MessageType::chunk_response, 1, term());
-    REQUIRE(patina::raft::waits_for_write(log.state, reply) == (term_writer > confirmed));
-  }
-};
-
-}  // namespace
+using namespace testkit::raft::on_disk;
 
 TEST_CASE("3h.01 The log counts as written up to the last Ready that the disk has confirmed",
           "[3h.01]") {
@@ -278,5 +176,5 @@ TEST_CASE(
   using M = DiskModel;
   check_sequences<M>(
       {&M::receive, &M::take, &M::confirm, &M::change_term, &M::compact, &M::install_snapshot},
-      4000, Shrink::numbers);
+      10'000, Shrink::numbers);
 }

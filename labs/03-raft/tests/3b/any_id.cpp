@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// 3b: commits of a leader whose id is at any place among voters, old voters and learners.
+#include <testkit/catch.hpp>
+#include <testkit/raft/drawn_cluster.hpp>
+#include <testkit/raft/print.hpp>
+
+using namespace testkit;
+using namespace testkit::raft;
+
+TEST_CASE("3b.74 Whatever its id, a leader commits an entry as soon as majorities have it",
+          "[3b.74]") {
+  check_cases(100, [](Dice& dice) {
+    Solo node(draw_voter(dice, 7, patina::raft::features_up_to('b')));
+    const Config& config = node.config();
+    win_next_election(node);
+    std::set<NodeId> holders = {config.id};
+    for (const NodeId id : draw_order(dice, others_of(config.configuration, config.id))) {
+      step("node " + to_string(id) + " acknowledges the no-op");
+      node.receive(accept(id.value(), 1, 1));
+      holders.insert(id);
+      REQUIRE(node.glance().commit == Index{is_majority(config, holders) ? 1U : 0U});
+    }
+  });
+}
