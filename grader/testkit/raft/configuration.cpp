@@ -4,6 +4,7 @@
 // raft.configuration: a leader has at most one configuration in its log that is not committed,
 // appends one only after it has committed an entry of its own term, and each shares a voter with
 // whatever majority decided on the one before (paper, 6; Ongaro's correction of 2015, raft-dev).
+// After a joint one it appends one that is not joint.
 // And the one in force on a node is the last one in its log, at any time (paper, 6).
 #include <testkit/raft/referee.hpp>
 
@@ -111,6 +112,11 @@ class ConfigurationRule final : public Rule {
       broken(name(seat) + " appends configuration " + to_string(entry.index) + " in term " +
              to_string(seat.now.term) +
              " before it has committed an entry of that term (Ongaro, 2015)");
+    // Such a leader appends one after each commit, and a test would wait long for the change's end.
+    if (previous.configuration.is_joint() && configuration.is_joint())
+      broken(name(seat) + " appends \"" + std::string(configuration.encode().view()) +
+             "\" as entry " + to_string(entry.index) +
+             ", but the entry that follows a joint configuration has no old_voters (paper, 6)");
   }
 
   void expect_overlap(const Seat& seat, const Entry& entry, const Configuration& previous,

@@ -23,7 +23,8 @@ namespace {
 
 constexpr int trials_max = 400;
 constexpr int trials_of_steps_max = 2000;
-constexpr std::uint64_t events_max = 2'000'000;  // of all trials together
+// Of all trials together: about a second, since one mistake may fail ten campaigns of a task.
+constexpr std::uint64_t events_max = 1'000'000;
 
 int answer_end = -1;                 // in a trial: where its outcome goes
 const Breach* searched = nullptr;    // in a trial: what it is to break
@@ -201,7 +202,7 @@ std::optional<std::vector<Decision>> Shrinker::run_trial(const Plan& plan) {
   std::uint64_t events = 0;
   std::string how;
   answer >> events >> how;
-  events_ += events;
+  events_ += how.empty() ? failed_events_ : events;  // a trial that has crashed can't say how many
   if (how != "again") return std::nullopt;
   std::vector<Decision> taken;
   Decision decision;

@@ -23,7 +23,8 @@ namespace testkit::sim {
 class Shrinker {
  public:
   Shrinker(const Plan& plan, const Body& body, const Outcome& failed)
-      : plan_(plan), body_(body), breach_(*failed.breach), kept_(failed.taken) {}
+      : plan_(plan), body_(body), breach_(*failed.breach), failed_events_(failed.events),
+        kept_(failed.taken) {}
 
   Plan shrink();
   int trials() const { return trials_; }
@@ -38,6 +39,7 @@ class Shrinker {
   const Plan plan_;
   const Body& body_;
   const Breach breach_;
+  const std::uint64_t failed_events_;
   std::vector<Decision> kept_;  // in order of time
   int trials_ = 0;
   std::uint64_t events_ = 0;
