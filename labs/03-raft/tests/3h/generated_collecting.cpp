@@ -46,6 +46,7 @@ struct CollectingModel {
   std::uint64_t collected_term = 0;  // 0: nothing is collected
   std::uint64_t collected_index = 0;
   std::uint64_t collected_bytes = 0;
+  std::uint64_t highest_index = 0;  // of all snapshots of this term
   SnapshotPtr installed;
 
   explicit CollectingModel(Dice& dice) : node(draw_follower(dice)) {}
@@ -100,10 +101,12 @@ struct CollectingModel {
          numbered(" the bytes from ", offset) + numbered(" until ", offset + it.chunk.size()) +
          numbered(" of ", whole->data.size()) + numbered(", of its snapshot of entry ", index));
     const bool is_older = collected_term == term && index < collected_index;
+    highest_index = std::max(highest_index, index);
     if (has_entry(index)) {
       count("a piece that needs no data");
       const std::vector<Message> replies = node.receive(it);
-      if (!is_older || !replies.empty()) check_agreement(replies, index);  // both rules apply
+      // If it is of an older snapshot too, the contract does not say which rule wins.
+      if (index == highest_index || !replies.empty()) check_agreement(replies, index);
     } else if (is_older) {
       count("a piece of an older snapshot");
       check(node.receive(it).empty(), "a piece of an older snapshot gets no answer");
@@ -163,6 +166,7 @@ struct CollectingModel {
   void change_leader(Dice& dice) {
     count("a new leader");
     term += 1 + dice.below(2);
+    highest_index = 0;
     step(numbered("node ", leader()) + numbered(" leads term ", term));
   }
 

@@ -189,11 +189,10 @@ struct SendingModel {
     if (old == 0) return;
     const Message piece = it.sent[old - 1 - dice.size(old - 1)];
     const std::uint64_t bytes = piece.offset + (dice.one_in(3) ? 0 : piece.chunk.size());
-    const bool is_of_this_transfer =
-        it.whole != nullptr && piece.snapshot->index == it.whole->index;
+    const bool is_of_last_transfer = piece.snapshot->index == it.sent.back().snapshot->index;
     // Rounds are optional, and without them this answer looks like progress.
-    if (is_of_this_transfer && bytes > it.offset) return;
-    if (is_of_this_transfer) it.repeat_offsets.insert(bytes);
+    if (is_of_last_transfer && bytes > it.offset) return;
+    if (is_of_last_transfer) it.repeat_offsets.insert(bytes);
     count("an old answer", peer);
     check(receive_answer(piece, bytes).empty(), "an answer to an earlier piece sends nothing");
   }
