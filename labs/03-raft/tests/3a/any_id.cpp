@@ -9,7 +9,7 @@
 using namespace testkit;
 using namespace testkit::raft;
 
-TEST_CASE("3a.71 Whatever its id, a candidate leads as soon as majorities have voted for it",
+TEST_CASE("3a.71 A candidate with any id leads as soon as majorities have voted for it",
           "[3a.71]") {
   check_cases(100, [](Dice& dice) {
     Solo node(draw_voter(dice, 7, patina::raft::features_up_to('a')));

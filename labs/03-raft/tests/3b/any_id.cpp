@@ -9,8 +9,7 @@
 using namespace testkit;
 using namespace testkit::raft;
 
-TEST_CASE("3b.74 Whatever its id, a leader commits an entry as soon as majorities have it",
-          "[3b.74]") {
+TEST_CASE("3b.74 A leader with any id commits an entry as soon as majorities have it", "[3b.74]") {
   check_cases(100, [](Dice& dice) {
     Solo node(draw_voter(dice, 7, patina::raft::features_up_to('b')));
     const Config& config = node.config();

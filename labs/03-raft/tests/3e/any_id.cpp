@@ -11,7 +11,7 @@
 using namespace testkit;
 using namespace testkit::raft;
 
-TEST_CASE("3e.59 Whatever its id, a leader answers reads and goes on leading only with majorities",
+TEST_CASE("3e.59 A leader with any id answers reads and goes on leading only with majorities",
           "[3e.59]") {
   check_cases(100, [](Dice& dice) {
     Solo node(draw_voter(dice, 7, patina::raft::features_up_to('e')));

@@ -278,7 +278,7 @@ struct ChangeModel {
 
 }  // namespace
 
-TEST_CASE("3f.46 Whoever joins, leaves or answers late, a leader takes each change to its end",
+TEST_CASE("3f.46 A leader takes each change to its end, whoever joins, leaves or answers late",
           "[3f.46]") {
   using M = ChangeModel;
   check_sequences<M>({&M::change, &M::change, &M::change_invalidly, &M::propose, &M::acknowledge,

@@ -248,7 +248,7 @@ struct SendingModel {
 
 }  // namespace
 
-TEST_CASE("3h.52 Whatever its peers answer, and whenever, a leader sends each one the right piece",
+TEST_CASE("3h.52 A leader sends each peer the right piece, however late or odd its answers are",
           "[3h.52]") {
   using M = SendingModel;
   check_sequences<M>({&M::refuse_heartbeat, &M::refuse_heartbeat, &M::tick, &M::tick, &M::answer,
