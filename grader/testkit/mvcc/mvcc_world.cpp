@@ -4,10 +4,13 @@
 #include <testkit/mvcc/mvcc_world.hpp>
 
 #include <testkit/check.hpp>
+#include <testkit/mvcc/row_events.hpp>
 #include <testkit/mvcc/spoken.hpp>
 #include <testkit/mvcc/words.hpp>
 #include <testkit/notes.hpp>
 #include <testkit/rule.hpp>
+
+#include <optional>
 
 namespace testkit {
 
@@ -25,11 +28,14 @@ patina::Task<Wire::Served<Wire::Answer>> Wire::call(Request request) {
   if (fate == die) throw Died();
   requests_.push_back(request);
   if (fate == hold_back || fate == arrive_in_part) held_back_.push_back(request);
+  std::optional<mvcc::DelayedRowEvents> delayed;
+  if (is_traced) delayed.emplace();
   if (fate == arrive_in_part) static_cast<void>(arrive(request, 1));
   if (fate == arrive_twice) static_cast<void>(arrive(request));
   Served<Answer> answer = silence();
   if (fate == arrives || fate == lose_answer || fate == arrive_twice) answer = arrive(request);
   if (is_traced) trace(request, fate, answer);
+  delayed.reset();
   if (!is_traced && keeps_notes()) note_event(exchange_text(request, fate, answer));
   if (delay.count() > 0) co_await patina::sleep_for(delay);
   if (fate == lose_answer) co_return silence();
@@ -63,11 +69,11 @@ void Wire::trace(const Request& request, Fate fate, const Served<Answer>& answer
   static constexpr std::size_t lines_max = 14;
   if (current_step() != traced_step_) traced_.clear();
   const std::string text = exchange_text(request, fate, answer);
-  if (traced_.size() > lines_max) {
+  const bool is_repeated = std::find(traced_.begin(), traced_.end(), text) != traced_.end();
+  if (is_repeated || traced_.size() > lines_max) {
     note_event(text);
     return;
   }
-  if (std::find(traced_.begin(), traced_.end(), text) != traced_.end()) return;
   traced_.push_back(text);
   step_about(detail::named_rules().of_step,
              traced_.size() > lines_max ? "the client sends more requests" : text);

@@ -5,6 +5,7 @@
 
 #include <patina/storage/memory_engine.hpp>
 #include <testkit/mvcc/noted_view.hpp>
+#include <testkit/mvcc/row_events.hpp>
 #include <testkit/mvcc/row_words.hpp>
 #include <testkit/notes.hpp>
 
@@ -43,7 +44,7 @@ NotedEngine::Written NotedEngine::write(const patina::storage::Batch& batch) {
     auto& before = contents_->before.emplace();
     for (const patina::storage::Change& change : batch.changes())
       before.push_back({change.family, change.key, old->get(change.family, change.key)});
-    note_event([batch] { return mvcc::batch_text(batch); });
+    mvcc::note_row_event([batch] { return mvcc::batch_text(batch); });
     show();
   }
   return contents_->engine.write(batch);

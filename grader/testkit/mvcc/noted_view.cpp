@@ -3,6 +3,7 @@
 
 #include <testkit/mvcc/noted_view.hpp>
 
+#include <testkit/mvcc/row_events.hpp>
 #include <testkit/notes.hpp>
 
 #include <deque>
@@ -18,9 +19,9 @@ class LookupLog {
   explicit LookupLog(std::shared_ptr<std::optional<Lookup>> last) : last_(std::move(last)) {}
 
   void add(Lookup lookup) {
-    if (!is_newest_event(event_)) {
+    if (!is_newest_row_event(event_)) {
       series_ = std::make_shared<Series>();
-      event_ = note_event([series = series_] { return series->text(); });
+      event_ = note_row_event([series = series_] { return series->text(); });
     }
     *last_ = lookup;
     if (++series_->count > Series::told_max) series_->told.pop_back();
