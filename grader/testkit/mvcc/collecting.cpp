@@ -39,7 +39,7 @@ std::uint64_t remove_old(Table& table, std::uint64_t safepoint, std::uint64_t li
        std::to_string(limit) + " rows a page");
   Collect page = page_of(Collect::Step::remove, safepoint, limit);
   std::uint64_t removed = 0;
-  for (int pages = 0; pages < 20'000; ++pages) {
+  for (int pages = 0; pages < 2000; ++pages) {
     const auto answer = apply_page(table, page);
     removed += answer.removed;
     if (!answer.next) return removed;

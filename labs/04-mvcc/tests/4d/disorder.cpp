@@ -26,6 +26,7 @@ TEST_CASE(
       Disorder disorder(random, {3, {"a", "b", "c"}, 1000, step_ms_max});
       disorder.run(80);
       disorder.judge();
+      if (testkit::broken_rules() > 0) return;
       committed += disorder.committed();
     }
   }
