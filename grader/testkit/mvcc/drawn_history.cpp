@@ -46,7 +46,8 @@ std::string history_words(const KeyHistory& key) {
 // As async_lock.hpp writes it. That header is left out, because it includes the code of task 4b.
 std::string secondaries_field(const KeyHistory& key) {
   patina::storage::ByteWriter others;
-  if (key.lock->primary == key.name) others.text("other");
+  if (key.lock->primary == key.name)
+    for (const std::string& name : key.secondaries) others.text(name);
   patina::storage::ByteWriter field;
   field.byte(128);
   field.text(std::move(others).take());
@@ -143,11 +144,10 @@ Kinds kinds_of(const KeyHistory& key, Timestamp start, Timestamp safepoint) {
 
 }  // namespace
 
-DrawnHistory::DrawnHistory(Dice& dice) {
-  draw_history(*this, dice);
-  step("transaction " + show_time(start) + " has the primary key " + key_words(keys[primary].name));
-  if (safepoint != Timestamp())
-    step("the history before " + show_time(safepoint) + " is collected");
+DrawnHistory::DrawnHistory(Dice& dice) : DrawnHistory(dice, draw_history) {}
+
+DrawnHistory::DrawnHistory(Dice& dice, void (*draw)(DrawnHistory& rows, Dice& dice)) {
+  draw(*this, dice);
   for (const KeyHistory& key : keys) {
     if (key.lock || !key.records.empty())
       step(key_words(key.name) + " has the rows: " + history_words(key));
@@ -187,9 +187,15 @@ std::string DrawnHistory::show_time(Timestamp moment) {
 }
 
 void DrawnHistory::expect(const Batch& batch, const Keys& after) const {
+  expect_rows(batch, after);
+  // The contracts of 4c and 4d: "If nothing changes, the batch is empty."
+  check(batch.is_empty() || drawn_ != batch_of(after, safepoint), "mvcc.request-work",
+        "a request that changes nothing has an empty batch");
+}
+
+void DrawnHistory::expect_rows(const Batch& batch, const Keys& after) const {
   const Batch rows_after = batch_of(after, safepoint);
-  const bool changes = drawn_ != rows_after;
-  if (changes ? has_effect(drawn_, batch, rows_after) : batch.is_empty()) return;
+  if (batch.is_empty() ? drawn_ == rows_after : has_effect(drawn_, batch, rows_after)) return;
   NotedEngine stored;
   NotedEngine expected;
   REQUIRE(stored.set_up(drawn_).has_value());
@@ -198,9 +204,15 @@ void DrawnHistory::expect(const Batch& batch, const Keys& after) const {
   const std::string stored_rows = rows_words(*stored.peek());
   const std::string expected_rows = rows_words(*expected.peek());
   REQUIRE(by_field(stored_rows) == by_field(expected_rows));
-  // The contracts of 4c and 4d: "If nothing changes, the batch is empty."
-  check(changes, "mvcc.request-work", "a request that changes nothing has an empty batch");
   static_cast<void>(engine_->view());  // a later failure shows the drawn rows again
+}
+
+std::unique_ptr<patina::storage::Engine> DrawnHistory::engine_after(const Batch& batch) const {
+  auto engine = std::make_unique<NotedEngine>();
+  Batch all = drawn_;
+  all.add(batch);
+  REQUIRE(engine->set_up(all).has_value());
+  return engine;
 }
 
 std::optional<Lock> DrawnHistory::lock_in(const Batch& batch, const std::string& key) {

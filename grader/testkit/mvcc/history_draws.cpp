@@ -12,6 +12,8 @@
 //   9 to 16     what others did afterwards, and their locks
 #include <testkit/mvcc/drawn_history.hpp>
 
+#include <testkit/check.hpp>
+
 #include <algorithm>
 #include <array>
 
@@ -169,7 +171,28 @@ class HistoryDraws {
 
 }  // namespace
 
-void draw_history(DrawnHistory& rows, Dice& dice) { HistoryDraws(rows, dice).draw(); }
+void draw_history(DrawnHistory& rows, Dice& dice) {
+  HistoryDraws(rows, dice).draw();
+  step("transaction " + DrawnHistory::show_time(rows.start) + " has the primary key " +
+       rows.show({rows.primary}));
+  if (rows.safepoint != Timestamp())
+    step("the history before " + DrawnHistory::show_time(rows.safepoint) + " is collected");
+}
+
+void DrawnHistory::remove_obstacles() {
+  for (KeyHistory& key : keys) {
+    if (key.is_locked_by(start)) continue;
+    if (key.lock) key.long_values.erase(key.lock->start);
+    key.lock.reset();
+    key.is_async = false;
+    std::erase_if(key.records, [&](const KeyHistory::Entry& entry) {
+      const bool is_obstacle = entry.at > start && entry.record.start != start &&
+                               entry.record.kind != patina::mvcc::RecordKind::rollback;
+      if (is_obstacle) key.long_values.erase(entry.record.start);
+      return is_obstacle;
+    });
+  }
+}
 
 DrawnHistory::Named DrawnHistory::draw_named(Dice& dice) {
   const std::size_t roll = dice.below(18);

@@ -7,6 +7,7 @@
 #include <testkit/catch.hpp>
 #include <testkit/mvcc/drawn_history.hpp>
 #include <testkit/mvcc/drawn_table.hpp>
+#include <testkit/mvcc/prewrite_findings.hpp>
 #include <testkit/work.hpp>
 
 using namespace testkit;
@@ -14,6 +15,7 @@ using namespace patina::mvcc;
 using testkit::mvcc::DrawnHistory;
 using testkit::mvcc::DrawnTable;
 using testkit::mvcc::KeyHistory;
+using testkit::mvcc::PrewriteFindings;
 
 TEST_CASE("4c.34 A large request handles all keys, and takes no more work for each", "[4c.34]") {
   check_work([](Meter& meter) {
@@ -134,53 +136,11 @@ static const Reach reach("4c", {"prewrite", "prewrite in one phase", "commit"},
                          {{"prewrite", "own pessimistic lock"},
                           {"prewrite in one phase", "own pessimistic lock"}});
 
-// What the table in prewrite.hpp says about the keys of a request.
-struct Findings {
-  bool has_own_lock = false;
-  std::optional<Timestamp> committed;
-  std::vector<Prewrite::Conflict> conflicts;  // the answer may name any of them
-  std::vector<Blocker> blockers;
-
-  // "Go through these cases from above, and do what the first that fits says."
-  void add(const KeyHistory& key, Timestamp start) {
-    if (key.is_locked_by(start)) {
-      has_own_lock = true;
-    } else if (key.commit_of(start) != nullptr) {
-      committed = key.commit_of(start)->at;
-    } else if (key.record_of(start) != nullptr) {
-      conflicts.push_back({key.name, start, start});
-    } else {
-      for (const auto& [at, record] : key.records)
-        if (at > start && record.kind != RecordKind::rollback)
-          conflicts.push_back({key.name, record.start, at});
-      if (key.lock) blockers.push_back({key.name, *key.lock});
-    }
-  }
-
-  const char* rule(bool is_whole) const {
-    if (committed) return "mvcc.late-prewrite";
-    if (!conflicts.empty() || !blockers.empty()) return "mvcc.conflict";
-    if (is_whole) return "mvcc.one-phase";
-    return has_own_lock ? "mvcc.late-prewrite" : "mvcc.prewrite";
-  }
-
-  // Beside a conflict, a client does not look at the blockers.
-  Prewrite::Answer nearest_to(const Prewrite::Answer& given) const {
-    if (committed) return {{}, std::nullopt, committed};
-    if (conflicts.empty()) return {blockers, std::nullopt, std::nullopt};
-    for (const Prewrite::Conflict& conflict : conflicts)
-      if (conflict == given.conflict) return {given.blockers, conflict, std::nullopt};
-    return {{}, conflicts.front(), std::nullopt};
-  }
-};
-
-// "Each key gets its lock, with `min_commit` one later than `start` (or two [...])."
-static void add_lock(KeyHistory& key, const Prewrite& request,
-                     const patina::storage::Batch& batch) {
-  const std::optional<Lock> written = DrawnHistory::lock_in(batch, key.name);
-  const bool is_two_later = written && written->min_commit == request.start + 2;
-  const Timestamp min_commit = request.start + (is_two_later ? 2 : 1);
-  key.add_lock({{}, request.primary, request.start, request.ttl_ms, min_commit, {}}, key.written);
+static const char* rule_of(const PrewriteFindings& findings, bool is_whole) {
+  if (findings.committed) return "mvcc.late-prewrite";
+  if (!findings.may_lock()) return "mvcc.conflict";
+  if (is_whole) return "mvcc.one-phase";
+  return findings.has_own_lock ? "mvcc.late-prewrite" : "mvcc.prewrite";
 }
 
 static void prewrite_on(const DrawnHistory& rows, Dice& dice, bool is_whole) {
@@ -192,15 +152,15 @@ static void prewrite_on(const DrawnHistory& rows, Dice& dice, bool is_whole) {
     named.push_back(rows.primary);
   }
   Prewrite request{rows.start, rows.keys[rows.primary].name, {}, 3000, is_whole};
-  Findings findings;
+  PrewriteFindings findings;
   for (const std::size_t index : named) {
     request.mutations.push_back(rows.keys[index].mutation());
     findings.add(rows.keys[index], rows.start);
   }
   const char* const call = is_whole ? "prewrite in one phase" : "prewrite";
-  step_about(findings.rule(is_whole), std::string("on these rows, ") + call + ": " +
-                                          rows.show(named) + ", after a read at " +
-                                          DrawnHistory::show_time(newest_read));
+  step_about(rule_of(findings, is_whole), std::string("on these rows, ") + call + ": " +
+                                              rows.show(named) + ", after a read at " +
+                                              DrawnHistory::show_time(newest_read));
   reach.count(call, rows.select(named));
   const auto result = prewrite(rows.view(), request, newest_read);
 
@@ -214,7 +174,7 @@ static void prewrite_on(const DrawnHistory& rows, Dice& dice, bool is_whole) {
       if (expected.committed)
         key.add_commit(rows.start, *expected.committed, key.written);
       else if (!key.lock)
-        add_lock(key, request, result.batch);
+        add_ordinary_lock(key, request, result.batch);
     }
   }
   REQUIRE(result.answer == expected);

@@ -5,6 +5,7 @@
 #include <testkit/catch.hpp>
 #include <testkit/mvcc/noted_deadlocks.hpp>
 #include <testkit/mvcc/print.hpp>
+#include <testkit/reach.hpp>
 #include <testkit/sequences.hpp>
 
 #include <array>
@@ -118,6 +119,8 @@ TEST_CASE(
 
 namespace {
 
+const testkit::Reach waits_reach("4g deadlocks", {"wait", "refused wait", "stop", "pass_on"});
+
 // Transactions 1 to 5 compete for six keys, each of which has one holder at a time.
 struct WaitsModel {
   using Transactions = std::bitset<6>;
@@ -140,6 +143,24 @@ struct WaitsModel {
     return reached.test(to);
   }
 
+  testkit::Kinds kinds() const {
+    Transactions waiting;
+    bool has_cycle = false, has_line = false, has_two_keys = false, has_self_wait = false;
+    for (const Key& key : keys) {
+      has_line |= key.waiters.count() > 1;
+      has_two_keys |= (waiting & key.waiters).any();
+      has_self_wait |= key.waiters.test(key.holder);
+      waiting |= key.waiters;
+      for (std::size_t waiter = 1; waiter <= 5; ++waiter)
+        has_cycle |= waiter != key.holder && key.waiters.test(waiter) && leads(key.holder, waiter);
+    }
+    return {{"no waits", waiting.none()},
+            {"several wait for one key", has_line},
+            {"one waits for several keys", has_two_keys},
+            {"a holder still waits for its key", has_self_wait},
+            {"a cycle that pass_on has left", has_cycle}};
+  }
+
   bool is_noted(const Wait& told) const {
     for (const Key& key : keys)
       if (key.name == told.key)
@@ -150,9 +171,12 @@ struct WaitsModel {
   void ask(Dice& dice) {
     Key& key = keys[dice.below(keys.size())];
     const std::size_t waiter = 1 + dice.below(5);
+    // Nobody calls pass_on for a key that nobody waits for.
+    if (key.waiters.none() && dice.one_in(4)) key.holder = 1 + dice.below(5);
     const bool closes_cycle = leads(key.holder, waiter);
     // The contract does not say what becomes of a noted wait whose repetition is refused.
     if (closes_cycle && key.waiters.test(waiter)) return;
+    waits_reach.count(closes_cycle ? "refused wait" : "wait", *this);
     const Cycle cycle = wait(deadlocks, waiter, key.holder, key.name);
     if (!closes_cycle) {
       REQUIRE(cycle == Cycle{});
@@ -161,9 +185,13 @@ struct WaitsModel {
     }
     REQUIRE_FALSE(cycle.empty());
     REQUIRE(cycle.front() == Wait{Timestamp{waiter}, Timestamp{key.holder}, key.name});
+    Transactions named;
     for (std::size_t i = 0; i < cycle.size(); ++i) {
       REQUIRE(cycle[i].holder == cycle[(i + 1) % cycle.size()].waiter);
       testkit::check(i == 0 || is_noted(cycle[i]), "each wait in the cycle exists");
+      // "It tells no wait that does not belong to the circle".
+      testkit::check(!named.test(cycle[i].waiter.value()), "no transaction is twice in the cycle");
+      named.set(cycle[i].waiter.value());
     }
   }
 
@@ -176,13 +204,18 @@ struct WaitsModel {
   void stop(Dice& dice) {
     Key& key = keys[dice.below(keys.size())];
     const std::size_t waiter = 1 + dice.below(5);
-    if (key.waiters.test(waiter)) end_wait(waiter, key);
+    waits_reach.count("stop", *this);
+    end_wait(waiter, key);
   }
 
   void pass_on(Dice& dice) {
     Key& key = keys[dice.below(keys.size())];
-    key.holder = 1 + dice.below(5);
+    // The new holder may stop waiting before or after pass_on, but does before the next one.
     if (key.waiters.test(key.holder)) end_wait(key.holder, key);
+    const std::size_t holder = 1 + dice.below(5);
+    if (key.waiters.test(holder) && dice.one_in(2)) end_wait(holder, key);
+    waits_reach.count("pass_on", *this);
+    key.holder = holder;
     step(std::to_string(key.holder) + " has " + key.name + " now");
     deadlocks.pass_on(key.name, Timestamp{key.holder});
   }
@@ -204,7 +237,7 @@ TEST_CASE("4g.29 pass_on and stop change all waits that they name, and no others
   deadlocks.stop(Timestamp{10}, "b");
   CHECK(wait(deadlocks, 40, 10, "z").empty());
   testkit::check_sequences<WaitsModel>({&WaitsModel::ask, &WaitsModel::stop, &WaitsModel::pass_on},
-                                       4000);
+                                       8000);
 }
 
 TEST_CASE("4g.30 A wait for a transaction that is in a cycle of others closes no cycle",
@@ -215,4 +248,14 @@ TEST_CASE("4g.30 A wait for a transaction that is in a cycle of others closes no
   step("30 has b now, so 10 and 30 wait for each other");
   deadlocks.pass_on("b", Timestamp{30});
   CHECK(wait(deadlocks, 40, 10, "a").empty());
+}
+
+TEST_CASE("4g.34 A cycle is found however long it is", "[4g.34]") {
+  NotedDeadlocks deadlocks;
+  step("each of the transactions 1 to 299 waits for the next one");
+  for (std::uint64_t waiter = 1; waiter < 300; ++waiter) {
+    const Wait next{Timestamp{waiter}, Timestamp{waiter + 1}, numbered("k", waiter)};
+    REQUIRE(deadlocks.wait(next).empty());
+  }
+  CHECK(wait(deadlocks, 300, 1, "a").size() == 300);
 }

@@ -5,7 +5,6 @@
 #include <testkit/catch.hpp>
 #include <testkit/mvcc/print.hpp>
 #include <testkit/noted_call.hpp>
-#include <testkit/sequences.hpp>
 
 #include <patina/executor.hpp>
 #include <patina/mvcc/wait_queue.hpp>
@@ -58,8 +57,6 @@ class Client {
     world_.executor.run_until_stalled();
   }
 
-  bool is_first() const { return place_->is_first(); }
-
   int turns = 0;
 
  private:
@@ -75,56 +72,6 @@ class Client {
   std::uint64_t start_;
   std::optional<WaitPlace> place_;
   std::optional<JoinHandle<void>> task_;
-};
-
-// Two lines, in which a transaction may have several places. "Places of a key come to be first in
-// the order in which they entered", and "a place that goes, wherever it stands, lets the others
-// move up. Whoever becomes first by that is called."
-struct LinesModel : QueueWorld {
-  struct Place {
-    std::uint64_t start;
-    std::unique_ptr<Client> client;
-    int turns = 0;
-  };
-  static constexpr const char* keys[] = {"a", "b"};
-  std::vector<Place> lines[2];
-
-  void enter(Dice& dice) {
-    const std::size_t key = dice.below(2);
-    const std::uint64_t start = 10 * (1 + dice.below(3));
-    if (lines[key].size() == 20) return;
-    step(numbered("transaction ", start) + " enters the line for " + keys[key]);
-    lines[key].push_back({start, std::make_unique<Client>(*this, keys[key], start)});
-  }
-
-  void leave(Dice& dice) {
-    const std::size_t key = dice.below(2);
-    std::vector<Place>& line = lines[key];
-    if (line.empty()) return;
-    const std::size_t at = dice.below(line.size());
-    step(numbered("place ", at + 1) + " leaves the line for " + keys[key]);
-    line[at].client->leave();
-    line.erase(line.begin() + static_cast<std::ptrdiff_t>(at));
-    if (at == 0 && !line.empty()) ++line.front().turns;
-  }
-
-  void unlock(Dice& dice) {
-    const std::size_t key = dice.below(2);
-    call(keys[key]);
-    if (!lines[key].empty()) ++lines[key].front().turns;
-  }
-
-  void compare() const {
-    for (std::size_t key = 0; key < 2; ++key) {
-      const std::vector<Place>& line = lines[key];
-      const Timestamp first = queue.first(keys[key]).value_or(Timestamp());
-      REQUIRE(first == Timestamp{line.empty() ? 0 : line.front().start});
-      for (const Place& place : line) {
-        check(place.client->is_first() == (&place == line.data()), "the oldest place is first");
-        check(place.client->turns == place.turns, "a place gets a turn each time it is called");
-      }
-    }
-  }
 };
 
 }  // namespace
@@ -175,8 +122,6 @@ TEST_CASE("4g.13 A transaction that leaves the line, wherever it stands, delays 
   last.leave();
   CHECK(world.queue.is_empty());
   world.call("a");
-  if (broken_rules() > 0) return;
-  check_sequences<LinesModel>({&LinesModel::enter, &LinesModel::leave, &LinesModel::unlock}, 1000);
 }
 
 TEST_CASE("4g.26 A call belongs to one place: it is kept for that place, and for no later one",

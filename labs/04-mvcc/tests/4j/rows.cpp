@@ -46,6 +46,10 @@ TEST_CASE("4j.02 A key that was erased before the safepoint is removed completel
       "c erase 40@42; c put 10@12 w; c erase 6@8; c put 2@4 v");
   CHECK(collect_all(table, 30) == 6);
   CHECK(table.text() == "b put 40@42 z; c erase 40@42; c put 10@12 w");
+  // "If the version that stays is an erase, it goes as well", also if it hides nothing.
+  Table lone("a erase 20@22");
+  collect_all(lone, 30);
+  CHECK(lone.text() == std::string());
 }
 
 TEST_CASE("4j.03 A long value is removed together with its record, and no other long value is",

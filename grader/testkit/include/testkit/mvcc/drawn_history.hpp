@@ -7,10 +7,12 @@
 //
 // Interface:
 //   const DrawnHistory rows(dice);    draws the rows, and tells them in steps
+//   DrawnHistory(dice, draw)          the same, but the function `draw` fills the public fields
 //   rows.keys                         the model: a KeyHistory for each key, in order
 //   rows.view()                       the same rows in an engine
 //   rows.expect(batch, after)         the batch turns `keys` into `after`. The rows stay as they
 //                                     are, so each request of a case meets the same ones
+//   rows.expect_rows(batch, after)    the same, but the batch may write a row that does not change
 //   rows.select(named).kinds()        the kinds of state that these keys are in (reach.hpp)
 //
 // Invariant: only what can happen is drawn. A key has one lock or one record of a transaction at
@@ -61,11 +63,12 @@ struct KeyHistory {
   void roll_back(Timestamp start);
 
   std::string name;
-  Value written;                                 // what the transaction writes to this key
-  std::optional<patina::mvcc::Lock> lock;        // as decode_lock gives it: without `secondaries`
-  bool is_async = false;                         // the lock's row has the later field of task 4h
-  std::vector<Entry> records;                    // the newest first
-  std::map<Timestamp, std::string> long_values;  // by the start of their transactions
+  Value written;                           // what the transaction writes to this key
+  std::optional<patina::mvcc::Lock> lock;  // as decode_lock gives it: without `secondaries`
+  bool is_async = false;                   // the lock's row has the later field of task 4h
+  std::vector<std::string> secondaries = {"other"};  // in that field, on the primary key
+  std::vector<Entry> records;                        // the newest first
+  std::map<Timestamp, std::string> long_values;      // by the start of their transactions
 };
 
 class DrawnHistory {
@@ -75,7 +78,11 @@ class DrawnHistory {
   using Named = std::vector<std::size_t>;  // indices of `keys`
 
   explicit DrawnHistory(Dice& dice);
+  DrawnHistory(Dice& dice, void (*draw)(DrawnHistory& rows, Dice& dice));
   ~DrawnHistory();
+
+  // For a `draw`: removes the locks of others, and their later commits on keys without a lock.
+  void remove_obstacles();
 
   // One to three keys, each once, in any order.
   static Named draw_named(Dice& dice);
@@ -92,6 +99,9 @@ class DrawnHistory {
 
   const patina::storage::View& view() const { return *view_; }
   void expect(const patina::storage::Batch& batch, const Keys& after) const;
+  void expect_rows(const patina::storage::Batch& batch, const Keys& after) const;
+  // A new engine with these rows, to which the batch was written.
+  std::unique_ptr<patina::storage::Engine> engine_after(const patina::storage::Batch& batch) const;
   static std::optional<patina::mvcc::Lock> lock_in(const patina::storage::Batch& batch,
                                                    const std::string& key);
 

@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// The contract of changes.hpp (task 4i) as a model, for scans of random rows.
+//
+// Interface: check_changes(dice) draws one case. It calls the learner's rule through
+// compiled_rules.hpp, so an edit of it does not compile the model again.
+// Thread rule: one thread.
+#pragma once
+
+#include <testkit/sequences.hpp>
+
+namespace testkit::mvcc {
+
+void check_changes(Dice& dice);
+
+}  // namespace testkit::mvcc

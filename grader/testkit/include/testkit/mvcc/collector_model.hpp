@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// The contract of collect_garbage (task 4j) as invariants, for random locks, pages and faults.
+//
+// Interface: check_collector(dice) draws one collection.
+// Thread rule: one thread.
+#pragma once
+
+#include <testkit/sequences.hpp>
+
+namespace testkit::mvcc {
+
+void check_collector(Dice& dice);
+
+}  // namespace testkit::mvcc

@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// The contract of hold.hpp (task 4g) as a model, for requests on random rows.
+//
+// Interface: check_hold_rules(dice) draws one case. It calls the learner's rules through
+// compiled_rules.hpp, so an edit of them does not compile the model again.
+// Thread rule: one thread.
+#pragma once
+
+#include <testkit/sequences.hpp>
+
+namespace testkit::mvcc {
+
+void check_hold_rules(Dice& dice);
+
+}  // namespace testkit::mvcc

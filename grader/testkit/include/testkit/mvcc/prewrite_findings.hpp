@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// What the table in prewrite.hpp says about the keys of a request, for the models of 4c, 4g and 4h.
+//
+// Interface:
+//   findings.add(key, start)       for each key, in the order of the mutations
+//   findings.nearest_to(given)     of the right answers, the one that is most like `given`
+//   add_ordinary_lock(key, request, batch)    the lock that prewrite writes, in the model
+// Thread rule: value types.
+#pragma once
+
+#include <testkit/mvcc/drawn_history.hpp>
+
+#include <optional>
+#include <vector>
+
+namespace testkit::mvcc {
+
+struct PrewriteFindings {
+  using Prewrite = patina::mvcc::Prewrite;
+
+  void add(const KeyHistory& key, patina::mvcc::Timestamp start);
+  bool may_lock() const { return !committed && conflicts.empty() && blockers.empty(); }
+  Prewrite::Answer nearest_to(const Prewrite::Answer& given) const;
+
+  bool has_own_lock = false;
+  std::optional<patina::mvcc::Timestamp> committed;
+  std::vector<Prewrite::Conflict> conflicts;  // the answer may name any of them
+  std::vector<patina::mvcc::Blocker> blockers;
+};
+
+void add_ordinary_lock(KeyHistory& key, const patina::mvcc::Prewrite& request,
+                       const patina::storage::Batch& batch);
+
+}  // namespace testkit::mvcc
