@@ -99,7 +99,8 @@ class AsyncClientModel : TracedWorld {
     // "A CheckStatus never answers `live` for a transaction that is committed, unless it commits
     // after the reader. If a key is missing and the time to live is over, it is rolled back".
     CheckStatus::State expected = before.primary_lock ? live : unknown;
-    const bool is_async = before.primary_lock && before.ordinary_locks == 0;
+    // A service may stop asking at a key that is missing, or has an ordinary lock.
+    const bool is_async = before.primary_lock && before.ordinary_locks + before.missing == 0;
     if (was_overdue || before.is_primary_rolled_back || (is_async && before.rollbacks > 0))
       expected = rolled_back;
     if (status->state == rolled_back && (before.rollbacks > 0 || is_overdue(before, asked)))
@@ -108,7 +109,8 @@ class AsyncClientModel : TracedWorld {
     REQUIRE(status->state == expected);
     if (expected == committed) REQUIRE(status->commit == *before.committed);
     if (expected == committed || expected == rolled_back) check_primary(before);
-    if (expected == live && before.ordinary_locks > 0 && reader != Timestamp())
+    if (expected == live && before.ordinary_locks > 0 && before.missing == 0 &&
+        reader != Timestamp())
       REQUIRE_ABOUT("async.two-phases", status->min_commit > reader);
   }
 
@@ -152,13 +154,33 @@ class AsyncClientModel : TracedWorld {
     step("transaction " + moment_of(whole_.start) + " writes" +
          (count > 3 ? numbered(" ", count) + " keys" : list_of(keys())) + ", has the primary key " +
          whole_.primary + numbered(", and ttl_ms ", whole_.ttl_ms));
-    const bool is_mostly_locked = dice.one_in(2);
-    const std::size_t drawn = count > 3 ? 0 : count;
-    for (std::size_t i = 0; i < drawn; ++i)
-      draw_key(whole_.mutations[i], is_mostly_locked ? 1 + dice.below(3) : dice.below(7));
+    if (count <= 3) draw_keys(dice);
     fate_ = fate_of(*engine.peek(), whole_);
-    if (dice.one_in(3) && fate_.committed) advance_key(dice);
-    fate_ = fate_of(*engine.peek(), whole_);
+  }
+
+  void draw_keys(Dice& dice) {
+    enum Beginning {
+      any_keys,
+      all_async,
+      ordinary_secondary,
+      committed_secondary,
+      rolled_back_secondary
+    };
+    const auto beginning = static_cast<Beginning>(dice.below(6) % 5);
+    const std::vector<std::string> others = secondaries();
+    const std::string odd = others.empty() ? "" : others[dice.below(others.size())];
+    for (const Mutation& mutation : whole_.mutations) {
+      if (beginning == any_keys)
+        draw_key(mutation, dice.below(7));
+      else if (beginning == rolled_back_secondary && mutation.key == odd)
+        draw_key(mutation, 4);
+      else
+        lock_key(mutation, beginning != ordinary_secondary || mutation.key != odd);
+    }
+    const std::optional<Timestamp> committed = fate_of(*engine.peek(), whole_).committed;
+    if (beginning != committed_secondary || others.empty() || !committed) return;
+    step("the lock on " + odd + " becomes a record");
+    serve(Resolve{whole_.start, committed, {odd}});
   }
 
   void draw_key(const Mutation& mutation, std::size_t roll) {
@@ -264,7 +286,7 @@ void check_async_client(Dice& dice) {
   using M = AsyncClientModel;
   play_turns<M>(dice,
                 {&M::check_status, &M::prewrite, &M::roll_back, &M::advance_key, &M::pass_time,
-                 &M::deliver_late, &M::begin_next, &M::prewrite, &M::check_status},
+                 &M::deliver_late, &M::begin_next, &M::prewrite, &M::roll_back, &M::check_status},
                 5);
 }
 

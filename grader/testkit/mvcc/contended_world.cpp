@@ -89,14 +89,17 @@ void ContendedWorld::lock(Dice& dice) {
   Other other{kind, {}, {}, draw_writes(dice), day.milliseconds() + life_ms};
   other.start = is_older ? older_starts_.back() : store.timestamp_now();
   if (is_older) older_starts_.pop_back();
-  other.primary = kind == Other::without_primary ? "p" : other.writes.rbegin()->first;
-  if (kind == Other::pessimistic) other.writes = {*other.writes.rbegin()};
+  const bool is_decided = dice.one_in(3);
+  const auto place = static_cast<std::ptrdiff_t>(dice.below(other.writes.size()));
+  const auto primary = *std::next(other.writes.rbegin(), place);
+  other.primary = kind == Other::without_primary ? "p" : primary.first;
+  if (kind == Other::pessimistic) other.writes = {primary};
   if (!take_locks(other)) return;
   step((is_older ? "the older transaction " : "the younger transaction ") +
        mvcc::in_full(other.start) + " locks its keys (" + show(other.writes) + ")" +
        numbered(" for ", life_ms) + " ms" + kind_words[kind]);
   undecided_.push_back(std::move(other));
-  if (dice.one_in(3)) decide(dice);
+  if (is_decided) decide(dice);
 }
 
 void ContendedWorld::decide(Dice& dice) {

@@ -144,7 +144,8 @@ static void look_at_key(const DrawnHistory& rows, Dice& dice, std::size_t index)
 
 // The table in rollback.hpp.
 static void roll_back_on(const DrawnHistory& rows, Dice& dice) {
-  const DrawnHistory::Named named = DrawnHistory::draw_named(dice);
+  DrawnHistory::Named named = DrawnHistory::draw_named(dice);
+  if (dice.one_in(4)) named.push_back(named.front());
   if (!DrawnHistory::is_needed(dice)) return;
   std::optional<Timestamp> committed;
   DrawnHistory::Keys after = rows.keys;

@@ -197,6 +197,9 @@ void check_drawn_locks(testkit::Dice& dice) {
           blockers.insert(blockers.begin(), lock_of(met.key(letter), met.start_ms, met.ttl_ms));
     }
     if (blockers.empty()) break;
+    // The contract asks for no order of the blockers.
+    for (std::size_t i = 1; i < blockers.size(); ++i)
+      std::swap(blockers[i], blockers[i - dice.below(i + 1)]);
     step(std::string(call) + " at " + testkit::mvcc::in_full(reader));
     settled = service.settles(blockers, reader).value();
     for (Met& met : all) check_fate(met, service, settled, reader);

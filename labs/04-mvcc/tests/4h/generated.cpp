@@ -13,5 +13,5 @@ TEST_CASE("4h.32 The rules of async commit are right with any keys, histories an
 
 TEST_CASE("4h.33 In any order of requests, the service tells the outcome that all keys decide",
           "[4h.33]") {
-  testkit::check_cases(300, testkit::mvcc::check_async_client);
+  testkit::check_cases(400, testkit::mvcc::check_async_client);
 }
