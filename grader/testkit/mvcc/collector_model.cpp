@@ -22,15 +22,14 @@ using patina::storage::Family;
 using std::chrono::milliseconds;
 
 enum class LeftLock { none, committed, rolled_back, dead, held, expiring, young, lasting };
-constexpr std::array<const char*, 8> left_lock_words = {
-    "no lock",
-    "a lock of a committed transaction",
-    "a lock of a rolled-back transaction",
-    "an expired lock",
-    "an expired pessimistic lock",
-    "a lock that expires within the limit",
-    "a lock of a transaction that began after the safepoint",
-    "a lock that outlives the limit"};
+constexpr std::array left_lock_words = {"no lock",
+                                        "a lock of a committed transaction",
+                                        "a lock of a rolled-back transaction",
+                                        "an expired lock",
+                                        "an expired pessimistic lock",
+                                        "a lock that expires within the limit",
+                                        "a lock from after the safepoint",
+                                        "a lock that outlives the limit"};
 
 enum class Fault { none, lost_request, lost_answer, no_timestamp, outage, lasting_outage };
 constexpr std::array<const char*, 6> fault_words = {"no fault",
