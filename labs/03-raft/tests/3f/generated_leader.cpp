@@ -132,6 +132,7 @@ struct ChangeModel {
   void change(Dice& dice) {
     const Configuration wanted = draw_configuration(dice, nodes);
     if (wanted == members) return;
+    if (dice.one_in(2)) compact(dice);
     change_reach.count("a valid change", *this);
     step_about("raft.one-change-at-a-time", "ask for '" + text_of(wanted) + "'");
     const Proposed result = ask(node, wanted);
@@ -179,6 +180,17 @@ struct ChangeModel {
     for (const NodeId id : others_of(members, self))
       if (leads && peers.contains(id)) acknowledge_up_to(id, index);
     if (!leads) lead_again(dice);
+  }
+
+  // Several changes in a row, so that nodes often leave and come back in one leadership.
+  void change_often(Dice& dice) {
+    if (!dice.one_in(4)) return;
+    for (std::size_t left = dice.below(8); left > 0; --left) {
+      change(dice);
+      compare();
+      acknowledge_all(dice);
+      acknowledge_all(dice);
+    }
   }
 
   // "The leader ignores an answer with another session."
@@ -282,7 +294,7 @@ TEST_CASE("3f.46 A leader takes each change to its end, whoever joins, leaves or
           "[3f.46]") {
   using M = ChangeModel;
   check_sequences<M>({&M::change, &M::change, &M::change_invalidly, &M::propose, &M::acknowledge,
-                      &M::acknowledge_all, &M::acknowledge_all, &M::answer_late, &M::beat,
-                      &M::compact, &M::depose},
-                     12'000, Shrink::numbers);
+                      &M::acknowledge_all, &M::acknowledge_all, &M::change_often, &M::answer_late,
+                      &M::beat, &M::compact, &M::depose},
+                     9000, Shrink::numbers);
 }

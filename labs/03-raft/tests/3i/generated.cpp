@@ -170,6 +170,25 @@ struct LeaseModel {
     }
   }
 
+  // All peers echo an old round after a silence, and reads then find where that lease ends.
+  void hear_late(Dice& dice) {
+    if (!dice.one_in(4)) return;
+    const Ticks timeout = node.config().election_ticks_min;
+    for (std::size_t left = dice.below(timeout); left > 0; --left) {
+      tick(dice);
+      compare();
+    }
+    const std::size_t age = dice.below(std::min<std::size_t>(known.sent_at.size(), timeout));
+    for (const NodeId peer : others_of(members(), self)) echo_round(dice, peer, age);
+    compare();
+    for (Ticks left = timeout; left > 0 && is_lease_valid(); --left) {
+      read(dice);
+      compare();
+      tick(dice);
+      compare();
+    }
+  }
+
   // "A read is answered at once iff the lease is valid and was not given up, an entry of the
   // leader's own term is committed, and this node has applied all entries up to commit_index."
   void read(Dice&) {
@@ -256,7 +275,8 @@ TEST_CASE(
     if (each.is_majority) REQUIRE(node.sent().empty());
   }
   using M = LeaseModel;
-  check_sequences<M>({&M::tick, &M::tick, &M::hear, &M::hear_all, &M::go_on, &M::read, &M::read,
-                      &M::read_before_applying, &M::propose, &M::hand_over, &M::depose},
-                     20'000, Shrink::numbers);
+  check_sequences<M>(
+      {&M::tick, &M::tick, &M::hear, &M::hear_all, &M::go_on, &M::hear_late, &M::read, &M::read,
+       &M::read_before_applying, &M::propose, &M::hand_over, &M::depose},
+      20'000, Shrink::numbers);
 }

@@ -29,17 +29,33 @@ TEST_CASE("5c.37 A long log makes no record slower, and finished work takes no m
     meter.each("recover a hard state", [&](int) { recovery.take({map_group, HardState{}}); });
     meter.all("a snapshot", [&] { recovery.take({map_group, kept_up_to(size / 2, true)}); });
     meter.each("recover a group", [&](int i) { recovery.take({GroupId(i + 1), entries[0]}); });
+    meter.each("recover a hard state of one of many groups",
+               [&](int i) { recovery.take({GroupId(i + 1), HardState{}}); });
     std::optional<Recovery::Groups> found;
     meter.all("finish", [&] { found = std::move(recovery).finish(); });
     check(found && found->size() == size + 1, "log.recovery", "a recovery finds every group");
     meter.each("note a group", [&](int i) { use.note({GroupId(i), entries[0]}, 1); });
     meter.all("pinned_by", [&] { REQUIRE(use.pinned_by(use.first_needed()).size() == size); });
+    // "note() never visits all groups", for any kind of record, and in a new segment too.
+    const std::vector<LogRecord> kinds = {
+        {map_group, HardState{}}, {map_group, kept_up_to(1, true)}, {map_group, Restored{}}};
+    meter.each("note a hard state, a snapshot or a Restored of one of many groups", [&](int i) {
+      use.note({GroupId(i), kinds[i % 3].what}, 2 + i);
+    });
     Turns turns;
     ScriptedNode node;
     node.next(entries).committed = {Index{1}, Index{size}};
     for (std::uint64_t i = 0; i < size; ++i) node.next().after_persist.resize(1);
     meter.all("take", [&] { REQUIRE(turns.take({{map_group, &node}}).write.size() == size); });
     meter.all("synced", [&] { REQUIRE(turns.synced(1).size() == size); });
+    for (std::uint64_t i = 1; i <= size; ++i) {
+      Ready& ready = node.next({entry(size + i, 1)});
+      ready.committed = {Index{size + i}, Index{size + i}};
+      ready.reads.resize(1);
+      ready.now.resize(1);
+    }
+    meter.all("take Readys that each write, send and commit",
+              [&] { REQUIRE(turns.take({{map_group, &node}}).send.size() == size); });
   });
   const RuleScope scope("cluster.bounded-memory");
   Turns turns;

@@ -225,7 +225,10 @@ struct TurnGenerator {
       for (const char* const field : fields_of(group.readys[group.taken].ready))
         reach.count(field, state_of(id));
     }
-    if (dice.one_in(2)) std::reverse(given.begin(), given.end());
+    // "Groups are handled in the order in which they were given", which may be any.
+    if (dice.one_in(2))
+      for (std::size_t left = given.size(); left > 1; --left)
+        std::swap(given[left - 1], given[dice.below(left)]);
     model.take(given);
   }
 

@@ -188,6 +188,7 @@ struct RequestGenerator : DrawnMap {
     asked.primary = keys[dice.below(keys.size())];
     seen.erase(asked.primary);
     if (asked.secondaries) asked.secondaries->assign(seen.begin(), seen.end());
+    if (asked.secondaries && dice.one_in(2)) std::ranges::reverse(*asked.secondaries);
   }
 
   template <class Asked, auto member>
@@ -253,14 +254,27 @@ static void check_routing_cost() {
     map.report({{GroupId{2}, {"m", {}}}, {}});
     Commit commit;
     Prewrite prewrite;
+    prewrite.secondaries.emplace();
     std::vector<mvcc::Answer> answers;
     for (int i = 0; i < meter.size(); ++i) {
       const std::string& key = commit.keys.emplace_back(numbered(i % 2 == 0 ? "a" : "z", i));
       prewrite.mutations.push_back({{}, key, ""});
+      prewrite.secondaries->push_back(key);
       answers.emplace_back(Prewrite::Answer{{{key, {}}}, {}, {}});
     }
     meter.all("divide a Commit", [&] { REQUIRE(divide(commit, map).pieces.size() == 2); });
     meter.all("divide a Prewrite", [&] { REQUIRE(divide(prewrite, map).pieces.size() == 2); });
+    Rollback rollback;
+    Resolve resolve;
+    rollback.keys = resolve.keys = commit.keys;
+    meter.all("divide a Rollback", [&] { REQUIRE(divide(rollback, map).pieces.size() == 2); });
+    meter.all("divide a Resolve", [&] { REQUIRE(divide(resolve, map).pieces.size() == 2); });
+    const std::vector<mvcc::Answer> commits(answers.size(), Commit::Answer{});
+    const std::vector<mvcc::Answer> rollbacks(answers.size(), Rollback::Answer{});
+    meter.all("join the answers of a Commit and of a Rollback", [&] {
+      static_cast<void>(join(commits));
+      static_cast<void>(join(rollbacks));
+    });
     meter.all("join", [&] {
       REQUIRE(get<Prewrite::Answer>(join(answers)).blockers.size() == answers.size());
     });
