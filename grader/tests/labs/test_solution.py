@@ -7,10 +7,12 @@ import re
 import shutil
 
 import pytest
-from course_files import LABS, TASKS
+from course_files import LABS, ROOT, TASKS
 from reach import counts_of, faults_of, read_reach
 
 KINDS = ["core", "stretch"]
+LISTED = re.findall(r"(?m)^\d.*", (ROOT / "grader/tests/labs/reach_tables.txt").read_text())
+TABLES = {line for line in LISTED if " needs none: " not in line}
 
 
 @pytest.mark.parametrize("kind", KINDS)
@@ -32,8 +34,12 @@ def test_the_generators_reach_each_legal_pair_of_operation_and_state(root, kind)
     measured = read_reach(root / f"build/reach-{kind}.txt")
     print(*counts_of(measured), sep="\n")
     assert faults_of(measured) == []
-    if kind == "core":
-        assert {name[:2] for name in measured} == {task for task in TASKS if TASKS[task]["kind"] == kind}
+    assert {name for name in TABLES if TASKS[name[:2]]["kind"] == kind} - set(measured) == set(), "no test has them"
+    assert set(measured) - TABLES == set(), "add them to reach_tables.txt"
+
+
+def test_each_task_has_a_table_or_a_reason_for_none():
+    assert {line[:2] for line in LISTED} == {name for name, task in TASKS.items() if not task.get("is_project")}
 
 
 def test_an_unreached_pair_and_a_reached_illegal_one_are_faults(tmp_path):
