@@ -2,6 +2,7 @@
 // Copyright The Patina Authors
 
 #include <grader/cli/arguments.hpp>
+#include <grader/cli/typed_words.hpp>
 #include <grader/course/catalogue.hpp>
 #include <grader/course/manifest.hpp>
 #include <grader/report/terminal/layout.hpp>
@@ -16,10 +17,18 @@
 namespace grader {
 namespace {
 
+// CLI11 sees no syntax in a word that begins with this byte. Arguments::parse puts it before each
+// operand and value, and it comes off before they are checked.
+constexpr char literal_mark = '\x01';
+
+std::string without_mark(std::string word) {
+  if (word.starts_with(literal_mark)) word.erase(0, 1);
+  return word;
+}
+
 template <class Value>
-void add_operand(CLI::App& app, const char* name, Value& value, const std::string& about,
-                 const std::string& shown, bool is_required) {
-  app.add_option(name, value, about)->required(is_required)->option_text(shown);
+CLI::Option* add_valued(CLI::App& app, const char* names, Value& value, const std::string& about) {
+  return app.add_option(names, value, about)->transform(without_mark);
 }
 
 std::string joined(const std::vector<std::string>& words) {
@@ -46,13 +55,35 @@ std::vector<const CLI::Option*> options_of(const CLI::App& app, const CLI::App& 
   return options;
 }
 
+// Without such a verb, the program itself.
+const CLI::App& verb_named(const CLI::App& app, const std::string& name) {
+  for (const CLI::App* known : app.get_subcommands({}))
+    if (known->get_name() == name) return *known;
+  return app;
+}
+
 // The option that this word names, if a value has to follow it.
-const CLI::Option* option_with_value(const CLI::App& app, const CLI::App& verb,
+const CLI::Option* option_with_value(const CLI::App& app, const std::string& verb,
                                      const std::string& word) {
-  for (const CLI::Option* option : options_of(app, verb))
-    if (word.starts_with('-') && option->check_name(word) && option->get_items_expected_max() > 0)
-      return option;
+  for (const CLI::Option* option : options_of(app, verb_named(app, verb)))
+    if (option->check_name(word) && option->get_items_expected_max() > 0) return option;
   return nullptr;
+}
+
+std::vector<TypedWord> classified(const CLI::App& app, const std::vector<std::string>& words) {
+  return classify_words(words, [&app](const std::string& verb, const std::string& option) {
+    return option_with_value(app, verb, option) != nullptr;
+  });
+}
+
+// CLI11 takes the last word first.
+std::vector<std::string> for_cli11(const CLI::App& app, const std::vector<std::string>& words) {
+  std::vector<std::string> prepared;
+  for (const TypedWord& word : classified(app, words)) {
+    const bool is_name = word.kind == TypedWord::Kind::verb || word.kind == TypedWord::Kind::option;
+    prepared.push_back(is_name ? word.text : literal_mark + word.text);
+  }
+  return {prepared.rbegin(), prepared.rend()};
 }
 
 // The last operand stands for all further ones if it takes many.
@@ -97,35 +128,40 @@ class VerbatimFooter : public CLI::Formatter {
 
 Verb& Verb::operand(const char* name, std::string& value, const std::string& about,
                     const std::string& shown, bool is_required) {
-  add_operand(*app_, name, value, about, shown, is_required);
+  add_valued(*app_, name, value, about)->required(is_required)->option_text(shown);
   return *this;
 }
 
 Verb& Verb::operand(const char* name, std::vector<std::string>& values, const std::string& about,
                     const std::string& shown, bool is_required) {
-  add_operand(*app_, name, values, about, shown, is_required);
+  using Words = std::vector<std::string>;
+  const auto take = [&values](const Words& marked) {  // after CLI11, which reads "{}" as no words
+    values.resize(marked.size());
+    std::ranges::transform(marked, values.begin(), without_mark);
+  };
+  app_->add_option_function<Words>(name, take, about)->required(is_required)->option_text(shown);
   return *this;
 }
 
 Verb& Verb::option(const char* names, std::string& value, const std::string& about) {
-  app_->add_option(names, value, about)->option_text(say("arguments.text"));
+  add_valued(*app_, names, value, about)->option_text(say("arguments.text"));
   return *this;
 }
 
 Verb& Verb::option(const char* names, std::uint64_t& value, const std::string& about) {
-  app_->add_option(names, value, about)->option_text(say("arguments.number"));
+  add_valued(*app_, names, value, about)->option_text(say("arguments.number"));
   return *this;
 }
 
 Verb& Verb::option(const char* names, int& value, const std::string& about, bool is_positive) {
-  CLI::Option* const option = app_->add_option(names, value, about);
+  CLI::Option* const option = add_valued(*app_, names, value, about);
   if (is_positive) option->check(CLI::Validator(at_least_one, ""));
   option->option_text(say("arguments.number"));
   return *this;
 }
 
 Verb& Verb::path(const char* names, std::string& value, const std::string& about) {
-  app_->add_option(names, value, about)->option_text(say("arguments.path"));
+  add_valued(*app_, names, value, about)->option_text(say("arguments.path"));
   return *this;
 }
 
@@ -137,6 +173,7 @@ Verb& Verb::flag(const char* names, bool& value, const std::string& about) {
 Verb& Verb::choice(const char* names, const std::vector<std::string>& words,
                    std::function<void(const std::string&)> choose, const std::string& about) {
   app_->add_option_function<std::string>(names, std::move(choose), about)
+      ->transform(without_mark)
       ->check(CLI::IsMember(std::set<std::string>(words.begin(), words.end())))
       ->option_text(joined(words));
   return *this;
@@ -191,20 +228,16 @@ bool Arguments::has_verb() const { return !app_->get_subcommands().empty(); }
 ExpectedWord Arguments::expected(const std::vector<std::string>& words) const {
   ExpectedWord next;
   const auto verbs = std::as_const(*app_).get_subcommands({});
-  const CLI::App* verb = app_.get();
   const CLI::Option* open = nullptr;  // the option whose value is next
-  for (std::size_t i = 0; i + 1 < words.size(); ++i) {
-    const bool is_operand = open == nullptr && !words[i].starts_with('-');
-    open = open == nullptr ? option_with_value(*app_, *verb, words[i]) : nullptr;
-    if (!is_operand) continue;
-    if (!next.verb.empty()) next.operands.push_back(words[i]);
-    if (next.verb.empty()) {
-      next.verb = words[i];
-      next.verb_index = i;
-    }
-    for (const CLI::App* known : verbs)
-      if (known->get_name() == next.verb) verb = known;
+  for (const TypedWord& word : classified(*app_, {words.begin(), words.end() - 1})) {
+    open = word.kind == TypedWord::Kind::option ? option_with_value(*app_, next.verb, word.text)
+                                                : nullptr;
+    if (word.kind == TypedWord::Kind::operand) next.operands.push_back(word.text);
+    if (word.kind != TypedWord::Kind::verb) continue;
+    next.verb = word.text;
+    next.verb_index = word.index;
   }
+  const CLI::App* const verb = &verb_named(*app_, next.verb);
   if (open != nullptr) {
     next.value = open->get_name();
     if (open->get_option_text().find('|') != std::string::npos)
@@ -236,7 +269,7 @@ bool Arguments::parse(int count, char** words) {
   const bool is_known = std::ranges::count(verbs(), named) > 0;
   const std::string advice = is_known ? say("usage.see-command", named) : say("main.see-help");
   try {
-    std::ranges::reverse(typed);  // as CLI11 takes them
+    typed = for_cli11(*app_, typed);
     app_->parse(typed);
     return true;
   } catch (const CLI::Success& success) {
@@ -246,7 +279,9 @@ bool Arguments::parse(int count, char** words) {
     app_->exit(success);
     return false;
   } catch (const CLI::ParseError& error) {
-    throw UsageError(say("main.bad-arguments", error.what(), advice));
+    std::string complaint = error.what();
+    std::erase(complaint, literal_mark);
+    throw UsageError(say("main.bad-arguments", complaint, advice));
   }
 }
 

@@ -17,6 +17,7 @@
 //                                            `help run` is read as `run --help`.
 //   arguments.expected(words)                what may stand in the place of the last word
 //
+// Invariant: operands and values arrive exactly as typed, and "--" ends the options.
 // Thread rule: the main thread.
 #pragma once
 

@@ -8,7 +8,7 @@
 #   add_options_of_command   after the last one
 
 : "${root:?}" "${engine:?}"
-verb='' operands=0 flag='' port='' listen=0.0.0.0 is_live='' is_stepping='' is_export=''
+verb='' operands=0 flag='' port='' listen=0.0.0.0 is_live='' is_stepping='' is_export='' have_options_ended=''
 
 # Prints the container's name for a path in the course. A volume hides the laptop's build/ at /course/build.
 inside() {
@@ -78,7 +78,7 @@ take_operand() {
     play:* | reset:* | show:*) share_if_file ;;
   esac
   operands=$((operands + 1))
-  [ "$verb" != replay ] || ! head -n 1 "$typed" 2>/dev/null | grep -q '"test": *"03-live"' || is_live=capsule
+  [ "$verb" != replay ] || ! head -n 1 -- "$typed" 2>/dev/null | grep -q '"test": *"03-live"' || is_live=capsule
 }
 
 # Prints "path" or "text" if a value follows the option $1. A test compares these lists with the grader's help.
@@ -110,8 +110,9 @@ take_value() {  # of the option $flag
 
 take_word() {
   value=$word typed=$word prefix=
-  if [ -z "$flag" ]; then
+  if [ -z "$flag$have_options_ended" ]; then
     case $word in
+      --) [ "$verb" = play ] || have_options_ended=yes; return 0 ;;  # a lab's program has options of its own
       --*=*) flag=${word%%=*} prefix=${word%%=*}= value=${word#*=} ;;
       -o?* | -vo?*) flag=-o prefix=${word%%o*}o value=${word#*o} ;;
       -vo) flag=-o; return 0 ;;

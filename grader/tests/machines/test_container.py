@@ -120,6 +120,12 @@ def test_restrictions_are_lifted_only_where_needed(mac):
     assert mac.options("security-opt") == ["label=disable", "seccomp=unconfined", "unmask=ALL"]
 
 
+def test_two_dashes_end_the_options(mac):
+    (mac.home / "-o.zip").touch()
+    mac.grade("class", "--", "-o.zip", cwd=mac.home)
+    assert mac.arguments() == ["class", "--", f"{mac.home}/-o.zip"]
+
+
 def test_files_outside_the_course_are_mounted(mac):
     term = mac.home / "this term"
     term.mkdir()
