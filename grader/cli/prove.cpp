@@ -13,6 +13,7 @@
 #include <grader/engine/prove/trial.hpp>
 
 #include <fmt/ranges.h>
+#include <nlohmann/json.hpp>
 
 #include <algorithm>
 #include <memory>
@@ -102,17 +103,23 @@ ProveRequest proof_request(const Course& course, const ProveOptions& options) {
 }
 
 void check_matrix(Context& context, const Course& course, const ProveRequest& request,
-                  const std::string& out) {
+                  const ProveOptions& options) {
   std::string text;
+  auto rows = nlohmann::ordered_json::array();
   std::set<std::string> tasks;
   const TestsByMutant outdated = outdated_tests(course, request.mutants);
   for (const Mutant& mutant : request.mutants) {
     if (!outdated.contains(mutant.id)) continue;
     text += say("matrix.outdated-row", mutant.id, outdated.at(mutant.id).size()) + "\n";
+    std::vector<std::string> tests;
+    for (const Test* const test : outdated.at(mutant.id)) tests.push_back(test->id);
+    rows.push_back({{"id", mutant.id}, {"task", mutant.task}, {"tests", tests}});
     tasks.insert(mutant.task);
   }
   text += tasks.empty() ? say("matrix.current") : say("matrix.stale", fmt::join(tasks, " "));
-  deliver(text + "\n", out);
+  const nlohmann::ordered_json json = {
+      {"format", 1}, {"current", tasks.empty()}, {"outdated", rows}};
+  deliver((options.format == "json" ? json.dump(2) : text) + "\n", options.out);
   context.exit_code = tasks.empty() ? exit_ok : exit_failed;
 }
 
@@ -120,7 +127,7 @@ void prove_all(Context& context, const ProveOptions& options) {
   const Course course = load_course(context.root);  // without a teacher's changes
   const ProveRequest request =
       options.trial.empty() ? proof_request(course, options) : trial_request(course, options);
-  if (options.checks_matrix) return check_matrix(context, course, request, options.out);
+  if (options.checks_matrix) return check_matrix(context, course, request, options);
   os::become_subreaper();
   const ProveResult result = prove(course, request, progress_line(context));
   clear_progress();

@@ -3,6 +3,7 @@
 
 """The tests kill the mutants and accept the alternates."""
 
+import json
 import re
 
 import pytest
@@ -30,6 +31,19 @@ def touched():
 
 def prove(grade, *words):
     assert "built one by one" not in grade("prove", *words).stdout
+
+
+def test_the_check_of_the_matrix_is_also_json(grade, copy_course, tmp_path):
+    course = copy_course(tmp_path / "course")
+    matrix = course / "grader/mutants/01-ownership/matrix.json"
+    rows = json.loads(matrix.read_text())
+    name = min(rows["mutants"])
+    del rows["mutants"][name]
+    matrix.write_text(json.dumps(rows))
+    report = json.loads(grade("prove", "--check", "--format", "json", name, course=course, status=1).stdout)
+    (row,) = report["outdated"]
+    assert (report["current"], row["id"], row["task"]) == (False, name, name[:2])
+    assert row["tests"] and all(test.startswith(name[:2]) for test in row["tests"])
 
 
 def test_three_mutants_of_each_lab(grade, record_property):
