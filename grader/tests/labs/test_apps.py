@@ -6,7 +6,11 @@
 A script waits for conditions, never for time. An exit code other than 0 is the output's last line.
 """
 
+import os
 import re
+import select
+import subprocess
+import termios
 
 import pytest
 from course_files import ROOT, without_progress
@@ -34,3 +38,37 @@ def test_a_script(grade, pytestconfig, output, attempt):
     if pytestconfig.getoption("rewrite") and attempt == 1:
         (ROOT / output).write_text(printed)
     assert printed == (ROOT / output).read_text()
+
+
+@pytest.mark.parametrize("key", [b"\0", b"\x1a"], ids=["off", "on"])
+def test_a_prompt_leaves_the_suspend_key_as_it_finds_it(root, run, key):
+    """In a container ./grade turns Ctrl-Z off. The demo has the same line reader as this program."""
+    def read_until(wanted):
+        shown = b""
+        while not re.search(wanted, shown, re.S):
+            assert select.select([screen], [], [], 600)[0], shown
+            shown += os.read(screen, 4096)
+
+    screen, terminal = os.openpty()
+    run("stty", "susp", "undef" if key == b"\0" else "^Z", stdin=terminal)
+    command = [root / "build/grader/grader", "play", "04", "kv", "--tree", "solutions"]
+    process = subprocess.Popen(command, cwd=root, stdin=terminal, stdout=terminal, stderr=terminal)
+    try:
+        read_until(rb"what there is to type.*> ")
+        for _ in range(2):
+            os.write(screen, b"help")
+            read_until(rb"help")
+            assert termios.tcgetattr(terminal)[-1][termios.VSUSP] == key
+            os.write(screen, b"\n")
+            read_until(rb"\n.*\n[^\n]*> $")
+    finally:
+        process.kill()
+        process.wait()
+        os.close(screen)
+        os.close(terminal)
+
+
+def test_words_reach_a_labs_program_as_typed(grade):
+    for words in (["[a,b]"], ["{}"], ["++"], ["--", "[a]"]):
+        said = grade("play", "04", "kv", "--tree", "solutions", *words, status=2).stderr
+        assert f"The script {words[-1]} can't be read" in said
