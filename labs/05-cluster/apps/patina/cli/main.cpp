@@ -13,7 +13,7 @@
 //   patina certify FOLDER        certificates, for nodes beyond this machine
 //   patina kv --db FILE          lab 04's prompt, on the rows of a node that is down
 // Flags may also come from the environment (PATINA_DATA for --data) or from a file (--config).
-#include "config_file.hpp"
+#include "command_line.hpp"
 #include "node_flags.hpp"
 #include "options.hpp"
 #include "status/top.hpp"
@@ -162,7 +162,16 @@ void add_one_shot(CLI::App& app, const OneShot& shot, ClientOptions& options,
       ->capture_default_str()
       ->envname("PATINA_SERVER");
   add_client_flags(*verb, options);
-  if (shot.words_max > 0) verb->add_option("words", words, shot.words)->expected(0, -1);
+  // CLI11's own conversion to a vector would read "{}" as no word at all.
+  const auto take = [&words](const CLI::results_t& typed) {
+    words = typed;
+    return true;
+  };
+  if (shot.words_max > 0)
+    verb->add_option("words", CLI::callback_t(take), shot.words)
+        ->type_name("TEXT")
+        ->expected(0, -1)
+        ->allow_extra_args();
   verb->footer("Example: patina " + shot.verb + " " +
                (shot.verb == "put"    ? "city Oslo"
                 : shot.verb == "query" ? "\"select count(*) from orders\""
@@ -200,7 +209,6 @@ int run_verb(int count, char** arguments) {
   WaitOptions wait;
   add_wait(app, wait);
   add_config(app);
-  limit_environment_to_command(app);
 
   // As the labs' other programs: a script alone is played.
   if (count == 2 && std::string_view(arguments[1]).ends_with(".txt")) {
@@ -210,9 +218,9 @@ int run_verb(int count, char** arguments) {
   if (count > 1 && arguments[1][0] != '-' && !has_verb(app, arguments[1]))
     return complain(exit_usage, "there is no command " + std::string(arguments[1]) +
                                     ": patina --help names them");
-  config_first({arguments + 1, arguments + count});
   try {
-    app.parse(count, arguments);
+    for (const std::string& warning : parse_command_line(app, {arguments + 1, arguments + count}))
+      std::fprintf(stderr, "warning: %s\n", warning.c_str());
   } catch (const CLI::ParseError& error) {
     return app.exit(error) == 0 ? exit_done : exit_usage;
   }

@@ -9,7 +9,6 @@
 #include "cli/config_file.hpp"
 #include "cli/node_flags.hpp"
 
-#include <memory>
 #include <optional>
 #include <sstream>
 #include <string>
@@ -19,31 +18,11 @@ using namespace patina::app;
 
 namespace {
 
-// Reads these bytes instead of the file.
-class Bytes final : public CLI::ConfigTOML {
- public:
-  explicit Bytes(const CLI::App& app) : app_(app) {}
-  void become(std::string_view bytes) { bytes_ = bytes; }
-  std::vector<CLI::ConfigItem> from_config(std::istream&) const override {
-    std::istringstream file(bytes_);
-    return read_config(app_, file);
-  }
-
- private:
-  const CLI::App& app_;
-  std::string bytes_;
-};
-
 // Made once: this takes much longer than to read a file.
 struct Program {
-  Program() {
-    app.set_config("--config");
-    app.config_formatter(file);
-    add_node(app, options);
-  }
+  Program() { add_node(app, options); }
   NodeOptions options;
   CLI::App app{"", "patina"};
-  const std::shared_ptr<Bytes> file = std::make_shared<Bytes>(app);
 };
 
 }  // namespace
@@ -51,11 +30,15 @@ struct Program {
 void fuzz(std::string_view bytes) {
   static Program program;
   CLI::App& app = program.app;
+  CLI::App& node = *app.get_subcommand("node");
   NodeOptions& options = program.options;
   options = NodeOptions();
-  program.file->become(bytes);
+  std::istringstream file{std::string(bytes)};
   try {
-    app.parse("--config /dev/null node");
+    app.clear();
+    for (const FileSetting& setting : read_config(app, node, file))
+      node.get_option(setting.name)->add_result(setting.values);
+    app.parse("node");
   } catch (const CLI::ParseError&) {
     return;
   }

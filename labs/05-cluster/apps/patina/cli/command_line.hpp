@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// Gives the options of `patina` their values: from the command line, the file of --config, and the
+// environment.
+//
+// Interface:
+//   add_config(app)                  adds the flag --config. REQUIRES: app has all its commands
+//   parse_command_line(app, words)   as app.parse(); returns warnings for the user. Call it once
+//
+// CLI11 still checks and converts the values, and writes the help. But what it makes of a word, and
+// of a variable, differs between its versions: it expands "[a,b]" and "{}", ends a command at "++",
+// and since 2.4 ignores an invalid variable. So this file decides what each word is, and reads the
+// other two sources itself.
+// Invariants: operands, and the values of options that take one value, arrive as typed; "--" ends
+// the options. A flag overrides the file, which overrides the environment.
+// Thread rule: one thread.
+#pragma once
+
+#include <CLI/CLI.hpp>
+
+#include <string>
+#include <vector>
+
+namespace patina::app {
+
+void add_config(CLI::App& app);
+std::vector<std::string> parse_command_line(CLI::App& app, const std::vector<std::string>& words);
+
+}  // namespace patina::app
