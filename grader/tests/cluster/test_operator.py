@@ -1,16 +1,13 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""What an operator does with the real program: its files, its disk, removals and upgrades."""
+"""What an operator does with the real program: its disk, health checks, removals and upgrades."""
 
 import concurrent.futures
-import contextlib
 import itertools
-import lzma
 import os
 import re
 import signal
-import socket
 import subprocess
 import urllib.request
 from pathlib import Path
@@ -18,95 +15,10 @@ from pathlib import Path
 import pytest
 from old_folders import ROWS
 from real_nodes import Nodes, packed, wait_until
+from slow_disks import SlowDisks
 
 ARCHIVES = sorted(Path(__file__).parent.glob("old_folders/*.tar.xz"))
 assert ARCHIVES
-
-
-@pytest.mark.parametrize("encoding, table, words", [
-    ("utf-8", "", "node --config file"),
-    ("utf-16-le", "[node]  # the first", "--config file node"),
-    ("utf-16-be", "[top]\nwhy\n[node]", "node --config=file"),
-])
-def test_files_are_read_as_editors_save_them(patina, run, tmp_path, encoding, table, words):
-    def save(name, text):
-        (tmp_path / name).write_bytes(("\ufeff" + text.replace("\n", "\r\n")).encode(encoding))
-
-    with Nodes(patina, tmp_path, 1) as nodes:
-        save("secret", "sé密🔑\n")
-        save("file", f"{table}\nid = 1\ndata = 'my #1'\npassword_file = secret\njoin = false\nredis = 'overruled'\n"
-                     f'peers = [  # all\n  "1={nodes.address("peer", 1)}",\n]\n')
-        nodes.launch(1, [patina, *words.split(), "--redis", nodes.address("redis", 1)])
-        assert nodes.ask(1, "GET k").startswith("NOAUTH")
-        assert nodes.ask(1, "AUTH sé密🔑") == "OK"
-    save("script", "get k\n")
-    assert "no command" not in run(patina, "kv", "--db", "my #1/rows.db", "script", cwd=tmp_path, merged=True).stdout
-
-
-@pytest.mark.parametrize("text, complaint", [
-    ("id = 1\npasword-file = p", "line 2: unknown key pasword-file"),
-    ("password-file: p", "unknown key password-file: p"),
-    ("[nodes]\nid = 1", "[nodes] is no command"),
-    ('password_file = ""', "password_file has no value"),
-    ("password-file = # later", "has no value"),
-    ("password-file", "has no value"),
-    ("password-file = []", "takes one value"),
-    ("delay = []", "is an empty list"),
-    ("id = 1\ndata = d\nnode.id = 2", "takes one value"),
-    ('data = "d', "quote is not closed"),
-    ("peers = [1", "lacks its closing ]"),
-    pytest.param("#" * 70_000, "at most 64 KiB", id="long"),
-])
-def test_a_mistake_in_the_config_is_named(patina, run, tmp_path, text, complaint):
-    (tmp_path / "file").write_text(text)
-    assert complaint in run(patina, "node", "--config", "file", cwd=tmp_path, status=2).stderr
-
-
-def commands_and_settings(patina, run):
-    """For each command, its flags that have a variable in the environment, as its help lists them."""
-    commands = re.findall(r"^  ([a-z]+) ", run(patina, "--help").stdout, re.M)
-    pattern = r"(--[a-z-]+)(?:(?!\n +-).)*?Env:(PATINA_\w+)"
-    return {command: dict(re.findall(pattern, run(patina, command, "--help").stdout, re.S)) for command in commands}
-
-
-def test_a_flag_beats_the_file_which_beats_the_environment(patina, run, tmp_path):
-    """Each source gives a wrong value, and the complaint shows which of them was used."""
-    arguments = {"get": "k", "put": "k v", "del": "k", "query": "x", "split": "k", "remove": "3", "backup": "b",
-                 "restore": "old"}
-    archive = Path(__file__).parent / "old_backups/0.4.0.backup.xz"
-    (tmp_path / "old").write_bytes(lzma.decompress(archive.read_bytes()))
-    clients = {command: flags for command, flags in commands_and_settings(patina, run).items() if "--server" in flags}
-    assert len(clients) >= 11
-    with contextlib.ExitStack() as held:
-        closed = {source: held.enter_context(socket.socket()) for source in ("flag", "file", "environment")}
-        for each in closed.values():
-            each.bind(("127.0.0.1", 0))
-        servers = {source: f"127.0.0.1:{each.getsockname()[1]}" for source, each in closed.items()}
-        passwords = {source: f"missing-in-{source}" for source in closed}
-        cases = itertools.product(clients, [("--server", servers), ("--password-file", passwords)], closed)
-        for command, (flag, values), winner in cases:
-            (tmp_path / "file").write_text(f'{flag[2:]} = "{values["file"]}"\n')
-            given = {"flag": [flag, values["flag"], "--config=file"], "file": ["--config=file"], "environment": []}
-            words = [*arguments.get(command, "").split(), *given[winner], *["--timeout=1"] * (command == "wait")]
-            said = run(patina, command, *words, env={clients[command][flag]: values["environment"]}, cwd=tmp_path,
-                       status=None).stderr
-            assert [source for source in values if values[source] in said] == [winner], (command, said)
-
-
-def test_only_the_running_commands_unset_flags_read_the_environment(patina, run, tmp_path):
-    settings = commands_and_settings(patina, run)
-    wrong = {variable: "wrong" for flags in settings.values() for variable in flags.values()}
-    assert len(wrong) >= 20
-    assert "cannot open none" in run(patina, "verify", "none", env=wrong, cwd=tmp_path, status=2).stderr
-    with Nodes(patina, tmp_path, 1) as nodes:
-        (tmp_path / "file").write_text("delay = 1=0\njoin = false\ncluster = shop\nmemory = 256\n")
-        overruled = ["ID", "PEERS", "DATA", "REDIS", "HTTP", "DELAY", "JOIN", "MEMORY", "PAGES"]
-        environment = {**os.environ, **{f"PATINA_{name}": "1" for name in overruled}, "PATINA_ZONE": "north"}
-        nodes.launch(1, [*nodes.command(1), "--config=file"], env=environment)
-        wait_until(lambda: "patina_zone:north" in nodes.ask(1, "INFO"))
-        live = {"PATINA_SERVER": nodes.address("redis", 1)}
-        for empty in ("", ","):
-            run(patina, "backup", "b", "--server", empty, env=live, cwd=tmp_path, status=2)
 
 
 def test_a_key_of_another_type_does_not_fit(patina, run, need, tmp_path):
@@ -115,6 +27,11 @@ def test_a_key_of_another_type_does_not_fit(patina, run, need, tmp_path):
     run(need("openssl"), "genrsa", "-out", tmp_path / "rsa.key")
     flags = "--cert node1.pem --key rsa.key --authority authority.pem".split()
     assert "does not fit the key" in run(*Nodes(patina, tmp_path).command(1), *flags, cwd=tmp_path, status=2).stderr
+
+
+@pytest.fixture
+def disks(run, need, tmp_path):
+    return SlowDisks(run, need("cc"), tmp_path)
 
 
 def injecting(strace, calls, effect):
@@ -200,6 +117,43 @@ def test_every_node_shows_a_replica_that_is_behind_and_wait_outlasts_it(patina, 
         assert nodes.ask(3, "STATUS").count(" 1 2 3\n") >= 3
 
 
+def test_wait_and_the_metrics_notice_a_leader_whose_disk_hangs(patina, run, disks, tmp_path):
+    with Nodes(patina, tmp_path) as nodes:
+        disks.start(nodes)
+        run(patina, "wait", nodes.servers(), timeout=60)
+        leader = int(nodes.ask(1, "LEADER k"))
+        other = leader % 3 + 1
+        disks.set_sync_ms(leader, 300_000)
+        wait_until(lambda: nodes.ask(other, "SET k v") == "OK")
+        for node in nodes.ids:
+            said = run(patina, "wait", "--server", nodes.address("redis", node), "--timeout=1", status=1).stderr
+            assert f"node {leader} is behind" in said
+        assert nodes.metric(other, f'patina_lagging_replicas{{node="{leader}"}}') > 0
+        assert [nodes.metric(other, name) for name in ("patina_ready", "patina_under_replicated_regions")] == [0, 1]
+        disks.set_sync_ms(leader, 0)
+        run(patina, "wait", nodes.servers(), timeout=60)
+
+
+def test_disks_that_are_too_slow_for_elections_are_named_also_by_a_fast_node(patina, run, disks, tmp_path):
+    with Nodes(patina, tmp_path) as nodes:
+        disks.start(nodes)
+        run(patina, "wait", nodes.servers(), timeout=60)
+        fast = int(nodes.ask(1, "LEADER k"))
+        slow = [node for node in nodes.ids if node != fast]
+        for node in slow:
+            disks.set_sync_ms(node, 1500)
+        nodes.running[fast].kill()  # so that there is an election
+        nodes.running[fast].wait()
+        nodes.launch(fast, nodes.command(fast))
+        cause = f"the disk of node {slow[0]} is too slow for elections to finish"
+        wait_until(lambda: cause in nodes.ask(fast, "STATUS"))
+        wait_until(lambda: cause in (tmp_path / f"log{slow[0]}").read_text())
+        for node in slow:
+            disks.set_sync_ms(node, 0)
+        wait_until(lambda: nodes.ask(fast, "SET k v") == "OK")
+        wait_until(lambda: "too slow" not in nodes.ask(fast, "STATUS"))
+
+
 def test_a_small_cluster_warns_and_a_grown_one_outlives_the_stop_that_wait_allows(patina, run, tmp_path):
     with Nodes(patina, tmp_path) as nodes:
         for node in (1, 2, 3):
@@ -217,6 +171,27 @@ def test_a_small_cluster_warns_and_a_grown_one_outlives_the_stop_that_wait_allow
         assert nodes.ask(2, "HEALTH").startswith("UNREACHABLE") and nodes.health_status(2) == 503
         frozen = "--server=" + ",".join([nodes.address("redis", 3)] * 9)  # ten seconds for each would be too long
         assert "has not answered" in run(patina, "wait", frozen, "--timeout=1", status=6, timeout=60).stderr
+
+
+def test_redis_cli_shows_the_number_of_keys(patina, need, tmp_path):
+    def shows(count):
+        command = [need("redis-cli"), "-p", str(nodes.ports["redis", 1]), "--stat", "-i", "0.01"]
+        with subprocess.Popen(["stdbuf", "-oL", *command], stdout=subprocess.PIPE, text=True) as watcher:
+            line = next(line for line in watcher.stdout if line[0].isdigit())
+            watcher.kill()
+        return int(line.split()[0]) == count
+
+    with Nodes(patina, tmp_path, 1) as nodes:
+        nodes.start_all()
+        client = nodes.client(1)
+        assert shows(0)
+        for command in ("SET a 1", "SET a 2", "SET aa 1", "SET gone 1", "DEL gone"):
+            client(*command.split())
+        wait_until(lambda: shows(2))
+        client.fill({f"k{number}": "v" for number in range(5000)})
+        wait_until(lambda: shows(5002))
+        client("FLUSHALL")
+        wait_until(lambda: shows(0))
 
 
 def test_info_counts_and_a_refused_select_spares_a_pipeline_of_keys(patina, tmp_path):

@@ -94,6 +94,7 @@ struct NodeStatus {
   std::uint64_t cluster_id = 0;        // 0: not known yet
   std::vector<NodeId> strangers{};     // peers on a data folder that is not of this cluster
   NodeId accuser{};  // this folder was refused, and waits for that node to admit it (peer_gate.hpp)
+  std::uint64_t slow_sync_ms = 0;  // of a sync, while that keeps elections from finishing; else 0
 };
 
 std::uint64_t count_repairs(const NodeStatus& status, const NodeConfig& config);

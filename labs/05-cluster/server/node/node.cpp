@@ -284,6 +284,7 @@ NodeStatus Node::status() const {
   status.rows_in_memory = parts.rows.changes();
   status.clock_ahead_ms = parts.day.drift_ms();
   status.safepoint = parts.store.safepoint;
+  status.slow_sync_ms = parts.surveyor.slow_sync_ms();
   status.backlog_bytes = parts.backlog_bytes();
   status.groups = group_statuses(parts.groups, parts.replicas, parts.map_server, parts.compactor);
   status.repairing = count_repairs(status, parts.config);

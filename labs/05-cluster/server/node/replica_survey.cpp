@@ -28,7 +28,7 @@ ReportedLeader reported_leader(GroupId group, const NodeReports& reports) {
   return found;
 }
 
-// A follower applies an entry before it has synced it, but only a synced one helps a quorum.
+// A replica applies an entry before it has synced it, but only a synced one helps a quorum.
 // REQUIRES: the node has answered.
 bool is_behind_goal(NodeId node, const ReplicaReport& goal, const ReportedLeader& lead,
                     const NodeReports& reports) {
@@ -150,6 +150,8 @@ ReplicaSurvey judge_replicas(const GroupReports& goals, const NodeReports& repor
   };
   ReplicaSurvey survey;
   survey.outdated.assign(reports.outdated.begin(), reports.outdated.end());
+  for (const auto& [node, sync_ms] : reports.slow_sync_ms)
+    if (sync_ms > 0) survey.slow_sync_ms[node] = sync_ms;
   for (const NodeId node : config.nodes) {
     survey.behind[node] = 0;
     if (!has_answered(node)) survey.unanswered.push_back(node);

@@ -35,6 +35,7 @@ struct ReplicaSurvey {
   std::map<NodeId, std::uint64_t> without_vote;  // groups in which a node has yet to get its vote
   std::uint64_t fragile = 0;  // groups that lose their quorum with any one of their voters
   std::map<GroupId, raft::Index> commits;
+  std::map<NodeId, std::uint64_t> slow_sync_ms{};  // nodes whose disks are too slow for elections
 
   [[nodiscard]] std::uint64_t lagging(NodeId node) const;  // behind, or without a vote
   [[nodiscard]] bool has_laggards() const;
@@ -53,7 +54,7 @@ struct ReplicaReport {
   NodeId leader;
   raft::Index commit, applied;
   raft::Configuration members;
-  std::vector<FollowerMatch> followers;  // if it leads
+  std::vector<FollowerMatch> followers;  // if it leads: how far each replica has synced, it too
 };
 inline auto fields(ReplicaReport& r) {
   return std::tie(r.group, r.epoch, r.leader, r.commit, r.applied, r.members, r.followers);
@@ -66,6 +67,7 @@ struct NodeReports {
   std::set<NodeId> outdated;  // they have answered, but only a leader can tell how far they are
   // Each node's replication factor, if it has told it; 0: every node holds every region.
   std::map<NodeId, std::uint64_t> replicas{};
+  std::map<NodeId, std::uint64_t> slow_sync_ms{};  // as in NodeStatus, if the node has told it
 };
 
 struct ClusterShape {

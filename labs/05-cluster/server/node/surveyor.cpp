@@ -30,9 +30,24 @@ struct NodeReport {
 };
 auto fields(NodeReport& r) { return std::tie(r.replicas, r.groups); }
 
+constexpr std::string_view survey_with_disk_tag = "\xff survey 3";
+
+struct NodeAndDiskReport {
+  std::uint64_t replicas = 0;
+  std::vector<ReplicaReport> groups;
+  std::uint64_t slow_sync_ms = 0;
+};
+auto fields(NodeAndDiskReport& r) { return std::tie(r.replicas, r.groups, r.slow_sync_ms); }
+
 void take_report(NodeReports& reports, NodeId node, const std::string& bytes) {
   std::optional<std::vector<ReplicaReport>> report;
-  if (bytes.starts_with(survey_with_factor_tag)) {
+  if (bytes.starts_with(survey_with_disk_tag)) {
+    auto told = from_bytes<NodeAndDiskReport>(bytes.substr(survey_with_disk_tag.size()));
+    if (!told) return;
+    reports.replicas[node] = told->replicas;
+    reports.slow_sync_ms[node] = told->slow_sync_ms;
+    report = std::move(told->groups);
+  } else if (bytes.starts_with(survey_with_factor_tag)) {
     auto told = from_bytes<NodeReport>(bytes.substr(survey_with_factor_tag.size()));
     if (!told) return;
     reports.replicas[node] = told->replicas;
@@ -51,13 +66,22 @@ void take_report(NodeReports& reports, NodeId node, const std::string& bytes) {
 }  // namespace
 
 bool Surveyor::is_request(std::string_view question) {
-  return question == survey_tag || question == survey_with_factor_tag;
+  return question == survey_tag || question == survey_with_factor_tag ||
+         question == survey_with_disk_tag;
 }
 
 Task<std::string> Surveyor::answer(std::string question, bool is_trusted) {
   if (!is_trusted) co_return "";
   if (question == survey_tag) co_return question + to_bytes(own_report());
-  co_return question + to_bytes(NodeReport{replication_factor(context_.config), own_report()});
+  const std::uint64_t factor = replication_factor(context_.config);
+  if (question == survey_with_factor_tag)
+    co_return question + to_bytes(NodeReport{factor, own_report()});
+  co_return question + to_bytes(NodeAndDiskReport{factor, own_report(), slow_sync_ms()});
+}
+
+std::uint64_t Surveyor::slow_sync_ms() const {
+  const auto tick_ms = static_cast<std::uint64_t>(context_.config.tick.count());
+  return context_.groups.slow_sync_ticks() * tick_ms;
 }
 
 Task<ReplicaSurvey> Surveyor::survey(std::vector<RegionSeen> placement) {
@@ -95,8 +119,20 @@ std::vector<ReplicaReport> Surveyor::own_report() {
     each.members = status.configuration;
     for (const raft::PeerStatus& peer : status.peers)
       each.followers.push_back({peer.id, peer.match_index});
+    if (status.role == raft::Role::leader)
+      each.followers.push_back({status.id, synced_index(group, status)});
   }
   return report;
+}
+
+// A sync that hangs counts as no progress at all. Otherwise it would go unnoticed in a group that
+// needs this node for a quorum, because the commit index waits for that sync too.
+raft::Index Surveyor::synced_index(GroupId group, const raft::Status& status) const {
+  const SyncProgress& syncs = context_.groups.syncs();
+  const auto lag_ticks_max = static_cast<raft::Ticks>(survey_lag_max / context_.config.tick);
+  if (syncs.running_ticks() > lag_ticks_max) return raft::Index{};
+  const std::optional<raft::Index> unsynced = syncs.first_unsynced(group);
+  return unsynced ? *unsynced - 1 : status.last.index;
 }
 
 // Without an answer, it gives no bytes.
@@ -109,7 +145,9 @@ Task<std::string> Surveyor::ask(NodeId node, std::string question) {
 }
 
 Task<std::string> Surveyor::ask_for_report(NodeId node) {
-  std::string bytes = co_await ask(node, std::string(survey_with_factor_tag));
+  std::string bytes = co_await ask(node, std::string(survey_with_disk_tag));
+  if (bytes.empty() || bytes.starts_with(survey_with_disk_tag)) co_return bytes;
+  bytes = co_await ask(node, std::string(survey_with_factor_tag));
   if (bytes.empty() || bytes.starts_with(survey_with_factor_tag)) co_return bytes;
   co_return co_await ask(node, std::string(survey_tag));
 }

@@ -8,11 +8,12 @@
 //                                         `placement` is what AskPlacement gave, and may be empty
 //   Surveyor::is_request(question)        is this RPC another node's survey?
 //   co_await surveyor.answer(question, is_trusted)   this node's report; no bytes for a stranger
+//   surveyor.slow_sync_ms()               as in NodeStatus
 //
 // The RPC is no case of Question, whose cases are part of the released interface. A node before
 // version 0.5.0 refuses it as malformed. If such a node leads a region, it is asked for its read
 // index (5j) instead. Version 0.5.0 knows only the first form of the RPC, whose answer lacks the
-// node's replication factor.
+// node's replication factor. Version 0.6.0 also knows the second, whose answer lacks slow_sync_ms.
 // Thread rule: the executor's thread.
 #pragma once
 
@@ -43,8 +44,10 @@ class Surveyor {
   Task<ReplicaSurvey> survey(std::vector<RegionSeen> placement);
   static bool is_request(std::string_view question);
   Task<std::string> answer(std::string question, bool is_trusted);
+  [[nodiscard]] std::uint64_t slow_sync_ms() const;
 
  private:
+  [[nodiscard]] raft::Index synced_index(GroupId group, const raft::Status& status) const;
   std::vector<ReplicaReport> own_report();
   Task<std::string> ask(NodeId node, std::string question);
   Task<std::string> ask_for_report(NodeId node);

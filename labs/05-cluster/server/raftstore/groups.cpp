@@ -71,10 +71,22 @@ raft::Node* Groups::find(GroupId group) const {
 }
 
 void Groups::tick() {
+  syncs_.tick();
+  const bool is_disk_slow = is_too_slow_to_elect(syncs_.recent_ticks());
   for (const auto& [group, node] : nodes_) {
     if (!paused_.contains(group)) node->tick();
+    if (is_disk_slow && node->glance().leader == raft::no_node) syncs_.on_election_stalled();
     changed_.insert(changed_.end(), group);
   }
+}
+
+raft::Ticks Groups::slow_sync_ticks() const {
+  return is_too_slow_to_elect(syncs_.stalling_ticks()) ? syncs_.stalling_ticks() : 0;
+}
+
+// An election takes two syncs in a row: the candidate's, and then a voter's.
+bool Groups::is_too_slow_to_elect(raft::Ticks sync_ticks) const {
+  return 2 * sync_ticks > config_.election_ticks_min;
 }
 
 void Groups::step(GroupId group, const raft::Message& message) {
@@ -127,6 +139,8 @@ bool Groups::write(const std::vector<LogRecord>& records) {
   if (const auto written = log_.write(records); !written.has_value()) return fail(written.error());
   for (const LogRecord& record : records) {
     use_.note(record, log_.segment());
+    if (const auto* const entry = std::get_if<raft::Entry>(&record.what))
+      syncs_.on_written(record.group, entry->index);
     if (const auto* const kept = std::get_if<KeptSnapshot>(&record.what))
       snapshots_[record.group] = kept->snapshot;
   }
@@ -137,6 +151,7 @@ void Groups::begin_sync() {
   if (has_failed_ || is_syncing_ || !must_sync_) return;
   is_syncing_ = true;
   must_sync_ = false;
+  syncs_.on_sync_begun();
   const auto sync = std::make_shared<LogSync>(log_.begin_sync());
   const std::weak_ptr<bool> alive = alive_;
   offload_.start([sync] { sync->run(); },
@@ -147,6 +162,7 @@ void Groups::begin_sync() {
 
 void Groups::end_sync(const LogSync& sync, std::uint64_t turn_number, std::uint64_t cut) {
   is_syncing_ = false;
+  syncs_.on_sync_ended();
   if (has_failed_) return;
   if (const auto done = log_.end_sync(sync); !done.has_value()) return void(fail(done.error()));
   std::vector<Outgoing> released = turns_.synced(turn_number);

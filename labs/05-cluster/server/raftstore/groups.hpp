@@ -32,6 +32,7 @@
 #include <patina/cluster/log_use.hpp>
 #include <patina/cluster/turn.hpp>
 #include <patina/raft/raft_node.hpp>
+#include <server/raftstore/sync_progress.hpp>
 #include <server/wal/node_log.hpp>
 
 #include <cstdint>
@@ -114,7 +115,12 @@ class Groups {
 
   bool has_failed() const { return has_failed_; }
 
+  const SyncProgress& syncs() const { return syncs_; }
+  // How long a sync takes, while that keeps the groups from electing leaders; otherwise 0.
+  raft::Ticks slow_sync_ticks() const;
+
  private:
+  bool is_too_slow_to_elect(raft::Ticks sync_ticks) const;
   bool take_turn();
   bool write(const std::vector<LogRecord>& records);
 
@@ -150,6 +156,7 @@ class Groups {
   std::map<GroupId, std::uint64_t> reads_due_;  // contexts that their nodes have not heard of yet
   std::uint64_t last_read_ = 0;
   Turns turns_;
+  SyncProgress syncs_;
   std::uint64_t last_turn_ = 0;
   std::uint64_t pending_cut_ = 0;  // segments before it may go once the next sync is done; 0: none
   bool must_sync_ = false;

@@ -15,6 +15,7 @@
 
 #include "backup/restore_mark.hpp"
 #include "blocked_clients.hpp"
+#include "key_count.hpp"
 #include "measures.hpp"
 #include "status/metrics_text.hpp"
 #include "status/site.hpp"
@@ -40,7 +41,8 @@ namespace patina::app {
 
 class Commands final : public resp::ClusterCommands {
  public:
-  Commands(cluster::Node& node, const BlockedClients& blocked) : node_(node), blocked_(blocked) {}
+  Commands(cluster::Node& node, Executor& executor, const BlockedClients& blocked)
+      : node_(node), blocked_(blocked), keys_(node, executor) {}
   void count(const resp::Server& server) { server_ = &server; }
   void on_served() { ++served_; }
 
@@ -72,8 +74,9 @@ class Commands final : public resp::ClusterCommands {
     co_return resp::bulk(positions_text(survey));
   }
   std::string info() override {
-    return info_text(node_.status(), {server_->clients(), blocked_.count(),
-                                      server_->connections_received(), served_, resident_bytes()});
+    return info_text(node_.status(),
+                     {server_->clients(), blocked_.count(), server_->connections_received(),
+                      served_, resident_bytes(), keys_.latest()});
   }
   Task<std::string> split(std::string key) override {
     const auto regions = co_await node_.service().split(std::move(key));
@@ -129,8 +132,10 @@ class Commands final : public resp::ClusterCommands {
   }
   std::string missing() const override {
     const auto silent = node_.silent();
-    if (const cluster::NodeStatus status = node_.status(); !status.zones.is_empty())
-      return lost_quorum_text(status, silent);
+    const cluster::NodeStatus status = node_.status();
+    if (silent.empty() && status.slow_sync_ms > 0)
+      return slow_disk_text(status.id, status.slow_sync_ms);
+    if (!status.zones.is_empty()) return lost_quorum_text(status, silent);
     const std::size_t all = node_.config().nodes.size();
     if (2 * (all - silent.size()) > all) return {};
     return "no quorum: " + silent_text(silent) + ", and " + std::to_string(all / 2 + 1) + " of " +
@@ -150,6 +155,7 @@ class Commands final : public resp::ClusterCommands {
 
   cluster::Node& node_;
   const BlockedClients& blocked_;
+  KeyCount keys_;
   const resp::Server* server_ = nullptr;
   std::vector<cluster::RegionSeen> elsewhere_;
   bool is_removal_awaited_ = false;
@@ -163,7 +169,7 @@ class Front {
   Front(asio::io_context& io, Executor& executor, cluster::Node& node, Measures& measures,
         Offload& offload, const std::string& data_folder)
       : service_(node.service()),
-        commands_(node, service_),
+        commands_(node, executor, service_),
         clients_(io, executor, service_, commands_),
         site_(node, clients_, measures, offload, data_folder),
         pages_(io, executor,

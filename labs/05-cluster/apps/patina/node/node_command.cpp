@@ -7,6 +7,7 @@
 #include "cli/addresses.hpp"
 #include "cli/options.hpp"
 #include "cli/stubs.hpp"
+#include "disk_log.hpp"
 #include "distance.hpp"
 #include "drill.hpp"
 #include "explained_directory.hpp"
@@ -193,6 +194,7 @@ Outcome serve(const Setup& setup, cluster::NodeConfig config, storage::SqliteEng
   log("node " + std::to_string(options.id) + " is up: " + addresses.value());
   executor->spawn(measures.watch_loop()).detach();
   executor->spawn(watch_members(node, log)).detach();
+  executor->spawn(watch_disk(node, log)).detach();
   executor->spawn(watch_certificates(options, log)).detach();
   executor->spawn(tell_of_joining(node, log)).detach();
   executor->spawn(run_drill(options.drill)).detach();

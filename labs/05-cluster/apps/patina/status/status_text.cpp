@@ -180,6 +180,9 @@ std::string info_text(const cluster::NodeStatus& status, const InfoCounts& count
   text += "# Stats\r\ntotal_connections_received:" + std::to_string(counts.connections) + "\r\n";
   text += "total_commands_processed:" + std::to_string(counts.commands) + "\r\n";
   text += "# Replication\r\nrole:master\r\n";
+  text += "# Keyspace\r\n";
+  if (counts.keys > 0)
+    text += "db0:keys=" + std::to_string(counts.keys) + ",expires=0,avg_ttl=0\r\n";
   text += "# Cluster\r\ncluster_enabled:0\r\n";
   text += "patina_cluster_id:" + std::to_string(status.cluster_id) + "\r\n";
   text += "patina_groups:" + std::to_string(status.groups.size()) + "\r\n";

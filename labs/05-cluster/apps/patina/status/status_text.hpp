@@ -22,6 +22,7 @@ struct InfoCounts {
   std::uint64_t clients = 0, blocked_clients = 0;
   std::uint64_t connections = 0, commands = 0;  // since the node's start
   std::uint64_t memory_bytes = 0;
+  std::uint64_t keys = 0;  // in this node's replicas
 };
 std::string info_text(const cluster::NodeStatus& status, const InfoCounts& counts);
 

@@ -17,9 +17,16 @@ std::string raft_groups_text(std::uint64_t count) {
 
 }  // namespace
 
+std::string slow_disk_text(cluster::NodeId node, std::uint64_t sync_ms) {
+  return "the disk of " + nodes_text({node}) +
+         " is too slow for elections to finish: a sync takes " + std::to_string(sync_ms) + " ms";
+}
+
 std::vector<std::string> survey_warnings(const cluster::ReplicaSurvey& survey,
                                          const std::vector<cluster::NodeId>& silent) {
   std::vector<std::string> warnings;
+  for (const auto& [node, sync_ms] : survey.slow_sync_ms)
+    warnings.push_back(slow_disk_text(node, sync_ms));
   for (const auto& [node, count] : survey.behind)
     if (count > 0)
       warnings.push_back(nodes_text({node}) + " is behind in " + raft_groups_text(count));

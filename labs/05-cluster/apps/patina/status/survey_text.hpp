@@ -4,6 +4,7 @@
 // What STATUS and READY say of the replicas that are behind or do not vote yet.
 //
 // Interface:
+//   slow_disk_text(node, sync_ms)     names a disk that keeps elections from finishing
 //   survey_warnings(survey, silent)   a sentence for each finding, except that nodes are silent
 //   unready_text(survey, silent)      all of them in one line. REQUIRES: !survey.is_ready()
 //   fragile_text(survey)              what a stop would do; empty if the cluster outlives it
@@ -13,11 +14,13 @@
 
 #include <server/node/replica_survey.hpp>
 
+#include <cstdint>
 #include <string>
 #include <vector>
 
 namespace patina::app {
 
+std::string slow_disk_text(cluster::NodeId node, std::uint64_t sync_ms);
 std::vector<std::string> survey_warnings(const cluster::ReplicaSurvey& survey,
                                          const std::vector<cluster::NodeId>& silent);
 std::string unready_text(const cluster::ReplicaSurvey& survey,
