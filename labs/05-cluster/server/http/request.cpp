@@ -53,9 +53,10 @@ void RequestReader::begin(std::string_view line) {
     return refuse(505, "this server speaks HTTP/1.1");
   needs_host_ = version == "HTTP/1.1";
   const std::string_view method = line.substr(0, first);
-  if (method != "GET" && method != "HEAD")
-    return refuse(405, "this server only shows things: use GET");
   std::optional<Target> target = read_target(line.substr(first + 1, last - first - 1));
+  const bool is_health_check = method == "OPTIONS" && target && target->path == "/health";
+  if (method != "GET" && method != "HEAD" && !is_health_check)
+    return refuse(405, "this server only shows things: use GET");
   if (!target) return refuse(400, "a path must begin with /, and % needs two hex digits");
   asked_ = {method == "HEAD", std::move(target->path), std::move(target->query)};
 }

@@ -11,7 +11,8 @@
 //
 // A node only shows things, so it takes GET and HEAD, and no bodies. Limits: head_bytes_max for the
 // request's line and all fields together, and fields_max fields. A refusal comes with the first
-// byte that justifies it, so nobody has to send the rest.
+// byte that justifies it, so nobody has to send the rest. For /health, OPTIONS counts as GET,
+// because HAProxy's health check uses that method unless it is told otherwise.
 //
 // The field Host must name this machine: an IP address, or "localhost". A browser sends the name of
 // the page's server there. So a page from elsewhere, whose name was made to lead to 127.0.0.1,

@@ -63,6 +63,7 @@ TEST_CASE("A line may end without a carriage return, as people type it") {
 
 TEST_CASE("A request that this server does not serve is refused with its first line") {
   CHECK(verdict("POST / HTTP/1.1\r\n") == 405);
+  CHECK(verdict("OPTIONS /metrics HTTP/1.0\r\n") == 405);
   CHECK(verdict("GET / HTTP/2.0\r\n") == 505);
   CHECK(verdict("*1\r\n") == 400);
   CHECK(verdict("GET /\r\n") == 400);
@@ -70,6 +71,11 @@ TEST_CASE("A request that this server does not serve is refused with its first l
   CHECK(verdict("GET /%4 HTTP/1.1\r\n") == 400);
   CHECK(verdict("GET /%zz HTTP/1.1\r\n") == 400);
   CHECK(verdict(std::string_view("GET /\0 HTTP/1.1\r\n", 17)) == 400);
+}
+
+TEST_CASE("HAProxy's default health check is served, and its Host is checked as any other") {
+  CHECK(verdict("OPTIONS /health HTTP/1.0\r\n\r\n") == 0);
+  CHECK(verdict("OPTIONS /health HTTP/1.1\r\nHost: example.org\r\n\r\n") == 421);
 }
 
 TEST_CASE("Fields that a server must not guess about are refused") {
