@@ -30,14 +30,14 @@ struct Program {
 void fuzz(std::string_view bytes) {
   static Program program;
   CLI::App& app = program.app;
-  CLI::App& node = *app.get_subcommand("node");
+  CLI::App& command = *app.get_subcommand("node");
   NodeOptions& options = program.options;
   options = NodeOptions();
   std::istringstream file{std::string(bytes)};
   try {
     app.clear();
-    for (const FileSetting& setting : read_config(app, node, file))
-      node.get_option(setting.name)->add_result(setting.values);
+    for (const FileSetting& setting : read_config(app, command, file))
+      command.get_option(setting.name)->add_result(setting.values);
     app.parse("node");
   } catch (const CLI::ParseError&) {
     return;
