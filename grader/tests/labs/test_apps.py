@@ -43,20 +43,21 @@ def test_a_script(grade, pytestconfig, output, attempt):
 @pytest.mark.parametrize("key", [b"\0", b"\x1a"], ids=["off", "on"])
 def test_a_prompt_leaves_the_suspend_key_as_it_finds_it(root, run, key):
     """In a container ./grade turns Ctrl-Z off. The demo has the same line reader as this program."""
-    def read_until(wanted):
+    def read_until(wanted, timeout_s=60):
         shown = b""
         while not re.search(wanted, shown, re.S):
-            assert select.select([screen], [], [], 600)[0], shown
+            assert select.select([screen], [], [], timeout_s)[0], shown
             shown += os.read(screen, 4096)
 
     screen, terminal = os.openpty()
     run("stty", "susp", "undef" if key == b"\0" else "^Z", stdin=terminal)
     command = [root / "build/grader/grader", "play", "04", "kv", "--tree", "solutions"]
-    process = subprocess.Popen(command, cwd=root, stdin=terminal, stdout=terminal, stderr=terminal)
+    process = subprocess.Popen(command, cwd=root, stdin=terminal, stdout=terminal, stderr=terminal,
+                               preexec_fn=os.setpgrp)  # libedit would stop its whole process group
     try:
-        read_until(rb"what there is to type.*> ")
+        read_until(rb"what there is to type.*> ", 600)  # it may have to be built
         for _ in range(2):
-            os.write(screen, b"help")
+            os.write(screen, b"\x1ahelp" if key == b"\0" else b"help")
             read_until(rb"help")
             assert termios.tcgetattr(terminal)[-1][termios.VSUSP] == key
             os.write(screen, b"\n")

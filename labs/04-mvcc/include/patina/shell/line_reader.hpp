@@ -51,12 +51,16 @@ class LineReader {
     struct Free {
       void operator()(char* text) const noexcept { std::free(text); }
     };
-    // libedit turns the suspend key on for each line. If it is off, as ./grade leaves it in a
-    // container, no shell could resume this program. See "setty" in editrc(5).
+    // libedit turns the suspend key on for each line, and also sends SIGTSTP itself when it reads
+    // a Ctrl-Z. If the key is off, as ./grade leaves it in a container, no shell could resume this
+    // program. See "setty" and "bind" in editrc(5).
     termios terminal{};
     ::rl_pre_input_hook = nullptr;
     if (::tcgetattr(STDIN_FILENO, &terminal) == 0 && terminal.c_cc[VSUSP] == _POSIX_VDISABLE)
-      ::rl_pre_input_hook = [](auto...) { return ::rl_parse_and_bind("setty -d -susp"); };
+      ::rl_pre_input_hook = [](auto...) {
+        ::rl_parse_and_bind("bind ^Z ed-unassigned");
+        return ::rl_parse_and_bind("setty -d -susp");
+      };
     const std::unique_ptr<char, Free> typed(::readline(prompt.c_str()));
     if (!typed) return std::nullopt;
     if (*typed != '\0') ::add_history(typed.get());
