@@ -207,6 +207,10 @@ struct LeaseModel {
     if (is_only_voter()) return;
     if (dice.one_in(2)) propose(dice);
     compare();
+    if (dice.one_in(4)) hand_over(dice);
+    compare();
+    if (known.successor != no_node && dice.one_in(2)) echo_round(dice, known.successor, 0);
+    compare();
     const Kinds before = kinds();
     hear_all(dice);
     if (node.glance().applied == node.glance().commit) return;

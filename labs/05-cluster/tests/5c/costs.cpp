@@ -29,8 +29,9 @@ TEST_CASE("5c.37 A long log makes no record slower, and finished work takes no m
     meter.each("recover a hard state", [&](int) { recovery.take({map_group, HardState{}}); });
     meter.all("a snapshot", [&] { recovery.take({map_group, kept_up_to(size / 2, true)}); });
     meter.each("recover a group", [&](int i) { recovery.take({GroupId(i + 1), entries[0]}); });
-    meter.each("recover a hard state of one of many groups",
-               [&](int i) { recovery.take({GroupId(i + 1), HardState{}}); });
+    meter.each("recover a hard state of one of many groups", [&](int i) {
+      recovery.take({GroupId(i + 1), HardState{}});
+    });
     std::optional<Recovery::Groups> found;
     meter.all("finish", [&] { found = std::move(recovery).finish(); });
     check(found && found->size() == size + 1, "log.recovery", "a recovery finds every group");
@@ -54,8 +55,9 @@ TEST_CASE("5c.37 A long log makes no record slower, and finished work takes no m
       ready.reads.resize(1);
       ready.now.resize(1);
     }
-    meter.all("take Readys that each write, send and commit",
-              [&] { REQUIRE(turns.take({{map_group, &node}}).send.size() == size); });
+    meter.all("take Readys that each write, send and commit", [&] {
+      REQUIRE(turns.take({{map_group, &node}}).send.size() == size);
+    });
   });
   const RuleScope scope("cluster.bounded-memory");
   Turns turns;
