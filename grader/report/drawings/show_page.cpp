@@ -4,6 +4,7 @@
 // The page is a table on purpose: a table is read out, zoomed, searched and copied. The drawing is
 // made of the cells' backgrounds (lines) and of words in boxes (events).
 #include <grader/course/catalogue.hpp>
+#include <grader/course/text.hpp>
 #include <grader/report/drawings/drawing.hpp>
 #include <grader/report/drawings/moment_words.hpp>
 #include <grader/report/drawings/show.hpp>
@@ -44,13 +45,30 @@ std::string event_word(const std::string& kind) {
   return has_sentence(id) ? say(id) : kind;
 }
 
-std::string cell_of(const Cell& cell, bool is_row_broken) {
+// An operation with its object and value, and without its memory order and notes.
+std::string short_words_of(const CapsuleEvent& event) {
+  if (!is_operation(event)) return event_word(event.kind);
+  return event.text.substr(0, std::min(event.text.find(" ("), event.text.find_first_of(":,")));
+}
+
+// Empty unless it is a line of a lab's own files: a capsule may come from anybody.
+std::string code_of(const CapsuleEvent& event, const Course& course) {
+  const std::filesystem::path file = std::filesystem::path(event.file).lexically_normal();
+  std::error_code error;
+  if (event.line == 0 || !file.string().starts_with("labs/") ||
+      !std::filesystem::is_regular_file(course.root / file, error))
+    return "";
+  const std::vector<std::string> lines = lines_of(read_text(course.root / file));
+  return event.line <= lines.size() ? without_margins(lines[event.line - 1]) : "";
+}
+
+std::string cell_of(const Cell& cell, const Row& row) {
   std::string inner;
   if (!cell.kind.empty()) {
     const char* const before = cell.arrow == Arrow::ends_from_left ? "&#9654; " : "";
     const char* const after = cell.arrow == Arrow::ends_from_right ? " &#9664;" : "";
-    inner = fmt::format("<span class=\"event{}\">{}{}{}</span>", is_row_broken ? " bad" : "",
-                        before, markup_of(event_word(cell.kind)), after);
+    inner = fmt::format("<span class=\"event{}\">{}{}{}</span>", row.is_broken ? " bad" : "",
+                        before, markup_of(short_words_of(*row.event)), after);
   } else if (cell.arrow == Arrow::starts) {
     inner = "<span class=\"dot\" aria-hidden=\"true\"></span>";
   }
@@ -74,18 +92,29 @@ std::string heading_of(const CapsuleEvent& event, bool has_time = false) {
   return is_broken(event) ? "<b class=\"bad\">&#10007; " + words + "</b>" : words;
 }
 
-std::string row_of(const Row& row, bool is_first_broken) {
+// An operation's place is its line of code. The whole path is in the text form below.
+std::string row_heading_of(CapsuleEvent event, const Course& course) {
+  if (!is_operation(event) || event.line == 0) return heading_of(event);
+  const std::string source = fmt::format(
+      "<span class=\"source\"><code>{}</code> <small>{}:{}</small></span>",
+      markup_of(code_of(event, course)),
+      markup_of(std::filesystem::path(event.file).filename().string()), event.line);
+  event.line = 0;
+  return heading_of(event) + source;
+}
+
+std::string row_of(const Row& row, bool is_first_broken, const Course& course) {
   std::string classes = row.event->kind == "step" ? "step" : "";
   if (row.is_broken) classes += classes.empty() ? "broken" : " broken";
   std::string text = "<tr tabindex=\"-1\"";
   if (!classes.empty()) text += " class=\"" + classes + "\"";
   if (is_first_broken) text += " id=\"broken\"";
-  text += "><th scope=\"row\">" + heading_of(*row.event) + "</th>";
-  for (const Cell& cell : row.cells) text += cell_of(cell, row.is_broken);
+  text += "><th scope=\"row\">" + row_heading_of(*row.event, course) + "</th>";
+  for (const Cell& cell : row.cells) text += cell_of(cell, row);
   return text + "</tr>\n";
 }
 
-std::string table_of(const Drawing& drawing, bool is_about_threads) {
+std::string table_of(const Drawing& drawing, bool is_about_threads, const Course& course) {
   const char* const caption = drawing.lanes.empty() ? "show.caption-steps"
                               : is_about_threads    ? "show.caption-threads"
                                                     : "show.caption";
@@ -96,13 +125,13 @@ std::string table_of(const Drawing& drawing, bool is_about_threads) {
   text += "</tr></thead>\n<tbody>\n";
   bool has_broken = false;
   for (const Row& row : drawing.rows) {
-    text += row_of(row, row.is_broken && !has_broken);
+    text += row_of(row, row.is_broken && !has_broken, course);
     has_broken = has_broken || row.is_broken;
   }
   return text + "</tbody>\n</table>\n";
 }
 
-std::string drawing_section(const Capsule& capsule) {
+std::string drawing_section(const Capsule& capsule, const Course& course) {
   const Drawing drawing = draw(capsule);
   std::string text = "<section>\n<h2 id=\"drawing\">" + markup_of(say("show.drawing")) + "</h2>\n";
   if (drawing.rows.empty())
@@ -111,11 +140,13 @@ std::string drawing_section(const Capsule& capsule) {
     text += "<p>" +
             markup_of(say(is_about_threads(capsule) ? "show.legend-threads" : "show.legend")) +
             "</p>\n";
+  if (is_about_threads(capsule)) text += "<p>" + markup_of(say("step.code-as-now")) + "</p>\n";
   if (drawing.left_out_lanes + drawing.left_out_rows > 0)
     text += "<p>" + markup_of(say("show.left-out", drawing.left_out_lanes, drawing.left_out_rows)) +
             "</p>\n";
   text += "<div class=\"scroll\" role=\"region\" tabindex=\"0\" aria-labelledby=\"drawing\">\n" +
-          table_of(drawing, is_about_threads(capsule)) + "</div>\n<p class=\"keys\">" +
+          table_of(drawing, is_about_threads(capsule), course) +
+          "</div>\n<p class=\"keys\">" +
           markup_of(say("show.keys")) + "</p>\n";
   return text + "</section>\n";
 }
@@ -174,7 +205,7 @@ std::string show_page(const Capsule& capsule, const Course& course) {
         fmt::format("<p class=\"message banner {}\">{}</p>\n", tone, markup_of(capsule.message));
   const std::string facts = facts_section(capsule, course);
   if (is_run && does_time_pass(capsule)) text += overview_section(capsule);
-  text += is_run ? run_section(capsule) + facts : facts + drawing_section(capsule);
+  text += is_run ? run_section(capsule) + facts : facts + drawing_section(capsule, course);
   text += words_section(capsule);
   text += "</main>\n<script>\n";
   text += page_file("show.js");

@@ -136,6 +136,14 @@ def test_load_and_store_in_any_function_lead_to_the_stepper(racy, test, type_wit
 
 
 @pytest.mark.full
+def test_the_drawing_of_a_race_has_the_values_and_the_guests_lines(type_with, evening):
+    type_with(COUNTING | {"add_owner": DRAFT["add_owner"]}, "show", "2a.32", status=None)
+    table = re.search(r"(?s)<table>.*</table>", (evening / ".grader/show/2a.32.html").read_text())[0]
+    assert "<code>const Count seen = strong.load();</code> <small>arc_block.hpp:" in table and "labs/" not in table
+    assert re.search(r'class="event[^>]*>load atomic \d = \d<', table)
+
+
+@pytest.mark.full
 @pytest.mark.parametrize("mistake, test, sentences", SENTENCES)
 def test_the_explorers_findings_are_translated(mistake, test, sentences, type_with):
     bodies = COUNTING | SLEEPING_LOCK | mistake
