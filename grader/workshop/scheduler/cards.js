@@ -28,12 +28,23 @@ function drawTestMission({ level, commands }) {
     html("div", { class: "row" }, weak, ...choices, test.notice === "step.opened" ? button("script", "", "", say("test.failure")) : "")];
 }
 
+/** In the level with a stack: the nodes that `top` leads to now. @param {Position} position */
+function drawStack({ view }) {
+  const valueOf = (/** @type {string} */ wanted) => view.values.find(({ name }) => name === wanted)?.value;
+  if (valueOf("next[1]") === undefined) return [];
+  const parts = [html("code", {}, "top")];
+  for (let node = valueOf("top"); node && node !== "0" && parts.length < view.values.length; node = valueOf(`next[${node}]`))
+    parts.push(html("b", {}, node));
+  return [html("span", { class: "nodes" }, ...parts.flatMap((part) => [part, " → "]), "0")];
+}
+
 /** @param {Position} position */
 export function drawMission(position) {
   const { level, at } = position;
   if (isStepper()) return drawTestMission(position);
   if (level === "0") return drawLesson(at, lesson.length);
-  if (!isFixed(level)) return drawBrief(level, say(`${level}.story`), say(`${level}.goal`));
+  if (!isFixed(level))
+    return drawBrief(level, [...withCode(say(`${level}.story`)), ...drawStack(position)], say(`${level}.goal`));
   const number = numberOf(level);
   return [...heading(say("fixed.above", number), say(`${number}.title`)),
     html("p", { class: "brief" }, ...withCode(say(`${number}.fix`))),

@@ -24,11 +24,11 @@ export const drawLesson = (stepsDone, count) => Array.from({ length: count }, (_
     ...heading(say("lesson.step", at + 1, count), say(`lesson.${at + 1}.title`)),
     html("p", {}, say(`lesson.${at + 1}`)), html("p", { class: "goal" }, html("b", {}, say(`lesson.${at + 1}.do`)))));
 
-/** The mission of a numbered level. @type {(level: string, brief: string, goal: string) => Element[]} */
+/** The mission of a numbered level. @type {(level: string, brief: string | (Node | string)[], goal: string) => Element[]} */
 export function drawBrief(level, brief, goal) {
   const isNewcomer = !setup.native && Object.keys(best).length === 0;
   return [...heading(say("mission.level", level, game.levels.length), say(`${level}.title`)),
-    html("p", { class: "brief" }, brief), html("div", { class: "goal" }, labelled(say("mission.goal"), goal)),
+    html("p", { class: "brief" }, ...[brief].flat()), html("div", { class: "goal" }, labelled(say("mission.goal"), goal)),
     ...(isNewcomer ? [button("level", "0", "invitation", say("mission.new"))] : [])];
 }
 
