@@ -92,7 +92,10 @@ std::string counts_and_finale(const Course& course, const Lab& lab) {
 
 // The short contract of the function around the stub, as a paragraph. Empty if it has none.
 std::string contract_at_stub(const Course& course, const TestResult& test, std::size_t columns) {
-  static const Pattern signature(R"(^\s*(?:inline |\[\[[\w:]+\]\] )?(?:void|bool) (\w+)\()");
+  // A function's name follows its return type. A constructor's or destructor's stands alone.
+  static const Pattern signature(
+      R"(^(?:\s*(?:inline |\[\[[\w:]+\]\] )?(?:void|bool|(?:const )?T[&*]) |  (?=~?[A-Z][a-z]+\()))"
+      R"((operator[*>-]+|~?\w+)\()");
   if (!has_content(course.root / test.stub_file)) return "";
   std::vector<std::string> above = lines_of(read_text(course.root / test.stub_file));
   above.resize(std::min(above.size(), static_cast<std::size_t>(test.stub_line)));

@@ -86,7 +86,7 @@ kind_of_value() {
   case $1 in
     -o | --out | --export | --keep | --merge | --open | --program | --replay | --roster | --submission | --trial | \
     --worksheet) echo path ;;
-    -j | --again | --assignment | --base | --color | --column | --course | --drop | --due | --encoding | --for | \
+    -j | --address | --again | --assignment | --base | --color | --column | --course | --drop | --due | --encoding | --for | \
     --format | --given | --jobs | --lab | --lang | --listen | --minutes | --mode | --name | --only | --pairs | --port | \
     --publish-only | --reviewed | --sample | --sanitize | --seed | --seeds | --tasks | --through | --tick | \
     --time-limit | --timeout | --tree | --withhold | --workshop | --written-points) echo text ;;
@@ -153,7 +153,7 @@ add_options_of_command() {
   case $verb in
     class | doctor | submit) allow_sandbox ;;
     debug | prove | replay) allow_debugging ;;
-    room) publish_room ;;
+    room) [ -n "$is_export" ] || publish_room ;;
     step) [ -n "$is_export" ] || is_live=yes ;;
   esac
   [ "$is_live" != capsule ] || is_live=$is_stepping

@@ -5,7 +5,8 @@
 //
 // Interface:
 //   published_addresses()                those of the laptop that runs our container, if one does
-//   addresses_of_machine(listen, port)   as guests type them; loopback only if there is no other
+//   addresses_of_machine(listen, port)   as guests type them, the likeliest first; loopback only
+//                                        if there is no other
 // Thread rule: the main thread.
 #pragma once
 

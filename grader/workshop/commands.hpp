@@ -4,6 +4,7 @@
 // The commands of the program `workshop`, which ./grade starts. Each returns its exit code.
 //
 //   host_room                  host.cpp: ./grade room
+//   export_evening             talk_export.cpp: ./grade room --export
 //   join_room, leave_room,     guest.cpp: a guest's folder and the room
 //   raise_hand, deliver
 //   run_guest_node             guest_node.cpp: ./grade join --node
@@ -31,8 +32,11 @@ struct RoomOptions {
   int port = room_port;
   int tick_ms = 300;
   bool is_new = false;
+  std::string export_folder;   // where export_evening writes
+  std::string export_address;  // where the host will publish that folder; may be empty
 };
 int host_room(const Course& course, const RoomOptions& options);
+int export_evening(const Course& course, const RoomOptions& options);
 
 // What a guest's folder knows of the room that it has joined.
 struct Membership {

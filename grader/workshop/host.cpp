@@ -16,6 +16,7 @@
 #include <grader/workshop/board.hpp>
 #include <grader/workshop/commands.hpp>
 #include <grader/workshop/finale.hpp>
+#include <grader/workshop/page_sender.hpp>
 #include <grader/workshop/room_pages.hpp>
 
 #include <fcntl.h>
@@ -27,12 +28,14 @@
 namespace grader::workshop {
 namespace {
 
+constexpr const char* room_folder = ".grader/room";
 constexpr int sharers_behind_nat = 4;  // enough connections for a hundred nodes from one address
 
 class Room {
  public:
   Room(const Course& course, const Lab& lab, Roster& roster, FinaleOptions finale)
       : pages_(course, lab),
+        sender_(course.root / room_folder),
         has_card_(has_talk(course, lab)),
         roster_(roster),
         board_(course, lab),
@@ -73,14 +76,18 @@ class Room {
       throw Refusal(401, say("workshop.wrong-key"));
     if (request.path != "/board") control(request.path, body);
     Json all = view();
-    all["host"] = {{"code", roster_.setting("code")}, {"addresses", addresses}};
+    all["host"] = {{"code", roster_.setting("code")}, {"addresses", addresses_}};
     respond({200, dump(all)});
   }
 
+  void open_at(const std::vector<std::string>& addresses) {
+    addresses_ = addresses;
+    pages_.open_at(addresses.front());
+  }
   void advance() { finale_.advance(); }
   [[nodiscard]] bool has_game() const { return pages_.has_game(); }
+  [[nodiscard]] bool has_qr_codes() const { return pages_.has_qr_codes(); }
 
-  std::vector<std::string> addresses;
   std::string host_key;  // empty: the controls need none
   int sharers = 1;       // one address has the limits of so many
 
@@ -89,10 +96,8 @@ class Room {
     TokenBucket wrong_codes, joins;
   };
 
-  [[nodiscard]] HttpResponse page(const HttpRequest& request) const {
-    const std::string& first = addresses.front();
-    const bool has_port = first.find(':') != std::string::npos;
-    return pages_.get(request, has_port ? first : first + ":" + std::to_string(room_port));
+  HttpResponse page(const HttpRequest& request) {
+    return sender_.prepared(request, pages_.get(request));
   }
 
   Caller& caller_of(const HttpRequest& request) {
@@ -156,6 +161,7 @@ class Room {
     all["course"] = roster_.setting("course");
     all["has_game"] = has_game();
     all["has_scheduler"] = pages_.has_scheduler();
+    all["has_qr_codes"] = has_qr_codes();
     return all;
   }
 
@@ -169,6 +175,8 @@ class Room {
   }
 
   RoomPages pages_;
+  PageSender sender_;
+  std::vector<std::string> addresses_;
   bool has_card_;
   Roster& roster_;
   Board board_;
@@ -180,7 +188,7 @@ class Room {
 
 // The lock lasts as long as the process.
 std::filesystem::path open_room_folder(const Course& course, bool is_new) {
-  std::filesystem::path folder = course.root / ".grader" / "room";
+  std::filesystem::path folder = course.root / room_folder;
   std::filesystem::create_directories(folder);
   const int lock = ::open(folder.c_str(), O_RDONLY | O_CLOEXEC);
   if (::flock(lock, LOCK_EX | LOCK_NB) != 0) throw UsageError(say("workshop.open-already"));
@@ -252,15 +260,19 @@ int host_room(const Course& course, const RoomOptions& options) {
   const int own_port =
       server.listen(is_published ? options.listen : "127.0.0.1", options.port == 0 ? 0 : port + 1,
                     [&](auto& request, auto& respond) { room.on_host(request, respond); });
-  room.addresses = addresses_of_machine(options.listen, port);
+  const std::vector<std::string> addresses = addresses_of_machine(options.listen, port);
+  room.open_at(addresses);
   const std::string page =
       std::to_string(own_port) + (is_published ? "/?key=" + room.host_key : "");
   fmt::print("{}\n", say("workshop.opened", lab->id, page, roster.guests().size()));
-  for (const std::string& address : room.addresses)
+  for (const std::string& address : addresses)
     fmt::print("  ./grade join {} {} --name NICK\n", address, roster.setting("code"));
+  if (addresses.size() > 1) fmt::print("{}\n", say("workshop.first-address"));
   if (lab->id == "03")
     fmt::print("{}\n", say(room.has_game() ? "workshop.game" : "workshop.no-game"));
   if (!has_talk(course, *lab)) fmt::print("{}\n", say("workshop.no-talk", lab->id));
+  if (has_talk(course, *lab) && !room.has_qr_codes())
+    fmt::print("{}\n", say("workshop.no-qrencode"));
   if (roster.setting("course").empty()) fmt::print("{}\n", say("workshop.no-course"));
   std::fflush(stdout);
   server.every(std::chrono::milliseconds(std::min(options.tick_ms, 20)), [&] { room.advance(); });

@@ -43,6 +43,8 @@ struct HttpResponse {
   std::string body;
   std::string type = "application/json";
   bool may_run_webassembly = false;
+  std::string caching = "no-store";  // the value of Cache-Control
+  std::string headers = {};          // further ones, each with its line end
 };
 
 // A request that is not carried out. what() is a sentence for the sender.

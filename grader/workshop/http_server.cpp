@@ -58,10 +58,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
   }
 
   void read_head() {
-    deadline_.expires_after(std::chrono::seconds(10));
-    deadline_.async_wait([weak = weak_from_this()](asio::error_code error) {
-      if (const auto self = weak.lock(); self && !error) self->socket_.close(error);
-    });
+    close_after(std::chrono::seconds(10));
     asio::async_read_until(socket_, asio::dynamic_buffer(input_, head_bytes_max), "\r\n\r\n",
                            [self = shared_from_this()](asio::error_code error, std::size_t size) {
                              if (error == asio::error::not_found) self->end(431, "too-large");
@@ -70,6 +67,13 @@ class Connection : public std::enable_shared_from_this<Connection> {
   }
 
  private:
+  void close_after(std::chrono::seconds time) {
+    deadline_.expires_after(time);
+    deadline_.async_wait([weak = weak_from_this()](asio::error_code error) {
+      if (const auto self = weak.lock(); self && !error) self->socket_.close(error);
+    });
+  }
+
   void read_body(std::size_t head_bytes) {
     std::optional<HttpHead> head = parse_head(std::string_view(input_).substr(0, head_bytes));
     input_.erase(0, head_bytes);
@@ -109,12 +113,20 @@ class Connection : public std::enable_shared_from_this<Connection> {
     const char* const charset = response.type == "application/wasm" ? "" : "; charset=utf-8";
     const char* const scripts =
         response.may_run_webassembly ? "; script-src 'self' 'wasm-unsafe-eval'" : "";
-    output_ = fmt::format(
-        "HTTP/1.1 {} {}\r\nContent-Type: {}{}\r\nContent-Length: {}\r\n"
-        "Connection: {}\r\nCache-Control: no-store\r\nX-Content-Type-Options: nosniff\r\n"
+    const bool has_body = response.status != 304;
+    const char* const reason = response.status == 200 ? "OK"
+                               : has_body             ? "Refused"
+                                                      : "Not Modified";
+    output_ = fmt::format("HTTP/1.1 {} {}\r\n", response.status, reason);
+    if (has_body)
+      output_ += fmt::format("Content-Type: {}{}\r\nContent-Length: {}\r\n", response.type, charset,
+                             response.body.size());
+    output_ += fmt::format(
+        "Connection: {}\r\nCache-Control: {}\r\n{}X-Content-Type-Options: nosniff\r\n"
         "Content-Security-Policy: default-src 'self'; frame-ancestors 'none'{}\r\n\r\n{}",
-        response.status, response.status == 200 ? "OK" : "Refused", response.type, charset,
-        response.body.size(), goes_on ? "keep-alive" : "close", scripts, response.body);
+        goes_on ? "keep-alive" : "close", response.caching, response.headers, scripts,
+        response.body);
+    if (output_.size() > body_bytes_max) close_after(std::chrono::seconds(60));  // on slow Wi-Fi
     asio::async_write(socket_, asio::buffer(output_),
                       [self = shared_from_this(), goes_on](asio::error_code error, std::size_t) {
                         if (!error && goes_on) self->read_head();

@@ -68,6 +68,7 @@ Roster::Roster(const std::filesystem::path& file) : database_(file, Access::read
 
 void Roster::require_name(const std::string& name, std::int64_t own_id) const {
   if (!is_plain_name(name)) throw Refusal(400, say("workshop.bad-name", name_characters_max));
+  if (name == "NICK") throw Refusal(400, say("workshop.name-nick"));
   for (const auto& [id, other] : guests_)
     if (id != own_id && other.name == name) throw Refusal(409, say("workshop.name-taken"));
 }

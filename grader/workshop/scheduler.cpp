@@ -5,6 +5,7 @@
 
 #include <grader/course/catalogue.hpp>
 #include <grader/course/machine_error.hpp>
+#include <grader/course/syntax/pattern.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/build/build.hpp>
 #include <grader/engine/os/os.hpp>
@@ -39,6 +40,7 @@ void require_export_folder(const std::filesystem::path& folder) {
 
 // The list comes first, so that an export that is interrupted can be made again.
 void export_game(const GameFiles& files, const std::filesystem::path& folder) {
+  static const Pattern exported_name(R"((?:scheduler/|game/)?[^/]+)");
   require_export_folder(folder);
   const auto write = [&](const std::string& name, const std::string& text) {
     if (!has_content(folder / name) || read_text(folder / name) != text)
@@ -47,7 +49,7 @@ void export_game(const GameFiles& files, const std::filesystem::path& folder) {
   try {
     if (has_content(folder / export_list))
       for (const std::string& name : lines_of(read_text(folder / export_list)))
-        if (!files.contains(name) && !has(name, "/") && is_regular_file(folder / name))
+        if (!files.contains(name) && exported_name.matches(name) && is_regular_file(folder / name))
           std::filesystem::remove(folder / name);
     std::string names;
     for (const auto& [name, text] : files) names += name + "\n";

@@ -43,11 +43,15 @@ std::string translated_html(std::string page, const Translation& translation,
 }
 
 std::string translated_page(const std::filesystem::path& file) {
+  return translated_page(file, current_translation(), catalogue_language());
+}
+
+std::string translated_page(const std::filesystem::path& file, const Translation& translation,
+                            const std::string& language) {
   std::string page = read_text(file);
-  if (file.extension() == ".html")
-    return translated_html(page, current_translation(), catalogue_language());
+  if (file.extension() == ".html") return translated_html(page, translation, language);
   if (file.filename() == "words.js" || file.filename() == "runs.json")
-    translate_between(page, current_translation(), "\": \"", '"', inside_quotes);
+    translate_between(page, translation, "\": \"", '"', inside_quotes);
   return page;
 }
 

@@ -3,7 +3,7 @@
 
 // Interface: translated_page(file) is a file of pages/ in the current language. It translates the
 // text and labels of an HTML file, and the values of quoted keys in words.js and runs.json.
-// translated_html(page, translation, "zh") does so for a page's text, in any language.
+// With a translation and its language, it and translated_html(page, ...) do so in any language.
 // Thread rule: reads only.
 #pragma once
 
@@ -15,6 +15,8 @@
 namespace grader::workshop {
 
 std::string translated_page(const std::filesystem::path& file);
+std::string translated_page(const std::filesystem::path& file, const Translation& translation,
+                            const std::string& language);
 std::string translated_html(std::string page, const Translation& translation,
                             const std::string& language);
 

@@ -53,6 +53,7 @@ std::string media_type_of(const std::filesystem::path& file) {
 
 Pages::Pages(const std::filesystem::path& root) {
   files_["/base.css"] = {200, std::string(page_file("base.css")), "text/css"};
+  files_["/loading.js"] = {200, read_text(root / loading_script), "text/javascript"};
   for (const auto& file : files_under(root / "grader/workshop/pages"))
     if (const std::string type = media_type_of(file); !type.empty())
       files_["/" + file.filename().string()] = {200, translated_page(file), type};

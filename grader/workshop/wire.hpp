@@ -26,6 +26,9 @@ namespace grader::workshop {
 
 using Json = nlohmann::json;
 
+// Every page runs it, so that a failure to load is shown.
+inline constexpr const char* loading_script = "grader/workshop/shell/loading.js";
+
 Json parse_object(const std::string& text);
 std::string text_in(const Json& object, const char* name);
 std::int64_t number_in(const Json& object, const char* name, std::int64_t min, std::int64_t max);

@@ -30,6 +30,12 @@ int join(const Course& course, const JoinOptions& options) {
   return options.is_node ? run_guest_node(course, options.program) : 0;
 }
 
+int open_or_export(const Course& course, const RoomOptions& options) {
+  if (!options.export_folder.empty()) return export_evening(course, options);
+  if (!options.export_address.empty()) throw UsageError(say("workshop.export-how"));
+  return host_room(course, options);
+}
+
 int run_command(int count, char** words) {
   const char* const given = std::getenv("PATINA_ROOT");
   const bool is_delivery = count > 1 && words[1] == std::string_view("deliver");
@@ -51,7 +57,9 @@ int run_command(int count, char** words) {
       .option("--port", room.port, say("room.port"), false)
       .path("--program", room.program, say("join.program"))
       .option("--tick", room.tick_ms, say("room.tick"))
-      .action([&] { code = host_room(load_course(root), room); });
+      .path("--export", room.export_folder, say("room.export"))
+      .option("--address", room.export_address, say("room.address"))
+      .action([&] { code = open_or_export(load_course(root), room); });
   JoinOptions guest;
   arguments.verb("join", say("join.about"))
       .operand("address", guest.address, say("join.address"), "[ADDRESS]")

@@ -3,6 +3,7 @@
 
 // The steps of a test and the lives of its objects, with the one that broke the rule marked.
 #include <grader/course/catalogue.hpp>
+#include <grader/course/translation.hpp>
 #include <grader/report/drawings/idle_steps.hpp>
 #include <grader/report/drawings/life_words.hpp>
 #include <grader/report/drawings/moment_words.hpp>
@@ -140,7 +141,7 @@ std::string life_line(const Teller& teller, const LifeEvent& event, std::size_t 
   const std::string line =
       lead(teller, is_broken) + pad(say("report.step", event.step), step_width) + "  " +
       pad(shorten(event.object, object_width), object_width) + "  " + life_words(event);
-  return is_broken ? line + tag(teller, say("report.broke-rule", event.broken)) : line;
+  return is_broken ? line + tag(teller, say("report.broke-rule", translated(event.broken))) : line;
 }
 
 // Of a simulated run only a part is told.

@@ -10,7 +10,7 @@ import shutil
 import threading
 
 import pytest
-from rooms import ROOT, WORK, Caller, FinaleTest, until
+from rooms import ROOT, WORK, Caller, FinaleTest, page, until
 
 pytestmark = pytest.mark.full
 DATA = ROOT / "grader/tests/data"
@@ -18,14 +18,25 @@ STATUS = ROOT / "labs/05-cluster/apps/patina/status"
 
 
 @pytest.fixture(scope="module")
-def audit(run, need):
+def browser_folder(run, need):
     folder = shutil.copytree(ROOT / "grader/tests/workshop/browser", ROOT / "build/browser", dirs_exist_ok=True)
     done = run(need("npm"), "install", "--ignore-scripts", "--no-audit", "--prefer-offline", cwd=folder, status=None)
     if done.returncode != 0:
         pytest.skip(f"npm cannot install axe-core: {done.stderr.splitlines()[0]}")
+    return folder
 
+
+@pytest.fixture(scope="module")
+def browse(run, need, browser_folder):
+    """Runs a script of browser/, and returns what it prints."""
+    return lambda script, *words, **options: run(
+        "node", script, need("chromium"), *words, cwd=browser_folder, **options).stdout
+
+
+@pytest.fixture(scope="module")
+def audit(browse):
     def audit_pages(*pages):
-        if findings := run("node", "audit.mjs", need("chromium"), input=json.dumps(pages), cwd=folder).stdout:
+        if findings := browse("audit.mjs", input=json.dumps(pages)):
             pytest.fail(findings, pytrace=False)
 
     return audit_pages
@@ -69,6 +80,45 @@ def test_slides_and_card(lab, first_run, audit, room):
           dict(name=f"{lab}-slides", url=f"{url}/slides.html#{first_run}", text="together("),
           *(dict(name=f"{lab}-slide-{n:02}", url=f"{url}/slides.html#{n}", visible=".current", once=True)
             for n in range(1, count + 1)))
+
+
+@pytest.mark.parametrize("language", ["en", "zh"])
+@pytest.mark.parametrize("lab", ["01", "02", "03"])
+def test_each_slide_fits_a_small_projector_with_the_join_line(lab, language, browse, room):
+    room.home = room.folder_with_export()
+    room.open_room(lab)
+    url = f"http://127.0.0.1:{room.host.port}/slides.{language}.html"
+    assert browse("deck.mjs", f"deck-{lab}-{language}", url, f"./grade join 127.0.0.1:{room.port} {room.code}") == ""
+
+
+def test_an_export_opens_from_the_disk(audit, browse, grade, tmp_path):
+    grade("room", "03", "--export", tmp_path)
+    assert browse("deck.mjs", "disk", (tmp_path / "slides.html").as_uri()) == ""
+    audit(dict(name="disk-index", url=f"file://{tmp_path}/index.html", text="API card", once=True),
+          dict(name="disk-card", url=f"file://{tmp_path}/card.zh.html", text="速查卡", once=True),
+          dict(name="disk-run", url=f"file://{tmp_path}/slides.html#2", text="together(", once=True))
+    assert "must come from a web server" in page((tmp_path / "scheduler/index.html").as_uri())
+
+
+def test_the_scheduler_game_at_250_kbit_and_300_ms(browse, grade, room, record_property):
+    room.home = room.folder_with_export("exit 0")
+    grade("step", "--export", room.home / "build/scheduler")
+    room.open_room("02")
+    result = json.loads(browse("slow.mjs", f"http://127.0.0.1:{room.port}/scheduler/"))
+    record_property("seconds", f"{result['first_s']:.1f}, and then {result['second_s']:.1f}")
+    print(result)
+    assert result["first_s"] < 6 and result["second_s"] < result["first_s"] / 2
+    assert all("could not be loaded" in said for said in result["losses"])
+
+
+def test_the_pages_of_lab_01(audit, room):
+    room.home = room.folder_with_export()
+    room.open_room("01")
+    room.guest("Pair 1").ask("/report", tests={"1a.01": {"verdict": "WRONG", "rule": ""}})
+    url = f"http://127.0.0.1:{room.host.port}"
+    audit(*(dict(name=f"01-{name}", url=f"{url}/{name}.html") for name in ("index", "slides", "card", "invitation")),
+          dict(name="01-board", url=url, click="#start", text="Three bugs"),
+          dict(name="01-closing", url=url, click="[data-post='/end'][data-on=board]", text="That was ownership"))
 
 
 def test_the_board_of_lab_02_from_the_star_to_the_way_home(audit, room):

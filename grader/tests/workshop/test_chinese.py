@@ -49,13 +49,14 @@ def test_the_start_script_translates_what_it_knows(run):
 
 
 def test_titles_are_translated_and_columns_align(grade, labs):
-    path = labs["03-raft"]["workshop"] + labs["02-concurrency"]["workshop"] + labs["02-concurrency"]["workshop_bonus"]
+    path = [test for lab in ("01-ownership", "02-concurrency", "03-raft")
+            for test in labs[lab]["workshop"] + labs[lab].get("workshop_bonus", [])]
     assert all(CHINESE.search(line) for line in grade("list", *path, "--lang", "zh").stdout.splitlines())
     rows = re.findall(r"^(  \d\w .*  )\d+ 个测试", grade("--lang=zh", "list").stdout, re.M)
     assert len({width_of(row) for row in rows}) == 1
 
 
-@pytest.mark.parametrize("lab", ["02", "03"])
+@pytest.mark.parametrize("lab", ["01", "02", "03"])
 def test_the_room_translates_its_pages_and_a_guest_its_refusals(lab, request):
     room = RoomTest()
     room.home = room.folder_with_export()
@@ -71,8 +72,8 @@ def test_the_room_translates_its_pages_and_a_guest_its_refusals(lab, request):
     pages = [*ROOT.glob("grader/workshop/pages/*.html"), *ROOT.glob("grader/workshop/talks/*.html")]
     for name in [page.name for page in pages] + ["words.js", "runs.json"]:
         page = browser.open(f"http://127.0.0.1:{room.port}/{name}").read().decode()
-        prose = r'(?<!<code)(?<!<dt)(?<!translate="no")>([^<]*)' if name.endswith("html") else r'": "(.*?)"'
-        texts = re.findall(prose, page)
+        prose = r'(?<!<code)(?<!id="join")(?<!<dt)(?<!translate="no")>([^<]*)'
+        texts = re.findall(prose if name.endswith("html") else r'": "(.*?)"', page)
         english = {text for text in texts if re.search("[a-z]", text) and not CHINESE.search(text)}
         assert english <= {"Patina", "Raft", "Leader", "Follower", "Candidate", "English", " ../patina-course"}, name
 

@@ -45,7 +45,7 @@ class Paths(unittest.TestCase):
         folder = WORK / f"path-{lab}"
         shutil.rmtree(folder, ignore_errors=True)
         grade(ROOT, "handout", folder, "--through", lab, "--workshop", lab)
-        self.assertLess(len((folder / "README.md").read_text().split()), 1400 if lab == "03" else 800)  # with the card
+        self.assertLess(len((folder / "README.md").read_text().split()), 1400 if lab in ("01", "03") else 800)  # with the card
         self.assertRegex(grade(folder, "next"), r"not_implemented in labs/\S+:\d+\n\n(?:(?:  .*\n)+\n)?0 of \d+ tests")
         for tests, functions in rows:
             paste(folder, lab, functions.split())

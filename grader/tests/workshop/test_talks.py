@@ -30,17 +30,18 @@ class Talks(RoomTest):
     def test_a_room_shows_its_own_talk_or_says_that_it_has_none(self):
         self.home = self.folder_with_export(EXPORT)
         self.open_room()
-        for lab, own, other in (("02", "Arc", "Raft"), ("03", "[Ll]eader", "strong|You Are the Scheduler")):
+        for lab, own, other in (("01", "Box", "Raft|Arc"), ("02", "Arc", "Raft"),
+                                ("03", "[Ll]eader", "strong|You Are the Scheduler")):
             self.reopen_room(lab)
             for status, page in map(self.get, TALK):
                 self.assertEqual(status, 200)
                 self.assertRegex(page, own)
                 self.assertNotRegex(page, other + r"|@[A-Z]+@|contracts -->")
-        for lab in ("01", "04", "05"):
+        for lab in ("04", "05"):
             self.reopen_room(lab)
             self.assertFalse(self.board()["has_talk"])
             for status, text in map(self.get, TALK):
-                self.assertEqual((status, "Labs 02 and 03 have a talk" in text), (404, True))
+                self.assertEqual((status, "Labs 01, 02 and 03 have a talk" in text), (404, True))
 
     def test_slides_and_invitation_offer_the_labs_game(self):
         self.home = self.folder_with_export(EXPORT)

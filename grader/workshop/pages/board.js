@@ -11,6 +11,7 @@ import { say } from "./words.js";
 // In a container the controls need a key. It leaves the address bar, which the projector shows.
 const key = new URLSearchParams(location.search).get("key") ?? history.state;
 if (key) history.replaceState(key, "", "/");
+if (key) localStorage.setItem("host-key", key);  // the slides need it for the join line
 const headers = key ? { "X-Host-Key": key } : {};
 
 let code = location.hash.slice(1) || undefined;
@@ -120,6 +121,8 @@ function drawControls() {
   byId("port").textContent = port;
   byId("phones").hidden = !view.has_talk;
   byId("phone-address").textContent = `${machine}:${port}`;
+  byId("phone-qr").hidden = !view.has_qr_codes;
+  if (view.has_qr_codes && !byId("phone-qr").src) byId("phone-qr").src = "/qr-home.svg";
   byId("phone-offer").textContent = say(view.lab === "03" && view.has_game ? "board.card-and-game" : "board.card");
   byId("scheduler").hidden = view.lab !== "02" || !view.has_scheduler || view.finale.has_ended;
   byId("scheduler-address").textContent = `${machine}:${port}/scheduler`;

@@ -2,9 +2,11 @@
 // Copyright The Patina Authors
 
 // Turns the slides of a talk, and draws their pictures. A slide with a question shows its answer before it turns.
-// grader/tests/workshop/test_slides.py records runs.json.
+// grader/tests/workshop/test_slides.py records runs.json. The pages get this module as a classic script
+// (../classic_script.hpp), so that they open from the disk too.
 import { ClusterPicture } from "./cluster.js";
-import { byId, html } from "./dom.js";
+import { byId, html, post } from "./dom.js";
+import runs from "./runs.json" with { type: "json" };
 import { say } from "./words.js";
 
 /** @import {Message, View} from "./story.js" */
@@ -50,7 +52,7 @@ function drawRun({ code, steps, verdict }) {
 
 /** Sets the keywords and the literals of a listing apart. @param {Element} listing */
 function highlight(listing) {
-  const words = /(\b(?:auto|bool|const|for|if|int|return|co_await|co_return|new|delete)\b)|("[^"]*"|\b\d+\w*)|(\/\/.*)/;
+  const words = /(\b(?:auto|bool|const|for|if|int|return|co_await|co_return|new|delete|struct|let|fn)\b)|("[^"]*"|\b\d+\w*)|(\/\/.*)/;
   const kinds = ["", "keyword", "literal", "faint"];
   const parts = (listing.textContent ?? "").split(words).map((part, i) =>
     (part && kinds[i % kinds.length] ? html("span", { class: kinds[i % kinds.length] }, part) : part ?? ""));
@@ -81,13 +83,33 @@ byId("next").addEventListener("click", () => {
 });
 byId("notes").addEventListener("click", () => document.body.classList.toggle("with-notes"));
 addEventListener("hashchange", () => turn(0));
-addEventListener("keydown", ({ key, altKey, ctrlKey, metaKey }) => {
-  const button = { ArrowLeft: "back", PageUp: "back", ArrowRight: "next", PageDown: "next", n: "notes" }[key];
-  if (button && !altKey && !ctrlKey && !metaKey) byId(button).click();
+addEventListener("keydown", (event) => {
+  const { key, target, shiftKey, altKey, ctrlKey, metaKey } = event;
+  // Space presses the control that has the focus, and scrolls a page that lists all slides.
+  const isSpaceFree = byId("next").offsetParent && !(target instanceof Element && target.closest("button, summary"));
+  const space = isSpaceFree ? (shiftKey ? "back" : "next") : "";
+  const button = { ArrowLeft: "back", PageUp: "back", ArrowRight: "next", PageDown: "next", n: "notes", " ": space }[key];
+  if (!button || altKey || ctrlKey || metaKey) return;
+  if (key === " ") event.preventDefault();
+  byId(button).click();
 });
 turn(0);
 
-const runs = await (await fetch("/runs.json")).json();
+/** Only the host's port tells the join code. On the guests' port the line keeps the word CODE. */
+async function showJoinLine() {
+  try {
+    const { host } = /** @type {{host: {addresses: string[], code: string}}} */ (
+      await post("/board", {}, { "X-Host-Key": localStorage.getItem("host-key") ?? "" }));
+    byId("join").textContent = `./grade join ${host.addresses[0]} ${host.code} --name NICK`;
+  } catch (error) {
+    if (Object(error).status === 400) return;
+  }
+  setTimeout(showJoinLine, 5000);  // a restarted room may have another address or code
+}
+if (byId("join")) showJoinLine();
+
+/** @type {(element: Element) => Run} */
+const runOf = (element) => runs[/** @type {keyof runs} */ (element.getAttribute("data-run"))];
 const bugs = [...document.querySelectorAll(".bug")];
 
 /** @param {Element} chosen */
@@ -99,7 +121,7 @@ function showBug(chosen) {
 }
 
 for (const bug of bugs) {
-  bug.lastElementChild?.before(drawRun(runs[bug.getAttribute("data-run") ?? ""]));
+  bug.lastElementChild?.before(drawRun(runOf(bug)));
   const button = html("button", {}, bug.firstElementChild?.textContent ?? "");
   button.addEventListener("click", () => showBug(bug));
   byId("bugs").append(button);
@@ -107,9 +129,9 @@ for (const bug of bugs) {
 if (bugs.length > 0) showBug(bugs[0]);
 
 for (const place of document.querySelectorAll("[data-run]:not(.bug)"))
-  place.replaceWith(drawRun(runs[place.getAttribute("data-run") ?? ""]));
+  place.replaceWith(drawRun(runOf(place)));
 document.querySelectorAll(".listing").forEach(highlight);
-document.querySelectorAll("p, summary").forEach(setNamesAsCode);
+document.querySelectorAll("p, summary, .facts td").forEach(setNamesAsCode);
 
 for (const slide of slides) {
   const name = slide.dataset.scene;

@@ -6,6 +6,7 @@ import { say } from "./words.js";
 
 /** Each phase with the minute at which it ends. @type {Record<string, [string, number][]>} */
 const timetables = {
+  "01": [["bugs", 12], ["two-rules", 30], ["left", 60], ["finale", 68], ["survivor", 86], ["home", Infinity]],
   "02": [["ownership", 10], ["play", 20], ["arc", 32], ["write", 68], ["outlook", 80], ["finale", Infinity]],
   "03": [["story", 7], ["rules", 20], ["left", 80], ["finale", Infinity]],
 };

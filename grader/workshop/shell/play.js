@@ -149,6 +149,7 @@ export function attempt(work, command) {
     } catch (error) {
       showTrouble(troubleOf(error, command));
       byId("loading").textContent = troubleOf(error);
+      if (!position) dispatchEvent(new Event("loadingfailed"));
     }
     byId("game").setAttribute("aria-busy", "false");
   });

@@ -11,7 +11,7 @@
 //                     needs title, about.site, about.native, trouble.server, win.above, win.all, win.boast,
 //                     win.course, mission.new and N.title for each level; for drawLesson() also lesson.step,
 //                     lesson.N, lesson.N.title and lesson.N.do
-//   index.html        links base.css and page.css, and has these ids (../game/index.html shows how they nest):
+//   index.html        runs loading.js first, links base.css and page.css, and has these ids (../game/index.html shows how they nest):
 //                       course, levels, language         in the masthead
 //                       loading, game                    what shows before and after the start
 //                       mission, verdict, about          the shell fills them

@@ -6,6 +6,7 @@
 /** A missing file counts as empty: a handout may withhold the hints. @param {string} file */
 export async function loadJson(file) {
   const response = await fetch(file);
+  if (response.status === 429 || response.status >= 500) throw new Error(`${file}: ${response.status}`);
   return response.ok ? response.json() : {};
 }
 

@@ -5,14 +5,9 @@
 // Usage: node audit.mjs CHROMIUM < [{name, url, click, taps, text, visible, once}]. Prints a line for each finding.
 import { readFileSync } from "node:fs";
 import axe from "axe-core";
-import puppeteer from "puppeteer-core";
+import { browser } from "./launch.mjs";
 
 const screens = { projector: { width: 1920, height: 1080 }, phone: { width: 390, height: 844 } };
-const browser = await puppeteer.launch({
-  executablePath: process.argv[2],
-  args: ["--no-sandbox", "--disable-gpu", "--no-proxy-server", "--disable-component-update",
-    "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"],
-});
 const page = await browser.newPage();
 page.on("pageerror", (error) => console.log(page.url(), error.message));
 

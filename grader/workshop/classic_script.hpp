@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+// Joins JavaScript modules into one classic script, which a browser also runs from file://.
+//
+// Interface: classic_script("slides.js", read) has that module and all that it imports. `read`
+// gives a module's text by its file's name.
+//
+// It knows only the forms that pages/ uses, each at the start of a line:
+//   import { a, b } from "./name.js";      import a from "./name.json" with { type: "json" };
+//   export const a      export function a      export class A
+// No module may await at its top level, or import itself through others.
+// Thread rule: as `read`.
+#pragma once
+
+#include <functional>
+#include <string>
+
+namespace grader::workshop {
+
+using ReadModule = std::function<std::string(const std::string& name)>;
+
+std::string classic_script(const std::string& name, const ReadModule& read);
+
+}  // namespace grader::workshop
