@@ -48,7 +48,9 @@ std::string event_word(const std::string& kind) {
 // An operation with its object and value, and without its memory order and notes.
 std::string short_words_of(const CapsuleEvent& event) {
   if (!is_operation(event)) return event_word(event.kind);
-  return event.text.substr(0, std::min(event.text.find(" ("), event.text.find_first_of(":,")));
+  // As in "load atomic 1 (strong) = 2 (seq_cst), synchronizes with step 2".
+  const std::size_t order = event.text.find(" (", event.text.find(" = "));
+  return event.text.substr(0, std::min(order, event.text.find_first_of(":,")));
 }
 
 // Empty unless it is a line of a lab's own files: a capsule may come from anybody.

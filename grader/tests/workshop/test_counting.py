@@ -140,7 +140,7 @@ def test_the_drawing_of_a_race_has_the_values_and_the_guests_lines(type_with, ev
     type_with(COUNTING | {"add_owner": DRAFT["add_owner"]}, "show", "2a.32", status=None)
     table = re.search(r"(?s)<table>.*</table>", (evening / ".grader/show/2a.32.html").read_text())[0]
     assert "<code>const Count seen = strong.load();</code> <small>arc_block.hpp:" in table and "labs/" not in table
-    assert re.search(r'class="event[^>]*>load atomic \d = \d<', table)
+    assert re.search(r'class="event[^>]*>load atomic 1 \(strong\) = 2<', table)
 
 
 @pytest.mark.full
