@@ -14,7 +14,7 @@ ARG MORE_PACKAGES=""
 RUN export PATINA_ROOT=/opt/patina && . $PATINA_ROOT/grader/cmake/bootstrap.sh && \
     patina_examine_room && patina_install && \
     apt-get install -y --no-remove --no-install-recommends \
-        bubblewrap ca-certificates clang-tidy gdb git libarchive-tools libbenchmark-dev ${MORE_PACKAGES-} && \
+        bubblewrap ca-certificates clang-tidy gdb git libarchive-tools libbenchmark-dev qrencode ${MORE_PACKAGES-} && \
     apt-get clean && rm -rf /var/lib/apt/lists/*
 RUN useradd --uid 1000 --create-home --shell /bin/bash learner
 # A shared folder may seem to belong to root, and git would refuse it.
