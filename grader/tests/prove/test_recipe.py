@@ -4,6 +4,7 @@
 """CONTRIBUTING.md's recipes work as they are written."""
 
 import re
+import shutil
 
 import pytest
 from course_files import ROOT, TESTS, write_script
@@ -51,3 +52,11 @@ def test_a_task_for_lab01(course, follow, grade):
     assert len(new) == 1 and "lines between the markers" in new[0], new
     assert '"1z-moves-nothing"' in (course / MATRIX).read_text()
     assert "take the value" in grade("run", "1z", course=course, status=1).stdout
+
+
+def test_an_option_that_lists_tasks_of_lab01(course, follow, run):
+    shutil.copy2(ROOT / "grade", course)  # this recipe needs a new grader
+    assert follow("Add an option") == set()
+    listed = run("./grade", "list", "--title", "Box", cwd=course).stdout
+    assert re.findall(r"(?m)^  (\d[a-z])  ", listed) == ["1a"]
+    assert "只列出" in run("./grade", "list", "--help", "--lang", "zh", cwd=course).stdout
