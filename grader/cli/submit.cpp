@@ -6,6 +6,7 @@
 #include <grader/cli/context.hpp>
 #include <grader/cli/progress.hpp>
 #include <grader/course/catalogue.hpp>
+#include <grader/course/syntax/pattern.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/handout/record.hpp>
 #include <grader/engine/judge/judge_submission.hpp>
@@ -49,6 +50,31 @@ void add_written_answer(const Course& course, const Assignment& assignment, Text
   }
 }
 
+// The pictures that an answer shows on the learner's machine, and that the package lacks.
+std::string warnings_of_pictures(const Course& course, const Assignment& assignment,
+                                 const Texts& files) {
+  constexpr std::size_t link_bytes_max = 600;
+  static const Pattern link(R"re(^!\[[^\]]*\]\( *<?([^)>"]*[^)>" ]))re");
+  std::string warnings;
+  for (const auto& [place, text] : files) {
+    if (!place.starts_with(assignment.place_of("")) || !place.ends_with(".md")) continue;
+    for (std::size_t at = text.find("!["); at != std::string::npos; at = text.find("![", at + 1)) {
+      const auto found = link.find(text.substr(at, link_bytes_max));
+      if (!found) continue;
+      std::string address = (*found)[1];
+      while (has(address, "%20")) address.replace(address.find("%20"), 3, " ");
+      if (address.starts_with("data:") || address.starts_with("http")) continue;
+      const std::string file = (fs::path(place).parent_path() / address).lexically_normal();
+      std::error_code absent;
+      if (!file.starts_with(assignment.place_of("")) ||
+          (!fs::exists(course.root / file, absent) && !has(address, "(")))
+        warnings +=
+            say("submit.picture-not-packed", place, address, assignment.place_of("")) + "\n";
+    }
+  }
+  return warnings;
+}
+
 struct Work {
   Texts files;
   std::string warnings;
@@ -66,8 +92,13 @@ Work work_to_submit(const Course& course, const std::set<const Lab*>& labs,
   }
   for (const Assignment* one : with_written) {
     add_written_answer(course, *one, work.files);
-    for (const WrittenPart& part : unanswered_parts(course, *one))
+    work.warnings += warnings_of_pictures(course, *one, work.files);
+    const std::vector<WrittenPart> open = unanswered_parts(course, *one);
+    for (const WrittenPart& part : open)
       work.unanswered += say("submit.unanswered", one->place_of(part.file), part.points) + "\n";
+    if (!open.empty() && one->written.size() > 1)
+      work.unanswered +=
+          say("submit.name-after-part", fs::path(open[0].file).stem().string()) + "\n";
   }
   return work;
 }

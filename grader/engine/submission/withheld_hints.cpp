@@ -4,26 +4,25 @@
 #include <grader/course/text.hpp>
 #include <grader/engine/submission/withheld_hints.hpp>
 
+#include <algorithm>
 #include <fstream>
 
 namespace grader {
-namespace {
-
-constexpr const char* withheld_hints_file = ".grader/withheld-hints.txt";  // a task on each line
-
-}  // namespace
 
 // A clone that cannot be written to still makes handouts. What assignments.ini withholds is not
 // noted, so that an edit there applies at once.
-void remember_withheld(const Course& course, const std::set<std::string>& tasks) {
+bool remember_withheld(const Course& course, const std::set<std::string>& tasks) {
   const std::filesystem::path file = course.root / withheld_hints_file;
+  const std::set<std::string> earlier = with_withheld_hints(course).syllabus.without_hints;
   std::error_code read_only;
-  std::filesystem::remove(file, read_only);
   for (const std::string& task : tasks) {
-    if (course.syllabus.without_hints.contains(task)) continue;
+    if (earlier.contains(task)) continue;
     std::filesystem::create_directories(file.parent_path(), read_only);
     std::ofstream(file, std::ios::app) << task << "\n";
   }
+  return std::ranges::any_of(earlier, [&](const std::string& task) {
+    return !tasks.contains(task) && !course.syllabus.without_hints.contains(task);
+  });
 }
 
 Course with_withheld_hints(Course course) {

@@ -52,5 +52,8 @@ def test_feedback_names_no_known_mistake_if_hints_are_withheld(judge, hand_out, 
         write(teacher / "assignments.ini", "withhold hints = 1a\n[one]\n1a = 15\n")
     else:
         hand_out("--through", "01", "--withhold", "hints")
+        shutil.rmtree(tmp_path / "mine")
+        (teacher.parent / ".grader/withheld-hints.txt").unlink()
+        hand_out("--through", "01")  # for the assistants
     feedback = judge(source).feedback()["101"]
     assert "It takes null." not in feedback and "./grade hint" not in feedback

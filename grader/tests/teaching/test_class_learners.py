@@ -108,10 +108,14 @@ def test_an_essay_travels_from_the_handout_to_the_teacher(grade, clone, sandbox,
     saved_again = QUESTIONS.replace("\n", "\r\n").encode("utf-8-sig")
     assert still_open({"why.md": saved_again, "notes.md": "Edited.", "why.md~": "old"}) == ["why.md", "how.md"]
     assert still_open({"why.md": QUESTIONS + "Because."}) == ["how.md"]
-    assert still_open({"photo.jpg": "JFIF"}) == []
+    assert still_open({"heap.png": "PNG", "why.md": "![](heap.png) ![](../../mine.png)"}) == ["how.md"]
+    said = grade("submit", "one", course=mine).stdout
+    assert "NO written answer" in said and "as in how.pdf" in said and "Hand in" not in said
+    assert re.findall("NOT in the package: (.*). Put", said) == ["../../mine.png"]
+    assert still_open({"How-1.jpg": "JFIF", "why.md": QUESTIONS + "Because."}) == []
     package.parent.mkdir()
     assert "Hand in" in grade("submit", "one", "-o", package, course=mine).stdout
-    assert "assignments/one/photo.jpg" in zipfile.ZipFile(package).namelist()
+    assert "assignments/one/How-1.jpg" in zipfile.ZipFile(package).namelist()
     grade("class", package.parent, "--assignment", "one", course=clone)
     results = Results(tmp_path / "in-one")
     assert results.column("max") == {"101": "15"} and "Because." in results.card("101")
