@@ -119,8 +119,10 @@ void judge_folder(Context& context, ClassOptions& options) {
   const std::vector<std::string> words = listed_words(term.what);
   if (words.empty()) throw UsageError(say("class.no-lab"));
   if (term.publishes_all && !term.publish_only.empty()) throw UsageError(say("class.publish-both"));
-  if (!term.written_points.empty() && !term.publishes_all && term.publish_only.empty())
-    throw UsageError(say("class.written-points-alone"));
+  const bool settles = !term.written_points.empty() || !term.held.empty();
+  if (settles && !term.publishes_all && term.publish_only.empty())
+    throw UsageError(say("class.settle-alone", term.held.empty() ? "--written-points" : "--held"));
+  if (!term.held.empty() && !term.merge.empty()) throw UsageError(say("class.held-with-merge"));
   const Assignment* const assignment = assignment_among(course, words);
   if (assignment != nullptr) term.what = assignment->name;
   context.choose_points(words, true);
@@ -167,6 +169,9 @@ void add_class(Arguments& arguments, Context& context) {
       .path("--out,-o", options->out, say("class.out"))
       .flag("--publish", options->term.publishes_all, say("class.publish"))
       .option("--publish-only", options->term.publish_only, say("class.publish-only"))
+      .choice(
+          "--held", {"confirm", "drop"},
+          [options](const std::string& word) { options->term.held = word; }, say("class.held"))
       .choice(
           "--written-points", {"scale", "keep"},
           [options](const std::string& word) { options->term.written_points = word; },

@@ -6,13 +6,13 @@
 #include <grader/engine/class/answer_html.hpp>
 #include <grader/engine/class/class_sheet.hpp>
 #include <grader/engine/class/markdown.hpp>
+#include <grader/engine/submission/file_name.hpp>
 #include <grader/engine/submission/source_text.hpp>
 #include <grader/report/printable.hpp>
 
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <iterator>
 #include <map>
 #include <set>
 
@@ -35,18 +35,8 @@ std::string file_label(const WrittenFile& file) {
   return link_to_copy(file, markup_of(one_line(file.name)));
 }
 
-std::string answer_remark(const char* id) {
-  return R"(<p class="banner warn">)" + markup_of(say(id)) + "</p>\n";
-}
-
-// "2" for "2. Why?", and otherwise its first words.
-std::string question_label(const MarkdownBlock& block) {
-  constexpr std::size_t label_bytes_max = 48;
-  const std::string text = block.marker.size() > 1 ? block.marker : block.text;
-  const std::string number = text.substr(0, text.find_first_not_of("0123456789"));
-  if (!number.empty()) return say("class.answer-below-number", number);
-  const std::string words = cut_bytes(one_line(text), label_bytes_max);
-  return say("class.answer-below", words.size() < text.size() ? words + "…" : words);
+std::string answer_remark(const std::string& sentence) {
+  return R"(<p class="banner warn">)" + markup_of(sentence) + "</p>\n";
 }
 
 bool is_same_block(const MarkdownBlock& one, const MarkdownBlock& other) {
@@ -60,27 +50,6 @@ std::size_t shared_blocks(const Blocks& asked, const Blocks& answer) {
     return std::ranges::any_of(answer, [&](const auto& one) { return is_same_block(one, block); });
   };
   return static_cast<std::size_t>(std::ranges::count_if(asked, is_shared));
-}
-
-bool has_in_order(const Blocks& answer, const Blocks& asked) {
-  auto next = asked.begin();
-  for (const MarkdownBlock& block : answer)
-    if (next != asked.end() && is_same_block(*next, block)) ++next;
-  return next == asked.end();
-}
-
-// If a learner has deleted, marked or sorted items of a list, the list may be the answer.
-Blocks repeated_questions(const std::vector<std::string>& questions, const Blocks& answer) {
-  Blocks asked;
-  for (const std::string& text : questions)
-    if (Blocks part = markdown_blocks(text);
-        shared_blocks(part, answer) > shared_blocks(asked, answer))
-      asked = std::move(part);
-  const auto is_choice = [](const MarkdownBlock& block) { return !block.marker.empty(); };
-  Blocks choices;
-  std::ranges::copy_if(asked, std::back_inserter(choices), is_choice);
-  if (!has_in_order(answer, choices)) std::erase_if(asked, is_choice);
-  return asked;
 }
 
 // From lines such as "[image1]: <heap.png>".
@@ -98,8 +67,8 @@ std::map<std::string, std::string> labelled_addresses(const std::string& text) {
 
 class AnswerWriter {
  public:
-  AnswerWriter(const std::vector<WrittenFile>& files, const std::vector<std::string>& questions)
-      : files_(files), questions_(questions) {}
+  AnswerWriter(const std::vector<WrittenFile>& files, const std::vector<AskedPart>& parts)
+      : files_(files), parts_(parts) {}
 
   std::string html() {
     std::string texts;
@@ -116,7 +85,10 @@ class AnswerWriter {
             file_label(file));
       if (file.kind == "unused") unused += "<li>" + file_label(file) + "</li>";
     }
-    if (texts.empty()) texts = answer_remark("class.answer-none");
+    for (const AskedPart& part : parts_)
+      if (parts_.size() > 1 && !texts.empty() && !has_file_for(part))
+        texts += answer_remark(say("class.answer-no-part", FileName(part.file).whole));
+    if (texts.empty()) texts = answer_remark(say("class.answer-none"));
     if (unused.empty()) return texts;
     return texts + fmt::format("<div class=\"unused\">{} <ul>{}</ul></div>\n",
                                say("class.answer-unused"), unused);
@@ -126,6 +98,15 @@ class AnswerWriter {
   static std::string captioned(const WrittenFile& file, const std::string& markup) {
     return fmt::format("<div class=\"answer\"><p class=\"file\">{}</p>\n{}</div>\n",
                        file_label(file), markup);
+  }
+
+  [[nodiscard]] bool has_file_for(const AskedPart& part) const {
+    const auto is_named_so = [&](const WrittenFile& file) {
+      const FileName name(file.name);
+      return !std::ranges::search(name.words, FileName(part.file).words).empty() ||
+             name.whole == FileName(part.file).whole;
+    };
+    return repeated_.contains(&part) || std::ranges::any_of(files_, is_named_so);
   }
 
   std::string image_of(const WrittenFile& file) {
@@ -158,43 +139,49 @@ class AnswerWriter {
       return figure_of(addresses.contains(address) ? addresses.at(address) : address, words);
     };
     const Blocks blocks = markdown_blocks(text);
-    Blocks asked = repeated_questions(questions_, blocks);
-    std::string markup;
-    std::string label;  // of the questions since the learner's last block
-    for (const MarkdownBlock& block : blocks) {
-      const auto same =
-          std::ranges::find_if(asked, [&](const auto& one) { return is_same_block(one, block); });
-      if (same != asked.end()) {
-        asked.erase(same);
-        const bool is_title = block.kind == MarkdownBlock::Kind::heading || block.marker.size() > 1;
-        if (is_title || label.empty()) label = question_label(block);
+    Blocks asked;
+    const AskedPart* repeated = nullptr;
+    for (const AskedPart& part : parts_) {
+      if (shared_blocks(markdown_blocks(part.text), blocks) <= shared_blocks(asked, blocks))
         continue;
-      }
-      if (!label.empty()) markup += "<p class=\"question\">" + markup_of(label) + "</p>\n";
-      label.clear();
-      markup += html_of_blocks({block}, picture);
+      asked = markdown_blocks(part.text);
+      repeated = &part;
     }
-    return markup.empty() ? html_of_blocks(blocks, picture) : markup;
+    repeated_.insert(repeated);
+    std::string markup;
+    auto next = asked.begin();  // a block that the learner has moved down is not dimmed
+    for (const MarkdownBlock& block : blocks) {
+      const auto same = std::find_if(next, asked.end(),
+                                     [&](const auto& one) { return is_same_block(one, block); });
+      const std::string html = html_of_blocks({block}, picture);
+      markup += same == asked.end() ? html : "<div class=\"asked\">" + html + "</div>";
+      if (same != asked.end()) next = same + 1;
+    }
+    const std::size_t gone = asked.size() - shared_blocks(asked, blocks);
+    return gone == 0 ? markup : markup + answer_remark(say("class.answer-gone", gone));
   }
 
   std::string text_of(const WrittenFile& file) {
-    if (is_same_code(file.text, "")) return answer_remark("class.answer-empty");
-    const auto is_it = [&](const std::string& text) { return is_same_code(file.text, text); };
-    if (std::ranges::any_of(questions_, is_it)) return answer_remark("class.answer-unchanged");
-    if (file.kind == "markdown") return markdown_of(file.text);
-    return "<p>" + markup_of(file.text.substr(0, file.text.find_last_not_of('\n') + 1)) + "</p>\n";
+    if (is_same_code(file.text, "")) return answer_remark(say("class.answer-empty"));
+    const auto is_it = [&](const AskedPart& part) { return is_same_code(file.text, part.text); };
+    const std::string remark =
+        std::ranges::any_of(parts_, is_it) ? answer_remark(say("class.answer-unchanged")) : "";
+    if (file.kind == "markdown") return remark + markdown_of(file.text);
+    const std::string text = file.text.substr(0, file.text.find_last_not_of('\n') + 1);
+    return remark + "<p>" + markup_of(text) + "</p>\n";
   }
 
   const std::vector<WrittenFile>& files_;
-  const std::vector<std::string>& questions_;
-  std::set<const WrittenFile*> shown_;  // pictures
+  const std::vector<AskedPart>& parts_;
+  std::set<const AskedPart*> repeated_;  // a text has some of their questions
+  std::set<const WrittenFile*> shown_;   // pictures
 };
 
 }  // namespace
 
 std::string answer_html(const std::vector<WrittenFile>& files,
-                        const std::vector<std::string>& questions) {
-  return AnswerWriter(files, questions).html();
+                        const std::vector<AskedPart>& parts) {
+  return AnswerWriter(files, parts).html();
 }
 
 }  // namespace grader

@@ -4,7 +4,7 @@
 // One learner's written files, as markup for answers.html.
 //
 // Interface: answer_html(files, questions) shows texts and pictures, links to other documents, and
-// lists the unused files. Where a text repeats the questions, a short label stands for them.
+// lists the unused files. A text is shown whole, and what it has of the questions is dimmed.
 // Invariant: nothing that a learner wrote becomes markup, and no address of theirs is loaded.
 // Thread rule: pure.
 #pragma once
@@ -15,8 +15,11 @@
 
 namespace grader {
 
-// `questions` has the text of each written part.
-std::string answer_html(const std::vector<WrittenFile>& files,
-                        const std::vector<std::string>& questions);
+struct AskedPart {
+  std::string file;
+  std::string text;
+};
+
+std::string answer_html(const std::vector<WrittenFile>& files, const std::vector<AskedPart>& parts);
 
 }  // namespace grader

@@ -19,12 +19,12 @@
 namespace grader {
 namespace {
 
-std::vector<std::string> questions_of(const Course& course, const Lab& lab) {
-  std::vector<std::string> questions;
+std::vector<AskedPart> questions_of(const Course& course, const Lab& lab) {
+  std::vector<AskedPart> questions;
   if (const Assignment* const assignment = course.syllabus.named(lab.id))
     for (const WrittenPart& part : assignment->written)
       if (const auto file = course.root / teacher_folder / part.file; is_regular_file(file))
-        questions.push_back(printable(as_source(read_text(file))));
+        questions.push_back({part.file, printable(as_source(read_text(file)))});
   return questions;
 }
 
@@ -49,7 +49,7 @@ std::string answer_badges(const ClassRow& row) {
   return markup;
 }
 
-std::string answer_card(const ClassRow& row, const std::vector<std::string>& questions) {
+std::string answer_card(const ClassRow& row, const std::vector<AskedPart>& questions) {
   std::string markup = fmt::format(
       "<article class=\"card\" id=\"{0}\">\n"
       "<header class=\"row\"><h2>{1}</h2>{2}<a href=\"reports/{0}\">{3}</a></header>\n",
@@ -65,12 +65,12 @@ std::string answer_card(const ClassRow& row, const std::vector<std::string>& que
   return markup + "</article>\n";
 }
 
-std::string questions_card(const std::vector<std::string>& questions) {
+std::string questions_card(const std::vector<AskedPart>& questions) {
   const PictureMarkup as_words = [](const std::string& address, const std::string& description) {
     return markup_of("[" + (description.empty() ? address : description) + "]");
   };
   std::string markup;
-  for (const std::string& text : questions)
+  for (const auto& [file, text] : questions)
     markup += (markup.empty() ? "" : "<hr>\n") + html_of_blocks(markdown_blocks(text), as_words);
   return fmt::format("<section class=\"card answer\"><h2>{}</h2>\n{}</section>\n",
                      say("class.answers-questions"), markup);
@@ -104,7 +104,7 @@ std::string how_to_enter(const Ledger& ledger) {
 }  // namespace
 
 std::string answers_page(const Course& course, const Lab& lab, const Ledger& ledger) {
-  const std::vector<std::string> questions = questions_of(course, lab);
+  const std::vector<AskedPart> questions = questions_of(course, lab);
   std::vector<const ClassRow*> asked;
   for (const auto& [key, row] : ledger.rows)
     if (!row.written_max.empty()) asked.push_back(&row);

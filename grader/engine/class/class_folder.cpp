@@ -47,11 +47,14 @@ std::string deadline_in(const std::string& due) {
   return (*found)[1] + " " + ((*found)[2].empty() ? "23:59" : (*found)[2]) + ":59";
 }
 
-// Before 0.5.0, only the reports told which tests the last run had dropped.
-std::set<std::string> dropped_in_reports(const ClassRows& rows) {
+// The tests that an older grader has last dropped. Before 0.5.0, only the reports told them.
+std::set<std::string> dropped_by_older(const Ledger& ledger) {
   const std::string start = "\n" + say("class.dropped", "");
   std::set<std::string> dropped;
-  for (const auto& [key, row] : rows) {
+  for (const CsvRow& cells : ledger.decisions)
+    if (cells.at(0).empty()) dropped.insert(cells.at(2));
+  if (!ledger.decisions.empty()) return dropped;
+  for (const auto& [key, row] : ledger.rows) {
     const std::size_t at = row.findings.rfind(start);
     if (at == std::string::npos) continue;
     const std::string list = row.findings.substr(at + start.size());
@@ -76,13 +79,15 @@ ClassFolder::ClassFolder(fs::path folder, const Course& course, const Lab& lab, 
   follow_entries(ledger_.rows, submissions_);
   plan_.assignment = course.syllabus.named(lab.id);
   place_written_parts();
-  if (ledger_.decisions.empty())
-    ledger_.decisions =
-        decision_table(ledger_.rows, dropped_in_reports(ledger_.rows), written_parts());
-  if (ledger_.history.origins.empty()) {
-    ledger_.history.begin(options_.what.empty() ? lab.id : options_.what, folder_ / "backups");
-    ledger_.history.note(ledger_.decisions);
-  }
+  if (ledger_.versions.empty())
+    for (const std::string& test : dropped_by_older(ledger_))
+      add_version(ledger_.versions[test], test, {{"drop", {}, {}}});
+  ledger_.decisions.clear();
+  const std::string what = options_.what.empty() ? lab.id : options_.what;
+  for (const std::string& origin : ledger_.history.origins)
+    ledger_.assignment = origin.substr(0, origin.find('#'));
+  if (ledger_.assignment.empty())
+    ledger_.assignment = in_lower_case(fmt::format("{}", fmt::join(listed_words(what), "+")));
   learners_ = ledger_.rows;
   for (const HandedIn& one : submissions_) learners_[one.key()] = identity_of(one);
   note_filled_lines();  // an older grader has not
@@ -228,11 +233,11 @@ void ClassFolder::restore_upload(HandedIn& submission) const {
 Decisions ClassFolder::read_decisions(UnmergedCells& unmerged) const {
   Decisions decisions(folder_ / "decisions.csv", lab_, learners_, options_.encoding,
                       written_parts());
-  ledger_.history.require_own(decisions.origins(), decisions.file());
+  decisions.require_assignment(ledger_.assignment);
   if (!options_.merge.empty()) {
     if (!fs::exists(options_.merge)) throw UsageError(say("class.merge-absent", options_.merge));
     const Decisions copy(options_.merge, lab_, learners_, options_.encoding, written_parts());
-    unmerged = merge_copy(copy, ledger_.history, decisions);
+    unmerged = merge_copy(copy, ledger_, decisions);
   }
   for (const std::string& key : keys_for(learners_, options_.reviewed)) decisions.accept(key);
   for (const CsvRow& tests : read_csv(options_.drop))

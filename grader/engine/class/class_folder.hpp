@@ -41,6 +41,7 @@ struct TermOptions {
   std::string publish_only;
   std::string merge;
   std::string written_points;  // "scale", "keep" or empty
+  std::string held;            // "confirm", "drop" or empty
   bool publishes_all = false;
 };
 
@@ -76,10 +77,10 @@ class ClassFolder {
   void store_uploads(const std::vector<JudgedHandedIn>& judged) const;
   void write_outputs(const OutputFiles& files);
   Decisions read_decisions(UnmergedCells& unmerged) const;
-  void apply_to_published(const std::vector<JudgedHandedIn>& judged, const Decisions& decisions);
   ClassRows rows_of(const std::vector<JudgedHandedIn>& judged, const Decisions& decisions);
-  void settle_written_points(ClassRows& rows, Decisions& decisions);
-  LostDecisions remember(const Decisions& decisions, const std::set<std::string>& with_new_max);
+  void decide_row(const std::string& key, ClassRows& rows, Decisions& decisions,
+                  RowHistories& before);
+  LostDecisions remember(const Decisions& decisions, const RowHistories& before);
   void note_unknown_versions(const ClassRows& rows);
   ImportPlan import_plan() const;
 

@@ -6,10 +6,10 @@
 #include <grader/course/text.hpp>
 #include <grader/engine/class/class_folder.hpp>
 #include <grader/engine/class/feedback.hpp>
+#include <grader/engine/class/held_decisions.hpp>
 #include <grader/engine/class/older_answers.hpp>
 #include <grader/engine/class/other_tests.hpp>
 #include <grader/engine/class/worksheet.hpp>
-#include <grader/engine/class/written_points.hpp>
 #include <grader/engine/submission/withheld_hints.hpp>
 
 #include <fmt/format.h>
@@ -29,24 +29,11 @@ void require_possible_score(const ClassRow& row) {
     const std::string written = row.decision.written_for(part);
     if (!written.empty() && std::stod(written) > row.written_maxima[part])
       throw UsageError(say("class.decisions-written", row.label(), written,
-                           row.written_maxima[part], written_heading(part)));
+                           row.written_maxima[part], heading_of(written_column + part)));
   }
 }
 
 }  // namespace
-
-void ClassFolder::apply_to_published(const std::vector<JudgedHandedIn>& judged,
-                                     const Decisions& decisions) {
-  std::map<std::string, std::string> maxima;
-  for (const JudgedHandedIn& one : judged)
-    maxima[one.from.key()] = max_of(one.judgement.run, written_maxima_);
-  for (auto& [key, row] : ledger_.rows) {
-    const std::string before = grade_words(row);
-    row.decision = decision_for_published(row, decisions.of(key), written_maxima_, maxima[key]);
-    if (grade_words(row) != before)
-      notes_.push_back(say("class.decided", row.label(), before, grade_words(row)));
-  }
-}
 
 ClassRows ClassFolder::rows_of(const std::vector<JudgedHandedIn>& judged,
                                const Decisions& decisions) {
@@ -58,7 +45,7 @@ ClassRows ClassFolder::rows_of(const std::vector<JudgedHandedIn>& judged,
     row.written_labels = labels_of(ledger_.written_columns);
     if (ledger_.rows.contains(one.from.key()))
       settle_other_tests(one, ledger_.rows.at(one.from.key()), row);
-    row.decision = decisions.of(one.from.key());
+    row.decision = decisions.of(one.from.key());  // until decide_row() has looked at it
     if (!row.decision.score.empty()) row.max = max_of(one.judgement.run, written_maxima_);
   }
   for (std::string& note : adopt_older_answers(ledger_.rows, rows))
@@ -71,33 +58,44 @@ ClassRows ClassFolder::rows_of(const std::vector<JudgedHandedIn>& judged,
   return rows;
 }
 
-// --publish alone does not say what becomes of points that were given out of another maximum.
-void ClassFolder::settle_written_points(ClassRows& rows, Decisions& decisions) {
-  for (auto& [key, row] : rows) {
-    if (!agreed_.contains(key) || !ledger_.rows.contains(key)) continue;
-    const ClassRow& published = ledger_.rows.at(key);
-    if (options_.written_points.empty() && has_older_points(published, row)) agreed_.erase(key);
-    if (options_.written_points != "scale") continue;
-    for (const auto& [heading, points] : scaled_cells(published, row))
-      decisions.set(key, heading, points);
-    row.decision = decisions.of(key);
+// `before` gets the history of a row that had none: a decision that an older grader has stored is
+// about its published row.
+void ClassFolder::decide_row(const std::string& key, ClassRows& rows, Decisions& decisions,
+                             RowHistories& before) {
+  const bool is_published = ledger_.rows.contains(key);
+  ClassRow published = is_published ? ledger_.rows.at(key) : rows.at(key);
+  if (!is_published) published.decision = {};
+  const bool is_frozen = !rows.contains(key) || (decisions.of(key).word == "keep" &&
+                                                 rows.at(key).submission != published.submission);
+  ClassRow latest = is_frozen ? published : rows.at(key);
+  RowHistory& history = ledger_.versions[key];
+  const std::vector<EnteredCell> entered = decisions.entered(key, history.empty());
+  if (history.empty()) {
+    add_version(history, key, cells_in(published, published, entered.size()));
+    if (!published.pending.empty())
+      add_version(history, key, cells_in(published, latest, entered.size()));
+    before[key] = history;
   }
+  DecidedCells cells = traced_cells(history, entered, published, latest);
+  add_version(history, key, cells);
+  if (agreed_.contains(key)) cells = settled_cells(cells, options_.held, options_.written_points);
+  add_version(history, key, cells);
+  for (std::size_t column = 0; column < cells.size(); ++column)
+    if (cells[column].text != entered[column].text) decisions.set(key, column, cells[column].text);
+  const std::string grade = grade_words(published);
+  apply_cells(cells, published, latest);
+  if (is_published && grade_words(published) != grade)
+    notes_.push_back(say("class.decided", published.label(), grade, grade_words(published)));
+  if (is_published || !published.held.empty()) ledger_.rows[key] = published;
+  if (rows.contains(key)) rows.at(key).decision = latest.decision;
 }
 
-LostDecisions ClassFolder::remember(const Decisions& decisions,
-                                    const std::set<std::string>& with_new_max) {
-  ClassRows decided = learners_;
-  for (auto& [key, row] : decided) row.decision = decisions.of(key);
-  CsvTable table = decision_table(decided, decisions.dropped(), written_parts());
-  LostDecisions lost = back_up_lost(folder_, ledger_.decisions, table);
+LostDecisions ClassFolder::remember(const Decisions& decisions, const RowHistories& before) {
+  for (const Test& test : lab_.tests)
+    if (decisions.dropped().contains(test.id) || before.contains(test.id))
+      add_version(ledger_.versions[test.id], test.id, {{decisions.of(test.id).word, {}, {}}});
+  LostDecisions lost = back_up_lost(folder_, before, ledger_, learners_);
   lost.has_scaled = options_.written_points == "scale";
-  DecisionHistory& history = ledger_.history;
-  if (!lost.lines.empty() || !with_new_max.empty()) history.begin_state(table);
-  history.note(table);
-  for (const std::string& key : with_new_max)
-    history.maximum_since[key] = history.origins.size() - 1;
-  decisions.add_revisions_to(table, history.origins.back());
-  ledger_.decisions = table;
   std::error_code no_merge;
   for (const fs::path& copy : unread_copies(folder_))
     if (!fs::equivalent(copy, options_.merge, no_merge))
@@ -106,11 +104,13 @@ LostDecisions ClassFolder::remember(const Decisions& decisions,
 }
 
 void ClassFolder::note_unknown_versions(const ClassRows& rows) {
-  const auto unknown = std::ranges::count_if(rows, [](const auto& entry) {
-    const ClassRow& row = entry.second;
-    return !row.verdicts.empty() && row.stamp.empty() && row.review != "nothing-found";
-  });
-  if (unknown > 0) notes_.push_back(say("class.unknown-version", unknown));
+  std::multiset<std::string> labels;
+  for (const auto& [key, row] : rows)
+    if (!row.verdicts.empty() && row.stamp.empty() && row.review != "nothing-found")
+      labels.insert(row.label());
+  if (labels.empty()) return;
+  notes_.push_back(
+      say("class.unknown-version", labels.size(), fmt::format("{}", fmt::join(labels, "; "))));
 }
 
 void ClassFolder::store_uploads(const std::vector<JudgedHandedIn>& judged) const {
@@ -143,17 +143,12 @@ ClassOutcome ClassFolder::publish_results(const std::vector<JudgedHandedIn>& jud
   if (decisions.dropped() != plan_.dropped) throw UsageError(say("class.drop-meanwhile"));
   if (!plan_.dropped.empty())
     notes_.push_back(say("class.dropped", fmt::format("{}", fmt::join(plan_.dropped, ", "))));
-  apply_to_published(judged, decisions);
   ClassRows rows = rows_of(judged, decisions);
   note_unknown_versions(rows);
-  settle_written_points(rows, decisions);
+  RowHistories before = ledger_.versions;
+  for (const auto& [key, learner] : learners_)
+    if (rows.contains(key) || ledger_.rows.contains(key)) decide_row(key, rows, decisions, before);
   Publication now = publish(ledger_.rows, rows, agreed_);
-  std::set<std::string> with_new_max;
-  for (const auto& [key, row] : now.rows) {
-    if (!ledger_.rows.contains(key)) continue;
-    if (is_revised(ledger_.rows.at(key), row)) decisions.revise(key);
-    if (has_other_max(ledger_.rows.at(key), row)) with_new_max.insert(key);
-  }
   ledger_.rows = std::move(now.rows);
   for (auto& [key, row] : ledger_.rows) {
     require_possible_score(row);
@@ -162,8 +157,8 @@ ClassOutcome ClassFolder::publish_results(const std::vector<JudgedHandedIn>& jud
   ClassOutputs outputs = outputs_of(course_, lab_, ledger_, import_plan());
   const std::vector<std::string> regraded = note_filled_lines();
   store_uploads(judged);
-  const LostDecisions lost = remember(decisions, with_new_max);
-  decisions.save(ledger_.rows, ledger_.history.origins.back());
+  const LostDecisions lost = remember(decisions, before);
+  decisions.save(ledger_.rows, ledger_.versions, ledger_.assignment);
   write_outputs(outputs.files);
   return {ledger_, std::move(now.changes), std::move(outputs), notes_, regraded, lost, unmerged};
 }

@@ -111,9 +111,18 @@ std::string Decision::written_for(std::size_t part) const {
   return part < written.size() ? written[part] : "";
 }
 
-void Decision::set_written(std::size_t part, const std::string& points) {
-  written.resize(std::max(written.size(), part + 1));
-  written[part] = points;
+std::string Decision::cell(std::size_t column) const {
+  if (column >= written_column) return written_for(column - written_column);
+  return column == word_column ? word : column == score_column ? score : remark;
+}
+
+void Decision::set_cell(std::size_t column, const std::string& text) {
+  if (column < written_column) {
+    (column == word_column ? word : column == score_column ? score : remark) = text;
+    return;
+  }
+  written.resize(std::max(written.size(), column - written_column + 1));
+  written[column - written_column] = text;
   while (!written.empty() && written.back().empty()) written.pop_back();
 }
 
@@ -123,7 +132,7 @@ bool ClassRow::is_provisional() const {
 
 std::string ClassRow::grade() const {
   if (!decision.score.empty()) return decision.score;
-  if (is_provisional()) return "";
+  if (is_provisional() || is_unsettled) return "";
   if (written_max.empty()) return score;
   if (written_points().empty()) return "";
   return (exact_points(score) += exact_points(written_points())).text();
@@ -134,6 +143,10 @@ std::vector<std::size_t> ClassRow::written_parts() const {
   for (std::size_t part = 0; part < written_maxima.size(); ++part)
     if (written_maxima[part] > 0) parts.push_back(part);
   return parts;
+}
+
+int ClassRow::written_max_of(std::size_t part) const {
+  return part < written_maxima.size() ? written_maxima[part] : 0;
 }
 
 std::string ClassRow::part_name(std::size_t part) const {
@@ -151,7 +164,8 @@ std::string ClassRow::written_points() const {
 
 std::string ClassRow::reason() const {
   if (score.empty()) return "grader-error";
-  return is_provisional() ? review : "written";
+  if (is_provisional()) return review;
+  return is_unsettled && (written_max.empty() || !written_points().empty()) ? "held" : "written";
 }
 
 ClassRow identity_of(const HandedIn& submission) {
@@ -204,7 +218,8 @@ std::string review_words(const ClassRow& row) {
 }
 
 std::string grade_words(const ClassRow& row) {
-  if (row.is_provisional()) return say("class.to-review", review_words(row));
+  if (row.is_provisional() || row.reason() == "held")
+    return say("class.to-review", review_words(row));
   if (row.needs_review()) return say("class.plus-written", row.score);
   const bool has_bonus = !row.bonus.empty() && row.bonus != "0";
   return has_bonus ? row.grade() + "+" + row.bonus : row.grade();

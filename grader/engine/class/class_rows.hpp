@@ -32,6 +32,9 @@ struct TaskScore {
   bool operator==(const TaskScore&) const = default;
 };
 
+// The columns of decisions.csv that hold a decision. Further written parts follow the first.
+enum DecisionColumn : std::size_t { word_column, score_column, remark_column, written_column };
+
 // The teacher's line in decisions.csv.
 struct Decision {
   std::string word;   // empty, "accept" (the provisional score) or "keep" (the published upload)
@@ -41,7 +44,8 @@ struct Decision {
   bool operator==(const Decision&) const = default;
   bool settles() const { return word == "accept" || !score.empty(); }
   std::string written_for(std::size_t part) const;  // empty if it has no points
-  void set_written(std::size_t part, const std::string& points);
+  std::string cell(std::size_t column) const;
+  void set_cell(std::size_t column, const std::string& text);
 };
 
 struct ClassRow {
@@ -67,7 +71,9 @@ struct ClassRow {
   std::string stamp;     // as in Submission
   std::string findings;  // the report on the published upload, without its heading
   std::string pending;   // what is held back, in words
-  Decision decision;
+  Decision decision;               // the cells that are about this row (held_decisions.hpp)
+  std::vector<std::string> held;   // why each outdated one is held, in this run
+  bool is_unsettled = false;       // it had no grade when one was held, and so it gets none
   std::set<std::string> exported;  // all grades and comments that a worksheet may have from us
 
   std::string written_max;           // its part of `max`; empty if nothing is asked in writing
@@ -84,6 +90,7 @@ struct ClassRow {
   bool is_provisional() const;  // are the tests' points still to be reviewed?
   std::string grade() const;  // empty while it needs review, or points for its written answer
   std::vector<std::size_t> written_parts() const;  // the columns of those that are asked for
+  int written_max_of(std::size_t part) const;      // 0 if it is not asked for
   std::string part_name(std::size_t part) const;
   std::string written_points() const;  // their sum; empty until each part has some
   std::string reason() const;  // why it has no grade, as in results.csv

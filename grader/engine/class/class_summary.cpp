@@ -20,19 +20,23 @@ std::string counted_list(const char* heading, const std::vector<std::string>& li
 
 std::string changes_part(const std::vector<ScoreChange>& changes, bool is_held) {
   std::vector<std::string> lines;
+  std::vector<std::string> outdated;
   bool has_late_work = false;
-  bool has_older_points = false;
   for (const ScoreChange& change : changes) {
     if (change.is_held != is_held) continue;
-    lines.push_back(say(change.to.empty() ? "class.change-gone" : "class.change", change.name,
-                        change.from, change.to, change.why));
     has_late_work = has_late_work || change.is_late;
-    has_older_points = has_older_points || change.has_older_points;
+    if (!change.outdated.empty())
+      outdated.push_back(change.name + ": " + change.outdated);
+    else
+      lines.push_back(say(change.to.empty() ? "class.change-gone" : "class.change", change.name,
+                          change.from, change.to, change.why));
   }
-  if (!is_held || lines.empty()) return counted_list("class.changed", lines);
-  return counted_list("class.would-change", lines) + say("class.agree") + "\n" +
-         (has_late_work ? say("class.agree-late") + "\n" : "") +
-         (has_older_points ? say("class.agree-written") + "\n" : "");
+  if (!is_held) return counted_list("class.changed", lines);
+  std::string text = counted_list("class.would-change", lines);
+  if (!lines.empty()) text += say("class.agree") + "\n";
+  text += counted_list("class.held-count", outdated);
+  if (!outdated.empty()) text += say("class.held-how") + "\n";
+  return has_late_work ? text + say("class.agree-late") + "\n" : text;
 }
 
 std::string gradebook_part(const ClassOutcome& outcome, const std::filesystem::path& folder) {
@@ -62,7 +66,7 @@ std::string decisions_part(const ClassOutcome& outcome) {
     text += say(lost.has_scaled ? "class.decisions-scaled" : "class.decisions-backup",
                 lost.backup.string()) +
             "\n";
-  if (outcome.unmerged.is_of_unknown_origin) text += say("class.merge-no-origin") + "\n";
+  if (!outcome.unmerged.notice.empty()) text += outcome.unmerged.notice + "\n";
   return text + counted_list("class.merge-withdrawn", outcome.unmerged.withdrawn) +
          counted_list("class.merge-conflicts", outcome.unmerged.conflicts);
 }

@@ -4,7 +4,6 @@
 #include <grader/course/catalogue.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/class/copy_merge.hpp>
-#include <grader/engine/class/ledger.hpp>
 #include <grader/report/printable.hpp>
 
 #include <algorithm>
@@ -12,13 +11,6 @@
 namespace grader {
 namespace fs = std::filesystem;
 namespace {
-
-bool is_backup_in(const fs::path& folder, const fs::path& file) {
-  if (!fs::is_regular_file(file)) return false;
-  const std::string text = read_text(file);
-  return std::ranges::any_of(files_under(folder / "backups"),
-                             [&](const fs::path& backup) { return read_text(backup) == text; });
-}
 
 // A file of version 0.5.0 does not name its assignment, but the folder that it belongs to does.
 void require_own_folder(const fs::path& file, const Lab& lab) {
@@ -30,80 +22,118 @@ void require_own_folder(const fs::path& file, const Lab& lab) {
     throw UsageError(say("class.merge-other-folder", file.string(), lab.id));
 }
 
+// The earliest that a copy names. One that names none, or an unknown one, is of the first state.
+std::size_t older_state_of(const OlderHistory& history, const std::set<std::string>& origins) {
+  std::size_t state = origins.empty() ? 0 : history.origins.size();
+  for (const std::string& origin : origins) {
+    const auto known = std::ranges::find(history.origins, origin);
+    if (known == history.origins.end()) return 0;
+    state = std::min(state, static_cast<std::size_t>(known - history.origins.begin()));
+  }
+  return state;
+}
+
 class CopyMerger {
  public:
-  CopyMerger(const Decisions& copy, const DecisionHistory& history, Decisions& decisions)
+  CopyMerger(const Decisions& copy, const Ledger& ledger, Decisions& decisions)
       : copy_(copy),
-        history_(history),
+        ledger_(ledger),
         decisions_(decisions),
-        state_(history.state_of(copy.origins())),
-        is_restoring_(is_backup_in(decisions.file().parent_path(), copy.file()) ||
-                      is_backup_in(decisions.file().parent_path(), decisions.file())) {}
+        older_state_(older_state_of(ledger.history, copy.origins())) {
+    const std::string own = fs::exists(decisions.file()) ? read_text(decisions.file()) : "";
+    for (const fs::path& backup : files_under(decisions.file().parent_path() / "backups")) {
+      if (backup.extension() != ".csv") continue;
+      const std::string text = read_text(backup);
+      is_restoring_ = is_restoring_ || text == own || text == read_text(copy.file());
+      for (CsvRow& row : read_csv(text)) backed_up_.push_back(std::move(row));
+    }
+  }
 
   UnmergedCells merge() {
-    for (const auto& [key, learner] : decisions_.learners()) merge_row(key, learner.label());
-    for (const std::string& test : copy_.dropped()) {
-      if (decisions_.dropped().contains(test)) continue;
-      if (is_withdrawn(test, "decision", "drop"))
-        left_.withdrawn.push_back(say("class.merge-cell", test, "decision", "drop"));
-      else
-        decisions_.drop(test);
+    bool has_decision = false;
+    for (const std::string& subject : copy_.subjects()) {
+      const auto known = ledger_.versions.find(subject);
+      merge_row(subject, known == ledger_.versions.end() ? RowHistory() : known->second);
+      has_decision = has_decision || copy_.of(subject) != Decision();
     }
+    if (!has_decision && !has_cleared_cell_)
+      throw UsageError(say("class.merge-empty", copy_.file().string()));
     std::ranges::sort(left_.conflicts);
     std::ranges::sort(left_.withdrawn);
-    left_.is_of_unknown_origin = copy_.origins().empty() && !is_restoring_;
     return left_;
   }
 
  private:
-  [[nodiscard]] bool is_withdrawn(const std::string& subject, const std::string& heading,
-                                  const std::string& text) const {
-    return !is_restoring_ && history_.had(subject, heading, text, state_);
+  // Version 0.5.0 has only its published rows and its backups to tell. A backup's rows begin with
+  // the key, the name and the id.
+  [[nodiscard]] bool was_ours_before(const std::string& subject, std::size_t column,
+                                     const std::string& text) const {
+    const std::string name = is_test_id(subject) ? subject : key_mark + subject;
+    const auto seen = ledger_.history.last_seen.find(name + "/" + heading_of(column) + "/" + text);
+    if (seen != ledger_.history.last_seen.end()) return seen->second >= older_state_;
+    for (const CsvRow& row : backed_up_)
+      if (row.size() > column + 3 && row[column + 3] == text && (row[0] == name || row[2] == name))
+        return true;
+    return ledger_.rows.contains(subject) && ledger_.rows.at(subject).decision.cell(column) == text;
   }
 
-  [[nodiscard]] bool is_outdated(const std::string& key, const std::string& heading) const {
-    const auto since = history_.maximum_since.find(key);
-    if (heading == "score" && since != history_.maximum_since.end() && since->second > state_)
-      return true;
-    return heading != "decision" && decisions_.revision_of(key) != copy_.revision_of(key);
+  // Version 0.6.0 counted the changes of a row's answer and maxima in a column.
+  [[nodiscard]] bool was_outdated_before(const std::string& subject, std::size_t column) const {
+    const auto since = ledger_.history.maximum_since.find(subject);
+    const bool has_new_max =
+        since != ledger_.history.maximum_since.end() && since->second > older_state_;
+    const bool is_revised = decisions_.revision_of(subject) != copy_.revision_of(subject);
+    return column == score_column ? is_revised || has_new_max
+                                  : is_revised && column >= written_column;
   }
 
-  void merge_row(const std::string& key, const std::string& label) {
-    const auto ours = decisions_.cells_of(key);
-    const auto theirs = copy_.cells_of(key);
-    for (std::size_t i = 0; i < ours.size(); ++i) {
-      const auto& [heading, text] = theirs[i];
-      const std::string& own = ours[i].second;
-      if (text.empty() || text == own) continue;
-      if (is_withdrawn(key_mark + key, heading, text))
-        left_.withdrawn.push_back(one_line(say("class.merge-cell", label, heading, text)));
-      else if (is_outdated(key, heading))
-        left_.conflicts.push_back(one_line(say("class.merge-outdated", label, heading, text)));
+  void merge_row(const std::string& subject, const RowHistory& history) {
+    const std::string label = decisions_.label_of(subject);
+    const std::vector<EnteredCell> theirs = copy_.entered(subject);
+    const std::optional<std::size_t> base = base_of(history, theirs.front().origin);
+    if (!base && !is_test_id(subject) && copy_.of(subject) != Decision() && !is_restoring_)
+      left_.notice = say(copy_.origins().empty() ? "class.merge-no-origin" : "class.merge-older");
+    for (std::size_t column = 0; column < theirs.size(); ++column) {
+      const std::string& text = theirs[column].text;
+      const std::string own = decisions_.of(subject).cell(column);
+      const auto list = [&](std::vector<std::string>& lines, const char* id) {
+        lines.push_back(one_line(say(id, label, heading_of(column), text, own)));
+      };
+      const bool is_cleared = text.empty() && base && !history[*base].cell(column).text.empty();
+      has_cleared_cell_ = has_cleared_cell_ || is_cleared;
+      if (text == own || (text.empty() && !is_cleared)) continue;
+      bool was_ours = !base && was_ours_before(subject, column, text);
+      for (std::size_t since = base.value_or(0); since < history.size(); ++since)
+        was_ours = was_ours || history[since].cell(column).text == text;
+      if (is_cleared)
+        list(left_.conflicts, "class.merge-cleared");
+      else if (was_ours && !is_restoring_)
+        list(left_.withdrawn, "class.merge-cell");
+      else if (!base && was_outdated_before(subject, column))
+        list(left_.conflicts, "class.merge-outdated");
       else if (own.empty())
-        decisions_.set(key, heading, text);
+        decisions_.take(subject, column, theirs[column]);
       else
-        left_.conflicts.push_back(one_line(say("class.merge-conflict", label, heading, own, text)));
+        list(left_.conflicts, "class.merge-conflict");
     }
   }
 
   const Decisions& copy_;
-  const DecisionHistory& history_;
+  const Ledger& ledger_;
   Decisions& decisions_;
-  const std::size_t state_;  // in which the copy was made
-  const bool is_restoring_;
+  const std::size_t older_state_;  // in which a copy of an earlier version was made
+  CsvTable backed_up_;
+  bool is_restoring_ = false;
+  bool has_cleared_cell_ = false;
   UnmergedCells left_;
 };
 
 }  // namespace
 
-UnmergedCells merge_copy(const Decisions& copy, const DecisionHistory& history,
-                         Decisions& decisions) {
-  history.require_own(copy.origins(), copy.file());
+UnmergedCells merge_copy(const Decisions& copy, const Ledger& ledger, Decisions& decisions) {
+  copy.require_assignment(ledger.assignment);
   if (copy.origins().empty()) require_own_folder(copy.file(), decisions.lab());
-  const auto is_open = [&](const auto& learner) { return copy.of(learner.first) == Decision(); };
-  if (copy.dropped().empty() && std::ranges::all_of(decisions.learners(), is_open))
-    throw UsageError(say("class.merge-empty", copy.file().string()));
-  return CopyMerger(copy, history, decisions).merge();
+  return CopyMerger(copy, ledger, decisions).merge();
 }
 
 }  // namespace grader

@@ -1,44 +1,56 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What decisions.csv has held, so that --merge can tell a second grader's entries from those that
-// were in the copy already (docs/decisions/0061).
+// The versions that a row of decisions.csv has had (docs/decisions/0089).
 //
-// A new *state* begins whenever a decision is changed or removed, or a maximum changes. Each state
-// has an *origin* such as "essay#3fa2c1", which the file carries in a column, and so each copy.
+// The row's *origin*, as in "essay#3fa2c1.09be47", names its last versions. Each copy of the file
+// has it too, so the grader knows what a person started from, and what they were shown.
 //
 // Interface:
-//   begin(assignment, backups)   the first state; it holds all that an older grader has backed up
-//   begin_state(table)           of decision_table(), as is the next one
-//   note(table)                  these cells belong to the current state
-//   state_of(origins)            the earliest of them; the first state if one is unknown
-//   had(subject, heading, text, state)   was this cell in the file, in that state or a later one?
-//   require_own(origins, file)   a UsageError if one of them names another assignment
+//   add_version(history, subject, cells)   unless the last version has these cells
+//   origin_of(assignment, history)
+//   base_of(history, origin)               the newest version that it names, if there is one
 //
-// REQUIRES: begin() comes before all else, unless `origins` has some.
-// Thread rule: one thread.
+// Thread rule: pure.
 #pragma once
 
-#include <grader/engine/class/csv.hpp>
-
 #include <map>
-#include <set>
+#include <optional>
+#include <string>
+#include <vector>
 
 namespace grader {
 
-struct DecisionHistory {
-  std::vector<std::string> origins;                  // by state
-  std::map<std::string, std::size_t> last_seen;      // the state, by cell
-  std::map<std::string, std::size_t> maximum_since;  // the state, by the learner's key
-
-  void begin(const std::string& assignment, const std::filesystem::path& backups);
-  void begin_state(const CsvTable& table);
-  void note(const CsvTable& table);
-  [[nodiscard]] std::size_t state_of(const std::set<std::string>& found) const;
-  // The subject is a learner's cell in the column `key`, or the id of a dropped test.
-  [[nodiscard]] bool had(const std::string& subject, const std::string& heading,
-                         const std::string& text, std::size_t state) const;
-  void require_own(const std::set<std::string>& found, const std::filesystem::path& file) const;
+// What a decision is about. A field is empty if it does not matter.
+struct DecisionBasis {
+  std::string code;    // the fingerprint of the judged files
+  std::string answer;  // a digest of the written answer
+  std::string max;
+  bool operator==(const DecisionBasis&) const = default;
 };
+
+struct DecidedCell {
+  std::string text;
+  DecisionBasis basis;  // what the person saw who entered the text
+  DecisionBasis shown;  // what the run showed that wrote this version
+  bool operator==(const DecidedCell&) const = default;
+};
+
+using DecidedCells = std::vector<DecidedCell>;  // by column, as in Decision::cell()
+
+struct RowVersion {
+  std::string id;
+  DecidedCells cells;
+  [[nodiscard]] DecidedCell cell(std::size_t column) const {
+    return column < cells.size() ? cells[column] : DecidedCell();
+  }
+};
+
+using RowHistory = std::vector<RowVersion>;
+using RowHistories = std::map<std::string, RowHistory>;  // by a learner's key, or a test's id
+
+void add_version(RowHistory& history, const std::string& subject, const DecidedCells& cells);
+std::string origin_of(const std::string& assignment, const RowHistory& history);
+std::optional<std::size_t> base_of(const RowHistory& history, const std::string& origin);
 
 }  // namespace grader

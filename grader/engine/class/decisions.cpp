@@ -8,25 +8,14 @@
 #include <grader/report/printable.hpp>
 
 #include <algorithm>
-#include <charconv>
+#include <array>
 
 namespace grader {
 namespace {
 
 const CsvRow decision_headings = {"submission", "id", "decision", "score", "remark", "key"};
 
-std::string as_text_cell(const std::string& text) {
-  return text.empty() ? "" : read_csv(csv_text(text)).front().front();
-}
-
-// Each column that holds a decision, with its cell.
-DecidedCells decided_cells(const Decision& decision, std::size_t written_parts) {
-  DecidedCells cells = {
-      {"decision", decision.word}, {"score", decision.score}, {"remark", decision.remark}};
-  for (std::size_t part = 0; part < written_parts; ++part)
-    cells.emplace_back(written_heading(part), decision.written_for(part));
-  return cells;
-}
+constexpr const char* unknown_origin = "#";
 
 }  // namespace
 
@@ -44,7 +33,13 @@ Decisions::Decisions(std::filesystem::path file, const Lab& lab, const ClassRows
   for (const std::string& heading : decision_headings)
     if (column_in(table_.front(), heading) == table_.front().size())
       throw UsageError(say("class.decisions-column", file_.string(), heading));
-  for (std::size_t part = 0; part < written_parts_; ++part) add_column(written_heading(part));
+  for (std::size_t column = 0; column < written_column + written_parts_; ++column) {
+    add_column(heading_of(column));
+    CsvRow others = table_.front();
+    others[column_in(others, heading_of(column))].clear();
+    if (column_in(others, heading_of(column)) < others.size())
+      throw UsageError(say("class.decisions-column-twice", file_.string(), heading_of(column)));
+  }
   for (std::size_t line = 1; line < table_.size(); ++line) {
     try {
       read_line(line);
@@ -63,12 +58,14 @@ void Decisions::add_column(const std::string& heading) {
 }
 
 std::string Decisions::cell(std::size_t line, const std::string& heading) const {
-  return without_margins(table_[line][column_in(table_.front(), heading)]);
+  const std::size_t column = column_in(table_.front(), heading);
+  return column < table_.front().size() ? without_margins(table_[line][column]) : "";
 }
 
 void Decisions::set_cell(std::size_t line, const std::string& heading, const std::string& text) {
-  table_[line][column_in(table_.front(), heading)] = text;
-  is_changed_ = true;
+  std::string& old = table_[line][column_in(table_.front(), heading)];
+  is_changed_ = is_changed_ || old != text;
+  old = text;
 }
 
 Decision Decisions::decision_in(std::size_t line) const {
@@ -81,10 +78,10 @@ Decision Decisions::decision_in(std::size_t line) const {
   if (decision.score.empty() && !score.empty())
     throw UsageError(say("class.decisions-score", score));
   for (std::size_t part = 0; part < written_parts_; ++part) {
-    const std::string written = cell(line, written_heading(part));
+    const std::string written = cell(line, heading_of(written_column + part));
     if (points_in(written).empty() && !written.empty())
       throw UsageError(say("class.decisions-score", written));
-    decision.set_written(part, points_in(written));
+    decision.set_cell(written_column + part, points_in(written));
   }
   return decision;
 }
@@ -108,9 +105,13 @@ std::set<std::string> Decisions::learners_in(std::size_t line) const {
 void Decisions::read_line(std::size_t line) {
   const Decision decision = decision_in(line);
   const std::string who = cell(line, cell(line, "id").empty() ? "submission" : "id");
-  if (decision.word == "drop") return note_dropped(who);
+  if (decision.word == "drop") {
+    lines_[who] = line;
+    return note_dropped(who);
+  }
   const std::set<std::string> meant = learners_in(line);
   if (decision == Decision()) {
+    if (std::ranges::count(lab_.tests, who, &Test::id) > 0) lines_.emplace(who, line);
     if (meant.size() == 1) lines_.emplace(*meant.begin(), line);
     return;
   }
@@ -135,17 +136,14 @@ void Decisions::note_dropped(const std::string& test) {
     throw UsageError(say("class.drop-all", found->task));
 }
 
-std::size_t Decisions::add_line() {
+std::size_t Decisions::line_for(const std::string& subject) {
+  if (lines_.contains(subject)) return lines_.at(subject);
+  const std::size_t line = lines_[subject] = table_.size();
   table_.emplace_back(table_.front().size());
-  return table_.size() - 1;
-}
-
-std::size_t Decisions::line_for(const std::string& key) {
-  if (lines_.contains(key)) return lines_.at(key);
-  const std::size_t line = lines_[key] = add_line();
-  set_cell(line, "submission", as_text_cell(learners_.at(key).name));
-  set_cell(line, "id", as_text_cell(learners_.at(key).id));
-  set_cell(line, "key", key_mark + key);
+  set_cell(line, "id", is_test_id(subject) ? subject : as_text_cell(learners_.at(subject).id));
+  if (is_test_id(subject)) return line;
+  set_cell(line, "submission", as_text_cell(learners_.at(subject).name));
+  set_cell(line, "key", key_mark + subject);
   return line;
 }
 
@@ -158,46 +156,56 @@ void Decisions::accept(const std::string& key) {
 void Decisions::drop(const std::string& test) {
   if (dropped_.contains(test)) return;
   note_dropped(test);
-  const std::size_t line = add_line();
-  set_cell(line, "id", test);
-  set_cell(line, "decision", "drop");
+  set(test, word_column, "drop");
 }
 
-void Decisions::set(const std::string& key, const std::string& heading, const std::string& text) {
-  set_cell(line_for(key), heading, text);
+void Decisions::set(const std::string& subject, std::size_t column, const std::string& text) {
+  set_cell(line_for(subject), heading_of(column), text);
 }
 
-std::string Decisions::revision_of(const std::string& key) const {
-  const bool has_column = column_in(table_.front(), revision_heading) < table_.front().size();
-  return has_column && lines_.contains(key) ? cell(lines_.at(key), revision_heading) : "";
+void Decisions::take(const std::string& subject, std::size_t column, EnteredCell cell) {
+  if (is_test_id(subject)) return drop(subject);
+  set(subject, column, cell.text);
+  if (cell.origin.empty()) cell.origin = unknown_origin;
+  taken_[{subject, column}] = std::move(cell);
 }
 
-void Decisions::revise(const std::string& key) {
-  const std::string text = revision_of(key);
-  std::uint32_t revision = 0;
-  std::from_chars(text.data(), text.data() + text.size(), revision);
-  add_column(revision_heading);
-  set_cell(line_for(key), revision_heading, std::to_string(revision + 1));
+Decision Decisions::of(const std::string& subject) const {
+  if (is_test_id(subject)) return {dropped_.contains(subject) ? "drop" : "", "", ""};
+  return lines_.contains(subject) ? decision_in(lines_.at(subject)) : Decision();
 }
 
-void Decisions::add_revisions_to(CsvTable& table, const std::string& origin) const {
-  table.front().insert(table.front().end(), {revision_heading, origin_heading});
-  for (std::size_t line = 1; line < table.size(); ++line) {
-    const std::string& key = table[line].front();
-    table[line].push_back(key.empty() ? "" : revision_of(key.substr(1)));
-    table[line].push_back(origin);
+std::vector<EnteredCell> Decisions::entered(const std::string& subject, bool is_recent) const {
+  std::string origin = lines_.contains(subject) ? cell(lines_.at(subject), origin_heading) : "";
+  if (column_in(table_.front(), origin_heading) == table_.front().size()) origin = unknown_origin;
+  if (is_recent) origin.clear();
+  const Decision decision = of(subject);
+  std::vector<EnteredCell> cells;
+  for (std::size_t column = 0; column < written_column + written_parts_; ++column) {
+    const EnteredCell own{decision.cell(column), in_lower_case(origin), decision.word == "keep"};
+    cells.push_back(taken_.contains({subject, column}) ? taken_.at({subject, column}) : own);
   }
+  return cells;
 }
 
-DecidedCells Decisions::cells_of(const std::string& key) const {
-  return decided_cells(of(key), written_parts_);
+std::vector<std::string> Decisions::subjects() const {
+  std::vector<std::string> found;
+  for (const auto& [subject, line] : lines_) found.push_back(subject);
+  return found;
+}
+
+std::string Decisions::label_of(const std::string& subject) const {
+  return is_test_id(subject) ? subject : learners_.at(subject).label();
+}
+
+std::string Decisions::revision_of(const std::string& subject) const {
+  return lines_.contains(subject) ? cell(lines_.at(subject), "revision") : "";
 }
 
 std::set<std::string> Decisions::origins() const {
-  static const Pattern form("[a-z0-9_+.-]+#[0-9a-f]+");
+  static const Pattern form("[a-z0-9_+.-]+#[0-9a-f.]+");
   constexpr std::size_t origin_bytes_max = 400;
   std::set<std::string> found;
-  if (column_in(table_.front(), origin_heading) == table_.front().size()) return found;
   for (std::size_t line = 1; line < table_.size(); ++line) {
     const std::string text = in_lower_case(cell(line, origin_heading));
     if (text.size() <= origin_bytes_max && form.matches(text)) found.insert(text);
@@ -205,41 +213,33 @@ std::set<std::string> Decisions::origins() const {
   return found;
 }
 
-Decision Decisions::of(const std::string& key) const {
-  return lines_.contains(key) ? decision_in(lines_.at(key)) : Decision();
+void Decisions::require_assignment(const std::string& name) const {
+  for (const std::string& origin : origins())
+    if (const std::string other = origin.substr(0, origin.find('#')); other != name)
+      throw UsageError(say("class.decisions-other", file_.string(), other, name));
 }
 
-void Decisions::save(const ClassRows& rows, const std::string& origin) {
+void Decisions::save(const ClassRows& rows, const RowHistories& versions,
+                     const std::string& assignment) {
   std::multimap<std::string, std::string> keys_by_name;
   for (const auto& [key, row] : rows) keys_by_name.emplace(row.label(), key);
   for (const auto& [name, key] : keys_by_name) line_for(key);
   add_column(origin_heading);
-  for (std::size_t line = 1; line < table_.size(); ++line)
-    if (cell(line, origin_heading) != origin) set_cell(line, origin_heading, origin);
+  for (const auto& [subject, line] : lines_)
+    if (versions.contains(subject))
+      set_cell(line, origin_heading, origin_of(assignment, versions.at(subject)));
   CsvTable whole = titles_;
   whole.insert(whole.end(), table_.begin(), table_.end());
   if (is_changed_) write_synced(file_, csv_of(whole));
 }
 
-std::string written_heading(std::size_t part) {
-  return part == 0 ? "written" : "written " + std::to_string(part + 1);
+std::string heading_of(std::size_t column) {
+  if (column > written_column) return "written " + std::to_string(column - written_column + 1);
+  return std::array{"decision", "score", "remark", "written"}[column];
 }
 
-CsvTable decision_table(const ClassRows& rows, const std::set<std::string>& dropped,
-                        std::size_t written_parts) {
-  CsvTable table(1, CsvRow{"key", "submission", "id"});
-  for (const auto& [heading, text] : decided_cells({}, written_parts)) table[0].push_back(heading);
-  for (const auto& [key, row] : rows) {
-    if (row.decision == Decision()) continue;
-    table.push_back({key_mark + key, as_text_cell(row.name), as_text_cell(row.id)});
-    for (const auto& [heading, text] : decided_cells(row.decision, written_parts))
-      table.back().push_back(text);
-  }
-  for (const std::string& test : dropped) {
-    table.push_back({"", "", test, "drop"});
-    table.back().resize(table.front().size());
-  }
-  return table;
+std::string as_text_cell(const std::string& text) {
+  return text.empty() ? "" : read_csv(csv_text(text)).front().front();
 }
 
 }  // namespace grader

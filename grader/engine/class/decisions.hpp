@@ -6,31 +6,33 @@
 // Interface:
 //   Decisions(file, lab, learners, ..)         reads it; a UsageError names a row that is wrong
 //   accept(key), drop(test)                    what --reviewed and --drop add to it
-//   set(key, heading, text)                    what --merge and --written-points scale change in it
-//   revise(key)                                the answer or a maximum has changed, so an earlier
-//                                              copy's points are no longer taken
-//   origins()                                  what its rows name (decision_history.hpp)
-//   of(key), dropped()                         what it says
-//   save(rows, origin)                         with an empty line for each learner who has none
-//   written_heading(part)                      "written", "written 2", ..
-//   decision_table(rows, dropped, parts)       a file of this kind, with only what is decided
+//   set(subject, column, text)                 what settling a held decision changes in it
+//   take(subject, column, cell)                what --merge adds; the cell keeps its own origin
+//   of(subject), entered(subject), dropped()   what it says. A subject is a key or a test's id
+//   origins(), require_assignment(name)        what its rows name (decision_history.hpp)
+//   save(rows, ..)                             with an empty line for each learner who has none
+//   heading_of(column)                         "decision", .., "written", "written 2", ..
 //
 // A line is found by its column `key`, because a spreadsheet turns the id 0012345 into 12345 and
 // may lose the letters of a name. A line without a key is found by its id or name.
-// Invariant: the grader adds to the file, and removes nothing.
+// Invariant: the grader changes a decision only when the teacher settles it.
 // Thread rule: one thread.
 #pragma once
 
 #include <grader/engine/class/class_rows.hpp>
 #include <grader/engine/class/csv.hpp>
+#include <grader/engine/class/decision_history.hpp>
 
 namespace grader {
 
-inline constexpr const char* revision_heading = "revision";
 inline constexpr const char* origin_heading = "origin of file";
 inline constexpr char key_mark = 'k';  // so that no spreadsheet takes a key for a number
 
-using DecidedCells = std::vector<std::pair<std::string, std::string>>;  // heading and text
+struct EnteredCell {
+  std::string text;
+  std::string origin;      // of its row; empty if somebody has added the row to decisions.csv
+  bool says_keep = false;  // its row
+};
 
 class Decisions {
  public:
@@ -39,19 +41,21 @@ class Decisions {
 
   void accept(const std::string& key);
   void drop(const std::string& test);
-  void set(const std::string& key, const std::string& heading, const std::string& text);
-  void revise(const std::string& key);
-  // Makes a table of decision_table() fit to be merged as a copy.
-  void add_revisions_to(CsvTable& table, const std::string& origin) const;
-  [[nodiscard]] Decision of(const std::string& key) const;
+  void set(const std::string& subject, std::size_t column, const std::string& text);
+  void take(const std::string& subject, std::size_t column, EnteredCell cell);
+  [[nodiscard]] Decision of(const std::string& subject) const;
+  // By column. With `is_recent`, the row counts as that of the last run, whatever its origin.
+  [[nodiscard]] std::vector<EnteredCell> entered(const std::string& subject,
+                                                 bool is_recent = false) const;
+  [[nodiscard]] std::vector<std::string> subjects() const;
   [[nodiscard]] const std::set<std::string>& dropped() const { return dropped_; }
-  [[nodiscard]] DecidedCells cells_of(const std::string& key) const;
-  [[nodiscard]] std::string revision_of(const std::string& key) const;  // empty before the first
+  [[nodiscard]] std::string label_of(const std::string& subject) const;
+  [[nodiscard]] std::string revision_of(const std::string& subject) const;  // of version 0.6.0
   [[nodiscard]] std::set<std::string> origins() const;
+  void require_assignment(const std::string& name) const;
   [[nodiscard]] const std::filesystem::path& file() const { return file_; }
   [[nodiscard]] const Lab& lab() const { return lab_; }
-  [[nodiscard]] const ClassRows& learners() const { return learners_; }
-  void save(const ClassRows& rows, const std::string& origin);
+  void save(const ClassRows& rows, const RowHistories& versions, const std::string& assignment);
 
  private:
   [[nodiscard]] std::string cell(std::size_t line, const std::string& heading) const;
@@ -61,8 +65,7 @@ class Decisions {
   void add_column(const std::string& heading);
   void read_line(std::size_t line);
   void note_dropped(const std::string& test);
-  std::size_t add_line();
-  std::size_t line_for(const std::string& key);
+  std::size_t line_for(const std::string& subject);
 
   std::filesystem::path file_;
   const Lab& lab_;
@@ -70,13 +73,14 @@ class Decisions {
   const std::size_t written_parts_;  // without any, a column `written` is the teacher's own
   CsvTable titles_;
   CsvTable table_;
-  std::map<std::string, std::size_t> lines_;  // by the learner's key
+  std::map<std::string, std::size_t> lines_;  // by subject
+  std::map<std::pair<std::string, std::size_t>, EnteredCell> taken_;
   std::set<std::string> dropped_;
   bool is_changed_ = false;
 };
 
-std::string written_heading(std::size_t part);
-CsvTable decision_table(const ClassRows& rows, const std::set<std::string>& dropped,
-                        std::size_t written_parts);
+std::string heading_of(std::size_t column);
+std::string as_text_cell(const std::string& text);  // which no spreadsheet takes for a formula
+inline bool is_test_id(const std::string& subject) { return subject.find('.') != subject.npos; }
 
 }  // namespace grader

@@ -38,11 +38,16 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ClassRow, name, report, submission, score, ma
                                    verdicts, note, hints, platform, id, is_importable, is_late,
                                    review, time, reply_to, findings, pending, decision, exported,
                                    written_max, answers, hidden_failures, written_maxima, files,
-                                   pending_files, has_older_answers, stamp, written_labels)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(DecisionHistory, origins, last_seen, maximum_since)
+                                   pending_files, has_older_answers, stamp, written_labels,
+                                   is_unsettled)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(DecisionBasis, code, answer, max)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(DecidedCell, text, basis, shown)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(RowVersion, id, cells)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(OlderHistory, origins, last_seen, maximum_since)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(WrittenColumn, file, checksum, points, position)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Ledger, rows, written, platform, column, due, worksheet, roster,
-                                   filled, decisions, history, written_columns)
+                                   filled, decisions, history, written_columns, versions,
+                                   assignment)
 
 bool has_ledger(const std::filesystem::path& folder) {
   std::error_code unreadable;
@@ -65,7 +70,9 @@ Ledger read_ledger(const std::filesystem::path& folder, const Lab& lab) {
       row = over_defaults(ClassRow(), row);
       row["decision"] = over_defaults(Decision(), row["decision"]);
     }
-    return over_defaults(Ledger(), json).get<Ledger>();
+    auto ledger = over_defaults(Ledger(), json).get<Ledger>();
+    std::erase_if(ledger.versions, [](const auto& row) { return row.second.empty(); });
+    return ledger;
   } catch (const nlohmann::json::exception&) {
     throw UsageError(trouble);
   }

@@ -16,11 +16,20 @@
 
 namespace grader {
 
+// Version 0.6.0 counted states of the whole decisions.csv, for --merge. None is added any more.
+struct OlderHistory {
+  std::vector<std::string> origins;                  // by state, as in "essay#3fa2c1"
+  std::map<std::string, std::size_t> last_seen;      // the state, by "key/heading/text"
+  std::map<std::string, std::size_t> maximum_since;  // the state, by the learner's key
+};
+
 struct Ledger {
   ClassRows rows;
-  Fingerprints written;  // of each output as the grader left it, by its path in the folder
-  CsvTable decisions;    // as the last run has read them (decision_table() in decisions.hpp)
-  DecisionHistory history;
+  Fingerprints written;    // of each output as the grader left it, by its path in the folder
+  RowHistories versions;   // of the rows of decisions.csv
+  std::string assignment;  // as their origins name it
+  OlderHistory history;
+  CsvTable decisions;  // as 0.5.0 or 0.6.0 has last read them; empty once `versions` has them
   WrittenColumns written_columns;
 
   // Options that stay in force for later runs.

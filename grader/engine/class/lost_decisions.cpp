@@ -10,57 +10,49 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <map>
 
 namespace grader {
 namespace {
 
-// The columns of decision_table(). A dropped test has an id and no key.
-constexpr std::size_t key_column = 0;
-constexpr std::size_t name_column = 1;
-constexpr std::size_t id_column = 2;
-constexpr std::size_t first_decided_column = 3;
-
-const std::string& subject_of(const CsvRow& cells) {
-  return cells.at(cells.at(key_column).empty() ? id_column : key_column);
-}
-
-std::string subject_in_words(const CsvRow& cells) {
-  const std::string& name = cells.at(name_column);
-  const std::string& id = cells.at(id_column);
-  return name.empty() || id.empty() ? name + id : name + " (" + id + ")";
-}
-
-std::vector<std::string> lost_cells(const CsvTable& before, const CsvTable& now) {
-  std::map<std::string, const CsvRow*> current;
-  for (const CsvRow& cells : now) current[subject_of(cells)] = &cells;
-  std::vector<std::string> lines;
-  for (std::size_t row = 1; row < before.size(); ++row) {
-    const CsvRow& old = before[row];
-    const auto same = current.find(subject_of(old));
-    // The column of a written part that no longer counts is not read.
-    const std::size_t columns = std::min(old.size(), now.front().size());
-    for (std::size_t column = first_decided_column; column < columns; ++column) {
-      if (before.front()[column] == revision_heading) break;
-      const std::string text = same == current.end() ? "" : same->second->at(column);
-      if (old[column].empty() || old[column] == text) continue;
-      lines.push_back(one_line(say(text.empty() ? "class.cell-cleared" : "class.cell-changed",
-                                   subject_in_words(old), now.front()[column], old[column], text)));
-    }
+void list_lost_cells(const std::string& label, const RowVersion& before, const RowVersion& now,
+                     std::vector<std::string>& lines) {
+  // The column of a written part that no longer counts is not read.
+  for (std::size_t column = 0; column < now.cells.size(); ++column) {
+    const std::string old = before.cell(column).text;
+    const std::string& text = now.cells[column].text;
+    if (old.empty() || old == text) continue;
+    lines.push_back(one_line(say(text.empty() ? "class.cell-cleared" : "class.cell-changed", label,
+                                 heading_of(column), old, text)));
   }
-  std::ranges::sort(lines);
-  return lines;
 }
 
 }  // namespace
 
-LostDecisions back_up_lost(const std::filesystem::path& folder, const CsvTable& before,
-                           const CsvTable& now) {
-  LostDecisions lost{{}, lost_cells(before, now)};
+LostDecisions back_up_lost(const std::filesystem::path& folder, const RowHistories& before,
+                           const Ledger& ledger, const ClassRows& learners) {
+  LostDecisions lost;
+  CsvTable table(1, CsvRow{origin_heading, "key", "submission", "id"});
+  std::size_t columns = written_column;
+  for (const auto& [subject, history] : before)
+    columns = std::max(columns, history.back().cells.size());
+  for (std::size_t column = 0; column < columns; ++column) table[0].push_back(heading_of(column));
+  for (const auto& [subject, history] : before) {
+    const bool is_test = is_test_id(subject);
+    if (!is_test && !learners.contains(subject)) continue;
+    const ClassRow row = is_test ? ClassRow() : learners.at(subject);
+    const RowHistory& now = ledger.versions.at(subject);
+    for (std::size_t i = history.size(); i < now.size(); ++i)
+      list_lost_cells(is_test ? subject : row.label(), now[i - 1], now[i], lost.lines);
+    table.push_back({origin_of(ledger.assignment, history), is_test ? "" : key_mark + subject,
+                     as_text_cell(row.name), is_test ? subject : as_text_cell(row.id)});
+    for (std::size_t column = 0; column < columns; ++column)
+      table.back().push_back(history.back().cell(column).text);
+  }
   if (lost.lines.empty()) return lost;
+  std::ranges::sort(lost.lines);
   for (int number = 1; lost.backup.empty() || std::filesystem::exists(lost.backup); ++number)
     lost.backup = folder / "backups" / fmt::format("decisions-{}.csv", number);
-  write_synced(lost.backup, csv_of(before));
+  write_synced(lost.backup, csv_of(table));
   return lost;
 }
 

@@ -14,6 +14,7 @@
 namespace grader {
 namespace {
 
+constexpr std::size_t indent_max = 16;
 constexpr std::size_t span_bytes_max = 600;  // so that reading a text takes linear time
 
 struct InlineSpan {
@@ -168,7 +169,12 @@ std::string html_of_block(const MarkdownBlock& block, const PictureMarkup& pictu
 
 std::string html_of_blocks(const std::vector<MarkdownBlock>& blocks, const PictureMarkup& picture) {
   std::string html;
-  for (const MarkdownBlock& block : blocks) html += html_of_block(block, picture) + "\n";
+  for (const MarkdownBlock& block : blocks) {
+    std::string markup = html_of_block(block, picture);
+    for (std::size_t indent = 4; indent <= std::min(block.indent, indent_max); indent += 2)
+      markup = R"(<div class="indented">)" + markup + "</div>";
+    html += markup + "\n";
+  }
   return html;
 }
 

@@ -5,6 +5,8 @@
 #include <grader/engine/class/other_tests.hpp>
 #include <grader/engine/submission/stamp.hpp>
 
+#include <fmt/ranges.h>
+
 #include <algorithm>
 
 namespace grader {
@@ -25,11 +27,20 @@ void note_other_tests(const Course& course, const std::string& own, JudgedHanded
   RunResult& run = judged.judgement.run;
   for (const LabResult& lab : run.labs) {
     for (const TaskResult& task : lab.tasks) {
-      if (task.score == task.max || !has_other_tests(judged.stamp, own, task.id)) continue;
-      if (!was_begun(course, *course.task(task.id), run.receipt)) continue;
+      if (task.score == task.max) continue;
+      std::set<std::string> passed;
+      for (const TestResult& test : task.tests)
+        if (test.verdict == Verdict::pass) passed.insert(test.id);
+      const std::vector<std::string> others = other_tests(judged.stamp, own, task.id, passed);
+      if (is_newly_assigned(judged.stamp, own, task.id))
+        run.receipt.notes.push_back(say("class.newly-assigned", task.id));
+      else if (!others.empty() && was_begun(course, *course.task(task.id), run.receipt))
+        run.receipt.notes.push_back(say("class.other-tests", task.id, version_in(judged.stamp),
+                                        version_in(own),
+                                        fmt::format("{}", fmt::join(others, "; "))));
+      else
+        continue;
       judged.with_other_tests.insert(task.id);
-      run.receipt.notes.push_back(
-          say("class.other-tests", task.id, version_in(judged.stamp), version_in(own)));
     }
   }
 }

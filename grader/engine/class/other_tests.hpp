@@ -4,8 +4,9 @@
 // Work that was packed with other public tests than those that judge it (docs/decisions/0061).
 //
 // Interface:
-//   note_other_tests(course, own, judged)   `own` is the course's stamp. Each task that has another
-//                                   digest and loses points is noted, also in the learner's report
+//   note_other_tests(course, own, judged)   `own` is the course's stamp. A task that loses points
+//   is
+//                                   noted if it has other tests, or was not assigned then
 //   settle_other_tests(judged, published, row)   ends the review of `row` if these tasks do no
 //                                   worse than when the same files got their published grade
 //

@@ -2,9 +2,9 @@
 // Copyright The Patina Authors
 
 #include <grader/course/catalogue.hpp>
+#include <grader/engine/class/held_decisions.hpp>
 #include <grader/engine/class/other_tests.hpp>
 #include <grader/engine/class/publication.hpp>
-#include <grader/engine/class/written_points.hpp>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -33,17 +33,9 @@ std::string verdicts_that_changed(const ClassRow& from, const ClassRow& to) {
   return fmt::format("{}", fmt::join(found, ", "));
 }
 
-// A file that is only renamed is the same answer.
-std::set<std::string> answer_checksums(const ClassRow& row) {
-  std::set<std::string> checksums;
-  for (const WrittenFile& file : row.files)
-    if (!file.checksum.empty()) checksums.insert(file.checksum);
-  return checksums;
-}
-
 bool has_other_answer(const ClassRow& from, const ClassRow& to) {
   return !from.written_max.empty() && !to.written_max.empty() &&
-         answer_checksums(from) != answer_checksums(to);
+         answer_digest(from) != answer_digest(to);
 }
 
 bool brings_late_work(const ClassRow& from, const ClassRow& to) {
@@ -54,14 +46,11 @@ bool brings_late_work(const ClassRow& from, const ClassRow& to) {
 
 bool needs_consent(const ClassRow& from, const ClassRow& to) {
   if (brings_late_work(from, to)) return true;
-  if (has_other_answer(from, to) && (!from.decision.written.empty() || from.decision.settles()))
-    return true;
-  const bool has_other_maxima = from.written_maxima != to.written_maxima;
-  if (has_other_maxima && !from.decision.written.empty()) return true;
   if (from.is_provisional()) return false;
-  if (from.submission != to.submission && from.decision.settles()) return true;
-  // It has no grade yet, and the teacher has to see the maximum that its points will count out of.
-  if (has_other_maxima && from.needs_review() && !to.written_maxima.empty()) return false;
+  // Without a grade yet, the teacher has to see the maximum that its points will count out of.
+  if (from.written_maxima != to.written_maxima)
+    return !from.needs_review() ||
+           (!to.needs_review() && to.written_parts().size() < from.written_parts().size());
   return to.is_provisional() || from.score != to.score || from.bonus != to.bonus ||
          from.tasks != to.tasks || from.max != to.max;
 }
@@ -77,24 +66,34 @@ std::string cause_of_change(const ClassRow& from, const ClassRow& to) {
   return from.tasks != to.tasks ? say("class.why-weights") : "";
 }
 
+std::string change_of_part(const ClassRow& from, const ClassRow& to, std::size_t part) {
+  const int old_max = from.written_max_of(part);
+  const int max = to.written_max_of(part);
+  if (max == old_max) return "";
+  const char* const other = max == 0 ? "class.why-part-gone" : "class.why-part-max";
+  const std::string words = say(old_max == 0 ? "class.why-part-new" : other, old_max, max);
+  const bool has_several = from.written_maxima.size() > 1 || to.written_maxima.size() > 1;
+  return has_several ? say("class.why-part", to.part_name(part), words) : words;
+}
+
 ScoreChange change_between(const ClassRow& from, const ClassRow& to) {
-  std::vector<std::string> causes = maxima_in_words(from, to);
-  causes.insert(causes.begin(), cause_of_change(from, to));
+  std::vector<std::string> causes = {cause_of_change(from, to)};
+  const std::size_t parts = std::max(from.written_maxima.size(), to.written_maxima.size());
+  for (std::size_t part = 0; part < parts; ++part) causes.push_back(change_of_part(from, to, part));
   if (has_other_answer(from, to)) causes.push_back(say("class.why-answer"));
   if (to.review == "given" && from.review != to.review) causes.push_back(say("class.why-given"));
   if (to.review == other_tests_review && from.review != to.review)
     causes.push_back(say("class.why-other-tests"));
   std::erase(causes, "");
-  if (causes.empty()) causes.push_back(say("class.why-same"));
+  if (causes.empty() && from.held.empty()) causes.push_back(say("class.why-same"));
   std::string why = fmt::format("{}", fmt::join(causes, "; "));
   if (from.max != to.max && !from.max.empty()) why = say("class.why-max", why, from.max, to.max);
-  if (const std::string words = score_in_words(from, to); !words.empty())
-    why += "; " + words;
-  else if (!to.decision.score.empty())
-    why = say("class.why-overridden", why, to.score);
+  if (!to.decision.score.empty() && !why.empty()) why = say("class.why-overridden", why, to.score);
   ScoreChange change{to.label(), grade_words(from), grade_words(to), why};
   change.is_late = brings_late_work(from, to);
-  change.has_older_points = has_older_points(from, to);
+  if (from.held.empty()) return change;
+  change.outdated = fmt::format("{}.", fmt::join(from.held, "; "));
+  if (!why.empty()) change.outdated += " " + say("class.held-change", why);
   return change;
 }
 
@@ -106,8 +105,7 @@ ClassRows with_late_newcomers(ClassRows published, const ClassRows& judged) {
     const bool is_new =
         old == published.end() || (old->second.review == "late" && old->second.is_provisional());
     if (!is_new || !row.is_late || !row.review.empty()) continue;
-    // Written points stay with the answer and the maximum that they were given for.
-    if (old != published.end() && !old->second.decision.written.empty()) continue;
+    if (old != published.end() && !old->second.held.empty()) continue;
     published[key] = row;
     published[key].review = "late";
   }
@@ -115,11 +113,6 @@ ClassRows with_late_newcomers(ClassRows published, const ClassRows& judged) {
 }
 
 }  // namespace
-
-bool is_revised(const ClassRow& from, const ClassRow& to) {
-  return has_other_answer(from, to) ||
-         !changed_parts(from.written_maxima, to.written_maxima).empty();
-}
 
 Publication publish(const ClassRows& published, const ClassRows& judged,
                     const std::set<std::string>& agreed) {
@@ -142,7 +135,13 @@ Publication publish(const ClassRows& published, const ClassRows& judged,
             say(change.to.empty() ? "class.pending-gone" : "class.pending", change.to, change.why));
       now.changes.push_back(std::move(change));
     };
-    if (old.decision.word == "keep" && (fresh == nullptr || fresh->submission != old.submission)) {
+    const bool is_frozen =
+        old.decision.word == "keep" && (fresh == nullptr || fresh->submission != old.submission);
+    if (!old.held.empty()) {
+      now.changes.push_back(change_between(old, fresh == nullptr || is_frozen ? old : *fresh));
+      now.changes.back().is_held = true;
+      hold(say("class.pending-held", now.changes.back().outdated));
+    } else if (is_frozen) {
       hold(say("class.pending-frozen"));
     } else if (fresh == nullptr) {
       if (!old.is_provisional())

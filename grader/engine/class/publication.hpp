@@ -7,8 +7,8 @@
 // `agreed` holds the keys of the rows that may change. REQUIRES: all rows have their decisions.
 //
 // Invariants: a published grade stays until the teacher agrees to the change. Late work that
-// arrives after the first run waits too, and so does a new upload for a row that the teacher has
-// settled. Everything else is published at once.
+// arrives after the first run waits too. A row with a held decision stays even if they agree.
+// Everything else is published at once.
 // Thread rule: pure.
 #pragma once
 
@@ -23,16 +23,13 @@ struct ScoreChange {
   std::string why;
   bool is_held = false;
   bool is_late = false;
-  bool has_older_points = false;  // written ones, which were given out of another maximum
+  std::string outdated = {};  // the decisions that hold it, in words (held_decisions.hpp)
 };
 
 struct Publication {
   ClassRows rows;
   std::vector<ScoreChange> changes;
 };
-
-// Is the written answer another, or the maximum of one of its parts?
-bool is_revised(const ClassRow& from, const ClassRow& to);
 
 Publication publish(const ClassRows& published, const ClassRows& judged,
                     const std::set<std::string>& agreed);

@@ -91,7 +91,8 @@ std::vector<std::string> column_sentences(const std::vector<int>& maxima,
   std::vector<std::string> sentences;
   for (std::size_t part = 0; part < std::min(maxima.size(), labels.size()); ++part)
     if (maxima[part] > 0)
-      sentences.push_back(say("class.part-column", labels[part], written_heading(part)));
+      sentences.push_back(
+          say("class.part-column", labels[part], heading_of(written_column + part)));
   return sentences;
 }
 

@@ -107,8 +107,20 @@ TextMarks marks_around(const HtmlTag& tag) {
   add(tag.is_among(" i em ") || has(css, "font-style:italic"), "_", "_");
   add(tag.name == "sup" || has(css, "vertical-align:super"), "^(", ")");
   add(tag.name == "sub" || has(css, "vertical-align:sub"), "_(", ")");
+  add(has(css, "overline"), say("answer.overlined"), "]");
+  for (const std::string span : {"rowspan", "colspan"})
+    add(!tag.value_of(span).empty() && tag.value_of(span) != "1", "",
+        " " + say(span == "rowspan" ? "answer.rows" : "answer.columns", tag.value_of(span)));
   add(!link.empty(), "", " " + say("answer.link", short_address(link)));
   return marks;
+}
+
+std::string numbering_of(const HtmlTag& list) {
+  const std::string css = squeezed_css(list.value_of("style"));
+  const std::string style = css_value(css, "list-style-type") + css_value(css, "list-style");
+  if (has(style, "roman")) return has(style, "upper") ? "I" : "i";
+  if (has(style, "alpha") || has(style, "latin")) return has(style, "upper") ? "A" : "a";
+  return list.value_of("type");
 }
 
 bool changes_meaning(std::string_view css) {

@@ -7,6 +7,7 @@
 //   mark_of_object(tag)   "[picture: heap.png]" for a picture, formula, video, checkbox and the
 //                         like; empty for any other element
 //   marks_around(tag)     what goes before and after the element's text, as "^(" and ")"
+//   numbering_of(list)    "a", "A", "i" or "I" as in the attribute `type`, also if a style says so
 //   changes_meaning(css)  could these styles strike out, hide, raise or lower a text?
 //
 // Thread rule: pure.
@@ -23,6 +24,7 @@ struct TextMarks {
 
 std::string mark_of_object(const HtmlTag& tag);
 TextMarks marks_around(const HtmlTag& tag);
+std::string numbering_of(const HtmlTag& list);
 bool changes_meaning(std::string_view css);
 
 }  // namespace grader

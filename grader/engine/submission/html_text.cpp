@@ -8,6 +8,7 @@
 #include <grader/report/printable.hpp>
 
 #include <algorithm>
+#include <array>
 #include <cctype>
 #include <charconv>
 #include <vector>
@@ -24,14 +25,26 @@ constexpr std::string_view inline_tags =
     " a abbr audio b big body canvas cite code colgroup del em font head html i iframe ins kbd "
     "label mark o:p object q s samp small span strike strong sub sup tbody td tfoot th thead tt u "
     "var video ";
+constexpr std::string_view frame_tags = " ol table tbody tfoot thead tr ul ";
 constexpr std::string_view empty_tags = " !doctype br col embed hr img input link meta source wbr ";
 constexpr std::string_view opaque_tags = " math script style svg title ";  // hold no prose
 
-// "c" for the third item of a list of type "a".
+// "c" for the third item of a list of type "a", and "iii" for one of type "i".
 std::string item_number(int number, const std::string& type) {
   constexpr int letters = 26;
-  if ((type != "a" && type != "A") || number < 1 || number > letters) return std::to_string(number);
-  return {static_cast<char>(type[0] + number - 1)};
+  constexpr std::array units = {"", "I", "II", "III", "IV", "V", "VI", "VII", "VIII", "IX"};
+  if (number < 1 || number > letters) return std::to_string(number);
+  if (type == "a" || type == "A") return {static_cast<char>(type[0] + number - 1)};
+  if (type != "i" && type != "I") return std::to_string(number);
+  const auto value = static_cast<std::size_t>(number);
+  const std::string roman = std::string(value / 10, 'X') + units[value % 10];
+  return type == "I" ? roman : in_lower_case(roman);
+}
+
+void read_number(const HtmlTag& tag, const char* attribute, int& number) {
+  constexpr std::size_t digits_max = 6;
+  const std::string digits = tag.value_of(attribute).substr(0, digits_max);
+  std::from_chars(digits.data(), digits.data() + digits.size(), number);
 }
 
 class HtmlReader {
@@ -57,13 +70,19 @@ class HtmlReader {
     HtmlTag tag;
     std::string closing_mark;
     int next_number = 1;  // of a list's items
+    bool is_in_cell = false;
   };
 
   void read_words_until(std::size_t end) {
     const std::string_view words = std::string_view(html_).substr(at_, end - at_);
     at_ += words.size();
+    const bool is_between_parts = !open_.empty() && open_.back().tag.is_among(frame_tags);
+    if (is_between_parts && words.find_first_not_of(" \t\r\n") == std::string_view::npos) return;
     for (const char c : without_entities(words))
-      if (c != '\n' || !(text_.empty() || text_.ends_with("\n\n"))) text_ += c;
+      if (c == '\n' && is_in_cell())
+        text_ += ' ';
+      else if (c != '\n' || !(text_.empty() || text_.ends_with("\n\n")))
+        text_ += c;
   }
 
   // Editors leave comments of their own around pasted text.
@@ -88,7 +107,7 @@ class HtmlReader {
     if (tag->is_end) return close(tag->name);
     if (has_content) open(*tag);
     text_ += mark_of_object(*tag);
-    if (tag->is_among(" br hr ")) text_ += '\n';
+    if (tag->is_among(" br hr ")) text_ += is_in_cell() ? " / " : "\n";
     if (tag->is_among(opaque_tags)) skip_content(*tag);
   }
 
@@ -101,28 +120,41 @@ class HtmlReader {
     at_ = end;
   }
 
+  // A table's row stays on one line, except for code in it.
+  [[nodiscard]] bool is_in_cell() const { return !open_.empty() && open_.back().is_in_cell; }
+
   void end_line() {
-    if (!text_.empty() && !text_.ends_with('\n') && text_.size() != line_marks_end_) text_ += '\n';
+    if (text_.empty() || text_.ends_with('\n') || text_.size() == line_marks_end_) return;
+    text_ += is_in_cell() ? " / " : "\n";
   }
 
-  std::string marker_of_item() {
-    if (open_.empty() || open_.back().tag.name != "ol") return "- ";
+  std::string marker_of_item(const HtmlTag& item) {
+    const auto lists = std::ranges::count_if(
+        open_, [](const Element& element) { return element.tag.is_among(" ol ul "); });
+    const std::string indent(4 * static_cast<std::size_t>(lists > 0 ? lists - 1 : 0), ' ');
+    if (open_.empty() || open_.back().tag.name != "ol") return indent + "- ";
     Element& list = open_.back();
-    return item_number(list.next_number++, list.tag.value_of("type")) + ". ";
+    read_number(item, "value", list.next_number);
+    const int number = list.next_number;
+    const bool counts_down = list.tag.attributes.contains("reversed");
+    if (counts_down && number < 1) return indent + say("answer.counts-down") + " ";
+    list.next_number += counts_down ? -1 : 1;
+    return indent + item_number(number, numbering_of(list.tag)) + ". ";
   }
 
   void open(const HtmlTag& tag) {
-    constexpr std::size_t start_digits_max = 6;
-    const bool may_omit_end = tag.is_among(" p li td th tr dd dt ");
+    const bool is_cell = tag.is_among(" td th ");
+    const bool may_omit_end = is_cell || tag.is_among(" p li tr dd dt ");
     if (may_omit_end && !open_.empty() && open_.back().tag.name == tag.name) close(tag.name);
     const TextMarks marks = marks_around(tag);
+    if (tag.name == "tr" && !open_.empty()) open_.back().is_in_cell = false;
     if (tag.is_among(block_tags)) end_line();
-    if (tag.name == "li") text_ += marker_of_item();
-    text_ += marks.before;
-    if (tag.is_among(block_tags)) line_marks_end_ = text_.size();
-    open_.push_back({tag, marks.after});
-    const std::string start = tag.value_of("start").substr(0, start_digits_max);
-    std::from_chars(start.data(), start.data() + start.size(), open_.back().next_number);
+    if (tag.name == "li") text_ += marker_of_item(tag);
+    text_ += (is_cell ? "| " : "") + marks.before;
+    if (is_cell || tag.is_among(block_tags)) line_marks_end_ = text_.size();
+    open_.push_back({tag, marks.after, tag.attributes.contains("reversed") ? 0 : 1,
+                     is_cell || (is_in_cell() && !tag.is_among(" pre table "))});
+    read_number(tag, "start", open_.back().next_number);
   }
 
   void close(const std::string& name) {
@@ -135,9 +167,10 @@ class HtmlReader {
       const Element& element = open_.back();
       if (!element.closing_mark.empty() && text_.ends_with('\n')) text_.pop_back();
       text_ += element.closing_mark;
-      if (element.tag.is_among(" td th ")) text_ += '\t';
-      if (element.tag.is_among(block_tags) && !text_.empty() && !text_.ends_with('\n'))
-        text_ += '\n';
+      if (element.tag.is_among(" td th ")) text_ += ' ';
+      if (element.tag.name == "tr") text_ += '|';
+      if (!element.tag.is_among(block_tags) || text_.empty() || text_.ends_with('\n')) continue;
+      text_ += element.is_in_cell ? ' ' : '\n';
     }
   }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
+#include <grader/course/catalogue.hpp>
 #include <grader/course/sha256.hpp>
 #include <grader/course/syntax/lexer.hpp>
 #include <grader/course/syntax/pattern.hpp>
@@ -12,14 +13,15 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 
 namespace grader {
 namespace fs = std::filesystem;
 namespace {
 
-constexpr std::size_t stamp_bytes_max = 8192;
-constexpr std::size_t stamp_line_bytes_max = 80;
+constexpr std::size_t stamp_bytes_max = 65536;
+constexpr std::size_t stamp_line_bytes_max = 256;
 constexpr std::size_t digest_digits = 16;
 
 // Paths are relative to the course's root.
@@ -27,19 +29,33 @@ class TestDigests {
  public:
   explicit TestDigests(const Course& course) : course_(course) {}
 
-  std::string of(const Task& task) {
+  std::string lines_for(const Task& task) {
     const fs::path tests = fs::path("labs") / course_.lab_of(task).folder / "tests";
     std::set<fs::path> files;
     for (const fs::path& file : sources_under(tests))
       if (file.parent_path() == tests) add_with_includes(file, files);
     for (const fs::path& file : sources_under(tests / task.id)) add_with_includes(file, files);
     Sha256 digest;
-    for (const Test* test : course_.tests_of(task))
-      if (!test->is_hidden)
-        digest.add(
-            fmt::format("{} {} {}\n", test->id, test->timeout_s, fmt::join(test->modes, ",")));
-    for (const fs::path& file : files) digest.add(scanned(file).checksum);
-    return digest.hex().substr(0, digest_digits);
+    Sha256 code;
+    std::string details;
+    for (const Test* test : course_.tests_of(task)) {
+      if (test->is_hidden) continue;
+      const std::string limits =
+          fmt::format("{} {} {}\n", test->id, test->timeout_s, fmt::join(test->modes, ","));
+      digest.add(limits);
+      details += without_margins("test " + limits.substr(0, limits.size() - 1)) + "\n";
+    }
+    for (const fs::path& file : files) {
+      const std::string& checksum = scanned(file).checksum;
+      digest.add(checksum);
+      code.add(checksum);
+      const std::string name = file.lexically_relative(tests).generic_string();
+      if (name.starts_with(task.id + "/"))
+        details += fmt::format("file {} {}\n", name, checksum.substr(0, digest_digits));
+    }
+    return fmt::format("tests {0} {1}\ncode {0} {2}\n{3}", task.id,
+                       digest.hex().substr(0, digest_digits), code.hex().substr(0, digest_digits),
+                       details);
   }
 
  private:
@@ -98,14 +114,40 @@ class TestDigests {
   std::map<fs::path, std::vector<fs::path>> folders_;
 };
 
+// The rest of each line that begins so, by its second word: "5 asan" by "1a.01".
+std::map<std::string, std::string> stamp_lines(const std::string& stamp, const std::string& start) {
+  std::map<std::string, std::string> found;
+  for (const std::string& line : lines_of(stamp)) {
+    const std::size_t begin = line.find(' ') + 1;
+    const std::size_t end = line.find(' ', begin);
+    if (line.starts_with(start)) found[line.substr(begin, end - begin)] = line.substr(end + 1);
+  }
+  return found;
+}
+
+// The second words of those lines that only one of the stamps has.
+std::set<std::string> differing_lines(const std::string& stamp, const std::string& own,
+                                      const std::string& start) {
+  std::vector<std::pair<std::string, std::string>> lines;
+  std::ranges::set_symmetric_difference(stamp_lines(stamp, start), stamp_lines(own, start),
+                                        std::back_inserter(lines));
+  std::set<std::string> names;
+  for (const auto& [name, rest] : lines) names.insert(name);
+  return names;
+}
+
 }  // namespace
 
 std::string stamp_for(const Course& course, const std::set<const Lab*>& labs) {
   TestDigests digests(course);
   std::string stamp = "version " PATINA_VERSION "\n";
   for (const Lab* lab : labs)
-    for (const Task& task : lab->tasks)
-      stamp += fmt::format("tests {} {}\n", task.id, digests.of(task));
+    for (const Task& task : lab->tasks) stamp += digests.lines_for(task);
+  for (const Assignment& assignment : course.syllabus.assignments) {
+    stamp += "assigned " + assignment.name;
+    for (const AssignedTask& task : assignment.tasks) stamp += " " + task.id;
+    stamp += assignment.tasks.empty() ? " -\n" : "\n";
+  }
   return stamp;
 }
 
@@ -116,7 +158,8 @@ bool is_stamp(std::string_view name) {
 }
 
 std::string stamp_among(const std::vector<Entry>& entries) {
-  static const Pattern form(R"(version \d[\w.+-]*|tests \w+ \w+)");
+  static const Pattern form(
+      R"(version \d[\w.+-]*|(?:tests|code) \w+ \w+|(?:test|file|assigned) [\w./+-]+ [\w., -]+)");
   std::string stamp;
   for (const Entry& entry : entries) {
     if (entry.kind != Entry::Kind::file || !is_stamp(entry.name)) continue;
@@ -139,6 +182,39 @@ std::string version_in(const std::string& stamp) {
 bool has_other_tests(const std::string& stamp, const std::string& own, const std::string& task) {
   return std::ranges::any_of(lines_of(stamp), [&](const std::string& line) {
     return line.starts_with("tests " + task + " ") && !has(own, line + "\n");
+  });
+}
+
+std::vector<std::string> other_tests(const std::string& stamp, const std::string& own,
+                                     const std::string& task, const std::set<std::string>& passed) {
+  if (!has_other_tests(stamp, own, task)) return {};
+  if (stamp_lines(stamp, "code " + task).empty()) return {say("class.differs-unknown")};
+  std::vector<std::string> found;
+  if (!differing_lines(stamp, own, "code " + task).empty()) {
+    for (const std::string& file : differing_lines(stamp, own, "file " + task + "/"))
+      found.push_back(say("class.differs-file", file));
+    if (found.empty()) found.push_back(say("class.differs-shared"));
+  }
+  const auto theirs = stamp_lines(stamp, "test " + task + ".");
+  const auto ours = stamp_lines(own, "test " + task + ".");
+  for (const std::string& test : differing_lines(stamp, own, "test " + task + ".")) {
+    if (!theirs.contains(test) || !ours.contains(test)) {
+      found.push_back(say(ours.contains(test) ? "class.differs-new" : "class.differs-gone", test));
+    } else if (!passed.contains(test)) {
+      const std::string before = theirs.at(test).substr(0, theirs.at(test).find(' '));
+      const std::string now = ours.at(test).substr(0, ours.at(test).find(' '));
+      found.push_back(
+          say(before == now ? "class.differs-modes" : "class.differs-timeout", test, before, now));
+    }
+  }
+  return found;
+}
+
+bool is_newly_assigned(const std::string& stamp, const std::string& own, const std::string& task) {
+  const auto theirs = stamp_lines(stamp, "assigned ");
+  return std::ranges::any_of(stamp_lines(own, "assigned "), [&](const auto& ours) {
+    return has(ours.second, task) && theirs.contains(ours.first) &&
+           !has(theirs.at(ours.first), task);
   });
 }
 

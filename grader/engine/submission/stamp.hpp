@@ -3,6 +3,9 @@
 
 // What `submit` packs beside the work: the version of Patina, and a digest of each task's public
 // tests (docs/decisions/0061). A stamp has lines like "version 0.6.0" and "tests 1a 3f0c...".
+// Since 0.7.0, further lines tell what such a digest is made of, and what was assigned:
+//
+//   code 1a 77be...   file 1a/box.cpp 09c1...   test 1a.01 5 asan   assigned boxes 1a
 //
 // Interface:
 //   stamp_for(course, labs)         the stamp of this course folder, for all tasks of these labs
@@ -10,6 +13,9 @@
 //   stamp_among(entries)            the well-formed lines of their stamps; empty if there are none
 //   version_in(stamp)               empty if it names none
 //   has_other_tests(stamp, own, task)   true iff it has a digest of the task that `own` has not
+//   other_tests(stamp, own, task, passed)   what differs, in words. The limits of the tests in
+//                                   `passed` do not count, unless the stamp cannot tell
+//   is_newly_assigned(stamp, own, task)     did its assignment lack this task?
 //
 // A digest covers the task's public entries in lab.json, their sources, and the fixtures and the
 // parts of the testkit that these include. Comments, layout and line ends do not count.
@@ -34,5 +40,8 @@ bool is_stamp(std::string_view name);
 std::string stamp_among(const std::vector<Entry>& entries);
 std::string version_in(const std::string& stamp);
 bool has_other_tests(const std::string& stamp, const std::string& own, const std::string& task);
+std::vector<std::string> other_tests(const std::string& stamp, const std::string& own,
+                                     const std::string& task, const std::set<std::string>& passed);
+bool is_newly_assigned(const std::string& stamp, const std::string& own, const std::string& task);
 
 }  // namespace grader

@@ -54,6 +54,18 @@ TEST_CASE("a digest covers the code that a task's public tests include", "[stamp
   CHECK_FALSE(changes_digest("grader/testkit/mvcc/table.cpp", "int i;\n"));
 }
 
+TEST_CASE("the timeout of a test that passes counts only for an older stamp", "[stamp]") {
+  const CourseFixture course;
+  const std::string stamp =
+      stamp_among({{stamp_file, Entry::Kind::file, stamp_of_all_labs(course.load())}});
+  const std::string older = stamp.substr(0, stamp.find("code 1a"));
+  course.replace("labs/01-ownership/lab.json", "\"timeout_s\": 5", "\"timeout_s\": 9");
+  const std::string own = stamp_of_all_labs(course.load());
+  CHECK(other_tests(stamp, own, "1a", {"1a.01"}).empty());
+  CHECK(other_tests(stamp, own, "1a", {}).at(0) == "the timeout of 1a.01 was 5 s, and is 9 s");
+  CHECK(other_tests(older, own, "1a", {"1a.01"}).size() == 1);
+}
+
 TEST_CASE("only the well-formed lines of a stamp are read", "[stamp]") {
   const auto stamp_of = [](const std::string& text) {
     return stamp_among({{"a.zip/work\\.patina\\submitted", Entry::Kind::file, text}});

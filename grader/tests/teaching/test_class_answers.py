@@ -46,7 +46,7 @@ def test_a_replaced_answer_is_held_back_in_any_format(graded, essay, tmp_path, i
     assert graded(second, status=1).said.count("written answer has changed") == len(FORMATS)
     assert results.gradebook() == grades and not any(results.column("late").values())
     assert all(len(results.linked(who)) == 2 for who in grades)
-    graded(second, "--publish")
+    graded(second, "--publish", "--held", "confirm")
     assert all(len(results.linked(who)) == 1 for who in grades)
     assert set(results.column("late").values()) == {"yes" if late else ""}
 
@@ -92,12 +92,12 @@ def test_moodles_online_text_is_an_answer(graded, essay, tmp_path):
     assert "1. Order.\n2. No null." in results.card("204") and "Größe zählt" in results.card("205")
 
 
-def test_the_questions_are_shown_once_and_markdown_is_rendered(graded, essay, tmp_path):
+def test_the_questions_are_dimmed_and_markdown_is_rendered(graded, essay, tmp_path):
     answer = QUESTIONS.replace("last?\n", "last?\n\nIt may **look** at `*this`, a T* or a_b_c.\n") + (
         "\n- one\n\n```cpp\nif (a < b) *p = *q;\n```\n\n| x | `a|b` |\n|---|---|\n| 1 | 2 |\n")
     results = graded(write(tmp_path / "in", {"a_101_5001_why.md": answer, "b_102_5002_why.md": answer}))
-    assert (results.folder / "answers.html").read_text().count("Why is there no empty Box?") == 1
-    for part in ("question 1</p>\n<p>It may <strong>look</strong> at <code>*this</code>, a T* or a_b_c.</p>",
+    assert results.card("101").count('<div class="asked">') == 3
+    for part in ("last?</h3>\n</div><p>It may <strong>look</strong> at <code>*this</code>, a T* or a_b_c.</p>",
                  "<pre>if (a &lt; b) *p = *q;</pre>", "<th><code>a|b</code></th></tr><tr><td>1</td>"):
         assert part in results.card("101")
 

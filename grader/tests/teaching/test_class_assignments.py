@@ -161,7 +161,7 @@ def test_results_of_0_3_0_open_whole(judge, teacher, tmp_path):
         assert results.column(heading) == old.column(heading)
     assert results.gradebook() == old.gradebook() == {"102": "10", "105": "2.5"}
     assert results.report("102") == old.report("102") and results.decisions() == old.decisions()
-    assert judge(source, "--publish").gradebook() == {"102": "20", "105": "2.5"}
+    assert judge(source, "--publish", "--held", "confirm").gradebook() == {"102": "20", "105": "2.5"}
 
 
 @pytest.mark.full

@@ -18,6 +18,7 @@ OF_CLASS = {"submissions.zip": zip_of({"a_101_5001_box.hpp": ""}), "SYS-88.zip":
             "gradebook.csv": "Student,ID\n", "docs/一班.csv": "张三\n", "roster.txt": "A\n",
             "docs/week1/a/box.hpp": "", "docs/week1/a/why.md": "", "out/records/published.json": "{}",
             "out/index.html": "", "b_102_5002_answers.pdf": ""}
+FIRST_CLASS = "docs/first-class.md"
 OWN = {"exam-key.md": "42\n", "docs/office.md": "Room 7\n", "plan.csv": "Week,Topic\n1,Boxes\n"}
 
 
@@ -34,6 +35,28 @@ def clone(copy_course, run, need, tmp_path_factory):
     run(*git, "add", "-A")
     run(*git, "commit", "-m", "My term")
     return course
+
+
+@pytest.mark.full
+def test_the_page_for_a_first_class_leads_to_its_grade(copy_course, git, run, sandbox, tmp_path):
+    """Each ./grade would build a grader of its own, so this one stands in."""
+    course = copy_course(tmp_path / "course")
+    git(course, "init", "-q")
+    git(course, "add", "-A")
+
+    def type_in(block, folder=course):
+        commands = re.sub(r"(?m)^\S*/grade ", f'"{ROOT}/build/grader/grader" ', commands_of(FIRST_CLASS, block))
+        run("sh", "-ec", commands, cwd=course, env={"HOME": tmp_path, "PATINA_ROOT": folder})
+
+    type_in("assignment")
+    type_in("handout")
+    type_in("learner", tmp_path / "patina-boxes")
+    type_in("judge")
+    results = Results(tmp_path / "class/submissions-boxes")
+    assert results.column("tested") == {"101": "30"} and "check for null" in results.card("101")
+    results.decide("101", written="8")
+    type_in("judge again")
+    assert results.gradebook() == {"101": "38"} and set(results.feedback()) == {"101"}
 
 
 def maxima_in(done):

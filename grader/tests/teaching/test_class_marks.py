@@ -24,6 +24,12 @@ TYPED = {
         "upload: svg][not shown here, see the upload: iframe /media/7]",
     '<a href="https://example.org/essay">here</a>': "here [link: https://example.org/essay]",
     '<ol start="3"><li>x<li><p>y</p></ol><ol type="a"><li>z</li></ol><ul><li>w</li></ul>': "3. x\n4. y\na. z\n- w",
+    '<ol style="list-style-type: lower-alpha;"><li>x<li>y</ol>': "a. x\nb. y",
+    '<ol type="i"><li>x<li value="14">y</ol><ol reversed start="2"><li>a<li>b</ol>': "i. x\nxiv. y\n2. a\n1. b",
+    "<ol reversed><li>a</ol>": "[the list counts down to 1] a",
+    "<ul>\n<li>outer<ul><li>inner</li></ul></li>\n<li>next</li></ul>": "- outer\n    - inner\n- next",
+    "<table>\n<tr>\n<td>leak</td>\n<td></td>\n<td>x</td>\n</tr>\n<tr><td><p>a</p><p>b</p></td><td rowspan=2>x</table>":
+        "| leak |  | x |\n| a  / b  | x [over 2 rows] |",
     "<strong>this</strong> <u>one</u> <em>not</em>": "**this** [underlined: one] _not_",
     '<span style="background-color: #fbeeb8; color: rgb(224, 62, 45)">b</span>': "[highlighted: [coloured: b]]",
     '<b style="font-weight:normal"><span style="color:#2d3b45">plain</span></b> text': "html\nplain text",
@@ -80,9 +86,21 @@ def test_markdown_keeps_its_meaning(graded, essay, tmp_path):
         "2**3**4": "2**3**4", "```wrong\nx\n```": "<pre>wrong\nx</pre>",
         "| a |\n|---|\n| -- |": "<td>--</td>", "![[p (1).png|300]] end": "</a><span class=\"caption\">|300</span> end",
         "![b](p (1).png) end": "</a><span class=\"caption\">b</span> end",
-        asked.replace("- first\n- second", "- second\n- first"): "<span>second</span></p>\n<p class=\"item\">",
+        asked.replace("- first\n- second", "- second\n- first"): "<span>second</span></p>\n</div><p class=\"item\">",
         asked.replace("1. third\n", ""): "<span>fourth</span>"}
     files = {f"a_{who}_5{who}_why.md": text for who, text in enumerate(shown, 101)}
     results = graded(write(tmp_path / "in", {**files, "a_105_6105_p (1).png": "PNG", "a_106_6106_p (1).png": "PNG"}))
     for who, markup in enumerate(shown.values(), 101):
         assert markup in results.card(who)
+
+
+def test_a_deleted_or_moved_paragraph_and_a_missing_part_are_visible(graded, teacher, tmp_path):
+    write(teacher, {"assignments.ini": "[one]\nwritten = why.md, 5\nwritten = how.md, 5\n",
+                    "why.md": "Sort.\n\nRed.\n\nBlue.\n", "how.md": "How?\n"})
+    texts = ["Sort.\n\nRed.\n\nSo.", "Sort.\n\nBlue.\n\nSo.", "Sort.\n\nBlue.\n\nRed.\n\nSo."]
+    files = {f"a_{who}_5{who}_why.md": text for who, text in enumerate(texts, 101)}
+    results = graded(write(tmp_path / "in", {**files, "a_101_6101_how.pdf": "%PDF"}))
+    for who, text in enumerate(texts, 101):
+        assert re.findall(r"<p>(\w+\.)</p>", results.card(who)) == text.split()
+        assert ("deleted or changed: 1" in results.card(who)) == (who != 103)
+        assert ("No file is named like how.md" in results.card(who)) == (who != 101)

@@ -95,7 +95,7 @@ def test_the_file_of_another_assignment_is_refused(again, essay, tmp_path):
     assert set(results.scores.values()) == {""}
 
 
-def test_a_score_out_of_an_earlier_maximum_is_not_taken(again, essay, tmp_path):
+def test_a_score_out_of_an_earlier_maximum_is_held(again, essay, tmp_path):
     write(essay.parent, {"more.md": "And?\n"})
     copy = copy_of(again(), tmp_path / "copy")
     copy.decide("101", score="8")
@@ -103,7 +103,7 @@ def test_a_score_out_of_an_earlier_maximum_is_not_taken(again, essay, tmp_path):
     replace(essay, "10\n", "10\nwritten = more.md, 90\n")
     again()
     merged = again("--merge", copy.folder / "decisions.csv", status=1)
-    assert '(101): score is "8" in the copy, but' in merged.said
+    assert '(101): score "8" was given out of 10, and the maximum is now 100' in merged.said
     assert merged.scores["101"] == "" and cell_of(merged, "102", "written") == "6"
 
 

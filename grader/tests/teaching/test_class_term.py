@@ -62,10 +62,11 @@ def test_a_term(judge, lab, tmp_path):
     now = step(second, changes={"107": ""}, status=1)
     assert now.judged == ["c (103)", "f (106)", "g (107)"]
     assert {who for who, text in now.column("pending").items() if "LATE" in text} == {"103", "106", "107"}
-    assert "your score in decisions.csv stays" in now.said and "nothing: 1\n  H (108)" in now.said
+    assert 'c (103): score "12.5" was given for another upload' in now.said and "nothing: 1\n  H (108)" in now.said
     step(second, "--publish-only", "107", changes={"107": "15"}, status=1)
     results.decide("106", decision="keep")
-    step(second, "--publish")
+    step(second, "--publish", status=1)
+    step(second, "--publish", "--held", "confirm")
     assert {who for who, late in results.column("late").items() if late} == {"103", "107"}
 
     # A correction of given code also reaches the kept upload, which the second download lacks.

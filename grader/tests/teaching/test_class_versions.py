@@ -44,6 +44,7 @@ def test_work_that_loses_points_on_other_tests_is_held(judge, lab, packed, tmp_p
     results = judge(source, "--for", "canvas")
     assert results.scores == {"101": "15", "102": "10", "103": "10"}
     assert results.said.count("unknown version") == 1 and "unknown version of Patina: 1." in results.said
+    assert "They are from: c (103)\n" in results.said
 
     # A published grade needs no review while the tests make it no worse.
     replace(lab / "tests/1a/three.cpp", *NEWER_CHECK)
@@ -54,8 +55,35 @@ def test_work_that_loses_points_on_other_tests_is_held(judge, lab, packed, tmp_p
     assert (results.column("review")["104"], results.column("provisional")["104"]) == ("other-tests", "10")
     assert "104" not in results.gradebook() and results.scores["105"] == "15"
     assert "Task 1a loses points, and this work was packed with other public tests" in results.report("104")
+    assert "What differs: the code of 1a/three.cpp." in " ".join(results.report("104").split())
     assert "other public tests" not in results.report("105")
     assert judge(source, "--reviewed", "104").gradebook()["104"] == "10"
+
+
+def test_only_the_timeout_of_a_test_that_fails_needs_review(judge, lab, packed, request, tmp_path):
+    source = write(tmp_path / "in", {"a_101_5001_a.zip": packed(TAKES_NULL)})
+    original = (lab / "lab.json").read_text()
+    request.addfinalizer(lambda: write(lab / "lab.json", original))
+    write(lab / "lab.json", original.replace('"timeout_s": 5', '"timeout_s": 10', 1))
+    assert judge(source).scores == {"101": "10"}
+    write(lab / "lab.json", original.replace('"timeout_s": 5', '"timeout_s": 10', 3))
+    results = judge(write(source, {"b_102_5002_b.zip": packed(TAKES_NULL)}))
+    assert results.column("review") == {"101": "", "102": "other-tests"}
+    assert "What differs: the timeout of 1a.03 was 5 s, and is 10 s." in results.column("note")["102"]
+
+
+def test_a_task_that_was_assigned_after_the_handout_needs_review(grade, graded, teacher, tmp_path):
+    plan = write(teacher / "assignments.ini", "[one]\nwritten = why.md, 10\n")
+    write(teacher / "why.md", QUESTIONS)
+    answer = write(teacher.parent / "assignments/one/why.md", "So.")
+    grade("submit", "one", "-o", tmp_path / "a.zip", course=teacher.parent)
+    shutil.rmtree(answer.parent.parent)
+    stamp = zipfile.ZipFile(tmp_path / "a.zip").read(".patina/submitted")
+    source = write(tmp_path / "in", {"a_101_5001_a.zip": zip_of({".patina/submitted": stamp, "box.hpp": OWN_BOX})})
+    replace(plan, "written", "1a = 30\nwritten")
+    results = graded(source)
+    assert results.column("review") == {"101": "other-tests"}
+    assert "did not have that task" in results.column("note")["101"]
 
 
 @pytest.mark.full
@@ -97,7 +125,7 @@ def test_no_grade_of_0_5_0_changes_unasked(graded, older, teacher, tmp_path):
     write(teacher, OLDER_TERM)
     replace(plan, "30", "60")
     held = graded(tmp_path / "in", status=1)
-    assert held.gradebook() == older.gradebook() and "your score 25 was given out of 50" in held.said
+    assert held.gradebook() == older.gradebook() and 'score "25" was given out of 50' in held.said
     replace(plan, "written = why.md, 10\n", "")
     assert graded(tmp_path / "in", status=1).gradebook() == older.gradebook()
     published = graded(tmp_path / "in", "--publish", "--written-points", "scale")

@@ -19,10 +19,16 @@ OLDER_UPLOADS = {
 
 
 @pytest.fixture
-def results(graded, essay, tmp_path):
-    """Of three learners. The last one has no points yet."""
+def blank(graded, essay, tmp_path):
+    """The rows of decisions.csv after the first run."""
     source = write(tmp_path / "in", {f"a_{who}_5{who}_why.md": "So." for who in (101, 102, 103)})
-    first = graded(source, "--for", "canvas")
+    return graded(source, "--for", "canvas").table("decisions.csv")
+
+
+@pytest.fixture
+def results(graded, blank, tmp_path):
+    """Of three learners. The last one has no points yet."""
+    source, first = tmp_path / "in", Results(tmp_path / "in-one")
     first.decide("101", written="10")
     first.decide("102", written="2.5", remark="Short")
     return graded(source)
@@ -40,7 +46,7 @@ def test_a_changed_maximum_asks_about_the_points(again, essay, maximum, choice, 
     replace(essay, "10", maximum)
     for words in ([], ["--publish"]):
         held = again(*words, status=1)
-        assert "were given out of 10" in held.said and "--written-points scale" in held.said
+        assert "was given out of 10" in held.said and "--written-points scale" in held.said
         assert "tests are worth" not in held.said
         assert held.gradebook() == {"101": "10", "102": "2.5"}
         assert held.column("max") == {"101": "10", "102": "10", "103": maximum}
@@ -58,9 +64,10 @@ def test_kept_points_must_fit_a_lower_maximum(again, results, essay):
 
 def test_points_that_are_entered_anew_wait_and_are_not_scaled(again, results, essay):
     replace(essay, "10", "20")
+    again(status=1)
     results.decide("102", written="6")
     results.decide("103", written="15")
-    assert "from 2.5 of 10 to 6 of 20" in again(status=1).said
+    assert "(102): 2.5 -> 6 (" in again(status=1).said
     assert results.scores == {"101": "10", "102": "2.5", "103": "15"}
     assert again("--publish", "--written-points", "scale").gradebook() == {"101": "20", "102": "6", "103": "15"}
 
@@ -91,7 +98,7 @@ def test_a_changed_maximum_asks_about_a_score_too(again, results, essay, lines, 
     again()
     write(essay.parent, {"more.md": "And?\n", "assignments.ini": f"[one]\nwritten = {lines}\n"})
     held = again("--publish", status=1)
-    assert "your score 8 was given out of 10" in held.said and held.column("max")["103"] == "10"
+    assert 'score "8" was given out of 10' in held.said and held.column("max")["103"] == "10"
     for _ in range(2):
         published = again("--publish", "--written-points", choice)
         assert (published.scores["103"], published.column("max")["103"]) == (score, "100")
@@ -102,7 +109,7 @@ def test_a_score_that_is_entered_anew_waits_and_is_not_scaled(again, results, es
     again()
     replace(essay, "10", "100")
     results.decide("103", score="75")
-    assert "your score goes from 8 of 10 to 75 of 100" in again(status=1).said and results.scores["103"] == "8"
+    assert "(103): 8 -> 75 (" in again(status=1).said and results.scores["103"] == "8"
     assert again("--publish", "--written-points", "scale").scores["103"] == "75"
 
 
@@ -135,30 +142,34 @@ def test_points_stay_with_their_questions(graded, teacher, tmp_path):
     assert graded(source).scores == {"101": "6"}
 
 
-def copy_with(results, file, **written):
-    """Another grader's copy, made before anybody had points, and saved by a German Excel."""
-    rows = [{**row, "remark": "", "written": written.get("of_" + row["id"], "")}
-            for row in results.table("decisions.csv")]
-    return write(file, csv_of(rows, "cp1252", ";"))
+@pytest.fixture
+def copy_with(results, blank):
+    """Another grader's copy, saved by a German Excel. Without `rows`, it was made before anybody had points."""
+
+    def save(file, rows=blank, **written):
+        rows = [{**row, "written": written.get("of_" + row["id"], row["written"])} for row in rows]
+        return write(file, csv_of(rows, "cp1252", ";"))
+
+    return save
 
 
-def test_two_graders_merge_their_copies(again, results):
-    copy = copy_with(results, results.folder / "decisions (1).csv", of_101="10", of_103="7,5")
+def test_two_graders_merge_their_copies(again, results, copy_with):
+    copy = copy_with(results.folder / "decisions (1).csv", of_101="10", of_103="7,5")
     assert "(1).csv does not count" in again().said
     merged = again("--merge", copy)
     assert merged.gradebook() == again().gradebook() == {"101": "10", "102": "2.5", "103": "7.5"}
     assert "no longer has" not in merged.said and merged.column("remark")["102"] == "Short"
 
-    conflict = again("--merge", copy_with(results, copy, of_102="3"), status=1)
+    conflict = again("--merge", copy_with(copy, of_102="3"), status=1)
     assert '(102): written is "2.5" in decisions.csv, and "3" in the copy' in conflict.said
     assert conflict.scores["102"] == "2.5"
-    assert "has no decision" in again("--merge", copy_with(results, copy), status=2).said
+    assert "has no decision" in again("--merge", copy_with(copy), status=2).said
     assert "There is no file" in again("--merge", copy.with_name("absent.csv"), status=2).said
 
 
 @pytest.mark.parametrize("change", ["answer", "maximum"])
-def test_points_of_an_outdated_copy_are_not_taken(again, results, essay, tmp_path, change):
-    outdated = copy_with(results, tmp_path / "outdated.csv", of_103="7")
+def test_points_of_an_outdated_copy_are_held(again, results, copy_with, essay, tmp_path, change):
+    outdated = copy_with(tmp_path / "outdated.csv", of_103="7")
     if change == "answer":
         write(tmp_path / "in/a_103_5103_why.md", "Not so.")
         again()
@@ -166,18 +177,19 @@ def test_points_of_an_outdated_copy_are_not_taken(again, results, essay, tmp_pat
         replace(essay, "10", "20")
         said = again("--publish", "--written-points", "scale").said
         assert "has the scaled points" in said and "--merge" not in said
-    refused = again("--merge", outdated, status=1)
-    assert '(103): written is "7" in the copy, but the answer or its maximum' in refused.said
-    assert "103" not in refused.gradebook()
-    assert again("--merge", copy_with(results, tmp_path / "new.csv", of_103="8")).gradebook()["103"] == "8"
+    held = again("--merge", outdated, status=1)
+    assert '(103): written "7" was given' in held.said and "103" not in held.gradebook()
+    again("--publish", "--held", "drop")
+    newer = copy_with(tmp_path / "new.csv", results.table("decisions.csv"), of_103="8")
+    assert again("--merge", newer).gradebook()["103"] == "8"
 
-    copy_with(results, results.folder / "decisions.csv")
+    copy_with(results.folder / "decisions.csv")
     assert "103" not in again().gradebook()
     assert again("--merge", max(results.folder.glob("backups/*"))).gradebook()["103"] == "8"
 
 
-def test_overwritten_decisions_are_kept_and_named(again, results):
-    copy_with(results, results.folder / "decisions.csv", of_101="9", of_103="7")
+def test_overwritten_decisions_are_kept_and_named(again, results, copy_with):
+    copy_with(results.folder / "decisions.csv", of_101="9", of_103="7")
     said, backup = again().said, results.folder / "backups/decisions-1.csv"
     assert "no longer has: 3" in said and f'--merge "{backup}"' in said
     assert '(101): written was "10", and is now "9"' in said and '(102): remark was "Short"' in said
@@ -211,7 +223,7 @@ def test_results_of_0_4_0_open_whole(graded, older, tmp_path):
     assert "Ça va." in results.card("101") and "Mine" in results.card("103") and "<img" in results.card("105")
 
     write(tmp_path / "in/b_102_6002_essay.pdf", "%PDF, but another")
-    assert "(102): 34 -> 34" in graded(tmp_path / "in", status=1).said
+    assert '(102): written "4" was given for another answer' in graded(tmp_path / "in", status=1).said
 
 
 def test_no_grade_of_0_4_0_changes_unasked(graded, older, teacher, tmp_path):
