@@ -28,10 +28,6 @@ std::vector<AskedPart> questions_of(const Course& course, const Lab& lab) {
   return questions;
 }
 
-bool waits_for_points(const ClassRow& row) {
-  return row.written_points().empty() && row.decision.score.empty();
-}
-
 std::string answer_badge(const char* colour, const std::string& words) {
   return fmt::format(R"(<span class="badge {}">{}</span>)", colour, markup_of(words));
 }
@@ -81,13 +77,13 @@ std::string learners_card(const std::vector<const ClassRow*>& rows) {
   for (const ClassRow* row : rows) {
     const bool is_held = !row->pending.empty();
     std::string state = row->decision.score.empty() ? row->written_points() : "&#10003;";
-    if (waits_for_points(*row)) state = say("class.answers-to-do");
+    if (row->waits_for_points()) state = say("class.answers-to-do");
     items += fmt::format("<li><a href=\"#{}\">{}</a> <span class=\"{}\">{}</span></li>\n",
                          address_of(row->report), markup_of(row->label()),
-                         is_held ? "bad" : (waits_for_points(*row) ? "warn" : "good"),
+                         is_held ? "bad" : (row->waits_for_points() ? "warn" : "good"),
                          is_held ? say("class.answers-held") : state);
   }
-  const auto open = std::ranges::count_if(rows, [](auto* row) { return waits_for_points(*row); });
+  const auto open = std::ranges::count_if(rows, &ClassRow::waits_for_points);
   return fmt::format(
       "<nav class=\"card\"><h2>{}</h2>\n<ul class=\"plain\" tabindex=\"0\">\n{}</ul></nav>\n",
       say("class.answers-count", open, rows.size()), items);

@@ -233,7 +233,7 @@ void ClassFolder::restore_upload(HandedIn& submission) const {
 Decisions ClassFolder::read_decisions(UnmergedCells& unmerged) const {
   Decisions decisions(folder_ / "decisions.csv", lab_, learners_, options_.encoding,
                       written_parts());
-  decisions.require_assignment(ledger_.assignment);
+  decisions.names_assignment(ledger_.assignment);
   if (!options_.merge.empty()) {
     if (!fs::exists(options_.merge)) throw UsageError(say("class.merge-absent", options_.merge));
     const Decisions copy(options_.merge, lab_, learners_, options_.encoding, written_parts());

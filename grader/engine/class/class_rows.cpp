@@ -162,10 +162,14 @@ std::string ClassRow::written_points() const {
   return written_maxima.empty() ? "" : sum.text();
 }
 
+bool ClassRow::waits_for_points() const {
+  return !written_max.empty() && written_points().empty() && decision.score.empty();
+}
+
 std::string ClassRow::reason() const {
   if (score.empty()) return "grader-error";
   if (is_provisional()) return review;
-  return is_unsettled && (written_max.empty() || !written_points().empty()) ? "held" : "written";
+  return is_unsettled && !waits_for_points() ? "held" : "written";
 }
 
 ClassRow identity_of(const HandedIn& submission) {

@@ -93,6 +93,7 @@ struct ClassRow {
   int written_max_of(std::size_t part) const;      // 0 if it is not asked for
   std::string part_name(std::size_t part) const;
   std::string written_points() const;  // their sum; empty until each part has some
+  bool waits_for_points() const;       // for its written answer
   std::string reason() const;  // why it has no grade, as in results.csv
   bool needs_review() const { return grade().empty(); }
   std::string label() const { return id.empty() || id == name ? name : name + " (" + id + ")"; }

@@ -66,16 +66,14 @@ std::string decisions_part(const ClassOutcome& outcome) {
     text += say(lost.has_scaled ? "class.decisions-scaled" : "class.decisions-backup",
                 lost.backup.string()) +
             "\n";
-  if (!outcome.unmerged.notice.empty()) text += outcome.unmerged.notice + "\n";
+  if (outcome.unmerged.is_unchecked) text += say("class.merge-unchecked") + "\n";
   return text + counted_list("class.merge-withdrawn", outcome.unmerged.withdrawn) +
          counted_list("class.merge-conflicts", outcome.unmerged.conflicts);
 }
 
 std::string answers_part(const ClassOutcome& outcome, const std::filesystem::path& folder) {
-  const auto open = std::ranges::count_if(outcome.ledger.rows, [](const auto& entry) {
-    const ClassRow& row = entry.second;
-    return !row.written_max.empty() && row.written_points().empty() && row.decision.score.empty();
-  });
+  const auto open = std::ranges::count_if(
+      outcome.ledger.rows, [](const auto& entry) { return entry.second.waits_for_points(); });
   if (open == 0) return "";
   return say("class.answers-open", open, (folder / "answers.html").string()) + "\n";
 }

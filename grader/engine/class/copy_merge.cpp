@@ -22,24 +22,10 @@ void require_own_folder(const fs::path& file, const Lab& lab) {
     throw UsageError(say("class.merge-other-folder", file.string(), lab.id));
 }
 
-// The earliest that a copy names. One that names none, or an unknown one, is of the first state.
-std::size_t older_state_of(const OlderHistory& history, const std::set<std::string>& origins) {
-  std::size_t state = origins.empty() ? 0 : history.origins.size();
-  for (const std::string& origin : origins) {
-    const auto known = std::ranges::find(history.origins, origin);
-    if (known == history.origins.end()) return 0;
-    state = std::min(state, static_cast<std::size_t>(known - history.origins.begin()));
-  }
-  return state;
-}
-
 class CopyMerger {
  public:
   CopyMerger(const Decisions& copy, const Ledger& ledger, Decisions& decisions)
-      : copy_(copy),
-        ledger_(ledger),
-        decisions_(decisions),
-        older_state_(older_state_of(ledger.history, copy.origins())) {
+      : copy_(copy), ledger_(ledger), decisions_(decisions) {
     const std::string own = fs::exists(decisions.file()) ? read_text(decisions.file()) : "";
     for (const fs::path& backup : files_under(decisions.file().parent_path() / "backups")) {
       if (backup.extension() != ".csv") continue;
@@ -91,8 +77,11 @@ class CopyMerger {
     const std::string label = decisions_.label_of(subject);
     const std::vector<EnteredCell> theirs = copy_.entered(subject);
     const std::optional<std::size_t> base = base_of(history, theirs.front().origin);
+    const std::vector<std::string>& states = ledger_.history.origins;
+    const auto state = std::ranges::find(states, theirs.front().origin);
+    older_state_ = state == states.end() ? 0 : static_cast<std::size_t>(state - states.begin());
     if (!base && !is_test_id(subject) && copy_.of(subject) != Decision() && !is_restoring_)
-      left_.notice = say(copy_.origins().empty() ? "class.merge-no-origin" : "class.merge-older");
+      left_.is_unchecked = true;
     for (std::size_t column = 0; column < theirs.size(); ++column) {
       const std::string& text = theirs[column].text;
       const std::string own = decisions_.of(subject).cell(column);
@@ -121,7 +110,7 @@ class CopyMerger {
   const Decisions& copy_;
   const Ledger& ledger_;
   Decisions& decisions_;
-  const std::size_t older_state_;  // in which a copy of an earlier version was made
+  std::size_t older_state_ = 0;  // of the row, if its origin is of version 0.6.0
   CsvTable backed_up_;
   bool is_restoring_ = false;
   bool has_cleared_cell_ = false;
@@ -131,8 +120,7 @@ class CopyMerger {
 }  // namespace
 
 UnmergedCells merge_copy(const Decisions& copy, const Ledger& ledger, Decisions& decisions) {
-  copy.require_assignment(ledger.assignment);
-  if (copy.origins().empty()) require_own_folder(copy.file(), decisions.lab());
+  if (!copy.names_assignment(ledger.assignment)) require_own_folder(copy.file(), decisions.lab());
   return CopyMerger(copy, ledger, decisions).merge();
 }
 

@@ -21,7 +21,7 @@ namespace grader {
 struct UnmergedCells {
   std::vector<std::string> conflicts;  // the teacher has to decide
   std::vector<std::string> withdrawn;  // the teacher has changed or removed them since
-  std::string notice;                  // what could not be checked
+  bool is_unchecked = false;           // a decision has no origin that the ledger knows
 };
 
 UnmergedCells merge_copy(const Decisions& copy, const Ledger& ledger, Decisions& decisions);

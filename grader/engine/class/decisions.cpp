@@ -202,21 +202,18 @@ std::string Decisions::revision_of(const std::string& subject) const {
   return lines_.contains(subject) ? cell(lines_.at(subject), "revision") : "";
 }
 
-std::set<std::string> Decisions::origins() const {
-  static const Pattern form("[a-z0-9_+.-]+#[0-9a-f.]+");
+bool Decisions::names_assignment(const std::string& name) const {
+  static const Pattern form("([a-z0-9_+.-]+)#[0-9a-f.]+");
   constexpr std::size_t origin_bytes_max = 400;
-  std::set<std::string> found;
+  bool is_named = false;
   for (std::size_t line = 1; line < table_.size(); ++line) {
-    const std::string text = in_lower_case(cell(line, origin_heading));
-    if (text.size() <= origin_bytes_max && form.matches(text)) found.insert(text);
+    const auto found =
+        form.match(in_lower_case(cell(line, origin_heading).substr(0, origin_bytes_max)));
+    if (found && (*found)[1] != name)
+      throw UsageError(say("class.decisions-other", file_.string(), (*found)[1], name));
+    is_named = is_named || found;
   }
-  return found;
-}
-
-void Decisions::require_assignment(const std::string& name) const {
-  for (const std::string& origin : origins())
-    if (const std::string other = origin.substr(0, origin.find('#')); other != name)
-      throw UsageError(say("class.decisions-other", file_.string(), other, name));
+  return is_named;
 }
 
 void Decisions::save(const ClassRows& rows, const RowHistories& versions,

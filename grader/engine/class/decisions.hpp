@@ -9,7 +9,7 @@
 //   set(subject, column, text)                 what settling a held decision changes in it
 //   take(subject, column, cell)                what --merge adds; the cell keeps its own origin
 //   of(subject), entered(subject), dropped()   what it says. A subject is a key or a test's id
-//   origins(), require_assignment(name)        what its rows name (decision_history.hpp)
+//   names_assignment(name)                     in a row's origin? Another one is a UsageError
 //   save(rows, ..)                             with an empty line for each learner who has none
 //   heading_of(column)                         "decision", .., "written", "written 2", ..
 //
@@ -51,8 +51,7 @@ class Decisions {
   [[nodiscard]] const std::set<std::string>& dropped() const { return dropped_; }
   [[nodiscard]] std::string label_of(const std::string& subject) const;
   [[nodiscard]] std::string revision_of(const std::string& subject) const;  // of version 0.6.0
-  [[nodiscard]] std::set<std::string> origins() const;
-  void require_assignment(const std::string& name) const;
+  bool names_assignment(const std::string& name) const;
   [[nodiscard]] const std::filesystem::path& file() const { return file_; }
   [[nodiscard]] const Lab& lab() const { return lab_; }
   void save(const ClassRows& rows, const RowHistories& versions, const std::string& assignment);

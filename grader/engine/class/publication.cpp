@@ -138,7 +138,8 @@ Publication publish(const ClassRows& published, const ClassRows& judged,
     const bool is_frozen =
         old.decision.word == "keep" && (fresh == nullptr || fresh->submission != old.submission);
     if (!old.held.empty()) {
-      now.changes.push_back(change_between(old, fresh == nullptr || is_frozen ? old : *fresh));
+      const bool is_judged = fresh != nullptr && !is_frozen && !fresh->score.empty();
+      now.changes.push_back(change_between(old, is_judged ? *fresh : old));
       now.changes.back().is_held = true;
       hold(say("class.pending-held", now.changes.back().outdated));
     } else if (is_frozen) {

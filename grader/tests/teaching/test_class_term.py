@@ -114,7 +114,8 @@ def test_decisions_survive_a_spreadsheet_and_mistakes_change_nothing(judge, tmp_
         assert advice in judge(source, status=2).said
         assert results.scores == scores
     write(file, csv_of(rows))
-    assert judge(write(source, {"new/notes.md": ""})).table("decisions.csv")[:4] == rows
+    typed = results.decisions()
+    assert judge(write(source, {"new/notes.md": ""})).decisions()[:4] == typed
     file.unlink()
     assert "Zoë: 2.5 -> needs review" in judge(source).said
 
