@@ -2,6 +2,7 @@
 // Copyright The Patina Authors
 
 #include <grader/course/catalogue.hpp>
+#include <grader/course/sha256.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/class/answers_page.hpp>
 #include <grader/engine/class/class_sheet.hpp>
@@ -9,10 +10,18 @@
 #include <grader/engine/class/outputs.hpp>
 #include <grader/engine/class/roster.hpp>
 #include <grader/engine/class/worksheet.hpp>
-#include <grader/engine/handout/record.hpp>
 
 namespace grader {
 namespace fs = std::filesystem;
+namespace {
+
+std::string fingerprint_of_output(const std::string& text) {
+  Sha256 hash;
+  hash.add(text);
+  return hash.hex();
+}
+
+}  // namespace
 
 ClassOutputs outputs_of(const Course& course, const Lab& lab, const Ledger& ledger,
                         const ImportPlan& plan) {
@@ -45,7 +54,7 @@ SavedEdits save_edits(const fs::path& folder, Fingerprints written, const Output
   for (const auto& [name, fingerprint] : written) {
     if (!fs::is_regular_file(folder / name)) continue;
     const std::string text = read_text(folder / name);
-    if (checksum_of(text) == fingerprint) continue;
+    if (fingerprint_of_output(text) == fingerprint) continue;
     if (files.contains(name) && files.at(name) == text) continue;
     write_synced(saved.folder / name, text);
     saved.names.push_back(name);
@@ -60,7 +69,7 @@ Fingerprints replace_outputs(const fs::path& folder, const Fingerprints& written
   Fingerprints now;
   for (const auto& [name, text] : files) {
     write_text(folder / name, text);
-    now[name] = checksum_of(text);
+    now[name] = fingerprint_of_output(text);
   }
   return now;
 }

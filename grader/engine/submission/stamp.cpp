@@ -20,7 +20,7 @@ namespace grader {
 namespace fs = std::filesystem;
 namespace {
 
-constexpr std::size_t stamp_bytes_max = 65536;
+constexpr std::size_t stamp_bytes_max = 262144;
 constexpr std::size_t stamp_line_bytes_max = 256;
 constexpr std::size_t digest_digits = 16;
 
