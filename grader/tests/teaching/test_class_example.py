@@ -45,7 +45,7 @@ def test_the_page_for_a_first_class_leads_to_its_grade(copy_course, git, run, sa
     git(course, "add", "-A")
 
     def type_in(block, folder=course):
-        commands = re.sub(r"(?m)^\S*/grade ", f'"{ROOT}/build/grader/grader" ', commands_of(FIRST_CLASS, block))
+        commands = commands_of(FIRST_CLASS, block).replace("./grade ", f'"{ROOT}/build/grader/grader" ')
         run("sh", "-ec", commands, cwd=course, env={"HOME": tmp_path, "PATINA_ROOT": folder})
 
     type_in("assignment")
