@@ -19,17 +19,13 @@
 namespace grader {
 namespace {
 
-std::vector<std::string> questions_of(const Course& course, const Lab& lab) {
-  std::vector<std::string> questions;
+std::vector<AskedPart> questions_of(const Course& course, const Lab& lab) {
+  std::vector<AskedPart> questions;
   if (const Assignment* const assignment = course.syllabus.named(lab.id))
     for (const WrittenPart& part : assignment->written)
       if (const auto file = course.root / teacher_folder / part.file; is_regular_file(file))
-        questions.push_back(printable(as_source(read_text(file))));
+        questions.push_back({part.file, printable(as_source(read_text(file)))});
   return questions;
-}
-
-bool waits_for_points(const ClassRow& row) {
-  return row.written_points().empty() && row.decision.score.empty();
 }
 
 std::string answer_badge(const char* colour, const std::string& words) {
@@ -49,7 +45,7 @@ std::string answer_badges(const ClassRow& row) {
   return markup;
 }
 
-std::string answer_card(const ClassRow& row, const std::vector<std::string>& questions) {
+std::string answer_card(const ClassRow& row, const std::vector<AskedPart>& questions) {
   std::string markup = fmt::format(
       "<article class=\"card\" id=\"{0}\">\n"
       "<header class=\"row\"><h2>{1}</h2>{2}<a href=\"reports/{0}\">{3}</a></header>\n",
@@ -65,12 +61,12 @@ std::string answer_card(const ClassRow& row, const std::vector<std::string>& que
   return markup + "</article>\n";
 }
 
-std::string questions_card(const std::vector<std::string>& questions) {
+std::string questions_card(const std::vector<AskedPart>& questions) {
   const PictureMarkup as_words = [](const std::string& address, const std::string& description) {
     return markup_of("[" + (description.empty() ? address : description) + "]");
   };
   std::string markup;
-  for (const std::string& text : questions)
+  for (const auto& [file, text] : questions)
     markup += (markup.empty() ? "" : "<hr>\n") + html_of_blocks(markdown_blocks(text), as_words);
   return fmt::format("<section class=\"card answer\"><h2>{}</h2>\n{}</section>\n",
                      say("class.answers-questions"), markup);
@@ -81,13 +77,13 @@ std::string learners_card(const std::vector<const ClassRow*>& rows) {
   for (const ClassRow* row : rows) {
     const bool is_held = !row->pending.empty();
     std::string state = row->decision.score.empty() ? row->written_points() : "&#10003;";
-    if (waits_for_points(*row)) state = say("class.answers-to-do");
+    if (row->waits_for_points()) state = say("class.answers-to-do");
     items += fmt::format("<li><a href=\"#{}\">{}</a> <span class=\"{}\">{}</span></li>\n",
                          address_of(row->report), markup_of(row->label()),
-                         is_held ? "bad" : (waits_for_points(*row) ? "warn" : "good"),
+                         is_held ? "bad" : (row->waits_for_points() ? "warn" : "good"),
                          is_held ? say("class.answers-held") : state);
   }
-  const auto open = std::ranges::count_if(rows, [](auto* row) { return waits_for_points(*row); });
+  const auto open = std::ranges::count_if(rows, &ClassRow::waits_for_points);
   return fmt::format(
       "<nav class=\"card\"><h2>{}</h2>\n<ul class=\"plain\" tabindex=\"0\">\n{}</ul></nav>\n",
       say("class.answers-count", open, rows.size()), items);
@@ -104,7 +100,7 @@ std::string how_to_enter(const Ledger& ledger) {
 }  // namespace
 
 std::string answers_page(const Course& course, const Lab& lab, const Ledger& ledger) {
-  const std::vector<std::string> questions = questions_of(course, lab);
+  const std::vector<AskedPart> questions = questions_of(course, lab);
   std::vector<const ClassRow*> asked;
   for (const auto& [key, row] : ledger.rows)
     if (!row.written_max.empty()) asked.push_back(&row);
