@@ -6,6 +6,7 @@
 #include <grader/course/catalogue.hpp>
 #include <grader/course/text.hpp>
 #include <grader/course/translation.hpp>
+#include <grader/report/time_left.hpp>
 
 #include <unistd.h>
 
@@ -47,8 +48,9 @@ class ProofEstimate {
   std::string added_to(const std::string& text, int done, int total) {
     const auto now = std::chrono::steady_clock::now();
     if (done <= 1) began_ = now;
-    if (done <= 1 || now - began_ < std::chrono::seconds(20)) return text;
-    const auto left = (now - began_) / (done - 1) * (total - done);
+    const auto spent = std::chrono::floor<std::chrono::seconds>(now - began_);
+    if (done <= 1 || spent < std::chrono::seconds(20)) return text;
+    const auto left = time_at_same_pace(spent, done - 1, total - done);
     return say("progress.left", text, std::chrono::ceil<std::chrono::minutes>(left).count());
   }
 

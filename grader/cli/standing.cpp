@@ -15,6 +15,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <filesystem>
 
 namespace grader {
 
@@ -125,6 +126,8 @@ void show_standing(Context& context) {
     fmt::print("\n{}\n", after_last_task(course, {}));
   else
     print_next(*next);
+  if (std::filesystem::exists(course.root / "teacher/assignments.ini"))
+    fmt::print("\n{}\n", say("standing.teacher"));
   if (!current_translation().is_empty()) fmt::print("{}\n", say("main.translated"));
   if (!progress.notice().empty()) fmt::print("{}\n", progress.notice());
 }

@@ -12,7 +12,7 @@ Entry = dict[str, object]
 READERS = {
     "Learn": ("docs/book/README", "Five labs, from ownership to a cluster, with one page for each task."),
     "Host": ("docs/workshop", "Three evenings of 90 minutes: guests write a Box, catch a race, or elect a leader."),
-    "Teach": ("docs/courses", "Handouts without solutions, packages for course platforms, and a term's grades."),
+    "Teach": ("docs/first-class", "Handouts without solutions, packages for course platforms, and a term's grades."),
     "Operate": ("docs/operations", "Run the finished store, and talk to it with a Redis client."),
     "Reuse": ("docs/library", "Use the types and the schedule explorer in your own C++ code."),
     "Contribute": ("CONTRIBUTING", "How the grader works, how it proves itself, and how to add a test."),
@@ -29,8 +29,8 @@ AFTER_THE_TASKS = ["tools", "review"]
 AFTER_THE_LABS = {
     "Reference": ["docs/glossary", "docs/coroutines", "docs/reports", "docs/explorer-and-simulator", "docs/drill",
                   "docs/grader", "docs/library", "docs/benchmarks", "docs/measuring", "docs/book/rust-errors"],
-    "Hosts and teachers": ["docs/workshop", "docs/workshop-ownership", "docs/workshop-concurrency", "docs/courses",
-                           "docs/handouts", "docs/judging", "docs/grading"],
+    "Hosts and teachers": ["docs/workshop", "docs/workshop-ownership", "docs/workshop-concurrency", "docs/first-class",
+                           "docs/courses", "docs/handouts", "docs/judging", "docs/grading"],
     "Operators": ["docs/operations", "docs/redis", "docs/transactions", "docs/queries", "docs/zones"],
     "Contributors": ["CONTRIBUTING", "docs/architecture", "grader/README", "docs/database",
                      "labs/05-cluster/server/README", "docs/refuse", "CHANGELOG"],

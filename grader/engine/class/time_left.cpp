@@ -3,6 +3,7 @@
 
 #include <grader/course/catalogue.hpp>
 #include <grader/engine/class/time_left.hpp>
+#include <grader/report/time_left.hpp>
 
 #include <bit>
 #include <cstdint>
@@ -13,7 +14,8 @@ std::string time_left(std::chrono::seconds spent, std::size_t judged, std::size_
   using std::chrono::hours;
   using std::chrono::minutes;
   if (!std::has_single_bit(judged)) return "";
-  const auto rest = spent * static_cast<std::int64_t>(left) / static_cast<std::int64_t>(judged);
+  const auto rest =
+      time_at_same_pace(spent, static_cast<std::int64_t>(judged), static_cast<std::int64_t>(left));
   if (rest < minutes(2)) return "";
   if (rest < hours(2))
     return say("class.minutes-left", left, std::chrono::round<minutes>(rest).count());
