@@ -41,7 +41,11 @@ struct DrawnPrograms {
   explore::Memory memory = explore::Memory::weak;
   // A program gets no further execution after so many steps, which code that spins needs soon.
   std::uint64_t steps_each_max = 4'000'000;
-  int spurious_max = 1;  // as in explore::Options
+  // These two are as in explore::Options.
+  int spurious_max = 1;
+  std::uint32_t spins_max = explore::Options().spins_max;
+  // If true, a livelock makes explore_programs return false, but does not fail the test.
+  bool tolerates_livelock = false;
 };
 
 inline bool explore_programs(const DrawnPrograms& programs, void (*play)(Dice, std::size_t),
@@ -50,12 +54,20 @@ inline bool explore_programs(const DrawnPrograms& programs, void (*play)(Dice, s
                                  .memory = programs.memory,
                                  .executions_max = programs.executions_each,
                                  .steps_total_max = programs.steps_each_max,
-                                 .spurious_max = programs.spurious_max};
+                                 .spurious_max = programs.spurious_max,
+                                 .spins_max = programs.spins_max};
+  explore::Options quiet = options;
+  quiet.is_quiet = true;
   Dice dice(seed());
   for (std::size_t i = 0; i < programs.count; ++i) {
     const std::size_t length = 1 + i * programs.length_max / programs.count;
     const std::uint64_t drawn = dice.next();
     const auto body = [&] { play(Dice(drawn), length); };
+    if (programs.tolerates_livelock) {
+      const explore::Kind found = explore::explore(quiet, body, where).failure.kind;
+      if (found == explore::Kind::none) continue;
+      if (found == explore::Kind::livelock) return false;
+    }
     if (explore::explore(options, body, where).has_failed()) return false;
   }
   return true;

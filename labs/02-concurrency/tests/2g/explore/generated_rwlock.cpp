@@ -45,10 +45,17 @@ struct Visit {
   Gate& next_gate() { return writes ? may_stop_writing : may_stop_reading; }
 };
 
+enum class Mode {
+  exact,     // in a sequential memory, where the state of the lock decides each answer
+  weak,      // in a weak memory, where a try may see an old state
+  spinning,  // also in a weak memory, and the test never waits until the other threads sleep
+};
+
 class Visits {
  public:
-  // In a weak memory, a try may see an old state, so only a sequential one has exact answers.
-  explicit Visits(bool is_exact) : is_exact_(is_exact) { explore::hold_clock_at(0s); }
+  explicit Visits(Mode mode) : is_exact_(mode == Mode::exact), may_spin_(mode == Mode::spinning) {
+    if (!may_spin_) explore::hold_clock_at(0s);
+  }
 
   Kinds kinds() const {
     const int readers = count(inside, false);
@@ -73,6 +80,7 @@ class Visits {
       if (!dice.one_in(3)) settle();
     }
     for (settle(); let_one_go(dice);) settle();
+    if (may_spin_) let_all_go();
     for (Visit& visit : visits_) visit.thread.join();
     step("all have left: try to read, and then to write");
     check(lock_.try_lock_read(), "sync.gives-up", "threads that have left keep no reader out");
@@ -184,10 +192,19 @@ class Visits {
     return false;
   }
 
+  void let_all_go() {
+    step("let each thread leave as soon as it is inside");
+    for (Visit& visit : visits_) {
+      visit.may_stop_writing.open();
+      visit.may_stop_reading.open();
+    }
+  }
+
   void let_a_second_pass() {
     settle();  // A new time wakes all threads, which would hide a lost wakeup.
     announce("let a second pass", "let a second pass");
     ++writer_changes_;
+    if (may_spin_) return rt::this_thread::sleep_for(1s);
     explore::hold_clock_at(rt::clock::now().time_since_epoch() + 1s);
   }
 
@@ -200,6 +217,10 @@ class Visits {
 
   void settle() {
     if (std::exchange(operations_since_settled_, 0) == 0) return;
+    if (may_spin_) {
+      for (int i = 0; i < 6; ++i) rt::this_thread::yield();
+      return;
+    }
     explore::await_sleep_of_others();
     const bool is_writer_inside = count(inside, true) > 0;
     const bool writer_waits = count(calling, true) > 0;
@@ -220,6 +241,7 @@ class Visits {
   }
 
   bool is_exact_;
+  bool may_spin_;
   patina::RawRwLock lock_;
   rt::cell<int> value_{0};
   std::deque<Visit> visits_;
@@ -231,16 +253,31 @@ class Visits {
   bool was_open_to_readers_ = true;
 };
 
+template <Mode mode>
+static void play(Dice dice, std::size_t length) {
+  Visits(mode).play(dice, length);
+}
+
 }  // namespace rwlock_visits
 
 TEST_CASE("2g.36 In any order of arrivals, timeouts and unlocks, a thread waits only while it must",
           "[2g.36]") {
-  using rwlock_visits::Visits;
-  DrawnPrograms programs{.count = 500, .length_max = 12, .executions_each = 3};
-  programs.memory = explore::Memory::sequential;
-  programs.spurious_max = 0;
-  const auto exact = [](Dice dice, std::size_t length) { Visits(true).play(dice, length); };
-  const auto weak = [](Dice dice, std::size_t length) { Visits(false).play(dice, length); };
-  if (explore_programs(programs, exact))
-    explore_programs({.count = 150, .length_max = 10, .executions_each = 4}, weak);
+  using rwlock_visits::Mode;
+  using rwlock_visits::play;
+  DrawnPrograms exact{.count = 500, .length_max = 12, .executions_each = 3};
+  exact.memory = explore::Memory::sequential;
+  exact.spurious_max = 0;
+  DrawnPrograms weak{.count = 150, .length_max = 10, .executions_each = 4};
+  exact.tolerates_livelock = weak.tolerates_livelock = true;
+  if (explore_programs(exact, play<Mode::exact>) && explore_programs(weak, play<Mode::weak>))
+    return;
+  if (broken_rules() > 0) return;
+  // A waiting thread did not fall asleep, which the contract allows. So the test can't tell when
+  // the lock is at rest. It still checks who is inside together, and that every call returns.
+  explore_programs({.count = 150,
+                    .length_max = 8,
+                    .executions_each = 4,
+                    .steps_each_max = 20'000,
+                    .spins_max = 200},
+                   play<Mode::spinning>);
 }
