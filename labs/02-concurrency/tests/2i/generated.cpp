@@ -12,9 +12,9 @@
 
 using namespace testkit;
 
-namespace deque_model {
+namespace {
 
-static const Reach reach("2i Deque", {"push", "pop", "steal"});
+const Reach reach("2i Deque", {"push", "pop", "steal"});
 
 class Model {
  public:
@@ -85,12 +85,11 @@ class Model {
   std::size_t steals_ = 0;
 };
 
-}  // namespace deque_model
+}  // namespace
 
 TEST_CASE("2i.17 With any capacity and after any calls, pop gives the newest and steal the oldest",
           "[2i.17]") {
-  using M = deque_model::Model;
-  check_sequences<M>({&M::push, &M::pop, &M::steal}, 30'000, Shrink::numbers);
+  check_sequences<Model>({&Model::push, &Model::pop, &Model::steal}, 30'000, Shrink::numbers);
   if (broken_rules() > 0) return;
   step("push 70,000 items, steal half of them, and pop the others");
   std::vector<int> items(70'000);

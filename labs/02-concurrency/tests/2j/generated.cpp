@@ -10,19 +10,19 @@
 
 using namespace testkit;
 
-namespace guard_model {
+namespace {
 
 using patina::Collector;
 
-static const Reach reach("2j Collector", {"pin", "drop", "repin", "defer", "flush", "destroy"},
-                         {{"drop", "no guard"},
-                          {"repin", "no guard"},
-                          {"defer", "no guard"},
-                          {"flush", "no guard"},
-                          {"repin", "in a deferred call"},
-                          {"destroy", "in a deferred call"},
-                          {"destroy", "one guard"},
-                          {"destroy", "several guards"}});
+const Reach reach("2j Collector", {"pin", "drop", "repin", "defer", "flush", "destroy"},
+                  {{"drop", "no guard"},
+                   {"repin", "no guard"},
+                   {"defer", "no guard"},
+                   {"flush", "no guard"},
+                   {"repin", "in a deferred call"},
+                   {"destroy", "in a deferred call"},
+                   {"destroy", "one guard"},
+                   {"destroy", "several guards"}});
 
 // A guard can't be moved, so an optional has to make it in place.
 struct Pinned {
@@ -209,7 +209,7 @@ class Model {
 };
 
 // "While guards come and go, fewer than 1000 deferred calls wait."
-static void come_and_go(Dice& dice) {
+void come_and_go(Dice& dice) {
   const std::size_t overlap = 1 + dice.below(2);
   const std::size_t calls_each = 1 + dice.size(32);
   const std::size_t idle_guards = dice.below(4);
@@ -233,14 +233,13 @@ static void come_and_go(Dice& dice) {
   }
 }
 
-}  // namespace guard_model
+}  // namespace
 
 TEST_CASE(
     "2j.20 In any sequence of guards and flushes, a call is made once, neither early nor never",
     "[2j.20]") {
-  using M = guard_model::Model;
-  check_sequences<M>(
-      {&M::defer, &M::pin_or_drop, &M::repin, &M::flush, &M::let_time_pass, &M::replace_collector},
-      20'000, Shrink::numbers);
-  if (broken_rules() == 0) check_cases(20, guard_model::come_and_go);
+  check_sequences<Model>({&Model::defer, &Model::pin_or_drop, &Model::repin, &Model::flush,
+                          &Model::let_time_pass, &Model::replace_collector},
+                         20'000, Shrink::numbers);
+  if (broken_rules() == 0) check_cases(20, come_and_go);
 }

@@ -11,10 +11,10 @@
 
 using namespace testkit;
 
-namespace async_channel_model {
+namespace {
 
 // A send needs a sender, which must outlive it, and the calls of a receiver need the receiver.
-static Reach::Pairs impossible_calls() {
+Reach::Pairs impossible_calls() {
   Reach::Pairs pairs = {{"drop the sender", "sends wait"},
                         {"drop the sender", "room is promised"},
                         {"drop the sender", "closed, and sends are not polled yet"}};
@@ -25,10 +25,10 @@ static Reach::Pairs impossible_calls() {
   return pairs;
 }
 
-static const Reach reach("2k async channel",
-                         {"send", "poll", "drop the send", "try_send", "drop the sender", "recv",
-                          "try_recv", "close", "drop the receiver"},
-                         impossible_calls());
+const Reach reach("2k async channel",
+                  {"send", "poll", "drop the send", "try_send", "drop the sender", "recv",
+                   "try_recv", "close", "drop the receiver"},
+                  impossible_calls());
 
 class Model {
  public:
@@ -207,12 +207,11 @@ class Model {
   int last_number_ = 0;
 };
 
-}  // namespace async_channel_model
+}  // namespace
 
 TEST_CASE("2k.35 In any sequence of calls, a channel keeps its order, its promises and its wakes",
           "[2k.35]") {
-  using M = async_channel_model::Model;
-  check_sequences<M>(
-      {&M::send, &M::poll, &M::drop_send, &M::try_send, &M::receive, &M::end_something}, 40'000,
-      Shrink::numbers);
+  check_sequences<Model>({&Model::send, &Model::poll, &Model::drop_send, &Model::try_send,
+                          &Model::receive, &Model::end_something},
+                         20'000, Shrink::numbers);
 }

@@ -11,11 +11,10 @@
 
 using namespace testkit;
 
-namespace mutex_model {
+namespace {
 
-static const Reach reach("2k AsyncMutex",
-                         {"lock", "poll", "drop the future", "try_lock", "release"},
-                         {{"release", "free"}, {"release", "handed over, and not polled yet"}});
+const Reach reach("2k AsyncMutex", {"lock", "poll", "drop the future", "try_lock", "release"},
+                  {{"release", "free"}, {"release", "handed over, and not polled yet"}});
 
 class Model {
  public:
@@ -111,11 +110,11 @@ class Model {
   std::size_t last_number_ = 0;
 };
 
-}  // namespace mutex_model
+}  // namespace
 
 TEST_CASE("2k.34 In any sequence of polls and drops, the lock goes to the tasks in their order",
           "[2k.34]") {
-  using M = mutex_model::Model;
-  check_sequences<M>({&M::lock, &M::poll, &M::drop, &M::try_lock, &M::release}, 12'000,
-                     Shrink::numbers);
+  check_sequences<Model>(
+      {&Model::lock, &Model::poll, &Model::drop, &Model::try_lock, &Model::release}, 12'000,
+      Shrink::numbers);
 }

@@ -11,12 +11,12 @@
 
 using namespace testkit;
 
-namespace scope_model {
+namespace {
 
-static const Reach reach("2k TaskScope",
-                         {"spawn", "end", "fail", "poll join", "poll stopped", "request_stop",
-                          "drop the scope"},
-                         {{"end", "no child runs"}, {"fail", "no child runs"}});
+const Reach reach("2k TaskScope",
+                  {"spawn", "end", "fail", "poll join", "poll stopped", "request_stop",
+                   "drop the scope"},
+                  {{"end", "no child runs"}, {"fail", "no child runs"}});
 
 // No std::exception, since a child may throw anything.
 struct Failure {
@@ -189,11 +189,11 @@ class Model {
   Watcher watchers_[2];
 };
 
-}  // namespace scope_model
+}  // namespace
 
 TEST_CASE("2k.36 However children end and fail, join waits for all, and throws the first failure",
           "[2k.36]") {
-  using M = scope_model::Model;
-  check_sequences<M>({&M::spawn, &M::end_child, &M::poll_join, &M::poll_stopped, &M::stop_or_drop},
-                     15'000, Shrink::numbers);
+  check_sequences<Model>({&Model::spawn, &Model::end_child, &Model::poll_join, &Model::poll_stopped,
+                          &Model::stop_or_drop},
+                         15'000, Shrink::numbers);
 }

@@ -11,9 +11,9 @@
 
 using namespace testkit;
 
-namespace drawn_thefts {
+namespace {
 
-static const Reach reach("2i thieves", {"push", "pop", "steal"});
+const Reach reach("2i thieves", {"push", "pop", "steal"});
 
 struct Item {
   patina::rt::cell<std::size_t> number{0};
@@ -85,7 +85,7 @@ struct User {
   }
 };
 
-static void play(Dice dice, std::size_t length, bool is_sequential) {
+void play(Dice dice, std::size_t length, bool is_sequential) {
   Shared shared{std::size_t{1} << dice.next() % 3};
   step(numbered("make a deque with room for ", shared.first_capacity));
   std::vector<User> users;
@@ -107,11 +107,10 @@ static void play(Dice dice, std::size_t length, bool is_sequential) {
   shared.ledger.check_answers("deque.ends");
 }
 
-}  // namespace drawn_thefts
+}  // namespace
 
 TEST_CASE("2i.18 In any race of an owner and thieves, each item comes out once, at the right end",
           "[2i.18]") {
-  using drawn_thefts::play;
   DrawnPrograms programs{.count = 400, .length_max = 6, .executions_each = 12};
   const auto weak = [](Dice dice, std::size_t length) { play(dice, length, false); };
   const auto sequential = [](Dice dice, std::size_t length) { play(dice, length, true); };

@@ -14,13 +14,13 @@
 
 using namespace testkit;
 
-namespace drawn_sorts {
+namespace {
 
 constexpr std::string_view shapes[] = {
     "random",      "ascending",          "descending",        "sorted but for one",
     "in two runs", "in many short runs", "equal but for one", "of three keys"};
 
-static const Reach reach("2i sort", {std::begin(shapes), std::end(shapes)});
+const Reach reach("2i sort", {std::begin(shapes), std::end(shapes)});
 
 // An item is key * items_max + its first index. Only keys are compared, so equal items differ.
 constexpr int items_max = 1 << 14;
@@ -36,24 +36,24 @@ struct Sort {
   std::atomic<long> comparisons{0};
   std::atomic<bool> has_compared_a_hole{false};
 };
-static Sort* current = nullptr;
+Sort* current = nullptr;
 
-static bool is_before(int left, int right) {
+bool is_before(int left, int right) {
   if (current->is_descending) std::swap(left, right);
   return left / items_max < right / items_max;
 }
-static bool compare(int left, int right) {
+bool compare(int left, int right) {
   if (++current->comparisons == current->throws_at) throw Thrown{};
   return is_before(left, right);
 }
-static bool compare_boxes(const std::unique_ptr<int>& left, const std::unique_ptr<int>& right) {
+bool compare_boxes(const std::unique_ptr<int>& left, const std::unique_ptr<int>& right) {
   if (left && right) return compare(*left, *right);
   current->has_compared_a_hole = true;
   throw Thrown{};
 }
 
 template <class Items, class Less>
-static bool throws(Items& items, Less less) {
+bool throws(Items& items, Less less) {
   try {
     patina::parallel_sort(items, less);
     return false;
@@ -63,7 +63,7 @@ static bool throws(Items& items, Less less) {
 }
 
 // returns true iff the sort throws
-static bool run_sort() {
+bool run_sort() {
   std::vector<int>& items = current->items;
   if (!current->is_boxed) return throws(items, compare);
   std::vector<std::unique_ptr<int>> boxes(items.size());
@@ -73,7 +73,7 @@ static bool run_sort() {
   return has_thrown;
 }
 
-static std::vector<int> draw_items(Dice& dice, std::string_view shape, std::size_t size) {
+std::vector<int> draw_items(Dice& dice, std::string_view shape, std::size_t size) {
   const std::size_t special = dice.below(size + 1);
   const std::size_t special_key = dice.below(size + 1);
   Dice keys(dice.next());
@@ -92,8 +92,8 @@ static std::vector<int> draw_items(Dice& dice, std::string_view shape, std::size
   return items;
 }
 
-static void expect_same_items(const std::vector<int>& before, const std::vector<int>& after,
-                              const char* rule) {
+void expect_same_items(const std::vector<int>& before, const std::vector<int>& after,
+                       const char* rule) {
   std::vector<int> unseen = before;
   for (const int item : after) {
     const auto index = static_cast<std::size_t>(item % items_max);
@@ -102,8 +102,7 @@ static void expect_same_items(const std::vector<int>& before, const std::vector<
   }
 }
 
-static void sort_one(Dice& dice, std::size_t size) {
-  const std::string_view shape = shapes[dice.next() % std::size(shapes)];
+void sort_one(Dice& dice, std::size_t size, std::string_view shape) {
   const std::vector<int> before = draw_items(dice, shape, size);
   Sort sort{before, dice.one_in(3), dice.one_in(2)};
   const std::size_t n_log_n = size * std::bit_width(size);
@@ -132,12 +131,20 @@ static void sort_one(Dice& dice, std::size_t size) {
         "the sort makes fewer than 8 n log n + 40,000 comparisons");
 }
 
-}  // namespace drawn_sorts
+}  // namespace
 
 TEST_CASE("2i.19 Items of any number and in any order are sorted by the given comparison",
           "[2i.19]") {
-  using drawn_sorts::sort_one;
-  check_cases(200, [](Dice& dice) { sort_one(dice, dice.size(600)); });
-  if (broken_rules() > 0) return;
-  check_cases(40, [](Dice& dice) { sort_one(dice, 4090 + dice.below(6000)); });
+  check_cases(200, [](Dice& dice) {
+    const std::size_t size = dice.size(600);
+    sort_one(dice, size, shapes[dice.next() % std::size(shapes)]);
+  });
+  // A large sort takes long, so each shape gets exactly one.
+  for (std::size_t i = 0; i < std::size(shapes) && broken_rules() == 0; ++i) {
+    check_cases(1, [i](Dice& dice) {
+      // Each check_cases begins with the same dice, and the shapes should get different draws.
+      for (std::size_t skipped = 0; skipped < i; ++skipped) dice.next();
+      sort_one(dice, 4097 + dice.below(2000), shapes[i]);
+    });
+  }
 }

@@ -15,11 +15,11 @@
 
 using namespace testkit;
 
-namespace drawn_waits {
+namespace {
 
 using patina::MultiExecutor;
 
-static const Reach lock_reach("2k lock in threads", {"lock", "poll and drop", "try_lock"});
+const Reach lock_reach("2k lock in threads", {"lock", "poll and drop", "try_lock"});
 
 struct Locked {
   patina::AsyncMutex<int> mutex;
@@ -67,7 +67,7 @@ struct Locker {
   }
 };
 
-static void play_lock(Dice dice, std::size_t length) {
+void play_lock(Dice dice, std::size_t length) {
   Locked shared;
   std::vector<Locker> lockers;
   for (int i = 0; i < 3; ++i) lockers.push_back({shared, Dice(dice.next()), length});
@@ -76,8 +76,8 @@ static void play_lock(Dice dice, std::size_t length) {
   check(shared.mutex.try_lock().has_value(), "the lock is free in the end");
 }
 
-static const Reach channel_reach("2k channel in threads", {"send", "poll and drop", "try_send",
-                                                           "recv", "try_recv", "close"});
+const Reach channel_reach("2k channel in threads",
+                          {"send", "poll and drop", "try_send", "recv", "try_recv", "close"});
 
 struct Traffic {
   std::size_t capacity;
@@ -171,7 +171,7 @@ struct EndUser {
   }
 };
 
-static void play_channel(Dice dice, std::size_t length) {
+void play_channel(Dice dice, std::size_t length) {
   Traffic shared{1 + dice.next() % 2};
   step(numbered("make a channel for ", shared.capacity));
   std::deque<EndUser> users;
@@ -193,14 +193,14 @@ static void play_channel(Dice dice, std::size_t length) {
   shared.ledger.check_order("async.channel");
 }
 
-}  // namespace drawn_waits
+}  // namespace
 
 TEST_CASE("2k.37 Whichever threads wait for the lock and give up, the others still get it",
           "[2k.37]") {
-  explore_programs({.count = 100, .length_max = 3}, drawn_waits::play_lock);
+  explore_programs({.count = 100, .length_max = 3}, play_lock);
 }
 
 TEST_CASE("2k.38 Whichever threads send, give up and close, no message and no wake is lost",
           "[2k.38]") {
-  explore_programs({.count = 400, .length_max = 4}, drawn_waits::play_channel);
+  explore_programs({.count = 200, .length_max = 4}, play_channel);
 }

@@ -10,16 +10,16 @@
 
 using namespace testkit;
 
-namespace drawn_tasks {
+namespace {
 
 namespace rt = patina::rt;
 
-static const Reach reach("2k MultiExecutor", {"wake", "release", "cancel", "join", "end"},
-                         {{"release", "idle"},
-                          {"release", "queued"},
-                          {"release", "ended"},
-                          {"cancel", "cancelled"},
-                          {"join", "cancelled"}});
+const Reach reach("2k MultiExecutor", {"wake", "release", "cancel", "join", "end"},
+                  {{"release", "idle"},
+                   {"release", "queued"},
+                   {"release", "ended"},
+                   {"cancel", "cancelled"},
+                   {"join", "cancelled"}});
 
 // What the test knows of a task. Its polls are pending until the last one.
 struct Task {
@@ -197,10 +197,10 @@ class Program {
   std::optional<patina::MultiExecutor> executor_;
 };
 
-}  // namespace drawn_tasks
+}  // namespace
 
 TEST_CASE("2k.39 In any order of spawns, wakes and cancels, a free worker runs each task that can",
           "[2k.39]") {
   explore_programs({.count = 500, .length_max = 10, .executions_each = 5},
-                   [](Dice dice, std::size_t length) { drawn_tasks::Program(dice).play(length); });
+                   [](Dice dice, std::size_t length) { Program(dice).play(length); });
 }
