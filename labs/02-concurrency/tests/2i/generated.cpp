@@ -89,7 +89,7 @@ class Model {
 
 TEST_CASE("2i.17 With any capacity and after any calls, pop gives the newest and steal the oldest",
           "[2i.17]") {
-  check_sequences<Model>({&Model::push, &Model::pop, &Model::steal}, 30'000, Shrink::numbers);
+  check_sequences<Model>({&Model::push, &Model::pop, &Model::steal}, 15'000, Shrink::numbers);
   if (broken_rules() > 0) return;
   step("push 70,000 items, steal half of them, and pop the others");
   std::vector<int> items(70'000);

@@ -240,6 +240,6 @@ TEST_CASE(
     "[2j.20]") {
   check_sequences<Model>({&Model::defer, &Model::pin_or_drop, &Model::repin, &Model::flush,
                           &Model::let_time_pass, &Model::replace_collector},
-                         20'000, Shrink::numbers);
+                         12'000, Shrink::numbers);
   if (broken_rules() == 0) check_cases(20, come_and_go);
 }

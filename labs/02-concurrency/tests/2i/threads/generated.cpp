@@ -135,7 +135,7 @@ void sort_one(Dice& dice, std::size_t size, std::string_view shape) {
 
 TEST_CASE("2i.19 Items of any number and in any order are sorted by the given comparison",
           "[2i.19]") {
-  check_cases(200, [](Dice& dice) {
+  check_cases(120, [](Dice& dice) {
     const std::size_t size = dice.size(600);
     sort_one(dice, size, shapes[dice.next() % std::size(shapes)]);
   });

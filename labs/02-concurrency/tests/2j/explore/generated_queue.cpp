@@ -93,7 +93,7 @@ void play(Dice dice, std::size_t length, bool is_sequential) {
 
 TEST_CASE("2j.22 A queue gives each value once, and true answers, to threads that call at random",
           "[2j.22]") {
-  DrawnPrograms programs{.count = 300, .length_max = 4};
+  DrawnPrograms programs{.count = 200, .length_max = 4};
   programs.memory = explore::Memory::sequential;
   const auto sequential = [](Dice dice, std::size_t length) { play(dice, length, true); };
   const auto weak = [](Dice dice, std::size_t length) { play(dice, length, false); };

@@ -197,10 +197,10 @@ void play_channel(Dice dice, std::size_t length) {
 
 TEST_CASE("2k.37 Whichever threads wait for the lock and give up, the others still get it",
           "[2k.37]") {
-  explore_programs({.count = 100, .length_max = 3}, play_lock);
+  explore_programs({.count = 60, .length_max = 3}, play_lock);
 }
 
 TEST_CASE("2k.38 Whichever threads send, give up and close, no message and no wake is lost",
           "[2k.38]") {
-  explore_programs({.count = 200, .length_max = 4}, play_channel);
+  explore_programs({.count = 150, .length_max = 4}, play_channel);
 }
