@@ -83,7 +83,8 @@ std::string learners_card(const std::vector<const ClassRow*>& rows) {
                          is_held ? "bad" : (row->waits_for_points() ? "warn" : "good"),
                          is_held ? say("class.answers-held") : state);
   }
-  const auto open = std::ranges::count_if(rows, &ClassRow::waits_for_points);
+  const auto open = std::ranges::count_if(
+      rows, [](const ClassRow* row) { return row->waits_for_points() || !row->held.empty(); });
   return fmt::format(
       "<nav class=\"card\"><h2>{}</h2>\n<ul class=\"plain\" tabindex=\"0\">\n{}</ul></nav>\n",
       say("class.answers-count", open, rows.size()), items);
