@@ -174,8 +174,6 @@ struct WaitsModel {
     // Nobody calls pass_on for a key that nobody waits for.
     if (key.waiters.none() && dice.one_in(4)) key.holder = 1 + dice.below(5);
     const bool closes_cycle = leads(key.holder, waiter);
-    // The contract does not say what becomes of a noted wait whose repetition is refused.
-    if (closes_cycle && key.waiters.test(waiter)) return;
     waits_reach.count(closes_cycle ? "refused wait" : "wait", *this);
     const Cycle cycle = wait(deadlocks, waiter, key.holder, key.name);
     if (!closes_cycle) {
@@ -193,6 +191,9 @@ struct WaitsModel {
       testkit::check(!named.test(cycle[i].waiter.value()), "no transaction is twice in the cycle");
       named.set(cycle[i].waiter.value());
     }
+    // "It may also ask twice for one key", and is told the cycle then too. The contract does not
+    // say whether its first wait stays noted, so that wait ends here.
+    if (key.waiters.test(waiter)) end_wait(waiter, key);
   }
 
   void end_wait(std::size_t waiter, Key& key) {

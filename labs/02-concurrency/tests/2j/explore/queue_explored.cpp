@@ -178,4 +178,23 @@ TEST_CASE("2j.16 is_empty reads no node that a pop has freed, and no value is ov
     use();
     other.join();
   });
+  // "The answer was true at some moment of the call", also while the tail lags.
+  step_about("lockfree.truthful", "ask is_empty, while one thread pushes a value and one pops it");
+  const explore::Options two_pauses{.plan = explore::Plan::exhaustive,
+                                    .memory = explore::Memory::sequential,
+                                    .executions_max = 5000,
+                                    .preemptions_max = 2,
+                                    .spurious_max = 0};
+  explore::explore(two_pauses, [] {
+    LinkedQueue<int, ExactEpochs> queue;
+    thread producer([&] { queue.push(1); });
+    thread consumer([&] { static_cast<void>(queue.pop()); });
+    thread observer([&] {
+      if (queue.is_empty() || queue.pop().has_value()) return;
+      testkit::check(queue.is_empty(), "a queue whose only value was popped is empty");
+    });
+    producer.join();
+    consumer.join();
+    observer.join();
+  });
 }
