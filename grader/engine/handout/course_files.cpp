@@ -21,7 +21,8 @@ namespace {
 bool is_in_place_of_course(const std::string& path) {
   static const Pattern place(
       R"(^(docs|grader|labs|solutions|\.(ci|devcontainer|github|vscode))/)"
-      R"(|^(\.(clang-format|clang-tidy|clangd|editorconfig|gitattributes|gitignore|ignore)|grade|test)"
+      R"(|^(\.(clang-format|clang-tidy|clangd|editorconfig|gitattributes|gitignore|ignore))"
+      R"(|grade|test)"
       R"(|(AGENTS|CHANGELOG|CONTRIBUTING|README|README\.zh-CN)\.md|LICENSE|Containerfile)"
       R"(|CMakeLists\.txt|CMakePresets\.json|environment\.yml)$)");
   return place.occurs_in(path);

@@ -83,6 +83,6 @@ TEST_CASE("play: a lab's programs are the folders under its apps, each with a ta
                                   [](const Lab& lab) { return lab.id == "03"; });
   CHECK(apps_of(course, raft) ==
         std::vector<std::string>{"live", "raft-demo", "room-node", "script", "step", "zones"});
-  CHECK(apps_of(course, course.labs.front()).empty());
+  CHECK(apps_of(course, course.labs.front()) == std::vector<std::string>{"cats"});
   CHECK(app_target(raft, Code::labs_on_auto, "demo") == "patina_03_labs_on_auto_app_demo");
 }
