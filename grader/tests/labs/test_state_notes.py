@@ -15,7 +15,9 @@ from sampling import pick
 SOURCES = {test: path for path in sorted(ROOT.glob("labs/0[345]*/tests/??/*.cpp"))
            for test in re.findall(r'"\[(\d\w\.\d+)\]"', path.read_text())}
 # These search in child processes, or measure with the notes paused. Their steps tell the case that fails.
-GENERATED = re.compile(r"\b(check_sequences|check_cases|check_answers|check_work|check_no_growth|every_run)\b")
+GENERATED = re.compile(r"\b(check_sequences|check_cases|check_answers|check_work|check_no_growth|every_run"
+                       r"|check_page_work|check_plan_pages|check_plan_functions|check_read_points"
+                       r"|check_follower_reads)\b")
 # These call a rule by hand, on a few values that their checks and steps show.
 WITHOUT_NOTES = {"3d.55", "3f.37", "3f.38", "3f.43", "3i.30", "4g.27", "4g.31", "4j.09", "4j.10"}
 
