@@ -180,9 +180,11 @@ std::vector<EnteredCell> Decisions::entered(const std::string& subject, bool is_
   if (column_in(table_.front(), origin_heading) == table_.front().size()) origin = unknown_origin;
   if (is_recent) origin.clear();
   const Decision decision = of(subject);
+  // Whoever filled in this file did not see a `keep` that was merged from a copy.
+  const bool says_keep = decision.word == "keep" && !taken_.contains({subject, word_column});
   std::vector<EnteredCell> cells;
   for (std::size_t column = 0; column < written_column + written_parts_; ++column) {
-    const EnteredCell own{decision.cell(column), in_lower_case(origin), decision.word == "keep"};
+    const EnteredCell own{decision.cell(column), in_lower_case(origin), says_keep};
     cells.push_back(taken_.contains({subject, column}) ? taken_.at({subject, column}) : own);
   }
   return cells;

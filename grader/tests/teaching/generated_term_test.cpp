@@ -187,3 +187,20 @@ TEST_CASE("in a random term, a decision stays with what it was about", "[term]")
   }
   if (length.count() > 0) std::cout << terms << " terms\n";
 }
+
+TEST_CASE("a merged keep does not move the teacher's score to the kept upload", "[term]") {
+  const grader::CourseFixture fixture;
+  const Course course = fixture.load();
+  const auto play = [](Term& term, TermModel& model) {
+    model.enter(teacher, 0, score, "1");
+    model.run({});
+    model.enter(1, 0, word, "keep");
+    term.uploads[0] = Work{1, 0, false};
+    model.run({});
+    model.enter(teacher, 0, score, "2");
+    model.run({}, 1);
+  };
+  const std::optional<TermFault> fault = fault_in(course, {{"", play}});
+  INFO((fault ? fault->rule : ""));
+  CHECK_FALSE(fault.has_value());
+}
