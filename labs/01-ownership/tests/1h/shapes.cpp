@@ -130,6 +130,7 @@ TEST_CASE("1h.27 The Weak of a plain value upgrades later, and a member can be t
   step("drop the owner of the whole, and take the int out with try_unwrap");
   whole.reset();
   CHECK(kept.upgrade().has_value());
-  CHECK(std::move(part).try_unwrap().value_or(0) == 2);
+  const int taken = std::move(part).try_unwrap().value_or(0);
+  CHECK(taken == 2);
   CHECK_FALSE(kept.upgrade().has_value());
 }
