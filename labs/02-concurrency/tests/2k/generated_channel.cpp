@@ -9,6 +9,8 @@
 
 #include <patina/async_channel.hpp>
 
+#include <list>
+
 using namespace testkit;
 
 namespace {

@@ -9,6 +9,8 @@
 
 #include <patina/async_mutex.hpp>
 
+#include <list>
+
 using namespace testkit;
 
 namespace {
