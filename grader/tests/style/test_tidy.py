@@ -27,6 +27,7 @@ from sampling import git_lines
 
 WORK = ROOT / "build/tidy"
 RECORDS = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "patina/tidy"
+PINS = "grader/tests/linters.txt"
 INCLUDES = ["grader/testkit/include", "solutions/*/src", "labs/*/include", "labs/*/apps",
             "labs/05-cluster", "labs/05-cluster/apps/patina", "build/plain/moved"]
 DEFINES = ['ROOT="."', 'VERSION="0"', 'PROGRAM=""', 'PRELOAD=""', "HAS_OPENSSL", "HAS_LIBEDIT"]
@@ -98,18 +99,24 @@ def code_of(text):
     return [line.strip() for line in code.splitlines() if line.strip()]
 
 
+def pinned_version(pins):
+    return re.findall(r"(?m)^clang-tidy +(\S+)", pins)
+
+
 def folders_changed_since(release, course=ROOT):
     """None stands for all: the release is not in the history, or the checks themselves have changed."""
     if not git_lines("cat-file", "-t", release, course=course):
         return None
     listed = git_lines("diff", "--name-only", "--no-renames", "--relative", release, course=course)
     listed += git_lines("ls-files", "--others", "--exclude-standard", course=course)
-    if {".clang-tidy", "grader/tests/linters.txt"} & set(listed):
-        return None
 
     def released(file):
         return "\n".join(git_lines("show", f"{release}:./{file}", course=course))
 
+    if ".clang-tidy" in listed:
+        return None
+    if PINS in listed and pinned_version(released(PINS)) != pinned_version((course / PINS).read_text()):
+        return None
     sources = [file for file in listed if re.search(r"\.[ch]pp$", file) and (course / file).exists()]
     changed = {file for file in sources if code_of(released(file)) != code_of((course / file).read_text())}
     if EXEMPT_LIST in listed:
@@ -123,6 +130,7 @@ def test_a_folder_counts_as_changed_if_its_code_is(git, tmp_path):
         (tmp_path / folder / "a.cpp").write_text('int a;  // NOLINT\nconst char* b = "//b";  // Why.\n')
     (tmp_path / EXEMPT_LIST).parent.mkdir(parents=True)
     (tmp_path / EXEMPT_LIST).write_text("same/a.cpp\nexempt/a.cpp\n")
+    (tmp_path / PINS).write_text("clang-tidy 16\nmypy 1.0\n")
     for words in (["init"], ["add", "."], ["commit", "-m", "Release"], ["tag", "release"]):
         git(tmp_path, *words)
     edit(tmp_path / "committed/a.cpp", "int a", "long a")
@@ -132,11 +140,15 @@ def test_a_folder_counts_as_changed_if_its_code_is(git, tmp_path):
     edit(tmp_path / "silenced/a.cpp", "// NOLINT", "")
     edit(tmp_path / "string/a.cpp", "//b", "//c")
     edit(tmp_path / EXEMPT_LIST, "exempt/a.cpp", "")
+    edit(tmp_path / PINS, "1.0", "2.0")
     (tmp_path / "untracked").mkdir()
     (tmp_path / "untracked/a.hpp").write_text("int a;\n")
     changed = {"committed", "edited", "silenced", "string", "exempt", "untracked"}
     assert folders_changed_since("release", tmp_path) == set(map(Path, changed))
     assert folders_changed_since("unknown", tmp_path) is None
+    edit(tmp_path / PINS, "16", "19")
+    assert folders_changed_since("release", tmp_path) is None
+    edit(tmp_path / PINS, "19", "16")
     (tmp_path / ".clang-tidy").write_text("Checks: '*'\n")
     assert folders_changed_since("release", tmp_path) is None
 
