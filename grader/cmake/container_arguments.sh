@@ -87,9 +87,9 @@ kind_of_value() {
     -o | --out | --export | --keep | --merge | --open | --program | --replay | --roster | --submission | --trial | \
     --worksheet) echo path ;;
     -j | --address | --again | --assignment | --base | --color | --column | --course | --drop | --due | --encoding | \
-    --for | --format | --given | --jobs | --lab | --lang | --listen | --minutes | --mode | --name | --only | --pairs | \
-    --port | --publish-only | --reviewed | --sample | --sanitize | --seed | --seeds | --tasks | --through | --tick | \
-    --time-limit | --timeout | --tree | --withhold | --workshop | --written-points) echo text ;;
+    --for | --format | --given | --held | --jobs | --lab | --lang | --listen | --minutes | --mode | --name | --only | \
+    --pairs | --port | --publish-only | --reviewed | --sample | --sanitize | --seed | --seeds | --tasks | --through | \
+    --tick | --time-limit | --timeout | --tree | --withhold | --workshop | --written-points) echo text ;;
   esac
 }
 

@@ -10,7 +10,6 @@
 //   begin_operation(reach, "send", user)   in the body: a step that names the thread and the
 //                                          operation, which is counted in user.kinds()
 //   run_together(users)                    in the body: user.run() for each, in its own thread
-//   Gate gate; gate.wait(); gate.open();   in the body: holds a thread back, and orders no memory
 //
 // Short programs come first, so the one that fails is short. All choices come from seed().
 // Thread rule: as for explore(). One thread runs at a time, so a model needs no lock.
@@ -19,8 +18,6 @@
 #include <testkit/arena.hpp>
 #include <testkit/channel.hpp>
 #include <testkit/explore.hpp>
-#include <testkit/explore/atomic.hpp>
-#include <testkit/explore/park.hpp>
 #include <testkit/explore/thread.hpp>
 #include <testkit/reach.hpp>
 #include <testkit/sequences.hpp>
@@ -89,23 +86,5 @@ void run_together(Users& users) {
   users[0].run();
   for (patina::rt::thread& thread : threads) thread.join();
 }
-
-// Its accesses are relaxed, so it can't hide a data race of the code under test.
-class Gate {
- public:
-  void wait() const {
-    while (word_.load(patina::rt::memory_order_relaxed) == 0) patina::rt::park(word_, 0);
-  }
-  void open() {
-    is_open_ = true;
-    word_.store(1, patina::rt::memory_order_relaxed);
-    patina::rt::unpark_all(word_);
-  }
-  bool is_open() const { return is_open_; }
-
- private:
-  patina::rt::atomic<std::uint32_t> word_{0};
-  bool is_open_ = false;
-};
 
 }  // namespace testkit

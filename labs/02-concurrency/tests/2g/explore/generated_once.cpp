@@ -4,6 +4,7 @@
 // 2g under the explorer: random calls of a OnceCell, and random rounds at a Barrier.
 #include <testkit/catch.hpp>
 #include <testkit/drawn_programs.hpp>
+#include <testkit/explore/gate.hpp>
 
 #include <patina/barrier.hpp>
 #include <patina/once.hpp>

@@ -4,6 +4,7 @@
 // 2g under the explorer: threads come to a RawRwLock, wait, give up and leave, in a random order.
 #include <testkit/catch.hpp>
 #include <testkit/drawn_programs.hpp>
+#include <testkit/explore/gate.hpp>
 #include <testkit/explore/held_clock.hpp>
 
 #include <patina/raw_rwlock.hpp>

@@ -4,6 +4,7 @@
 // 2k under the explorer: tasks of a MultiExecutor are spawned, woken and cancelled at random.
 #include <testkit/catch.hpp>
 #include <testkit/drawn_programs.hpp>
+#include <testkit/explore/gate.hpp>
 
 #include <patina/multi_executor.hpp>
 #include <patina/rt/cell.hpp>
