@@ -36,7 +36,8 @@ PARTS = {
 }
 LIBRARY = ("foundations", "database", "testkit")
 FIXTURES = ("fixtures", *CLASHING)
-LEFT_OUT = {"fixtures": ("testkit/explore", "testkit/model.hpp", *CLASHING)}  # The first two need PATINA_EXPLORE.
+# The first three need PATINA_EXPLORE.
+LEFT_OUT = {"fixtures": ("testkit/explore", "testkit/model.hpp", "testkit/drawn_selects.hpp", *CLASHING)}
 
 Interface = collections.namedtuple("Interface", "headers facts includes symbols")
 
