@@ -63,12 +63,12 @@ struct KeyHistory {
   void roll_back(Timestamp start);
 
   std::string name;
-  Value written;                           // what the transaction writes to this key
-  std::optional<patina::mvcc::Lock> lock;  // as decode_lock gives it: without `secondaries`
-  bool is_async = false;                   // the lock's row has the later field of task 4h
-  std::vector<std::string> secondaries = {"other"};  // in that field, on the primary key
-  std::vector<Entry> records;                        // the newest first
-  std::map<Timestamp, std::string> long_values;      // by the start of their transactions
+  Value written;                                 // what the transaction writes to this key
+  std::optional<patina::mvcc::Lock> lock;        // as decode_lock gives it: without `secondaries`
+  bool is_async = false;                         // the lock's row has the later field of task 4h
+  std::vector<Entry> records;                    // the newest first
+  std::map<Timestamp, std::string> long_values;  // by the start of their transactions
+  std::vector<std::string> secondaries = {"other"};  // in 4h's field, on the primary key
 };
 
 class DrawnHistory {
