@@ -10,7 +10,8 @@
 
 namespace patina::cluster {
 
-constexpr std::chrono::milliseconds health_check_period{40};  // while a call waits
+// How often a waiting RPC checks its node.
+constexpr std::chrono::milliseconds health_check_period{40};
 
 const KeyRange* unread_keys(const Reply& reply) {
   const auto* const trouble = std::get_if<Trouble>(&reply);
@@ -79,7 +80,8 @@ Task<std::optional<Reply>> Asker::ask_region(const Route& route, Question questi
   const auto* const trouble = std::get_if<Trouble>(&*reply);
   if (trouble == nullptr) {
     if (route.leader != node) map_->report({route.region, node});
-    if (patience_.fails_over_fast) attempt = {.needs_leader = attempt.needs_leader};  // scans go on
+    // A scan reuses the Attempt for its next RPC, so a success resets it.
+    if (patience_.fails_over_fast) attempt = {.needs_leader = attempt.needs_leader};
     co_return reply;
   }
   if (unread_keys(*reply) != nullptr) co_return reply;
@@ -101,7 +103,9 @@ Task<std::optional<Reply>> Asker::ask_replica(NodeId node, Question question, Ti
   co_return reply;
 }
 
-// For as long as a failover may take. Then a request backs off, and distrusts the failure detector.
+// A request is "hurried" for as long as a failover may take: it retries at short, fixed intervals
+// and skips nodes that are down. After that it backs off exponentially, and ignores the failure
+// detector.
 bool Asker::is_hurried(const Attempt& attempt) const {
   static constexpr int polls_max = 100;
   return patience_.fails_over_fast && attempt.polls < polls_max;

@@ -11,7 +11,8 @@ namespace patina::cluster {
 
 namespace {
 
-// Where each batch ends. Each has at least one item.
+// Returns the end index of each batch, or nothing if all items fit into one batch. Each batch has
+// at least one item.
 template <class Item, class Cost>
 std::vector<std::size_t> batch_ends(const std::vector<Item>& items, const RpcLimits& limits,
                                     const Cost& cost_of) {

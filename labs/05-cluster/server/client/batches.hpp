@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Batches: a request that is too large for one Raft entry, as several requests.
+// Batches: splits a request that is too large for one Raft entry into several smaller requests.
 //
 // Interface:
 //   cut_into_batches(request, limits)   moves its keys into batches; none if it is small enough
 //   lets_continue(answer)               may the next batch follow this answer?
 //
 // Invariants:
-//   - the first batch of a Prewrite holds the primary key. Heartbeats extend only that lock, and a
-//     reader rolls back an old transaction whose primary key has none;
+//   - the first batch of a Prewrite holds the primary key. Heartbeats extend only the primary lock,
+//     and a reader rolls back an old transaction whose primary key has no lock;
 //   - a Prewrite in batches commits in two phases.
 // Thread rule: pure functions.
 #pragma once

@@ -62,7 +62,9 @@ Task<Result<mvcc::Answer, ClusterService::Lost>> ClusterService::send(mvcc::Requ
   std::vector<mvcc::Request> batches = cut_into_batches(request, limits_);
   Result<mvcc::Timestamp, Lost> fresh = mvcc::Timestamp{};
   if (prewrite != nullptr && (prewrite->is_whole || prewrite->secondaries)) {
-    // Without it the leader could commit before the start of a transaction that is already open.
+    // A one-phase or async commit lets the leader compute the commit timestamp. Without a fresh
+    // timestamp as a lower bound, the result could lie before the start of a transaction that is
+    // already open.
     const OpenTransaction* const entry = open_.find(start);
     if (entry != nullptr && entry->is_explicit) fresh = co_await timestamp();
   }
@@ -98,7 +100,8 @@ Task<Result<mvcc::Answer, ClusterService::Lost>> ClusterService::ask_in_turn(
   co_return co_await ask_pieces(std::move(request), deadline, fresh);
 }
 
-// One after the other, each with a deadline of its own, so that few bytes are in flight.
+// Sends the batches one after the other, so that few bytes are in flight. Each batch has its own
+// deadline.
 Task<Result<mvcc::Answer, ClusterService::Lost>> ClusterService::ask_batches(
     std::vector<mvcc::Request> batches) {
   for (std::size_t i = 0;; ++i) {
@@ -141,7 +144,7 @@ Task<Result<Reply, ClusterService::Lost>> ClusterService::ask_map(Question quest
 Task<void> ClusterService::fetch_timestamps() {
   while (!waiting_.empty()) {
     std::vector<OneshotSender<Result<mvcc::Timestamp, Lost>>> asking;
-    asking.swap(waiting_);  // who comes from here on needs a later one
+    asking.swap(waiting_);  // callers that arrive from now on wait for the next RPC
     Question question = TakeTimestamps{asking.size()};
     Result<Reply, Lost> reply = co_await ask_map(std::move(question));
     const auto* const first =

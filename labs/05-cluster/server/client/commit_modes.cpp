@@ -17,7 +17,8 @@ namespace {
 constexpr std::uint64_t timestamp_jump_ms_max = 3000;  // the window of task 5d
 constexpr std::chrono::milliseconds grace_backoff{20};
 
-// The time to live with which a lock lasts as long, from `now` on, as a new one does.
+// Returns the time to live (TTL) that makes a lock last as long after `now` as a new lock would. A
+// TTL counts from the transaction's start.
 std::uint64_t renewed_ttl_ms(mvcc::Timestamp start, mvcc::Timestamp now) {
   return mvcc::milliseconds_of(std::max(now, start)) - mvcc::milliseconds_of(start) +
          static_cast<std::uint64_t>(mvcc::TransactionOptions().ttl.count());
@@ -37,8 +38,9 @@ Task<CommitModes::Served> CommitModes::call(mvcc::Request request) {
   return async_->call(std::move(request));
 }
 
-// Task 4h decides by a CheckStatus, which takes a collected commit for none. A plain Rollback is
-// refused in that case (4j), and the transaction's outcome is then undetermined.
+// Task 4h decides a rollback with a CheckStatus, which mistakes a garbage-collected commit record
+// for "never committed". So a plain Rollback follows. The leader refuses it if the history was
+// collected (4j), and the transaction's outcome is then undetermined.
 Task<CommitModes::Served> CommitModes::roll_back(mvcc::Request request) {
   Served served = co_await async_->call(request);
   if (!served.has_value() || std::get<mvcc::Rollback::Answer>(served.value()).committed)
@@ -46,7 +48,8 @@ Task<CommitModes::Served> CommitModes::roll_back(mvcc::Request request) {
   co_return co_await direct_->call(std::move(request));
 }
 
-// A client measures its age by its own clock, which knows of no jump.
+// A client computes its TTL from its own clock, which does not see jumps of the timestamps. So the
+// TTL is recomputed here from a fresh timestamp.
 Task<CommitModes::Served> CommitModes::heartbeat(mvcc::Request request) {
   const auto now = co_await direct_->timestamp();
   if (!now.has_value()) co_return unexpected(now.error());
@@ -56,7 +59,8 @@ Task<CommitModes::Served> CommitModes::heartbeat(mvcc::Request request) {
   co_return co_await async_->call(std::move(request));
 }
 
-// After what may have been a jump, locks count as younger until each has had a heartbeat.
+// If the timestamps may have jumped ahead, a grace period begins. In it, locks count as younger
+// than they are, so that each owner has time to send a heartbeat.
 Task<CommitModes::Served> CommitModes::check_status(mvcc::Request request) {
   using std::chrono::milliseconds;
   auto& asked = std::get<mvcc::CheckStatus>(request);
@@ -77,13 +81,15 @@ Task<CommitModes::Served> CommitModes::check_status(mvcc::Request request) {
   if (!served.has_value()) co_return served;
   auto& status = std::get<mvcc::CheckStatus::Answer>(served.value());
   status.ttl_ms += grace_ms;
-  // Without a primary lock the caller goes by its own count, and would ask again at once.
+  // If there is no primary lock, the caller computes the expiry by itself, without the grace
+  // period. It would then retry at once, in a busy loop.
   const bool is_spared = was_overdue && status.state == mvcc::CheckStatus::State::unknown;
   if (is_spared) co_await sleep_for(grace_backoff);
   co_return served;
 }
 
-// A Transaction (4e) gives way to an older holder by itself, and would wait for a younger one.
+// A Transaction (4e) aborts by itself if an older transaction holds the lock, but would wait for a
+// younger one. If the younger one's lock is pessimistic, this function reports a conflict instead.
 Task<CommitModes::Served> CommitModes::prewrite(mvcc::Request request) {
   auto& asked = std::get<mvcc::Prewrite>(request);
   if (asked.for_update != mvcc::Timestamp{}) {
@@ -100,7 +106,7 @@ Task<CommitModes::Served> CommitModes::prewrite(mvcc::Request request) {
   });
   if (held == answer.blockers.end() || answer.conflict || answer.committed) co_return served;
 
-  // A conflict is final, so a late copy of the prewrite must not be able to commit any more.
+  // A conflict is final, so roll back first: a delayed duplicate of the prewrite must not commit.
   mvcc::Request rollback = mvcc::Rollback{start, {std::move(primary)}};
   const auto undone = co_await roll_back(std::move(rollback));
   if (!undone.has_value()) co_return unexpected(undone.error());

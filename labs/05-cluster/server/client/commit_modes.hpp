@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// CommitModes: the layer of ClusterService in which the ways to commit fit together.
+// CommitModes: the layer of ClusterService that makes async commit, pessimistic locks, garbage
+// collection and timestamp jumps work together.
 //
 // Interface:
 //   CommitModes modes(direct, executor)   `direct` sends each request as it is
@@ -10,11 +11,11 @@
 // It adds these rules:
 //   - a transaction over several regions commits in one round (AsyncCommits, 4h), unless it has
 //     pessimistic locks;
-//   - a prewrite does not wait for a pessimistic lock. Its own locks would make others wait
-//     meanwhile, and the deadlock detector would know of neither wait;
-//   - a Rollback succeeds only while the primary key's history is not collected;
-//   - timestamps jump ahead when the placement driver changes its leader (5d), and that expires no
-//     lock whose client sends heartbeats.
+//   - a prewrite does not wait for a pessimistic lock. Other transactions would meanwhile wait for
+//     the prewrite's own locks, and the deadlock detector would know of neither wait;
+//   - a Rollback succeeds only if garbage collection has not removed the primary key's history;
+//   - timestamps jump ahead when the placement driver changes its leader (5d). Such a jump does not
+//     expire a lock whose client sends heartbeats.
 // Lifetime: it outlives the executor's tasks. Thread rule: the executor's thread.
 #pragma once
 
@@ -41,8 +42,8 @@ class CommitModes {
 
   std::unique_ptr<mvcc::Service> direct_;
   std::unique_ptr<mvcc::Service> async_;  // on top of direct_
-  mvcc::Timestamp beaten_;                // of the latest heartbeat
-  mvcc::Timestamp checked_;               // of the latest CheckStatus
+  mvcc::Timestamp beaten_;                // the timestamp that the latest heartbeat fetched
+  mvcc::Timestamp checked_;               // the `now` of the latest CheckStatus
   Time checked_at_{};
   Time grace_ends_{};
 };

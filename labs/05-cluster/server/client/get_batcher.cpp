@@ -30,7 +30,7 @@ Task<void> GetBatcher::read_region(GroupId group) {
     at = std::max(at, read.at_least);
   }
   auto values = co_await service_.batch_get(std::move(keys), at, bytes_per_read * reads.size());
-  auto value = values.begin();  // those of one region come in the order of their keys above
+  auto value = values.begin();  // the values of one region come in the order of `keys`
   for (Read& read : reads) {
     if (value == values.end() || value->first != read.key) continue;
     static_cast<void>(std::move(read.reply).send(std::move(value->second)));

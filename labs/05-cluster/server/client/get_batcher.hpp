@@ -3,9 +3,10 @@
 
 // GetBatcher: single reads that become ready together share one RPC for each region.
 //
-// Reads that waited for the same batch of timestamps wake in one round of the executor, so none
-// waits here for company. A batch reads at the newest of their timestamps. Each read could have got
-// that one itself, so it stays linearizable; a transaction, which needs its own, cannot use this.
+// Reads that waited for the same batch of timestamps wake in the same round of the executor, so
+// they can be grouped without any added delay. A batch reads at the newest of their timestamps.
+// Each read could have received that timestamp itself, so the reads stay linearizable. A
+// transaction must read at its own start timestamp, and so cannot use this class.
 // Thread rule: the executor's thread.
 #pragma once
 
@@ -28,7 +29,8 @@ class GetBatcher {
 
   explicit GetBatcher(ClusterService& service) : service_(service) {}
 
-  // It closes without a value if the key is alone, locked, large or unanswered: send a Get then.
+  // The channel closes without a value if there is no other read to batch with, the key is locked,
+  // the value is large, or the RPC fails. The caller then sends an ordinary Get.
   OneshotReceiver<Value> get(const std::string& key, mvcc::Timestamp at_least);
 
  private:
@@ -41,7 +43,8 @@ class GetBatcher {
   Task<void> read_region(GroupId group);
 
   ClusterService& service_;
-  std::map<GroupId, std::vector<Read>> waiting_;  // each has a task that has not begun
+  // For each entry, a read_region() task is spawned and has not started yet.
+  std::map<GroupId, std::vector<Read>> waiting_;
 };
 
 }  // namespace patina::cluster

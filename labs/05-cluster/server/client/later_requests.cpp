@@ -7,15 +7,16 @@ namespace patina::cluster {
 
 namespace {
 
-// What an async commit (4h) needs to know of all pieces of a Prewrite: whether one was committed
-// before, and from which moment on the transaction commits if all keys are locked.
+// Merges the fields that an async commit (4h) needs from each region's answer to a Prewrite:
+// `committed`, if any region reports an earlier commit, and the largest `min_commit`, which is the
+// commit timestamp once all keys are locked.
 void join_async(mvcc::Prewrite::Answer& all, const mvcc::Prewrite::Answer& piece) {
   if (piece.committed) all.committed = piece.committed;
   if (all.min_commit) all.min_commit = std::max(all.min_commit, piece.min_commit);
   if (!piece.min_commit) all.min_commit.reset();
 }
 
-// Its keys are divided as those of a Resolve are.
+// Divides the request's keys by region, by reusing the rule that divides a Resolve.
 template <class Asked>
 Division divide_keys(Asked request, const RegionMap& map) {
   Division division =

@@ -14,7 +14,7 @@ void NodeHealth::tick(const std::vector<raft::NodeId>& peers, std::uint64_t time
   }
 }
 
-// A node that still talks, and has ceased to say goodbye, has restarted.
+// A node that still sends messages, but has stopped sending goodbyes, has restarted.
 void NodeHealth::on_heard(raft::NodeId node) {
   Peer& peer = peers_[node];
   peer.silent_ticks = 0;
@@ -30,7 +30,8 @@ void NodeHealth::on_boot(raft::NodeId node, std::uint64_t boot_id) {
   peer.boot_id = boot_id;
 }
 
-// A stopping node repeats it, and the last one holds until everybody has noticed the silence.
+// A stopping node repeats its goodbye. The last goodbye stays in effect for three timeouts, which
+// is long enough for every peer to notice that the node is silent.
 void NodeHealth::on_goodbye(raft::NodeId node) { peers_[node].goodbye_ticks = 3 * timeout_ticks_; }
 
 bool NodeHealth::is_down(raft::NodeId node) const {

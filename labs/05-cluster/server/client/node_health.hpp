@@ -10,8 +10,8 @@
 //   health.restarts(node)         when this changes, the calls that were under way are lost
 //   health.on_outage(now), last_outage()   a Raft group waits for voters that cannot be reached
 //
-// It counts ticks and not time, so that a node that was paused does not take the others for dead.
-// Invariants: its answers decide speed, never safety. Thread rule: the executor's thread.
+// It counts ticks, not time, so that a node that was paused does not consider the others dead.
+// Invariants: its answers affect only speed, never safety. Thread rule: the executor's thread.
 #pragma once
 
 #include <patina/async/driver.hpp>
@@ -42,7 +42,7 @@ class NodeHealth {
  private:
   struct Peer {
     std::uint64_t silent_ticks = 0;
-    std::uint64_t goodbye_ticks = 0;  // for which its last goodbye still holds
+    std::uint64_t goodbye_ticks = 0;  // ticks for which the peer still counts as stopping
     std::uint64_t boot_id = 0;
     std::uint64_t restarts = 0;
   };

@@ -45,7 +45,8 @@ Poll<bool> OpenTransaction::NodeStops::poll(Context& context) const {
   return Pending{};
 }
 
-// The key is odd, and a start timestamp is even, so find() does not walk over these entries.
+// Until begun(), the entry's key is an odd timestamp. Start timestamps are even, so find() never
+// has to skip entries that have not begun.
 OpenTransaction::OpenTransaction(OpenTransactions& all)
     : all_(all),
       entry_(all.entries_.emplace(mvcc::computed_after(all.latest_), this)),

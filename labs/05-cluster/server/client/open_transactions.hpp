@@ -3,8 +3,8 @@
 
 // OpenTransactions: the transactions that run on this node, by their start timestamps.
 //
-// A Transaction (4e) sends requests and knows nothing else of the cluster. Whatever else a session
-// and the ClusterService have to tell each other about it passes through its entry here.
+// A Transaction (4e) only sends requests, and knows nothing else of the cluster. So a session and
+// the ClusterService exchange any other information about a transaction through its entry here.
 //
 // Interface:
 //   OpenTransaction entry(open)   construct it before Transaction::begin
@@ -12,12 +12,13 @@
 //   entry.is_too_old()            it has been open for transaction_age_max
 //   open.find(start)              the entry of a request's transaction; null if it has none
 //   open.oldest()                 no transaction that is open here starts before it
-//   open.lease(at)                counts as such a transaction for snapshot_lease; false: too many
+//   open.lease(at)                holds back garbage collection at `at` for snapshot_lease, as an
+//                                 open transaction does. False: there are too many leases
 //   open.stop()                   the node is stopping, so idle sessions release their locks
-//   co_await entry.node_stops()   until then
+//   co_await entry.node_stops()   waits until stop() is called
 //
-// Invariants: garbage collection stays before the start of each entry that is not too old, as long
-// as the placement driver can reach this node.
+// Invariants: the garbage collection safepoint stays before the start of each entry that is not too
+// old, as long as the placement driver can reach this node.
 // Lifetime: the OpenTransactions outlives its entries. Thread rule: the executor's thread.
 #pragma once
 
@@ -54,8 +55,8 @@ class OpenTransactions {
 
   Driver& driver_;
   mvcc::Timestamp latest_;
-  Entries entries_;  // one that has not begun is under a lower bound of its start
-  std::map<mvcc::Timestamp, Time> leases_;  // and when each ends
+  Entries entries_;  // until an entry has begun, its key is a lower bound of its start timestamp
+  std::map<mvcc::Timestamp, Time> leases_;  // leased timestamps, and when each lease ends
   bool is_stopping_ = false;
 };
 
@@ -84,7 +85,7 @@ class OpenTransaction {
 
   // The ClusterService sets these. A commit can end as a conflict only because an RPC failed.
   bool has_met_other = false;  // a prewrite met another transaction's lock or commit
-  std::string error;           // why its latest failed RPC failed
+  std::string error;           // why the transaction's latest failed RPC failed
   bool is_error_final = false;
 
  private:

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// PlanCursor: the position of a coprocessor request on its way over the regions.
+// PlanCursor: tracks how far a coprocessor request has got as it goes from region to region.
 //
 // It has the interface and the contract of PlanPages (task 5f), and forwards each call. This header
 // does not include the task, so that an edit in 5f does not recompile the client.

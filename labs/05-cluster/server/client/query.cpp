@@ -13,14 +13,15 @@ namespace patina::cluster {
 
 namespace {
 
-// Another node's rows have the cells that the plan asks for, or they are no answer to it.
+// Checks a page from another node: each row must have as many cells as the plan asks for.
 bool fits(const Plan& plan, const PlanPage& page) {
   const std::size_t cells = plan.columns.size() + plan.measures.size();
   return std::all_of(page.rows.begin(), page.rows.end(),
                      [cells](const Row& row) { return row.size() == cells; });
 }
 
-// Asks for the next page until a region gives it. `asked` is then the question that it answers.
+// Requests the next page, and retries until a region returns it or the deadline passes. Afterwards
+// `asked` holds the request that the page answers.
 Task<Result<PlanPage, mvcc::Unreachable>> ask_page(Asker& asker, const PlanCursor& pages,
                                                    AskPlan& asked) {
   const Time deadline = asker.deadline();

@@ -40,7 +40,7 @@ struct Routing {
 
 enum class Retry : std::uint8_t { at_once, after_backoff, never };
 
-// REQUIRES: the request is not a Scan, a Collect or a Release, which visit their regions in turn.
+// REQUIRES: the request is not a Scan or a Collect, which visit their regions one after the other.
 Routing route_request(const mvcc::Request& request, const RegionMap& cache);
 // REQUIRES: there is at least one answer, and all are of one kind.
 mvcc::Answer join_answers(std::vector<mvcc::Answer> answers);

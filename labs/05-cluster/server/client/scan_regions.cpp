@@ -16,7 +16,8 @@ mvcc::Scan clip_scan(mvcc::Scan scan, const KeyRange& keys) {
   return scan;
 }
 
-// Narrows the scan to what follows this page of the region `keys`. Returns false if nothing does.
+// Narrows the scan to the keys after this page, which came from the region with the range `keys`.
+// Returns false if no keys are left.
 bool advance_scan(mvcc::Scan& scan, const KeyRange& keys, const mvcc::Scan::Answer& page) {
   scan.limit -= std::min<std::uint64_t>(scan.limit, page.rows.size());
   const bool stays = page.has_more && !page.rows.empty();
@@ -76,7 +77,7 @@ Task<Result<mvcc::Answer, ClusterService::Lost>> ClusterService::scan_regions(mv
                                     " bytes: ask for fewer rows",
                                 true});
   } while (all.has_more && scan.limit > 0);
-  // A page with locks is read again, and must not count twice.
+  // A page that met locks will be read again, so its bytes are not counted yet.
   OpenTransaction* const still = open_.find(scan.at);
   if (still != nullptr && mvcc::blockers_of(all).empty()) still->scan_bytes = bytes;
   co_return mvcc::Answer(std::move(all));

@@ -7,7 +7,8 @@
 
 namespace patina::cluster {
 
-// All waiters wake in their order, so that a cancelled one holds up nobody.
+// Wakes all waiters, in order of arrival. If only the first were woken and it had been cancelled,
+// the others would stay blocked.
 void SendWindow::Leave::operator()(SendWindow* window) const {
   window->in_flight_ -= bytes;
   for (auto& sender : std::exchange(window->waiting_, {}))

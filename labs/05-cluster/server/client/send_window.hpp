@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// SendWindow: limits the bytes of large requests that a client has in flight. On its way a request
-// is copied several times, and the leader holds it until a quorum has it.
+// SendWindow: limits the bytes of large requests that a client has in flight. Such requests cost
+// much memory: each is copied several times on its way, and the leader keeps it until a quorum has
+// it.
 //
 // Interface:
 //   const auto slot = co_await window.enter(bytes, bytes_max)   waits while bytes_max are in flight

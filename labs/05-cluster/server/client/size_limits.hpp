@@ -23,12 +23,13 @@ constexpr std::size_t write_cost(std::size_t key_bytes, std::size_t value_bytes,
 }
 
 struct RpcLimits {
-  // A batch of writes, and a page of a scan or a snapshot, ends with the row that reaches these.
+  // A batch of writes, or a page of a scan or a snapshot, ends with the row that reaches either of
+  // these two limits.
   std::size_t batch_bytes = std::size_t{1} << 20;
   std::size_t batch_rows = 2048;
   // No Raft entry and no RPC is larger. A batch with one value of 4 MiB fits.
   std::size_t message_bytes = std::size_t{8} << 20;
-  // What the scans of one command may return.
+  // The most bytes that all scans of one command may return together.
   std::size_t scan_bytes = std::size_t{24} << 20;
 };
 
