@@ -7,14 +7,16 @@
 
 namespace patina::cluster {
 
-// Without a planner, a node has a replica of every region.
+// Counts the Raft groups in which this node still lacks the replica or the vote that it should
+// have. Without a planner, a node should have a replica of every region.
 std::uint64_t count_repairs(const NodeStatus& status, const NodeConfig& config) {
-  if (!config.voters.empty()) return 0;  // some nodes are meant to have none
+  // With a fixed list of voters, some nodes are meant to have no vote.
+  if (!config.voters.empty()) return 0;
   std::uint64_t count = status.groups.empty() ? 1 : 0;
   for (const GroupStatus& each : status.groups) {
     const raft::Configuration& members = each.raft.configuration;
     if (each.group == map_group && !status.zones.is_empty() && members.has(config.id))
-      continue;  // zones may keep it a learner
+      continue;  // with zones, this node may stay a learner in the placement driver
     const bool must_vote = !config.planner || each.group == map_group;
     count += (must_vote ? !members.is_voter(config.id) : members.is_learner(config.id)) ? 1 : 0;
   }

@@ -10,8 +10,8 @@
 //   planner.plan_in_zones(picture, limits, zones)         instead of plan, once a node has a zone
 //   planner.plan_pd(pd, picture, limits, zones)           and then for the placement driver's group
 //
-// replica_planner.hpp makes one of task 5h's functions, and zone_aware_planner.hpp adds 5i's.
-// Without a planner, every replica stays where it is.
+// replica_planner.hpp builds a Planner from the functions of task 5h, and zone_aware_planner.hpp
+// adds those of 5i. Without a planner, every replica stays where it is.
 // Thread rule: a value type.
 #pragma once
 
