@@ -34,7 +34,7 @@ void RequestReader::take_line(std::string_view line) {
   if (line.find_first_of(std::string_view("\r\0", 2)) != line.npos)
     return refuse(400, "a line holds a byte that ends lines");
   if (!is_begun_) {
-    if (!line.empty()) begin(line);  // an empty line before the request is no request
+    if (!line.empty()) begin(line);  // empty lines before the request line are ignored
   } else if (line.empty()) {
     end();
   } else {

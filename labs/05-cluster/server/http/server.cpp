@@ -43,7 +43,7 @@ Task<void> Server::serve(Socket socket) {
     const bool is_head = reader.request() && reader.request()->is_head;
     const std::string bytes = to_bytes(reply, is_head);
     const auto said = co_await timeout(patience, say(socket, bytes));
-    static_cast<void>(said);  // a client that does not listen has lost its answer
+    static_cast<void>(said);  // if the client does not read in time, the reply is dropped
   }
   --clients_;
 }
@@ -53,7 +53,7 @@ Task<Reply> Server::answer_to(Request request) {
   co_return co_await answer_(std::move(request));
 }
 
-// false: the client has gone.
+// Reads the request into `reader`. Returns false if the client has disconnected.
 Task<bool> Server::hear(Socket& socket, RequestReader& reader) {
   const auto room = std::make_unique<std::array<char, 4 << 10>>();
   for (;;) {
@@ -63,8 +63,9 @@ Task<bool> Server::hear(Socket& socket, RequestReader& reader) {
   }
 }
 
-// If the socket were closed while bytes of the client are unread, the reply could be lost on its
-// way. So this side ends first, and then hears the client out, up to a limit.
+// Writes the reply. Closing a socket that has unread input resets the connection, and the client
+// could then lose the reply. So the server shuts down its sending side first, and then reads and
+// discards the client's input, up to a limit.
 Task<void> Server::say(Socket& socket, const std::string& bytes) {
   const auto sent = co_await asio::async_write(socket, asio::buffer(bytes), as_future);
   if (!sent.has_value()) co_return;

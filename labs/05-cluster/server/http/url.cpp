@@ -17,7 +17,7 @@ int hex_digit(char digit) {
   return value == digits.npos ? -1 : static_cast<int>(value);
 }
 
-// %41 is A. In a query, + is a blank.
+// Decodes percent escapes: %41 becomes A. In a query, + becomes a space.
 std::optional<std::string> decoded(std::string_view text, bool is_query) {
   std::string bytes;
   while (!text.empty()) {
