@@ -23,7 +23,7 @@ bool is_host_name(std::string_view name) {
     const std::string_view label = name.substr(0, name.find('.'));
     if (label.empty() || label.size() > 63) return false;
     if (!std::all_of(label.begin(), label.end(), is_allowed)) return false;
-    // A last label of digits belongs to a mistyped IP address.
+    // If the last label is all digits, the name is a mistyped IP address.
     if (label.size() == name.size()) return label.find_first_not_of("0123456789") != label.npos;
     name.remove_prefix(label.size() + 1);
   }

@@ -40,7 +40,7 @@ std::optional<Address> parse_address(std::string_view text);
 
 Resolved resolve(const Address& address);
 
-// What an asio resolver has returned for this address.
+// Converts the results of an asio resolver for this address into endpoints, IPv4 first.
 Resolved resolved(const Address& address, const asio::error_code& error,
                   const asio::ip::tcp::resolver::results_type& results);
 

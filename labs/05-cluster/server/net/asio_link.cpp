@@ -71,7 +71,8 @@ void AsioLink::drop_oldest() {
   queue_.pop_front();
 }
 
-// One copy of small frames costs less than a system call for each of them.
+// Copies the queued frames into one buffer, which costs less than a system call for each small
+// frame.
 void AsioLink::write() {
   if (!is_open_ || is_writing_) return;
   if (out_.capacity() > kept_bytes_max) std::string().swap(out_);
@@ -116,7 +117,7 @@ void AsioLink::read() {
       });
 }
 
-// In place: what the peer has said takes the room of what has arrived.
+// Decrypts the `bytes` that have just arrived. The plaintext replaces the ciphertext in `in_`.
 void AsioLink::decipher(std::size_t bytes) {
   plain_.clear();
   if (!tls->hear({in_.data() + end_, bytes}, plain_)) return distrust(tls->trouble());
@@ -126,11 +127,12 @@ void AsioLink::decipher(std::size_t bytes) {
   if (in_.size() - end_ < plain_.size()) in_.resize(end_ + plain_.size());
   std::memcpy(in_.data() + end_, plain_.data(), plain_.size());
   end_ += plain_.size();
-  write();  // the next step of the handshake, or what has waited for its end
+  write();  // sends the next handshake step, or the frames that waited for the handshake
   if (take_frames()) read();
 }
 
-// The peer hears why, and has a second to close.
+// Rejects the peer. Pending TLS output, such as an alert with the reason, is still sent, and the
+// peer gets one second to close the connection.
 void AsioLink::distrust(std::string why) {
   distrust_ = std::move(why);
   is_ending_ = true;
@@ -142,7 +144,8 @@ void AsioLink::distrust(std::string why) {
   read();
 }
 
-// Grows with what has arrived, and never by what a size promises.
+// The buffer grows with the bytes that have arrived. A frame's announced size alone allocates
+// nothing, because the peer could lie about it.
 void AsioLink::make_room(std::size_t wanted) {
   const std::size_t held = end_ - begin_;
   const std::size_t needed = 4 + (held >= 4 ? next_frame_size() : 0) + wanted;
@@ -159,7 +162,7 @@ void AsioLink::make_room(std::size_t wanted) {
   end_ = held;
 }
 
-// REQUIRES: its four bytes have arrived.
+// REQUIRES: the four bytes of the frame's length prefix have arrived.
 std::size_t AsioLink::next_frame_size() const {
   std::size_t size = 0;
   for (std::size_t i = 0; i < 4; ++i)

@@ -3,8 +3,8 @@
 
 // ThreadResolver: looks up each host name on a thread of its own.
 //
-// asio's resolver has one thread for all lookups, and joins it at the end. One name server that
-// does not answer would delay all other names, and the node's stop.
+// asio's resolver runs all lookups on one thread, and joins that thread on shutdown. A name server
+// that does not answer would therefore delay all other lookups, and the node's shutdown.
 //
 // Interface: resolver.resolve(address, done) calls `done` later, unless the resolver has ended.
 // Lifetime: it ends before the io_context does. Thread rule: the thread that runs the io_context.
@@ -32,7 +32,8 @@ class ThreadResolver {
 
  private:
   struct Shared;
-  std::shared_ptr<Shared> shared_;  // with the threads, which may outlive the io_context
+  // Shared with the lookup threads, which may outlive the io_context.
+  std::shared_ptr<Shared> shared_;
   Lookup lookup_;
 };
 

@@ -67,7 +67,7 @@ void AsioTransport::send(NodeId to, std::string frame) {
 
 void AsioTransport::reject(NodeId from, const std::string& why) {
   AsioLink* const link = std::exchange(delivering_, nullptr);
-  if (link == nullptr) return;  // the frame is this node's own
+  if (link == nullptr) return;  // this node sent the frame to itself
   if (callers_.contains(link))
     log_("the connection of node " + to_string(from) + " is closed: " + why);
   link->close(why);
@@ -120,7 +120,7 @@ void AsioTransport::connect(NodeId to, Peer& peer) {
   });
 }
 
-// Without a deadline of ours: a lookup cannot be cancelled, so retries would only pile up threads.
+// The lookup has no timeout here: it cannot be cancelled, so retries would only pile up threads.
 void AsioTransport::resolve(const Link& link) {
   const auto address = access::parse_address(peers_.at(link->peer).address);
   if (!address) return link->close("an address is HOST:PORT, as in 127.0.0.1:7001");
@@ -140,11 +140,13 @@ void AsioTransport::dial(const Link& link, access::Resolved found) {
         access::objection(access::Port::nodes, at, {credentials_ != nullptr, false});
     if (!why.empty()) return link->close(why);
   }
-  // An address that never answers uses up the whole attempt, so it must not always come first.
+  // An address that never answers uses up the whole attempt, so each retry starts with the next
+  // one.
   Peer& peer = peers_.at(link->peer);
   const auto first = static_cast<std::ptrdiff_t>(peer.failures % endpoints.size());
   std::rotate(endpoints.begin(), endpoints.begin() + first, endpoints.end());
-  wait_for_hello(link, "it has not answered in time");  // a lost SYN is sent again late, too
+  // The timeout also covers connect(), because TCP resends a lost SYN only slowly.
+  wait_for_hello(link, "it has not answered in time");
   asio::async_connect(link->socket, endpoints,
                       [this, link, &peer](const asio::error_code& error, const Endpoint&) {
                         if (!link->has_owner()) return;
@@ -163,7 +165,8 @@ void AsioTransport::end_pause(NodeId id) {
   if (peer.link && peer.is_pausing) peer.link->timer.cancel();
 }
 
-// The first frame that comes back: why this node is refused, or nothing.
+// Handles the peer's reply to the hello: the reason why it refuses this node, or an empty frame if
+// it accepts.
 void AsioTransport::hear_verdict(AsioLink& link, const std::string& why) {
   if (!why.empty()) return link.close("it refuses this node: " + why);
   link.timer.cancel();
@@ -193,7 +196,8 @@ void AsioTransport::accept() {
       });
 }
 
-// Too many files are open, perhaps. At once it would be the same.
+// Retries after a pause. The likely cause is too many open files, so an immediate retry would fail
+// too.
 void AsioTransport::accept_later(const asio::error_code& error) {
   log_("cannot accept a connection: " + error.message());
   retry_.expires_after(pause_max);
@@ -237,8 +241,9 @@ void AsioTransport::hear_hello(AsioLink& link, const std::string& frame) {
   link.peer = hello->caller.node;
   link.standing = AsioLink::Standing::welcome;
   link.send("");
-  // One that calls again has lost its last connection, even if this side has not noticed yet. But
-  // the caller may be a copy of a member, so the member's connection ends only if it stays silent.
+  // A node that connects again has lost its old connection, even if this side has not noticed yet.
+  // But the caller may be a second process with a member's id. So a member's old connection is
+  // closed only if nothing more arrives on it.
   AsioLink* const before = std::exchange(guests_[link.peer], &link);
   if (before != nullptr && peers_.contains(link.peer))
     wait_for_hello(callers_.at(before), "");

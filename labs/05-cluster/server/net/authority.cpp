@@ -31,7 +31,7 @@ struct Signer {
   Key key;
 };
 
-// Never over an old file: others may rest on it.
+// Fails if the file exists, because other certificates or nodes may depend on the old one.
 File create(const std::string& path, int mode) {
   const int file = ::open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode);
   return File(file < 0 ? nullptr : ::fdopen(file, "w"));
@@ -69,19 +69,19 @@ bool add_hosts(X509* certificate, std::vector<std::string> hosts) {
          1;
 }
 
-// With a new serial number, and valid from now on.
+// Signs the certificate with a new serial number, and makes it valid for `days` from now.
 bool sign(X509* certificate, const Key& key, long days) {
   unsigned char serial[16];
   RAND_bytes(serial, sizeof serial);
   serial[0] &= 0x7f;  // a positive number
   const std::unique_ptr<BIGNUM, Freer<BN_free>> number(BN_bin2bn(serial, sizeof serial, nullptr));
   BN_to_ASN1_INTEGER(number.get(), X509_get_serialNumber(certificate));
-  X509_gmtime_adj(X509_getm_notBefore(certificate), -300);  // clocks differ
+  X509_gmtime_adj(X509_getm_notBefore(certificate), -300);  // backdated, to allow for clock skew
   X509_time_adj_ex(X509_getm_notAfter(certificate), static_cast<int>(days), 0, nullptr);
   return X509_sign(certificate, key.get(), EVP_sha256()) != 0;
 }
 
-// With no signer it is an authority, and signs itself.
+// Makes a key and a certificate. If `by` is null, the result is a self-signed authority.
 Signer make(const std::string& name, const Signer* by, const std::vector<std::string>& hosts) {
   Signer made{Certificate(X509_new()), Key(EVP_EC_gen("P-256"))};
   X509* const certificate = made.certificate.get();
@@ -132,7 +132,7 @@ Certificate read_certificate(const std::string& path) {
   return Certificate(file ? PEM_read_X509(file.get(), nullptr, nullptr, nullptr) : nullptr);
 }
 
-// By a rename, so that a full disk leaves the old certificate in place.
+// Writes a new file and renames it, so that a full disk leaves the old certificate in place.
 bool replace_certificate(const std::string& path, X509* certificate) {
   const std::string next = path + ".new";
   ::unlink(next.c_str());

@@ -10,7 +10,8 @@
 namespace patina::access {
 
 std::size_t clients_max(std::size_t wanted) {
-  static constexpr std::size_t of_node = 256;  // files, other nodes, and the clients of its pages
+  // Descriptors reserved for the node's files, its peers and its HTTP clients.
+  static constexpr std::size_t of_node = 256;
   rlimit limit{};
   if (::getrlimit(RLIMIT_NOFILE, &limit) != 0) return wanted;
   const rlim_t needed = wanted + of_node;
@@ -25,10 +26,12 @@ std::size_t clients_max(std::size_t wanted) {
 
 ConnectionLimits connection_limits(std::size_t clients, std::size_t nodes) {
   ConnectionLimits limits;
-  limits.clients = std::min(clients, clients_max(2 * clients));  // each may need a spool file
+  // Each client may need a spool file too.
+  limits.clients = std::min(clients, clients_max(2 * clients));
   rlimit limit{};
   static_cast<void>(::getrlimit(RLIMIT_NOFILE, &limit));
-  // The WAL, SQLite's connections and snapshots; and for each peer two links and a DNS lookup.
+  // Besides the clients, reserve 64 descriptors for the WAL, SQLite's connections and snapshots,
+  // and three for each peer: two links and a DNS lookup.
   const rlim_t taken = limits.clients + 64 + 3 * nodes;
   const rlim_t spare = std::max(limit.rlim_cur, taken + 8) - taken;
   limits.http_clients = std::min<rlim_t>(spare / 2, 128);

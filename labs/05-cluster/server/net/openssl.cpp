@@ -20,7 +20,7 @@ namespace patina::access {
 namespace detail {
 namespace {
 
-// What the own certificate is worth to others.
+// Verifies this side's own certificate as a peer would. Returns why that fails, or an empty string.
 std::string why_others_refuse(SSL_CTX* context, int purpose = 0) {
   std::unique_ptr<X509_STORE_CTX, Freer<X509_STORE_CTX_free>> check(X509_STORE_CTX_new());
   STACK_OF(X509)* chain = nullptr;
@@ -66,7 +66,8 @@ Result<std::unique_ptr<Credentials>, std::string> read_credentials(const Credent
   ERR_clear_error();
   if (SSL_CTX_use_certificate_chain_file(context.get(), files.certificate.c_str()) != 1)
     return unexpected(files.certificate + " holds no certificate: --cert wants one in PEM");
-  // OpenSSL accepts a key of another type, for a second certificate that may follow.
+  // OpenSSL loads a key of another type than the certificate's without an error, because a second
+  // certificate may follow. So the pair is checked explicitly.
   const bool is_loaded =
       SSL_CTX_use_PrivateKey_file(context.get(), files.key.c_str(), SSL_FILETYPE_PEM) == 1;
   if (!is_loaded || SSL_CTX_check_private_key(context.get()) != 1) {

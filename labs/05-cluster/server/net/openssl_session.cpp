@@ -141,7 +141,8 @@ bool OpenSslSession::greet() {
   return true;
 }
 
-// For more bytes, or for the end of the connection after the peer has said goodbye?
+// Classifies the result of an OpenSSL call. Returns true if the session only needs more bytes, or
+// the peer has closed it cleanly. Otherwise it records the error.
 bool OpenSslSession::is_waiting(int done) {
   const int error = SSL_get_error(session_.get(), done);
   if (error == SSL_ERROR_WANT_READ || error == SSL_ERROR_ZERO_RETURN) return true;
@@ -158,7 +159,7 @@ Context new_context() {
   SSL_CTX_set_mode(context.get(), SSL_MODE_RELEASE_BUFFERS);
   SSL_CTX_set_session_cache_mode(context.get(), SSL_SESS_CACHE_OFF);
   SSL_CTX_set_num_tickets(context.get(), 0);
-  // Otherwise OpenSSL asks at the terminal, and a node waits there for ever.
+  // Without this callback OpenSSL prompts for a key's passphrase, and the node would hang.
   SSL_CTX_set_default_passwd_cb(context.get(), [](char*, int, int, void*) { return -1; });
   return context;
 }

@@ -7,17 +7,17 @@
 //   Context, Certificate           owning pointers
 //   new_context()                  TLS 1.2 or newer, and both sides have to show a certificate
 //   OpenSslSession(context, side)  a TlsSession (tls.hpp) on two memory buffers
-//   common_name(certificate)       whom it is for
+//   common_name(certificate)       the name to which the certificate was issued
 //   why_not_verified(result)       a result of X509_verify_cert, as a sentence about the peer
 //
-// It rests on what OpenSSL's manual says (docs.openssl.org/3.0/man3):
+// The code relies on these facts from OpenSSL's manual (docs.openssl.org/3.0/man3):
 //   - SSL_set_bio: the session owns its two memory BIOs;
 //   - BIO_s_mem: an empty one says "retry", which SSL_get_error reports as SSL_ERROR_WANT_READ;
 //   - SSL_CTX_set_verify: SSL_VERIFY_PEER checks the server's certificate, and with
 //     SSL_VERIFY_FAIL_IF_NO_PEER_CERT also demands the client's;
 //   - SSL_get_error: the thread's queue of errors has to be empty before each operation;
 //   - SSL_shutdown: sends close_notify, and must not be called after a fatal error.
-// Sessions are not resumed: every connection proves anew who it is.
+// Sessions are not resumed: every connection does a full handshake, with certificates.
 // Thread rule: as in tls.hpp.
 #pragma once
 
@@ -67,7 +67,7 @@ class OpenSslSession final : public TlsSession {
   bool is_waiting(int done);
 
   std::unique_ptr<SSL, Freer<SSL_free>> session_;
-  BIO* in_;  // the session's
+  BIO* in_;  // owned by session_, as is out_
   BIO* out_;
   std::string peer_, trouble_;
   bool is_up_ = false;

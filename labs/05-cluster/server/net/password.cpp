@@ -24,7 +24,8 @@ Result<Password, std::string> Password::read(const std::string& file) {
 
 bool Password::is(std::string_view said) const {
   const Padded other = pad(said);
-  volatile std::size_t difference = text_.size() ^ said.size();  // volatile: no early end
+  // Volatile, so that the compiler cannot end the loop early and leak the match through timing.
+  volatile std::size_t difference = text_.size() ^ said.size();
   for (std::size_t i = 0; i < bytes_max; ++i)
     difference = difference | static_cast<unsigned char>(padded_[i] ^ other[i]);
   return difference == 0;

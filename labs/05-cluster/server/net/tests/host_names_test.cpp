@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Peers that are known by name. The tests bring their own resolver, and ask no name server.
+// Tests of peers that are addressed by host name. They use a fake resolver, and no name server.
 #include "transport_peers.hpp"
 
 #include <catch2/catch.hpp>
