@@ -32,7 +32,7 @@ bool has_snapshot(const Recovery::Groups& recovered, GroupId group) {
 // Drops the regions that are not on this node. Returns false iff a tombstone is damaged.
 bool apply_tombstones(const StoreContext& context, const storage::Notes& notes,
                       ReplicaNotes& regions, Recovery::Groups& recovered) {
-  // Older programs kept an empty region on nodes without replicas.
+  // Older versions kept an empty region on nodes that had no replica of it.
   std::erase_if(regions, [&](const auto& each) {
     const ReplicaNote& note = each.second;
     const bool is_empty =
@@ -102,14 +102,16 @@ raft::Config raft_config(const NodeConfig& config) {
   group.heartbeat_ticks = config.heartbeat_ticks;
   group.election_ticks_min = config.election_ticks;
   group.election_ticks_max = 2 * config.election_ticks - 1;
-  // Otherwise followers learn of a commit with the next message, which delays only their reads.
+  // Without this option, followers learn of a commit only with the next message. That delays
+  // nothing but follower reads.
   group.tells_commit_at_once = config.reads_from != NodeId{};
   group.uncommitted_bytes_max = config.memory.backlog_bytes;
   group.inflight_bytes_max = config.memory.flush_bytes;
   group.message_bytes_max = config.rpc.batch_bytes;
   group.features = raft::all_features();
-  // Each node keeps the promises behind a lease (3i). But Raft counts ticks, and a pause drops
-  // some. Its own leases therefore last for no tick, and those of 5j go by the clock.
+  // The lease feature (3i) is on, so that followers refuse to vote while a leader's lease may run.
+  // But Raft measures its own leases in ticks, and a paused process misses ticks. So the drift
+  // allowance shortens those leases to zero, and reads use the clock-based leases of 5j.
   group.features.lease = true;
   group.clock_drift_ticks_max = group.election_ticks_min;
   return group;
@@ -144,7 +146,7 @@ std::optional<NodeError> restore_replicas(const StoreContext& context, const sto
     if (has_log || note.applied.index == raft::Index{}) {
       context.groups.add(group, state);
       replicas.add(std::move(note));
-    } else {  // a snapshot's rows were durable, and the crash came before its log record was
+    } else {  // a crash came after a snapshot's rows were durable, and before its log record was
       replicas.create(std::move(note), state.hard_state);
     }
   }

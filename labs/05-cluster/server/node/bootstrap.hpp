@@ -7,8 +7,9 @@
 //   replay_log(files, segment_bytes)        opens the WAL, and recovers each group's state (5c)
 //   raft_config(config)                     what all groups of the node are configured with
 //   restore_replicas(context, notes, ...)   starts the placement driver's group and the regions.
-//                                           Leaves in `recovered` the groups without a note, which
-//                                           are children of splits since the last flush
+//                                           Groups without a note (log_compactor.hpp) stay in
+//                                           `recovered`: splits have created them since the last
+//                                           flush
 //
 // The placement driver needs no note, because its snapshot in the log holds its whole state.
 // Invariants: no region starts with rows that are older than its log's first entry.
@@ -33,8 +34,8 @@ struct ReplayedLog {
   Recovery::Groups recovered;
 };
 
-std::string identity_of(const NodeConfig& config);  // the note "node"
-std::string nodes_of(const NodeConfig& config);     // the note "nodes"
+std::string identity_of(const NodeConfig& config);  // the value of the note "node"
+std::string nodes_of(const NodeConfig& config);     // the value of the note "nodes"
 
 Result<ReplayedLog, NodeError> replay_log(storage::Directory& files, std::uint64_t segment_bytes);
 raft::Config raft_config(const NodeConfig& config);

@@ -30,7 +30,8 @@ Errno set_rows_aside(storage::Directory& files) {
   return result == Errno::none ? files.sync() : result;
 }
 
-// SQLite reports a full disk as an I/O error, or as a file that it cannot open, in several places.
+// In several places SQLite reports a full disk as an I/O error, or as a file that it cannot open.
+// So this function writes a probe file to find out whether the disk is full.
 NodeError why_not_opened(const storage::EngineError& error, storage::Directory& files) {
   static constexpr std::string_view name = "rows.db.probe";
   static constexpr std::size_t probe_bytes = 64 << 10;
@@ -73,7 +74,7 @@ Refusal check_owner(const NodeConfig& config, const DataFolder& data) {
   return std::nullopt;
 }
 
-// The check comes before the log is opened, which would create an empty one.
+// Checks for missing log files first, because opening the log would create an empty one.
 Refusal open_log(const NodeConfig& config, storage::Directory& files, DataFolder& data) {
   const FolderState& state = data.identity->state();
   const std::string missing = "the log is missing. Bring it back if you can";
@@ -102,7 +103,8 @@ Refusal open_log(const NodeConfig& config, storage::Directory& files, DataFolder
   return std::nullopt;
 }
 
-// --peers may lag behind the cluster: it has all founders that are left, and no stranger.
+// --peers may be out of date. It must name every founder that is still a member, and no node that
+// the cluster has never had.
 bool are_own_peers(const std::vector<NodeId>& peers, const FolderState& state) {
   for (const NodeId id : current_nodes(state.founders, state.records))
     if (std::ranges::count(state.founders, id) > std::ranges::count(peers, id)) return false;
@@ -118,7 +120,8 @@ Refusal settle_founders(NodeConfig& config, DataFolder& data) {
   const auto is_founder = [&] {
     return std::count(founders.begin(), founders.end(), config.id) > 0;
   };
-  // A node that was started without --join by mistake has nothing to lose.
+  // If the node was first started without --join by mistake, it has no data yet, and may still
+  // join.
   const bool is_blank = data.recovered.empty() && state.witnessed.empty();
   if (config.joins && is_blank && is_founder()) founders.clear();
   if (founders.empty() && !(config.joins && data.recovered.empty())) {
@@ -143,8 +146,9 @@ raft::LastEntry last_entry_of(const raft::Restored& log) {
                       : raft::LastEntry{};
 }
 
-// SQLite is new, and the log is not. The identity file keeps the last entries as well, because the
-// log drops them, and the rows may be lost again before the snapshots have come.
+// Handles a new, empty rows.db beside an existing log: writes a tombstone for each region. The
+// identity file also keeps each region's last entry, because the log will drop it, and the rows may
+// be lost again before the snapshots arrive.
 Refusal write_tombstones(const NodeConfig& config, DataFolder& data, storage::Notes& notes) {
   const auto first = data.recovered.find(first_region);
   const bool is_only_region = data.recovered.size() == 1 + data.recovered.count(map_group);
@@ -177,7 +181,8 @@ void begin_boot(const NodeConfig& config, DataFolder& data) {
   if (!state.boots.empty()) state.boots.back().log_position = position;
   const std::uint64_t number = state.boots.empty() ? 1 : state.boots.back().number + 1;
   state.boots.push_back({number, config.boot_id, position});
-  // However often a refused folder starts, it keeps the boots that prove it a copy.
+  // A refused folder keeps its oldest boot records, however often it is restarted, because they
+  // prove that it is an outdated copy.
   const std::ptrdiff_t kept = state.refusal.empty() ? 0 : boots_max;
   while (std::ssize(state.boots) > kept + boots_max) state.boots.erase(state.boots.begin() + kept);
 }
@@ -218,7 +223,8 @@ Result<std::unique_ptr<storage::SqliteEngine>, NodeError> open_rows(
   if (rows.has_value()) return std::move(rows.value());
   if (!rows.error().is_damaged && !rows.error().is_full)
     return unexpected(why_not_opened(rows.error(), files));
-  // In a folder without a log, a file that is no database is somebody else's.
+  // Without a log, a file that is not a database belongs to some other program, so do not repair
+  // it.
   if (raft::StoreFiles(files).segments().empty() && rows.error().is_damaged)
     return unexpected(NodeError{NodeError::Kind::damaged, rows.error().what});
   return unexpected(plan_repair(error_of(rows.error()), can_repair(config), files));

@@ -16,8 +16,8 @@
 //   "folder"   the id in the folder's identity file
 //
 // A repair needs an intact WAL. The node starts with empty rows, and each of its replicas becomes a
-// tombstone with the WAL's vote and last entry (membership.hpp). Their leaders then send snapshots.
-// The damaged file stays as rows.db.damaged until the next repair.
+// tombstone that keeps the WAL's vote and last entry (membership.hpp). The regions' leaders then
+// send snapshots. The damaged file is kept as rows.db.damaged until the next repair.
 // Invariants: a node that may have voted does not start without its whole log.
 // Thread rule: the executor's thread.
 #pragma once
@@ -45,7 +45,7 @@ struct DataFolder {
 
 bool can_repair(const NodeConfig& config);
 NodeError plan_repair(NodeError error, bool is_possible, storage::Directory& files);
-// Damage has the kind damaged_rows.
+// Converts an error of the engine. Corruption becomes the kind damaged_rows.
 NodeError error_of(const storage::EngineError& error);
 
 Result<std::unique_ptr<storage::SqliteEngine>, NodeError> open_rows(

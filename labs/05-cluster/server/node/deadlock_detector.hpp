@@ -6,11 +6,12 @@
 // Interface:
 //   detector.answer(report)   Noted, or the cycle that this wait would close
 //
-// A transaction has one edge, which its next report replaces. An edge expires unless it is reported
-// again, so no message has to end a wait, and a new leader has the whole graph after one round
-// (lock_waits.hpp).
-// Invariants: of a cycle only the wait that closes it is refused. An outdated edge leads to a
-// transaction that has ended, so it closes a cycle only just after its own waiter has given up.
+// A transaction has one outgoing edge, which its next report replaces. An edge expires unless it is
+// reported again. So no message is needed when a wait ends, and a new leader has the whole graph
+// after one round of reports (lock_waits.hpp).
+// Invariants: only the wait that would close a cycle is refused. An outdated edge normally points
+// to a transaction that has ended, and so is in no cycle. It can cause a false deadlock only just
+// after its waiter has given up.
 // Thread rule: the executor's thread.
 #pragma once
 
@@ -46,7 +47,7 @@ class DeadlockDetector {
   const StoreContext& context_;
   GroupDoor& pd_;
   std::unique_ptr<mvcc::Deadlocks> graph_;
-  std::map<mvcc::Timestamp, Edge> edges_;  // of the graph, by their waiters
+  std::map<mvcc::Timestamp, Edge> edges_;  // the graph's edges, by waiter
 };
 
 }  // namespace patina::cluster

@@ -16,10 +16,10 @@ LockWaits::LockWaits(const StoreContext& context, ReplicaSet& replicas)
     : context_(context), replicas_(replicas), queue_(std::make_shared<mvcc::WaitQueue>()) {}
 
 struct LockWaits::Waiter {
-  std::shared_ptr<mvcc::WaitQueue> queue;  // outlives the place
+  std::shared_ptr<mvcc::WaitQueue> queue;  // keeps the queue alive for `place`
   mvcc::WaitPlace place;
   AskRegion question{};
-  Time expires{};  // unless it asks again
+  Time expires{};  // the waiter is dropped then, unless it repeats its request
   bool is_granted = false;
 };
 
@@ -52,7 +52,8 @@ std::shared_ptr<LockWaits::Waiter> LockWaits::enter(AskRegion question) {
   return waiter;
 }
 
-// This is as safe as a duplicate of the request from the network.
+// Tries to lock the key for its first waiter, by repeating that waiter's request. This is safe,
+// because the network could duplicate the request too.
 void LockWaits::grant_to_first(const std::string& key) {
   const std::optional<mvcc::Timestamp> first = queue_->first(key);
   const auto found = first ? waiters_.find({key, *first}) : waiters_.end();
@@ -74,8 +75,8 @@ void LockWaits::grant_to_first(const std::string& key) {
   }
 }
 
-// A request tries once before it waits its turn: it may be a repeated one that has the lock, and
-// only the rule can tell whose lock is in the way.
+// A request tries to lock the key once before it waits its turn. It may be a retry whose
+// transaction already has the lock, and only the MVCC rule can tell whose lock is in the way.
 Task<Reply> LockWaits::wait_one_round(Waiter& waiter) {
   AskRegion question = waiter.question;
   auto& asked = std::get<mvcc::Hold>(question.request);
@@ -90,7 +91,7 @@ Task<Reply> LockWaits::wait_one_round(Waiter& waiter) {
     const auto* const served = std::get_if<mvcc::Answer>(&reply);
     if (served == nullptr) co_return reply;
     const auto& answer = std::get<mvcc::Hold::Answer>(*served);
-    // The last holder has committed. Its value is the one that this request has waited for.
+    // The previous holder has committed. Try again at that commit, to lock the value that it wrote.
     if (answer.outcome == mvcc::Hold::Outcome::changed && answer.committed > asked.for_update) {
       asked.for_update = answer.committed;
       continue;

@@ -11,8 +11,9 @@
 //                                   just before the replica computes the request, so that the
 //                                   waiter's lock is proposed right after the unlocking
 //
-// Waiters are served in the order of their arrival. One keeps its place between its rounds, and
-// before any other request can take a free key, the leader repeats the first waiter's request.
+// Waiters are served in the order of their arrival. A waiter keeps its place from one round (one
+// RPC) to the next. Before any other request can take a free key, the leader repeats the first
+// waiter's request on its behalf.
 //
 // A wait for a pessimistic lock is reported to the deadlock detector in each round. The owner of
 // any other lock is committing, and waits for no pessimistic lock (commit_modes.hpp).
@@ -33,7 +34,7 @@ class WaitQueue;
 
 namespace patina::cluster {
 
-// It ends well before the client would try another node.
+// The length of one round of waiting. It ends well before the client would try another node.
 inline std::chrono::milliseconds lock_wait_round(const NodeConfig& config) {
   return config.patience.attempt / 2;
 }
@@ -42,7 +43,7 @@ class LockWaits {
  public:
   LockWaits(const StoreContext& context, ReplicaSet& replicas);
 
-  // REQUIRES: its request is a Hold.
+  // REQUIRES: question.request is a Hold.
   Task<Reply> hold(AskRegion question);
   void on_request(const mvcc::Request& request);
 

@@ -20,8 +20,8 @@
 
 namespace patina::cluster {
 
-// A part holds references only to parts above it. Calls in the other direction go through this
-// struct: its GroupsPort, and the callbacks that it hands out.
+// A member holds references only to members declared before it. Calls in the other direction go
+// through this struct: its GroupsPort, and the callbacks that it hands out.
 struct Node::Parts final : GroupsPort {
   Parts(NodeConfig node_config, const Surroundings& env, Executor& executor,
         storage::SqliteEngine& sqlite, DataFolder& folder)
@@ -48,7 +48,7 @@ struct Node::Parts final : GroupsPort {
           std::min<std::uint64_t>(rows.small_bytes(), config.memory.small_rows_bytes);
       return backlog_bytes() >= config.memory.backlog_bytes + extra;
     };
-    // The error is met inside an RPC, which must end before the node closes its Calls.
+    // The error occurs inside an RPC, which must end before fail() closes Calls. So fail later.
     store.on_error = [this](const storage::EngineError& error) {
       context.executor.spawn(fail_soon(error)).detach();
     };
@@ -83,8 +83,8 @@ struct Node::Parts final : GroupsPort {
     return rows.bytes() + rows.frozen_bytes() + store.proposed_bytes;
   }
 
-  // Ticks that a long pause has skipped are not made up for. The node has heard nothing meanwhile,
-  // so a burst of them would start an election.
+  // Ticks that were missed during a long pause are dropped. The node has received no heartbeats in
+  // that time, so catching up on the ticks would start a needless election.
   Task<void> run_ticker() {
     Time next = context.driver.now();
     for (std::uint64_t ticks = 1; !failure; ++ticks) {
@@ -180,7 +180,7 @@ struct Node::Parts final : GroupsPort {
     if (on_failure) on_failure(*failure);
   }
 
-  NodeConfig config;  // the roster changes its nodes
+  NodeConfig config;  // the roster updates config.nodes
   SteadyDay day;
   Signal work;
   storage::Directory& files;

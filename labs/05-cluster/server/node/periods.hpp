@@ -15,7 +15,8 @@ constexpr std::uint64_t placement_period_ticks = 20;  // regions send heartbeats
 constexpr std::uint64_t leaders_period_ticks = 40;    // leaders report routes, and check for splits
 constexpr std::uint64_t flush_period_ticks = 200;     // even few rows go to SQLite, to free the log
 constexpr std::uint64_t witness_period_ticks = 200;   // the peers' log positions are persisted
-// A backlog that lasts so long means that the disk has stalled, and other nodes should lead.
+// If the write backlog lasts this long, the disk has stalled, and the node hands over its
+// leaderships.
 constexpr std::uint64_t stall_ticks = 60;
 
 }  // namespace patina::cluster

@@ -7,8 +7,9 @@
 //   reachability.note_outage()           tells NodeHealth if a Raft group waits for silent voters
 //   co_await reachability.check_health() within a second: why this node cannot serve; empty: it can
 //
-// Both look only at which nodes are silent, and a node with a slow disk still pings. A region that
-// has lost its quorum does not fail the health check, or a load balancer would drop every node.
+// Both functions look only at which nodes are silent. A node with a slow disk still sends pings, so
+// it counts as reachable. A region that has lost its quorum does not fail the health check, because
+// a load balancer would then drop every node.
 // Thread rule: the executor's thread.
 #pragma once
 
@@ -32,8 +33,8 @@ class Reachability {
 
  private:
   struct Losses {
-    bool quorum = false;  // of some group
-    bool leader = false;  // of some group, although a quorum of its voters can be reached
+    bool quorum = false;  // some group has no reachable quorum
+    bool leader = false;  // some group has a reachable quorum, but no reachable leader
   };
 
   [[nodiscard]] Losses losses_here() const;

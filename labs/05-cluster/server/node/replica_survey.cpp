@@ -10,9 +10,9 @@ namespace patina::cluster {
 namespace {
 
 struct ReportedLeader {
-  bool is_reported = false;               // some node has told of a replica of the group
-  bool has_leader = false;                // and that node has answered
-  const ReplicaReport* report = nullptr;  // the leader's, unless it is outdated
+  bool is_reported = false;               // some node has reported a replica of the group
+  bool has_leader = false;                // the group's leader has answered
+  const ReplicaReport* report = nullptr;  // the leader's report; null if it is outdated
 };
 
 ReportedLeader reported_leader(GroupId group, const NodeReports& reports) {
@@ -28,7 +28,8 @@ ReportedLeader reported_leader(GroupId group, const NodeReports& reports) {
   return found;
 }
 
-// A replica applies an entry before it has synced it, but only a synced one helps a quorum.
+// A replica may apply an entry before it has synced it, but only synced entries count toward a
+// quorum. So this checks both the applied index and the leader's match index.
 // REQUIRES: the node has answered.
 bool is_behind_goal(NodeId node, const ReplicaReport& goal, const ReportedLeader& lead,
                     const NodeReports& reports) {
@@ -48,12 +49,13 @@ bool is_among(const std::vector<NodeId>& nodes, NodeId node) {
   return std::ranges::count(nodes, node) > 0;
 }
 
-// In a joint configuration, a new voter cannot stand in for an old one yet.
+// In a joint configuration, a new voter cannot replace an old one yet.
 bool has_full_vote(const raft::Configuration& members, NodeId node) {
   return members.is_joint() ? is_among(members.old_voters, node) : members.is_voter(node);
 }
 
-// Which votes the nodes will give out by themselves, so that it is worth waiting for them.
+// Works out which replicas the cluster will promote to voters by itself. The survey waits only for
+// those.
 class VoteTargets {
  public:
   VoteTargets(const NodeReports& reports, const NodeConfig& config, const ClusterShape& shape)
@@ -83,7 +85,7 @@ class VoteTargets {
     const raft::Configuration& members = goal.members;
     if (has_full_vote(members, node) || !is_among(staying_, node)) return false;
     if (members.is_voter(node)) return true;
-    if (goal.group == map_group)  // zones keep some nodes learners for good
+    if (goal.group == map_group)  // with zones, some nodes stay learners permanently
       return !has_fixed_voters_ && (!has_zones_ || !members.has(node) ||
                                     members.voters.size() < voters_for(tolerant_voters));
     if (members.has(node)) return do_flags_agree_;
@@ -95,7 +97,7 @@ class VoteTargets {
   }
 
  private:
-  static constexpr std::size_t tolerant_voters = 3;  // the fewest that outlive one of them
+  static constexpr std::size_t tolerant_voters = 3;  // the fewest voters that survive one failure
 
   [[nodiscard]] std::size_t voters_for(std::uint64_t factor) const {
     return factor == 0 ? staying_.size() : std::min<std::size_t>(factor, staying_.size());
@@ -128,7 +130,8 @@ std::uint64_t replication_factor(const NodeConfig& config) {
   return config.planner ? config.limits.replicas : 0;
 }
 
-// The replica that is furthest also knows the members best. One that was removed is never that one.
+// Takes each group's goal from the replica with the highest commit index, which also has the newest
+// list of members. A removed replica is never that replica.
 GroupReports goals_of(const NodeReports& reports) {
   const auto rank = [](const ReplicaReport& replica) {
     return std::tuple(replica.commit, replica.leader != raft::no_node, !replica.followers.empty());

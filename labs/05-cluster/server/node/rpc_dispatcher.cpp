@@ -102,21 +102,24 @@ Task<Reply> RpcDispatcher::ask_leader(Replica& replica, AskRegion question) {
   mvcc::Request& request = question.request;
   if (std::holds_alternative<mvcc::Hold>(request)) return lock_waits_.hold(std::move(question));
   lock_waits_.on_request(request);
-  if (question.inherits_from != mvcc::Timestamp{}) {  // in one step, so that no rival comes between
+  // Release and lock in one step, so that no other transaction takes the keys in between.
+  if (question.inherits_from != mvcc::Timestamp{}) {
     const mvcc::Release release{question.inherits_from, mvcc::keys_of(request)};
     lock_waits_.on_request(release);
     replica.propose({question.group, question.epoch, release});
   }
   auto* const status = std::get_if<mvcc::CheckStatus>(&request);
   if (status != nullptr && pushed_.contains(status->start)) status->reader = {};
-  // Only clients of async commit (4h) are sure to wait for a live lock that they could not push.
+  // commit() stops readers from pushing a lock. Only clients with async commit (4h) are sure to
+  // wait for a live lock that they could not push.
   if (std::holds_alternative<mvcc::Commit>(request) && context_.client.has_async_commit())
     return commit(replica, std::move(question));
   return replica.ask(std::move(question));
 }
 
-// A reader pushes a lock's min_commit, and near readers would outrun each timestamp that a distant
-// writer fetches. So once a Commit was too early, further readers wait for it.
+// A reader pushes a lock's min_commit past its own timestamp. Readers near the leader could do so
+// faster than a distant writer can fetch a new commit timestamp, and starve the writer. So once a
+// Commit has failed as too_early, further readers wait for the lock instead of pushing it.
 Task<Reply> RpcDispatcher::commit(Replica& replica, AskRegion question) {
   constexpr std::size_t pushed_max = 4096;
   const mvcc::Timestamp start = std::get<mvcc::Commit>(question.request).start;

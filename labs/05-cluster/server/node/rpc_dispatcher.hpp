@@ -65,7 +65,8 @@ class RpcDispatcher {
   LockWaits lock_waits_;
   DeadlockDetector deadlocks_;
   ScanSteps scans_{context_};
-  std::set<mvcc::Timestamp> pushed_;  // transactions whose Commit a reader has made too early
+  // Transactions whose Commit failed as too_early, because a reader pushed their min_commit.
+  std::set<mvcc::Timestamp> pushed_;
   QuestionWatch::Hear on_served_;
 };
 

@@ -17,7 +17,7 @@ std::string_view kind_of(const Question& question) {
   static_assert(std::size(requests) == std::variant_size_v<mvcc::Request>);
   static_assert(std::size(others) == std::variant_size_v<Question>);
   const auto* const asked = std::get_if<AskRegion>(&question);
-  if (asked != nullptr && asked->batch_get) return "get";  // it travels as a Scan
+  if (asked != nullptr && asked->batch_get) return "get";  // a batch get is sent as a Scan
   return asked != nullptr ? requests[asked->request.index()] : others[question.index()];
 }
 

@@ -19,7 +19,8 @@ namespace patina::cluster {
 
 namespace {
 
-// It is the whole request, and it begins the answer. No Question or Reply begins with its byte.
+// A tag is the whole request, and the prefix of the answer. No encoded Question or Reply begins
+// with the byte 0xff.
 constexpr std::string_view survey_tag = "\xff survey 1";
 constexpr std::chrono::milliseconds survey_lag_max{500};
 constexpr std::string_view survey_with_factor_tag = "\xff survey 2";
@@ -125,8 +126,9 @@ std::vector<ReplicaReport> Surveyor::own_report() {
   return report;
 }
 
-// A sync that hangs counts as no progress at all. Otherwise it would go unnoticed in a group that
-// needs this node for a quorum, because the commit index waits for that sync too.
+// If a sync hangs, this node reports no progress at all. Otherwise the hang would go unnoticed in a
+// group that needs this node for its quorum: the commit index waits for the same sync, so the node
+// would never seem to be behind.
 raft::Index Surveyor::synced_index(GroupId group, const raft::Status& status) const {
   const SyncProgress& syncs = context_.groups.syncs();
   const auto lag_ticks_max = static_cast<raft::Ticks>(survey_lag_max / context_.config.tick);
@@ -135,7 +137,7 @@ raft::Index Surveyor::synced_index(GroupId group, const raft::Status& status) co
   return unsynced ? *unsynced - 1 : status.last.index;
 }
 
-// Without an answer, it gives no bytes.
+// Sends one RPC. Returns an empty string if there is no answer.
 Task<std::string> Surveyor::ask(NodeId node, std::string question) {
   if (!context_.client.asker().may_call(node)) co_return "";
   const Time deadline = context_.driver.now() + context_.config.patience.attempt;
@@ -162,7 +164,9 @@ Task<void> Surveyor::collect(NodeReports& reports, std::vector<NodeId> nodes) {
   }
 }
 
-// A leader refuses if the region has split since, and then no reported replica has caught up.
+// Takes a group's goal from its leader's read index, if that leader is too old to report. The
+// leader refuses if the region has split since the report. The goal is then the largest index, so
+// that every reported replica counts as behind.
 Task<void> Surveyor::ask_outdated_leaders(GroupReports& goals, const NodeReports& reports) {
   std::map<GroupId, JoinHandle<std::string>> asked;
   for (const auto& [group, goal] : goals) {
@@ -179,7 +183,8 @@ Task<void> Surveyor::ask_outdated_leaders(GroupReports& goals, const NodeReports
   }
 }
 
-// These are the regions that only outdated nodes hold so far. Without a planner, all nodes should.
+// Adds goals for the regions that no node has reported, because only outdated nodes hold them so
+// far. Without a planner, all nodes should hold them.
 void Surveyor::add_unreported(GroupReports& goals, const std::vector<RegionSeen>& placement) const {
   const auto add = [&goals](GroupId group, const raft::Configuration& members) {
     const auto [goal, is_new] = goals.try_emplace(group);

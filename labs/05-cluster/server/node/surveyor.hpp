@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Surveyor: asks all nodes how far their replicas are, whenever somebody wants to know.
+// Surveyor: asks all nodes, on demand, how far their replicas have caught up.
 //
 // Interface:
 //   co_await surveyor.survey(placement)   takes half a second more while a replica is behind.
@@ -10,10 +10,12 @@
 //   co_await surveyor.answer(question, is_trusted)   this node's report; no bytes for a stranger
 //   surveyor.slow_sync_ms()               as in NodeStatus
 //
-// The RPC is no case of Question, whose cases are part of the released interface. A node before
-// version 0.5.0 refuses it as malformed. If such a node leads a region, it is asked for its read
-// index (5j) instead. Version 0.5.0 knows only the first form of the RPC, whose answer lacks the
-// node's replication factor. Version 0.6.0 also knows the second, whose answer lacks slow_sync_ms.
+// This RPC is not an alternative of the variant Question, because that variant is part of the
+// released interface. Older versions handle the RPC as follows:
+//   - a node before 0.5.0 refuses it as malformed. If such a node leads a region, it is asked for
+//     its read index (5j) instead;
+//   - 0.5.0 knows only the first form, whose answer lacks the node's replication factor;
+//   - 0.6.0 also knows the second form, whose answer lacks slow_sync_ms.
 // Thread rule: the executor's thread.
 #pragma once
 

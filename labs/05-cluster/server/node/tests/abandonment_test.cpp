@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What becomes of a client's commands after the end of its input (resp/abandonment.hpp).
+// Tests what happens to a client's commands after it has closed its side of the connection
+// (resp/abandonment.hpp).
 #include <server/node/tests/scripted_cluster.hpp>
 
 #include <testkit/catch.hpp>
@@ -12,7 +13,7 @@ namespace testkit::cluster {
 
 namespace {
 
-// Each of them adds 1 to a and to k, or to k alone.
+// Each script adds 1 to the keys a and k.
 constexpr const char* waiting_scripts[] = {
     "INCR a; INCR k; PING",
     "MULTI; INCR a; EXEC; INCR k; PING",
@@ -23,7 +24,7 @@ class LeavingClients : public ScriptedCluster {
  public:
   using ScriptedCluster::ScriptedCluster;
 
-  // The exchange has no replies until the script has ended.
+  // Starts the script. The returned Exchange has no replies until the script has ended.
   const Exchange& begin(NodeId id, const std::string& script,
                         std::optional<sim::Duration> input_lasts = std::nullopt) {
     Exchange& exchange = exchanges_.emplace_back();

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Disks that lie or stall, and nodes that come and go: one small story for each.
+// One small scenario for each fault: disks that lose data or stall, and nodes that join and leave.
 #include <server/node/tests/mixed_clients.hpp>
 #include <server/wal/node_log.hpp>
 #include <testkit/storage/trial_disk.hpp>

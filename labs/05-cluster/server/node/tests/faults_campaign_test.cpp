@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The whole cluster under faults of disks, clocks and membership, with data at the size limits. A
-// run has rounds. Each plays one such fault, then the Nemesis, and waits until the cluster is whole
-// again. So one disk lies at a time, and two other nodes hold the data.
+// Tests the whole cluster under faults of disks, clocks and membership, with data at the size
+// limits. Each round of a run injects one such fault, then runs the Nemesis, and waits until the
+// cluster has recovered. So only one disk is faulty at a time, and two other nodes hold the data.
 //
 // PATINA_WORLDS sets the number of seeds.
 #include <patina/raft/store_files.hpp>
@@ -23,7 +23,7 @@ namespace {
 
 using Tally = std::map<std::string, std::uint64_t>;
 
-// All nodes of a run draw the same.
+// Draws random options. All nodes of a run get the same ones.
 void draw_options(sim::Run& run, NodeConfig& config) {
   patina::base::Random random = run.world().stream("options");
   if (random.chance(1, 4)) config.region_bytes = 24 << 10;
@@ -122,7 +122,7 @@ class FaultRounds {
     return must_be_refused_ = true;
   }
 
-  // Is there a leader that has had an acknowledgment from the victim beyond that state?
+  // Has some leader received an acknowledgment from the victim for an entry that the copy lacks?
   bool has_witness(const patina::cluster::NodeStatus& copied) const {
     for (const NodeId id : cluster_.members()) {
       if (id == victim_ || cluster_.node(id) == nullptr) continue;
@@ -136,7 +136,8 @@ class FaultRounds {
     return false;
   }
 
-  // The witness stays reachable for two election timeouts, as the stated limit demands.
+  // A rollback is detected only if a witness is reachable within two election timeouts
+  // (peer_gate.hpp), so the test lets that time pass without faults.
   bool roll_back() {
     const FolderCopy copy = copy_folder(cluster_.host(victim_)->files());
     const patina::cluster::NodeStatus copied = cluster_.node(victim_)->status();
@@ -148,7 +149,7 @@ class FaultRounds {
     return must_be_refused_ = true;
   }
 
-  // A flip in the last record looks like a torn write, and so like a rollback.
+  // A flipped bit in the last record looks like a torn write, so the log seems to be rolled back.
   bool flip_log() {
     bool has_flipped = false;
     tamper([&](Directory& files) {
@@ -179,7 +180,7 @@ class FaultRounds {
     return true;
   }
 
-  // Its next background jobs are those of a snapshot.
+  // The victim falls behind first, so the background jobs that stall are those of a snapshot.
   bool stall_lagging() {
     cluster_.calm_since.reset();
     run_.world().isolate(actor(victim_));

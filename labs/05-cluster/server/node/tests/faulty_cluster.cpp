@@ -13,9 +13,9 @@ using patina::cluster::GroupId;
 using patina::cluster::GroupStatus;
 using patina::cluster::NodeStatus;
 
-// A frame is closed by the message that fills it.
+// A frame ends with the message that fills it, so it can exceed its limit by one message.
 constexpr std::size_t frame_bytes_max = 2 * small_message_bytes;
-// Each request that was let in below the limit counts twice: as a proposal, and as rows.
+// A request that is admitted below the limit counts twice: as a proposal, and as rows.
 constexpr std::size_t backlog_bytes_max = 2 * small_backlog_bytes + 4 * small_message_bytes;
 
 // An observer has to outlive the world, so all runs share this one.
@@ -98,7 +98,7 @@ NodeId FaultyCluster::join() {
   return nodes_.add();
 }
 
-// No leader can know of a death that comes after the node's answer, so those changes are let pass.
+// A leader cannot know that a node died just after its probe, so allow changes for 200 ms more.
 void FaultyCluster::lose(NodeId id) {
   world().crash(actor(id));
   run_for(200ms);
@@ -114,7 +114,7 @@ void FaultyCluster::restart(NodeId id, std::function<void(Directory&)> change) {
     world().crash_at_sync(actor(id), 0);
     machine(id).before_start = std::move(change);
   }
-  world().run_for(1ms);  // the ids of RPCs come from the clock, so no two starts share an instant
+  world().run_for(1ms);  // RPC ids come from the clock, so each start needs its own time
   world().restart(actor(id));
   world().run_for(0ms);
 }
@@ -239,7 +239,7 @@ void FaultyCluster::on_failure(NodeId id, const Host& failed) {
   retire(id);
 }
 
-// A node leaves only once three others are whole, which a repair of damaged rows needs.
+// Removes a node only once three others are fully repaired, which a repair of rows needs.
 void FaultyCluster::remove_leaving(NodeId through) {
   for (auto& [id, each] : machines_) {
     if (!each.is_leaving || each.is_removed || node(through) == nullptr) continue;

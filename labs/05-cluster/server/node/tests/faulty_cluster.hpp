@@ -12,8 +12,9 @@
 //   cluster.join(), retire(id)     begin what `--join` and `patina remove` do
 //   cluster.finish(id, task)       runs a task in that node to its end
 //
-// Invariants, whose breach fails the run: no healthy node is refused or finds damage; frames and
-// backlogs stay within the bounds below; no client has set notes.broken; redundancy_watch.hpp.
+// Invariants, whose violation fails the run: no healthy node is refused or finds damage; frames and
+// backlogs stay within their bounds; no client has set notes.broken; and those of
+// redundancy_watch.hpp.
 // Thread rule: one thread.
 #pragma once
 
@@ -29,7 +30,7 @@
 
 namespace testkit::cluster {
 
-// In the proportions of the real limits.
+// Small limits, in the same proportions as the real ones.
 inline constexpr std::size_t small_batch_bytes = 512;
 inline constexpr std::size_t small_value_bytes = 4 * small_batch_bytes;
 inline constexpr std::size_t small_message_bytes = 8 * small_batch_bytes;
@@ -65,8 +66,8 @@ class FaultyCluster {
   void restart(NodeId id, std::function<void(Directory&)> change = {});
 
   Notes notes;
-  Client client;                           // each start of a node gets one
-  std::optional<sim::Time> calm_since{0};  // none while the Nemesis plays
+  Client client;                           // runs on a node each time that the node starts
+  std::optional<sim::Time> calm_since{0};  // since when no faults are injected; none during faults
   bool replaces_refused = true;
   bool tends_failures = true;  // false: a node that has stopped stays as it is
   std::uint64_t repairs = 0, refusals = 0;

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// A simulated machine with the faults that the Nemesis does not play: its disk may stall or be
-// changed behind the node's back, and its clock may be a day ahead.
+// A simulated machine with the faults that the Nemesis does not inject: its disk may stall, its
+// files may be changed while the node is down, and its clock may be a day ahead.
 //
 // Interface:
 //   Machine                     the faults of one machine; it outlives the processes on it
 //   Host                        one process: a node with its rows, started as `patina node` does
 //   copy_folder(files)          every file, as it is now
 //   restore_folder(files, copy) durably; an empty copy wipes the disk
-//   flip_bit(files, name, draw) in the part of the file that is in use; false if there is none
+//   flip_bit(files, name, draw) flips a bit in the used part of the file; false if there is none
 // Thread rule: one thread.
 #pragma once
 
@@ -35,7 +35,7 @@ FolderCopy copy_folder(Directory& files);
 void restore_folder(Directory& files, const FolderCopy& copy);
 bool flip_bit(Directory& files, const std::string& name, std::uint64_t draw);
 
-// After `skips` more jobs, none starts for `length`.
+// A stall lets `skips` more jobs start, and then holds all jobs back for `length`.
 struct Stall {
   std::uint64_t skips = 0;
   sim::Duration length{};

@@ -52,7 +52,7 @@ Task<void> scan_both_ways(ClusterService& service, LiveKeys live) {
   check(rows.value().size() == live.size(), "a query finds each live key");
 }
 
-// As a node of version 0.3.0 does: the same question again, until a page comes.
+// Behaves like a node of version 0.3.0: repeats the same request until it gets a page.
 Task<void> repeat_until_page(ClusterService& service, std::string wanted) {
   const auto now = co_await service.timestamp();
   const patina::cluster::Route route = *service.map().find("k1");

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// A node that catches up by a snapshot never applies the splits before it. It is then a voter of
-// regions of which it has no replica (raft_transport.hpp).
+// A node that catches up by a snapshot never applies the splits before that snapshot. It is then a
+// voter in regions of which it has no replica (raft_transport.hpp).
 #include <server/node/tests/mixed_clients.hpp>
 #include <testkit/cluster/stage.hpp>
 

@@ -20,7 +20,7 @@ constexpr std::uint64_t register_count = 10;  // "e" to "n"
 
 enum class Job : std::uint8_t { append, blind_write, large_write, scan, idle, write_all, read_all };
 
-// The value tells its number and its size, so a reader can check every byte.
+// The value contains its number and its size, so a reader can check every byte.
 std::string padded(std::int64_t number, std::size_t size) {
   std::string value = std::to_string(number) + " " + std::to_string(size) + " ";
   value.resize(std::max(size, value.size()), static_cast<char>('a' + number % 26));

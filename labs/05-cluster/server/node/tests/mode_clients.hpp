@@ -7,7 +7,7 @@
 // Interface:
 //   mode_workload()                        its keys lie in the regions that begin at "", c and h
 //   mode_client(cluster, host, workload)   works until notes.is_over
-//   check_modes(cluster, workload)         the last reads, and the verdict
+//   check_modes(cluster, workload)         does the final reads, and checks the results
 // Lifetime: the workload outlives the cluster. Thread rule: one thread.
 #pragma once
 

@@ -20,7 +20,8 @@ class RedundancyWatch {
  public:
   void check(sim::Run& run, const patina::cluster::NodeStatus& status, std::size_t copies);
 
-  std::set<NodeId> dead;  // since before any change that is yet to be seen
+  // Nodes that the checks count as dead; each died before any change that check() has yet to see.
+  std::set<NodeId> dead;
 
  private:
   std::size_t alive(const std::vector<NodeId>& voters) const;

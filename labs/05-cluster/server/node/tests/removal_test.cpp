@@ -16,7 +16,7 @@ Task<void> request_removal(Host& host, NodeId id, std::string& refusal) {
   refusal = answer.has_value() ? "" : answer.error().why;
 }
 
-// Asks node 1 once. Returns why it refuses.
+// Asks node 1 once to remove the node. Returns why it refuses, or an empty string.
 std::string begin_removal(FaultyCluster& cluster, NodeId id) {
   std::string refusal;
   cluster.finish(NodeId{1}, [&](Host& host) { return request_removal(host, id, refusal); });
@@ -43,7 +43,8 @@ void remove_two_of_five(sim::Run& run, std::size_t replicas, bool has_zones) {
   judge(cluster.notes);
 }
 
-// The two deaths are half a second apart, so one of them comes shortly before the leaders act.
+// Runs twice, with the death half a second apart, so that in one run it comes shortly before the
+// leaders act.
 void remove_beside_a_death(std::uint64_t nodes) {
   for (const auto wait : {0ms, 500ms})
     sim::simulate([&](sim::Run& run) {

@@ -5,10 +5,11 @@
 // The keys a, d and k are in three regions. The node `distant` leads nothing.
 //
 // Interface:
-//   cluster.set_distance(delay)      of each message to and from that node
+//   cluster.set_distance(delay)      sets the delay of each message to and from that node
 //   cluster.start(node, client)      runs a task there, and does not wait for it
-//   co_await cluster.send(host, script)   one connection and one pipeline: inline commands between
-//                                    semicolons. "SLEEP ms" waits for the replies, and so much more
+//   co_await cluster.send(host, script)   sends one pipeline on a new connection: inline commands
+//                                         separated by semicolons. "SLEEP ms" waits for the replies
+//                                         so far, and then for `ms` more
 //   cluster.ask(node, script)        the same, and lets time pass until it has the replies
 // Thread rule: one thread.
 #pragma once
@@ -40,7 +41,7 @@ class ScriptedCluster : public FaultyCluster {
 
   NodeId distant;
   std::vector<NodeId> nearby;
-  std::optional<sim::Time> input_ends;  // for the next connection, which takes it
+  std::optional<sim::Time> input_ends;  // when the next connection's client closes its side
 
  private:
   int connections_ = 0;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Data beyond one message, clocks that were wrong, real-time order and garbage collection.
+// Tests of data larger than one message, wrong clocks, real-time order and garbage collection.
 #include <server/node/tests/mixed_clients.hpp>
 
 #include <testkit/catch.hpp>
@@ -13,7 +13,7 @@ namespace {
 namespace mvcc = patina::mvcc;
 using patina::cluster::OpenTransaction;
 
-// Locks "a", as a client does that dies afterwards.
+// Locks "a" and never commits, like a client that dies after its prewrite.
 Task<void> abandon_lock(Host& host, bool& is_locked) {
   mvcc::Service& service = host.node()->service();
   const auto start = co_await service.timestamp();
@@ -28,7 +28,7 @@ Task<void> abandon_lock(Host& host, bool& is_locked) {
   is_locked = answer.has_value();
 }
 
-// Both begin, then both write one key without reading it.
+// Two transactions begin, and then both write the same key without reading it.
 Task<void> write_overlapping(Host& host, int& commits) {
   patina::cluster::ClusterService& service = host.node()->service();
   OpenTransaction first_entry(service.open_transactions());
@@ -62,7 +62,7 @@ TEST_CASE("A transaction and a scan may be larger than one message") {
   sim::simulate([](sim::Run& run) {
     FaultyCluster cluster(run);
     cluster.settle();
-    // The leader's own requests do not cross the network.
+    // Use a follower, because the leader's own requests do not cross the network.
     const NodeId follower{cluster.leader(patina::cluster::first_region).value() % 3 + 1};
     cluster.finish(follower, [&](Host& host) { return write_everything(cluster, host); });
     check_recovery(cluster);  // writes and scans more than twice small_message_bytes

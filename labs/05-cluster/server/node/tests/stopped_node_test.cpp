@@ -19,7 +19,7 @@ void use_program_timing(NodeConfig& config) {
   config.keep_versions = 0s;
 }
 
-// A local network, and a client for each region on a node that stays.
+// A cluster on a fast network. Each region has a client, on a node that keeps running.
 struct Stopping {
   Stopping(sim::Run& run, std::uint64_t nodes, int regions)
       : cluster(run, nodes, use_program_timing) {
@@ -34,7 +34,8 @@ struct Stopping {
     serve_all(2s, [] {});
   }
 
-  // The node stops while the commands are under way, or before.
+  // Each client sends a command, and `stop` runs at a random moment before or while they are
+  // served.
   void serve_all(sim::Duration bound, const std::function<void()>& stop) {
     int key = 100;
     for (ScriptClient& each : clients) each.send("INCR " + std::to_string(key++));

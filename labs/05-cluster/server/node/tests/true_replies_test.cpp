@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The invariant: a transaction takes effect whole and at most once, and its reply says whether it
-// has, unless that is UNDETERMINED. Each seed begins an outage at another moment.
+// The invariant: a transaction takes effect atomically and at most once. Its reply says whether it
+// did, unless the reply is UNDETERMINED. Each seed begins an outage at a different moment.
 #include <server/node/tests/script_client.hpp>
 
 #include <testkit/catch.hpp>
@@ -11,7 +11,8 @@ namespace testkit::cluster {
 
 namespace {
 
-// The keys a and b are in one region, and k in another. `far` is on a node that does not lead a's.
+// The keys a and b are in one region, and k is in another. The client `far` is on a node that does
+// not lead the region of a.
 struct Outage {
   explicit Outage(sim::Run& run, std::chrono::seconds keep_versions = 1s)
       : cluster(run, 3, [=](NodeConfig& config) { config.keep_versions = keep_versions; }),
@@ -27,7 +28,8 @@ struct Outage {
     return NodeId{cluster.leader(patina::cluster::first_region).value() % 3 + 1};
   }
 
-  // The victim sleeps until what the others do now has been collected, and loses its messages.
+  // Pauses the victim and drops its messages. The other nodes run `script`, and the victim resumes
+  // once garbage collection has passed those writes.
   void sleep_through(const std::string& script) {
     cluster.world().pause(actor(victim));
     for (const NodeId id : cluster.members())

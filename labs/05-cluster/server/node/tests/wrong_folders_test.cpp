@@ -56,7 +56,7 @@ bool is_served(FaultyCluster& cluster, NodeId id) {
   return answer;
 }
 
-// `forget` makes the true folders know less, as those of an earlier version do.
+// `forget` removes fields from the real folders' identity, to imitate an earlier version.
 void correct_one_by_one(sim::Run& run, const EditIdentity& forget) {
   FaultyCluster cluster(run);
   const Folders folders = fill_and_stop(cluster);
@@ -78,7 +78,8 @@ void correct_one_by_one(sim::Run& run, const EditIdentity& forget) {
 
 }  // namespace
 
-// The true folders have a write that the copies lack. The forks are copies that have run together.
+// Three sets of data folders. The originals have a write that the copies lack. The forks are copies
+// that have run as a cluster of their own.
 struct FolderSets {
   explicit FolderSets(FaultyCluster& cluster) : copies(fill_and_stop(cluster)) {
     for (const auto& [id, folder] : copies) start_on(cluster, id, folder);
@@ -153,7 +154,7 @@ TEST_CASE("One start on empty folders does the true ones no harm") {
 
 TEST_CASE("A cluster serves no node of another one, even if they have never met") {
   sim::simulate([](sim::Run& run) {
-    // With fast failover, the stranger would take the others for dead and ask them nothing.
+    // With fast failover, the stranger would consider the others dead and send them no requests.
     FaultyCluster cluster(run, 3, [](NodeConfig& its) { its.patience.fails_over_fast = false; });
     const Folders folders = fill_and_stop(cluster);
     for (const NodeId id : {NodeId{2}, NodeId{3}}) start_on(cluster, id, {});
