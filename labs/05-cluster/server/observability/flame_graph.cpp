@@ -60,7 +60,8 @@ class FlameGraph {
     return height;
   }
 
-  // `before`: samples to the left of the box. An inner svg shows nothing beyond its edges.
+  // `before` is the number of samples to the left of the box. Each box is a nested <svg>, which
+  // clips its label.
   void draw(const std::string& name, const Flame& flame, std::uint64_t before, std::size_t row) {
     const std::size_t y = bottom_ - (row + 1) * row_height;
     boxes_ += "<svg x=\"" + percent(before) + "\" y=\"" + std::to_string(y) + "\" width=\"" +
@@ -81,7 +82,7 @@ class FlameGraph {
     return std::to_string(hundredths / 100) + "." + part + "%";
   }
 
-  // "Groups::turn" of "patina::cluster::Groups::turn": a namespace tells little, and needs room.
+  // Shortens "patina::cluster::Groups::turn" to "Groups::turn", because boxes have little room.
   static std::string_view end_of(std::string_view name) {
     const std::size_t last = name.rfind("::");
     if (last == name.npos || last == 0) return name;
@@ -89,7 +90,8 @@ class FlameGraph {
     return before == name.npos ? name : name.substr(before + 2);
   }
 
-  // Light and warm, so that black text can be read on it; the same for a name in each picture.
+  // Picks a light, warm colour, on which black text is readable. A name always gets the same
+  // colour.
   static std::string colour_of(std::string_view name) {
     std::uint32_t hash = 2166136261u;
     for (const char c : name) hash = (hash ^ static_cast<std::uint8_t>(c)) * 16777619u;

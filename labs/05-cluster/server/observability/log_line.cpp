@@ -12,7 +12,8 @@ namespace patina::seeing {
 
 std::string time_text(std::uint64_t ms) {
   using namespace std::chrono;
-  using std::chrono::days, std::chrono::milliseconds;  // hides a learner's helpers of these names
+  // These hide any helpers of the same names in a learner's code.
+  using std::chrono::days, std::chrono::milliseconds;
   const sys_time<milliseconds> at{milliseconds(static_cast<std::int64_t>(ms))};
   const auto day = floor<days>(at);
   const year_month_day date(day);

@@ -14,7 +14,8 @@ namespace {
 
 constexpr std::string_view replacement = "\xef\xbf\xbd";  // U+FFFD
 
-// What `write(text, byte)` makes of each byte of ASCII; other characters stay.
+// Escapes each ASCII byte with `write(text, byte)`. Other valid UTF-8 is copied, and each invalid
+// byte becomes U+FFFD.
 template <class Write>
 std::string written(std::string_view bytes, Write write) {
   std::string text;
@@ -45,7 +46,7 @@ std::string html_text(std::string_view bytes) {
     else if (byte == '\'')
       text += "&#39;";
     else if (detail::is_control(byte) && byte != '\n' && byte != '\t')
-      text += detail::replacement;  // XML has no way to write it
+      text += detail::replacement;  // XML cannot represent this control character
     else
       text += byte;
   });
