@@ -7,7 +7,8 @@ namespace patina::cluster {
 
 namespace {
 
-// The voter that was heard last. Nothing if all of them are silent or leaving.
+// Returns a directive that transfers the leadership to the voter that was heard from most recently.
+// Returns nothing if all voters are silent or leaving.
 std::optional<Directive> pass_lead(const RegionSeen& region, const Picture& picture,
                                    const Limits& limits) {
   NodeSeen best{raft::no_node, limits.silent_after};
@@ -54,7 +55,7 @@ Picture Advisor::picture(const NodeConfig& config, const std::map<NodeId, Time>&
     picture.nodes.push_back({node, node == config.id ? std::chrono::milliseconds(0) : silent});
   }
   for (const auto& [group, seen] : regions_) picture.regions.push_back(seen);
-  // A node that leaves counts as dead, so that it gets no replica and its own are replaced.
+  // A leaving node counts as dead, so that it gets no new replicas and its replicas are replaced.
   for (const NodeId node : leaving) {
     const auto is_before = [](const NodeSeen& seen, NodeId id) { return seen.id < id; };
     auto place = std::lower_bound(picture.nodes.begin(), picture.nodes.end(), node, is_before);
@@ -76,7 +77,7 @@ void Advisor::plan(const NodeConfig& config, const std::map<NodeId, Time>& heard
     const GroupId group = each.given.group;
     advice_.insert_or_assign(group, std::move(each));
   }
-  // A planner does not touch a region whose leader counts as dead.
+  // A planner skips regions whose leader counts as dead, so move leaders off leaving nodes here.
   for (const RegionSeen& region : seen.regions)
     if (std::ranges::count(leaving, region.leader) > 0)
       if (auto directive = pass_lead(region, seen, config.limits))

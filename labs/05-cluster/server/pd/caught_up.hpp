@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// has_caught_up(status, node, earlier_commit): does a leader know that `node` has all that was
-// committed a moment ago? Under load no follower is ever level with the leader itself.
+// has_caught_up(status, node, earlier_commit): does the leader know that `node` has all entries
+// that were committed a moment ago? The current commit index would be too strict, because under
+// load a follower always trails its leader a little.
 // Thread rule: a pure function.
 #pragma once
 

@@ -10,15 +10,16 @@
 
 namespace patina::cluster {
 
-// A round reads all rows. After one that removed nothing, the next one waits up to ten times as
-// long as it took, so that a large store without garbage spends little on it.
+// A round reads all rows. If a round removed nothing, the pause after it is up to ten times as long
+// as the round took, so that a large store without garbage spends little time on GC.
 Task<void> GcWorker::run() {
   const NodeConfig& config = context_.config;
   const Time::duration pause_max = std::chrono::minutes(5);
   const Time::duration interval = std::clamp<Time::duration>(
       config.keep_versions / 2, config.tick * config.election_ticks, pause_max);
   for (Time::duration pause = interval;;) {
-    // At most doubled, since one slow round may be a stall, and no sign of a large store.
+    // The pause at most doubles, because one slow round may be due to a stall and not to a large
+    // store.
     const Time::duration longest = std::min(2 * pause, pause_max);
     co_await sleep_for(std::exchange(pause, interval));
     if (!pd_.leads()) continue;
@@ -32,7 +33,8 @@ Task<void> GcWorker::run() {
   }
 }
 
-// The timestamp comes first: a transaction that a node does not report yet starts after it.
+// Fetches the timestamp before it asks the nodes. A transaction that begins too late to be in a
+// node's answer then starts after that timestamp.
 Task<std::optional<mvcc::Timestamp>> GcWorker::next_safepoint() {
   const NodeConfig& config = context_.config;
   if (term_ != pd_.glance().term) leases_.clear();

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// GcWorker: on the placement driver's leader, advances the safepoint and collects the versions
-// behind it (4j).
+// GcWorker: runs on the placement driver's leader. It advances the safepoint, and garbage-collects
+// the versions that no read at or after the safepoint needs (4j).
 //
 // Interface: co_await worker.run(), for as long as the node lives. REQUIRES: keep_versions > 0.
 //
@@ -10,7 +10,8 @@
 // silent, its last answer holds the safepoint back for three request deadlines. After that,
 // replicas refuse its old transactions with a final error.
 // Invariants: the safepoint is at least keep_versions old, and before each open transaction of a
-// node whose lease runs. Two rounds at once, of an old and a new leader, do no harm.
+// node whose lease has not expired. It is harmless if an old and a new leader run a round at the
+// same time.
 // Thread rule: the executor's thread.
 #pragma once
 
@@ -38,7 +39,7 @@ class GcWorker {
   const StoreContext& context_;
   const GroupDoor& pd_;
   std::map<NodeId, Lease> leases_;
-  raft::Term term_;  // in which the leases were given
+  raft::Term term_;  // the term in which leases_ was filled
 };
 
 }  // namespace patina::cluster

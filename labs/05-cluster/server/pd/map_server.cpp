@@ -62,7 +62,8 @@ std::string MapServer::note() const {
   writer.number(window_.end().value());
   writer.number(next_group_.value());
   writer.text(to_bytes(regions));
-  const bool has_zones = !zones_.is_empty() || cluster_id_ != 0;  // empty fields at the end are cut
+  // Trailing empty fields are left out.
+  const bool has_zones = !zones_.is_empty() || cluster_id_ != 0;
   if (!nodes_.empty() || has_zones) writer.text(to_bytes(nodes_));
   if (has_zones) writer.text(to_bytes(zones_));
   if (cluster_id_ != 0) writer.number(cluster_id_);
@@ -106,9 +107,9 @@ void MapServer::begin_term() {
   began_ms_ = day_.milliseconds();
 }
 
-// Locks expire and the safepoint advances by the time in timestamps. If a clock was once ahead,
-// that time must not stand still until the day has caught up. It runs on, a little slower than the
-// day.
+// Returns the physical time for new timestamps. Lock expiry and the safepoint depend on it, so it
+// must keep advancing. If a clock was once ahead, the timestamps are ahead of the wall clock. Their
+// time then advances at 15/16 of real speed, until the wall clock has caught up.
 std::uint64_t MapServer::now_ms() const {
   static constexpr std::uint64_t plausible_ms_max = std::uint64_t{1} << 44;  // the year 2527
   const std::uint64_t day = day_.milliseconds(), passed = day - began_ms_;
@@ -130,7 +131,7 @@ Task<bool> MapServer::commit_entry(raft::Bytes entry) {
 
 Reply MapServer::route(const FindRegion& find) const {
   const Route* const found = find.is_before ? map_.find_before(find.key) : map_.find(find.key);
-  if (found == nullptr) return not_ready();  // a region that was born and has not reported yet
+  if (found == nullptr) return not_ready();  // a new region has not reported itself yet
   return *found;
 }
 
@@ -179,7 +180,7 @@ Task<Reply> MapServer::take_report(Route reported) {
 Task<Reply> MapServer::new_group() {
   const Result<Place, Trouble> place = door_.propose(entry_of(TakeGroup{}));
   if (!place.has_value()) co_return place.error();
-  // A request that its deadline has cancelled leaves its entry here.
+  // A request that is cancelled at its deadline leaves its entry in the map, so drop old entries.
   std::erase_if(groups_taken_, [this](const auto& each) { return each.first + 1024 < applied_; });
   groups_taken_.insert_or_assign(place.value().index, GroupId{});
   const Fate fate = co_await door_.applied(place.value());

@@ -18,7 +18,8 @@ void insert_node(std::vector<NodeId>& nodes, NodeId node) {
 }  // namespace
 
 void NodeChanges::tick() {
-  // Founders become learners only by zones, and must vote again when the cluster gives those up.
+  // A founder becomes a learner only because of zones. If the cluster stops using zones, that
+  // learner must be promoted again, even though the roster has no changes.
   const raft::Node* const pd = context_.groups.find(map_group);
   const bool has_learners = pd != nullptr && !pd->status().configuration.learners.empty();
   if (roster_.records().empty() && !has_learners && !are_regions_everywhere()) return;
@@ -39,12 +40,13 @@ void NodeChanges::tick() {
       context_.executor.spawn(retire(record.id)).detach();
 }
 
-// A founder may still lack some, if the cluster once had a planner.
+// Should every node hold every region? Even a founder may then lack some regions, if the cluster
+// once had a planner.
 bool NodeChanges::are_regions_everywhere() const {
   return !context_.config.planner && context_.config.voters.empty();
 }
 
-// Only an operator who leaves too few nodes has asked for fewer replicas.
+// A group may drop below its replication factor only if the operator leaves too few nodes for it.
 std::size_t NodeChanges::voters_min(GroupId group) const {
   const std::size_t copies = copies_to_keep(context_.config, group);
   return std::max<std::size_t>(1, std::min(copies, roster_.staying().size()));
@@ -62,7 +64,8 @@ std::optional<raft::Configuration> NodeChanges::next_members(GroupId group,
   if (next != members) return next;
   std::erase_if(next.voters, leaves);
   const bool needs_heir = next != members && next.voters.size() < voters_min(group);
-  // A planner finds the heirs, once a voter that stays has taken the lead.
+  // With a planner, the planner picks a region's replacement nodes, once a voter that stays has
+  // become leader.
   if (group == map_group || !context_.config.planner || next.voters.empty())
     if (auto larger = with_newcomer(group, status, needs_heir)) return larger;
   if (next == members || needs_heir) return std::nullopt;
@@ -110,7 +113,8 @@ Task<void> NodeChanges::retire(NodeId node) {
   is_retiring_ = false;
 }
 
-// The second question fails if the region has split since, because its child may have the node.
+// Asks the leader for the region's members, and then checks the epoch with a second RPC. That RPC
+// fails if the region has split meanwhile, in which case the new region may still include the node.
 Task<bool> NodeChanges::has_left(Route route, NodeId node) {
   if (route.leader == raft::no_node) co_return false;
   Asker& asker = context_.client.asker();

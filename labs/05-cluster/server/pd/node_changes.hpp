@@ -7,8 +7,8 @@
 //   - A node that has joined becomes a learner, and a voter once it has caught up. It joins the
 //     placement driver's group, and every region unless a planner (5h) places the replicas. With
 //     zones, the scheduler decides whether it votes in the placement driver's group.
-//   - A node that is leaving is taken out of each group. If that would leave too few voters,
-//     another node, its heir, gets a replica and a vote first.
+//   - A node that is leaving is removed from each group. If that would leave too few voters, a
+//     replacement node (the "heir") first gets a replica and a vote.
 //   - The placement driver's leader records it as removed when no group has it any more.
 //
 // Interface: changes.tick(), once a second.
@@ -44,7 +44,8 @@ class NodeChanges {
   const Roster& roster_;
   MapServer& pd_;
   const RaftTransport& transport_;
-  std::map<GroupId, raft::Index> commits_;  // as of the last tick: a learner that has these is fit
+  // Commit indexes at the last tick; a learner that has reached its group's index may vote.
+  std::map<GroupId, raft::Index> commits_;
   bool is_retiring_ = false;
 };
 

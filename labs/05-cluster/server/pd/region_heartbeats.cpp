@@ -65,7 +65,8 @@ Task<void> RegionHeartbeats::execute(Directive directive, raft::Index earlier_co
   if (!next || members.is_joint()) co_return;
   if (given.kind == Kind::lead) {
     if (context_.client.asker().health().is_down(given.node)) co_return;
-    // A zone that is back is preferred at once, and a transfer stops writes until it has caught up.
+    // The preferred zone gets leaders as soon as it is back up. But a transfer blocks writes until
+    // the target has caught up, so with zones the leader waits for that first.
     if (context_.config.zone.empty() || has_caught_up(node.status(), given.node, earlier_commit))
       here->door().hand_over(given.node);
   } else if (given.kind == Kind::split) {

@@ -11,9 +11,8 @@
 //
 // Invariants:
 //   - a region has at most one heartbeat in flight;
-//   - an instruction counts only if the region's epoch and members are still those that it names,
-//   and
-//     no joint configuration is pending.
+//   - an instruction is carried out only if the region's epoch and members are still those that it
+//     names, and no joint configuration is pending.
 // Thread rule: the executor's thread.
 #pragma once
 
@@ -46,7 +45,7 @@ class RegionHeartbeats {
   Membership& membership_;
   Splitter& splitter_;
   std::map<GroupId, AskedKeys> load_;
-  std::map<GroupId, raft::Index> commits_;  // as of the last heartbeat
+  std::map<GroupId, raft::Index> commits_;  // commit indexes at the last heartbeat
 };
 
 }  // namespace patina::cluster

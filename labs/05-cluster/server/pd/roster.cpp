@@ -38,7 +38,7 @@ void Roster::update() {
     context_.executor.spawn(declare(std::move(own))).detach();
 }
 
-// Several leaders may try. The first id in the log counts.
+// Proposes an id for the cluster. Several leaders may do so, and the first id in the log wins.
 Task<void> Roster::name_cluster() {
   const NameCluster name{context_.config.boot_id};
   static_cast<void>(co_await pd_.commit_name(name));
@@ -97,7 +97,8 @@ NodeList Roster::list(std::string refusal) const {
   return {identity_.state().founders, records(), std::move(refusal)};
 }
 
-// The node has no group until the answer is durable, and then begins as a member of none.
+// The node runs no Raft group until the answer is durable. It then starts the placement driver's
+// group, of which it is not a member yet.
 Task<std::string> Roster::join() {
   const NodeConfig& config = context_.config;
   const NodeRecord own{config.id, {}, config.address, identity_.state().folder};

@@ -6,16 +6,16 @@
 // keeps a copy in its identity file.
 //
 // Interface:
-//   roster.update()                  takes over what the placement driver has applied here, and
-//                                    declares this node's zone if that differs
+//   roster.update()                  copies the changes that the placement driver has applied here,
+//                                    and declares this node's zone if it has changed
 //   roster.on_address(function)      calls it for each node that has joined, now and later
 //   co_await roster.join()           on a new node: asks until it is accepted or refused
 //   co_await roster.answer(request)  JoinNode and RemoveNode, on the placement driver's leader
 //   roster.leaving()                 the nodes that are leaving or removed; staying(): the others
 //   roster.zones()                   the zone of each node
 //
-// The first leader of the placement driver also draws the cluster's id (peer_gate.hpp).
-// The roster only says who should be a member. node_changes.hpp changes the Raft groups.
+// The first leader of the placement driver also picks the cluster's random id (peer_gate.hpp). The
+// roster only says which nodes should be members; node_changes.hpp changes the Raft groups.
 // Invariants: an id is never used twice; a node leaves only if the others have a live majority.
 // Thread rule: the executor's thread.
 #pragma once
@@ -31,7 +31,7 @@
 
 namespace patina::cluster {
 
-// Ascending. A node that is still leaving is among them.
+// Returns the members in ascending order, including nodes that are still leaving.
 std::vector<NodeId> current_nodes(const std::vector<NodeId>& founders,
                                   const std::vector<NodeRecord>& records);
 

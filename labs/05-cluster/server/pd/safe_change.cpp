@@ -23,15 +23,16 @@ struct RollCall {
   std::vector<NodeId> asked;
   std::size_t enough = 0;
   std::vector<NodeId> required{};
-  raft::Index commit{};  // that they must have reached
+  raft::Index commit{};  // the index that a healthy voter must have reached
 
   bool is_met_by(const NodeSet& nodes) const {
     return nodes.size() >= enough && std::ranges::includes(nodes, required);
   }
 };
 
-// A follower answers a question for the leader by naming it. A node that has lost its replica does
-// not, whatever it has acknowledged before.
+// Sends `node` an RPC that only a leader serves. A follower refuses it and names its leader, which
+// proves that it follows this node. A node that has lost its replica names no leader, whatever it
+// has acknowledged before.
 Task<void> probe(const StoreContext& context, GroupId group, NodeId node, Time deadline,
                  std::shared_ptr<NodeSet> followers) {
   std::string question =
@@ -42,7 +43,8 @@ Task<void> probe(const StoreContext& context, GroupId group, NodeId node, Time d
   if (trouble != nullptr && trouble->leader == context.config.id) followers->insert(node);
 }
 
-// Returns as soon as the call is met, and otherwise after the time for one RPC.
+// Probes the nodes in `call.asked`. Returns the healthy ones as soon as they satisfy `call`, or
+// after the timeout of one RPC.
 Task<NodeSet> healthy_voters(const StoreContext& context, const RollCall& call) {
   const NodeId own = context.config.id;
   const Time deadline = context.driver.now() + context.config.patience.attempt;

@@ -27,7 +27,7 @@ Picture Scheduler::picture() const {
                           roster_.leaving());
 }
 
-// A refusal needs no answer: the next tick starts from the actual state.
+// A change that is refused needs no handling: the next tick plans again from the current state.
 void Scheduler::place_pd(const raft::Status& status, raft::Index earlier_commit) {
   const NodeConfig& config = context_.config;
   const auto is_fit = [&](NodeId node) {

@@ -41,7 +41,8 @@ class Scheduler {
   const RaftTransport& transport_;
   Roster& roster_;
   Advisor advisor_;
-  std::optional<raft::Index> pd_commit_;  // as of the last tick, if this node led then
+  // The commit index at the last tick, if this node was leader then.
+  std::optional<raft::Index> pd_commit_;
 };
 
 }  // namespace patina::cluster

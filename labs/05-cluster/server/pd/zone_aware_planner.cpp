@@ -27,7 +27,8 @@ std::vector<NodeId> choose_pd_voters(const RegionSeen& pd, Sites sites) {
   std::vector<NodeId> live = candidates;
   std::erase_if(live, [&](NodeId node) { return site_of(sites, node).health == Health::dead; });
   if (live.size() < voters_min) return candidates;
-  // goes_first takes the node with most replicas, so a learner does not displace a voter.
+  // goes_first() removes the node with the most replicas. Count one for each learner and none for
+  // each voter, so that a learner does not displace a voter.
   for (Site& site : sites) site.replicas = pd.members.is_voter(site.node) ? 0 : 1;
   std::vector<NodeId> voters = live;
   for (std::size_t size = live.size(); size >= voters_min; --size) {
@@ -37,7 +38,7 @@ std::vector<NodeId> choose_pd_voters(const RegionSeen& pd, Sites sites) {
   return live;
 }
 
-// Votes stay where they are while a node is silent: it is not known yet whether it will be back.
+// The voters do not change while any node is silent, because that node may still come back.
 PdPlan plan_pd_in_zones(const RegionSeen& pd, const Picture& picture, const Limits& limits,
                         const Zoning& zones) {
   const Sites sites = region_planner(picture, zones).sites(picture, limits);

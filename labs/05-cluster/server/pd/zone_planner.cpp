@@ -9,8 +9,8 @@ namespace patina::cluster {
 
 namespace {
 
-// The next region sees what comes to a node, and what leaves it. Nothing more comes to a node in
-// the same second.
+// Updates the replica counts in `sites` for a directive that was just planned, so that the planning
+// of the next region sees them. A node that gets a learner gets no second one in this round.
 void count_at_once(const Directive& directive, Sites& sites) {
   const Instruction& given = directive.given;
   for (Site& site : sites) {
@@ -115,7 +115,7 @@ std::optional<Directive> ZonePlanner::revised(Instruction given, const RegionSee
     voters.insert(std::lower_bound(voters.begin(), voters.end(), given.node), given.node);
     const NodeId goes = goes_first(voters, region.leader, sites);
     if (goes != given.node) return Directive{given, exchange(region.members, given.node, goes)};
-    given.kind = Kind::remove;  // whoever it was to replace is back
+    given.kind = Kind::remove;  // the voter that this learner was to replace is back
   } else if (given.kind == Kind::remove && !region.members.is_learner(given.node)) {
     given.node = goes_first(voters, region.leader, sites);
     std::erase(voters, given.node);

@@ -46,7 +46,8 @@ TEST_CASE("With zones too, regions remove their spare replicas from different no
   CHECK(nodes == std::vector<std::uint64_t>{2, 3, 4});
 }
 
-// A second replica would be removed again, because the first one is the leader.
+// A move would be undone: the new replica would be removed again, because the old one is the
+// leader.
 TEST_CASE("A region whose only voter is its leader starts no move") {
   Picture picture = one_voter_too_many();
   for (RegionSeen& region : picture.regions) region.members.voters = {region.leader};
