@@ -5,7 +5,7 @@
 //
 // Interface:
 //   co_await look_up(transaction, name)   the table's definition, and whether it has any row
-//   refusal(sentence)                     an error that asking again will not change
+//   refusal(sentence)                     a final error, which a retry will not change
 // REQUIRES: the arguments outlive the task. Thread rule: the executor's thread.
 #pragma once
 

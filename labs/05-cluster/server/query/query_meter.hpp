@@ -6,7 +6,8 @@
 // Interface:
 //   meter.take(group, page)   for each page, before it is merged
 //   meter.cost()              rows and bytes that the regions have read, and bytes of their answers
-//   meter.result_bytes()      an upper bound of the merged result, which 5f keeps to itself
+//   meter.result_bytes()      an upper bound of the size of the merged result, which task 5f does
+//                             not expose
 //
 // REQUIRES: the plan outlives the meter, and each row has the cells that the plan asks for.
 // Thread rule: one thread.

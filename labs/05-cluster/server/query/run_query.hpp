@@ -30,8 +30,8 @@ class Footprint;
 namespace patina::sql {
 
 struct QueryContext {
-  cluster::ClusterService& cluster;  // carries plans to the regions
-  mvcc::Service& transactions;       // the node's: reads, writes and settles locks
+  cluster::ClusterService& cluster;  // sends plans to the regions
+  mvcc::Service& transactions;       // for reads, writes and lock resolution
   resp::Footprint& footprint;        // the session's share of the node's memory
   resp::Protocol protocol;
   const resp::ClusterCommands& commands;  // knows which nodes are missing

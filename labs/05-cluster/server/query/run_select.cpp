@@ -52,7 +52,7 @@ class PageWatch {
   const cluster::OpenTransaction& entry_;
   resp::Footprint& footprint_;
   std::size_t reserved_ = 0;
-  std::optional<std::string> error_;  // with its first word
+  std::optional<std::string> error_;  // the error reply's text, including its code, such as ERR
 };
 
 std::string cell_reply(const cluster::Cell& cell, resp::Protocol protocol) {

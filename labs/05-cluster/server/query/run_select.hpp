@@ -3,8 +3,8 @@
 
 // run_select(select, context): runs a SELECT over the regions, and gives its reply.
 //
-// The reply is an array of three: the titles of the columns; the rows; and the cost, as names and
-// numbers in turn (query_meter.hpp).
+// The reply is an array of three elements: the column titles, the rows, and the cost as alternating
+// names and numbers (query_meter.hpp).
 // Invariants: the result takes at most result_bytes_max, and counts toward the session's footprint
 // while it grows.
 // REQUIRES: the statement outlives the task. Thread rule: the executor's thread.

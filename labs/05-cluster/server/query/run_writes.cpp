@@ -22,7 +22,7 @@ using Writes = std::map<std::string, std::string>;
 using Prepared = Result<Writes, mvcc::Unreachable>;
 using Prepare = std::function<Task<Prepared>(mvcc::Transaction&)>;
 
-// One transaction that writes what `prepare` has found to write.
+// Runs one transaction, which writes the keys and values that `prepare` returns.
 class Writer {
  public:
   Writer(QueryContext context, Prepare prepare)
@@ -30,7 +30,7 @@ class Writer {
         prepare_(std::move(prepare)),
         entry_(context.cluster.open_transactions()) {}
 
-  // The error reply, if there is one.
+  // Commits, and retries after conflicts. Returns the error reply if that fails.
   Task<std::optional<std::string>> commit() {
     const resp::Retries retries{context_.transactions,       {},
                                 context_.cluster.executor(), context_.commands,
@@ -89,7 +89,7 @@ Result<Insert, mvcc::Unreachable> with_all_columns(Insert insert, const Table& t
   return insert;
 }
 
-// What Table::key_digits would be if these were the first rows.
+// Returns the value that Table::key_digits gets if these are the table's first rows.
 std::size_t key_digits_of(const Insert& insert) {
   std::size_t digits = 0;
   for (const std::vector<Literal>& row : insert.rows) {

@@ -6,7 +6,8 @@
 // Interface:
 //   sample_table()                      its name and columns
 //   sample_key(i), sample_cells(i)      the row i, from 0: its key, and its other cells
-// Invariants: a row depends on nothing but i, on every machine. Transcripts rely on that.
+// Invariants: a row depends only on i, and is the same on every machine. Recorded outputs rely on
+// that.
 // Thread rule: pure functions.
 #pragma once
 

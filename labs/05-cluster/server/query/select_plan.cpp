@@ -14,7 +14,7 @@
 namespace patina::sql {
 namespace {
 
-// Appends the item if it is new.
+// Returns the item's index, after appending the item if it is new.
 template <class T>
 std::size_t place_in(std::vector<T>& items, const T& item) {
   const auto place =
@@ -32,11 +32,12 @@ void narrow(cluster::KeyRange& keys, cluster::Comparison comparison, const std::
     const std::string& end = comparison == less ? key : behind;
     if (!keys.end || end < *keys.end) keys.end = end;
   }
-  // A request names at least one key. The conditions stay in the plan, and reject this one.
+  // A request's range must not be empty, so keep one key. The plan's conditions then filter it out.
   if (keys.end && *keys.end <= keys.begin) keys.end = keys.begin + '\0';
 }
 
-// Goes on after an error, with column 0 for an unknown one, and reports the first.
+// Builds a SelectPlan. After an error it continues, with column 0 in place of an unknown column,
+// and reports the first error at the end.
 class SelectPlanner {
  public:
   SelectPlanner(const Select& select, const Table& table) : select_(select), table_(table) {}
@@ -48,7 +49,7 @@ class SelectPlanner {
     choose_groups();
     for (const Term& term : terms_) planned_.outputs.push_back(output_for(term));
     add_order();
-    // It is its measures that make a plan group its rows.
+    // A plan groups its rows only if it has a measure (an aggregate), so add one if there is none.
     if (is_grouped_ && planned_.plan.measures.empty()) planned_.plan.measures.emplace_back();
     planned_.limit = select_.limit;
     if (planned_.sums.empty() && planned_.order.empty()) planned_.plan.limit = select_.limit;
@@ -82,7 +83,7 @@ class SelectPlanner {
     return table_.key_digits > 0 || term.aggregate == Kind::sum ? integer_key() : 0;
   }
 
-  // Does the order of the stored keys answer this condition on the key?
+  // Can this condition on the key be checked by comparing the stored keys as text?
   bool compares_as_text(const Predicate& predicate) const {
     using enum cluster::Comparison;
     // '4.0' may mean the key 4, so the regions look at every key.
@@ -94,8 +95,9 @@ class SelectPlanner {
     return table_.key_digits == 0 && (text != nullptr || (typed.size() > 1 && typed[0] == '0'));
   }
 
-  // Smaller integers sort before a padded one. A greater one may too, if it has outgrown the
-  // padding.
+  // Can this condition limit the end of the key range? Every integer below a padded bound also
+  // sorts before it as text. Lower bounds do not work: a greater integer with more digits than the
+  // padding may sort before the bound, as "100" does before "99".
   bool is_upper_bound(const cluster::Condition& condition) const {
     using enum cluster::Comparison;
     const auto* const bound = std::get_if<std::int64_t>(&condition.with);
@@ -145,7 +147,8 @@ class SelectPlanner {
     }
   }
 
-  // What a position, or the title of a result's column, stands for.
+  // Resolves an alias, a title or a position (as in ORDER BY 2) to the result column that it names.
+  // Any other term is returned as it is.
   const Term& sorted_by(const Term& term) {
     for (const Term& each : terms_)
       if (each.has_alias && each.title == term.title) return each;

@@ -15,8 +15,9 @@
 namespace patina::sql {
 namespace {
 
-// The true sum is upper * 2^32 + lower, where `lower` sums the unsigned lower halves. With fewer
-// than 2^32 rows `lower` is below 2^64, so the sum modulo 2^64 gives it away.
+// Returns the upper bits (sum >> 32) of the exact sum. That sum is upper * 2^32 + lower, where
+// `lower` is the sum of the unsigned lower halves. With fewer than 2^32 rows, `lower` is below
+// 2^64, so it can be recovered from `wrapped`, the sum modulo 2^64.
 std::int64_t true_upper_half(std::int64_t wrapped, std::int64_t upper) {
   const std::uint64_t lower_sum =
       static_cast<std::uint64_t>(wrapped) - (static_cast<std::uint64_t>(upper) << 32);
@@ -38,7 +39,7 @@ std::optional<double> average_in(const cluster::Row& row, const SelectPlan::Outp
   return sum / static_cast<double>(*count);
 }
 
-// As SQLite prints it: 15 digits, and always with a point.
+// Formats a number as SQLite does: 15 significant digits, and always a decimal point.
 std::string decimal_text(double number) {
   std::array<char, 32> digits{};
   static_cast<void>(std::snprintf(digits.data(), digits.size(), "%.15g", number));

@@ -100,7 +100,8 @@ void read_condition(TokenReader& reader, std::vector<Predicate>& where) {
     const bool is_negated = reader.take("not");
     reader.expect("null");
     if (!is_negated) return where.push_back({column, {}, {}, true});
-    // Every cell but null is at least the smallest integer.
+    // IS NOT NULL becomes ">= the smallest integer". All integers and texts pass that test, and
+    // null does not.
     where.push_back({column, Comparison::at_least, {std::numeric_limits<std::int64_t>::min(), {}}});
     return;
   }
@@ -131,7 +132,7 @@ Select read_select(TokenReader& reader) {
   return select;
 }
 
-// Behind the opening bracket.
+// REQUIRES: the opening parenthesis has been read.
 std::vector<std::string> read_column_names(TokenReader& reader) {
   std::vector<std::string> columns = read_list(reader, read_column);
   if (!reader.take(")")) reader.fail_expecting("',' or ')'. A column has a name, and no type");

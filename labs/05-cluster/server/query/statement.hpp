@@ -5,10 +5,10 @@
 //
 // Interface:
 //   parse(words)      the statement of a command, or what is wrong with it
-//   is_name(word)     may a table or a column be called so?
+//   is_name(word)     is this a valid name for a table or a column?
 //
-// docs/queries.md has the grammar. It has no rule that contains itself, so nothing nests and the
-// parser does not recurse.
+// docs/queries.md has the grammar. No rule is recursive, so nothing nests and the parser does not
+// recurse.
 // Invariants: no list but an insert's rows has more than list_items_max items.
 // Thread rule: value types and pure functions.
 #pragma once
@@ -37,8 +37,8 @@ struct Literal {
 struct Term {
   std::string column;
   std::optional<cluster::Measure::Kind> aggregate;
-  std::string title;        // in the result
-  bool is_average = false;  // of a sum: it is divided by the count
+  std::string title;        // the column's title in the result
+  bool is_average = false;  // avg(): `aggregate` is sum, and the sum is divided by the count
   bool has_alias = false;
 };
 

@@ -70,7 +70,7 @@ Result<Table, std::string> table_of(const std::string& name,
     table.columns.push_back(lower(column));
     begin = end + 1;
   }
-  // The sample has integer keys, whichever version has loaded it.
+  // The sample table has integer keys, even if its stored definition does not end with ":N".
   if (name == sample_table().name && *definition == sample_table().definition())
     table.key_digits = sample_key(0).size();
   return table;

@@ -3,9 +3,9 @@
 
 // Table: names for the cells of the rows under one prefix of keys.
 //
-// The row with the key K of the table T is stored at "T/K", as plan.hpp encodes it. The names of
-// the columns are the value of the key "table:T", with blanks between them. Keys that nobody has
-// declared a table for have the columns `key` and `value`.
+// The row with the key K of the table T is stored at "T/K", encoded as plan.hpp describes. The key
+// "table:T" holds the column names, separated by spaces. A table without such a definition has the
+// columns `key` and `value`.
 //
 // A table whose first INSERT has an integer key compares and sorts its keys as numbers. Its
 // definition then ends with ":N", and the keys are padded with zeros to N digits.
@@ -40,7 +40,8 @@ struct Table {
   [[nodiscard]] std::string definition() const;
   [[nodiscard]] std::string column_names(const std::string& separator = ", ") const;
   [[nodiscard]] Result<std::uint64_t, std::string> column(const std::string& wanted) const;
-  // With integer keys, '42' and its stored form stand for the number. Other spellings stay texts.
+  // In a table with integer keys, the text '42' and its zero-padded stored form both mean the
+  // number 42. Other spellings stay texts.
   [[nodiscard]] cluster::Cell key_cell(const Literal& literal) const;
   [[nodiscard]] std::optional<std::string> key_of(const Literal& literal) const;
 };

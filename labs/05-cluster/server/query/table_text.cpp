@@ -21,7 +21,7 @@ std::string cell_text(const resp::Reply& cell) {
   return cell.kind == resp::Reply::Kind::nothing ? "NULL" : shell::quoted(cell.text);
 }
 
-// In characters of UTF-8.
+// Counts UTF-8 characters, not bytes.
 std::size_t width_of(const std::string& text) {
   return static_cast<std::size_t>(std::count_if(
       text.begin(), text.end(), [](char c) { return (static_cast<unsigned>(c) & 0xc0) != 0x80; }));

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// table_text(reply): the reply to a SELECT for people: aligned columns, and a line with its cost.
+// table_text(reply): formats the reply to a SELECT for people, as aligned columns and a line with
+// the query's cost.
 //
-// Integers stand to the right, and texts are quoted where a terminal needs it. The text does not
-// end with a line end. Thread rule: a pure function.
+// Integers are right-aligned, and texts are quoted where a terminal needs it. The text has no final
+// newline. Thread rule: a pure function.
 #pragma once
 
 #include <server/resp/client.hpp>

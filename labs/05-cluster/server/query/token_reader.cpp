@@ -10,7 +10,7 @@
 namespace patina::sql {
 namespace {
 
-// What people who know SQL will try, and a coprocessor's plan cannot express.
+// Returns a hint for a feature of SQL that users are likely to try, but QUERY does not support.
 std::string_view advice_on(const std::string& word, bool is_in_where) {
   if (is_in_where && (word == "or" || word == "in" || word == "("))
     return ". Conditions are joined by AND alone, and nothing nests";

@@ -7,7 +7,7 @@
 //   reader.take("from")        steps over this keyword or symbol if it is next
 //   reader.expect("by")        the same, and it is an error if something else is next
 //   reader.name(what), literal(), count()      the next token as one of these
-//   reader.fail(sentence), fail_expecting(what)   errors of the caller's
+//   reader.fail(sentence), fail_expecting(what)   record an error that the caller has found
 //
 // Invariants: after an error the reader is at the end and takes nothing, so every loop of the
 // parser ends, and the parser asks for error() only once.
@@ -29,7 +29,7 @@ namespace patina::sql {
 
 class TokenReader {
  public:
-  // `allows_bare_texts`: the client may have removed the quotes.
+  // `allows_bare_texts`: accept texts without quotes, because redis-cli may have removed them.
   TokenReader(std::vector<Token> tokens, bool allows_bare_texts)
       : tokens_(std::move(tokens)), allows_bare_texts_(allows_bare_texts) {}
 

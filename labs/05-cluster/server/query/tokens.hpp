@@ -7,8 +7,9 @@
 //   tokenize(words)      the tokens after the command's name, or what is wrong
 //   excerpt(text)        the beginning of a user's text, in quotes, for an error
 //
-// A statement arrives as one word, or as the words into which redis-cli has split a line. There
-// the quotes are gone, so a word with a blank that follows a comparison is one text.
+// A statement arrives as one argument, or as the arguments into which redis-cli has split a line.
+// redis-cli removes the quotes when it splits. So an argument that contains a space and follows a
+// comparison is treated as one quoted text.
 // Invariants: the last token, and no other, has the kind `end`.
 // Thread rule: pure functions.
 #pragma once

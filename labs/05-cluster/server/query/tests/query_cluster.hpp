@@ -96,7 +96,7 @@ inline void with_query_cluster(const std::function<void(QueryCluster&)>& story,
   });
 }
 
-// Of the reply to a SELECT: its rows as they are on the wire. Of an error: all of it.
+// Returns the encoded rows of a SELECT's reply, or the whole reply if it is an error.
 inline std::string rows_in(const std::string& reply) {
   if (!reply.starts_with("*3\r\n")) return reply;
   const std::size_t begin = reply.find("\r\n*", 4) + 2;

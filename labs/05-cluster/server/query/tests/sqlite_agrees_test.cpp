@@ -111,7 +111,8 @@ Texts some(Random& random, std::uint64_t least, std::uint64_t most, Draw draw) {
   return texts;
 }
 
-// SQL leaves ties open. QUERY breaks them by key or by group, which SQLite has to be told.
+// SQL does not define the order of ties. QUERY breaks them by key or by group, so SQLite's
+// statement gets extra sort keys.
 struct Drawn {
   std::string ours;
   std::string sqlites;

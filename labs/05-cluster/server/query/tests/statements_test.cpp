@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What QUERY answers to people: its errors, its limits, its sample and its figures.
+// Tests QUERY as users see it: its errors, its limits, its sample table and its cost figures.
 #include "query_cluster.hpp"
 
 #include <patina/base/random.hpp>
@@ -30,7 +30,8 @@ void create_pets(QueryCluster& cluster) {
             ":2");
 }
 
-// Empty: a SELECT of the table pets is planned, or another statement is parsed.
+// Parses the statement, and plans a SELECT against the table pets. Returns the error, or an empty
+// string.
 std::string error_of(const std::string& statement) {
   const auto parsed = sql::parse({"QUERY", statement});
   if (!parsed.has_value()) return parsed.error();
