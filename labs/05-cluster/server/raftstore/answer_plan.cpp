@@ -12,7 +12,7 @@ namespace patina::cluster {
 
 namespace {
 
-// A null takes one byte in a value, and forty in memory.
+// Limits the memory of a decoded row: a null takes one byte in a stored value, but forty in memory.
 bool has_too_many_cells(std::string_view value) {
   constexpr std::uint64_t cells_max = 256;
   return value.starts_with('\0') && ByteReader(value.substr(1)).number() > cells_max;
@@ -46,7 +46,8 @@ Reply page_of(Plan plan, mvcc::Scan::Answer scanned, const std::optional<KeyRang
 }  // namespace
 
 Task<Reply> answer_plan(Replica& replica, AskPlan asked) {
-  const std::uint64_t limit = std::max<std::uint64_t>(asked.rows_max, 1);  // or it never ends
+  // A limit of 0 would make no progress.
+  const std::uint64_t limit = std::max<std::uint64_t>(asked.rows_max, 1);
   mvcc::Scan scan{asked.keys.begin, asked.keys.end, asked.at, limit, false, asked.passes};
   const std::optional<KeyRange> unread = narrow_scan(replica.store(), scan, first_step_keys(scan));
   AskRegion question{asked.group, asked.epoch, std::move(scan)};

@@ -66,7 +66,7 @@ mvcc::Done scan_page(const storage::View& view, mvcc::Scan scan, const RpcLimits
     if (!is_keys_only && metered.has_skipped(row.key)) break;
     bytes += row_bytes(row);
   }
-  if (kept == 0) {  // this solution of 4b loads the values in another order than it returns them
+  if (kept == 0) {  // the learner's 4b may load values in another order than it returns them
     scan.limit = 1;
     return mvcc::execute(view, scan, {});
   }

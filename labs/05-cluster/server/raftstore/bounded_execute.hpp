@@ -3,12 +3,12 @@
 
 // Runs lab 04's rule for a request, and keeps its answer within the limits of an RPC.
 //
-// The rules count rows, not bytes. A scan therefore runs on a view that stops loading long values
-// once the page is full, and the rows from there on are left to the next page.
+// The rules limit a scan by rows, not by bytes. So a scan runs on a view that stops loading long
+// values once the page is full. The remaining rows are left for the next page.
 //
 // Interface:
 //   execute_bounded(view, request, newest_read, limits, is_keys_only)   as mvcc::execute
-//   answer_bytes(answer)    about the memory that it takes
+//   answer_bytes(answer)    roughly the memory that the answer takes
 // Invariants: a page has at least one row if the range has one. A Prewrite that meets many locks
 // names only the first ones; the client resolves these and asks again.
 // Thread rule: pure functions.
@@ -22,7 +22,7 @@
 
 namespace patina::cluster {
 
-// With keys and primary keys of 4 KiB, so many rows still fit into a message.
+// This many rows fit into a message even if their keys and primary keys have 4 KiB each.
 inline constexpr std::uint64_t step_rows_max = 512;
 
 mvcc::Done execute_bounded(const storage::View& view, const mvcc::Request& request,

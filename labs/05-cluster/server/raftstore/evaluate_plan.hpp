@@ -6,8 +6,9 @@
 // It forwards to run() of task 5f. This header does not include the task, so that an edit in 5f
 // does not recompile the raftstore.
 //
-// A sum of 5f wraps around. To notice that, a client also sums `column | upper_half`, which stands
-// for the upper 32 bits of that column's integers. answer_plan() adds it to the rows as a column.
+// A sum of 5f wraps around on overflow. To detect that, a client also sums `column | upper_half`, a
+// derived column that holds the upper 32 bits of that column's integers. answer_plan() adds the
+// derived column to the rows.
 // Thread rule: a pure function.
 #pragma once
 

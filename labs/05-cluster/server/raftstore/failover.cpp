@@ -46,8 +46,9 @@ void Failover::ping() {
 }
 
 bool Failover::should_stand(const raft::Raft& node) const {
-  static constexpr raft::Ticks turn_ticks = 2;   // between one voter and the next
-  static constexpr raft::Ticks retry_ticks = 3;  // after which an attempt has probably failed
+  // The delay between one voter's campaign and the next's.
+  static constexpr raft::Ticks turn_ticks = 2;
+  static constexpr raft::Ticks retry_ticks = 3;  // after this long, a campaign has probably failed
   const NodeHealth& health = context_.client.asker().health();
   const raft::Glance seen = node.glance();
   const bool follows = seen.role == raft::Role::follower;
@@ -59,7 +60,7 @@ bool Failover::should_stand(const raft::Raft& node) const {
   return node.election_elapsed_ticks() >= wait;
 }
 
-// Extra ticks run the election timer out, as if it had drawn a shorter timeout.
+// Gives a replica extra ticks until its election timer fires, as if it had drawn a shorter timeout.
 void Failover::hasten_elections() {
   for (const auto& [group, node] : context_.groups.all()) {
     if (context_.groups.is_paused(group)) continue;

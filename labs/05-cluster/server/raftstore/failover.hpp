@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Failover: keeps the wait short when a node stops (decision 69).
+// Failover: shortens the time without a leader after a node stops (decision 69).
 //
 // Interface:
 //   co_await failover.run()   pings the peers, ticks the failure detector (node_health.hpp), and
@@ -9,9 +9,10 @@
 //   failover.say_goodbye()    from now on the pings say that this node is stopping
 //   failover.stop()           after a failure: the node falls silent
 //
-// Of many random election timeouts one is always long, and some split the vote. So the surviving
-// voters stand in the order of their ids.
-// Invariants: no follower stands before the shortest election timeout, on which leases rely.
+// A node leads many groups. With random election timeouts, some of these groups would wait long,
+// and some would split the vote. So the surviving voters campaign in the order of their ids.
+// Invariants: no follower campaigns before the shortest election timeout, because leases rely on
+// that.
 // Thread rule: the executor's thread.
 #pragma once
 

@@ -100,7 +100,7 @@ void GroupDoor::look() {
   if (waiting_.empty()) return;
   const raft::Glance seen = glance();
   if (seen.role == raft::Role::leader && seen.term == waiting_.rbegin()->second.term) return;
-  waiting_.clear();  // a sender that goes without a word is `lost`
+  waiting_.clear();  // dropping a sender makes its waiter see Fate::lost
 }
 
 raft::Node* GroupDoor::node() const { return is_closed_ ? nullptr : groups_.find(group_); }

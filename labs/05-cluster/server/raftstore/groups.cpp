@@ -31,7 +31,8 @@ void Groups::begin(GroupId group, raft::SnapshotPtr base, const raft::HardState&
   restored.snapshot = std::move(base);
   write({{group, restored}});
   add(group, restored);
-  must_sync_ = true;  // the node takes its snapshot for durable, and soon is asked to vote
+  // Raft assumes that the snapshot is durable, and the node may soon have to vote.
+  must_sync_ = true;
 }
 
 void Groups::remove(GroupId group) {
@@ -185,7 +186,7 @@ void Groups::write_anew(GroupId group) {
   const auto left = left_.find(group);
   if (left != left_.end() && left->second.is_forgotten) return write_vote(group, left->second.vote);
   const auto found = nodes_.find(group);
-  if (found == nodes_.end()) return;  // its log is needed as it is
+  if (found == nodes_.end()) return;  // the group is being removed, and its log must stay as it is
   const raft::Node& node = *found->second;
   const raft::Status status = node.status();
   const auto snapshot = snapshots_.find(group);

@@ -17,13 +17,14 @@ struct StoredIdentity {
 };
 auto fields(StoredIdentity& s) { return std::tie(s.state, s.cause); }
 
-// What follows the text is left over from a longer state.
+// Ignores any bytes after the state. They are left over from an earlier, longer state.
 std::optional<StoredIdentity> decode_identity(std::string_view bytes) {
   ByteReader reader(bytes);
   const std::uint64_t checksum = reader.number();
   const std::string_view state = reader.text();
   if (!reader.is_whole() || storage::crc32c(state) != checksum) return std::nullopt;
-  for (const std::size_t missing : {0, 1, 2})  // fields; 0.2.0 also had no cluster id
+  // Older versions lack the last fields: 0.3.0 the cause, and 0.2.0 also the cluster id.
+  for (const std::size_t missing : {0, 1, 2})
     if (auto stored = from_bytes<StoredIdentity>(std::string(state) + std::string(missing, '\0')))
       return stored;
   return std::nullopt;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// IdentityFile: what a data folder knows of itself and of the other nodes' folders. It is apart
-// from the rows, because it has to survive their repair.
+// IdentityFile: what a data folder records about itself and about the other nodes' folders. It is
+// stored separately from the rows, because it has to survive a repair of the rows.
 //
 // Interface:
 //   IdentityFile::open(files, background)   reads it; state().folder is 0 if there is none
@@ -12,8 +12,9 @@
 //   file.save()                             in the background
 //   co_await file.saved()                   all earlier saves are durable; false: an error
 //
-// It is two files, identity.0 and identity.1, each a CRC-32C and then the state. They are written
-// one after the other, so a torn write or a flipped bit leaves one of them.
+// The state is stored twice, in identity.0 and identity.1. Each file has a CRC-32C and then the
+// state. They are written one after the other, so one stays intact after a torn write or a flipped
+// bit.
 // Thread rule: the executor's thread; the Offload writes.
 #pragma once
 
@@ -34,7 +35,7 @@
 
 namespace patina::cluster {
 
-// What a replica had promised when its rows were lost.
+// The last log entry that a replica had, and so may have acknowledged, when its rows were lost.
 struct LostReplica {
   std::uint64_t group = 0;
   raft::Term last_term;
@@ -46,21 +47,22 @@ struct FolderState {
   std::uint64_t format = 1;
   std::uint64_t version = 0;  // counts the saves
   std::string owner;          // "node 1 of cluster patina"
-  std::uint64_t folder = 0;   // random
-  std::vector<Boot> boots;    // the latest ones
+  std::uint64_t folder = 0;   // the folder's random id
+  std::vector<Boot> boots;    // the node's most recent starts
   std::vector<Witness> witnessed;
   std::vector<raft::NodeId> founders;  // empty until a node that joins has been accepted
   std::vector<NodeRecord> records;
   std::vector<LostReplica> lost;
   std::string refusal;           // why this folder must not vote; empty: it may
-  std::uint64_t cluster_id = 0;  // random; 0 until the placement driver has told it
+  std::uint64_t cluster_id = 0;  // random; 0 until learned from the placement driver
 };
 inline auto fields(FolderState& s) {
   return std::tie(s.format, s.version, s.owner, s.folder, s.boots, s.witnessed, s.founders,
                   s.records, s.lost, s.refusal, s.cluster_id);
 }
 
-// Who has refused a folder, and why. Versions up to 0.3.0 stored only FolderState::refusal.
+// Which peer has refused this folder, and why. Versions up to 0.3.0 stored only
+// FolderState::refusal.
 struct RefusalCause {
   raft::NodeId accuser;
   Greeting::Verdict verdict{};
@@ -99,7 +101,7 @@ class IdentityFile {
   std::function<void(const NodeError&)> on_error_;
   std::vector<OneshotSender<bool>> waiting_;
   bool is_saving_ = false;
-  bool is_dirty_ = false;  // since the running save began
+  bool is_dirty_ = false;  // the state has changed since the running save began
   bool has_failed_ = false;
   std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);
 };

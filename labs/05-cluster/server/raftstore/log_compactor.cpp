@@ -25,7 +25,8 @@ storage::Notes LogCompactor::begin_flush() {
 void LogCompactor::end_flush(raft::Index pd_applied, std::string pd_state, std::uint64_t segments) {
   Groups& groups = context_.groups;
   durable_ = flushing_;
-  // A few entries for a dead follower of an idle region must not pin the segments of all others.
+  // If the WAL has grown long, keep nothing for lagging followers. Otherwise a few entries for a
+  // dead follower of an idle region would keep old segments alive, and all regions share those.
   const std::uint64_t log_bytes = context_.config.memory.log_bytes;
   const bool is_long = segments > 2 + 3 * log_bytes / context_.config.segment_bytes;
   std::uint64_t spare_bytes = is_long ? 0 : log_bytes / 4 * 3;
@@ -48,8 +49,8 @@ void LogCompactor::forget(GroupId group) {
   flushing_.erase(group);
 }
 
-// Entries are cheaper than a snapshot for a follower that lags a little. A leader therefore keeps
-// what such followers lack, and every replica keeps a margin.
+// For a follower that lags a little, entries are cheaper than a snapshot. So a leader keeps the
+// entries that such followers lack, and every replica keeps a margin of recent entries.
 raft::Index LogCompactor::compact_index(GroupId group, raft::Index flushed,
                                         std::uint64_t& spare_bytes) const {
   static constexpr std::uint64_t margin = 1024, margin_bytes = 256 << 10, entry_overhead = 64;

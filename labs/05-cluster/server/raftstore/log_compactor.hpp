@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// LogCompactor: tracks how far each region is durable in SQLite, and compacts the log behind that.
+// LogCompactor: tracks up to which log entry each region's rows are durable in SQLite, and compacts
+// the log up to there.
 //
 // Interface:
 //   compactor.start()                   after a restart, when all that is applied is durable
@@ -11,13 +12,14 @@
 //   compactor.durable(group)            the last entry whose rows are in SQLite
 //   compactor.forget(group)             the region has left this node
 //
-// The notes:
+// A note is a small named record that SQLite stores with the rows. There are two kinds here:
 //   "region/7"   a region, the last entry that its rows contain, and its members
 //   "left/7"     a tombstone: this node's last vote and last entry in a region that has left. It is
 //                outdated if the region has a note too, because the region has then returned
 //
-// Invariants: the log keeps every entry after a region's durable index. What it keeps before that,
-// for followers that lag, is at most MemoryLimits::log_bytes, unless a snapshot holds the log.
+// Invariants: the log keeps every entry after a region's durable index. It also keeps earlier
+// entries for followers that lag, but at most MemoryLimits::log_bytes of them, unless a snapshot
+// transfer holds the log (snapshot_sender.hpp).
 // Thread rule: the executor's thread.
 #pragma once
 
@@ -41,7 +43,8 @@ class LogCompactor {
   void forget(GroupId group);
 
  private:
-  // Takes what it keeps for followers from `spare_bytes`.
+  // Returns the index up to which the group's log can be compacted. Subtracts the bytes that it
+  // keeps for lagging followers from `spare_bytes`.
   raft::Index compact_index(GroupId group, raft::Index flushed, std::uint64_t& spare_bytes) const;
 
   const StoreContext& context_;

@@ -7,8 +7,8 @@
 
 namespace patina::cluster {
 
-// A replica deletes its rows on this answer. So the leader relies on no lease, and stays silent
-// while the members are changing.
+// A replica deletes its rows if this answer does not list it. So the leader confirms its leadership
+// with a quorum, not by its lease, and refuses to answer while the members are changing.
 Task<Reply> Membership::members(GroupId group) {
   Replica* const here = replicas_.find(group);
   if (here == nullptr) co_return trouble_of(Trouble::Kind::unknown_region);

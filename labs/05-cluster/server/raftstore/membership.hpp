@@ -20,8 +20,8 @@
 // After a crash before step 2, the replica is back as it was, and asks again.
 //
 // Invariants:
-//   - the answer comes from a node that still led after the question. If a leader has contacted the
-//     replica since, the group may have added it again, so it stays;
+//   - the list of members comes from a node that confirmed its leadership after it was asked. If a
+//     leader has contacted the replica since then, the group may have added it again, so it stays;
 //   - a node never votes twice in a term, even if the region returns in that term;
 //   - a replica that returns has lost what it had acknowledged, and an old snapshot may still be in
 //     flight. The node accepts only a state at least as new as the tombstone's last entry, so no
@@ -42,7 +42,7 @@ namespace patina::cluster {
 
 class Membership {
  public:
-  using OnRemoved = std::function<void(GroupId)>;  // other parts drop their state of the region
+  using OnRemoved = std::function<void(GroupId)>;  // tells other parts to drop the region's state
 
   Membership(const StoreContext& context, ReplicaSet& replicas, const SnapshotReceiver& snapshots,
              OnRemoved on_removed)

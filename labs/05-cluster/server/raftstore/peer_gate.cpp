@@ -13,7 +13,7 @@ namespace {
 
 using Verdict = Greeting::Verdict;
 
-// Has this folder ever been as the witness saw it? Of a boot that it no longer lists, we assume so.
+// Does this list of boots include the state that a peer saw? A boot too old to be listed passes.
 bool descends_from(const std::vector<Boot>& boots, const Boot& seen) {
   if (seen.number < boots.front().number) return true;
   const auto is_it = [&seen](const Boot& each) { return each.id == seen.id; };
@@ -36,7 +36,7 @@ void PeerGate::tick() {
   const Time now = context_.driver.now();
   if (!waits_until_) waits_until_ = now + 2 * config.tick * config.election_ticks;
   has_waited_ = has_waited_ || now >= *waits_until_;
-  std::erase_if(peers_, [&](const auto& each) {  // one that is not a member here has to call again
+  std::erase_if(peers_, [&](const auto& each) {  // a non-member must contact this node again
     return each.second.next_greet != Time{} &&
            !std::binary_search(config.nodes.begin(), config.nodes.end(), each.first) &&
            now >= each.second.next_greet;
@@ -67,7 +67,7 @@ bool PeerGate::may_call(NodeId peer) {
   return false;
 }
 
-// A node that joins, or has just been removed, is nobody's peer.
+// A node that is joining, or was just removed, is not admitted. It may still send these few RPCs.
 bool PeerGate::may_ask(NodeId peer, std::string_view question) const {
   if (peer == context_.config.id || is_open(peer)) return true;
   const std::optional<Question> asked = from_bytes<Question>(question);
@@ -150,14 +150,15 @@ Task<Reply> PeerGate::answer(NodeId from, Greet greet) {
     co_return trouble_of(Trouble::Kind::not_ready);
   const FolderState& state = identity_.state();
   Greeting greeting{judge(from, greet), {}, state.folder, state.cluster_id};
+  // Greet a new stranger's id at once: the real node with that id may be running too.
   if (greeting.verdict == Verdict::other_cluster || greeting.verdict == Verdict::emptied)
-    if (strangers_.insert(from).second) peers_[from].next_greet = {};  // the true one may be up too
+    if (strangers_.insert(from).second) peers_[from].next_greet = {};
   if (greeting.verdict != Verdict::admitted) co_return co_await refuse(std::move(greeting));
   const Witness seen{from, greet.folder, greet.boots.back()};
   Witness* const known = find(from);
   if (Peer& peer = peers_[from]; !peer.has_admitted || is_stranger(from)) {
     peer.next_greet = {};
-    // This folder cannot tell whether that cluster is its own, so the cluster decides first.
+    // This folder has no cluster id yet, so it waits until that cluster has admitted it.
     if (known == nullptr && state.cluster_id == 0 && greet.cluster_id != 0)
       co_return trouble_of(Trouble::Kind::not_ready);
   }
@@ -207,8 +208,8 @@ Task<void> PeerGate::greet(NodeId peer) {
     peers_[peer].has_admitted = false;
 }
 
-// After a start on copies there are two histories, and each contradicts the other. The one that
-// is running goes on. A peer of version 0.3.0 does not say which boot is speaking.
+// Should this node believe a refusal? After a start on copies, two histories contradict each other,
+// and the one with a running majority wins. A peer of version 0.3.0 does not name its boot.
 bool PeerGate::is_credible(NodeId peer, const Greeting& greeting) const {
   const auto is_ally = [&](NodeId node) {
     return node == context_.config.id || (node != peer && is_open(node));
@@ -220,7 +221,7 @@ bool PeerGate::is_credible(NodeId peer, const Greeting& greeting) const {
          known->boot.id == greeting.witnessed.front().boot.id;
 }
 
-// The accuser may have joined after this folder was copied.
+// The peer that refused this folder may have joined after it was copied, so check it separately.
 NodeId PeerGate::first_awaited() const {
   for (const NodeId node : context_.config.nodes)
     if (node != context_.config.id && !has_admitted(node)) return node;
@@ -228,7 +229,7 @@ NodeId PeerGate::first_awaited() const {
   return cause && !has_admitted(cause->accuser) ? cause->accuser : raft::no_node;
 }
 
-// Either side may be the one on the wrong folder. A node gives up only if it is outnumbered.
+// Either side may be on the wrong folder. This node stops only if a majority has refused it.
 void PeerGate::on_stranger(NodeId peer, Verdict verdict) {
   strangers_.insert(peer);
   peers_[peer].has_admitted = false;
@@ -244,8 +245,8 @@ void PeerGate::on_stranger(NodeId peer, Verdict verdict) {
          "Check --data on each node, stop those where it is wrong, and start again"});
 }
 
-// Only unknown nodes are taken from the peer's list. What it says of known ones may come from an
-// older copy that it has admitted, and must not erase the evidence here.
+// Copies only unknown nodes from the peer's list of witnessed boots. The peer may have admitted an
+// outdated copy of a known node, and its record must not overwrite the evidence here.
 void PeerGate::on_admitted(NodeId peer, const Greeting& greeting) {
   peers_[peer].has_admitted = true;
   peers_[peer].has_disowned = false;
@@ -255,7 +256,7 @@ void PeerGate::on_admitted(NodeId peer, const Greeting& greeting) {
     identity_.refusal_cause().reset();
     identity_.save();
   }
-  // A folder that knows its cluster takes no list from one that may not belong to it.
+  // If this folder has a cluster id, it ignores the list of a peer that has none.
   const bool is_informed = greeting.cluster_id != 0 || identity_.state().cluster_id == 0;
   for (const Witness& each : greeting.witnessed) {
     if (!is_informed || each.node == context_.config.id || find(each.node) != nullptr) continue;
@@ -272,12 +273,12 @@ Task<void> PeerGate::on_refused(NodeId peer, const Greeting& greeting) {
   const bool is_blank = pd == nullptr || pd->glance().last.index == raft::Index{};
   NodeError error = refusal_error(context_.config.id, peer, verdict);
   if (error.kind == NodeError::Kind::foreign) {
-    if (pd == nullptr) co_return;  // it is joining, and knows no founders yet
+    if (pd == nullptr) co_return;  // this node is joining, and knows no founders yet
     if (verdict != Verdict::not_a_member || !is_blank) co_return;
   }
-  // To be removed is a success only once.
+  // A removal ends the node with success only the first time. A later start on the folder fails.
   if (!identity_.state().refusal.empty()) error.kind = NodeError::Kind::damaged;
-  // A peer of which nothing is known here may be a stranger. A blank folder has nothing to lose.
+  // Persist a refusal only if it is from this cluster, or if the folder has no data to lose.
   const bool is_own_cluster =
       verdict == Verdict::rolled_back || find(peer) != nullptr ||
       (greeting.cluster_id != 0 && greeting.cluster_id == identity_.state().cluster_id);

@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// PeerGate: keeps a node out of Raft whose data folder is empty or an older copy. Such a node has
-// forgotten votes and entries, and with one stale peer it could elect a leader that loses writes
-// (Raft dissertation, 3.8).
+// PeerGate: keeps a node out of Raft if its data folder has been wiped or replaced by an older
+// copy. Such a node has forgotten votes and entries. Together with one stale peer, it could elect a
+// leader that loses committed writes (Raft dissertation, 3.8).
 //
-// A node greets each peer with its folder's id and its boots. The peer compares them with what it
-// has witnessed, persists the new boot, and admits the node. Each batch of Raft messages then
-// carries the sender's durable log position, so a peer also notices a copy made during a boot.
+// A "boot" is one run of a node's process. A node greets each peer with its folder's id and its
+// list of boots. The peer compares these with what it has seen of that node before ("witnessed"),
+// persists the new boot, and admits the node. Each batch of Raft messages then carries the sender's
+// durable log position, so a peer also detects a copy that was made in the middle of a boot.
 //
 // A peer is a stranger if it has another cluster id, or another folder than the one witnessed here.
 // The second test also protects a folder that has not learned its cluster's id yet.
@@ -18,8 +19,9 @@
 //   gate.is_open(peer)                 may Raft messages pass between the two?
 //   gate.may_ask(peer, question)       is this RPC served? If not, it gets turn_away()
 //   gate.may_call(peer)                may this node send it RPCs and pings?
-//   gate.boot()                        the stamp for a batch; none if the folder has no identity
-//   gate.witness(from, id, position)   takes a stamp; false if it is of another boot
+//   gate.boot()                        this boot's id and log position, to stamp on a batch; none
+//                                      if the folder has no identity
+//   gate.witness(from, id, position)   records a peer's stamp; false if it is from another boot
 //   gate.on_heard(from)                a node is alive: greet it, even if it is not known here yet
 //   gate.save()                        persists the positions; call it every few seconds
 //
@@ -28,11 +30,13 @@
 //   - no gate opens until all peers have answered, or two election timeouts have passed, because
 //     the first peer to answer may be the stale one;
 //   - nothing that a stranger says is stored;
-//   - a peer hears only empty greetings until one of its answers has arrived. They go to the
-//     member's address, so a copy that listens elsewhere leaves no trace in the cluster;
-//   - a folder that its own cluster has contradicted only exchanges greetings, also after a
+//   - a peer gets only empty greetings until it has answered an RPC of this node. Answers go to a
+//     member's known address, so a copy of a node that listens elsewhere leaves no trace in the
+//     cluster;
+//   - a folder that its own cluster has refused exchanges nothing but greetings, even after a
 //     restart, until every other member admits it;
-//   - a node that a majority has admitted takes no refusal from a folder that it refuses itself.
+//   - once a majority has admitted this node, it ignores a refusal from a peer whose boot it has
+//     not admitted itself.
 // A rollback that no reachable peer has witnessed cannot be detected.
 // Thread rule: the executor's thread.
 #pragma once
@@ -84,7 +88,8 @@ class PeerGate {
   Task<Greeting> refuse(Greeting greeting);
   bool is_credible(NodeId peer, const Greeting& greeting) const;
   bool has_admitted(NodeId peer) const;
-  NodeId first_awaited() const;  // by a stored refusal; no_node: it ends
+  // The next peer that must admit this folder to lift a stored refusal; no_node if none is left.
+  NodeId first_awaited() const;
   void on_admitted(NodeId peer, const Greeting& greeting);
   void on_stranger(NodeId peer, Greeting::Verdict verdict);
   Task<void> on_refused(NodeId peer, const Greeting& greeting);
@@ -95,11 +100,12 @@ class PeerGate {
   Stop stop_;
   std::map<NodeId, Peer> peers_;
   std::set<NodeId> strangers_;
-  std::set<NodeId> reached_;         // whose answers arrive here
-  std::optional<Time> waits_until_;  // for all peers to answer; set by the first greeting
+  std::set<NodeId> reached_;  // peers that have answered an RPC of this node
+  // The end of the wait for all peers to answer; set by the first greeting.
+  std::optional<Time> waits_until_;
   bool has_waited_ = false;
   bool is_refused_ = false;
-  bool has_news_ = false;  // positions that are not saved
+  bool has_news_ = false;  // some witnessed log positions are not saved yet
 };
 
 }  // namespace patina::cluster

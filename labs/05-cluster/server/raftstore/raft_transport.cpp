@@ -12,7 +12,7 @@ namespace patina::cluster {
 
 namespace {
 
-// Raft asserts what this checks.
+// Raft asserts these conditions, so a message from the network is checked first.
 bool is_well_formed(GroupId group, const raft::Message& message) {
   if (message.type == raft::MessageType::install_snapshot)
     return group == map_group && message.snapshot != nullptr;
@@ -28,7 +28,8 @@ bool is_well_formed(GroupId group, const raft::Message& message) {
 }  // namespace
 
 void RaftTransport::send(std::vector<Outgoing> messages) {
-  const std::size_t batch_bytes_max = 2 * context_.config.rpc.batch_bytes;  // then another begins
+  // A batch of this size is sent, and a new one begins.
+  const std::size_t batch_bytes_max = 2 * context_.config.rpc.batch_bytes;
   std::map<NodeId, ByteWriter> batches;
   for (Outgoing& each : messages) {
     const NodeId to = each.message.to;
@@ -91,8 +92,8 @@ void RaftTransport::receive(NodeId from, const std::string& batch) {
   context_.work.set();
 }
 
-// Is this node asked for its vote in a region that it has never had? If it had one that left, two
-// removed replicas could bring each other back for ever.
+// Is this node asked for its vote in a region that it has never held? Regions that it has left are
+// excluded, because two removed replicas could otherwise recreate each other forever.
 bool RaftTransport::lacks_replica_to_vote(GroupId group, const raft::Message& message) const {
   return message.type == raft::MessageType::pre_vote && !context_.groups.left().contains(group);
 }

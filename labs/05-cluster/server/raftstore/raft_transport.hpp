@@ -15,8 +15,9 @@
 // then the message if there is one. A boot_stamp, the sender's boot id and log position, may come
 // first (peer_gate.hpp). A goodbye is a batch of that one byte: the sender is stopping.
 //
-// A leader answers no_such_group with a snapshot. So does a replica that knows of no leader, with
-// term 0: a voter that has missed the region's split has no replica, and cannot vote without one.
+// A leader answers no_such_group with a snapshot. A replica that knows no leader does the same,
+// with term 0. The reason: a voter that has missed the split that created the region has no
+// replica, and cannot vote until it gets one.
 // Invariants: a message never creates a group; only a snapshot or a split does. A node whose
 // flushes lag drops new entries, which slows down their leaders.
 // Thread rule: the executor's thread.
@@ -59,7 +60,8 @@ class RaftTransport {
 
   const std::map<NodeId, Time>& last_heard() const { return last_heard_; }
   std::vector<NodeId> silent() const;
-  bool is_alive(NodeId node) const;  // this one, or neither silent nor stopping
+  // True for this node, and for a peer that is neither silent nor stopping.
+  bool is_alive(NodeId node) const;
 
  private:
   bool lacks_replica_to_vote(GroupId group, const raft::Message& message) const;

@@ -19,8 +19,10 @@ Task<void> ReadyLoop::run() {
   }
 }
 
-// A flush writes each page that it touches, so the more small rows wait, the more share a page.
-// A small store has few pages anyway, and large flushes would only make its files swing.
+// A flush rewrites each SQLite page that it touches. Letting more small rows accumulate saves
+// writes, because more of them share a page. A small store has few pages anyway, and large flushes
+// would only make its file sizes fluctuate, so the extra allowance grows with the number of
+// regions.
 bool ReadyLoop::is_flush_due() const {
   const storage::LayeredEngine& rows = context_.rows;
   const MemoryLimits& memory = context_.config.memory;
@@ -70,7 +72,8 @@ void ReadyLoop::stop() {
   failover_.stop();
 }
 
-// A transaction that this node abandoned would block its keys until its locks expire.
+// Also waits briefly for this node's own requests to end. A transaction that the node left
+// unfinished would block its keys until its locks expire.
 Task<void> ReadyLoop::hand_over() {
   const NodeConfig& config = context_.config;
   failover_.say_goodbye();
@@ -97,7 +100,7 @@ bool ReadyLoop::leads_any() const {
   return false;
 }
 
-// To the live voter with the longest log.
+// Transfers the leadership to the live voter with the longest log.
 void ReadyLoop::transfer_leader(GroupId group, const raft::Status& status) {
   if (status.role != raft::Role::leader || status.peers.empty()) return;
   const auto fitness = [&](const raft::PeerStatus& peer) {

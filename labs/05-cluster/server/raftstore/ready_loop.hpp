@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// ReadyLoop: the task that drives all Raft groups of a node. Whenever there is work, it takes a
-// turn (groups.hpp), and then looks after the regions whose leader has changed.
+// ReadyLoop: the task that drives all Raft groups of a node. Whenever there is work, it runs one
+// turn, which handles the Ready of every group (groups.hpp). It then handles the regions whose
+// leader has changed.
 //
 // Interface:
 //   co_await loop.run()         until stop()

@@ -1,20 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// RecentWrites: spares a prewrite the search for conflicts in the engine.
+// RecentWrites: lets most prewrites skip the search for write conflicts in the storage engine.
 //
-// A prewrite reads only the records at or after its start timestamp, and nearly all keys have none.
-// A leader knows which keys may have one: earlier leaders wrote before the timestamp that it
-// fetched when it began to lead, and it has computed all later records itself.
+// A prewrite needs only the commit and rollback records at or after its start timestamp, and nearly
+// all keys have none. A leader knows which keys may have one. Earlier leaders' records are older
+// than the timestamp that it fetched on becoming leader (the "floor"), and it has produced all
+// later records itself.
 //
 // Interface:
-//   recent.raise_floor(fresh)          a region begins to serve here; `fresh` is after its records
+//   recent.raise_floor(fresh)          call it when a region begins to serve here; `fresh` is a
+//                                      timestamp after all of that region's records
 //   recent.note(batch)                 a region proposes these rows
 //   recent.may_have(key, since)        false: the key has no record at or after `since`
 //   PrewriteView(view, prewrite, recent)   `view` without the records that the prewrite ignores
 //
-// Invariant: for each key of a region that serves here, the floor or the key's slot is at or after
-// its newest record. Keys share slots, so may_have() can err, but only towards true.
+// Invariant: for each key of a region that serves here, the floor or the key's hash slot is at or
+// after the key's newest record. Keys share slots, so may_have() can give false positives, but no
+// false negatives.
 // Thread rule: the executor's thread.
 // See also: CockroachDB's timestamp cache, which does the same for reads.
 #pragma once
@@ -46,7 +49,8 @@ class RecentWrites {
   std::vector<mvcc::Timestamp> slots_ = std::vector<mvcc::Timestamp>(slot_count);
 };
 
-// Its family `write` is a copy, of the records that the prewrite's keys have from its start on.
+// A view for one prewrite. Its column family `write` is an in-memory copy that holds only the
+// records of the prewrite's keys at or after the start timestamp.
 class PrewriteView final : public storage::View {
  public:
   PrewriteView(const storage::View& below, const mvcc::Prewrite& prewrite,

@@ -13,7 +13,8 @@ namespace patina::cluster {
 
 namespace {
 
-// Counts bytes for as long as a request lives, which a deadline may end at any wait.
+// Adds bytes to a counter for as long as a request lives. The destructor subtracts them, because a
+// deadline may cancel the request at any co_await.
 class CountedBytes {
  public:
   CountedBytes(std::size_t& sum, std::size_t bytes) : sum_(sum), bytes_(bytes) { sum_ += bytes_; }
@@ -173,7 +174,8 @@ Trouble Replica::changed() const {
   return trouble;
 }
 
-// Commits, rollbacks and heartbeats always pass: they are small, and they end what is under way.
+// Commits, rollbacks and heartbeats are never refused: they are small, and running transactions
+// need them to finish.
 bool Replica::is_overloaded(const mvcc::Request& request) const {
   if (is_read(request)) return store_.answer_bytes >= store_.answer_bytes_max;
   if (!std::holds_alternative<mvcc::Prewrite>(request) &&
@@ -200,7 +202,7 @@ raft::Index Replica::proposed() const { return door_.glance().last.index; }
 Replica::Computed Replica::compute(const AskRegion& question) {
   Computed computed;
   const raft::Term term = door_.glance().term;
-  if (proposed_term_ != term) {  // what an earlier term proposed is committed by now, or gone
+  if (proposed_term_ != term) {  // an earlier term's proposals are committed or lost by now
     proposed_.clear();
     proposed_term_ = term;
   }
@@ -251,7 +253,8 @@ Fate Replica::apply(const raft::Entry& entry, std::vector<ReplicaNote>& born) {
   const Epoch epoch = region_.epoch;
   Effect effect = cluster::apply(region_, std::move(*command));
   if (effect.is_refused) return Fate::refused;
-  if (region_.epoch != epoch) proposed_.clear();  // all of it will be refused: it is no ground
+  // Pending proposals have the old epoch and will be refused, so no request may build on them.
+  if (region_.epoch != epoch) proposed_.clear();
   if (!effect.batch.is_empty()) {
     store_.take_safepoint(effect.batch);
     const auto written = store_.engine.write(effect.batch);

@@ -54,7 +54,7 @@ class ReplicaSet {
 
   const StoreContext& context_;
   std::map<GroupId, std::unique_ptr<Replica>> replicas_;
-  std::map<GroupId, FollowerReads> follower_reads_;  // of the same regions
+  std::map<GroupId, FollowerReads> follower_reads_;  // has the same keys as replicas_
   std::vector<Retired> retired_;
 };
 

@@ -20,7 +20,8 @@ std::optional<std::string> user_key_at(const storage::Cursor& cursor, storage::F
   return version ? std::optional(std::move(version->key)) : std::nullopt;
 }
 
-// Most keys have few versions, and a step costs much less than a seek.
+// Moves the cursor past all versions of `key`. It tries a few steps before it seeks, because most
+// keys have few versions, and a step costs much less than a seek.
 void skip_versions(storage::Cursor& cursor, const std::string& key, bool is_backward) {
   const std::string prefix = mvcc::encode_key(key);
   for (int steps = 0; steps < 4; ++steps) {
@@ -33,7 +34,8 @@ void skip_versions(storage::Cursor& cursor, const std::string& key, bool is_back
     cursor.seek(mvcc::encode_key(key + '\0'));
 }
 
-// The key that the scan meets in this family after `count` others, if its range has so many.
+// Returns the key that the scan reaches in this column family after `count` other keys. Returns
+// nothing if its range has too few keys.
 std::optional<std::string> key_after(const storage::View& view, storage::Family family,
                                      const mvcc::Scan& scan, std::uint64_t count) {
   const KeyRange range{scan.begin, scan.end};
@@ -72,7 +74,8 @@ std::optional<KeyRange> narrow_scan(const NodeStore& store, mvcc::Scan& scan, st
     else
       scan.end = rest->begin = *cut;
   }
-  static_cast<void>(store.has_failed(*view));  // the node stops then; any cut is still right
+  // A read error stops the node, and any cut of the range is still correct.
+  static_cast<void>(store.has_failed(*view));
   return rest;
 }
 
@@ -107,7 +110,8 @@ Task<Reply> ScanSteps::answer(AskRegion question, Ask ask) {
 
 void ScanSteps::remember(const ScanId& id, const KeyRange& unread) {
   constexpr std::size_t scans_max = 256;
-  if (id.first == mvcc::newest) return;  // no snapshot: the range may get rows
+  // Without a fixed snapshot, the skipped range may get new rows.
+  if (id.first == mvcc::newest) return;
   if (unread_.size() == scans_max && !unread_.contains(id)) unread_.erase(unread_.begin());
   unread_[id] = unread;
 }

@@ -3,18 +3,20 @@
 
 // ScanSteps: answers a Scan in steps that each visit a bounded number of keys.
 //
-// The rule of 4b stops after `limit` rows, but deleted keys give no rows. So each step hands it a
-// narrower range, and the node does other work before the next step.
+// The scan rule of 4b stops after `limit` rows, but deleted keys yield no rows, so one call could
+// visit any number of keys. Each step therefore gives the rule a narrower range, and the node does
+// other work between steps.
 //
 // Interface:
-//   first_step_keys(scan)          how many keys should fill its page
-//   narrow_scan(store, scan, keys) cuts the scan's range after so many keys; returns the rest
+//   first_step_keys(scan)          how many keys the first step visits, to fill the scan's page
+//   narrow_scan(store, scan, keys) cuts the scan's range after `keys` keys; returns the rest
 //   co_await steps.answer(question, ask)    a page; `ask` answers one step
 //
-// A client takes an empty page for the end of the region. If the RPC's time runs out before a row
-// is found, the answer is therefore not_ready, with the keys that are still unread. Nodes of
-// version 0.3.0 ignore these and repeat their question, so ScanSteps remembers how far it came.
-// Invariant: a range without rows or blockers at a timestamp stays so, whoever leads later.
+// A client treats an empty page as the end of the region. So if the RPC's time runs out before a
+// row is found, the answer is not_ready, with the range that is still unread. Nodes of version
+// 0.3.0 ignore that range and repeat their request, so ScanSteps also remembers how far it got.
+// Invariant: if a range has no rows and no blocking locks at a timestamp, that stays true under any
+// later leader.
 // Thread rule: the executor's thread.
 #pragma once
 
@@ -40,7 +42,8 @@ class ScanSteps {
   Task<Reply> answer(AskRegion question, Ask ask);  // REQUIRES: its request is a Scan
 
  private:
-  using ScanId = std::pair<mvcc::Timestamp, std::string>;  // sorts the oldest first
+  // The timestamp and the encoded scan, so the oldest scan sorts first.
+  using ScanId = std::pair<mvcc::Timestamp, std::string>;
 
   void remember(const ScanId& id, const KeyRange& unread);
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Scrubber: reads all rows of the node over and over, a few at a time. A follower reads little
-// else, so without it damage would stay hidden until the node leads.
+// Scrubber: reads all rows of the node over and over, a few at a time, to detect corruption. A
+// follower reads few rows otherwise, so damage would stay hidden until the node becomes leader.
 //
 // Interface:
 //   scrubber.step(bytes)   reads about so many bytes; NodeStore::on_error learns of damage
@@ -26,7 +26,7 @@ class Scrubber {
   const NodeStore& store_;
   std::size_t family_ = 0;
   std::string next_;
-  std::size_t debt_ = 0;  // a large value takes the bytes of several steps
+  std::size_t debt_ = 0;  // bytes read beyond the budget; later steps read that much less
 };
 
 }  // namespace patina::cluster

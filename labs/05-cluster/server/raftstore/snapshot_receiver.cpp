@@ -42,7 +42,8 @@ void SnapshotReceiver::drop_abandoned() {
   std::erase_if(arriving_, [past](const auto& each) { return each.second.heard < past; });
 }
 
-// If the region's parent still holds the keys here, its split will create the replica.
+// Refuses a new region that overlaps a replica on this node. That replica may be the region's
+// parent, which will create the region here when it applies the split.
 bool SnapshotReceiver::may_accept(const Region& region) const {
   for (const auto& [group, keys] : installing_)
     if (keys.overlaps(region.keys)) return false;
@@ -107,7 +108,8 @@ Task<Reply> SnapshotReceiver::install(TakePage last, std::shared_ptr<StagedPages
   co_return trouble_of(Trouble::Kind::failed, "the rows could not be kept");
 }
 
-// The safepoint's row belongs to the node and not to a region, so it takes the usual way.
+// Removes the safepoint's row from the snapshot's rows, and stores it with an ordinary write. That
+// row belongs to the node, not to a region.
 storage::Batch SnapshotReceiver::without_safepoint(const storage::Batch& rows) {
   storage::Batch rest, safepoint;
   for (const storage::Change& change : rows.changes())

@@ -12,8 +12,9 @@
 // Invariants:
 //   - Raft learns of a snapshot only after its rows are durable. Until then, a node that had no
 //     replica casts no vote in the group, and an existing replica is paused;
-//   - a candidate's snapshot (raft_transport.hpp) only creates a replica, and names no leader;
-//   - an install that has begun ends, whatever becomes of the RPC that brought the last page;
+//   - a snapshot from a replica that is not leader (raft_transport.hpp) only creates a replica. It
+//     does not tell Raft of any leader;
+//   - an install that has begun runs to its end, even if the RPC with the last page is cancelled;
 //   - a new replica overlaps neither another replica on this node nor a snapshot being installed;
 //   - a replica that returns accepts no state older than what it had acknowledged (membership.hpp).
 // Thread rule: the executor's thread.

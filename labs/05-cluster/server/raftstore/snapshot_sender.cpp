@@ -15,7 +15,7 @@ namespace patina::cluster {
 
 namespace {
 
-// Raft's message, made to speak of the rows that the replica has now.
+// Encodes Raft's install message, with the index, term and members of the replica's current rows.
 std::string install_message(raft::Message message, const Replica& source) {
   const Applied applied = source.applied();
   message.snapshot = std::make_shared<const raft::Snapshot>(

@@ -3,22 +3,25 @@
 
 // SnapshotSender: streams a region's snapshot to a replica that the log cannot catch up.
 //
-// For Raft, the snapshot of a region is a token without rows. When Raft wants to send a snapshot,
-// the current rows are sent in pages, and then Raft's message, with the index and term of these
-// rows. The receiver passes the message to its own Raft once the rows are durable. After a crash
-// before that, the replica is still behind; after a later crash, it is up to date.
+// Raft's own snapshot of a region is only a placeholder without rows. When Raft wants to send it,
+// this class sends the current rows in pages, and then Raft's message, updated with the index and
+// term of these rows. The receiver passes the message to its own Raft once the rows are durable.
+// After a crash before that point, the replica is still behind; after a later crash, it is up to
+// date.
 //
 // Interface:
 //   sender.send(group, to, message)   starts a transfer if there is room for one; Raft asks again
-//   sender.needs(group)               after which entries the group's transfers need the log
+//   sender.needs(group)               for each transfer of the group, the index after which its
+//                                     receiver will need the log's entries
 //
 // Invariants:
-//   - two transfers run at a time at most, one to each node, with one page in flight each;
-//   - groups take turns at a node. It refuses a region that has split off until it has the parent's
-//     snapshot, so the attempts of such regions must not crowd that one out;
-//   - no page of a view that has failed is sent;
-//   - a follower catches up under any load. If the log was compacted past one transfer, the next
-//     one holds it, and the region's writes back off if that takes too much memory.
+//   - at most two transfers run at a time, at most one to each node, with one page in flight each;
+//   - groups take turns at each receiver. A receiver refuses a split's child until it has the
+//     parent's snapshot, so the children's attempts must not starve the parent's;
+//   - no page is sent from a view that has had a read error;
+//   - a follower catches up under any load. If the log was compacted past a snapshot during its
+//     transfer, the next transfer holds back compaction. If the log then takes too much memory, the
+//     region's writes are throttled.
 // Thread rule: the executor's thread.
 #pragma once
 
@@ -50,7 +53,7 @@ class SnapshotSender {
   using Target = std::pair<GroupId, NodeId>;
   struct Waiter {
     GroupId group;
-    Time asked;  // most recently
+    Time asked;  // when the group last asked to send
   };
 
   bool is_first_in_line(Target target);
@@ -59,7 +62,7 @@ class SnapshotSender {
 
   const StoreContext& context_;
   ReplicaSet& replicas_;
-  std::map<Target, Need> sending_;  // also during the backoff that follows
+  std::map<Target, Need> sending_;  // an entry stays during the backoff after its transfer
   std::set<NodeId> streaming_;
   std::map<NodeId, std::deque<Waiter>> lines_;
   std::set<Target> outrun_;

@@ -52,7 +52,8 @@ Task<void> Splitter::split_if_large(GroupId group) {
     view.reset();
     co_await sleep_for(std::chrono::milliseconds(1));
   }
-  // The versions of one key cannot be split. The more there are, the later the next search comes.
+  // The versions of one key cannot be split apart. So if there is no split key, the next search
+  // waits for more writes, in proportion to the region's size.
   if (is_done) unsplit_bytes_[group] = search.middle() ? 0 : search.bytes() / 2;
   measured_[group] = is_done && !search.middle() ? region.epoch : Epoch{};
   if (is_done && search.middle()) {
@@ -70,7 +71,8 @@ void Splitter::forget(GroupId group) {
 
 void Splitter::create_child(ReplicaNote child, bool is_leader) {
   const GroupId group = child.region.group;
-  if (context_.groups.left().count(group) > 0) {  // it came before its parent did, and has left
+  // The child arrived by a snapshot before this split was applied, and has left the node again.
+  if (context_.groups.left().count(group) > 0) {
     context_.flusher.ingest(deletion_of(child.region.keys), {}, {});
     return;
   }

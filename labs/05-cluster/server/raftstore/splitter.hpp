@@ -5,18 +5,17 @@
 //
 // Interface:
 //   co_await splitter.split(request)        proposes a split; returns the halves, or a region error
-//   splitter.on_written(group, bytes)       counts what a region takes in
-//   splitter.check_size(group)              starts a search for a split key if that is much, and
-//                                           once after each restart or split
+//   splitter.on_written(group, bytes)       counts the bytes written to a region
+//   splitter.check_size(group)              starts a search for a split key if much was written,
+//                                           and once after each restart or split
 //   splitter.create_child(note, is_leader)  a parent has applied a split
 //   splitter.keep_recovered(groups)         after a restart: the logs of children not yet recreated
 //   splitter.forget(group)                  the region has left this node
 //
 // Invariants:
 //   - every replica creates the child at the same index of the parent's log;
-//   - after a restart, a child keeps the votes and entries that the log has of it. Its parent
-//   applies
-//     the split again in the first turn, because the log holds each commit before its effects;
+//   - after a restart, a child keeps its votes and entries from the log. Its parent applies the
+//     split again in the first turn, because the log records each commit before its effects;
 //   - a late split does not bring back a child that has left this node.
 // Thread rule: the executor's thread.
 #pragma once
@@ -49,8 +48,9 @@ class Splitter {
   const StoreContext& context_;
   ReplicaSet& replicas_;
   std::map<GroupId, std::uint64_t> written_bytes_;  // since the last search for a split key
-  std::map<GroupId, std::uint64_t> unsplit_bytes_;  // of a search that found none
-  std::map<GroupId, Epoch> measured_;               // in which a search found no split key
+  // Half the size that a search measured, if it found no split key.
+  std::map<GroupId, std::uint64_t> unsplit_bytes_;
+  std::map<GroupId, Epoch> measured_;  // the epoch in which a search found no split key
   std::set<GroupId> searching_;
   std::map<GroupId, raft::Restored> recovered_;
 };

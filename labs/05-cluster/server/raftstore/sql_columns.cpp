@@ -33,7 +33,7 @@ Cell derived_cell(const Row& row, std::uint64_t column) {
   return key;
 }
 
-// The number that SQLite would take a cell for.
+// Returns the number to which SQLite would convert the cell, if there is one.
 std::optional<long double> number_in(const Cell& cell) {
   if (const auto* const whole = std::get_if<std::int64_t>(&cell)) return *whole;
   const auto* const text = std::get_if<std::string>(&cell);
@@ -45,7 +45,8 @@ std::optional<long double> number_in(const Cell& cell) {
   return number;
 }
 
-// A quoted number may mean the text or the number. Does that matter here?
+// A number in quotes, such as '42', may mean the text or the number. Returns true iff the two
+// readings compare differently with this value.
 bool depends_on_quotes(const Cell& value, const Condition& condition) {
   if (!is_number_in_text(condition.with)) return false;
   const std::optional<long double> number = number_in(value);
@@ -144,7 +145,8 @@ std::optional<std::string> sql_objection(const Plan& plan, const Row& row, bool 
   return std::nullopt;
 }
 
-// They go behind the key, because rows differ in their length.
+// Inserts the derived cells right after the key. They cannot go at the end, because rows differ in
+// length.
 void add_derived_columns(Plan& plan, std::vector<Row>& rows) {
   std::vector<std::uint64_t*> columns;
   columns.reserve(plan.where.size() + plan.columns.size() + plan.measures.size());

@@ -1,16 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What QUERY needs of a region beyond a plan of task 5f: derived columns, and an error for a row
-// about which the plan would answer otherwise than SQL.
+// SQL columns: what QUERY needs from a region beyond a plan of task 5f. This is derived columns,
+// and an error for any row on which the plan's result would differ from SQL's.
 //
 // Interface:
 //   column | upper_half                the upper 32 bits of its integers (evaluate_plan.hpp)
 //   column | null_test                 1 where the column is null, and otherwise 0
-//   digits << 8 | bytes | integer_key  the key after a prefix of `bytes`, as an integer if it is
-//   ... | text_order                   in a condition: the key's text has to compare alike
+//   digits << 8 | bytes | integer_key  the key after a prefix of `bytes`, as an integer
+//                                      if it is one
+//   ... | text_order                   in a condition: the query fails if the key compares
+//                                      differently as a text and as a number
 //   padded(key, digits)                an integer key as it is stored
-//   integer_in(text, digits)           the reverse; with 0 digits, any padding will do
+//   integer_in(text, digits)           the reverse of padded(); with 0 digits it accepts any
+//                                      padding
 //   sql_objection(plan, row, is_raw)   why the query has to fail; `is_raw`: SET wrote the value
 //   add_derived_columns(plan, rows)    makes ordinary columns of the derived ones
 // Thread rule: pure functions.

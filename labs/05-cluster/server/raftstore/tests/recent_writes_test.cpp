@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// A prewrite on a PrewriteView, beside the same prewrite on all rows.
+// Checks that a prewrite on a PrewriteView gives the same result as on all rows.
 #include <patina/base/random.hpp>
 #include <patina/mvcc/execute.hpp>
 #include <server/raftstore/recent_writes.hpp>
@@ -17,7 +17,8 @@ using mvcc::Timestamp;
 using patina::cluster::PrewriteView;
 using patina::cluster::RecentWrites;
 
-// Of a recent transaction, which may have sent it before. Its keys depend only on its start.
+// Returns a random request of a recent transaction, possibly a duplicate of an earlier request. The
+// keys depend only on the start timestamp.
 mvcc::Request late_request(patina::base::Random& random, std::uint64_t now) {
   const Timestamp start{now - 2 * random.below(6)};
   const std::string first = "a" + std::to_string(start.value() % 7);
