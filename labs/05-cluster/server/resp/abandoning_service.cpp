@@ -70,7 +70,7 @@ Task<AbandoningService::Answered> AbandoningService::call(mvcc::Request request)
   return cluster_.call(std::move(request));
 }
 
-// It asks gives_up() after the answer too, since this may be the command's last request.
+// Calls gives_up() after the answer too, because this may be the command's last request.
 Task<AbandoningService::Stamped> AbandoningService::timestamp_for(
     std::shared_ptr<Abandonment> abandonment) {
   const Time asked = co_await time_now();

@@ -1,18 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// AbandoningService: the Service of a server's sessions. It tells a connection's Abandonment how
-// the requests of its command fare, and fails them once that gives up.
+// AbandoningService: the Service through which a server's sessions send their requests. It reports
+// the result of each request to the connection's Abandonment, and fails further requests once the
+// Abandonment has given up.
 //
 // Interface:
 //   AbandoningService service(cluster)
 //   co_await service.attend(abandonment, command)   the command's reply
 //
-// A request belongs to the command that is being polled. So tasks that outlive a connection, such
-// as the cleanup after a commit, can use the same service, and none of their requests is failed.
-// Invariant: it fails only timestamps, reads, lock requests and prewrites, and only before they are
-// sent. A Transaction (4e) reports a true outcome whichever requests fail.
-// Lifetime: it outlives the executor's tasks, or these do not run again.
+// A request is attributed to the command that is being polled when it is made. Tasks that outlive a
+// connection, such as the cleanup after a commit, are not polled as part of a command. So they can
+// use the same service, and it never fails their requests.
+// Invariant: it fails only timestamp requests, reads, lock requests and prewrites, and only before
+// they are sent. A Transaction (4e) reports the correct outcome whichever requests fail.
+// Lifetime: it outlives the executor's tasks, unless those tasks never run again.
 // Thread rule: the executor's thread.
 #pragma once
 

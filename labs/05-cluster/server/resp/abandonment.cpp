@@ -17,7 +17,8 @@ void Abandonment::on_wait(Time::duration time) {
   if (time > wait_max) step_.is_overdue = true;
 }
 
-// An outage is noted only after a second of silence, so the command has waited for all of it.
+// Counts the time up to the latest outage as waiting. An outage is recorded only after a second of
+// silence, so a command that began before it has waited all that time.
 void Abandonment::on_pending(Time since) {
   if (health_ != nullptr) on_wait(health_->last_outage() - since);
 }
@@ -56,7 +57,8 @@ bool Abandonment::gives_up(Time now) {
   return is_abandoned_;
 }
 
-// A prewrite that was on its way may have committed. Only the command's own reply knows.
+// A prewrite that was already sent may have committed. In that case the command's own reply is
+// kept, unless it reports a definite failure.
 std::string Abandonment::final_reply(std::string reply) const {
   if (!is_abandoned_ || step_.has_committed) return reply;
   const bool has_failed = reply.starts_with('-') && !reply.starts_with("-UNDETERMINED");

@@ -1,20 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Abandonment: decides when the commands of one connection are given up, because their client may
-// have timed out and sent them again (decision 80).
+// Abandonment: decides when to give up the commands of one connection. If a command has waited long
+// and its client has closed its side, the client may have timed out and sent the command again, so
+// it must not take effect now (decision 80).
 //
 // Interface:
-//   Abandonment abandonment(has_input_ended, health)   the function is asked after a long wait.
+//   Abandonment abandonment(has_input_ended, health)   the function is called after a long wait.
 //                                     With a null `health`, only waits for locks count
-//   abandonment.begin_step()          the connection's next command, or its next batch of them
+//   abandonment.begin_step()          the connection begins its next command, or batch of commands
 //   abandonment.on_wait(time)         the command has waited for a lock for so long
-//   abandonment.on_pending(since)     it has been under way since then, for whatever reason
-//   abandonment.on_progress(...)      what has become of one of its requests
-//   abandonment.gives_up(now)         must it end, rather than read or write once more?
-//   abandonment.is_abandoned()        gives_up() has said yes, which holds for all later commands
-//   abandonment.final_reply(reply)    abandoned_reply(), if that is true of the command
-//   abandonment.disconnect()          the function must not be called any more
+//   abandonment.on_pending(since)     the command has been running since then, for whatever reason
+//   abandonment.on_progress(...)      reports the result of one of the command's requests
+//   abandonment.gives_up(now)         must the command end now, without another read or write?
+//   abandonment.is_abandoned()        gives_up() has returned true; later commands are abandoned
+//                                     too
+//   abandonment.final_reply(reply)    abandoned_reply() if the command was abandoned and has had no
+//                                     effect; otherwise `reply`
+//   abandonment.disconnect()          has_input_ended must not be called any more
 //
 // Only waiting counts: for a lock, or for voters that cannot be reached. A command that is slow
 // because it has much to do, or because a disk is slow, is never given up.
@@ -38,14 +41,15 @@ std::string abandoned_reply();
 class Abandonment {
  public:
   static constexpr std::chrono::seconds wait_max{1};
-  static constexpr std::chrono::milliseconds check_period{250};  // while a command waits in line
+  // How often a waiting command is checked.
+  static constexpr std::chrono::milliseconds check_period{250};
 
   enum class Progress : std::uint8_t {
     read,
     blocked,     // a read has met a lock
     prewriting,  // a prewrite is on its way
     prewritten,
-    locked_out,  // a prewrite has met a lock, so reads that follow belong to that wait
+    locked_out,  // a prewrite has met a lock; the reads of its retries count as part of that wait
     lost,        // the attempt to commit has failed for another reason
     committed,
   };
@@ -70,7 +74,7 @@ class Abandonment {
     bool is_retrying = false;
     bool has_sent_write = false;
     bool has_locks = false;
-    bool has_committed = false;  // a flush commits several times
+    bool has_committed = false;  // FLUSHALL commits several times
   };
 
   std::function<bool()> has_input_ended_;

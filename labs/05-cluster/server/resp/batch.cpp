@@ -57,14 +57,16 @@ Task<void> Batch::run_borrowed(Borrowed submissions) {
 
 Task<void> Batch::run_commands(DataScope& scope, Borrowed rest, Stop& stop) {
   Submission& own = *rest.front();
-  bool is_at_commit = false;  // the connection has written, or has seen a write of the batch
+  // True once this connection has written, or has read a write of the batch.
+  bool is_at_commit = false;
   while (own.replies.size() < own.count && !is_full()) {
     const ParsedCommand& command = own.commands[own.replies.size()];
     const std::size_t written = keys_written(command);
     const bool reads = needs_values(*command.row, command.words);
     const bool is_misplaced =
         reads && written < command.keys.size() && (is_at_commit || written > 0);
-    // If it writes the one key that it reads, all is well. Otherwise it leaves no trace.
+    // A command on one key may still try to run. If it writes that key, it counts as happening at
+    // the commit. If it does not, it has had no effect, and its reply is dropped below.
     if (is_misplaced && !(command.row->writes && command.keys.size() == 1)) co_return;
     const auto is_missing = [this](std::string_view key) { return is_unread(key); };
     while (reads && std::ranges::any_of(command.keys, is_missing)) {
@@ -94,7 +96,8 @@ Task<void> Batch::run_commands(DataScope& scope, Borrowed rest, Stop& stop) {
   }
 }
 
-// First all keys, by region. Those that this leaves unread follow a few at a time, an RPC each.
+// The first call reads all keys, with one RPC for each region. Later calls read the keys that are
+// left, a few at a time, with one RPC for each key.
 Task<void> Batch::read(Borrowed rest, mvcc::Timestamp at) {
   cluster::ClusterService* const cluster = context_.cluster.cluster_service();
   const bool is_first = !std::exchange(has_read_, true) && cluster != nullptr;
@@ -104,7 +107,9 @@ Task<void> Batch::read(Borrowed rest, mvcc::Timestamp at) {
   for (auto& [key, value] : values) service_.keep(key, std::move(value));
 }
 
-// A DEL writes all of its keys or none, unless only some exist. REQUIRES: its keys are read.
+// Would the command write some of its keys and only read others, which allows write skew? A DEL
+// does so only if some of its keys exist and some do not.
+// REQUIRES: the command's keys have been read.
 bool Batch::needs_validation(const ParsedCommand& command) const {
   if (!may_skew(*command.row, command.words)) return false;
   const auto exists = [this](std::string_view key) {
@@ -128,7 +133,8 @@ bool Batch::is_unread(std::string_view key) const {
   return !footprint_.is_written(key) && service_.find(key) == nullptr;
 }
 
-// Those of the next command, and of later ones that are likely to run in this batch.
+// Returns the unread keys of the next command, and of later commands that will probably run in this
+// batch.
 std::vector<std::string_view> Batch::keys_to_read(Borrowed rest, std::size_t ahead) const {
   std::set<std::string_view> seen;
   std::vector<std::string_view> keys;
@@ -149,7 +155,8 @@ std::vector<std::string_view> Batch::keys_to_read(Borrowed rest, std::size_t ahe
   return keys;
 }
 
-// Of the keys that were read so far.
+// Checks the command's keys that have been read so far. Returns false, and fills in `stop`, if one
+// is locked, too large or unreachable.
 bool Batch::has_values(const ParsedCommand& command, Stop& stop) {
   using State = BatchService::Read::State;
   std::size_t bytes = 0;

@@ -5,15 +5,19 @@
 //
 // Interface:
 //   Batch batch(context)
-//   batch.locks()                       to acquire before it runs, after repeated conflicts
-//   co_await batch.run_borrowed(all)    in their order. Then, for the submission with index i:
-//   batch.stop(i)                       why its commands after those with a reply did not run
+//   batch.locks()                       locks to acquire before the batch runs, after repeated
+//                                       conflicts
+//   co_await batch.run_borrowed(all)    runs the submissions in order. Afterwards:
+//   batch.stop(i)                       why submission i stopped before its remaining commands
 //   batch.outcome()                     unless it is `committed`, all replies are void
 //
-// The transaction reads at its start and writes at its commit, yet each command must seem to happen
-// at one moment, after its connection's earlier ones. A key that the batch writes cannot change in
-// between, or the batch conflicts. Any other key can. So a command that reads another key counts as
-// having happened at the start, and waits for the next batch if it has to follow one of the writes.
+// The transaction reads at its start timestamp and writes at its commit timestamp. Yet each command
+// must appear to happen at one moment, after the earlier commands of its connection.
+//   - A key that the batch writes cannot change between start and commit, or the batch conflicts.
+//     So commands on such keys count as happening at the commit.
+//   - Any other key can change. A command that reads such a key counts as happening at the start.
+//     If it must come after one of the batch's writes, as in "SET x 1; GET y", it waits for the
+//     next batch.
 //
 // Invariant: the first command of the first submission runs, unless it stops for a reason other
 // than `later`.
@@ -46,7 +50,8 @@ struct BatchContext {
   Executor& executor;
   ScanCursors& cursors;
   ClusterCommands& cluster;
-  // Without `background`: the Transaction's service ends with the batch, so nothing may outlast it.
+  // Leave `background` unset: the Transaction's service ends with the batch, so no task may outlive
+  // the batch.
   mvcc::TransactionOptions options = {};
 };
 
@@ -55,24 +60,26 @@ class Batch {
   using Submissions = std::span<const std::shared_ptr<Submission>>;
   using Borrowed = std::span<Submission* const>;
 
-  // A batch ends with the command that reaches one of these.
+  // A batch ends with the command that reaches either of these two limits.
   static constexpr std::size_t keys_max = 1024;
-  static constexpr std::size_t bytes_max = 256 << 10;  // written, and again read or replied
+  // This limit applies separately to writes, reads and replies.
+  static constexpr std::size_t bytes_max = 256 << 10;
 
   struct Stop {
-    enum class Reason : std::uint8_t { later, locked, too_large };  // the last: it runs alone
+    // too_large: the command has to run alone.
+    enum class Reason : std::uint8_t { later, locked, too_large };
     Reason reason = Reason::later;
-    std::string key;  // that is locked
+    std::string key;  // the key that is locked
   };
   enum class Outcome : std::uint8_t {
     committed,
-    contended,  // nothing has happened: contended_keys() are locked, or were written meanwhile.
-                // Without any, a submission was abandoned, and the others have to run without it
+    contended,  // nothing was written, because contended_keys() are locked or have changed.
+                // If there are none, a submission was abandoned; the rest must run again
     refused,    // nothing has happened, and the same batch would fail again
     failed,     // error() is the reply to each command that took part
   };
 
-  // `reads_ahead`: so many keys are read at once, besides one for each submission.
+  // `reads_ahead`: how many keys are prefetched at once, in addition to one for each submission.
   Batch(const BatchContext& context, std::size_t reads_ahead);
 
   RetryLocks& locks() { return locks_; }

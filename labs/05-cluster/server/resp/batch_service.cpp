@@ -91,7 +91,8 @@ Task<Result<mvcc::Answer, mvcc::Unreachable>> BatchService::answer_from(const Re
   co_return mvcc::Answer(mvcc::Get::Answer{read.value, std::nullopt});
 }
 
-// The older of two batches waits a moment, or they could give way to each other for ever.
+// If two batches block each other, the older one waits briefly. If both gave up at once, they could
+// do so forever (a livelock).
 Task<Result<mvcc::Answer, mvcc::Unreachable>> BatchService::prewrite(mvcc::Request request) {
   const mvcc::Timestamp start = std::get<mvcc::Prewrite>(request).start;
   Result<mvcc::Answer, mvcc::Unreachable> answer = co_await cluster_.call(std::move(request));

@@ -1,19 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// BatchService: what the Transaction of one batch sees of the cluster. It reads ahead, and it does
-// not let the batch wait for another transaction's lock.
+// BatchService: the Service through which the Transaction of one batch reaches the cluster. It
+// prefetches values, and it does not let the batch wait for another transaction's lock.
 //
 // Interface:
 //   BatchService service(cluster, executor, options)
 //   co_await service.read_ahead(keys, at)   reads them in parallel
-//   service.keep(key, value)                what was read in another way
+//   service.keep(key, value)                stores a value that the caller has read in another way
 //   service.find(key)                       what was read; null: nothing yet
-//   service.call(request)                   answers a Get from what was read. A Prewrite that meets
-//                                           a live lock gets a final error, so the Transaction
-//                                           rolls back: a copy of the request may still be under
-//                                           way
-//   service.locked_keys()                   the keys of that lock's transaction
+//   service.call(request)                   answers a Get from the stored reads. A Prewrite that
+//                                           meets a live lock gets a final error. That makes the
+//                                           Transaction roll back, which is needed because a
+//                                           duplicate of the request may still be in flight
+//   service.locked_keys()                   the Prewrite's keys that this lock's transaction has
+//                                           locked
 // Thread rule: the executor's thread.
 #pragma once
 
@@ -56,7 +57,8 @@ class BatchService final : public mvcc::Service {
   Task<Result<mvcc::Answer, mvcc::Unreachable>> call(mvcc::Request request) override;
 
  private:
-  static constexpr int waits_max = 3;  // for a younger transaction: 7 ms in all
+  // How often a batch waits for a younger transaction; 7 ms in all.
+  static constexpr int waits_max = 3;
 
   Task<void> read(std::string_view key, mvcc::Timestamp at);
   void keep_read(std::string_view key, Read result);

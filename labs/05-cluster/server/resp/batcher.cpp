@@ -35,10 +35,10 @@ Task<void> borrow_and_run(Batch& batch, const std::vector<SharedSubmission>& tak
 struct Batcher::Round {
   const LaneId& lane;
   Queue taken;
-  Queue kept = {};  // for the lane's next batch
+  Queue kept = {};  // submissions that stay for the lane's next batch
   Time now{};
   bool has_progress = false;
-  bool is_locked = false;  // the lane's own key
+  bool is_locked = false;  // the batch has met another transaction's lock
 };
 
 Batcher::Batcher(mvcc::Service& service, Executor& executor, ScanCursors& cursors,
@@ -49,7 +49,8 @@ Batcher::~Batcher() = default;
 
 Task<void> Batcher::run_shared(SharedSubmission shared) {
   const Time now = co_await time_now();
-  cluster::Signal* done = nullptr;  // outlasts the borrow; a Batch never touches it
+  // Used after the borrow ends, which is safe because a Batch never touches it.
+  cluster::Signal* done = nullptr;
   {
     const auto submission = shared.borrow_mut();
     PATINA_ASSERT(submission->count > 0, "a submission has a command");
@@ -76,7 +77,7 @@ Task<void> Batcher::run(std::shared_ptr<Submission> submission) {
   *submission = std::move(*answered);
 }
 
-// No set of regions names one twice.
+// This id cannot collide with another lane's, because no other id lists a region twice.
 Batcher::LaneId Batcher::shared_lane() { return {{0, 0}, ""}; }
 
 Batcher::LaneId Batcher::lane_of(const Submission& submission) const {
@@ -111,7 +112,8 @@ void Batcher::disperse(Queue& submissions) {
   }
 }
 
-// A region may have no leader. It must not hold up the pipelines that do not need it.
+// If a batch over several regions is slow, one of them may have no leader. The shared lane is then
+// split up, so that pipelines that do not need that region can go on.
 Task<void> Batcher::watch_for_delay(bool& is_slow) {
   co_await sleep_for(slow_batch_time);
   is_slow = true;
@@ -145,7 +147,8 @@ Task<void> Batcher::run_round(Round& round, Batch& batch) {
   slow_batches_ -= is_slow ? 1 : 0;
 }
 
-// The larger a batch, the likelier it conflicts, so each pipeline goes on by itself.
+// After a conflict in the shared lane, its pipelines move to the lanes of their own regions.
+// Smaller batches are less likely to conflict.
 void Batcher::after_shared_setback(Round& round) {
   if (++shared_setbacks_ > 1) unshared_until_ = round.now + slow_batch_time;
   for (const SharedSubmission& shared : round.taken) {
@@ -182,7 +185,8 @@ Task<void> Batcher::drive(LaneId id) {
     }
     std::ranges::move(waiting, std::back_inserter(round.kept));
     waiting = std::move(round.kept);
-    // A conflict means that somebody has committed, and a long pause would only let them win again.
+    // After a conflict, pause only briefly: another writer has just committed, and a long pause
+    // would only let that writer win again.
     const milliseconds pause = std::min(backoff, milliseconds(round.is_locked ? 64 : 2));
     backoff = round.has_progress ? milliseconds(0) : 2 * pause + milliseconds(1);
     if (!round.has_progress && pause > milliseconds(0) && !waiting.empty())
@@ -210,7 +214,8 @@ void Batcher::after_commit(Round& round, const Batch& batch) {
   }
 }
 
-// After a first conflict the same batch runs again. Otherwise the commands on those keys leave it.
+// After a first write conflict, the same batch runs again. After a repeated conflict or a lock, the
+// commands that write the contended keys move to those keys' lanes.
 void Batcher::after_contention(Round& round, const Batch& batch, bool is_repeated) {
   round.is_locked = batch.has_met_lock();
   std::set<std::string_view> keys;
@@ -230,13 +235,14 @@ void Batcher::after_contention(Round& round, const Batch& batch, bool is_repeate
     if (first)
       wait_for_key(round, shared, *each, *first, batch.error());
     else if (round.lane.is_of_readers)
-      enqueue(lane_of(*each), shared);  // a lock that stops writers need not stop a reader
+      enqueue(lane_of(*each), shared);  // a lock that blocks writers may not block a reader
     else
       round.kept.push_back(shared);
   }
 }
 
-// Whoever has waited long behind a batch that got no answer would only wait as long again.
+// After a batch has got no answer, submissions that have already waited long fail too. In another
+// batch they would probably wait as long again.
 void Batcher::after_failure(Round& round, const Batch& batch) const {
   round.has_progress = true;
   for (const SharedSubmission& shared : round.taken) {
@@ -265,7 +271,7 @@ void Batcher::wait_for_key(Round& round, const SharedSubmission& shared, Submiss
   if (!submission.contended_since)
     submission.contended_since = lane == round.lane ? submission.arrived : round.now;
   if (submission.contended_keys.insert(key).second && submission.contended_keys.size() > 1)
-    submission.contended_since = round.now;  // one more key to lock is progress
+    submission.contended_since = round.now;  // a newly contended key counts as progress
   if (round.now - *submission.contended_since >= context_.options.patience) {
     submission.replies.push_back(last_error);
     submission.done.set();

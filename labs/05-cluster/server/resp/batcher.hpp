@@ -7,19 +7,22 @@
 // Interface:
 //   Batcher batcher(service, executor, cursors, cluster)
 //   batcher.route_by(function)          the region of a key, as far as the node knows it
-//   co_await batcher.run_shared(queue)  then it has replies, or its first command has to run alone,
-//                                       or it is abandoned (abandonment.hpp)
+//   co_await batcher.run_shared(queue)  afterwards the submission has replies, or its first command
+//                                       has to run alone, or it is abandoned (abandonment.hpp)
 //
-// Submissions wait in lanes, in the order of their arrival, and a lane runs one batch at a time.
-// Each region has a lane, whose batches commit in one phase. A pipeline over several regions
-// commits as one transaction, which keeps its order, and all such pipelines share one lane. While
-// batches conflict or are slow, only those that need exactly the same regions do.
-// A key that is locked, or conflicts again and again, gets a lane of its own for as long as
-// commands wait for it, so it holds up nobody else. Its writers run under locks (retry_locks.hpp).
+// Submissions wait in queues called lanes, in the order of their arrival. A lane runs one batch at
+// a time. There are three kinds of lane:
+//   - Each region has a lane, whose batches commit in one phase.
+//   - A pipeline over several regions commits as one transaction, which keeps its commands in
+//     order. All such pipelines share one lane. While that lane's batches conflict or are slow,
+//     only pipelines that need exactly the same regions share a lane.
+//   - A key that is locked, or that conflicts repeatedly, gets its own lane while commands wait for
+//     it, so that it delays no other commands. Its writers run under pessimistic locks
+//     (retry_locks.hpp).
 //
 // Invariants: a batch takes its timestamp after all its commands have arrived. It runs again only
-// if it is certain that nothing of it was committed.
-// Lifetime: it outlives the executor's tasks, or these do not run again.
+// if it is certain that none of its writes were committed.
+// Lifetime: the Batcher outlives the executor's tasks, unless those tasks never run again.
 // Thread rule: the executor's thread.
 #pragma once
 
@@ -55,9 +58,9 @@ class Batcher {
  private:
   using Queue = std::vector<SharedSubmission>;
   struct LaneId {
-    std::vector<std::uint64_t> regions;  // none: it is the lane of `key`
+    std::vector<std::uint64_t> regions;  // empty: this is the lane of `key`
     std::string key;
-    bool is_of_readers = false;  // of `key`: they do not wait behind its writers
+    bool is_of_readers = false;  // readers of `key` get their own lane, apart from writers
     auto operator<=>(const LaneId&) const = default;
   };
   struct Round;
@@ -83,9 +86,9 @@ class Batcher {
   BatchContext context_;
   RegionOf region_of_;
   std::map<LaneId, Queue> lanes_;  // each has a task that drives it
-  std::set<LaneId> granted_;       // the lanes of keys whose batch has got its locks, and runs
-  Time large_values_until_{};      // one was read lately, so batches read no more than they must
-  int slow_batches_ = 0;           // over several regions, and still running
+  std::set<LaneId> granted_;       // key lanes whose batch has got its locks and is running
+  Time large_values_until_{};      // no read-ahead until then, because a value was large
+  int slow_batches_ = 0;           // running batches over several regions that have taken too long
   int shared_setbacks_ = 0;        // batches of the shared lane in a row that did not commit
   Time unshared_until_{};
   bool is_sweeping_ = false;

@@ -11,7 +11,8 @@
 
 namespace patina::resp {
 
-// Only the lane of a key waits for a lock. Any other lane leaves the commands on a locked key out.
+// Only a key's lane counts as waiting for a lock. Other lanes do not wait: they move the commands
+// on a locked key out.
 void Batcher::drop_abandoned(const LaneId& lane, Time now) {
   const bool waits_for_lock = lane.regions.empty() && !granted_.contains(lane);
   std::erase_if(lanes_.at(lane), [now, waits_for_lock](const SharedSubmission& shared) {
@@ -31,7 +32,8 @@ void Batcher::end_grant(const LaneId& lane, Time now) {
   }
 }
 
-// A lane may wait for a lock or a quorum for many seconds before it looks at its queue again.
+// Checks the queues periodically, because a lane may wait for a lock or a quorum for many seconds
+// before it looks at its own queue again.
 Task<void> Batcher::sweep_lanes() {
   while (!lanes_.empty()) {
     co_await sleep_for(Abandonment::check_period);

@@ -43,8 +43,8 @@ std::string config_reply(const Words& words, Protocol protocol) {
   return map_of(found, protocol);
 }
 
-// Name, arity, flags, first key, last key and step. Categories, tips, key specifications and
-// subcommands are empty.
+// Builds the reply of COMMAND INFO for one command: name, arity, flags, first key, last key and
+// step. Categories, tips, key specifications and subcommands are empty.
 std::string describe_command(const CommandRow& row, Protocol protocol) {
   const auto words = static_cast<std::int64_t>(row.words_min);
   const auto first = static_cast<std::int64_t>(row.keys.first);
@@ -89,7 +89,8 @@ std::optional<std::string> ConnectionState::refusal(const CommandRow& row) const
          "send SELECT 0, or set the client's database to 0";
 }
 
-// Redis notices too many words for PING and AUTH only here, so the rest of a MULTI still runs.
+// Like Redis, this rejects extra arguments of PING and AUTH only when they run, not when they are
+// queued. So the rest of a MULTI still runs.
 std::string ConnectionState::run(std::string_view name, const Words& words) {
   if (name == "PING" && words.size() > 2) return error(wrong_arity(name));
   if (name == "PING" || name == "ECHO") return words.size() > 1 ? bulk(words[1]) : simple("PONG");
@@ -145,7 +146,7 @@ std::string ConnectionState::client(const Words& words) {
   if (is_word(words[1], "ID")) return number(id_);
   if (is_word(words[1], "GETNAME")) return maybe(name_, protocol_);
   if (is_word(words[1], "SETNAME")) return set_name(words[2]);
-  if (is_word(words[1], "SETINFO")) return simple("OK");  // only CLIENT LIST would show it
+  if (is_word(words[1], "SETINFO")) return simple("OK");  // ignored: only CLIENT LIST would show it
   return list({simple("CLIENT ID | GETNAME | SETNAME name | SETINFO attribute value")});
 }
 

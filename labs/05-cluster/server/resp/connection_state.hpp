@@ -8,11 +8,12 @@
 //   ConnectionState state(password)    null: there is no password
 //   state.run(name, words)             the reply to one of these commands
 //   state.reset()                      RESP2, database 0, no name, not authenticated; the id stays
-//   state.leave_database()             the client has asked for another one than 0
-//   state.refusal(row)                 why that command may not run then; nothing if it may
+//   state.leave_database()             the client has asked for a database other than 0
+//   state.refusal(row)                 after leave_database(), the error for a command on keys
 //
-// It is a value, so that EXEC can run these commands on a copy, and keep the copy if it commits.
-// REQUIRES: complaint(words) has none, and `name` is that of the command's row.
+// It is copyable, so that EXEC can run these commands on a copy, and keep the copy only if the
+// transaction commits.
+// REQUIRES: complaint(words) returns nothing, and `name` is the name in the command's CommandRow.
 // Thread rule: the executor's thread.
 #pragma once
 

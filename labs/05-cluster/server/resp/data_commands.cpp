@@ -69,7 +69,8 @@ constexpr DataHandler data_handlers[] = {
 };
 
 std::optional<std::string> oversized_word(const CommandRow& row, const Words& words) {
-  const bool is_range = row.name == "RANGE";  // it goes on at the last key and a zero byte
+  // Its bounds may be one byte longer, because a client continues at the last key plus a zero byte.
+  const bool is_range = row.name == "RANGE";
   const KeyPositions keys = is_range ? detail::two_keys : row.keys;
   for (std::size_t i = 1; i < words.size(); ++i) {
     if (words[i].size() <= key_bytes_max + (is_range ? 1 : 0)) continue;

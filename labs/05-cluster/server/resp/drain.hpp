@@ -6,8 +6,8 @@
 // Interface:
 //   Drain::Member member(drain, is_settled)   one connection; `is_settled` is as in line.hpp
 //   member.is_busy = true                     while it runs commands or writes replies
-//   co_await member.guard(step)               the step's replies; none if the Drain gave it up
-//   co_await drain.run()                      until no member owes anything, or the time is over
+//   co_await member.guard(step)               the step's replies; none if it was cancelled
+//   co_await drain.run()                      waits, for a limited time, for all replies to be sent
 // Thread rule: the executor's thread.
 #pragma once
 

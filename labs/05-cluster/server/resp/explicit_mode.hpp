@@ -6,12 +6,13 @@
 //
 // Interface:
 //   mode_of(words, env)             the mode that a BEGIN asks for; null: there is no such mode
-//   co_await mode.begin()           takes the start timestamp. Everything below REQUIRES that
+//   co_await mode.begin()           takes the start timestamp. Call it before any of the following
 //   mode.transaction()              data commands run in it
-//   co_await mode.prepare(words)    before a data command or a locking read: why it must not run
+//   co_await mode.prepare(words)    call it before a data command or a locking read. Returns a
+//                                   refusal if the command must not run
 //   co_await mode.commit(), rollback()
 //   mode.failure(outcome, entry)    the reply to a COMMIT that has failed
-// To destroy a mode releases its locks in the background.
+// Destroying a mode releases its locks in the background.
 // Lifetime: the Env outlives it. Thread rule: the executor's thread.
 #pragma once
 
@@ -67,7 +68,7 @@ std::unique_ptr<TransactionMode> mode_of(const Words& words, const TransactionMo
 std::unique_ptr<TransactionMode> pessimistic_mode(const TransactionMode::Env& env);
 std::unique_ptr<TransactionMode> serializable_mode(const TransactionMode::Env& env);
 
-// The reply to GET key FOR UPDATE in any other place than a pessimistic transaction.
+// The error reply to GET key FOR UPDATE outside a pessimistic transaction.
 std::string misplaced_locking_read();
 
 }  // namespace patina::resp

@@ -35,7 +35,8 @@ class PessimisticMode final : public TransactionMode {
  public:
   using TransactionMode::TransactionMode;
 
-  // Without a background: what ran there would outlive the service that LockingTransaction owns.
+  // Uses no background executor: tasks there could outlive the service that LockingTransaction
+  // owns.
   Task<Begun> begin() override {
     auto begun = co_await mvcc::LockingTransaction::begin(env().service);
     if (!begun.has_value()) co_return unexpected(begun.error());
@@ -51,7 +52,7 @@ class PessimisticMode final : public TransactionMode {
   Task<mvcc::TransactionOutcome> commit() override { return locking_->commit(); }
   Task<void> rollback() override { return locking_->rollback(); }
 
-  // In the order of the keys, so that two commands alone never deadlock.
+  // Locks the command's keys in sorted order, so that two single commands cannot deadlock.
   Task<std::optional<Refusal>> prepare(const Words& words) override {
     const CommandRow& row = *find_command(words.front());
     std::set<std::string> keys;
@@ -64,7 +65,8 @@ class PessimisticMode final : public TransactionMode {
                                 " names no keys to lock: run it outside BEGIN PESSIMISTIC")};
     }
     std::erase_if(keys, [this](const std::string& key) {
-      return key.size() > key_bytes_max || locking_->held().contains(key);  // the command refuses
+      // The command rejects long keys.
+      return key.size() > key_bytes_max || locking_->held().contains(key);
     });
     if (locking_->held().size() + keys.size() > locks_max)
       co_return Refusal{error("ERR a pessimistic transaction locks at most " +
@@ -83,7 +85,8 @@ class PessimisticMode final : public TransactionMode {
   }
 
  private:
-  // Returns the reply if it fails. COMMIT writes each locked key, so its value counts as a write.
+  // Locks one key. Returns an error reply if that fails. COMMIT writes each locked key, so the
+  // key's value counts toward the transaction's size.
   Task<std::optional<std::string>> lock(std::string key) {
     const auto value = co_await locking_->get_for_update(key);
     if (value.has_value()) {
@@ -100,7 +103,8 @@ class PessimisticMode final : public TransactionMode {
   }
 
   std::shared_ptr<mvcc::LockingTransaction> locking_;
-  std::optional<OneshotSender<bool>> lifeline_;  // keep_locks() notices its destruction
+  // Destroying it makes keep_locks() release the locks.
+  std::optional<OneshotSender<bool>> lifeline_;
 };
 
 }  // namespace

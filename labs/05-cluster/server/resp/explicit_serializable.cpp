@@ -10,7 +10,8 @@
 namespace patina::resp {
 namespace {
 
-// Below Serializable. It bounds the read set, and learns why a validation has failed.
+// Sits between Serializable and the cluster. It limits the size of the read set, and records which
+// key has failed the validation.
 class ReadSetWatch final : public mvcc::Service {
  public:
   using Served = Result<mvcc::Answer, mvcc::Unreachable>;
@@ -27,7 +28,7 @@ class ReadSetWatch final : public mvcc::Service {
     const auto* const scan = std::get_if<mvcc::Scan>(&request);
     if (scan != nullptr && scan->since) return validate(std::move(request));
     if (get == nullptr && scan == nullptr) return service_.call(std::move(request));
-    // A page may end at any key.
+    // A scan's page may end at any key, so reserve memory for two keys of the largest size.
     const std::size_t bytes = get != nullptr ? 2 * get->key.size() : 2 * key_bytes_max;
     if (reads_ == validated_reads_max)
       return refuse("a serializable transaction makes at most " +
@@ -38,7 +39,7 @@ class ReadSetWatch final : public mvcc::Service {
     return service_.call(std::move(request));
   }
 
-  // Of a key that was read and has changed since, or whose writer may have been committing.
+  // The row of a key that has changed since it was read, or whose writer may have been committing.
   [[nodiscard]] const std::optional<mvcc::Scan::Row>& stale() const { return stale_; }
 
  private:
@@ -64,7 +65,7 @@ class SerializableMode final : public TransactionMode {
  public:
   explicit SerializableMode(const Env& env) : TransactionMode(env), watch_(env), service_(watch_) {}
 
-  // Without a background: what ran there would outlive service_.
+  // Uses no background executor: tasks there could outlive service_.
   Task<Begun> begin() override {
     auto begun = co_await mvcc::Transaction::begin(service_);
     if (!begun.has_value()) co_return unexpected(begun.error());

@@ -63,7 +63,7 @@ Task<std::string> ExplicitTransaction::run(Words words) {
   if (refusal) co_return refusal->reply;
   if (is_locking_read(words)) words.resize(2);
   DataReply reply = co_await env_.run_data(mode.transaction(), running_->entry.get(), words);
-  expire_if_due(co_await time_now());  // garbage collection may have overtaken the read
+  expire_if_due(co_await time_now());  // GC may have removed versions during the read
   if (failure_) co_return *failure_;
   const bool is_lost = !reply.has_value() || reply.value().starts_with("-TRYAGAIN");
   std::string text =

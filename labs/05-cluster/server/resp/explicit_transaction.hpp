@@ -8,19 +8,21 @@
 //   co_await it.run(words)         the reply to a data command while is_open(), or to a locking
 //                                  read in any state
 //   is_locking_read(words)         is it GET key FOR UPDATE?
-//   it.is_open()                   the client has begun one and not ended it, though it may have
-//                                  failed
+//   it.is_open()                   the client has begun a transaction and not ended it. The
+//                                  transaction may have failed
 //   it.can_expire()                it is open and has not failed
-//   co_await it.expire_in_time()   between commands: frees it once it is too old, or the node
-//                                  is stopping
+//   co_await it.expire_in_time()   call it between commands. It ends the transaction once that is
+//                                  too old, or the node is stopping
 //   it.start()                     its start timestamp; 0 unless can_expire()
-//   it.fail(reply)                 a BEGIN or a write was lost with this error, which it returns
-// To destroy it, as the end of a connection does, rolls the transaction back.
+//   it.fail(reply)                 fails the transaction, because a BEGIN or a write has failed
+//                                  with this error. Returns `reply`
+// Destroying it, as the end of a connection does, rolls the transaction back.
 //
-// Invariants: a client may have sent more commands after a BEGIN or a write that was lost. So
-// every data command then fails until COMMIT, ROLLBACK or a new BEGIN, and no part commits by
-// itself. Lifetime: all that Env names outlives it. Thread rule: the executor's thread, one command
-// at a time.
+// Invariants: after a BEGIN or a write has been lost, every data command fails until COMMIT,
+// ROLLBACK or a new BEGIN. The client may have pipelined more commands, and no part of its
+// transaction may commit alone.
+// Lifetime: everything that Env refers to outlives it.
+// Thread rule: the executor's thread, one command at a time.
 #pragma once
 
 #include <patina/async/driver.hpp>
@@ -41,7 +43,7 @@ bool is_locking_read(const Words& words);
 
 class ExplicitTransaction {
  public:
-  // Runs one data command. The entry may be null. All three outlive the task.
+  // Runs one data command. The OpenTransaction may be null. All three arguments outlive the task.
   using RunData =
       std::function<Task<DataReply>(mvcc::Transaction&, cluster::OpenTransaction*, const Words&)>;
 
@@ -80,7 +82,8 @@ class ExplicitTransaction {
 
   Env env_;
   std::unique_ptr<Running> running_;
-  std::optional<std::string> failure_;  // the reply to each command of one that has failed
+  // Once the transaction has failed: the reply to each command.
+  std::optional<std::string> failure_;
 };
 
 }  // namespace patina::resp

@@ -1,20 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Footprint: the bytes of one session's commands, buffered writes and reply, and the limits on
-// them.
+// Footprint: counts the memory of one session's commands, buffered writes and reply, and enforces
+// the limits on them.
 //
 // Interface:
-//   footprint.begin_command(bytes)   its words, and those that MULTI has queued
-//   footprint.add_writes(writes)     before they are buffered; all of them or none
+//   footprint.begin_command(bytes)   the size of the command, plus the commands that MULTI has
+//                                    queued
+//   footprint.add_writes(writes)     call it before buffering writes; it accepts all or none
 //   footprint.add_reply(bytes)       before the reply grows
-//   footprint.end_command(bytes)     the reply has left; so many bytes stay queued
+//   footprint.end_command(bytes)     the reply is handed over; `bytes` stay in the queue of MULTI
 //   footprint.clear_writes()         the transaction has ended
 // A Refusal is the error for the client. After one, the footprint is what it was before the call.
 //
-// Invariants: the writes cost at most transaction_bytes_max, with their smallest key as the
-// primary, and each key counted once. The budget counts a value once, though both the command and
-// the transaction have a copy of it for a while.
+// Invariants: the writes cost at most transaction_bytes_max. For that cost, the smallest key is the
+// primary key, and each key counts once. The budget counts a value once, although the command and
+// the transaction both have a copy of it for a while.
 // Thread rule: the executor's thread.
 #pragma once
 
@@ -47,7 +48,8 @@ class Footprint {
   [[nodiscard]] bool is_written(std::string_view key) const { return value_bytes_.contains(key); }
 
   void begin_command(std::size_t bytes);
-  [[nodiscard]] Refusal keep_commands() const;  // may they stay, in the queue of MULTI?
+  // Is there enough memory to keep the commands in the queue of MULTI?
+  [[nodiscard]] Refusal keep_commands() const;
   [[nodiscard]] Refusal add_writes(const Writes& writes);
   [[nodiscard]] Refusal add_reply(std::size_t bytes);
   Task<bool> wait_for_reply(std::size_t bytes);  // makes room for a later add_reply
@@ -56,15 +58,16 @@ class Footprint {
   void clear_reply();
 
  private:
-  static constexpr std::size_t write_overhead_bytes = 160;  // of the maps that hold a write
+  static constexpr std::size_t write_overhead_bytes = 160;  // the map nodes that hold one write
 
   [[nodiscard]] std::size_t total(std::size_t write_bytes, std::size_t reply_bytes) const;
   [[nodiscard]] std::size_t write_bytes() const;
 
   Reservation share_;
-  std::map<std::string, std::size_t, std::less<>> value_bytes_;  // of each key that is written
-  std::size_t payload_bytes_ = 0;                                // of these keys and values
-  std::size_t earlier_write_bytes_ = 0;                          // before the running command
+  // The value size of each written key.
+  std::map<std::string, std::size_t, std::less<>> value_bytes_;
+  std::size_t payload_bytes_ = 0;        // the total size of written keys and values
+  std::size_t earlier_write_bytes_ = 0;  // write_bytes() before the running command
   std::size_t command_bytes_ = 0;
   std::size_t reply_bytes_ = 0;
 };

@@ -8,7 +8,8 @@
 namespace patina::resp {
 namespace {
 
-// What one piece of a pattern is: how long it is, and whether it takes the byte.
+// The result of matching one element of a pattern against one byte: the element's length, and
+// whether it matches.
 struct OneByte {
   std::size_t size;
   bool is_match;

@@ -11,7 +11,7 @@ namespace {
 
 constexpr std::string_view inline_spaces = " \t\r\n\v\f";
 
-// Takes what follows a backslash in double quotes. REQUIRES: something does.
+// Consumes the escape sequence after a backslash. REQUIRES: `rest` is not empty.
 char take_escape(std::string_view& rest) {
   unsigned byte = 0;
   if (rest.size() >= 3 && rest.front() == 'x' &&
@@ -25,7 +25,8 @@ char take_escape(std::string_view& rest) {
   return known == std::string_view::npos ? letter : std::string_view("\n\r\t\b\a")[known];
 }
 
-// Takes a quotation with both of its quotes. Returns true iff it ends as it should.
+// Consumes a quoted string with both of its quotes, and appends its content to `word`. Returns true
+// iff the quote is closed, and a space or the end of the line follows.
 bool take_quoted(std::string_view& rest, std::string& word) {
   const char quote = rest.front();
   rest.remove_prefix(1);

@@ -6,7 +6,8 @@
 //   SET k "a b\n\x41"    in double quotes: \n \r \t \b \a, \xHH, and \ before any other byte
 //   SET k 'it\'s'        in single quotes: only \'
 //
-// Returns nothing if a quote is not closed, or if its end is not followed by a space.
+// Returns nothing if a quote is not closed, or if more text follows a closing quote without a
+// space.
 // Thread rule: a pure function.
 #pragma once
 

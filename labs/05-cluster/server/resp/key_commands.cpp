@@ -44,7 +44,8 @@ Task<DataReply> run_mget(DataScope& scope, const Words& words) {
   co_return list_of(words.size() - 1, std::move(values));
 }
 
-// Redis notices an odd number of words only here, so the rest of a MULTI still runs.
+// Like Redis, this rejects a key without a value only when the command runs, not when it is queued.
+// So the rest of a MULTI still runs.
 Task<DataReply> run_mset(DataScope& scope, const Words& words) {
   if (words.size() % 2 == 0) co_return error(wrong_arity(words.front()));
   const bool wants_new = is_word(words.front(), "MSETNX");

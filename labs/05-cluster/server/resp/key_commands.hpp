@@ -23,7 +23,7 @@ Task<DataReply> run_mset(DataScope& scope, const Words& words);
 Task<DataReply> run_rename(DataScope& scope, const Words& words);
 Task<DataReply> run_copy(DataScope& scope, const Words& words);
 
-// Why `word` is not the number of the only database, which is 0; nothing if it is.
+// Returns an error unless `word` is 0, the number of the only database.
 std::optional<std::string> database_complaint(std::string_view word);
 
 }  // namespace patina::resp

@@ -35,7 +35,7 @@ std::string random_cut(const std::string& low, const std::string& high, std::mt1
 
 }  // namespace
 
-// A page ends early when matching has taken its time, so that the node's loop does not stall.
+// A page ends early once matching has used match_steps_max, so that the event loop does not stall.
 Task<DataReply> run_keys(DataScope& scope, const Words& words) {
   const std::string& pattern = words[1];
   if (pattern.size() > key_bytes_max) co_return error(detail::too_long("pattern", key_bytes_max));
@@ -73,10 +73,10 @@ Task<DataReply> run_dbsize(DataScope& scope, const Words& /*words*/) {
   }
 }
 
-// Cuts the range after its first page and keeps a random side, until one page holds all of it.
-// Any key can be chosen, though not all are equally likely.
+// Splits the range at a random key after its first page and keeps a random side, until the range
+// fits into one page. Any key can be chosen, though not all are equally likely.
 Task<DataReply> run_randomkey(DataScope& scope, const Words& /*words*/) {
-  static thread_local std::uint64_t calls = 0;  // tells the calls of one transaction apart
+  static thread_local std::uint64_t calls = 0;  // gives each call in a transaction its own seed
   std::mt19937_64 random(scope.transaction.start().value() + (++calls << 32));
   mvcc::Range range("", std::nullopt, random_choice_rows);
   for (;;) {
@@ -121,7 +121,7 @@ Task<Result<bool, mvcc::Unreachable>> erase_some(DataScope& scope, mvcc::Range& 
   std::vector<std::string> keys;
   bool is_last = false;
   for (std::size_t cost = 0, least = 0; cost <= bytes && !is_last;) {
-    if (least > cluster::transaction_bytes_max) break;  // may_write will refuse these already
+    if (least > cluster::transaction_bytes_max) break;  // too much already: may_write() will refuse
     range.limit = std::min(scan_page_rows, 2 + (bytes - cost) / cluster::write_cost(0, 0, 0));
     ScanPage page = co_await read_scan_page(scope, range, true);
     if (!page.has_value()) co_return unexpected(page.error());

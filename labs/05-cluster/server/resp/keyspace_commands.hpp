@@ -27,7 +27,8 @@ Task<DataReply> run_flush(DataScope& scope, const Words& words);
 [[nodiscard]] bool is_valid_flush(const Words& words);
 
 // Erases the first keys of `range`, until their writes cost more than `bytes`, and narrows the
-// range to what is left. Returns true iff nothing is. With scope.refusal, it has erased nothing.
+// range to the remaining keys. Returns true iff no keys remain. If it sets scope.refusal, it has
+// erased nothing.
 Task<Result<bool, mvcc::Unreachable>> erase_some(DataScope& scope, mvcc::Range& range,
                                                  std::size_t bytes);
 

@@ -58,7 +58,7 @@ std::size_t Line::backlog() {
 std::string_view Line::hear_backlog(std::size_t bytes) {
   if (tls_ || is_discarding_ || (spool_ && spool_->size() > 0)) return {};
   large_room_.resize(bytes);
-  asio::error_code ignored;  // the next hear() meets it again
+  asio::error_code ignored;  // the next hear() gets the same error
   return std::string_view(large_room_)
       .substr(0, socket_.read_some(asio::buffer(large_room_), ignored));
 }
@@ -83,7 +83,7 @@ Task<bool> Line::say(std::string replies) {
 }
 
 Task<bool> Line::write_in_time(std::string_view bytes) {
-  asio::error_code error;  // the usual case needs no timer, and no turn of the loop
+  asio::error_code error;  // try a direct write first: usually it needs no timer and no wait
   bytes.remove_prefix(socket_.write_some(asio::buffer(bytes.data(), bytes.size()), error));
   if (error && error != asio::error::would_block) co_return false;
   while (!bytes.empty()) {
@@ -102,8 +102,9 @@ Task<bool> Line::write_in_time(std::string_view bytes) {
   co_return true;
 }
 
-// A client that reads is never far behind, so its commands stay in the socket. Bytes leave the
-// socket only once the spool has them.
+// Moves the client's input into the spool while a write is blocked. It waits 20 ms first, so a
+// client that is reading its replies never needs the spool. Bytes are removed from the socket only
+// once the spool has stored them.
 Task<void> Line::spool_input() {
   is_spool_full_ = false;
   if (!spool_) co_return;
@@ -135,7 +136,7 @@ Task<std::optional<std::size_t>> Line::read_spool(asio::mutable_buffer room) {
   co_return std::nullopt;
 }
 
-// Without waiting: if the socket is full, the client is not reading anyway.
+// Sends close_notify without waiting: if the socket is full, the client is not reading anyway.
 void Line::close_tls() {
   if (!tls_) return;
   tls_->close();
@@ -144,7 +145,8 @@ void Line::close_tls() {
   if (!alert.empty()) socket_.write_some(asio::buffer(alert), ignored);
 }
 
-// Input for a closed socket resets the connection, which discards the replies that are not sent.
+// Is it safe to close the socket? Input that arrives at a closed socket resets the connection,
+// which discards unsent replies.
 bool Line::is_settled() {
   constexpr unsigned quiet_ms = 100;
   int unsent = 0;
@@ -167,10 +169,11 @@ Task<void> Line::end() {
   asio::error_code ignored;
   socket_.shutdown(Socket::shutdown_send, ignored);
   const auto is_gone = co_await timeout(patience, hear_out());
-  static_cast<void>(is_gone);  // one that stays loses its connection all the same
+  static_cast<void>(is_gone);  // the connection closes even if the client has not closed it
 }
 
-// The size of what has arrived. `part` is what the client has begun; for each it has time anew.
+// Reads into `room`, and returns the number of bytes. `part` identifies the handshake or command
+// that the client has begun, or is 0. Each new part gets a new deadline.
 Task<std::optional<std::size_t>> Line::read(std::uint64_t part, asio::mutable_buffer room) {
   if (is_discarding_ || (spool_ && spool_->size() > 0)) co_return co_await read_spool(room);
   auto reading = socket_.async_read_some(asio::buffer(room), as_future);
@@ -189,12 +192,13 @@ Task<std::optional<std::size_t>> Line::read(std::uint64_t part, asio::mutable_bu
   co_return std::nullopt;
 }
 
-// The handshake, and then what the client says. false: it does not belong here.
+// Feeds received bytes to TLS, which runs the handshake and then decrypts into plain_. Returns
+// false if the client is rejected or the connection fails.
 Task<bool> Line::decipher(std::string_view heard) {
   plain_.clear();
   const bool is_trusted = tls_->hear(heard, plain_);
   std::string owed = tls_->take_wire();
-  if (!is_trusted && owed.empty())  // it speaks no TLS, and so there is no alert for it
+  if (!is_trusted && owed.empty())  // the client does not speak TLS, so there is no alert to send
     owed = error("ERR this port speaks TLS only: a client needs a certificate");
   if (!is_trusted) trouble_ = tls_->trouble();
   if (!owed.empty()) {

@@ -27,7 +27,8 @@ std::size_t MemoryBudget::limit_for(std::size_t share) const {
   return share <= small_bytes ? bytes_max_ : bytes_max_ - bytes_max_ / 16;
 }
 
-// The bytes change hands here, so that no newcomer takes them before the waiter runs.
+// Grants the bytes here, not in the waiter's task, so that no newcomer takes them before that task
+// runs.
 void MemoryBudget::serve_waiters() {
   for (Waiter* const waiter : waiters_) {
     if (waiter->share.bytes() >= waiter->bytes || !waiter->share.fits(waiter->bytes)) continue;

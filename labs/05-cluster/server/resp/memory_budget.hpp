@@ -7,14 +7,16 @@
 // Interface:
 //   Reservation share(budget)           a null budget has no limit
 //   share.fits(bytes)                   would the budget have room for a share of this size?
-//   share.resize(bytes)                 always succeeds: for bytes that fit, or that exist already
+//   share.resize(bytes)                 always succeeds; use it for bytes that fit or are allocated
+//                                       already
 //   share.try_resize(bytes)             shrinks, or grows if it fits
 //   co_await share.wait_for(bytes)      the same, but waits for room, at most wait_max
-//   share.refusal(bytes)                the error for a client that needs so much in all
+//   share.refusal(bytes)                the error for a client that needs `bytes` in total
 //
 // Invariants:
 //   - a share of up to tiny_bytes always fits, so COMMIT, ROLLBACK and PING run on a full node;
-//   - shares above small_bytes leave a sixteenth of the budget to the smaller ones;
+//   - shares above small_bytes cannot use the last sixteenth of the budget, which is reserved for
+//     smaller shares;
 //   - every wait ends, so holders that wait for each other cannot deadlock.
 // Thread rule: the executor's thread.
 #pragma once
@@ -60,7 +62,8 @@ class Reservation {
 
   [[nodiscard]] std::size_t bytes() const { return bytes_; }
   [[nodiscard]] bool fits(std::size_t bytes) const;
-  [[nodiscard]] bool fits_alone(std::size_t bytes) const;  // if no other client held anything?
+  // Would a share of this size fit if no other client held memory?
+  [[nodiscard]] bool fits_alone(std::size_t bytes) const;
 
   void resize(std::size_t bytes);
   [[nodiscard]] bool try_resize(std::size_t bytes);

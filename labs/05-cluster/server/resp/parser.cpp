@@ -56,18 +56,19 @@ std::size_t Parser::bytes_held() const {
 }
 
 void Parser::skip_command() {
-  if (missing_ == 0) return;  // a line of words has no announced end
+  if (missing_ == 0) return;  // an inline command has no length, so it cannot be skipped
   is_skipping_ = true;
   words_ = Words();
 }
 
-// The head of an array, or a whole line of words.
+// Reads the header of a RESP array, or a whole inline command.
 bool Parser::begin_command() {
   const std::optional<std::string_view> line = take_line();
   if (!line) return false;
   has_seen_http_ = is_line_of_http(*line);
   if (has_seen_http_) return fail("this port speaks the Redis protocol, and not HTTP");
-  // A page can also choose bytes of the handshake that a browser sends for an https:// address.
+  // Refuse a TLS handshake too: a web page can control some of the bytes that a browser sends for
+  // an https:// address, and could hide commands in them.
   if (line->starts_with("\x16\x03")) return fail("this port does not speak TLS");
   if (!line->starts_with('*')) {
     std::optional<Words> words = split_inline(*line);
@@ -99,7 +100,8 @@ bool Parser::begin_word() {
   return true;
 }
 
-// A word leaves the buffer as it arrives, so that a large one is in memory only once.
+// Moves an argument's bytes out of the buffer as they arrive, so that a large argument is in memory
+// only once.
 bool Parser::take_word() {
   if (!bulk_ && !begin_word()) return false;
   const std::size_t size = std::min(*bulk_, bytes_.size() - at_);
@@ -115,7 +117,7 @@ bool Parser::take_word() {
   return true;
 }
 
-// Up to the end of the line, which is left out.
+// Consumes one line, and returns it without its line ending.
 std::optional<std::string_view> Parser::take_line() {
   const std::size_t end = bytes_.find('\n', at_);
   if (std::min(end, bytes_.size()) - at_ > (is_stranger_ ? stranger_bytes_max : line_max))
@@ -141,7 +143,8 @@ bool Parser::fail(std::string what) {
   return false;
 }
 
-// What was read goes once it is more than what is left: each byte is moved once or twice in all.
+// Drops the parsed bytes only once they fill half of the buffer, so that each byte is moved only
+// once or twice in all.
 void Parser::shrink() {
   if (at_ < bytes_.size() / 2) return;
   bytes_.erase(0, at_);

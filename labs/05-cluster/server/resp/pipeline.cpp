@@ -24,7 +24,8 @@ void Pipeline::abandon_by(std::shared_ptr<Abandonment> abandonment, AbandoningSe
   queue->abandonment = abandonment_;
 }
 
-// Only the last command can be one for the Session, which may change how later ones are to be read.
+// Reading stops after a command for the Session, because such a command (AUTH or MULTI, for
+// example) may change how later commands are handled.
 bool Pipeline::wants_more() const {
   const auto queue = queue_.borrow();
   const auto& commands = queue->commands;
@@ -62,7 +63,8 @@ void Pipeline::push(Words words) {
   share_.resize(bytes_);
 }
 
-// In a lane, a lone GET would wait for the syncs of other clients' writes.
+// Returns how many commands go to the Batcher. A single GET does not, because in a lane it would
+// wait for the syncs of other clients' writes.
 std::size_t Pipeline::batchable_count() const {
   const auto queue = queue_.borrow();
   const auto& commands = queue->commands;
@@ -111,7 +113,7 @@ Task<Pipeline::Replies> Pipeline::run_alone() {
   ParsedCommand command = pop(queue_.borrow_mut());
   const bool reads = command.row != nullptr;
   Words words = std::move(command.words);
-  session_.take_over(words);  // before a waiting client can take the bytes
+  session_.take_over(words);  // reserves the bytes before a waiting client can take them
   share_.resize(bytes_);
   Replies replies;
   if (words.empty()) {

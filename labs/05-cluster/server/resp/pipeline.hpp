@@ -7,17 +7,18 @@
 // Interface:
 //   Pipeline pipeline(session, batcher, budget)    a null budget has no limit
 //   pipeline.wants_more()       another command could run together with those that are here
-//   pipeline.push(words)        REQUIRES: wants_more(). No words: the command was too large to read
+//   pipeline.push(words)        REQUIRES: wants_more(). Empty words: the command was too large to
+//                               read
 //   pipeline.is_empty()
 //   co_await pipeline.step()    the replies to one or more of the first commands
 //   pipeline.release()          the caller has counted the replies' memory
 //   pipeline.on_served(hear)    calls it after each command
 //   pipeline.abandon_by(abandonment, service)   REQUIRES: the session runs on that service
 //
-// Invariant: a command never takes effect before an earlier one, unless that one's outcome is
-// undetermined.
-// REQUIRES: no other call during a step. After a step was dropped before its end, the Pipeline is
-// only destroyed.
+// Invariant: a command never takes effect before an earlier command, unless the earlier command's
+// outcome is undetermined.
+// REQUIRES: no other call during a step. If a step is cancelled, the Pipeline must not be used
+// again, only destroyed.
 // Thread rule: the executor's thread.
 #pragma once
 
@@ -45,7 +46,8 @@ class Pipeline {
   Pipeline(Session& session, Batcher& batcher, std::shared_ptr<MemoryBudget> budget = nullptr);
 
   void on_served(const std::function<void(const Served&)>& hear) { hear_ = &hear; }
-  void set_refusal(std::string sentence) { refusal_ = std::move(sentence); }  // for no words
+  // The error for a command that is pushed with empty words.
+  void set_refusal(std::string sentence) { refusal_ = std::move(sentence); }
   void abandon_by(std::shared_ptr<Abandonment> abandonment, AbandoningService& service);
 
   [[nodiscard]] bool wants_more() const;
@@ -73,7 +75,8 @@ class Pipeline {
   SharedSubmission queue_;
   Reservation share_;
   std::size_t bytes_ = 0;
-  std::size_t window_;  // twice what the last batch took, if it did not take all
+  // The most commands to submit; if a batch did not take all, twice as many as it took.
+  std::size_t window_;
   const std::function<void(const Served&)>* hear_ = nullptr;
   std::shared_ptr<Abandonment> abandonment_;  // null: no command is given up
   AbandoningService* abandoning_ = nullptr;

@@ -1,17 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// RetryLocks: pessimistic locks (4g) under which a transaction runs again after it has lost to
-// others. Without them the client that is nearest to the leader would win each time.
+// RetryLocks: pessimistic locks (4g) under which a transaction retries after write conflicts.
+// Without them, the client that is nearest to the leader would win every time.
 //
 // Interface:
 //   RetryLocks locks(cluster, executor)      with a null cluster it does nothing
 //   co_await locks.acquire(keys, deadline)   waits in line for each key. Then begin the transaction
-//   locks.pass_to(start)                     its prewrites take the place of the locks
-//   locks.release()                          those that are left; the destructor does so too
+//   locks.pass_to(start)                     lets the prewrites of the transaction `start` replace
+//                                            the locks
+//   locks.release()                          releases the remaining locks, as the destructor does
 //
-// The locks belong to a transaction of their own, which writes nothing. The one that runs under
-// them is an ordinary optimistic one, so a lock that was not granted or has expired costs only
+// The locks belong to a separate transaction, which writes nothing. The transaction that runs under
+// them is an ordinary optimistic one. So a lock that was not granted, or has expired, costs only
 // another conflict.
 // Thread rule: the executor's thread.
 #pragma once

@@ -3,11 +3,12 @@
 
 // Runs a transaction again after each conflict, for commands whose client has seen no result yet.
 //
-// Interface: co_await commit_with_retries(retries, attempt) is the error reply, if there is one.
-// `attempt` reads and writes in a new transaction. If it gives an error reply, nothing commits.
+// Interface: co_await commit_with_retries(retries, attempt) returns the error reply, if there is
+// one. `attempt` reads and writes in a new transaction. If it returns an error reply, nothing
+// commits.
 //
-// From the second conflict on, it locks the keys on which it has lost (retry_locks.hpp). A conflict
-// on a new key counts as progress.
+// From the second conflict on, the loop first locks the keys that have conflicted
+// (retry_locks.hpp). A conflict on a new key counts as progress, and extends the deadline.
 // Lifetime: both arguments outlive the task. Thread rule: the executor's thread.
 #pragma once
 
@@ -35,9 +36,10 @@ struct Retries {
   Executor& executor;
   const ClusterCommands& commands;
   cluster::ClusterService* cluster = nullptr;       // null: it takes no locks
-  const cluster::OpenTransaction* entry = nullptr;  // knows why an RPC has failed
-  std::span<const std::string_view> validated{};    // keys that conflict without being written
-  Abandonment* abandonment = nullptr;               // may end the wait for locks
+  const cluster::OpenTransaction* entry = nullptr;  // records why an RPC has failed
+  // Keys that are only read, but whose change is a conflict too.
+  std::span<const std::string_view> validated{};
+  Abandonment* abandonment = nullptr;  // may end the wait for locks
 };
 
 using ErrorReply = std::optional<std::string>;

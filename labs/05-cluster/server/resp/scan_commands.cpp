@@ -96,7 +96,7 @@ Task<DataReply> run_scan(DataScope& scope, const Words& words) {
   co_return co_await scan_from(scope, std::move(*place.value()), options);
 }
 
-// The first page is short, and tells how large the rows are.
+// The first page is short. The size of its rows then decides how many rows the next page asks for.
 Task<DataReply> run_range(DataScope& scope, const Words& words) {
   mvcc::Range range(words.size() > 1 ? words[1] : "");
   if (words.size() > 2 && !words[2].empty()) range.end = words[2];

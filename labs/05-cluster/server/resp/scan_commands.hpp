@@ -7,8 +7,8 @@
 //   co_await run_scan(scope, words)    SCAN cursor [MATCH pattern] [COUNT count] [TYPE type]
 //   co_await run_range(scope, words)   RANGE [begin [end [limit]]]: keys and values, for people
 //
-// A node that does not remember a cursor (scan_cursors.hpp) looks for the key that it was made
-// from, among the first cursor_search_keys keys. If the key is not there, the cursor is refused.
+// If a node does not remember a cursor (scan_cursors.hpp), it searches the first cursor_search_keys
+// keys for the key whose hash is that cursor. If there is no such key, the cursor is refused.
 // Invariant: a scan never skips a key that exists throughout, and never returns one twice.
 // REQUIRES: both arguments outlive the task. Thread rule: the executor's thread.
 #pragma once
@@ -22,14 +22,15 @@ namespace patina::resp {
 
 inline constexpr std::size_t cursor_search_keys = 100'000;
 inline constexpr std::size_t scan_page_rows = 1024;
-inline constexpr std::size_t match_steps_max = 16 << 20;  // a pattern must not stall the loop
+inline constexpr std::size_t match_steps_max = 16 << 20;  // a pattern must not stall the event loop
 
 using ScanPage = Result<std::vector<mvcc::Pair>, mvcc::Unreachable>;
 
-// The callers bound what all of their pages add up to.
+// Reads one page. It resets the command's count of scanned bytes, so the caller has to limit the
+// total size of its pages.
 Task<ScanPage> read_scan_page(DataScope& scope, const mvcc::Range& range, bool is_keys_only);
 
-// As matches(), but for the empty key, which in Redis matches one star and not several.
+// Like matches(), except for the empty key: in Redis it matches "*", but not "**".
 bool matches_key(std::string_view pattern, std::string_view key);
 
 Task<DataReply> run_scan(DataScope& scope, const Words& words);

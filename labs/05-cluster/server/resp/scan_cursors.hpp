@@ -1,16 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// ScanCursors: where each SCAN goes on. Libraries need a cursor to be a number, and a key does not
-// fit into one, so a cursor is a hash of its position.
+// ScanCursors: maps each SCAN cursor to the key at which the scan continues. Client libraries need
+// a cursor to be a number, and a key does not fit into a number, so a cursor is a hash of its
+// position.
 //
 // Interface:
 //   ScanCursors::number_of(place)   the cursor of a position: the same on every node, at any time
 //   cursors.keep(place)             the same, and this node remembers the position
 //   cursors.find(number)            the position, if this node remembers it; 0 is the first one
 //
-// Invariants: a cursor lies in [2^52, 2^53), so JavaScript holds it exactly. At most kept_max
-// positions are remembered, of bytes_max together; the one that was kept longest ago goes first.
+// Invariants: a cursor lies in [2^52, 2^53), so a JavaScript number holds it exactly. The node
+// remembers at most kept_max positions, with at most bytes_max bytes in total, and evicts the
+// oldest first.
 // Thread rule: the executor's thread.
 #pragma once
 
@@ -43,7 +45,7 @@ class ScanCursors {
   void forget(std::uint64_t number);
 
   std::map<std::uint64_t, Kept> places_;
-  std::map<std::uint64_t, std::uint64_t> numbers_;  // by turn
+  std::map<std::uint64_t, std::uint64_t> numbers_;  // the cursors, by Kept::turn, so oldest first
   std::uint64_t turns_ = 0;
   std::size_t bytes_ = 0;
 };

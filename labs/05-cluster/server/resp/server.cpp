@@ -42,13 +42,13 @@ struct Server::Connection {
 
   Line& line;
   Drain::Member& member;
-  std::shared_ptr<Abandonment> abandonment;  // a batch may keep it longer than `line` lives
+  std::shared_ptr<Abandonment> abandonment;  // shared: a batch may hold it after `line` is gone
   Session session;
   Pipeline pipeline;
   Parser parser;
-  Reservation input, output;  // of the parser, and of `replies`
+  Reservation input, output;  // the memory of the parser, and of `replies`
   std::string replies;        // not written yet
-  std::string refusal;        // of the command that the parser skips
+  std::string refusal;        // the error for the command that the parser skips
 };
 
 Server::Server(asio::io_context& io, Executor& executor, mvcc::Service& service,
@@ -98,8 +98,9 @@ Task<void> Server::serve(Socket socket) {
   --clients_;
 }
 
-// Only a Drain cancels a commit: it runs to its end even if its client has gone. All that the
-// client holds is freed on return. Returns true iff the client may still be sending.
+// Serves one connection. A commit runs to its end even if its client has gone; only a Drain cancels
+// it. All of the client's memory is freed on return. Returns true iff the client may still be
+// sending.
 Task<bool> Server::converse(Line& line, Drain::Member& member) {
   Connection client(*this, line, member);
   client.parser.distrust(!client.session.is_admitted());
@@ -123,8 +124,9 @@ Task<bool> Server::converse(Line& line, Drain::Member& member) {
   co_return is_closing_;
 }
 
-// For the command that is here in part. Only a client that holds little of it waits, so half-read
-// commands never wait for each other. Returns false iff the connection cannot go on.
+// Reserves memory for the command that has partly arrived. A client waits for memory only if little
+// of its command has arrived, so half-read commands never wait for each other. Returns false iff
+// the connection cannot go on.
 Task<bool> Server::reserve_input(Connection& client) {
   const std::size_t wanted = client.parser.bytes_held();
   if (client.input.try_resize(wanted)) co_return true;
@@ -143,7 +145,8 @@ Task<bool> Server::reserve_input(Connection& client) {
 
 Task<bool> Server::read_more(Connection& client) {
   std::size_t bytes = client.session.is_admitted() ? client.line.backlog() : 0;
-  const std::size_t awaited = client.parser.bytes_awaited();  // reserved, or to be discarded
+  // Already reserved, or to be discarded.
+  const std::size_t awaited = client.parser.bytes_awaited();
   if (bytes > awaited && !client.input.try_resize(client.input.bytes() + bytes - awaited))
     bytes = awaited;
   auto hearing = client.line.hear(client.parser.part(), bytes);
@@ -153,7 +156,7 @@ Task<bool> Server::read_more(Connection& client) {
   else
     heard = co_await std::move(hearing);
   if (heard) client.parser.feed(*heard);
-  // A pipeline that is here as a whole should become one batch.
+  // Read the rest of the input too, so that a pipeline that has fully arrived becomes one batch.
   if (heard && bytes == 0 && client.session.is_admitted()) {
     bytes = client.line.backlog();
     if (bytes > 0 && client.input.try_resize(client.input.bytes() + bytes))
@@ -217,7 +220,7 @@ Task<void> Server::log_limited(access::RateLimit& limit, std::string sentence) {
   if (log_ && limit.admits(now)) log_(sentence);
 }
 
-// An error fits into a new socket, so this does not wait.
+// Refuses a client over the limit. The error fits into a new socket's buffer, so this never waits.
 void Server::send_away(Socket& socket) const {
   if (guards_->kinds().has_tls) return;
   asio::error_code ignored;

@@ -12,7 +12,7 @@
 namespace patina::resp {
 namespace {
 
-// The commands that begin or end something, and so run at once between MULTI and EXEC too.
+// These commands control a transaction or the connection, so they run at once even inside MULTI.
 bool is_never_queued(std::string_view name) {
   return name == "MULTI" || name == "EXEC" || name == "DISCARD" || name == "WATCH" ||
          name == "BEGIN" || name == "COMMIT" || name == "ROLLBACK" || name == "QUIT" ||
@@ -81,8 +81,9 @@ Task<std::string> Session::run(Words words) {
   co_return co_await run_alone(words);
 }
 
-// Many clients go on after a failed SELECT, as if it had worked. So it counts however it fails, and
-// even while it is only queued.
+// Many clients ignore a failed SELECT, and would then use the wrong database. So any SELECT of a
+// database other than 0 blocks commands on keys, however it fails, and even while it is only
+// queued.
 void Session::note_select(const Words& words) {
   if (words.size() < 2 || !is_word(words.front(), "SELECT")) return;
   if (words[1] != "0") connection_.leave_database();
@@ -100,7 +101,8 @@ std::optional<std::string> Session::database_refusal(const Words& words) {
   return refuse(*sentence);
 }
 
-// An EXEC with arguments still ends its transaction.
+// Refuses a malformed command. An EXEC with arguments is refused too, but still ends its
+// transaction.
 std::string Session::reject(const Words& words, const std::string& sentence) {
   if (!is_word(words.front(), "EXEC") || explicit_.is_open()) return refuse(sentence);
   end_transaction();
@@ -108,7 +110,7 @@ std::string Session::reject(const Words& words, const std::string& sentence) {
   return error("EXECABORT Transaction discarded because of:" + sentence.substr(sentence.find(' ')));
 }
 
-// EXEC will fail, so the queue's memory can go now.
+// Returns an error reply. Inside MULTI the later EXEC will fail, so the queue is freed now.
 std::string Session::refuse(const std::string& sentence) {
   // The server has skipped this command unread, so it may have been a write.
   if (explicit_.is_open() && sentence.starts_with("TRYAGAIN"))

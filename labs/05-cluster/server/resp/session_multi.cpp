@@ -10,7 +10,8 @@
 
 namespace patina::resp {
 
-// A client may have sent MULTI and EXEC behind it, so a WATCH that fails makes that EXEC fail.
+// A client may already have pipelined MULTI and EXEC after a WATCH. So if the WATCH fails, that
+// EXEC fails too.
 Task<std::string> Session::watch(const Words& words) {
   if (queue_) co_return error("ERR WATCH inside MULTI is not allowed");
   if (explicit_.is_open())

@@ -30,7 +30,8 @@ Task<Result<void, mvcc::Unreachable>> run_into(DataScope& scope, const Words& wo
   co_return {};
 }
 
-// A DEL of too many keys to validate erases the missing ones too, so that their writers conflict.
+// Used for a DEL with too many keys to validate. It also writes deletes for the keys that do not
+// exist, so that a concurrent writer of such a key causes a conflict.
 Task<Result<void, mvcc::Unreachable>> run_and_erase_all(DataScope& scope, const Words& words,
                                                         std::string& reply) {
   auto outcome = co_await run_into(scope, words, reply);
@@ -43,7 +44,8 @@ Task<Result<void, mvcc::Unreachable>> run_and_erase_all(DataScope& scope, const 
   co_return outcome;
 }
 
-// A step that has met a conflict runs again with fewer keys, so that busy keys cannot starve it.
+// The state of a FLUSHALL that takes many transactions. After a conflict, a step runs again with
+// fewer keys, so that busy keys cannot starve it.
 struct FlushProgress {
   Task<Result<void, mvcc::Unreachable>> step(DataScope& scope) {
     after = before;
@@ -57,7 +59,7 @@ struct FlushProgress {
     bytes = std::clamp<std::size_t>(16 * bytes, 512, flush_step_bytes);
   }
 
-  mvcc::Range before{""}, after{""};  // the keys that are left
+  mvcc::Range before{""}, after{""};  // the keys that are left before and after the current step
   std::size_t bytes = flush_step_bytes;
   bool is_done = false;
 };
@@ -104,8 +106,9 @@ Task<void> Session::expire_in_time() {
   if (can_expire()) expire_if_due(deadline_);
 }
 
-// A value's size is known only once it is here. One that does not fit is dropped, and read again
-// when there is room. A client that reads large values waits for that room beforehand.
+// A value's size is known only after it has been read. If it does not fit into the memory budget,
+// it is dropped, and read again when there is room. If the client's last value was large, the
+// client waits for that much room first.
 Task<std::string> Session::get(const std::string& key) {
   if (key.size() > key_bytes_max) co_return nothing(protocol());
   for (bool may_retry = true;; may_retry = false) {
@@ -126,8 +129,8 @@ Task<std::string> Session::get(const std::string& key) {
   }
 }
 
-// The timestamp makes each write that the GET misses commit after all that preceded the GET.
-// Only where a lock is in the way a Transaction must look.
+// Reads at a fresh timestamp. Any write that the GET misses then commits after everything that
+// preceded the GET. A full Transaction is needed only to resolve a lock that is in the way.
 Task<DataReply> Session::get_once(const std::string& key) {
   register_transaction();
   const auto now = co_await service_.timestamp();
@@ -166,7 +169,7 @@ Task<Session::Failure> Session::transact(mvcc::Service& service, const Body& bod
   co_return failure;
 }
 
-// A command that passes a limit fails all of them, so that EXEC never commits a part.
+// If one command exceeds a limit, the whole attempt fails, so that EXEC never commits only a part.
 Task<Session::Failure> Session::attempt(mvcc::Transaction& transaction, const Body& body) {
   footprint_.clear_writes();
   footprint_.clear_reply();
@@ -197,7 +200,8 @@ Task<std::string> Session::run_alone(const Words& words) {
   co_return std::move(failure ? *failure : reply);
 }
 
-// After the first step an error no longer means that nothing has happened, and it says so.
+// FLUSHALL takes many transactions. If one after the first fails, the error says that some keys are
+// already deleted.
 Task<std::string> Session::flush_all() {
   FlushProgress progress;
   const Body body = [&](DataScope& scope) { return progress.step(scope); };

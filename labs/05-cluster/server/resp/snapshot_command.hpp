@@ -5,11 +5,12 @@
 //
 //   SNAPSHOT OPEN           a new timestamp
 //   SNAPSHOT HOLD TS        renews this node's lease on it, which holds back garbage collection
-//   SNAPSHOT READ TS FROM   a page: the key to go on with (null at the end), then keys and values
-//   SNAPSHOT POSITIONS      the commit index of each Raft group, which shows a later rollback
+//   SNAPSHOT READ TS FROM   a page: the next FROM (null at the end), then keys and values
+//   SNAPSHOT POSITIONS      each Raft group's commit index, to detect a later rollback of the data
 //
-// OPEN and READ renew the lease too. A snapshot is only its timestamp, so any node can go on with
-// it. If the leases have lapsed and its versions are gone, READ fails; it never skips a row.
+// OPEN and READ renew the lease too. A snapshot is only a timestamp, so any node can continue
+// reading it. If the leases have expired and its versions are collected, READ fails; it never skips
+// a row.
 // Lifetime: the arguments outlive the task. Thread rule: the executor's thread.
 #pragma once
 

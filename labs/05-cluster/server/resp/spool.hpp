@@ -1,16 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Spool: what a client has sent while it did not read its replies, kept in a file without a name.
+// Spool: buffers, in an unlinked temporary file, the input that a client sends while it is not
+// reading its replies.
 //
-// Many clients send a whole pipeline before they read. If the node stopped reading when it cannot
-// write, both would wait for ever. Redis keeps the replies in memory then; a node keeps the
-// commands on disk, in $TMPDIR or /var/tmp, and runs them once the client reads.
+// Many clients send a whole pipeline before they read. If the node stopped reading whenever it
+// cannot write, both sides would wait forever. Redis solves this by keeping the replies in memory.
+// A node keeps the commands on disk instead, in $TMPDIR or /var/tmp, and runs them once the client
+// reads.
 //
 // Interface:
 //   Spool spool(space)        all spools of a node share the space
-//   spool.append(bytes)       false: there is no space, or the disk refused; it is as before
-//   spool.take(room)          moves the oldest bytes there; how many. Nothing: the disk failed
+//   spool.append(bytes)       false: there is no space or the write failed, and nothing was added
+//   spool.take(room)          moves the oldest bytes into `room`, and returns their number. Returns
+//                             nothing if the read failed
 //   spool.size(), clear()
 // Thread rule: the executor's thread.
 #pragma once

@@ -28,13 +28,13 @@ namespace patina::resp {
 struct ParsedCommand {
   Words words;
   const CommandRow* row = nullptr;     // null: it cannot run in a batch
-  std::vector<std::string_view> keys;  // into `words`
-  std::size_t bytes = 0;               // in memory
+  std::vector<std::string_view> keys;  // views into `words`
+  std::size_t bytes = 0;               // the command's size in memory
 };
 
 struct Submission {
   std::deque<ParsedCommand> commands;
-  std::size_t count = 0;  // so many of them may run. The Batcher lowers it, but not to 0
+  std::size_t count = 0;  // how many commands may run. The Batcher may lower it, but not to 0
   Protocol protocol = Protocol::resp2;
 
   std::vector<std::string> replies;  // none: the first command has to run by itself
@@ -43,10 +43,10 @@ struct Submission {
 
   Time arrived{};
   std::optional<Time> contended_since;
-  std::set<std::string> contended_keys{};      // on which the first command has lost to others
+  std::set<std::string> contended_keys{};      // where the first command has met conflicts or locks
   std::shared_ptr<Abandonment> abandonment{};  // null: it is never given up
   Time accounted_until{};
-  Time::duration lock_wait{};  // of its time from `arrived` to `accounted_until`
+  Time::duration lock_wait{};  // the time spent waiting for locks, up to `accounted_until`
 
   void account(Time now, bool has_waited_for_lock) {
     if (has_waited_for_lock) lock_wait += now - accounted_until;

@@ -13,7 +13,7 @@ std::string unreachable_reply(const ClusterCommands& cluster, const mvcc::Unreac
   return error("UNREACHABLE " + (missing.empty() ? why.why : missing));
 }
 
-// A Transaction reports every certain failure as a conflict. The entry knows the real cause.
+// A Transaction reports every definite failure as a conflict. `entry` records the real cause.
 std::string failure_reply(const ClusterCommands& cluster, const cluster::OpenTransaction* entry,
                           const mvcc::TransactionOutcome& outcome, const std::string& conflict) {
   if (outcome.kind == mvcc::TransactionOutcome::undetermined)

@@ -5,10 +5,11 @@
 //
 // Interface:
 //   unreachable_reply(cluster, why)                    a request got no answer, or a final error
-//   failure_reply(cluster, entry, outcome, conflict)   of a commit. `conflict` is the sentence for
-//                                                      a real conflict; `entry` may be null
-//   expired_reply()                                    it was open for transaction_age_max
-//   aborted_reply(cause)                               to the commands after that error reply
+//   failure_reply(cluster, entry, outcome, conflict)   for a failed commit. `conflict` is the error
+//                                                      text for a real conflict; `entry` may be
+//                                                      null
+//   expired_reply()                                    the transaction was open for too long
+//   aborted_reply(cause)                               for commands after the error `cause`
 // Thread rule: the executor's thread.
 #pragma once
 

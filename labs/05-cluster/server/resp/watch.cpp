@@ -14,11 +14,11 @@
 namespace patina::resp {
 namespace {
 
-constexpr std::size_t watched_key_overhead_bytes = 96;  // of a node of the map
+constexpr std::size_t watched_key_overhead_bytes = 96;  // the overhead of one map node
 
 }  // namespace
 
-// Each key is read at the snapshot, which forces a write that is under way to commit after it.
+// Reads each key at the snapshot, which forces any write in progress to commit after the snapshot.
 // Otherwise that write could appear later with an earlier timestamp, and EXEC would miss it.
 Task<Result<void, mvcc::Unreachable>> Watch::add(const Words& words, mvcc::Service& service,
                                                  cluster::OpenTransactions* open) {
@@ -66,7 +66,9 @@ Task<Result<bool, mvcc::Unreachable>> WatchedService::has_changed(mvcc::Transact
   co_return watch_.has_failed_ || now >= watch_.deadline_;
 }
 
-// Once the transaction has read the key, any lock that is still on it commits after the start.
+// Looks for a commit to the key between `since` and the transaction's start. If it meets a lock,
+// the transaction reads the key. A lock that remains after that read can only commit after the
+// start, so it is skipped.
 Task<Result<bool, mvcc::Unreachable>> WatchedService::has_changed(mvcc::Transaction& transaction,
                                                                   const std::string& key,
                                                                   mvcc::Timestamp since) {
@@ -76,7 +78,8 @@ Task<Result<bool, mvcc::Unreachable>> WatchedService::has_changed(mvcc::Transact
   const auto ask = [&] { return mvcc::ask(*validating_, changes); };
   for (bool has_read = false;; has_read = true) {
     const auto answer = co_await insist(patience, ask);
-    if (!answer.has_value() && answer.error().is_final) co_return true;  // its history is collected
+    // Its history is collected, so assume a change.
+    if (!answer.has_value() && answer.error().is_final) co_return true;
     if (!answer.has_value()) co_return unexpected(answer.error());
     if (answer->rows.empty()) co_return false;
     const std::optional<mvcc::Blocker>& blocker = answer->rows.front().blocker;
@@ -94,7 +97,8 @@ Task<Result<mvcc::Timestamp, mvcc::Unreachable>> WatchedService::timestamp() {
   return inner_.timestamp();
 }
 
-// The usual check-and-set writes all that it watches, and so keeps its one-phase commit.
+// The usual check-and-set writes every key that it watches. It then needs no validation, and can
+// still commit in one phase.
 Task<Result<mvcc::Answer, mvcc::Unreachable>> WatchedService::call(mvcc::Request request) {
   const auto* const prewrite = std::get_if<mvcc::Prewrite>(&request);
   if (prewrite != nullptr) {

@@ -12,9 +12,10 @@
 //   WatchedService service(inner, watch)       for the transaction of EXEC
 //   co_await service.has_changed(transaction)  first thing in each attempt
 //
-// has_changed covers the time from each WATCH to the transaction's start. From there to the commit,
-// a watched key that the transaction writes is covered by its write conflict, and any other by the
-// validation of task 4i. Either conflict starts a new attempt, whose has_changed finds the write.
+// has_changed() detects writes between each WATCH and the transaction's start. Between the start
+// and the commit, a write conflict protects each watched key that the transaction writes, and the
+// validation of task 4i protects the others. Either kind of conflict starts a new attempt, in which
+// has_changed() finds the write.
 // Invariant: garbage collection stays before the oldest snapshot, until the deadline.
 // Thread rule: the executor's thread, one command at a time.
 #pragma once
@@ -49,7 +50,7 @@ class Watch {
   friend class WatchedService;
 
   std::map<std::string, mvcc::Timestamp, std::less<>> since_;
-  std::optional<cluster::OpenTransaction> entry_;  // at the oldest snapshot
+  std::optional<cluster::OpenTransaction> entry_;  // holds back GC at the oldest snapshot
   Time deadline_{};
   std::size_t bytes_ = 0;
   bool has_failed_ = false;
@@ -71,8 +72,8 @@ class WatchedService final : public mvcc::Service {
 
   mvcc::Service& inner_;
   const Watch& watch_;
-  std::unique_ptr<mvcc::Service> validating_;  // sees the reads of watched keys, and no others
-  bool writes_all_ = false;                    // of the watched keys, in the latest attempt
+  std::unique_ptr<mvcc::Service> validating_;  // validates reads of watched keys, and no others
+  bool writes_all_ = false;                    // did the latest attempt write all watched keys?
 };
 
 }  // namespace patina::resp

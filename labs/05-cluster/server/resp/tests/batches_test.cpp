@@ -72,7 +72,7 @@ struct World {
     return client.replies;
   }
   mvcc::Timestamp timestamp() { return executor.block_on(cluster.timestamp()).value(); }
-  // As another node would. Without `is_whole` it leaves a lock that lives for a minute.
+  // Writes as another node would. If `is_whole` is false, it leaves a lock that lives for a minute.
   void write(mvcc::Timestamp at, const std::string& key, const std::string& value, bool is_whole) {
     const mvcc::Prewrite prewrite{at, key, {{mvcc::LockKind::put, key, value}}, 60'000, is_whole};
     REQUIRE(cluster.store.execute_now(prewrite).has_value());

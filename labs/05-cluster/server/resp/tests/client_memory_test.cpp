@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What clients can make a node hold or run, over real sockets on loopback.
+// Tests the limits on a node's memory, and on the input that it runs, with real sockets on
+// loopback.
 #include "local_cluster.hpp"
 
 #include <server/resp/server.hpp>

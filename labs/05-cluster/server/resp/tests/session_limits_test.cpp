@@ -22,7 +22,7 @@ struct World {
   std::string say_to(resp::Session& to, resp::Words words) {
     return executor.block_on(to.run(std::move(words)));
   }
-  // On a node that remembers no cursor.
+  // Runs a command as if on another node, which remembers no cursor.
   std::string say_elsewhere(resp::Words words) {
     resp::ScanCursors none;
     resp::Session other(cluster, executor, none, cluster);
