@@ -29,7 +29,8 @@ NodeLog::Done NodeLog::write(const std::vector<LogRecord>& records) {
   for (const LogRecord& record : records) append_frame(buffer_, encode_record(record));
   const std::uint64_t end = end_ + buffer_.size();
   if (end > room_end_) {
-    // A sync of a file that has grown also commits the file system's journal.
+    // Preallocate space with zeros. Syncing a file that has grown is slower, because it also
+    // commits the file system's journal.
     const std::uint64_t room = std::clamp(end / 4, room_bytes, 8 * room_bytes);
     room_end_ = end + std::min(room, segment_bytes_max_);
     buffer_.resize(room_end_ - end_, '\0');
@@ -59,7 +60,8 @@ NodeLog::Done NodeLog::remove_before(std::uint64_t segment) {
   for (; first_ < std::min(segment, segment_); ++first_) {
     PATINA_TRY(attempt("remove " + raft::segment_name(first_),
                        [&] { return files_.remove(raft::segment_name(first_)); }));
-    // Unlinks may reach the disk in any order, and replay() takes a gap for damage.
+    // Sync after each unlink. Otherwise they may reach the disk in any order, and replay() treats a
+    // gap between segments as damage.
     PATINA_TRY(attempt("sync the folder", [&] { return files_.sync(); }));
   }
   return {};
@@ -89,7 +91,7 @@ NodeLog::Done NodeLog::begin_segment(std::uint64_t number) {
 NodeLog::Done NodeLog::replay(const Visit& visit) {
   raft::StoreFiles names(files_);
   const std::vector<std::uint64_t> segments = names.segments();
-  PATINA_TRY(names.check());  // a folder that can't be read is no empty one
+  PATINA_TRY(names.check());  // an unreadable folder must not be mistaken for an empty one
   if (segments.empty()) return begin_segment(first_ = 1);
   first_ = segments.front();
   for (std::size_t i = 0; i < segments.size(); ++i) {
