@@ -6,7 +6,8 @@
 // Interface:
 //   Awkward a("a", 7);
 //   Awkward b(std::move(a));   a move is not noexcept, so std::move_if_noexcept would copy
-//   Awkward c{b};              braces may make a list, as for std::vector<std::any>; it holds 0
+//   Awkward c{b};              braces may call the initializer_list constructor, as they do for
+//                              std::vector<std::any>; c then holds 0
 //   b == c                     is always true, as for records that are compared only by their key
 //
 // Thread rule: as for Tracked.

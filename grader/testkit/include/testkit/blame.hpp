@@ -7,8 +7,7 @@
 //   CHECK(ending_of([&] { *moved_from; }) == kAssertion);       the code asserts
 //   CHECK(blame_of([&] { *moved_from; }) == line_of_move);      it asserts, and blames this line
 //   CHECK(excerpt(death_of(...), line_of_borrow) == line_of_borrow);    its message has this text
-//   this_line(), this_line(-1)                                  "box_gone.cpp:12",
-//   "box_gone.cpp:11"
+//   this_line(), this_line(-1)                  "box_gone.cpp:12", "box_gone.cpp:11"
 //
 // Thread rule: as for death_of().
 #pragma once
@@ -37,13 +36,13 @@ inline std::string this_line(int offset = 0,
   return detail::file_and_line(where.file_name(), static_cast<long>(where.line()) + offset);
 }
 
-// kAssertion, or how `forbidden` ended without an assertion.
+// Returns kAssertion if `forbidden` fails an assertion. Otherwise describes how it ended.
 inline std::string ending_of(const std::function<void()>& forbidden) {
   const Death death = death_of(forbidden);
   return death.asserted() ? kAssertion : death.describe();
 }
 
-// This line of the caller's file.
+// Returns "file:line" for the given line of the caller's file.
 std::string own_line(unsigned line, std::source_location where = std::source_location::current());
 
 // The line that the assertion blames, or how the code ended without one.
@@ -53,7 +52,7 @@ inline std::string blame_of(const std::function<void()>& forbidden) {
   return blame_in(death_of(forbidden));
 }
 
-// `text`, if the message of the assertion contains it; otherwise all that is known of the death.
+// Returns `text` if the assertion's message contains it. Otherwise describes how the code ended.
 inline std::string excerpt(const Death& death, const std::string& text) {
   return death.asserted() && death.says(text) ? text : death.describe();
 }

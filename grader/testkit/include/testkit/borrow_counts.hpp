@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The borrows that a RefCell must have, as a model keeps them.
+// A test's model of a RefCell: the number of borrows of each kind that the cell must have.
 //
 // Interface:
-//   counts.count(counts.readers, this_line());    one more reader, which this line has taken
+//   counts.count(counts.readers, this_line());    one more reader, borrowed at this line
 //   --counts.readers;                             one reader fewer
 //
 // Thread rule: one thread at a time.
@@ -17,8 +17,10 @@ namespace testkit {
 struct BorrowCounts {
   int readers = 0;
   int writers = 0;
-  int functions_running = 0;  // of with and with_mut; each is also a reader or a writer
-  std::string first_line;     // of the first borrow since the cell was last free
+  // The number of with() and with_mut() callbacks that are running. Each of them also counts as a
+  // reader or a writer.
+  int functions_running = 0;
+  std::string first_line;  // the line of the first borrow since the cell was last free
 
   bool is_free() const { return readers + writers == 0; }
   void count(int& borrows, const std::string& line) {

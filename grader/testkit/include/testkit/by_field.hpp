@@ -6,8 +6,8 @@
 // Interface:
 //   REQUIRE(by_field(actual) == by_field(expected));    "..., vote: 0, ..." == "..., vote: 2, ..."
 //
-// The values' own == decides. A field is what stands between ", " or "; " in the printed value, so
-// the items of a list count as fields too.
+// The values are compared with their own operator==. For printing, each value's text is split into
+// fields at ", " and "; ", so the items of a list count as fields too.
 // Thread rule: the test's thread.
 #pragma once
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What a channel (task 2c) may answer while other threads use it too.
+// Checks the results of calls on a channel (task 2c) that several threads use at once.
 //
 // Interface:
 //   const ChannelLedger::Moment start = ledger.now;   before each call
@@ -10,9 +10,10 @@
 //   check_length(start, length)
 //   check_sleepers()                  when all threads have ended or sleep
 //
-// An outcome is a word of patina::outcome. A call in progress may have taken effect or not, so the
-// ledger has two bounds for the length. With weak memory, a call need not see what has ended in
-// another thread: then only those answers are checked that are final.
+// An outcome is a string from patina::outcome, such as "done" or "disconnected". A call in progress
+// may or may not have taken effect yet, so the ledger keeps a lower and an upper bound for the
+// channel's length. With weak memory, a call may not see the effect of a call that has already
+// returned in another thread. In that mode the ledger checks only results that are final.
 // Thread rule: one thread at a time, as under the explorer.
 #pragma once
 
@@ -30,8 +31,8 @@ class ChannelLedger {
   struct Side {
     int calls = 0;  // in progress
     int done = 0;   // calls that have moved a message
-    int ends = 0;   // whose drop has not begun
-    int drops = 0;  // in progress
+    int ends = 0;   // senders or receivers whose destruction has not begun
+    int drops = 0;  // destructions in progress
 
     bool is_gone() const { return ends == 0 && drops == 0; }
   };
@@ -119,7 +120,8 @@ class ChannelLedger {
     check(now.senders.calls == 0 || is_full(), "no sender sleeps while there is room");
   }
 
-  Moment now;  // The test counts the ends and their drops here.
+  // The test itself keeps the fields `ends` and `drops` of `now` up to date.
+  Moment now;
 
  private:
   enum class Fate { sent, refused, received };
@@ -136,7 +138,8 @@ class ChannelLedger {
   }
 
   // "Each message is received once", and "the messages of one sender are received in the order in
-  // which they were sent": only a receive in progress may hold an earlier one.
+  // which they were sent". So an earlier message of the same sender may be missing only if a
+  // receive that is still in progress could have taken it.
   void take(int message) {
     ++now.receivers.done;
     const bool is_known = message >= 0 && message < static_cast<int>(messages_.size());

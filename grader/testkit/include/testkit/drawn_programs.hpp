@@ -5,10 +5,10 @@
 //
 // Interface:
 //   explore_programs({.count = 200, .length_max = 4}, play)
-//       play(dice, length) is the explored body. It draws one program, and gets the same dice in
-//       each execution. Returns true iff all programs pass
-//   begin_operation(reach, "send", user)   in the body: a step that names the thread and the
-//                                          operation, which is counted in user.kinds()
+//       play(dice, length) is the body that the explorer runs. It draws one program, and gets the
+//       same dice in each execution. explore_programs returns true iff all programs pass.
+//   begin_operation(reach, "send", user)   in the body: records a step with the thread and the
+//                                          operation, and counts it in `reach` for user.kinds()
 //   run_together(users)                    in the body: user.run() for each, in its own thread
 //
 // Short programs come first, so the one that fails is short. All choices come from seed().
@@ -36,7 +36,8 @@ struct DrawnPrograms {
   std::size_t length_max;
   std::uint64_t executions_each = 8;
   explore::Memory memory = explore::Memory::weak;
-  // A program gets no further execution after so many steps, which code that spins needs soon.
+  // After this many steps in total, a program is not executed again. Code that spins reaches the
+  // limit quickly.
   std::uint64_t steps_each_max = 4'000'000;
   // These two are as in explore::Options.
   int spurious_max = 1;

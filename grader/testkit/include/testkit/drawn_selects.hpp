@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// For task 2h: the channels of a drawn program, and one call on them, which checks its result.
+// For task 2h: the channels of a random program, and a call on them that checks its own result.
 //
 // Interface:
 //   Shared                         two Links, which are channels, and a Clock; open() each of them
@@ -40,7 +40,7 @@ struct Link {
   std::optional<patina::Receiver<int>> receiver;
   bool is_sender_gone = false;
   bool is_receiver_gone = false;
-  std::vector<int> sent;  // as the calls have reported it
+  std::vector<int> sent;  // the messages whose send has reported success
   std::vector<int> received;
 
   void open(std::size_t index, bool is_rendezvous) {
@@ -69,7 +69,8 @@ struct Link {
   }
 };
 
-// A channel of after, tick or never. No tick is ever exactly one period late.
+// A timer channel from after(), tick() or never(). The times are chosen so that no tick is ever
+// exactly one period late.
 struct Clock {
   std::optional<patina::Receiver<patina::Tick>> receiver;
   std::optional<rt::clock::time_point> due;
@@ -107,7 +108,7 @@ struct Shared {
 };
 
 struct Case {
-  Link* link = nullptr;  // null: it receives from the clock
+  Link* link = nullptr;  // null if the case receives from the clock
   bool sends = false;
   int message = 0;
 
@@ -123,7 +124,8 @@ class Call {
 
   std::string_view name;
   std::vector<Case> cases;
-  rt::clock::time_point deadline = rt::clock::time_point::max();  // of a try: when it began
+  // For a try_ call, the deadline is the time at which the call began.
+  rt::clock::time_point deadline = rt::clock::time_point::max();
   std::optional<std::size_t> chosen;
   bool has_ended = false;
 
@@ -133,7 +135,8 @@ class Call {
                        [&](const Case& one) { return one.link == link && one.sends == sends; });
   }
 
-  // A call waits without a deadline only for what the test can bring about.
+  // Chooses the function to call. It chooses one that blocks without a deadline only if the test is
+  // able to end that wait.
   void draw_name(Dice& dice, bool is_select) {
     constexpr std::string_view names[3][4] = {
         {"try_recv", "recv_until", "recv", "recv"},
@@ -186,7 +189,7 @@ class Call {
   }
   void note_received(std::size_t, patina::Tick tick) { shared_.clock.take(tick); }
 
-  // These two ignore a call that has given up.
+  // on_received() and on_sent() ignore a call that has timed out or would have blocked.
   template <class Result>
   void on_received(std::size_t index, const Result& result) {
     if (!result && outcome(result) != "disconnected") return;
@@ -212,7 +215,8 @@ class Call {
     on_received(0, receiver.recv_until(deadline));
   }
 
-  // The cases are on the heap, where the explorer finds a channel that uses one after the select.
+  // The cases are allocated on the heap, so that the explorer reports a use after free if a channel
+  // touches a case after the select has returned.
   patina::SelectCase* new_case(std::size_t index) {
     const auto received = [this, index](const auto& result) {
       on_received(index, result);

@@ -7,8 +7,9 @@
 //   const WayIn enter = [](const std::function<void()>& inside) { Guard guard; inside(); };
 //   CHECK(ending_of_entry_race(enter) == kAssertion);
 //
-// The first thread is stopped at each basic block of its way in, and the second one enters
-// meanwhile. This finds a check-then-act race on a std::atomic, which the explorer does not see.
+// The test stops the first thread at each basic block of the entry code in turn, and lets the
+// second thread enter meanwhile. This finds a check-then-act race on a std::atomic, which the
+// explorer does not see.
 // The test's file must include testkit/work.hpp, so that the grader instruments it.
 // Thread rule: as for death_of().
 #pragma once
@@ -20,7 +21,8 @@ namespace testkit {
 
 using WayIn = std::function<void(const std::function<void()>& inside)>;
 
-// kAssertion if each race ends with one; otherwise how the first other race ended.
+// Returns kAssertion if every race ends in an assertion. Otherwise describes the first that did
+// not.
 std::string ending_of_entry_race(const WayIn& enter);
 
 }  // namespace testkit

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Checks that a structure which lives long does not keep something of every use.
+// Checks that the memory of a long-lived structure does not grow with each use.
 //
 // Interface:
 //   check_no_growth("insert and remove", [&](int i) { arena.remove(arena.insert(i)); });
@@ -17,7 +17,8 @@
 
 namespace testkit {
 
-// `bytes_per_round` may stay besides, for a table of a fixed size that is still filling.
+// `bytes_per_round` allows that much extra growth in each round, for example for a table of fixed
+// size that is still filling up.
 void check_no_growth(std::string_view what, const std::function<void(int)>& round,
                      int bytes_per_round = 0,
                      std::source_location where = std::source_location::current());

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Records when the items of a concurrent queue went in and came out, and then judges the answers.
+// Records when each item entered and left a concurrent queue, and then checks the queue's results.
 //
 // Interface. Items are numbered from 0:
 //   ledger.now()                     a later time at each call; take one before each operation
@@ -11,8 +11,9 @@
 //   ledger.answered_empty(began), answered_not_empty(began)
 //   ledger.check_each_taken(), check_order(rule), check_answers(rule)   after the last call
 //
-// The last two compare the times of different threads, so they hold only for a sequentially
-// consistent memory. They reject only what no order of overlapping calls explains.
+// check_order() and check_answers() compare times from different threads, so they are valid only
+// with sequentially consistent memory. They fail only if no order of the overlapping calls explains
+// the results.
 // Thread rule: one thread at a time, as under the explorer.
 #pragma once
 
@@ -24,7 +25,7 @@ namespace testkit {
 
 class ItemLedger {
  public:
-  // `once_rule` is the rule that each item comes out once.
+  // `once_rule` is the id of the rule to report if an item does not come out exactly once.
   explicit ItemLedger(const char* once_rule) : once_rule_(once_rule) {}
 
   int now() { return ++time_; }
@@ -36,7 +37,7 @@ class ItemLedger {
   void answered_empty(int began);
   void answered_not_empty(int began);
 
-  std::size_t length() const;  // of the items whose put has ended, those that are not taken yet
+  std::size_t length() const;  // the number of items that were put and are not taken yet
 
   void check_each_taken() const;
   void check_order(const char* rule) const;

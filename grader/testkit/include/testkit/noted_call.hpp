@@ -1,17 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Events for notes.hpp, made of words and values. The values are copied, and put into words only
-// after a failure.
+// Records calls and other events for a failure report (see notes.hpp). An event consists of text
+// and values. The values are copied at once, but are formatted only after a failure.
 //
 // Interface:
 //   note_parts("node ", id, " gets ", bytes)
 //   noted_call([&] { return divide(region, at); }, "divide(", region, ", ", at, ")")
 //                          makes the call, and notes it with its result
-//   write_note(text, x)    how a type reads. Overload it in the namespace testkit
+//   write_note(text, x)    formats a value. Overload it for your type in the namespace testkit
 //
-// A string literal is words, and a std::string is bytes: "a\00b", "{x*300}". A part must not be a
-// view or a pointer. Catch2's printers are not used, so what a check prints stays as it is.
+// A string literal is shown as it is. A std::string is treated as data, and is shown quoted and
+// escaped: "a\00b", "{x*300}". Because formatting happens later, an argument must not be a view or
+// a pointer. Catch2's printers are not used, so an overload does not change what a CHECK prints.
 // Thread rule: that of notes.hpp.
 #pragma once
 
@@ -73,7 +74,7 @@ void write_note(NoteText& text, const std::vector<Value>& values) {
   text.add("}");
 }
 
-// On one line if both are short.
+// Formats a call with its result, on one line if both are short.
 std::string call_and_result(const NoteText& call, const NoteText& result);
 
 template <class... Parts>

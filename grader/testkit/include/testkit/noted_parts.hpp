@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The functions of task 1h, which note each call with its result (see notes.hpp).
+// Wraps the functions of task 1h, so that a failure report shows their calls (see notes.hpp).
 //
 // Interface:
 //   using noted::new_cyclic;    instead of patina::new_cyclic
 //   using noted::project;       likewise filter_map, map_split and overlap
 //
-// A note never reads through a guard, because that may assert.
+// A note never dereferences a Ref or a RefMut, because doing so may fail an assertion.
 // Thread rule: that of notes.hpp.
 #pragma once
 

@@ -1,22 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Background for a failure, which a report shows under "In detail". Unlike steps, notes cost no
-// record until a check fails, and are no events of a capsule
-// (docs/decisions/0088-fixtures-note-their-state.md).
+// Notes are background information on a failure, which a report shows under "In detail". Unlike
+// steps, notes are sent to the grader only when a check fails, and are not among the events of a
+// capsule (docs/decisions/0088-fixtures-note-their-state.md).
 //
 // Interface:
-//   add_note(line)             the last 20 are kept, and come first. Any thread may add one
+//   add_note(line)             the notes begin with the last 20 lines. Any thread may add one
 //   clear_notes()              forgets those lines
-//   note_state(of, describe)   how a fixture is now. It replaces the last state with this name
+//   note_state(of, describe)   a fixture's current state; replaces the last state named `of`
 //   note_event(describe)       what has happened: a message, a call, a write. Returns its number
-//   is_newest_event(number)    has no step and no other event come since?
-//   keeps_notes()              false if states and events would be dropped: then prepare none
-//   NotesPaused                drops them while it lives, for a test that counts work or memory
+//   is_newest_event(number)    true iff no step and no other event has followed this event
+//   keeps_notes()              false if states and events would be dropped; then do not prepare any
+//   NotesPaused                drops states and events while it lives, for a test that measures
+//                              work or memory
 //
-// A `describe` owns what it reads, so its fixture may move or end. It runs only after a failure,
-// and in a child process: it may call a stub, crash or hang, and the verdict stays.
-// Nothing is noted under the explorer or the simulator, which tell their own story.
+// A `describe` function must own the data that it reads, because its fixture may be moved or
+// destroyed first. It runs only after a failure, and in a child process. So it can call a stub,
+// crash or hang without changing the verdict. Nothing is noted under the explorer or the simulator,
+// which have their own traces.
 // Thread rule: states and events are kept only for the thread that runs the test.
 #pragma once
 
@@ -49,10 +51,10 @@ class NotesPaused {
   bool was_kept_;
 };
 
-// Used by the runner, and by whoever reports a step or a failure.
-void begin_notes();          // this thread runs a test, of which nothing is noted yet
+// These functions are for the test runner, and for the code that reports a step or a failure.
+void begin_notes();          // a test starts on this thread, with no notes so far
 void note_step(int number);  // later events belong to this step
 std::string take_notes();    // the lines, the states and the events, each with the newest first
-void send_notes();           // only for the first failure, which is the one that a report tells
+void send_notes();           // sends only at the first failure, the one that a report shows
 
 }  // namespace testkit

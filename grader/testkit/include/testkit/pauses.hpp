@@ -6,7 +6,7 @@
 //
 // Interface:
 //   eventually(condition, limit)   yields until the condition holds; false if it does not in time
-//   despite_signals(attempt)       true iff a blocking call does what it should, signals aside
+//   despite_signals(attempt)       true iff attempt() succeeds; retries if a signal may be to blame
 // Thread rule: any thread may call them.
 #pragma once
 
@@ -17,8 +17,9 @@
 
 namespace testkit {
 
-// A yield counts for one time slice at most, however long it took. A pause therefore uses up next
-// to nothing of the limit, and under any load the other threads get 250 turns for each second.
+// Each yield is charged at most one time slice of 4 ms against the limit, however long it really
+// took. So a pause of the process uses up almost none of the limit, and under any load this thread
+// yields at least 250 times for each second of the limit.
 template <class Condition>
 bool eventually(Condition holds, std::chrono::nanoseconds limit = std::chrono::seconds(4)) {
   constexpr std::chrono::nanoseconds time_slice = std::chrono::milliseconds(4);
@@ -33,8 +34,9 @@ bool eventually(Condition holds, std::chrono::nanoseconds limit = std::chrono::s
   return true;
 }
 
-// When a stopped process continues, epoll_wait fails with EINTR even without a signal handler. An
-// attempt that returns false is repeated after any error, since a later call may overwrite errno.
+// When a stopped process continues, epoll_wait fails with EINTR even without a signal handler. A
+// failed attempt is repeated if errno has any error, not just EINTR, because a later call in the
+// attempt may have overwritten errno.
 template <class Attempt>
 bool despite_signals(Attempt attempt) {
   constexpr int attempts_max = 20;

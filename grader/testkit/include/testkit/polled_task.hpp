@@ -40,7 +40,7 @@ class PolledTask {
   bool waits_ = false;
 };
 
-// For a step.
+// Returns a suffix for the text of a step that polls.
 inline const char* waker_words(bool has_new_waker) {
   return has_new_waker ? " with a new Waker" : "";
 }

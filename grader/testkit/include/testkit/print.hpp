@@ -10,8 +10,9 @@
 //   duration, time point           250 ms
 //   a plain struct                 Route{region: ..., leader: 2}
 //
-// Any other value prints as the name of its type, by cannot_print<T>(). That is never an error, for
-// the type may be a learner's. The stage `solution` refuses it in the tests of the reference.
+// Any other value prints as the name of its type, by cannot_print<T>(). That is not a compile
+// error, because the type may be a learner's. But the CI stage `solution` fails if the tests of the
+// reference solution use cannot_print.
 // The templates only collect values; the text is put together in print.cpp.
 // Thread rule: pure functions.
 #pragma once
@@ -26,11 +27,13 @@
 #include <type_traits>
 #include <utility>
 
-// Catch2 prints each value by this function, and would take these two types for characters.
+// Catch2 prints each value with stringify(). Without the two overloads below, it would print signed
+// and unsigned chars as characters, not as numbers.
 namespace Catch::Detail {
 template <typename T>
 std::string stringify(const T& e);
-#ifndef CATCH_CONFIG_RUNNER  // there Catch2 prints a char as a signed char
+// In the runner's file, Catch2 itself prints a char by converting it to a signed char.
+#ifndef CATCH_CONFIG_RUNNER
 inline std::string stringify(unsigned char number) { return std::to_string(number); }
 inline std::string stringify(signed char number) { return std::to_string(number); }
 #endif
@@ -62,7 +65,7 @@ std::string printed(const T& value) {
   return Catch::Detail::stringify(value);
 }
 
-// An enum with an underlying type of its own: each number is a value of it.
+// An enum with a fixed underlying type. Every number of that type is a valid value of the enum.
 template <class T>
 concept FixedEnum = std::is_enum_v<T> && requires { T{0}; };
 
@@ -111,7 +114,7 @@ std::string print_struct(const T& value) {
   });
 }
 
-// It knows std's types by their members, and so needs none of their headers.
+// Recognises the standard library's types by their members, so it does not need their headers.
 template <class T>
 std::string print_other(const T& value) {
   if constexpr (std::is_enum_v<T>) {
@@ -135,7 +138,7 @@ std::string print_other(const T& value) {
   } else if constexpr (requires { std::string(value.view()); }) {
     return printed(std::string(value.view()));
   } else if constexpr (requires { typename T::iterator_category; }) {
-    return "(an iterator)";  // which may be at the end
+    return "(an iterator)";  // not dereferenced, because it may be an end iterator
   } else if constexpr (std::is_base_of_v<std::exception, T>) {
     return value.what();
   } else if constexpr (std::is_aggregate_v<T> && std::is_empty_v<T>) {

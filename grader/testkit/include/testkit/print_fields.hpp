@@ -5,11 +5,13 @@
 // which Debian 12 lacks.
 //
 // Interface:
-//   field_count<T>()              0 unless T is an aggregate of 1 to 12 fields, without a base
-//                                 class or a C array, that can be made of empty braces
+//   field_count<T>()              the number of fields. It is 0 unless T is an aggregate of 1 to 12
+//                                 fields that has no base class and no C array, and whose fields
+//                                 can all be initialised with {}
 //   with_fields<N>(value, visit)  visit(field...)
-//   signature<VALUE...>()         the compiler's text for these values: it has their names
-//   field_signature<T>()          the same for the addresses of the fields; "" if one has none
+//   signature<VALUE...>()         __PRETTY_FUNCTION__, which contains the names of these values
+//   field_signature<T>()          the same for the addresses of T's fields, so it contains their
+//                                 names; "" if a field has no constant address
 // Thread rule: pure functions.
 #pragma once
 
@@ -90,7 +92,7 @@ constexpr const char* signature() {
   return __PRETTY_FUNCTION__;
 }
 
-// A T that is never made: its fields have addresses all the same.
+// Storage for a T that is never constructed. The addresses of its fields can still be taken.
 template <class T>
 union Unmade {
   constexpr Unmade() {}   // NOLINT(modernize-use-equals-default): that would make a T
@@ -98,10 +100,11 @@ union Unmade {
   char nothing = 0;
   T value;
 };
+// Not constexpr, because clang would then require a constexpr destructor of T.
 template <class T>
-inline Unmade<T> unmade;  // not constexpr: clang would ask that of T's destructor
+inline Unmade<T> unmade;
 
-// Before version 18, clang takes the address of a field as a template's argument only in a struct.
+// Before version 18, clang accepts a field's address as a template argument only inside a struct.
 struct FieldAddress {
   const void* address;
 };

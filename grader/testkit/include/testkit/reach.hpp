@@ -7,12 +7,13 @@
 //   const Reach reach("2c", {"send", "recv"}, {{"send", "no sender"}});
 //       a name that begins with the task, all operations, and the pairs that cannot occur
 //   Kinds kinds() const { return {{"full", size == capacity}, {"no sender", senders == 0}}; }
-//       in the model: all kinds of state, and which of them hold now. Several may
+//       in the model: lists all kinds of state, and whether each holds now. Several may be true
 //   reach.count("send", model);    just before the operation; also takes the Kinds themselves
 //
-// It changes no verdict. It does nothing, and does not call kinds(), unless PATINA_REACH names a
-// file. Then it appends lines of name, operation, kind and "legal", "illegal" or "reached", with
-// tabs between them. grader/tests/support/reach.py reads them.
+// A Reach never changes a verdict. It does nothing, and does not call kinds(), unless the
+// environment variable PATINA_REACH names a file. Then it appends tab-separated lines to that file:
+// name, operation, kind, and "legal", "illegal" or "reached". grader/tests/support/reach.py reads
+// them.
 // Thread rule: count() may be called from any thread and from a forked child.
 #pragma once
 
@@ -26,7 +27,7 @@ using Kinds = std::vector<std::pair<std::string_view, bool>>;
 
 class Reach {
  public:
-  // An operation and a kind, of which one may be "*" for all.
+  // Pairs of an operation and a kind of state. Either of the two may be "*", which matches all.
   using Pairs = std::vector<std::pair<std::string_view, std::string_view>>;
 
   Reach(std::string_view name, std::vector<std::string_view> operations, Pairs illegal = {});

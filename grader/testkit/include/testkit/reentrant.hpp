@@ -10,7 +10,7 @@
 //   Reentrant a("a", 7, callbacks);
 //
 // Invariants: a moved-from value calls nothing, and no callback runs inside another one. Set a
-// callback only where a sentence of the holder's contract allows that call.
+// callback only if the contract of the container under test explicitly allows that reentrant call.
 // Thread rule: one thread at a time, as under the explorer.
 #pragma once
 

@@ -5,14 +5,16 @@
 // check fails, the report names this rule as the broken one, before the rule of the test.
 //
 // Interface:
-//   step_about("raft.waits", "let the timer fire")   a step, whose checks are about this rule
-//   const RuleScope scope("raft.waits");             the checks up to the end of the block are
+//   step_about("raft.waits", "let the timer fire")   a step whose checks are about this rule
+//   const RuleScope scope("raft.waits");             all checks up to the end of the block are
+//                                                    about this rule
 //
-// A step's rule ends with the next step(), also with one that a helper takes. Of a step's rule and
-// a scope's, the one that was named last counts. Both apply to CHECK, REQUIRE, check() and
-// broke_rule(), also in a simulated or explored run, unless the call names a rule itself. A failed
-// assertion names them too, and a crash or a timeout names the rule of its step. A rule is the id
-// in a lab.json, as a string literal: course-check looks it up.
+// A step's rule ends at the next step(), even if a helper function calls it. If both a step and a
+// scope name a rule, the rule that was named last applies. It applies to CHECK, REQUIRE, check()
+// and broke_rule(), also in a simulated or explored run, unless the call names a rule itself. It
+// also applies to a failed assertion. A crash or a timeout is reported with the rule of the current
+// step. Write a rule as its id from lab.json, in a string literal, so that course-check can verify
+// it.
 //
 // Thread rule: one thread names the rules; they apply to the checks of all threads.
 #pragma once
@@ -33,11 +35,12 @@ struct NamedRules {
   const char* of_step = "";
 };
 
-// Whoever runs a body many times restores these before each run.
+// Code that runs a test body many times must restore the named rules before each run.
 NamedRules named_rules();
 void restore_named_rules(NamedRules rules);
 
-std::string_view current_rule();  // that a check would name now; empty: the test's own
+// The rule that a check would name now. Empty means the test's own rule.
+std::string_view current_rule();
 
 // The rule of the first check that failed under a Watcher since the last call; null if none did.
 const char* take_watched_rule();

@@ -13,13 +13,15 @@
 //   check_cases(200, [](Dice& dice) { ... });   independent cases, for code without state
 //
 // An operation that is not possible at the moment does nothing. Each sequence has its own mix of
-// operations, and repeats some up to 300 times, with new arguments or with the same. A long one
-// begins with many calls of the first operation, which should fill the structure. Sequences run in
-// child processes, so one that crashes shrinks too. The shortest failing one then runs in the
-// test's process, and the report has its steps. All choices come from seed().
+// operations, and repeats some up to 300 times, with new arguments or with the same. A long
+// sequence begins with many calls of the first operation, so that operation should fill the
+// structure. Sequences run in child processes, so a sequence that crashes can be shrunk too. The
+// shortest failing sequence is then run in the test's process, and the report shows its steps. All
+// choices come from seed().
 //
-// check_cases and Shrink::numbers also lower what the dice gave: numbers towards 0, and one_in() to
-// false. Let these mean the plain case, and draw what matters most first.
+// check_cases and Shrink::numbers also shrink the random values: numbers move towards 0, and
+// one_in() becomes false. So let 0 and false mean the simplest case, and draw the most important
+// values first.
 // Thread rule: the test has no other thread.
 #pragma once
 
@@ -31,7 +33,7 @@
 #include <type_traits>
 #include <vector>
 
-// What models are made of.
+// These containers are included here because models commonly use them.
 #include <deque>
 #include <map>
 #include <set>
@@ -40,7 +42,7 @@ namespace testkit {
 
 namespace detail {
 
-// The first results of a Dice. It repeats `given` of them, and records the others.
+// The first results of a Dice. The Dice replays the first `given` values, and records the others.
 struct Rolls {
   std::array<std::uint64_t, 64> values{};
   std::size_t given = 0;
@@ -70,10 +72,11 @@ class Dice {
   std::size_t drawn_ = 0;
 };
 
-// A failing sequence loses the calls that it does not need, and may then get smaller numbers too.
+// How to shrink a failing sequence: `calls` removes the calls that the failure does not need, and
+// `numbers` then also lowers the random numbers.
 enum class Shrink { calls, numbers };
 
-// For a step: numbered("remove value ", 3).
+// Appends a number to the text of a step: numbered("remove value ", 3) is "remove value 3".
 std::string numbered(const char* text, std::uint64_t number);
 
 namespace detail {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The counts that a shared pointer must show, as a model keeps them.
+// A test's model of a shared pointer: the reference counts that the pointer must report.
 //
 // Interface:
 //   Share owner, weak;                 each stands for some owners, or some Weaks, of one value
@@ -30,7 +30,7 @@ class Share {
   void take(Share& other);  // REQUIRES: `other` is another Share
   void let_go() { hold(nullptr, 0, 0); }
 
-  bool has_value() const { return value_ != nullptr; }  // also if that value is dead
+  bool has_value() const { return value_ != nullptr; }  // true even if the value was destroyed
   bool shares_with(const Share& other) const { return has_value() && value_ == other.value_; }
   const void* address() const;
   int copies() const;
@@ -38,7 +38,7 @@ class Share {
   std::size_t weaks() const;
   bool is_alone() const { return owners() + weaks() == 1; }
 
-  static int values_alive();  // of all Shares of the process
+  static int values_alive();  // counts the live values of all Shares in the process
 
  private:
   struct Value;

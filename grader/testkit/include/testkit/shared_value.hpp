@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// A value for the model of a shared pointer. It is over-aligned, has a base at another address,
-// counts its copies, throws on demand, and calls back from its destructor through a Reentrant.
+// A value type for testing a shared pointer. It is over-aligned, and has a base class at a nonzero
+// offset. It counts its copies, throws on demand, and runs a callback in its destructor by means of
+// a Reentrant.
 //
 // Interface:
 //   SharedValues values;                    what the values of one model share; outlives them
@@ -24,7 +25,7 @@ class SharedValue;
 
 class SharedValues {
  public:
-  // Without a log, the values are not Tracked and never call back, as check_no_growth requires.
+  // If `logs` is false, the values are not Tracked and run no callback. check_no_growth needs that.
   explicit SharedValues(bool logs = true);
   ~SharedValues();
 
@@ -59,7 +60,7 @@ class alignas(256) SharedValue final : public FirstBaseOfValue, public SecondBas
   SharedValue& operator=(SharedValue&& other) noexcept;
   ~SharedValue() override;
 
-  int copies = 0;  // how often it was copied on the way from the value that was made first
+  int copies = 0;  // the number of copies between the original value and this one
 
  private:
   SharedValues& values_;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What a shared owner, such as Arc (task 2a), promises in one thread. The model is std::shared_ptr.
+// Checks a shared pointer, such as Arc (task 2a), in one thread, with std::shared_ptr as the model.
 // Interface: SharingModel<Rc, Weak>::check_all. Thread rule: the test has no other thread.
 #pragma once
 
@@ -23,10 +23,11 @@ struct SharingRules {
 template <template <class, class> class Shared, template <class, class> class Watching>
 struct SharingModel {
   using Dice = testkit::Dice;
-  using Token = std::shared_ptr<int>;  // its use_count() counts those that hold a copy
+  using Token = std::shared_ptr<int>;  // use_count() tells how many copies of a token exist
   struct alignas(256) Value {
     explicit Value(Token given) : token(std::move(given)) {}
-    Value(Value&& other) noexcept : copies(other.copies) { token = other.token; }  // both count
+    // Copies the token, because a moved-from value is still alive and must still be counted.
+    Value(Value&& other) noexcept : copies(other.copies) { token = other.token; }
     Value(const Value& other) : token(other.token), copies(other.copies + 1) {}
     Value& operator=(const Value&) = default;
     Token token;
@@ -47,7 +48,8 @@ struct SharingModel {
     Token counted;
   };
   Token values = std::make_shared<int>(), values_expected = std::make_shared<int>();
-  std::vector<Owner> owners = {first_owner(Strong::make(values))};  // operations use the last
+  // Most operations work on the last owner in this list.
+  std::vector<Owner> owners = {first_owner(Strong::make(values))};
   std::vector<Watcher> weaks = {Watcher{}};
   bool has_steps = true;
   static inline SharingRules rules{};
@@ -129,7 +131,8 @@ struct SharingModel {
     hold("clone and upgrade", [&] { return first.clone().downgrade().upgrade(); });
     hold("downgrade", [&] { return first.downgrade(); });
   }
-  // As tests of version 0.3.0 call it. An empty id stands for the test's own rule.
+  // This overload is kept for tests written for version 0.3.0. An empty id means the test's own
+  // rule.
   static void check_all(const char* rule_of_memory, const char* rule_of_cost) {
     check_all({"", "", "", rule_of_memory, rule_of_cost});
   }

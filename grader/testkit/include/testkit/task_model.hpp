@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What an Executor (task 2f) promises about its polls. Tasks are known by their numbers.
+// A model of when an Executor (task 2f) must poll its tasks. Each task is identified by a number.
 //
 // Interface: the test tells a TaskModel of each spawn, wake, poll and end, and the model checks it.
 // Thread rule: the test has no other thread.
@@ -16,7 +16,8 @@
 
 namespace testkit {
 
-// The contract orders the tasks of one cause. An executor may have a queue for each.
+// The contract fixes the order only among tasks that were woken by the same kind of cause. So an
+// executor may have a separate queue for each cause.
 enum class WakeCause { spawned, from_outside, by_other_task, by_itself, by_destructor };
 
 class TaskModel {

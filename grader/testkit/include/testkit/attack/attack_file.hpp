@@ -3,8 +3,8 @@
 
 // Reads one script of task 3j from the text of attacks.txt, and checks each of its commands.
 //
-// The commands are those of testkit/raft/script.hpp that a network, a client or a power failure
-// could cause. The others could make any Raft look broken.
+// A script may use only the commands of testkit/raft/script.hpp that a network, a client or a power
+// failure could cause. The other commands could make even a correct Raft look broken.
 // Thread rule: pure.
 #pragma once
 
@@ -24,15 +24,16 @@ struct ScriptCommand {
 struct Script {
   std::vector<ScriptCommand> commands;
   bool is_stub = false;
-  std::string error;  // why it cannot be played
-  int line = 1;       // of the error or the stub; otherwise of the script's name
+  std::string error;  // why the script cannot be played; empty if it can
+  int line = 1;       // the line of the error or the stub, or of the script's name
 
   std::size_t length() const;  // `nodes` and `start` do not count
 };
 
 Script read_script(const std::string& file_text, int raft);
 
-// For a `task` from 3a to 3i, all commands that its rules can play are allowed.
+// Checks a list of commands. If `task` is one of 3a to 3i, the list may have any command that the
+// Raft of that task supports.
 Script check_script(const std::vector<std::string>& commands, const std::string& task);
 
 }  // namespace testkit::attack

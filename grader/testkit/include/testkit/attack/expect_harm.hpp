@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The test of task 3j: the script for one Raft in attacks.txt harms that Raft, and no right one.
+// The test of task 3j: the script that attacks.txt has for one faulty Raft must harm that Raft, and
+// must not harm a correct Raft.
 // Thread rule: one thread.
 #pragma once
 
@@ -9,7 +10,9 @@ namespace testkit::attack {
 
 struct Target {
   int raft = 0;
-  int shortest_known = 0;  // commands; the report tells it, and it decides nothing
+  // The number of commands in the shortest known script. The report shows this number, but the
+  // verdict does not depend on it.
+  int shortest_known = 0;
 };
 
 void expect_harm(const Target& target);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What the programs `script` and `step` of lab 03 do with a script.
+// Loads and runs a script, for the programs `script` and `step` of lab 03.
 // Thread rule: one thread.
 #pragma once
 
@@ -15,12 +15,13 @@ struct GivenScript {
   std::string task;
 };
 
-// `argument` is a file of at most 1 MiB, or the commands themselves. Without a `task`, the script's
-// own holds, or 3e. Throws std::invalid_argument with a sentence for the user.
+// `argument` is the path of a file of at most 1 MiB, or the commands themselves. If `task` is
+// empty, the task that the script names is used, or 3e if the script names none. On bad input,
+// throws std::invalid_argument with a message for the user.
 GivenScript take_script(const std::string& argument, std::string task);
 
 // Prints each command with its effects, and the first harm or broken rule below its command.
-// Returns true iff there was none.
+// Returns true iff no harm was done and no rule was broken.
 bool print_run(const GivenScript& script, std::ostream& out);
 
 }  // namespace testkit::attack

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// A script's text as people save, type and paste it.
+// Cleans up the text of a script that a person has saved, typed or pasted.
 // Thread rule: pure.
 #pragma once
 
@@ -11,16 +11,17 @@
 
 namespace testkit::attack {
 
-// UTF-8 with LF. Spaces and full-width signs of Unicode become those of ASCII.
+// Converts the text to UTF-8 with LF line endings. Unicode spaces and full-width characters become
+// their ASCII equivalents.
 std::string plain_text(const std::string& bytes);
 
-// Without its comment, its prompt and the spaces around it.
+// Returns the line without its comment, its prompt and the surrounding spaces.
 std::string bare_line(const std::string& line);
 
 // The commands of a transcript, of one script of attacks.txt, or of a line that a report wrapped.
 Lines commands_in(const std::string& text);
 
-// What `nodes 3 task=3b` names; otherwise nothing.
+// Returns the task that the commands name, such as "3b" for `nodes 3 task=3b`, or "" if none.
 std::string task_in(const Lines& commands);
 
 }  // namespace testkit::attack

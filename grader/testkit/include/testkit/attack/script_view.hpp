@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The one function behind the page of Break Raft, natively and in WebAssembly (decision 0078).
+// view_of() computes all that the Break Raft page shows. It runs natively and in WebAssembly
+// (decision 0078).
 //
 // A request is "RAFT SCRIPT". RAFT is 1 to 8 for a Raft of task 3j and 0 for the right one, or a
 // task from 3a to 3i. The view is one line of JSON, {"records": [...]}, and each record has a type:

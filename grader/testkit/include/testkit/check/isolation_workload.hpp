@@ -1,25 +1,29 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// ModeWorkload: commands for a server that speaks RESP, and the checks of its replies. It holds
-// each mode of transactions to its own level. The simulator and chaos only carry the bytes.
+// ModeWorkload generates commands for a server that speaks RESP (the Redis protocol), and checks
+// the replies. It checks each transaction mode against that mode's isolation level. The simulator
+// and the chaos test only deliver the commands and the replies.
 //
 // Interface:
-//   ModeWorkload workload(prefixes)   keys begin with these. Let them lie in different regions
+//   ModeWorkload workload(prefixes)   all keys begin with these prefixes, which should lie in
+//                                     different regions
 //   workload.draw(client, random)     the next job of a client, which runs one job at a time
 //   workload.last_reads()             a job for the end, which reads all registers and counters
-//   workload.on_reply(job, reply)     for each reply, in order. False: send no more of this job,
-//                                     and send ROLLBACK. A job may stay without replies
-//   workload.objection()              what the replies prove wrong; empty: nothing
-//   workload.counts()                 what has succeeded, and how many deadlocks were told
+//   workload.on_reply(job, reply)     call it for each reply, in order. If it returns false, send
+//                                     ROLLBACK instead of the job's remaining commands. A job may
+//                                     also get no replies at all
+//   workload.objection()              the violation that the replies prove; empty if there is none
+//   workload.counts()                 counts of successes, and of reported deadlocks
 //
 // The checks, each on keys of its own:
 //   - transactions of all three modes together have snapshot isolation, so no update is lost. The
 //     pessimistic ones lock all that they read, in any order, and none waits until it times out;
 //   - SERIALIZABLE transactions are strictly serializable;
-//   - no two INCRs of a counter get the same value, a later one gets a higher one, and the last
-//     value lies between those acknowledged and those plus the undetermined ones;
-//   - no snapshot shows a SET of a client's pipelines without the acknowledged ones before it.
+//   - no two INCRs of a counter return the same value, and a later INCR returns a higher value. The
+//     final value is at least the number of acknowledged INCRs, and at most that number plus the
+//     number of INCRs whose outcome is unknown;
+//   - if a snapshot shows a pipelined SET, it also shows that client's earlier acknowledged SETs.
 // Thread rule: one thread at a time.
 #pragma once
 
@@ -42,8 +46,8 @@ class ModeWorkload {
   using Prefixes = std::array<std::string, 3>;
 
   struct Reply {
-    std::string error;           // empty: it is none
-    std::vector<Value> numbers;  // that it holds; 0 for a key without a value
+    std::string error;           // empty if the reply is not an error
+    std::vector<Value> numbers;  // the numbers in the reply; 0 for a key without a value
     std::uint64_t at = 0;        // on_reply() sets it
   };
 
@@ -55,7 +59,7 @@ class ModeWorkload {
     std::vector<Words> commands;
     std::vector<Reply> replies;
 
-    // Then all commands are sent at once. Otherwise each waits for the reply to the one before.
+    // A pipeline sends all its commands at once. Other jobs wait for each reply before they go on.
     [[nodiscard]] bool is_pipeline() const { return kind == Kind::pipeline; }
     [[nodiscard]] bool has_succeeded(std::size_t i) const {
       return i < replies.size() && replies[i].error.empty();
@@ -84,7 +88,7 @@ class ModeWorkload {
   [[nodiscard]] std::string check_order() const;
 
   Prefixes prefixes_;
-  std::deque<Job> jobs_;  // which stay where they are
+  std::deque<Job> jobs_;  // a deque, so that references to jobs stay valid
   std::uint64_t ticks_ = 0;
   Value values_ = 0;
 };

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 5a: the contract in calls.hpp as a model. Each function gives the node one input, and notes what
-// must follow. compare() lets the node run, and checks it. Test 5a.32 chooses the inputs.
+// 5a: a model of the contract in calls.hpp. Each function gives the node one input and records the
+// expected effects. compare() runs the node and checks them. Test 5a.32 chooses the inputs.
 // Thread rule: one thread.
 #pragma once
 
@@ -29,20 +29,20 @@ struct CallsModel : WiredNode {
   };
 
   std::map<Key, Call> asked;
-  std::set<Key> used;  // by all calls so far
+  std::set<Key> used;  // the keys of all calls so far
   std::map<Key, Work> served;
   std::vector<Work> stopped;
   std::multiset<Event> must_send;
   std::multiset<Event> may_send;
   const std::uint64_t first_id;
-  bool has_handlers = false;  // both of them
+  bool has_handlers = false;  // both handlers are set
   bool is_closed = false;
   bool takes_questions = false;
   bool takes_messages = false;
   bool has_met_garbage = false;
   std::list<UnpolledCall> unpolled;
-  std::set<Key> heard;       // of all questions so far
-  std::set<Key> just_heard;  // of those that have arrived since tasks last ran
+  std::set<Key> heard;       // the keys of all requests that have arrived
+  std::set<Key> just_heard;  // the keys of the requests that arrived since tasks last ran
 
   explicit CallsModel(Time start)
       : WiredNode(start), first_id(static_cast<std::uint64_t>(start.time_since_epoch().count())) {}
@@ -111,7 +111,7 @@ struct CallsModel : WiredNode {
     if (asked.contains(key) && asked.at(key).outcome == "waiting") asked.at(key).outcome = outcome;
   }
 
-  // Dropping the Task of a call cancels the work at the other node, unless it has replied.
+  // Dropping a call's Task cancels the work on the other node, unless that node has replied.
   void drop_call(Key key) {
     if (!asked.contains(key)) return;
     step("drop the call:" + show(key));
@@ -139,8 +139,8 @@ struct CallsModel : WiredNode {
     take_questions();
   }
 
-  // Without a handler, or after close(), a question is refused. One that arrives again while its
-  // handler works may be ignored, or served again.
+  // A request is refused if no handler is set, or after close(). If a duplicate arrives while the
+  // handler still works on the original, the node may ignore the duplicate or serve it again.
   void question_arrives(Key key, const Work& work) {
     next = work;
     if (served.contains(key)) {
@@ -175,7 +175,7 @@ struct CallsModel : WiredNode {
   }
 
   // "If a handler itself calls close(), its answer may still be sent."
-  // REQUIRES: the node takes questions, and does not serve this one.
+  // REQUIRES: the node has a request handler, and is not already serving a request with this key.
   void closing_question_arrives(Key key, Closer part) {
     step(std::string("a question arrives, whose handler calls close() ") +
          (part == Closer::task ? "in its Task:" : "before it returns its Task:") + show(key));

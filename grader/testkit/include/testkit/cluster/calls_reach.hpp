@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 5a: the inputs of a Calls and its kinds of state, for the generator of test 5a.32
-// (testkit/reach.hpp).
+// 5a: measures the coverage of test 5a.32: which inputs the test gives to a Calls object, and in
+// which kinds of state (testkit/reach.hpp).
 //
 // Interface:
 //   count_input("tell", model)           an input for the whole node

@@ -6,8 +6,9 @@
 //   check_answers(500, draw_case, &Case::sum, [](const Case& c) { return add(c.left, c.right); });
 //
 // draw_case(random, size) gets sizes that rise from 0 to 7, so the first case that fails is a small
-// one. That case runs again with notes, and the call's wrapper shows it (testkit/noted_call.hpp).
-// Unlike check_cases, this starts no process for a case, and can afford thousands.
+// one. That case is run again with notes enabled, so that the report shows the call
+// (testkit/noted_call.hpp). Unlike check_cases, this function does not start a process for each
+// case, so it can afford thousands of cases.
 // Thread rule: one thread.
 #pragma once
 

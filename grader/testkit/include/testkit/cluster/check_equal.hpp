@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// check_equal(actual, expected, "sentence"): check() for two values, which a failure shows.
+// check_equal(actual, expected, "sentence") is a check() for equality. A failure shows both values.
 //
-// In a simulated test it ends the run, as check() does. Unlike CHECK, it lets the exceptions of the
-// simulator pass while its arguments are computed.
+// In a simulated test, a failure ends the run, as with check(). Catch2's CHECK would catch an
+// exception that the simulator throws while the arguments are evaluated; check_equal does not.
 // Thread rule: the test's thread.
 #pragma once
 

@@ -12,16 +12,16 @@
 
 namespace testkit {
 
-// Positive, and small or just below the limit of an integer type.
+// Returns a positive number that is either small or close to the limit of an integer type.
 inline std::uint64_t draw_number(Dice& dice) {
   const int bits = std::array{2, 8, 16, 31, 32, 53, 63, 2}[dice.below(8)];
   return (std::uint64_t{1} << bits) - dice.below(4);
 }
 
-// Different ids, of which some are equal in their lower half.
+// Maps each n to a different id. Some ids share their lower 32 bits, which exposes truncation.
 inline std::uint64_t wide_id(std::uint64_t n) { return 1 + n / 2 + (n % 2 << 32); }
 
-// Gives wide_id(n), until shrinking finds that 1, 2, 3 and so on fail too.
+// ids[n] is wide_id(n). Shrinking switches to the simple ids 1, 2, 3, ... if they fail too.
 class DrawnIds {
  public:
   explicit DrawnIds(Dice& dice) : is_wide_(dice.next() != 0) {}
@@ -38,7 +38,7 @@ inline std::string draw_key(Dice& dice) {
   return key;
 }
 
-// For a step: "k{300}\255".
+// Formats a key for the text of a step. "k{300}\255" means 300 times 'k', and then the byte 255.
 inline std::string show_key(const std::string& key) {
   const std::size_t run = std::min(key.find_first_not_of('k'), key.size());
   std::string text = run == 0 ? "" : numbered("k{", run) + "}";

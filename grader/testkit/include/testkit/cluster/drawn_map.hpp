@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// DrawnMap: regions that split at random, and a client's map that may miss some of it (5e).
+// DrawnMap: regions that split at random, and a client's map that may miss some splits (5e).
 // Thread rule: one thread.
 #pragma once
 
@@ -18,7 +18,7 @@ struct DrawnMap {
 
   patina::cluster::RegionMap map;
   std::vector<Region> current;
-  std::vector<Region> history;  // all regions that ever were
+  std::vector<Region> history;  // every version of every region so far
   DrawnIds ids;
 
   explicit DrawnMap(Dice& dice)
@@ -29,7 +29,7 @@ struct DrawnMap {
     map.report({current[0], NodeId{1}});
   }
 
-  // It may be no_node.
+  // The result may be no_node.
   NodeId draw_node(Dice& dice) const { return NodeId{ids[dice.below(4)] - 1}; }
 
   Region draw_recent_region(Dice& dice) const {
@@ -57,7 +57,7 @@ struct DrawnMap {
     map.forget(group);
   }
 
-  // The region may have split since.
+  // The map learns about a region that may be out of date, because it has split since.
   void look_up(Dice& dice) {
     const Region region = draw_recent_region(dice);
     learn(region, draw_node(dice));

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What the random cases for both sides of a follower read (5j) share.
+// Helpers for the random tests of follower reads (5j), on both the leader and the follower.
 // Thread rule: one thread for each Dice.
 #pragma once
 
@@ -14,14 +14,14 @@
 
 namespace testkit::cluster {
 
-// For indexes: 0, a small number, or one near a limit of an integer type.
+// Draws a base for log indexes: 0, a small number, or a number near the limit of an integer type.
 std::uint64_t draw_read_base(Dice& dice);
 Timestamp draw_read_timestamp(Dice& dice);
 Trouble draw_read_trouble(Dice& dice);
 
 void check_reply_is(const Reply& reply, const Reply& expected, const char* rule);
 
-// A few readers come to one replica, one after the other.
+// In each random case, one replica serves up to four reads, one after the other.
 template <class Replica, class Function>
 void check_readers(Function function) {
   check_many_cases(1500, [&](Dice& dice) {

@@ -17,7 +17,7 @@
 
 namespace testkit::cluster {
 
-// How far the log of a node has come.
+// The last index and the commit index of a node's log.
 struct LogEnds {
   Index last;
   Index commit;
@@ -36,7 +36,7 @@ inline std::vector<Message> draw_messages(Dice& dice) {
 
 inline const Ready& draw_ready(ScriptedNode& node, LogEnds& log, Dice& dice) {
   if (dice.one_in(16)) return node.next();
-  if (dice.one_in(4)) log.last = log.commit;  // a new leader replaces the rest
+  if (dice.one_in(4)) log.last = log.commit;  // a new leader overwrites the uncommitted entries
   std::vector<Entry> entries(dice.one_in(6) ? 3 : draw_count(dice));
   for (Entry& each : entries) each = draw_entry(++log.last, dice);
   Ready& ready = node.next(entries);

@@ -4,12 +4,12 @@
 // Endpoint: one Calls on a transport that a test controls frame by frame, in virtual time (5a).
 //
 // Interface:
-//   end.ask(2, "get", 1s)           node 2 is asked, in a task of its own; the number of the call
+//   end.ask(2, "get", 1s)           calls node 2 in a new task, and returns the call's number
 //   end.outcome(call)               the answer, "timed out", "refused" or "waiting"
-//   end.drop(call)                  nobody waits for it any more
+//   end.drop(call)                  drops the task that waits for this call
 //   end.arrive(2, frame)            a frame comes from node 2; then all tasks go on
 //   end.pass(100ms)                 time passes
-//   end.sent()                      the frames sent since the last look: "answer 7 'done' to 2"
+//   end.sent()                      the frames sent since the last sent(): "answer 7 'done' to 2"
 //   end.frames                      the same frames, as values
 //   end.at_work()                   the questions whose handlers are running: "2:get 3:put"
 //   end.heard                       the messages that have arrived: "2:hello;"
@@ -79,7 +79,7 @@ class Endpoint final : private patina::cluster::Transport {
     settle();
   }
 
-  // Without letting a task run: the next frame may come at the same moment.
+  // Delivers the bytes but runs no task, so a test can make several frames arrive at once.
   void deliver(std::uint64_t from, std::string bytes) {
     note_parts("from node ", from, " come the bytes ", bytes);
     receiver_->receive(NodeId{from}, std::move(bytes));
@@ -111,7 +111,8 @@ class Endpoint final : private patina::cluster::Transport {
 
   std::vector<Frame> frames;
   std::string heard;
-  std::chrono::microseconds left{0};  // until the deadline that the last handler was given
+  // The time that was left until the deadline when the last handler was called.
+  std::chrono::microseconds left{0};
   int rejections = 0;
 
  private:

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Random cases for read_here (5j). The replica really suspends the reader, and during each wait it
-// applies entries, or gets a reason to refuse. If it is both behind and refuses, the reply may give
-// either reason.
+// Random cases for read_here (5j). The test's replica really suspends the reader. During each wait,
+// the replica applies entries, or its state changes so that it must refuse the read. If the replica
+// both lags behind and must refuse, the reply may give either reason.
 // Thread rule: the test has no other thread.
 #pragma once
 
@@ -11,7 +11,7 @@
 
 namespace testkit::cluster {
 
-// The learner's function. With this pointer, an edit does not compile the generator again.
+// The learner's function is passed as a pointer, so editing it does not recompile the generator.
 using ReadHereFunction = patina::Task<patina::cluster::Reply> (*)(
     patina::cluster::FollowingReplica&, patina::cluster::AskRegion);
 

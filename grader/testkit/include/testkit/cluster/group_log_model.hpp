@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 5c: the contracts in recovery.hpp and log_use.hpp as a model, for one group. take() gets each of
-// its records with the record's segment. Test 5c.36 chooses the records.
+// 5c: a model of the contracts in recovery.hpp and log_use.hpp, for one Raft group. Call take() for
+// each log record of the group, with the segment that holds it. Test 5c.36 chooses the records.
 // Thread rule: one thread.
 #pragma once
 
@@ -18,15 +18,16 @@ namespace testkit::cluster {
 
 inline constexpr std::uint64_t no_segment = UINT64_MAX;
 
-// What the log says about one group, and in which segments.
+// The state that the log holds for one group, and the segments that hold each part of it.
 struct GroupModel {
   Restored state;
-  Index base;       // of the snapshot
-  Index after_gap;  // a recovery may have given up the entries before this one
+  Index base;       // the index of the snapshot
+  Index after_gap;  // recovery may have discarded the entries before this index
   std::uint64_t state_segment = no_segment;
   std::uint64_t snapshot_segment = no_segment;
-  std::map<Index, std::uint64_t> segments;               // where each index was written last
-  std::vector<std::pair<Index, std::uint64_t>> written;  // also the overwritten entries
+  std::map<Index, std::uint64_t> segments;  // where each index was written last
+  // The index and segment of each written entry, including entries that were overwritten later.
+  std::vector<std::pair<Index, std::uint64_t>> written;
 
   Index last() const { return state.entries.empty() ? base : state.entries.back().index; }
   bool has_gap() const { return last() - base != state.entries.size(); }
@@ -73,7 +74,7 @@ struct GroupModel {
     return std::min(first, segments.at(state.entries.front().index));
   }
 
-  // An entry that was only overwritten may still count as needed.
+  // A solution may keep more than must_keep(): it may treat an overwritten entry as still needed.
   std::uint64_t may_keep() const {
     if (written.empty()) return must_keep();
     return std::min(must_keep(), written.front().second);

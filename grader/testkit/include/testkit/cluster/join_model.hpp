@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 5e: what route_request.hpp says about join(), as checks. Test 5e.35 chooses the answers.
+// 5e: checks join() against its contract in route_request.hpp. Test 5e.35 chooses the answers.
 //
 // Interface:
-//   joined_answer(pieces)   what the learner's join() makes of these answers
-//   check_joined(pieces)    checks it for two or more answers of one kind
+//   joined_answer(pieces)   the result of the learner's join() for these answers
+//   check_joined(pieces)    checks that result, for two or more answers of the same type
 // Thread rule: one thread.
 #pragma once
 

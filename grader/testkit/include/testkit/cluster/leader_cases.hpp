@@ -1,16 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Random cases for read_point (5j). The leader really suspends the reader, and goes on proposing
-// and committing meanwhile. It may name any entry from the end of its log when it noted the reader,
-// up to the end when it answers. Thread rule: the test has no other thread.
+// Random cases for read_point (5j). The test's leader really suspends the reader, and goes on
+// proposing and committing meanwhile. The reply may name any index from the leader's last index
+// when it registered the read, up to its last index when it replies.
+// Thread rule: the test has no other thread.
 #pragma once
 
 #include <patina/cluster/reading.hpp>
 
 namespace testkit::cluster {
 
-// The learner's function. With this pointer, an edit does not compile the generator again.
+// The learner's function is passed as a pointer, so editing it does not recompile the generator.
 using ReadPointFunction = patina::Task<patina::cluster::Reply> (*)(patina::cluster::LeadingReplica&,
                                                                    patina::mvcc::Timestamp);
 

@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// A model of the lease (5j) for check_sequences: rounds overlap, fail or are cancelled, while terms
-// change and the leader hands over.
+// A model of the leader lease (5j) for check_sequences. Heartbeat rounds overlap, fail or are
+// cancelled, while terms change and the leader transfers its leadership.
 //
-// A read may skip its round only during a lease that the answers prove, and then it must. After a
-// failed round or an answer of an earlier term, a solution may ask more often until the next term.
-// The course's tests use the stricter lease_sequences.hpp. This model stays for learners' own
-// tests. Thread rule: one thread.
+// A read must skip its heartbeat round while the replies so far prove a lease, and at no other
+// time. As an exception, after a failed round or a reply from an earlier term, a solution may start
+// extra rounds until the next term. The course's tests use the stricter lease_sequences.hpp. This
+// model is kept for learners' own tests.
+// Thread rule: one thread.
 #pragma once
 
 #include <patina/cluster/leader_lease.hpp>
@@ -40,7 +41,9 @@ class LeaseModel {
       check(false, "reads.handover", "after give_up, each read of this term asks the others");
     else
       check(has_lease, "reads.lease-span", "a read without a lease asks the others");
-    if (dice.one_in(2)) wait(dice);  // Rounds then overlap in a run of reads, too.
+    // Without this wait, no time would pass between consecutive reads, and their rounds would all
+    // start at the same moment.
+    if (dice.one_in(2)) wait(dice);
   }
 
   void wait(Dice& dice) {

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Random sequences for the lease (5j): rounds overlap, fail or are cancelled, while time passes,
-// terms change and the leader hands over.
+// Random sequences for the leader lease (5j). Heartbeat rounds overlap, fail or are cancelled,
+// while time passes, terms change and the leader transfers its leadership.
 //
-// A read may skip its round only during a lease that the answers prove, and then it must. An answer
-// from an earlier term may erase the lease, and the rounds that are under way then. The next round
-// gives a lease again.
+// A read must skip its heartbeat round while the replies so far prove a lease, and at no other
+// time. As an exception, a reply from an earlier term may make a solution forget its lease and the
+// rounds in progress. The next round must then give a lease again.
 // Thread rule: the test has no other thread.
 #pragma once
 
@@ -14,7 +14,7 @@
 
 namespace testkit::cluster {
 
-// The learner's LeaderLease. Behind this class, an edit does not compile the generator again.
+// An interface to the learner's LeaderLease, so that editing it does not recompile the generator.
 class LeaseUnderTest {
  public:
   virtual void begin() = 0;  // makes a new LeaderLease, which the other functions then call

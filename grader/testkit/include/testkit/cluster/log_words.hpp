@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// How the records of the shared log read in a note (testkit/noted_call.hpp).
+// Formats the records of the shared log for the notes of a failure report (testkit/noted_call.hpp).
 // Thread rule: pure functions.
 #pragma once
 

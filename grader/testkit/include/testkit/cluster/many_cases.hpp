@@ -13,7 +13,7 @@
 
 namespace testkit::cluster {
 
-// Some of the `count` cases are repeats, which are skipped.
+// Fewer than `count` cases may run: a case with the same seed as the one before it is skipped.
 void check_many_cases(std::size_t count, const std::function<void(Dice&)>& one_case);
 
 }  // namespace testkit::cluster

@@ -3,8 +3,9 @@
 
 // Rows and plans that are less tidy than those of orders.hpp.
 //
-// Column 0 is the key, columns 1 and 3 mix all kinds of cells, and column 2 has no texts, since
-// SQLite would add them up. A plan names any columns in any order, and may repeat or omit the key.
+// Column 0 is the key, and columns 1 and 3 mix all kinds of cells. Column 2 has no text cells,
+// because SQLite would convert them to numbers in a sum. A plan names any columns in any order, and
+// may repeat or omit the key.
 // Thread rule: pure functions.
 #pragma once
 
@@ -16,7 +17,7 @@
 
 namespace testkit::cluster {
 
-// Their keys are order_key(0), order_key(1), and so on.
+// The keys of the rows are order_key(0), order_key(1), and so on.
 std::vector<patina::cluster::Row> mixed_rows(patina::base::Random& random, std::uint64_t count);
 
 patina::cluster::Plan mixed_plan(patina::base::Random& random);

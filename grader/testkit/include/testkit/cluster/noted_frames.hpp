@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The learner's encode and decode of frames (5a), whose calls a report shows with their bytes
-// (testkit/noted_call.hpp).
+// Wraps the learner's encode() and decode() for frames (5a), so that a failure report shows each
+// call with its bytes (testkit/noted_call.hpp).
 // Thread rule: one thread.
 #pragma once
 

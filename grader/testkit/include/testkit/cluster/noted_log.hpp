@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// NotedRecovery and NotedLogUse: the learner's classes (5c), whose calls a report shows
-// (testkit/noted_call.hpp).
+// NotedRecovery and NotedLogUse wrap the learner's Recovery and LogUse (5c), so that a failure
+// report shows their calls (testkit/noted_call.hpp).
 // Thread rule: one thread.
 #pragma once
 

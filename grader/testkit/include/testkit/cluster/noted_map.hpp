@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// NotedRegionMap: the learner's RegionMap (5d). A report shows its routes and its calls
-// (testkit/noted_call.hpp). note_routes(map) shows the routes of any other.
+// NotedRegionMap wraps the learner's RegionMap (5d), so that a failure report shows its routes and
+// its calls (testkit/noted_call.hpp). note_routes(map) adds the routes of any other map.
 // Thread rule: one thread.
 #pragma once
 
@@ -15,7 +15,7 @@
 
 namespace testkit::cluster {
 
-// The note has a copy, so that the learner's routes() runs only after a failure.
+// The note keeps a copy of the map, so the learner's routes() needs to run only after a failure.
 template <class Map>
 void note_routes(const Map& map) {
   if constexpr (std::is_copy_constructible_v<Map>)
@@ -45,7 +45,7 @@ class NotedRegionMap : public patina::cluster::RegionMap {
   }
 
  private:
-  // A wrong pointer must not be followed here.
+  // The learner's pointer may be invalid, so this function does not dereference it.
   static const Route* found(const char* call, std::string_view key, const Route* route) {
     note_parts(call, std::string(key), ") returns ", route == nullptr ? "nullptr" : "a route");
     return route;

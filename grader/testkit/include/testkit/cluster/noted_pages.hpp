@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// NotedPages: the learner's PlanPages (5f), whose questions and pages a report shows
-// (testkit/noted_call.hpp).
+// NotedPages wraps the learner's PlanPages (5f), so that a failure report shows its requests and
+// the pages that it gets (testkit/noted_call.hpp).
 // Thread rule: one thread.
 #pragma once
 
@@ -20,7 +20,7 @@ inline void write_note(NoteText& text, const patina::cluster::AskPlan& asked) {
            asked.at);
 }
 
-// Where a plan stands after a page.
+// The progress of a plan after it has taken a page.
 struct PlanPosition {
   bool is_done = false;
   std::string next;

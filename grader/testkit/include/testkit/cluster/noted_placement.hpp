@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The learner's small decisions of 5h, whose calls a report shows (testkit/noted_call.hpp). A
-// test's using-declarations put them in place of the learner's.
+// Wraps the learner's helper functions of 5h, so that a failure report shows their calls
+// (testkit/noted_call.hpp). A test selects the wrappers with using-declarations.
 // Thread rule: one thread.
 #pragma once
 
@@ -27,7 +27,8 @@ inline void write_note(NoteText& text, const patina::cluster::Instruction& given
 
 namespace noted_placement {
 
-// These calls are few and short, so their words are made at once, which compiles faster.
+// Formats the note at once, not after a failure as noted_call() does. This compiles faster, and
+// costs little because the calls are few and short.
 template <class Value>
 Value noted_result(Value result, const NoteText& call) {
   if (keeps_notes()) note_event(call_and_result(call, NoteText().add(result)));

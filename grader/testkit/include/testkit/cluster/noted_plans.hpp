@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The learner's run, merge and finish (5f), whose calls a report shows with their rows, and with
-// the plan as SQL (testkit/noted_call.hpp).
+// Wraps the learner's run(), merge() and finish() (5f), so that a failure report shows each call
+// with its rows, and the plan as SQL (testkit/noted_call.hpp).
 // Thread rule: one thread.
 #pragma once
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The learner's lease and reads (5j), whose results a report shows among the calls that they make
-// of the scripted replicas (testkit/noted_call.hpp).
+// Wraps the learner's lease and read functions (5j). A failure report shows their results, along
+// with the calls that they make to the scripted replicas (testkit/noted_call.hpp).
 // Thread rule: one thread.
 #pragma once
 

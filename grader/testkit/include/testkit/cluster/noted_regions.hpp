@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The learner's rules of a region (5b), whose calls a report shows (testkit/noted_call.hpp). A
-// test's using-declarations put them in place of the learner's.
+// Wraps the learner's region functions (5b), so that a failure report shows their calls
+// (testkit/noted_call.hpp). A test selects the wrappers with using-declarations.
 // Thread rule: one thread.
 #pragma once
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The learner's functions of 5g, whose calls a report shows with the nodes' histograms
-// (testkit/noted_call.hpp). A test's using-declarations put them in place of the learner's.
+// Wraps the learner's functions of 5g, so that a failure report shows their calls and the nodes'
+// histograms (testkit/noted_call.hpp). A test selects the wrappers with using-declarations.
 // Thread rule: one thread.
 #pragma once
 

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// NotedTurns: the learner's Turns (5c), whose calls a report shows (testkit/noted_call.hpp).
+// NotedTurns wraps the learner's Turns (5c), so that a failure report shows its calls
+// (testkit/noted_call.hpp).
 // Thread rule: one thread.
 #pragma once
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// NotedWindow: the learner's TimestampWindow (5d), whose calls a report shows
-// (testkit/noted_call.hpp). A test's windows are numbered from 1. "@10000+4" is the timestamp of
-// millisecond 10000, plus 4.
+// NotedWindow wraps the learner's TimestampWindow (5d), so that a failure report shows its calls
+// (testkit/noted_call.hpp). The report numbers a test's windows from 1. In it, "@10000+4" is the
+// timestamp with the physical time 10000 ms and the logical counter 4.
 // Thread rule: one thread.
 #pragma once
 

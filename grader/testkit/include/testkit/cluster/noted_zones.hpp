@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The learner's decisions of 5i, whose calls a report shows with the sites
-// (testkit/noted_call.hpp). A test's using-declarations put them in place of the learner's.
+// Wraps the learner's functions of 5i, so that a failure report shows their calls and the sites of
+// the nodes (testkit/noted_call.hpp). A test selects the wrappers with using-declarations.
 // Thread rule: one thread.
 #pragma once
 

@@ -3,9 +3,9 @@
 
 // Leads PlanPages (5f) through random keys, regions and pages, and compares it with a model.
 //
-// Questions are lost and asked again, regions change between any two calls, and a page may end at
-// any key of its question. A question may carry another plan, such as one with a lower limit, and a
-// plan may end earlier than the contract demands, as long as its result is right.
+// Requests are lost and retried, regions change between any two calls, and a page may end at any
+// key in the requested range. A solution may send a modified plan, such as one with a lower limit,
+// and may stop earlier than the contract demands, as long as its result is right.
 // Thread rule: the test has no other thread.
 #pragma once
 
@@ -16,7 +16,8 @@
 
 namespace testkit::cluster {
 
-// The learner's run and PlanPages. Behind this class, an edit does not compile the generator again.
+// An interface to the learner's run() and PlanPages, so that editing them does not recompile the
+// generator.
 class PagesUnderTest {
  public:
   virtual PlanRows run(const patina::cluster::Plan& plan, const PlanRows& rows) const = 0;

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Random cases of 5h: pictures for the referee, and requests and members for check_answers.
+// Random cases for 5h: Pictures (the state of a cluster) for placement_referee.hpp, and cases of
+// requested keys and of membership changes for check_answers.
 // Thread rule: one thread.
 #pragma once
 
@@ -23,11 +24,11 @@ struct PictureCase {
   patina::cluster::Limits limits;
 };
 
-// The first of `count` pictures whose instructions the referee rejects, without the regions that
-// it does not need for that.
+// Tries `count` random pictures, and returns the first for which the referee rejects the
+// instructions. Regions that are not needed for the rejection are removed from the result.
 std::optional<PictureCase> find_misjudged_picture(int count, InstructionsFor instructions_for);
 
-// The nodes and the limits. note_picture shows the regions.
+// Describes the nodes and the limits of the case. note_picture() shows its regions.
 std::string story_of(const PictureCase& drawn);
 
 struct RequestsCase {
@@ -37,7 +38,7 @@ struct RequestsCase {
 };
 RequestsCase draw_requests_case(patina::base::Random& random, std::uint64_t size);
 
-// An instruction of any kind, which half of the regions have to refuse.
+// An instruction of any kind for a region. In half of the cases, the region must refuse it.
 struct MembersCase {
   patina::cluster::Instruction given;
   patina::cluster::Epoch epoch;

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Judges the instructions for a picture by the six rules of 5h.
+// Checks the instructions for a Picture (the state of a cluster) against the six rules of 5h.
 //
-// Where the contract leaves a choice, such as which of two dead voters goes, the referee accepts
-// each answer, and goes on from the one that was given. It calls none of the learner's functions.
+// Where the contract leaves a choice, such as which of two dead voters to remove, the referee
+// accepts any legal choice and continues from it. The referee calls none of the learner's code.
 // Thread rule: a pure function.
 #pragma once
 
@@ -21,7 +21,7 @@ struct PlacementFault {
   std::string sentence;  // what was expected of the first region that is wrong
 };
 
-// What halving_key has to give.
+// The result that halving_key() must return for these keys.
 std::optional<std::string> best_cut(const std::vector<std::string>& asked);
 
 // REQUIRES: limits.replicas >= 2.

@@ -10,7 +10,7 @@
 
 namespace testkit::cluster {
 
-// The learner's functions. With these pointers, an edit does not compile the generator again.
+// The learner's functions are passed as pointers, so editing them does not recompile the generator.
 struct PlanFunctions {
   PlanRows (*run)(const patina::cluster::Plan&, const PlanRows&);
   PlanRows (*merge)(const patina::cluster::Plan&, PlanRows, PlanRows);

@@ -4,12 +4,14 @@
 // The contract of run_plan.hpp (5f) as a model, and random plans and rows to compare with it.
 //
 // Interface:
-//   page_result(plan, rows)     what run gives for these rows, and merge for any division of them
-//   client_result(plan, rows)   what finish makes of that
+//   page_result(plan, rows)     the expected result of run() for these rows. merge() must give the
+//                               same result, however the rows are split into pages
+//   client_result(plan, rows)   the expected result after finish()
 //   PlanDraws draws(dice, n)    plans and n rows whose cells often tie, and include extreme values
-//   printable(text)             for a step: other bytes than ASCII letters and signs as \xff
+//   printable(text)             for the text of a step: escapes unprintable bytes, as in \xff
 //
-// Unlike SQLite, the model has the results before finish, sums that wrap, and texts of any bytes.
+// The model covers what a comparison with SQLite cannot: the partial results before finish(), sums
+// that wrap around, and texts with arbitrary bytes.
 // Thread rule: one thread for each Dice.
 #pragma once
 
@@ -36,7 +38,8 @@ class PlanDraws {
   patina::cluster::Cell cell(Dice& dice) const;
 
  private:
-  // The cells of one case are neighbours in a fixed list, or integers that make many groups.
+  // A case draws its cells either from a short range of a fixed list of values, or from many
+  // different integers, which gives many groups.
   bool has_many_values_;
   std::size_t first_cell_;
   std::size_t cell_count_;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// How regions, routes and what is sent to them read in a note (testkit/noted_call.hpp).
+// Formats regions, routes, requests and answers for a failure report (testkit/noted_call.hpp).
 //
-// Interface: write_note() for each type, and routes_text(routes), which has a line for each.
+// Interface: write_note() for each type, and routes_text(routes), which gives one line per route.
 // Thread rule: pure functions.
 #pragma once
 

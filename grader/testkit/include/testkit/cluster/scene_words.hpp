@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What a report shows of a placement (5h, 5i): the nodes, and the members of each region
-// (testkit/noted_call.hpp).
+// Adds the placement of replicas (5h, 5i) to a failure report: the nodes, and the members of each
+// region (testkit/noted_call.hpp).
 //
 // Interface: note_picture(picture), note_sites(sites), and write_note() for a region's members.
 // Thread rule: one thread.

@@ -3,7 +3,7 @@
 
 // The shop of task 5k: three whole nodes, each with all layers and its customers.
 //
-// A function that lets time pass ends the run at the first complaint.
+// Each function that advances simulated time ends the run as soon as a customer complains.
 // Thread rule: one thread.
 #pragma once
 
@@ -22,11 +22,12 @@ class Shop {
   ~Shop();
 
   void serve(const Traffic& traffic, sim::Duration duration);
-  // While nodes crash and pause, and the network fails. REQUIRES: once in a run.
+  // Like serve(), but nodes crash and pause, and the network fails.
+  // REQUIRES: it is called at most once in a run.
   void serve_through_faults(const Traffic& traffic, sim::Duration duration);
   // Serves until `counter` has reached `count`, and returns what was counted meanwhile.
   Usage measure(const Traffic& traffic, int Usage::*counter, int count);
-  // Every node runs, and every customer finds their cart and can save it.
+  // Checks that every node is running, and that every customer can load and save their cart.
   void expect_service();
 
   void set_disk_errors(std::uint32_t per_million);

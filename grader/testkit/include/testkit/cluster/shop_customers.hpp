@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The customers of task 5k's shop. They judge it only by what they see, and complain.
+// The simulated customers of task 5k's shop. They see only its responses, and complain when a
+// response is wrong. They use these keys:
 //
-//   cart/c7        only customer c7 writes it, blindly: "version 3 of c7's cart"
+//   cart/c7        only customer c7 writes it, with blind writes: "version 3 of c7's cart"
 //   seats          the number of seats sold; a buyer reads it, adds one, and gets that seat
-//   last-visitor   a hot key, which all write blindly
+//   last-visitor   a hot key, which all customers write without reading it first
 //
 // Thread rule: one thread.
 #pragma once
@@ -28,7 +29,7 @@ struct Traffic {
   bool is_hot_key_only = false;
 };
 
-// Counted outside the layers.
+// Statistics that the test collects itself, independently of the layers under test.
 struct Usage {
   int reads = 0;
   int slow_reads = 0;
@@ -41,7 +42,7 @@ struct Usage {
 // What all customers remember. It outlives the nodes in which they run.
 struct Customers {
   struct Cart {
-    int sent = 0;  // versions
+    int sent = 0;  // the number of versions that the customer has sent
     int saved = 0;
   };
 
@@ -51,10 +52,10 @@ struct Customers {
   Usage usage{};
   std::map<std::string, Cart> carts{};
   std::map<int, std::string> buyers{};     // by seat
-  std::optional<std::string> complaint{};  // the first
+  std::optional<std::string> complaint{};  // the first complaint of the run
 };
 
-// Customer `number`, from 1, shops until the task is dropped.
+// Runs one customer until the task is dropped. Customers are numbered from 1.
 Task<void> go_shopping(Customers& all, std::uint32_t number, mvcc::Service& service,
                        Telemetry& telemetry);
 

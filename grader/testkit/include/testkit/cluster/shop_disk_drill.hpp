@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The drill (shop_drills.hpp) of task 5k's layers above the disk. Thread rule: one thread.
+// Task 5k: the drill (see shop_drills.hpp) for the layers that wrap the disk.
+// Thread rule: one thread.
 #pragma once
 
 #include <testkit/cluster/shop_layers.hpp>

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Drills of task 5k: one layer alone, in cases that are too rare or too long for a whole cluster.
+// Drills of task 5k. A drill tests one layer alone, in cases that are too rare or too slow to test
+// on a whole cluster.
 //
-// They tell a repair from a change that only makes the incident rarer. A drill points at the cause,
-// so it runs only once the customers have stopped complaining.
+// Drills distinguish a real fix from a change that only makes the incident rarer. A failing drill
+// would give away the cause, so drills run only after the customers have stopped complaining.
 // Thread rule: one thread.
 #pragma once
 

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The incidents of task 5k. Reading their source spoils the search.
+// The incidents of task 5k. Their source gives away the causes that the learner is meant to find.
 //
-//   expect_resolved(layers, 1)   the day of incident 1 passes with no complaint, and with the gain
-//   expect_closed(layers, 1)     so do days with other seeds and more faults, and the drill passes
+//   expect_resolved(layers, 1)   replays the day of incident 1. No customer may complain, and the
+//                                faulty layer must still give the benefit that it was added for
+//   expect_closed(layers, 1)     the same with other seeds and more faults; the drill must pass too
 //                                (shop_drills.hpp). Then the report shows the post-mortem
-//   expect_quiet_shift(layers)   the circumstances of all incidents come together
+//   expect_quiet_shift(layers)   runs with the conditions of all incidents at once
 //
 // A failing run prints its metrics, and also its whole log if the program was started by hand.
 // Thread rule: one thread.

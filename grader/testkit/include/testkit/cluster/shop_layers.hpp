@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Makes the layers of task 5k. Only the tests include them, so that an edit compiles one unit.
+// Factory functions for the layers of task 5k. Only the tests include the layers' headers, so
+// editing a layer recompiles just one translation unit.
 // Thread rule: a value type.
 #pragma once
 

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What the engineer of task 5k can look at: the log and the metrics of a run. No test judges by
-// them. Thread rule: one thread.
+// The log and the metrics of a run, which the learner uses to investigate an incident of task 5k.
+// No test's verdict depends on them.
+// Thread rule: one thread.
 #pragma once
 
 #include <patina/oncall/telemetry.hpp>
@@ -38,7 +39,8 @@ class NodeTelemetry final : public patina::oncall::Telemetry {
       : monitor_(monitor), world_(world), node_(node) {}
   void log(const std::string& line) override;
   void count(const std::string& metric) override;
-  // A crash runs destructors here, and none on a real machine: what they report never happened.
+  // Discards all further logs and metrics. A simulated crash runs destructors and a real crash does
+  // not, so anything that those destructors report must be ignored.
   void mute() { is_muted_ = true; }
 
  private:

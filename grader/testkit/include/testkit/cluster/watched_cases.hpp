@@ -3,9 +3,9 @@
 
 // Random cases of 5g with their answers, for check_answers.
 //
-// The answers come from the events that were drawn, not from the scrapes. No case depends on
-// rounding or on a choice that the contract leaves open, such as one between two slow nodes. The
-// buckets of a series are ascending, as Prometheus' format demands.
+// The expected answers are computed from the random events, not from the scraped metrics. No case
+// depends on rounding, or on a choice that the contract leaves open, such as which of two slow
+// nodes to report. The buckets of a series are ascending, as Prometheus' format demands.
 // Thread rule: value types.
 #pragma once
 
@@ -19,7 +19,8 @@
 
 namespace testkit::cluster {
 
-// The histogram `t`, whose series may appear, change their order, or vanish in a restart.
+// A node with a histogram named `t`. Between scrapes, its series may appear, change their order, or
+// vanish in a restart.
 struct HistogramCase {
   patina::cluster::WatchedNode node;
   double share = 1;

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// How a watched node's metrics and profile read in a note (testkit/noted_call.hpp).
+// Formats a watched node's metrics and profile for a failure report (testkit/noted_call.hpp).
 //
-// Interface: write_note() for each type, and a note for each call of 5g with its result. These are
-// no templates, so an edit does not compile them again. note_watched has a line for each histogram
-// that counted something. "0.001: 100" is a bucket's bound in seconds, and its count.
+// Interface: write_note() for each type, and a note_*() for each function of 5g, which records a
+// call with its result. They are not templates, so a learner's edit does not recompile them.
+// note_watched() writes one line for each histogram that is not empty. In that line, "0.001: 100"
+// is a bucket's bound in seconds, and its count.
 // Thread rule: that of notes.hpp.
 #pragma once
 

@@ -38,15 +38,16 @@ struct WiredNode : patina::cluster::Transport {
   struct Work {
     Time deadline, finish;
     std::string text;
-    std::shared_ptr<int> handlers = std::make_shared<int>();  // each holds a copy
+    // Each running handler holds a copy of this pointer, so use_count() shows whether one runs.
+    std::shared_ptr<int> handlers = std::make_shared<int>();
   };
 
   // The part of a handler that calls close(): the function itself, or the Task that it returns.
   enum class Closer { nobody, function, task };
 
-  Work next;  // of the next question that arrives
+  Work next;  // how the handler treats the next request that arrives
   std::multiset<Event> sent;
-  Frame last;  // that was sent
+  Frame last;  // the last frame that the node has sent
   NodeId rejected;
   Receiver* receiver = nullptr;
   patina::VirtualTime time;

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// A random region on random sites, with what each function of 5i says about it (check_answers).
+// Random cases of 5i for check_answers: a region on random sites, and the expected result of each
+// function.
 //
-// Node numbers have gaps, and the nodes of a zone are not neighbours. The larger cases also have
-// many nodes, and numbers beyond 32 bits. Only the answer of goes_first may be one of several.
+// Node ids have gaps, and the ids in one zone are not consecutive. The larger cases also have many
+// nodes, and ids beyond 32 bits. Only goes_first() may have more than one right answer.
 // Thread rule: a value type.
 #pragma once
 
@@ -31,12 +32,13 @@ struct ZoneCase {
   patina::raft::Configuration exchanged;  // if the region is not joint
 
   std::string story() const;
-  // `goes_first`, if the contract allows this answer for all voters; otherwise the answer itself.
+  // Any dead follower is a right answer of goes_first(). So this returns the expected answer,
+  // `goes_first`, if `answer` is a dead follower, and `answer` itself otherwise.
   NodeId judged_removal(NodeId answer) const;
 };
 
 ZoneCase draw_zone_case(patina::base::Random& random, std::uint64_t size);
-// The same, but the leader may be the only voter.
+// Like draw_zone_case(), but the leader may be the only voter.
 ZoneCase draw_any_zone_case(patina::base::Random& random, std::uint64_t size);
 
 }  // namespace testkit::cluster

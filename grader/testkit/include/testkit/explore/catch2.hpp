@@ -6,9 +6,10 @@
 // Interface:
 //   EXPLORED_TEST_CASE("title", "[tags]") { ... }   as TEST_CASE, and the body is explored
 //   testkit::explore::test([&] { ... })             in any test or SECTION, also with Options
-// CHECK, REQUIRE, their kin and FAIL work in all threads of the body. The first one that fails ends
-// the exploration, and the test fails once, with the trace. INFO adds a line to the trace. Outside
-// of a body they are what they were. A body has no SECTION and no GENERATE: put it inside of them.
+// CHECK, REQUIRE, their variants and FAIL work in all threads of the body. The first one that fails
+// ends the exploration, and the test fails once, with the trace. INFO adds a line to the trace.
+// Outside of an explored body, these macros behave as usual. A body must not contain SECTION or
+// GENERATE: use them in the enclosing test instead.
 // Thread rule: one exploration at a time.
 #pragma once
 
@@ -25,7 +26,7 @@
 
 namespace Catch {
 
-// Catch2's own streams come from a pool, which must not grow during an execution.
+// Replaces Catch2's message stream, which comes from a pool that must not grow during an execution.
 struct ExploredStream {
   std::ostringstream m_stream;
 
@@ -36,7 +37,7 @@ struct ExploredStream {
   }
 };
 
-// Has the functions of AssertionHandler, and passes them on outside of an execution.
+// Replaces Catch2's AssertionHandler. Outside of an execution, it forwards each call to a real one.
 class ExploredHandler {
  public:
   ExploredHandler(StringRef macro, const SourceLineInfo& place, StringRef expression,

@@ -12,7 +12,8 @@
 
 namespace testkit {
 
-// Its accesses are relaxed, so it can't hide a data race of the code under test.
+// A Gate uses only relaxed atomics. It adds no happens-before order, and so cannot hide a data race
+// in the code under test.
 class Gate {
  public:
   void wait() const {

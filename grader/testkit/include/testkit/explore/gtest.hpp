@@ -7,7 +7,8 @@
 //   EXPLORED_TEST(Suite, Name) { ... }     as TEST, and the body is explored
 //   testkit::explore::test([&] { ... })    in any test, also one with a fixture or with Options
 // EXPECT_* and ASSERT_* work in all threads of the body. The first one that fails ends the
-// exploration, and the test fails once, with the trace. Outside of a body they are what they were.
+// exploration, and the test fails once, with the trace. Outside of an explored body, these macros
+// behave as usual.
 // Thread rule: one exploration at a time.
 #pragma once
 
@@ -18,7 +19,7 @@ namespace testkit {
 namespace explore {
 namespace gtest {
 
-// Stands in for testing::internal::AssertHelper, and lives as long as one assertion.
+// Replaces testing::internal::AssertHelper. Each object lives for one assertion.
 struct Outcome {
   ::testing::TestPartResult::Type type;
   const char* file;

@@ -19,16 +19,18 @@ enum class Plan { portfolio, random, pct, exhaustive };
 
 struct Options {
   Plan plan = Plan::portfolio;
-  Memory memory = Memory::weak;  // the strongest suspicion that the search may have
-  // Plan::portfolio may spend up to half as much again as these two.
+  Memory memory = Memory::weak;  // the weakest memory model that the search may try
+  // The budget of the search. Plan::portfolio may exceed these two limits by up to 50%.
   std::uint64_t executions_max = 40000;
   std::uint64_t steps_total_max = 4000000;
-  std::uint32_t steps_max = 10000;  // of one execution; a livelock if as many fair ones follow
-  int preemptions_max = -1;         // Plan::exhaustive; -1: no bound
-  int depth = 3;                    // Plan::pct
-  int spurious_max = 1;             // wakeups and failures for no reason, an execution
+  // The limit for one execution. An execution that reaches it gets as many steps again under a fair
+  // scheduler. If it still does not end, it counts as a livelock.
+  std::uint32_t steps_max = 10000;
+  int preemptions_max = -1;  // for Plan::exhaustive; -1 means no bound
+  int depth = 3;             // for Plan::pct
+  int spurious_max = 1;      // spurious wakeups and failures allowed per execution
   bool finds_leaks = true;
-  bool is_quiet = false;  // the explorer's own tests: report nothing, just return it
+  bool is_quiet = false;  // for the explorer's own tests: return a failure, do not report it
   // A loop that repeats this many steps while no other thread runs counts as endless.
   std::uint32_t spins_max = 25000;
   // Suppressions. A data race on plain memory is ignored if a report would show one of its accesses

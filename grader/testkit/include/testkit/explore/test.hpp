@@ -4,14 +4,15 @@
 // The explorer in a project's own tests. This header is C++11.
 //
 // Interface:
-//   test(body), test(options, body)   explores body, and returns true iff nothing was found. A
+//   test(body), test(options, body)   explores body, and returns true iff no failure was found. A
 //                                     failure fails the running test once, with its trace. Without
-//                                     a test framework, it is printed, and the program's status is
-//                                     1
+//                                     a test framework, the failure is printed, and the program
+//                                     exits with status 1
 // For the adapter of a framework, such as gtest.hpp and catch2.hpp beside this file:
 //   set_reporter(function)            how to fail the running test
 //   is_exploring()                    is the caller a thread of an explored test?
-//   leave_execution()                 an assertion has failed: what follows is no part of the test
+//   leave_execution()                 call it when an assertion has failed: the code that runs next
+//                                     is not treated as part of the test
 //   fail_execution(file, line, text)  ends the execution with that assertion
 //   note_in_trace(text)               a line in the trace of a failure
 // Thread rule: one exploration at a time.

@@ -3,9 +3,9 @@
 
 // Checks that spurious wake-ups neither shorten nor lengthen a timed wait.
 //
-// Interface, as the first wait of an explored body:
-//   check_timed_wait(times_out)            a new thread calls times_out(300ms), which waits so long
-//                                          and returns true iff its time ran out
+// Interface (call it before any other wait in the explored body):
+//   check_timed_wait(times_out)            a new thread calls times_out(300ms), which must wait for
+//                                          that long, and return true iff it timed out
 //   check_timed_wait(times_out, disturb)   also calls disturb() after 100 ms and after 250 ms
 //
 // Thread rule: only the body's own thread calls it.

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// ask() for the requests of a client, compiled once in asking.cpp.
+// Declares the instantiations of ask() for a client's requests. asking.cpp compiles them once.
 //
-// Its variants of requests and answers would be a quarter of all functions that the compiler emits
-// after each edit of task 4e.
+// Otherwise, the std::variant code for requests and answers would be a quarter of all functions
+// that the compiler emits after each edit in task 4e.
 #pragma once
 
 #include <patina/mvcc/service.hpp>

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The contract of AsyncCommits (task 4h) as invariants, for random stories of one transaction.
+// Checks the contract of AsyncCommits (task 4h) as invariants, in random scenarios with one
+// transaction.
 //
-// Interface: check_async_client(dice) draws one story.
+// Interface: check_async_client(dice) draws and checks one scenario.
 // Thread rule: one thread.
 #pragma once
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What the rows of its keys say about an async commit (task 4h).
+// Determines the state of an async commit (task 4h) from the stored rows of the transaction's keys.
 //
 // Interface: fate_of(view, request), where the Prewrite has all keys of the transaction.
 // Thread rule: a pure function.
@@ -19,9 +19,10 @@ namespace testkit::mvcc {
 struct AsyncFate {
   Kinds kinds() const;
 
-  // A key has a commit record, or all keys have locks of an async commit.
+  // The commit timestamp. It is set if any key has a commit record, or if all keys have async
+  // commit locks.
   std::optional<patina::mvcc::Timestamp> committed;
-  bool has_two_timestamps = false;  // among its commit records
+  bool has_two_timestamps = false;  // the commit records disagree about the commit timestamp
   std::optional<patina::mvcc::Lock> primary_lock;
   bool is_primary_committed = false;
   bool is_primary_rolled_back = false;

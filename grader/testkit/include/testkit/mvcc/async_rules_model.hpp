@@ -4,7 +4,7 @@
 // The contract of async_commit.hpp (task 4h) as a model, for requests on random rows.
 //
 // Interface: check_async_rules(dice) draws one case. It calls the learner's rules through
-// compiled_rules.hpp, so an edit of them does not compile the model again.
+// compiled_rules.hpp, so editing the rules does not recompile the model.
 // Thread rule: one thread.
 #pragma once
 

@@ -4,7 +4,7 @@
 // The contract of changes.hpp (task 4i) as a model, for scans of random rows.
 //
 // Interface: check_changes(dice) draws one case. It calls the learner's rule through
-// compiled_rules.hpp, so an edit of it does not compile the model again.
+// compiled_rules.hpp, so editing the rule does not recompile the model.
 // Thread rule: one thread.
 #pragma once
 

@@ -6,8 +6,8 @@
 // Interface:
 //   check_collect(dice)     draws one case
 //   check_page_work()       counts the lookups of one page, in tables of two sizes
-// Both call the learner's rules through compiled_rules.hpp, so an edit of them does not compile the
-// model again.
+// Both call the learner's rules through compiled_rules.hpp, so editing the rules does not recompile
+// the model.
 // Thread rule: one thread.
 #pragma once
 

@@ -3,7 +3,7 @@
 
 // The contract of collect_garbage (task 4j) as invariants, for random locks, pages and faults.
 //
-// Interface: check_collector(dice) draws one collection.
+// Interface: check_collector(dice) draws and checks one run of the garbage collector.
 // Thread rule: one thread.
 #pragma once
 

@@ -2,20 +2,21 @@
 // Copyright The Patina Authors
 
 // ContendedWorld: three keys on which other clients leave locks of every kind, and a network that
-// fails at random. It is the surroundings of a generated test of the client (4e).
+// fails at random. It is the environment for a generated test of the client (4e).
 //
 // Interface:
-//   lock(dice), decide(dice), wait(dice)   operations of a sequence (sequences.hpp): another
-//                                 transaction locks keys; one ends on its primary key; time passes
-//   compare()                     no lock of a live transaction is gone
+//   lock(dice)                    another transaction locks keys
+//   decide(dice)                  another transaction commits or rolls back its primary key
+//   wait(dice)                    time passes. These three are operations for sequences.hpp
+//   compare()                     checks that no lock of a live transaction has been removed
 //   mark_start()                  just before the transaction under test begins
 //   begin_call(dice)              draws the faults that the client's next call meets
 //   end_call(writes, outcome)     finds out what the call has committed, and checks its outcome
 //   obstacles(writes, start)      what is in the way of a commit
 //   kinds(keys)                   the kinds of state that these keys are in (reach.hpp)
 //
-// Locks of an async commit and collected history are left out: a store answers about these with the
-// code of tasks 4h and 4j, and the contract of 4e says nothing about them.
+// There are no async commit locks and no garbage-collected versions here. A store handles those
+// with the code of tasks 4h and 4j, and the contract of 4e says nothing about them.
 // Thread rule: one thread.
 #pragma once
 
@@ -40,14 +41,14 @@ class ContendedWorld : public MvccWorld {
   using Rows = std::map<std::string, std::optional<std::string>>;  // none: no value, or an erase
   using Keys = std::vector<std::string>;
 
-  // A lock of another transaction lives for much less than this, or for much longer.
+  // A lock of another transaction lives either much shorter or much longer than this time.
   static constexpr std::chrono::milliseconds patience{2000};
 
   struct Obstacles {
     bool is_changed = false;        // another transaction has committed to a key since the start
-    bool has_older_lock = false;    // of a live transaction
-    bool has_younger_lock = false;  // likewise
-    bool has_lasting_lock = false;  // one of these may outlast the patience
+    bool has_older_lock = false;    // a live, older transaction has a lock on a key
+    bool has_younger_lock = false;  // a live, younger transaction has a lock on a key
+    bool has_lasting_lock = false;  // one of these locks may live longer than `patience`
   };
 
   ContendedWorld();
@@ -65,7 +66,8 @@ class ContendedWorld : public MvccWorld {
 
   void mark_start();
   void begin_call(Dice& dice);
-  // `outcome` is none if the call has told nothing, and then nothing is known.
+  // `outcome` is nullopt if the call has reported no outcome. The call may then have committed or
+  // not.
   void end_call(const Rows& writes = {},
                 const std::optional<patina::mvcc::TransactionOutcome>& outcome = std::nullopt);
   Obstacles obstacles(const Rows& writes, Timestamp start);
@@ -81,7 +83,7 @@ class ContendedWorld : public MvccWorld {
     Timestamp start;
     std::string primary;
     Rows writes;
-    std::uint64_t end_ms;  // the last millisecond in which it is alive
+    std::uint64_t end_ms;  // the last millisecond in which the transaction is alive
   };
 
   std::optional<patina::mvcc::Lock> lock_at(const std::string& key) const;
@@ -91,11 +93,11 @@ class ContendedWorld : public MvccWorld {
 
   std::vector<Other> undecided_;
   std::set<Timestamp> committed_starts_;
-  Timestamp start_;                      // just before that of the transaction under test
-  std::vector<Timestamp> older_starts_;  // unused, and before `start_`
-  std::set<std::string> changed_;        // since `start_`
+  Timestamp start_;                      // just before the start of the tested transaction
+  std::vector<Timestamp> older_starts_;  // unused timestamps before `start_`
+  std::set<std::string> changed_;        // the keys that have changed since `start_`
   std::size_t values_ = 0;
-  std::size_t first_request_ = 0;  // of this call
+  std::size_t first_request_ = 0;  // the index of the current call's first request
   bool is_lossy_ = false;
 };
 

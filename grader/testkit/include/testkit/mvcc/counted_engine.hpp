@@ -4,10 +4,10 @@
 // An engine that counts its writes, and a disk that takes a millisecond for each.
 //
 // Interface:
-//   CountedEngine engine        rows in memory; engine.writes stand for syncs
-//   SlowDisk disk(executor)     an Offload that takes a millisecond for each work
+//   CountedEngine engine        keeps its rows in memory; each write counts as one disk sync
+//   SlowDisk disk(executor)     an Offload that takes a millisecond for each job
 //
-// Is compiled only into test programs. Thread rule: one thread.
+// This header is compiled only into test programs. Thread rule: one thread.
 #pragma once
 
 #include <patina/async/offload.hpp>

@@ -6,17 +6,17 @@
 // and collected history (4j).
 //
 // Interface:
-//   const DrawnHistory rows(dice);    draws the rows, and tells them in steps
+//   const DrawnHistory rows(dice);    draws the rows, and describes them in steps of the test
 //   DrawnHistory(dice, draw)          the same, but the function `draw` fills the public fields
 //   rows.keys                         the model: a KeyHistory for each key, in order
 //   rows.view()                       the same rows in an engine
-//   rows.expect(batch, after)         the batch turns `keys` into `after`. The rows stay as they
-//                                     are, so each request of a case meets the same ones
+//   rows.expect(batch, after)         checks that the batch turns `keys` into `after`. The rows are
+//                                     not changed, so each request of a case sees the same rows
 //   rows.expect_rows(batch, after)    the same, but the batch may write a row that does not change
 //   rows.select(named).kinds()        the kinds of state that these keys are in (reach.hpp)
 //
-// Invariant: only what can happen is drawn. A key has one lock or one record of a transaction at
-// most, and a committed transaction has a lock or a commit record on each key.
+// Invariant: only reachable states are drawn. A key has at most one lock or one record of each
+// transaction, and a committed transaction has a lock or a commit record on each of its keys.
 // Thread rule: one thread.
 #pragma once
 
@@ -64,11 +64,12 @@ struct KeyHistory {
 
   std::string name;
   Value written;                                 // what the transaction writes to this key
-  std::optional<patina::mvcc::Lock> lock;        // as decode_lock gives it: without `secondaries`
-  bool is_async = false;                         // the lock's row has the later field of task 4h
+  std::optional<patina::mvcc::Lock> lock;        // as from decode_lock(), so no `secondaries`
+  bool is_async = false;                         // the stored lock has task 4h's extra field
   std::vector<Entry> records;                    // the newest first
-  std::map<Timestamp, std::string> long_values;  // by the start of their transactions
-  std::vector<std::string> secondaries = {"other"};  // in 4h's field, on the primary key
+  std::map<Timestamp, std::string> long_values;  // keyed by their transaction's start timestamp
+  // The secondary keys that task 4h's extra field lists in the lock of the primary key.
+  std::vector<std::string> secondaries = {"other"};
 };
 
 class DrawnHistory {
@@ -81,12 +82,14 @@ class DrawnHistory {
   DrawnHistory(Dice& dice, void (*draw)(DrawnHistory& rows, Dice& dice));
   ~DrawnHistory();
 
-  // For a `draw`: removes the locks of others, and their later commits on keys without a lock.
+  // For use in a `draw` function. Removes the locks of other transactions and, on keys without a
+  // lock, their later commits.
   void remove_obstacles();
 
   // One to three keys, each once, in any order.
   static Named draw_named(Dice& dice);
-  // At or next to a timestamp of some row, or after all. Not before the safepoint, nor `newest`.
+  // Draws a timestamp at or just before that of some row, or after all rows. The result is never
+  // before the safepoint, and is never the special timestamp `newest`.
   Timestamp draw_moment(Dice& dice) const;
   // True, unless shrinking finds that the case also fails without the request that was just drawn.
   static bool is_needed(Dice& dice) { return dice.next() != 0; }
@@ -112,9 +115,9 @@ class DrawnHistory {
   };
   Selection select(const Named& named) const { return {*this, named}; }
 
-  Timestamp start;           // of the transaction
+  Timestamp start;           // the start timestamp of the transaction
   Timestamp commit;          // at or after the min_commit of its locks, except pessimistic ones
-  std::uint64_t ttl_ms = 0;  // of its locks
+  std::uint64_t ttl_ms = 0;  // the time to live of the transaction's locks
   std::size_t primary = 0;
   Timestamp safepoint;  // 0: nothing was collected
   Keys keys;

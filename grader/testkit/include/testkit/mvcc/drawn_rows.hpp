@@ -2,7 +2,8 @@
 // Copyright The Patina Authors
 
 // Random rows of one transaction: up to hundreds of long and odd keys, at any timestamps. Most keys
-// have the same fate. The odd one may have another, a long history and a large value.
+// are in the same state (Fate). One key, `odd`, may be in another state, and may have a long
+// history and a large value.
 // Tests that users wrote for version 0.3.0 include this header. New tests use drawn_table.hpp.
 #pragma once
 
@@ -63,7 +64,7 @@ struct DrawnRows {
     for (const Key& key : keys) text += row(key) + ";";
     return text;
   }
-  // The step gives the fate `to` to all keys that have a fate in `from`, and changes nothing else.
+  // Checks that the step moves each key whose fate is in `from` to `to`, and changes nothing else.
   template <class Answer>
   Answer expect(const patina::mvcc::Step<Answer>& done, const std::set<Fate>& from = {},
                 Fate to = {}) {
@@ -79,7 +80,7 @@ struct DrawnRows {
     if (changes) require_same_rows(table.text(), Table(rows()).text());
     return done.answer;
   }
-  // Shows the first row that differs, and not hundreds.
+  // A failure shows only the first row that differs, because there may be hundreds of rows.
   static void require_same_rows(std::string_view actual, std::string_view expected) {
     const auto take_row = [](std::string_view& text) {
       const std::string_view first = text.substr(0, text.find("; "));

@@ -2,7 +2,8 @@
 // Copyright The Patina Authors
 
 // Random rows of one transaction: up to hundreds of long and odd keys, at any timestamps. Most keys
-// have the same fate. The odd one may have another, a long history and a large value.
+// are in the same state (Fate). One key, `odd`, may be in another state, and may have a long
+// history and a large value.
 #pragma once
 
 #include <testkit/by_field.hpp>
@@ -61,7 +62,8 @@ struct DrawnTable {
     odd = chosen;
   }
 
-  // Rows have plain numbers, but a failed check splits off the milliseconds of a large timestamp.
+  // Rows show a timestamp as a plain number, but a failed check shows a large one with its
+  // milliseconds split off. This function gives both forms, so that a reader can match them.
   static std::string show(Timestamp moment) {
     if (patina::mvcc::milliseconds_of(moment) == 0) return patina::mvcc::to_string(moment);
     return patina::mvcc::to_string(moment) + " (" + in_full(moment) + ")";
@@ -90,7 +92,7 @@ struct DrawnTable {
     return text;
   }
 
-  // The batch gives the fate `to` to all keys that have a fate in `from`, and changes nothing else.
+  // Checks that the batch moves each key whose fate is in `from` to `to`, and changes nothing else.
   void expect(const Batch& batch, const std::set<Fate>& from = {}, Fate to = {}) {
     bool changes = false;
     for (Key& key : keys) {

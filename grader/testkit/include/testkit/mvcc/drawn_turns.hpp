@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// A short random story for check_cases: a drawn state, and then a few operations.
+// A short random scenario for check_cases: a random initial state, and then a few operations.
 //
 // Interface:
 //   play_turns<Model>(dice, {&Model::read, &Model::write}, 6)
@@ -24,7 +24,8 @@ namespace testkit::mvcc {
 template <class Model>
 void play_turns(Dice& dice, const std::vector<void (Model::*)(Dice&)>& operations,
                 std::size_t turns) {
-  // The operations are drawn first, and 0 is none of them: so shrinking begins by leaving some out.
+  // The operations are drawn first, and the choice 0 means "skip this turn". Shrinking lowers the
+  // first numbers first, so it begins by leaving out operations.
   std::vector<std::size_t> chosen(turns);
   for (std::size_t& choice : chosen) choice = dice.below(operations.size() + 1);
   Model model(dice);

@@ -4,7 +4,7 @@
 // The contract of hold.hpp (task 4g) as a model, for requests on random rows.
 //
 // Interface: check_hold_rules(dice) draws one case. It calls the learner's rules through
-// compiled_rules.hpp, so an edit of them does not compile the model again.
+// compiled_rules.hpp, so editing the rules does not recompile the model.
 // Thread rule: one thread.
 #pragma once
 

@@ -7,12 +7,12 @@
 //   HoldWorld world               a Store whose disk takes a millisecond for each write
 //   world.run(task), now(), locks()
 //   world.read(key)               its value now, or "none"
-//   add(transaction, key, n)      a task that locks a key, thinks, and adds n to the number there
+//   add(transaction, key, n)      a task that locks a key, pauses, and adds n to the key's value
 //   move_money(world, from, to)   one transaction that takes 1 from one key and gives it to
-//                                 another; whatever forbids it is told, and it is not tried again
+//                                 another. If it fails, it returns the reason and does not retry
 //   told(cycle)                   "10 waits for 12 on b, 12 waits for 10 on a"
 //
-// Is compiled only into test programs. Thread rule: one thread.
+// This header is compiled only into test programs. Thread rule: one thread.
 #pragma once
 
 #include <patina/executor.hpp>
@@ -64,11 +64,11 @@ using Locked = patina::Result<void, patina::mvcc::NotHeld>;
 patina::Task<Locked> add(patina::mvcc::LockingTransaction& transaction, std::string key, int change,
                          std::chrono::milliseconds thinks = {});
 
-// "committed", "conflict", or the deadlock that forbids it.
+// Returns "committed", "conflict", "deadlock", or the reason why a key could not be locked.
 patina::Task<std::string> move_money(patina::mvcc::Service& service, std::string from,
                                      std::string to, std::chrono::milliseconds thinks = {});
 
-// With the names of transactions in place of their timestamps.
+// Describes a wait-for cycle. `names` gives names to show in place of the transactions' timestamps.
 std::string told(const std::vector<patina::mvcc::Hold::Wait>& cycle,
                  const std::map<patina::mvcc::Timestamp, std::string>& names = {});
 

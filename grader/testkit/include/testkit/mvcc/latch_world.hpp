@@ -8,7 +8,7 @@
 //   Holder holder(executor, latches, keys)     a task that acquires keys, and holds them until it
 //                               is told to let go
 //
-// Is compiled only into test programs. Thread rule: one thread.
+// This header is compiled only into test programs. Thread rule: one thread.
 #pragma once
 
 #include <patina/executor.hpp>
@@ -40,7 +40,7 @@ class Holder {
     held_.reset();
     executor_.run_until_stalled();
   }
-  // Drops the task, wherever it is.
+  // Destroys the task, whether it is still waiting for its keys or already holds them.
   void drop() {
     note_parts("task ", number_, " is dropped");
     task_.reset();
@@ -56,7 +56,7 @@ class Holder {
   }
 
   static inline int made = 0;
-  int number_ = ++made;  // its name in a report
+  int number_ = ++made;  // identifies the task in a report
   patina::Executor& executor_;
   std::optional<patina::mvcc::Latched> held_;
   std::optional<patina::JoinHandle<void>> task_;

@@ -1,16 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Wire: a Service between a client of transactions and its store, on which things go wrong.
+// Wire: a Service that sits between a transaction client and its store, and injects faults.
 //
 // Interface:
 //   Wire wire(store);                    passes requests on, and notes them in wire.requests()
 //   wire.on_request = [](const Request&, int number) { return Wire::lose_answer; };
-//   wire.is_divided                      each key lives in a place of its own (the default): a
-//                                        Prewrite arrives key by key, and never in one phase
+//   wire.is_divided                      acts as if each key were on its own node (the default): a
+//                                        Prewrite arrives key by key, and never commits in one
+//                                        phase
 //   wire.deliver_late()                  the requests that were held back arrive now
-//   Wire::Died                           thrown out of a call: the client is dead, for its
-//                                        coroutines are destroyed on the way
+//   Wire::Died                           an exception that simulates a crash of the client: it
+//                                        destroys the client's coroutines as it propagates
 //   MvccWorld                            a store in memory, its Wire, and an executor in virtual
 //                                        time
 //   TracedWorld                          the same, and the requests on its Wire are steps of the
@@ -52,19 +53,21 @@ class Wire final : public patina::mvcc::Service {
     hold_back,       // no answer; the request arrives at deliver_late()
     arrive_twice,    // the client gets the second answer
     arrive_in_part,  // no answer; one key of a Prewrite arrives now, and the rest is held back
-    die,             // the client, before it has sent this
+    die,             // the client crashes before it sends this request
   };
   struct Died {};
 
   explicit Wire(patina::mvcc::DirectStore& store);
   ~Wire() override;
 
-  std::function<Fate(const Request&, int number)> on_request;  // number: from 0, of this Wire
+  // Chooses the fate of each request. `number` counts the requests on this Wire, from 0.
+  std::function<Fate(const Request&, int number)> on_request;
   bool is_divided = true;
   std::chrono::milliseconds delay{0};  // from the request to its answer
-  bool is_cut = false;                 // nobody gives timestamps
+  bool is_cut = false;                 // requests for a timestamp fail
   bool is_traced = false;              // requests and their answers become steps of the test
-  std::function<void(const Request&, const Answer&)> on_arrival;  // also of a late request
+  // Called when a request reaches the store, even if the request was held back first.
+  std::function<void(const Request&, const Answer&)> on_arrival;
 
   patina::Task<Served<patina::mvcc::Timestamp>> timestamp() override;
 
@@ -73,7 +76,7 @@ class Wire final : public patina::mvcc::Service {
   void deliver_late();
 
   const std::vector<Request>& requests() const { return requests_; }
-  int timestamps() const { return timestamps_; }  // that were asked for
+  int timestamps() const { return timestamps_; }  // how many timestamps were requested
   template <class Asked>
   int count() const {
     int count = 0;
@@ -84,7 +87,8 @@ class Wire final : public patina::mvcc::Service {
  private:
   static Served<Answer> silence();
   static std::string exchange_text(const Request& request, Fate fate, const Served<Answer>& answer);
-  // After each of the test's own steps: the first requests that differ from each other.
+  // Records a request as a step of the test. After each of the test's own steps, only the first few
+  // distinct requests become steps; the others become notes.
   void trace(const Request& request, Fate fate, const Served<Answer>& answer);
   Served<Answer> execute(const Request& request);
 

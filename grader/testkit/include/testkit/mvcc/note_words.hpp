@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// How lab 04's values read in a note (testkit/noted_call.hpp).
+// Formats lab 04's values for the notes of a failure report (testkit/noted_call.hpp).
 // Thread rule: pure functions.
 #pragma once
 
@@ -17,7 +17,8 @@ void write_note(NoteText& text, const patina::mvcc::Hold::Wait& wait);
 
 namespace mvcc {
 
-// As in a Table's rows: "20". A timestamp of the clock is its milliseconds and count: "3600000+2".
+// Formats a timestamp as a Table's rows do, such as "20". A timestamp that comes from the clock is
+// shown as its milliseconds and its logical counter, such as "3600000+2".
 std::string row_time(patina::mvcc::Timestamp timestamp);
 
 }  // namespace mvcc

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The learner's encoders and decoders (4a), whose calls a report shows with their bytes
-// (testkit/noted_call.hpp). A test's using-declarations put them in place of the learner's.
+// Wraps the learner's encoders and decoders (4a), so that a failure report shows each call with its
+// bytes (testkit/noted_call.hpp). A test selects the wrappers with using-declarations.
 // Thread rule: one thread.
 #pragma once
 

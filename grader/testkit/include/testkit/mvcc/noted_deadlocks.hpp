@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// NotedDeadlocks: the learner's Deadlocks (4g), whose calls a report shows
+// NotedDeadlocks wraps the learner's Deadlocks (4g), so that a failure report shows its calls
 // (testkit/noted_call.hpp).
 // Thread rule: one thread.
 #pragma once

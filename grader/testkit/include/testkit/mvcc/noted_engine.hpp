@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// NotedEngine: a MemoryEngine whose rows a report shows, with the changes of the last write
-// marked, and its earlier writes and lookups (testkit/notes.hpp).
+// NotedEngine is a MemoryEngine that adds details to a failure report: its rows, with the changes
+// of the last write marked, and its earlier writes and lookups (testkit/notes.hpp).
 //
 // Interface:
-//   view(), write(batch)    as of any Engine; a report is then about this one
-//   set_up(batch), peek()   the same for the test's own rows and looks, which are not noted
+//   view(), write(batch)    as for any Engine; a report shows the engine that was used last
+//   set_up(batch), peek()   the same for the test's own writes and reads, which are not noted
 // Thread rule: that of Engine.
 #pragma once
 
@@ -17,7 +17,7 @@
 
 namespace testkit {
 
-// Users' tests pass a fixture's engine as a MemoryEngine, so this has to be one.
+// Users' tests pass a fixture's engine as a MemoryEngine, so this class must derive from it.
 class NotedEngine final : public patina::storage::MemoryEngine {
  public:
   using Written = patina::Result<void, patina::storage::EngineError>;
@@ -37,7 +37,8 @@ class NotedEngine final : public patina::storage::MemoryEngine {
   struct Contents;
   void show() const;
 
-  // The notes outlive this engine. So the rows are here, and the base class stays empty.
+  // The notes outlive this engine and need its rows. So the rows are kept behind this shared
+  // pointer, and the base class stays empty.
   std::shared_ptr<Contents> contents_;
 };
 

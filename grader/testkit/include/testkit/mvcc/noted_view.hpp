@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// A view whose lookups a report shows, each with the row that it found (testkit/notes.hpp).
+// Wraps a view, so that a failure report shows each lookup and its result (testkit/notes.hpp).
 //
 // Interface:
-//   with_noted_lookups(view, last)   `view` itself if no notes are kept. Otherwise each lookup also
-//                                    replaces `last`
+//   with_noted_lookups(view, last)   returns `view` itself if notes are off. Otherwise returns a
+//                                    wrapper, which also stores its latest lookup in `last`
 // Thread rule: that of View.
 #pragma once
 

@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The transactions that write while a serializable one is under way (task 4i), and what they mean
-// for its reads.
+// Other transactions that write while a serializable transaction is running (task 4i), and their
+// effect on the ranges that it has read.
 //
 // Interface:
 //   OtherWriters others(store);
 //   others.begin()                     a new serializable transaction begins; returns its start
 //   others.write(key, dice)            another one commits a put or an erase, or locks the key
 //   others.decide(dice)                one that has a lock commits or rolls back its primary key
-//   others.effect_on(reads)            what all that means for these ranges
-//   others.end()                       all their locks go
+//   others.effect_on(reads)            how those writes and locks affect these ranges
+//   others.end()                       removes all locks of the other transactions
 // Thread rule: one thread.
 #pragma once
 
@@ -35,12 +35,13 @@ class OtherWriters {
     Kinds kinds() const;
 
     std::optional<std::string> changed;  // a key that was read, and has another value now
-    bool is_rewritten = false;  // a key that was read has a new record, perhaps to no effect
+    // A key that was read has a new commit record, although its value may be the same as before.
+    bool is_rewritten = false;
     bool has_unread_change = false;
     bool has_live_lock = false;
     bool has_committed_lock = false;
     bool has_rolled_back_lock = false;
-    // These stay in the way, because their primary key has no lock yet.
+    // Locks that cannot be resolved yet, because their transaction has not locked its primary key.
     bool has_older_lock = false;
     bool has_younger_lock = false;
   };
@@ -54,11 +55,14 @@ class OtherWriters {
   void end();
 
   bool has_touched(const std::string& key) const;
-  std::vector<Timestamp> older_starts() const;  // all of them commit after the start, or never
+  // The start timestamps of the lock owners that began before the serializable transaction. Each of
+  // them commits after that transaction's start, or never.
+  std::vector<Timestamp> older_starts() const;
   Effect effect_on(const Reads& reads) const;
-  // Can a transaction that has locked one of these keys still commit at `at`? It tries to.
+  // Tries to commit, at `at`, a transaction that has locked a key in `reads`. Returns true iff such
+  // a commit succeeds.
   bool can_commit_on(const Reads& reads, Timestamp at);
-  // The serializable transaction has committed this.
+  // Records that the serializable transaction has committed this mutation.
   void note_commit(const patina::mvcc::Mutation& mutation);
 
  private:
@@ -78,7 +82,7 @@ class OtherWriters {
   Timestamp start_;
   std::vector<Timestamp> unused_older_starts_;
   Values snapshot_;
-  Values written_;  // since the start
+  Values written_;  // the values written since `start_`
   std::vector<Locker> lockers_;
   std::size_t values_ = 0;
 };

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What the table in prewrite.hpp says about the keys of a request, for the models of 4c, 4g and 4h.
+// Computes the expected answer to a Prewrite from the table in prewrite.hpp, for the models of 4c,
+// 4g and 4h.
 //
 // Interface:
 //   findings.add(key, start)       for each key, in the order of the mutations
 //   findings.nearest_to(given)     of the right answers, the one that is most like `given`
-//   add_ordinary_lock(key, request, batch)    the lock that prewrite writes, in the model
+//   add_ordinary_lock(key, request, batch)    gives the model `key` the lock that a Prewrite writes
 // Thread rule: value types.
 #pragma once
 

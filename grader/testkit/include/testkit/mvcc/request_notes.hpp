@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// How the requests and answers of the rules of 4g to 4j read in a note (testkit/noted_call.hpp).
-// A Step reads as its answer, because a Table notes the batch when it writes it.
+// Formats the requests and answers of tasks 4g to 4j for a failure report (testkit/noted_call.hpp).
+// For a Step only the answer is shown, because a Table notes the Step's batch when it writes it.
 // Thread rule: pure functions.
 #pragma once
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// restless(task): the same task, which is also polled every 10 ms, as in a select() beside a timer.
-// A poll does not mean that its wait is over, and must not begin the wait anew.
+// restless(task) runs the task, but also polls it every 10 ms, as a select() with a timer would.
+// Such a spurious poll must neither end the task's wait nor restart it.
 // Thread rule: the executor's thread.
 #pragma once
 

@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The events of an engine's rows, which are its lookups and writes (testkit/notes.hpp).
+// Notes an engine's lookups and writes as events for a failure report (testkit/notes.hpp).
 //
 // Interface:
 //   note_row_event(describe), is_newest_row_event(number)   as note_event and is_newest_event
 //   const DelayedRowEvents delayed;    these events are noted only at the end of the block
 //
-// The step that tells a request also tells its answer, so it is taken after the request has run.
-// The delay gives the request's lookups and writes the number of that step.
+// The step that describes a request includes the answer, so the step is recorded only after the
+// request has run. Delaying the request's lookups and writes makes the report list them under that
+// step, and not under the step before.
 // Thread rule: that of testkit/notes.hpp. Delays do not nest.
 #pragma once
 

@@ -1,16 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// An engine's rows for a report, one on each line, in the notation of table.hpp. A row that is
-// stored under the wrong kind of key, or that does not decode, says so.
+// Formats an engine's rows for a report, one per line, in the notation of table.hpp. The text
+// points out a row that is stored under the wrong kind of key, or that cannot be decoded.
 //
 // Interface:
 //   rows_text(view, before)   `before` has the old values of the rows that the last write touched;
 //                             + and - mark what differs, and these rows are the last to be left out
-//   rows_text(.., around)     of many rows, those near this encoded key
-//   batch_text(batch)         its first changes
+//   rows_text(.., around)     if there are too many rows, shows those near this encoded key
+//   batch_text(batch)         the first few changes of the batch
 //   lookup_text(lookup)       the call, and the row that it found
-// It decodes with the code under judgement (4a), so only a note's `describe` calls it.
+// These functions use the learner's decoders (4a), which may crash. So call them only from a note's
+// `describe` function, which runs in a child process.
 // Thread rule: one thread.
 #pragma once
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The contract of Serializable (task 4i) as a model, for random stories of a transaction that reads
-// while others write.
+// A model of the contract of Serializable (task 4i), for random scenarios in which one transaction
+// reads while others write.
 //
-// Interface: check_serializable(dice) draws one story.
+// Interface: check_serializable(dice) draws and checks one scenario.
 // Thread rule: one thread.
 #pragma once
 

@@ -6,7 +6,7 @@
 // Interface:
 //   StoreWorld world            world.run(task), world.now(), world.store, world.engine
 //
-// Is compiled only into test programs. Thread rule: one thread.
+// This header is compiled only into test programs. Thread rule: one thread.
 #pragma once
 
 #include <patina/executor.hpp>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// limit_spinning(world, wire) ends a test whose client repeats requests while no time passes, as a
-// reader does if a resolved lock stays. The report then shows these requests instead of a timeout.
-// It sets wire.on_arrival.
+// limit_spinning(world, wire) ends a test whose client keeps repeating requests while no time
+// passes. A reader does that if a lock is still there after it was resolved. The report then shows
+// these requests instead of a timeout. The function sets wire.on_arrival.
 // Thread rule: one thread.
 #pragma once
 

@@ -1,16 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The learner's Transaction (task 4e) behind a pointer, so that an edit of it compiles subject.cpp
-// again, and no test.
+// Hides the learner's Transaction (task 4e) behind a pointer (the pimpl idiom), so that editing it
+// recompiles only subject.cpp, and not the tests.
 //
 // Interface:
 //   subject::Transaction      has the functions of patina::mvcc::Transaction. Each calls the one of
 //                             the same name, and does nothing else
 //
-// Invariants: this header includes no header of a task of lab 04. Nor do the other subjects, which
-// have a header each so that a program holds only the tasks that its tests need:
-// subject_transact.hpp, subject_async.hpp, subject_serializable.hpp and subject_collector.hpp.
+// Invariants: this header includes none of the headers that a learner edits in lab 04. The same
+// holds for the other wrappers. Each has its own header, so that a test program contains only the
+// tasks that it needs: subject_transact.hpp, subject_async.hpp, subject_serializable.hpp and
+// subject_collector.hpp.
 // Thread rule: the executor's thread.
 #pragma once
 

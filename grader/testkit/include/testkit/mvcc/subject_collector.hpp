@@ -3,8 +3,8 @@
 
 // The learner's collect_garbage() (task 4j), compiled in one unit as subject.hpp describes.
 //
-// Interface: that of patina::mvcc::collect_garbage. Without a limit, its own default holds. A
-// report shows its requests and its result.
+// Interface: that of patina::mvcc::collect_garbage. Without `limit`, that function's default
+// applies. A failure report shows the collector's requests and its result.
 // Thread rule: the executor's thread.
 #pragma once
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// BoxedService: a Service of the learner's behind a pointer, as subject.hpp describes.
+// BoxedService hides one of the learner's Services behind a pointer, as subject.hpp describes.
 //
 // Interface: that of Service. Each call goes to the service that it owns, and a report shows its
 // answer.

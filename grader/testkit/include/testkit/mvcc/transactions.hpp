@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What clients do in many tests, each in a transaction of its own.
+// Client operations that many tests need. Each runs in a transaction of its own.
 //
 // Interface:
 //   put_all(service, keys, value)    sets every key to the same value
 //   read_all(service, keys)          "1 - 2": the values, and - where there is none
-//   add_one(service, key)            adds 1 to a counter, and again after a conflict
+//   add_one(service, key)            adds 1 to a counter, and retries after a conflict
 //
-// Is compiled only into test programs. Thread rule: one thread.
+// This header is compiled only into test programs. Thread rule: one thread.
 #pragma once
 
 #include <testkit/mvcc/subject.hpp>

@@ -6,9 +6,9 @@
 // Interface:
 //   LastWriteWorld world          the engine, with its GroupCommit, its disk and an executor
 //   world.start(batch)            a task that writes the batch, and has been polled
-//   world.disk.do_work()          the engine writes; run_one() also tells the executor
+//   world.disk.do_work()          performs the write; run_one() also runs its completion callback
 //
-// Is compiled only into test programs. Thread rule: one thread.
+// This header is compiled only into test programs. Thread rule: one thread.
 #pragma once
 
 #include <patina/async/offload.hpp>
@@ -26,13 +26,13 @@
 
 namespace testkit {
 
-// An Offload whose work may be done some time before the executor hears of it.
+// An Offload that lets a test run a job's work first, and its completion callback some time later.
 struct SteppedDisk final : patina::Offload {
   struct Job {
     std::function<void()> work, then;
   };
   std::vector<Job> jobs;
-  bool is_work_done = false;  // of the first job
+  bool is_work_done = false;  // whether the work of the first job has run
 
   void start(std::function<void()> work, std::function<void()> then) override {
     jobs.push_back({std::move(work), std::move(then)});
@@ -49,7 +49,8 @@ struct SteppedDisk final : patina::Offload {
   }
 };
 
-// An engine that remembers only its last write, in which each row has its last change.
+// An engine that remembers only the last batch written. If the batch changes a row several times,
+// the last change counts.
 struct LastWriteWorld : patina::storage::Engine {
   using GroupCommit = patina::mvcc::GroupCommit;
   using Rows =

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// BareNode: a node with the rules of the core, which a test can put into states that only later
-// tasks produce. For instance, it can lead although it is no member, as a removed node does (3f).
+// BareNode: a Raft node that runs the learner's rules, and that a test can put into states that
+// only later tasks produce. For instance, it can be the leader without being a member, as happens
+// to a leader that is being removed (3f).
 //
 // If Features::snapshots is off, compact() does the work of task 3d by itself.
-// labs/03-raft/tests/subject.cpp defines make_bare_node, so that an edit compiles no test again.
+// labs/03-raft/tests/subject.cpp defines make_bare_node, so a learner's edit recompiles no test.
 // Thread rule: one thread.
 #pragma once
 
@@ -19,12 +20,14 @@ class BareNode : public patina::raft::Node {
  public:
   // These call the rules of the same names, whether or not a timer would.
   virtual void start_election() = 0;
-  virtual void start_pre_election() = 0;  // without Features::pre_vote, it asks nobody
+  virtual void start_pre_election() = 0;  // sends nothing without Features::pre_vote
   virtual void step_down() = 0;           // become_follower, in the same term
-  // The peer turns out to lack every entry. REQUIRES: it leads, and its log is compacted.
+  // Sends the snapshot, as if the leader had found that the peer lacks the compacted entries.
+  // REQUIRES: this node is the leader, and its log is compacted.
   virtual void send_snapshot(patina::raft::NodeId peer) = 0;
 
-  // As when an entry with this configuration is appended. REQUIRES: follower or leader.
+  // Switches to this configuration, as if an entry with it had been appended.
+  // REQUIRES: this node is a follower or the leader.
   virtual void use_configuration(const patina::raft::Configuration& configuration) = 0;
 };
 

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// BareNodeOf: a BareNode over the rules under judgement. Raft keeps its State private, so this
-// class passes inputs to the rules as patina/raft/raft.hpp does, for tasks 3a to 3e only.
+// BareNodeOf implements BareNode with the learner's rules. The class Raft keeps its State private,
+// so this class has its own State, and passes inputs to the rules as patina/raft/raft.hpp does. It
+// supports only tasks 3a to 3e.
 //
 // Only labs/03-raft/tests/subject.cpp includes it.
 // Thread rule: one thread.

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// For check_sequences: 1 to 9 nodes with large ids, terms and indexes, long logs and slow disks.
+// A Raft cluster as a model for check_sequences. It has 1 to 9 nodes, with large ids, terms and
+// indexes, long logs and slow disks.
 #pragma once
 
 #include <testkit/catch.hpp>

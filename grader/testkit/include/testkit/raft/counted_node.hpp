@@ -5,7 +5,8 @@
 //
 // Interface:
 //   counted_node(features)   node 1 of three, whose rules are compiled into the test's own file
-//   forget(node)             empties what Solo has gathered, which would count as the node's
+//   forget(node)             clears Solo's records, which would otherwise count as the node's
+//                            memory
 // Thread rule: one thread.
 #pragma once
 
@@ -16,7 +17,7 @@ namespace testkit::raft {
 
 inline Solo counted_node(const Features& features) {
   Config config{.id = NodeId{1}, .configuration = voters_up_to(3), .features = features};
-  config.message_entries_max = 8;  // or a message that is sent again would grow with the log
+  config.message_entries_max = 8;  // otherwise a resent message would grow with the log
   return Solo(config, {}, std::make_unique<patina::raft::Raft>(config, Restored{}));
 }
 

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What the tests of 3h about several Readies at a time have in common.
+// Shared code for the tests of 3h in which several Readies are being written at the same time.
 //
 // Interface:
-//   Log          the bare State of a follower, whose log a test changes, hands out and confirms
-//   DiskModel    for check_sequences: such a Log, and what of it must count as written
-// Is compiled only into test programs: it calls the rules under judgement.
+//   Log          the State of a follower. A test changes its log, takes Readies, and confirms
+//                writes
+//   DiskModel    a model for check_sequences: a Log, and which of its entries must count as written
+// This header is compiled only into test programs, because it calls the learner's rules.
 // Thread rule: one thread.
 #pragma once
 
@@ -24,7 +25,7 @@
 
 namespace testkit::raft::on_disk {
 
-// A follower's state, and the doors by which rules change its log.
+// A follower's state, with helpers that change its log through the same functions as the rules use.
 struct Log {
   Log() : state(config()) { state.writes.begin(Term{}, Index{}); }
 
@@ -36,7 +37,7 @@ struct Log {
     return config;
   }
 
-  // What is at or behind `first` goes, and these come.
+  // Removes the entries from index `first` on, and appends one entry for each of these terms.
   void replace(std::uint64_t first, const std::vector<std::uint64_t>& terms) {
     note_parts("from index ", first, " on, the log now has entries of the terms ", terms);
     if (Index{first} <= state.log.last()) patina::raft::truncate_log(state, Index{first});
@@ -58,16 +59,17 @@ inline const Reach disk_reach("3h disk",
                                "take a Ready", "compact", "confirm", "confirm an old Ready"},
                               {{"confirm", "no Ready is out"}});
 
-// Each entry has the number of the Ready that writes it, and counts once that Ready is on disk.
+// For each entry, the model records the number of the Ready that writes it (its "writer"). The
+// entry counts as written once that Ready is on disk.
 struct DiskModel {
   Log log;
-  std::vector<std::uint64_t> writers;  // of the entries 1, 2, ..., compacted or not
+  std::vector<std::uint64_t> writers;  // the writers of entries 1, 2, ..., even compacted ones
   std::uint64_t term_writer = 0;
   std::uint64_t taken = 0;
   std::uint64_t confirmed = 0;
   std::uint64_t install_writer = 0;
 
-  // What the node starts with has the writer 0.
+  // The entries that the node starts with are already on disk, so their writer is 0.
   explicit DiskModel(Dice& dice) : writers(dice.size(6), 0) {
     if (writers.empty()) return;
     const std::size_t base = dice.size(writers.size());

@@ -1,20 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Random clusters for the generated tests of one node, whose own id may be at any place of a list.
+// Random clusters for the generated tests of one node, which can be any member of the cluster.
 //
 // Interface:
-//   draw_configuration(dice, count)      each of the nodes 1 to count votes, learns, or is outside
-//   draw_invalid_change(dice, count, current)   one that a leader must refuse as invalid (3f)
+//   draw_configuration(dice, count)      each node from 1 to count is a voter, a learner or neither
+//   draw_invalid_change(dice, count, current)   a change that a leader must refuse as invalid (3f)
 //   draw_voter(dice, count, features)    the Config of any voter of such a cluster, which has
 //                                        another member, and may be in a joint configuration
-//   draw_one(dice, items)                one of them. REQUIRES: there is one
+//   draw_one(dice, items)                a random item. REQUIRES: `items` is not empty
 //   draw_order(dice, nodes)              the same nodes, in any order
-//   is_majority(config, nodes)           of the voters, and of the old voters if there are any
+//   is_majority(config, nodes)           true iff `nodes` are a majority of the voters, and also of
+//                                        the old voters in a joint configuration
 //   others_of(members, self)             all members but this node, ascending
 //   hear_new_leader(node, kept, entries, commit)   a leader of the next term keeps the log up to
 //                                        `kept`, and sends these entries after it
-//   win_next_election(node)              for a follower; what it sends as leader is in the mailbox
+//   win_next_election(node)              makes a follower the leader; its first messages as the
+//                                        leader stay in node.sent()
 // Thread rule: one thread.
 #pragma once
 

@@ -4,9 +4,9 @@
 // Random configurations for the generated tests of node 1, and their kinds (testkit/reach.hpp).
 //
 // Interface:
-//   draw_members(dice, others_max)   any configuration: node 1 may vote, learn, or be left out
+//   draw_members(dice, others_max)   any configuration: node 1 is a voter, a learner or no member
 //   kinds_of_members(members)        which kinds of configuration these are, as node 1 sees them
-//   all_kinds({some, others})        one list of kinds
+//   all_kinds({some, others})        concatenates lists of kinds
 // Thread rule: pure functions.
 #pragma once
 

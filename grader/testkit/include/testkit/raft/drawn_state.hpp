@@ -4,7 +4,7 @@
 // DrawnState: the bare State of node 1, for the generated test of Readies (3c). Its operations
 // change the State as the rules of other tasks would, and note what this means for the disk.
 //
-// Is compiled only into test programs: it calls the rules under judgement.
+// This header is compiled only into test programs, because it calls the learner's rules.
 // Thread rule: one thread.
 #pragma once
 
@@ -24,16 +24,16 @@ namespace testkit::raft {
 struct DrawnState {
   struct Out {
     Term term;
-    Index last;  // of those entries that are still in the log
+    Index last;  // the last of the Ready's entries that is still in the log
     bool is_replaced = false;
   };
 
   std::unique_ptr<patina::raft::State> state;
   HardState handed;
   Term durable_term;
-  Index handed_last;  // the log is as it was handed out up to here
+  Index handed_last;  // up to this index, the log is unchanged since Readies handed it out
   Index durable;
-  Index committed;  // and handed out
+  Index committed;  // the last committed index that a Ready has handed out
   patina::raft::SnapshotPtr new_snapshot;
   bool is_install = false;
   std::optional<Out> out;

@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// DrivenNode: a Solo over a BareNode, for the generated tests of node 1.
+// DrivenNode: a Solo (a test driver for one node) that runs a BareNode as node 1, for the generated
+// tests.
 //
 // Interface, beyond that of Solo:
 //   node.rules()              the BareNode
 //   node.members()            the configuration in use
-//   node.restart(restored)    it keeps its configuration, as if its log had an entry of it
-//   node.win_election()       in the next term, whether or not it is a voter
+//   node.restart(restored)    the node keeps its configuration, as if that were stored in its log
+//   node.win_election()       the node becomes leader in the next term, even if it is not a voter
 //   node.forget_output()      empties the mailbox, `applied` and `reads`
 //   node.role_kinds(), node.log_kinds(), node.member_kinds()   for testkit/reach.hpp
 //   draw_stored(dice, members, scale)   an empty log, a snapshot, entries, or both
@@ -39,7 +40,7 @@ class DrivenNode : public Solo {
     at_restart_ = glance();
   }
 
-  // What it sends as the leader stays in the mailbox.
+  // The messages that the node sends as the new leader stay in the mailbox.
   void win_election() {
     rules_->start_election();
     pump();
@@ -82,7 +83,8 @@ class DrivenNode : public Solo {
   std::optional<Glance> at_restart_;
 };
 
-// Its term, and the index and term of its snapshot, are `scale`. An empty log is in term 0.
+// Draws the stored state of a node. `scale` is used as the current term, and as the index and the
+// term of the snapshot. With no snapshot and no entries, the term is 0.
 inline Restored draw_stored(Dice& dice, const Configuration& members, std::uint64_t scale) {
   Restored stored;
   if (!dice.one_in(3)) stored.snapshot = snapshot({scale, scale}, members, "");

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// NotedInflights: the learner's Inflights (3g), whose changes a report shows
+// NotedInflights wraps the learner's Inflights (3g), so that a failure report shows its changes
 // (testkit/noted_call.hpp).
 // Thread rule: one thread.
 #pragma once

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Calls of a key-value state machine, which a report shows with their answers (testkit/notes.hpp).
+// Calls a key-value state machine, and notes each call and its result for a failure report
+// (testkit/notes.hpp).
 //
 // Interface: noted_apply(machine, index, command), noted_query(machine, question).
 // Thread rule: one thread.

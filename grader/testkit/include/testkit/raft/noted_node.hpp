@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What a report shows of a Raft node: its inputs with what it sent and changed for each, its log,
-// and the progress of its peers (testkit/notes.hpp).
+// Adds a Raft node to a failure report: each input with the messages and state changes that it
+// caused, the node's log, and the progress of its peers (testkit/notes.hpp).
 //
 // Interface:
-//   with_notes(node, config)   a node that passes each call on, and notes it. The same node, if no
-//                              notes are kept. The config's features decide which details it shows
-// It calls only status(), glance() and entry() by itself, which are given code.
+//   with_notes(node, config)   returns a wrapper that forwards and notes each call, or `node`
+//                              itself if notes are off. The config's features decide which details
+//                              are shown
+// The wrapper's only extra calls are status(), glance() and entry(), which are not learner's code.
 // Thread rule: one thread.
 #pragma once
 

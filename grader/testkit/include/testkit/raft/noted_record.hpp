@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The learner's read_record (3c), whose calls a report shows (testkit/noted_call.hpp).
+// Wraps the learner's read_record() (3c), so that a failure report shows its calls
+// (testkit/noted_call.hpp).
 // Thread rule: one thread.
 #pragma once
 
@@ -14,7 +15,7 @@
 
 namespace testkit {
 
-// The payload is a view, whose bytes may be gone.
+// Shows only the payload's size: the payload is a view, and its bytes may have been freed by now.
 inline void write_note(NoteText& text, const patina::raft::Record& record) {
   text.add("kind ", static_cast<std::uint64_t>(record.kind), ", size ", record.size,
            ", a payload of ", record.payload.size(), " bytes");

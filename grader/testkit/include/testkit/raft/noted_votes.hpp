@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// NotedVotes: the learner's Votes (3a), whose calls a report shows (testkit/noted_call.hpp).
+// NotedVotes wraps the learner's Votes (3a), so that a failure report shows its calls
+// (testkit/noted_call.hpp).
 // Thread rule: one thread.
 #pragma once
 

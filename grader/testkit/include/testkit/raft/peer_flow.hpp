@@ -25,7 +25,8 @@
 
 namespace testkit::raft {
 
-// A peer with an empty window has agreed to all that it was sent, so each refusal is out of date.
+// The last argument is a case that cannot occur. A peer with an empty window has accepted all that
+// it was sent, so any rejection from that peer is out of date.
 inline const Reach flow_reach("3g flow",
                               {"propose", "a heartbeat", "an agreement", "a late agreement",
                                "a refusal", "a refusal that is out of date", "compact", "depose"},
@@ -40,14 +41,16 @@ struct PeerFlow {
   Follower follower;
   Index next;
   Index match = {};
-  Index commit_told = {};  // by an extra message
+  Index commit_told = {};  // the highest commit index sent in an extra message
   std::deque<Message> network = {};
-  std::vector<Message> refusals = {};  // all that it has sent
+  std::vector<Message> refusals = {};  // all rejections that the peer has sent
   std::deque<Batch> window = {};
   bool is_replicating = false;
   bool is_probe_out = false;
   bool is_snapshot_out = false;
-  bool may_probe_again = false;  // 3b may have ended the probe at a late agreement
+  // After a late acknowledgement, the code of task 3b may have ended the probe, and may send
+  // another.
+  bool may_probe_again = false;
 
   Kinds kinds(const Solo& node) const {
     const Glance now = node.glance();
@@ -76,17 +79,19 @@ struct PeerFlow {
     is_probe_out = is_snapshot_out = false;
   }
 
-  // Returns true iff the refusal counts.
+  // Returns true iff the rejection is not out of date, so that the leader must act on it.
   bool take_refusal(Solo& node, const Message& reply) {
     const Index index = reply.log_index;
-    if (index >= next) return false;                         // the contract leaves this one open
-    if (may_probe_again && index + 1 != next) return false;  // and this one
+    // The contract does not say how to treat the next two cases, so they are not delivered.
+    if (index >= next) return false;
+    if (may_probe_again && index + 1 != next) return false;
     const bool counts = index > match && (!is_probe_out || index + 1 == next);
     flow_reach.count(counts ? "a refusal" : "a refusal that is out of date", kinds(node));
     step("deliver " + describe(reply));
     node.receive(reply);
     for (const auto& peer : node.status().peers)
-      if (counts && peer.id == reply.from) begin_probing(peer.next_index);  // 3b chooses the place
+      // The code of task 3b chooses the index to probe, so the model takes it from the node.
+      if (counts && peer.id == reply.from) begin_probing(peer.next_index);
     return counts;
   }
 

@@ -6,10 +6,11 @@
 //
 // Interface:
 //   for (const QuorumCase& each : quorum_cases())
-//   each.text()               for a step
-//   each.config(features)     of node 1
-//   elected_leader(config)    it leads, and no peer has acknowledged its no-op
-//   settled_leader(config)    all peers have, and the mailbox is empty
+//   each.text()               describes the case, for the text of a step
+//   each.config(features)     the Config of node 1
+//   elected_leader(config)    a leader whose no-op entry no peer has acknowledged yet
+//   settled_leader(config)    a leader whose no-op all peers have acknowledged; its mailbox is
+//                             empty
 // Thread rule: one thread.
 #pragma once
 
@@ -24,7 +25,7 @@ namespace testkit::raft {
 struct QuorumCase {
   Configuration members;
   std::vector<std::uint64_t> answering;
-  bool is_majority;  // together with node 1
+  bool is_majority;  // whether `answering` and node 1 together are a majority
 
   Config config(const Features& features) const {
     return {.id = NodeId{1}, .configuration = members, .features = features};

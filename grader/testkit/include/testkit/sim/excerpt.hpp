@@ -10,10 +10,12 @@
 
 namespace testkit::sim {
 
-// Also shows, without a mark, the arrival of each message that says these whole words.
+// The report also shows the arrival of each message whose text contains `words` as whole words.
+// These arrivals are not highlighted.
 void show_arrivals_of(std::string words);
 
-// Shows just the last events, in a task whose point is to search the run.
+// The report shows only the last events. This is for tasks in which the learner must search the
+// run.
 void show_only_the_end();
 
 }  // namespace testkit::sim

@@ -16,7 +16,7 @@ namespace testkit::store {
 struct Workload {
   bool has_cas = false;
   std::uint32_t clients = 4;
-  std::uint32_t keys = 2;   // in use at a time
+  std::uint32_t keys = 2;   // how many keys are in use at a time
   std::uint32_t nodes = 0;  // 0: the seed chooses 3 or 5
 };
 
@@ -27,15 +27,16 @@ inline constexpr Workload with_cas{.has_cas = true};
 struct Clients {
   Workload workload;
   bool is_busy = false;  // no client pauses between requests, or leaves a node that answers
-  // Requests that each client has to complete now. Shrinking leaves none of them out.
+  // How many requests each client still has to complete. Shrinking never removes these requests.
   std::map<std::uint64_t, std::uint32_t> owed = {};
   std::set<std::uint64_t> written_keys = {};
   std::vector<std::uint64_t> keys_to_audit = {};  // the clients read each of them once
   linearizable::KvHistory history = {};
-  std::map<std::string, std::string> last_seen = {};      // of each key: what a cas expects
+  // The last value seen for each key. A compare-and-swap (cas) uses it as the expected value.
+  std::map<std::string, std::string> last_seen = {};
   sim::ActorId last_replier = 1;                          // the leader, if the design has one
   std::vector<sim::Duration> latencies = {};              // of replies and time-outs
-  std::map<std::uint64_t, std::uint64_t> completed = {};  // by each client
+  std::map<std::uint64_t, std::uint64_t> completed = {};  // the number of requests, for each client
 };
 
 std::unique_ptr<sim::Actor> make_store_client(sim::Process& process, sim::Run& run, Clients& all);

@@ -4,8 +4,8 @@
 // A store of task 3k with its clients, seen only from outside: requests, the network and the disks.
 //
 // Interface:
-//   simulate_store(seeds, workload, story)   for each seed: the store starts, the story happens,
-//                                            and then the store has to make progress
+//   simulate_store(seeds, workload, story)   for each seed: starts the store, runs the scenario
+//                                            `story`, and then checks that the store makes progress
 //   store.run_for(duration)                  the clients work; the history stays linearizable
 //   store.expect_progress()                  as the task's contract defines it
 //   store.measure()                          the costs of a request, under the contract's load
@@ -18,8 +18,8 @@
 namespace testkit::store {
 
 struct Costs {
-  double messages = 0;  // between nodes
-  double bytes = 0;     // of these messages, and of writes to disks
+  double messages = 0;  // messages between nodes
+  double bytes = 0;     // bytes in these messages and in disk writes
   double syncs = 0;
   double p99_ms = 0;
 };

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What a store of task 3k has to live through. Each story with faults ends with a bare majority
-// up and connected, and without the node that replied last.
+// The fault scenarios that a store of task 3k must survive. At the end of each scenario with
+// faults, only a bare majority of the nodes is up and connected. The node that replied last is not
+// among them.
 // Thread rule: one thread.
 #pragma once
 
@@ -15,6 +16,6 @@ void lossy_network(Deployment& store);
 void minority_down(Deployment& store);   // one minority after the other
 void partitions(Deployment& store);      // between nodes: clients still reach all of them
 void power_failures(Deployment& store);  // of all nodes; a bare majority comes back first
-void mixed_faults(Deployment& store);    // those of testkit/sim/swarm.hpp
+void mixed_faults(Deployment& store);    // the faults of testkit/sim/swarm.hpp
 
 }  // namespace testkit::store

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What the plugin of task 3k exports. All else in it is private to each of its copies.
+// The only symbol that the plugin of task 3k exports. The plugin is loaded several times, and
+// everything else in it is private to each copy.
 // Thread rule: one thread.
 #pragma once
 
@@ -11,11 +12,11 @@
 namespace patina::store {
 
 struct PluginEntry {
-  base::Hooks* hooks;  // the copy's own, for its assertions and stubs
+  base::Hooks* hooks;  // this copy's own hooks, which its assertions and stubs call
   std::unique_ptr<Server> (*start_server)(Host&);
 };
 
-// Not extern "C", since judge mode refuses such names in judged code.
+// This is not extern "C", because judge mode refuses such symbols in a learner's code.
 [[gnu::visibility("default")]] PluginEntry plugin_entry();
 inline constexpr const char* plugin_entry_symbol = "_ZN6patina5store12plugin_entryEv";
 

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// An explored target finds this file before GoogleTest's own, so that no assertion inside of an
-// execution reaches the framework, whatever the test includes.
+// A target that uses the explorer finds this file before GoogleTest's header of the same name. So
+// the explorer handles every assertion inside an execution, even if the test includes only
+// GoogleTest.
 #pragma once
 #pragma GCC system_header
 
