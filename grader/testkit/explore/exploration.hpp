@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What explore() and test() share.
+// The functions that both explore() and test() use to run an exploration.
 //
 // Interface:
-//   begin_exploration(options)                   forgets the last one
-//   run_exploration(options, program, reports)   the trace of a failure stays until the next one
-//   fail_unless_read(failure, where)             Result::was_read
+//   begin_exploration(options)                   resets the state of the previous exploration
+//   run_exploration(options, program, reports)   explores the program. The trace of a failure is
+//                                                kept until the next exploration
+//   fail_unless_read(failure, where)             makes the flag Result::was_read, which fails the
+//                                                test if nobody checks the result
 // Thread rule: one exploration at a time.
 #pragma once
 
@@ -17,7 +19,8 @@
 
 namespace testkit::explore {
 
-inline std::string_view rule_at_end;  // of the last execution (testkit/rule.hpp)
+// The rule that was named when the last execution ended (testkit/rule.hpp).
+inline std::string_view rule_at_end;
 
 void begin_exploration(const Options& options);
 Result run_exploration(const Options& options, const Program& program, bool reports);

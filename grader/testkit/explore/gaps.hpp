@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Why an exploration can't claim to have seen everything, however long it runs.
+// A gap is a reason why an exploration may have missed some schedules, however large its budget.
 //
 // Interface: a set of gaps has one bit for each Gap.
-//   words_of(gaps)             a sentence for each
-//   can_sampling_help(gaps)    may a random search reach what was left out?
+//   words_of(gaps)             a sentence that explains each gap
+//   can_sampling_help(gaps)    true iff a random search might find schedules that were left out
 // Thread rule: pure functions.
 #pragma once
 
@@ -21,7 +21,8 @@ enum class Gap {
   foreign_write,
   system_call,
   long_computation,
-  long_spin,  // from here on, no search sees more than the exhaustive one
+  // For this gap and the ones below, a random search sees no more than the exhaustive search.
+  long_spin,
   accepted_race,
 };
 

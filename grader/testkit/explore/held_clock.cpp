@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// A clock that only the test moves. Each move wakes all sleepers spuriously, so each of them waits
-// again, and names its deadline again.
+// A clock that only the test advances. Each advance wakes all sleeping threads spuriously. Each of
+// them then waits again, and reachable_deadline() compares its deadline with the new time.
 #include <testkit/explore.hpp>
 #include <testkit/explore/held_clock.hpp>
 

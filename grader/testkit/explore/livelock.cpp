@@ -30,9 +30,9 @@ Mask lock_holders() {
   return holders;
 }
 
-// Under a uniform choice, a lock that several threads poll is hardly ever free. In every other
-// period, threads finish their critical sections first, which gives a writer or a try_lock its
-// turn.
+// If the scheduler chose uniformly, a lock that several threads poll would hardly ever be free. So
+// in every second period of `period_steps` steps, the threads that hold locks run first. They leave
+// their critical sections, which lets a writer or a try_lock get the lock.
 Mask fair_candidates() {
   if (overtime.steps / period_steps % 2 != 0) return world.enabled;
   const Mask holders = world.enabled & lock_holders();
@@ -51,7 +51,8 @@ int pick_in_overtime() {
   const std::uint32_t step = ++overtime.steps;
   if (step > world.options.steps_max || me().clock.at[world.current] > overtime_epoch_max)
     fail_livelock();
-  // Pollers that disturb each other never come to rest.
+  // Polling threads that keep changing shared state never become idle. So after half of the
+  // overtime, thread 0 stops waiting for them to do so.
   const bool gives_up = step > world.options.steps_max / 2 && !sleep_watch.is_awaited;
   if (is_quiescent() || gives_up) stop_lingering();
   if (world.enabled == 0) fail_deadlock();

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Only a fair execution can show a livelock.
+// Detects livelocks. An endless execution proves a livelock only if its schedule was fair.
 //
 // The search may starve a thread, and a spin may be cut off while the spinner holds a lock that
 // others need. An execution that reaches a limit is therefore only suspect. It goes into
@@ -12,9 +12,9 @@
 //   suspect_livelock(why)   begins the overtime; fails at once if overtime.is_skipped
 //   is_in_overtime()
 //   pick_in_overtime()      the thread that makes the next step; fails when the overtime is over
-// Invariant: overtime is deterministic and adds no choice to the trail. The report of a livelock
-// ends where the overtime began.
-// Thread rule: one thread of the system.
+// Invariant: overtime is deterministic, and adds nothing to the trail (the recorded choices of the
+// execution). The report of a livelock ends where the overtime began.
+// Thread rule: one OS thread.
 #pragma once
 
 #include "world.hpp"
@@ -22,9 +22,10 @@
 namespace testkit::explore {
 
 struct Overtime {
-  const char* suspicion = nullptr;  // why it began; null until then
+  const char* suspicion = nullptr;  // why the overtime began; null until then
   std::uint32_t steps = 0;
-  bool is_skipped = false;  // in the next execution, a suspicion counts as a livelock
+  // If true, the next execution gets no overtime: a suspected livelock fails it at once.
+  bool is_skipped = false;
 };
 inline Overtime overtime;
 

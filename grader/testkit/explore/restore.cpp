@@ -34,7 +34,9 @@ void restore_older_memory() {
   for (const Address address : saved_words) {
     const Word& word = *known_word(address);
     auto* const memory = reinterpret_cast<unsigned char*>(address);
-    for (int i = 0; i < 8; ++i)  // a write that crashed has changed nothing, and would crash again
+    // Unchanged bytes are not written. If the test's write to a byte crashed, the byte still has
+    // its old value, and writing it here would crash again.
+    for (int i = 0; i < 8; ++i)
       if ((word.saved >> i & 1) != 0 && memory[i] != word.before[i]) memory[i] = word.before[i];
   }
   saved_words.clear();

@@ -1,16 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// An undo log for memory that is older than the execution, such as globals and what they own. So
-// each execution begins in the same state, and nothing is left that points into the arena.
+// An undo log for memory that existed before the execution, such as globals and what they own.
+// Undoing the writes makes each execution begin in the same state, and leaves no pointer into the
+// arena (the execution's own heap).
 //
 // Interface:
-//   save(word, bytes, is_atomic)    before the test writes them
-//   restore_older_memory()          after the execution
-//   keep_blocks_of_older_memory()   before that: what a global points to is no leak
-//   note_home_stack()               on the thread that calls explore()
-// Plain variables on that thread's stack keep their values, so a test can count in them.
-// Thread rule: one thread of the system.
+//   save(word, bytes, is_atomic)    call it before the test writes these bytes
+//   restore_older_memory()          call it after the execution
+//   keep_blocks_of_older_memory()   call it before the restore, so that a block that a global
+//                                   points to does not count as a leak
+//   note_home_stack()               call it on the thread that calls explore()
+// Non-atomic variables on that thread's stack are not restored, so a test can use them as counters
+// across executions.
+// Thread rule: one OS thread.
 #pragma once
 
 #include "words.hpp"

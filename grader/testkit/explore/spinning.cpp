@@ -19,27 +19,29 @@ constexpr std::uint32_t busy_spins_max = 2000;  // a loop that changes things ma
 constexpr int vain_spins_max = 16;
 constexpr Epoch spinning_epoch_max = 20'000;  // leaves room for Options::steps_max in 16 bits
 constexpr std::uint32_t plain_accesses_max = 500'000;  // between two steps: some milliseconds
-constexpr std::uint32_t compared_spins = 256;          // a loop has this many to come to rest
+// A loop's state is compared between rounds only in the first `compared_spins` steps of a spin.
+constexpr std::uint32_t compared_spins = 256;
 
 // The current thread's accesses to plain memory.
 struct {
-  std::uint64_t since;  // the execution and the step
+  std::uint64_t since;  // the execution and the step in which `count` began
   std::uint32_t count;
-  std::uint32_t writes;  // outside of its stack
-  Mask interrupted;      // another thread makes the next step
+  std::uint32_t writes;  // the number of writes outside of the thread's stack
+  Mask interrupted;      // the interrupted thread, which must not make the next step
 } plain;
 
-// The spinner, as it began.
+// What is known about the spinning thread from the start of its spin.
 struct {
   std::uint64_t key;
   std::uint32_t own_changes;
   bool had_alternative;
-  std::uint64_t state;  // in its last round
+  std::uint64_t state;  // the state_of() hash of its latest round
   bool is_stuck;        // two rounds began in the same state, so all later ones do
 } spin_start;
 
-// A hash of the thread's registers and stack, and of the number of its other writes. What the
-// explorer's own frames leave there can only make equal states differ.
+// Hashes the thread's registers, its stack, and the number of its writes outside of the stack. The
+// stack also has leftovers from the explorer's own calls. That is safe: they can make equal states
+// look different, but cannot make different states look equal.
 [[gnu::noinline, gnu::no_sanitize_address]] std::uint64_t state_of(const Thread& thread) {
   __builtin_unwind_init();  // saves all registers in this frame
   std::uint64_t hash = plain.writes;
@@ -49,7 +51,8 @@ struct {
   return hash;
 }
 
-// The depth of the stack tells callers apart where the compiler announces no calls.
+// Identifies an operation and its place in the code. The frame address is part of the key, because
+// it distinguishes callers in code for which the compiler does not report function calls.
 std::uint64_t key_of(const Thread& thread, const void* frame) {
   std::uint64_t key = reinterpret_cast<std::uintptr_t>(frame);
   for (const std::uint32_t part : {thread.pending.object, thread.site, thread.context,
@@ -58,7 +61,8 @@ std::uint64_t key_of(const Thread& thread, const void* frame) {
   return key;
 }
 
-// Only the step that the thread has just made has seen the change.
+// Another thread has changed something, so this thread's earlier steps no longer count as
+// repetitions. Only its latest step is kept, because that step has already seen the change.
 void forget_visits(Thread& thread) {
   world.disturbed &= ~bit(world.current);
   thread.has_yielded = thread.has_yielded && thread.pending.access == Access::none;
@@ -94,7 +98,8 @@ void end_spinning() {
 }
 
 void give_up_spinning() {
-  const bool is_idle = me().own_changes == spin_start.own_changes;  // a busy loop has its own gap
+  // A loop that changes something has already been recorded as Gap::busy_loop.
+  const bool is_idle = me().own_changes == spin_start.own_changes;
   if (runtime != nullptr && is_idle && !spin_start.is_stuck) note_gap(Gap::long_spin);
   if (!is_known_endless(spin_start.key)) world.endless_keys.push_back(spin_start.key);
   if (spin_start.had_alternative) {
@@ -198,9 +203,9 @@ void note_plain_access(const void* place, bool is_write) {
   if (std::exchange(plain.since, now) != now) plain.count = 0;
   if (++plain.count < plain_accesses_max) return;
   plain.count = 0;
-  world.spins_total += plain_accesses_max / 4;  // in the budget, four count as one spin
+  world.spins_total += plain_accesses_max / 4;  // for the budget, four accesses count as one spin
   const Mask own = bit(world.current);
-  if (!me().is_starting) {  // a thread that starts goes back to its maker
+  if (!me().is_starting) {  // a starting thread yields to the thread that spawned it
     if ((world.enabled & ~world.endless & ~own) == 0) return;
     note_gap(Gap::long_computation);
     if (!is_in_overtime()) plain.interrupted = own;

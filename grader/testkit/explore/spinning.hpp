@@ -1,36 +1,40 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Unfair scheduling: a yield, a sleep or a long spin is no promise that another thread runs.
+// Unfair scheduling: a yield, a sleep or a long spin does not guarantee that another thread runs.
 //
-// A thread *waits* when it repeats a step while no other thread has changed anything: at once if it
-// has yielded, else after a few rounds. The search then has two choices. It passes the thread over
-// until something changes, as fair scheduling does. Or it lets the thread *spin on*, alone and
-// without further choices, up to its first step that is not part of the loop: the one by which it
-// falls asleep or gives up. So a spin of any length is one choice. If the loop does not end, the
-// execution shows nothing new and is pruned, and later executions avoid that loop. In a project's
-// tests the result is then complete only if a round leaves the thread's state as it was.
+// A thread *waits* if it repeats a step while no other thread has changed anything. One repetition
+// is enough if the thread has yielded; otherwise it takes a few. The search then has two choices:
+//   - skip the thread until something changes, as fair scheduling does;
+//   - let the thread *spin on* alone, without further choices, until its first step outside of the
+//     loop, in which it goes to sleep or gives up. So a spin of any length is a single choice.
+// If the loop does not end, the execution shows nothing new and is pruned, and later executions
+// avoid that loop. In a project's own tests (patina::explorer), the result then counts as complete
+// only if a round of the loop leaves the thread's state unchanged.
 //
 // Interface:
-//   note_step(thread)       its pending operation is new: is it a repetition?
-//   keeps_spinning()        does the spinner make the next step, too?
-//   unfair_candidates()     whom the search may choose
-//   begin_spinning(thread)  it has chosen a thread that waits
-//   await_quiescence()      thread 0 goes on when no other thread has anything to do
-//   is_quiescent(), stop_lingering()   is that so? Lets thread 0 go on, if it waits for that
-//   note_plain_access(..)   a loop on plain memory makes no steps, so at times it is interrupted
-// Invariant: rounds that change nothing are alike, so leaving some out hides no order. If a round
-// changes something, the result says that orders were left out.
-// Thread rule: one thread of the system.
+//   note_step(thread)       checks whether the thread's new pending operation is a repetition
+//   keeps_spinning()        true iff the spinning thread also makes the next step
+//   unfair_candidates()     the threads that the search may choose
+//   begin_spinning(thread)  call it when the search has chosen a waiting thread
+//   await_quiescence()      blocks thread 0 until no other thread has anything to do
+//   is_quiescent()          true iff no thread has anything to do
+//   stop_lingering()        resumes thread 0 if it is blocked in await_quiescence()
+//   note_plain_access(..)   counts non-atomic accesses. A loop that has only such accesses never
+//                           reaches the scheduler, so this function interrupts it from time to time
+// Invariant: loop rounds that change nothing are all equivalent, so skipping some hides no
+// interleaving. If a round does change something, the result is marked as incomplete.
+// Thread rule: one OS thread.
 #pragma once
 
 #include "world.hpp"
 
 namespace testkit::explore {
 
-// Of this execution, for await_sleep_of_others(), futex_calls() and hold_clock_at().
+// The current execution's state for await_sleep_of_others(), futex_calls() and hold_clock_at().
 struct SleepWatch {
-  bool is_awaited = false;  // thread 0 lingers, and a thread that spins does not count as idle
+  // Thread 0 is waiting until all others sleep. A thread that spins does not count as asleep.
+  bool is_awaited = false;
   std::uint64_t futex_calls = 0;
   bool is_clock_held = false;
 };

@@ -12,7 +12,7 @@
 namespace testkit::explore {
 namespace {
 
-// "queue.hpp:31" is not the place "queue.hpp:317".
+// A line number must match in full: the pattern "queue.hpp:31" does not match "queue.hpp:317".
 bool matches(std::string_view place, std::string_view pattern) {
   if (pattern.empty()) return false;
   const bool has_line = pattern.find(':') != std::string_view::npos &&
@@ -21,7 +21,8 @@ bool matches(std::string_view place, std::string_view pattern) {
 }
 
 bool is_suppressed(const std::vector<std::string>& frames) {
-  // libstdc++ reads the pointer of an atomic<shared_ptr> under a lock that it then frees relaxed.
+  // This race is in libstdc++ itself: it reads the pointer of an atomic<shared_ptr> under a lock,
+  // and then unlocks with relaxed order.
   if (!frames.empty() && matches(frames.front(), "/bits/shared_ptr_atomic.h")) return true;
   const auto place = std::find_if_not(frames.begin(), frames.end(), is_in_std);
   const std::vector<std::string>& patterns = world.options.accepted_races;

@@ -5,7 +5,7 @@
 //
 // Interface: accept_race(program, finding), right after the execution that failed. Returns true iff
 // the finding is an accepted race; later executions then ignore the races of that access.
-// Lines are slow to find, so they are looked up once for each access that races, and for no other.
+// Looking up source lines is slow, so it is done only for accesses that race, and once for each.
 // Thread rule: outside of an execution.
 #pragma once
 

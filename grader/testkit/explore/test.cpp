@@ -26,7 +26,7 @@ void report_without_framework(const char* file, int line, const std::string& tex
 
 Reporter the_reporter = report_without_framework;
 
-// A test that passes without having seen everything says so.
+// Prints a warning for a test that has passed although not every schedule was explored.
 void tell_limits(const Result& result, const char* file, int line) {
   const char* const budget = "the budget is spent (Options::executions_max, steps_total_max)";
   std::string why;

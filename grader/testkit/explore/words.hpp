@@ -1,15 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What is known about each word of eight bytes that the running execution has used.
+// A table with a record for each 8-byte word of memory that the current execution has accessed.
 //
 // Interface:
 //   word_at(address)       its record, which is made on first use; valid until the next call
 //   known_word(address)    the same, or null
-//   for_words(place, size, visit)   calls visit(address, bytes) for each word, with a bit a byte
-//   forget_words(place, size)       the C library takes this memory back
+//   for_words(place, size, visit)   calls visit(address, bytes) for each word in the range; `bytes`
+//                                   has one bit for each byte of that word in the range
+//   forget_words(place, size)       clears the records of memory that goes back to the C library
 // Invariant: an address is a multiple of eight.
-// Thread rule: one thread of the system.
+// Thread rule: one OS thread.
 #pragma once
 
 #include <algorithm>
@@ -23,11 +24,11 @@ using ByteMask = std::uint8_t;
 
 struct Word {
   Address address = 0;
-  std::uint32_t execution = 0;  // of another one: the place is free
-  std::uint32_t uses = 0;       // the first of a list in memory.cpp
-  std::uint32_t shadows = 0;    // the first of a list in runtime/shadows.cpp
-  ByteMask rewritten = 0;       // by plain writes, since a shadow last looked
-  ByteMask saved = 0;           // restore.hpp
+  std::uint32_t execution = 0;  // if this is not the current execution, the table slot is free
+  std::uint32_t uses = 0;       // the head of this word's list of accesses (memory.cpp)
+  std::uint32_t shadows = 0;    // the head of this word's list of shadows (runtime/shadows.cpp)
+  ByteMask rewritten = 0;       // bytes written non-atomically since a shadow last checked
+  ByteMask saved = 0;           // bytes whose old value is in `before` (restore.hpp)
   unsigned char before[8] = {};
 };
 

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Plain memory. Code that is compiled with -fsanitize=thread announces each access and each call,
-// under the names of gcc/sanitizer.def and LLVM's ThreadSanitizer.cpp. It leaves memcpy and its kin
-// to the runtime.
+// Hooks for non-atomic memory accesses. Code that is compiled with -fsanitize=thread calls a hook
+// at each access and each function call. The hooks' names come from gcc/sanitizer.def and LLVM's
+// ThreadSanitizer.cpp. The compiler does not instrument memcpy and similar functions, so this file
+// wraps them.
 #include <cstring>
 
 #include "../memory.hpp"
@@ -14,7 +15,7 @@ using namespace testkit::explore;
 
 namespace {
 
-constexpr std::uint32_t call_depth_max = 256;  // deeper calls share their context
+constexpr std::uint32_t call_depth_max = 256;  // deeper calls do not change Thread::context
 std::uint32_t outer_contexts[threads_max][call_depth_max];
 
 void announce(const void* place, std::size_t size, Act act, const void* caller) {
@@ -37,8 +38,8 @@ void announce_copy(void* target, const void* source, std::size_t size, const voi
   PATINA_ACCESS(unaligned_read, size, read) \
   PATINA_ACCESS(unaligned_write, size, write)
 
-// Annotations tell ThreadSanitizer of an order that it can't see, mostly that of fences. The
-// explorer sees that order, and an annotation would hide its absence.
+// Annotations tell ThreadSanitizer about synchronisation that it cannot see, mostly fences. The
+// explorer ignores them: it models fences itself, and an annotation would hide a missing fence.
 #define PATINA_IGNORED(name) \
   [[gnu::weak]] void name() {}
 
@@ -55,7 +56,8 @@ void __tsan_write_range(void* at, std::size_t size) {
   announce(at, size, Act::write, PATINA_CALLER);
 }
 void __tsan_vptr_read(void** at) { announce(at, sizeof *at, Act::read, PATINA_CALLER); }
-void __tsan_vptr_update(void** at, void* value) {  // a destructor writes what is there already
+// A destructor may store the vtable pointer that is already there. Such a store counts as a read.
+void __tsan_vptr_update(void** at, void* value) {
   announce(at, sizeof *at, *at != value ? Act::write : Act::read, PATINA_CALLER);
 }
 
@@ -101,7 +103,7 @@ char* __wrap_strcpy(char* target, const char* source) {
   return static_cast<char*>(std::memcpy(target, source, size));
 }
 
-// Clang 16 and later.
+// Clang 16 and later call these hooks in place of memcpy, memmove and memset.
 [[gnu::alias("__wrap_memcpy")]] void* __tsan_memcpy(void*, const void*, std::size_t);
 [[gnu::alias("__wrap_memmove")]] void* __tsan_memmove(void*, const void*, std::size_t);
 [[gnu::alias("__wrap_memset")]] void* __tsan_memset(void*, int, std::size_t);

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// malloc and its kin. What the program allocates in an execution comes from the arena, as with new.
-// What the C library and other shared libraries allocate does not: they may keep it.
+// Replaces malloc and related functions. What the program allocates during an execution comes from
+// the arena, as with new. The C library and other shared libraries still use the real heap, because
+// they may keep their blocks after the execution.
 #include <malloc.h>
 #include <sys/mman.h>
 
@@ -25,12 +26,13 @@ void* block_for_test(std::size_t size, std::size_t alignment = alignof(std::max_
   return is_watched() && is_valid ? arena_allocate(size, alignment) : nullptr;
 }
 
-// The C library may hand this memory out again, to any thread.
+// Forgets the accesses to this block, because the C library may reuse it for any thread.
 void give_back(void* block) {
   if (is_explored_thread && block != nullptr) forget_words(block, ::malloc_usable_size(block));
 }
 
-// An older block is not freed: the pointers to it are restored after the execution.
+// Returns true iff the block is in the arena, or the code under test is the caller. A block from
+// before the execution is then not really freed, because the pointers to it are restored later.
 bool is_tests(void* block, const void* caller) {
   return is_in_arena(block) || (is_watched() && is_in_program(caller));
 }
@@ -72,7 +74,8 @@ void free(void* block) noexcept {
   if (is_in_arena(block)) return arena_free(block, PATINA_CALLER);
   if (is_tests(block, PATINA_CALLER)) return;
   give_back(block);
-  static constinit thread_local bool is_inside = false;  // dlsym frees the text of its last error
+  // PATINA_NEXT calls dlsym, which may call free() for its last error message. Avoid the recursion.
+  static constinit thread_local bool is_inside = false;
   if (std::exchange(is_inside, true)) return;
   PATINA_NEXT(free)(block);
   is_inside = false;

@@ -2,7 +2,8 @@
 // Copyright The Patina Authors
 
 // The links of std::map, std::set and std::list are written by functions of libstdc++.so, which is
-// not instrumented. These wrappers announce the writes, so that they race and are undone.
+// not instrumented. These wrappers report the writes to the explorer, so that it can detect races
+// on them and undo them after the execution.
 #include <list>
 #include <map>
 
@@ -33,7 +34,7 @@ void announce_tree(TreeNode& header, const void* caller) {
   if (!is_in_arena(&header) && !is_on_a_stack(&header)) save_tree(header._M_parent);
 }
 
-// The link between `node` and the one before it, in both directions.
+// Reports writes to both pointers that link `node` with the node before it.
 void announce_link(ListNode* node, const void* caller) {
   use_memory(&node->_M_prev, sizeof(void*), Act::write, caller);
   use_memory(&node->_M_prev->_M_next, sizeof(void*), Act::write, caller);

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Calls that wait for a file descriptor would block the only thread of the system. They poll and
-// yield instead. The explorer knows nothing of what passes through the kernel, and the result says
-// so.
+// All explored threads share one OS thread, so a call that waits for a file descriptor would block
+// them all. These wrappers poll and yield instead. The explorer cannot track synchronisation
+// through the kernel, so it marks the result as incomplete (Gap::system_call).
 #include <fcntl.h>
 #include <poll.h>
 #include <sys/epoll.h>
@@ -17,7 +17,7 @@ extern "C" int __real_poll(pollfd*, nfds_t, int);
 
 namespace {
 
-// `look` does not block, and returns 0 while there is nothing. A negative timeout is none.
+// `look` polls without blocking, and returns 0 if nothing is ready. A negative timeout is infinite.
 template <class Look>
 int await_ready(int timeout_ms, const void* caller, Look look) {
   note_gap(Gap::system_call);

@@ -1,25 +1,27 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The files of this folder take the place of ThreadSanitizer's runtime, and stand in for the C
-// library's calls on threads, time and memory. Only patina::explorer has them; the labs do not.
+// The files of this folder replace ThreadSanitizer's runtime, and the C library's functions for
+// threads, time and memory. Only the target patina::explorer links them; the labs do not.
 //
-// A function is either defined under its own name, so that shared libraries reach it too, or as
-// __wrap_NAME for the linker's --wrap, so that only the program does (grader/cmake/library.cmake).
-// Each one passes the call on unless the caller is part of an explored test.
+// A function is replaced in one of two ways. If it is defined under its own name, calls from shared
+// libraries are intercepted too. If it is defined as __wrap_NAME for the linker's --wrap, only the
+// program's own calls are (grader/cmake/library.cmake). Each replacement forwards to the real
+// function unless the caller is part of an explored test.
 //
 // Interface:
-//   PATINA_NEXT(name)   the function that this program's definition hides
+//   PATINA_NEXT(name)   the real function, which this program's definition hides
 //   PATINA_CALLER       the instruction that called the enclosing function
-//   note_caller(code)   the next operation is made there
-// Thread rule: the functions are called from every thread of the system.
+//   note_caller(code)   records `code` as the place of the thread's next operation
+// Thread rule: the functions are called from every OS thread.
 #pragma once
 
 #include <atomic>
 
 #include "../world.hpp"
 
-// The explorer's own copying is no part of a test. glibc renames its calls in the same way.
+// The explorer's own calls of these functions must not count as accesses of the test, so they are
+// redirected to the real functions. glibc renames its internal calls in the same way.
 asm("memcpy = __real_memcpy\n"
     "memmove = __real_memmove\n"
     "memset = __real_memset\n"
@@ -42,7 +44,8 @@ inline void note_caller(const void* code) {
 
 }  // namespace testkit::explore
 
-// Its static needs no guard: guards are replaced, too.
+// `found` is constinit, so it needs no guard. That matters because this runtime also replaces the
+// guard functions of local statics (__cxa_guard_acquire).
 #define PATINA_NEXT_AS(Type, name)                                            \
   [] {                                                                        \
     static constinit std::atomic<void*> found = nullptr;                      \

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Mutexes, read-write locks and spin locks of POSIX. The real object is never locked: it only tells
-// its kind.
+// Replaces POSIX mutexes, read-write locks and spin locks. The real object is never locked. It is
+// read only to find out its kind, such as recursive.
 #include <pthread.h>
 
 #include <algorithm>
@@ -17,7 +17,7 @@ using namespace testkit::explore;
 
 namespace {
 
-// What it means to lock something that the thread holds.
+// What happens if a thread locks a lock that it already holds.
 enum class Again { misuse, counts, error };
 
 struct Request {
@@ -48,7 +48,8 @@ bool owns(const Shadow& shadow) {
   return world.locks[index_of(shadow.lock, Where())].owner == world.current;
 }
 
-// With a deadline, one try is enough: the search also makes that try at every later moment.
+// A lock call with a deadline tries only once. That loses no behaviour, because the search also
+// explores the schedules in which this one try happens later.
 int acquire(const Request& request, Nanoseconds deadline, int refusal) {
   Shadow& shadow = lock_at(request.place, request.caller);
   int& holds = shadow.holds[world.current];

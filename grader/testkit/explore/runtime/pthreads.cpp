@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Threads: pthread_create makes a fiber, whose pthread_t is that of its donor (storage.hpp).
+// Replaces POSIX threads. pthread_create makes a fiber, which uses the pthread_t of its donor
+// thread (see storage.hpp).
 #include <pthread.h>
 #include <sched.h>
 #include <sys/sysinfo.h>
@@ -85,7 +86,8 @@ int sched_yield() noexcept {
   return 0;
 }
 
-// std::thread::hardware_concurrency(): a test is the same on every machine.
+// std::thread::hardware_concurrency() calls this. The fixed result makes a test behave the same on
+// every machine.
 int get_nprocs() noexcept { return is_watched() ? 2 : PATINA_NEXT(get_nprocs)(); }
 
 }  // extern "C"

@@ -71,7 +71,8 @@ extern "C" {
 // Every instrumented file calls this before main.
 void __tsan_init() {
   runtime = &the_runtime;
-  __libc_single_threaded = 0;  // otherwise a shared_ptr counts without atomics: it sees no threads
+  // Without this, std::shared_ptr would assume a single thread, and use non-atomic counts.
+  __libc_single_threaded = 0;
 }
 
 [[noreturn]] void __real___assert_fail(const char*, const char*, unsigned, const char*);

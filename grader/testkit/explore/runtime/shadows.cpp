@@ -16,7 +16,8 @@
 namespace testkit::explore {
 namespace {
 
-std::deque<Shadow, PlainAllocator<Shadow>> shadows;  // the engine keeps their addresses
+// A deque, because the engine keeps pointers to its elements.
+std::deque<Shadow, PlainAllocator<Shadow>> shadows;
 std::uint32_t shadow_count = 0;
 std::uint32_t shadow_execution = 0;
 
@@ -31,7 +32,8 @@ Bits initial_of(const Atom* atom) {
   return bits_at(shadow->place, shadow->size);
 }
 
-// The compiler tells the size and not the type.
+// The compiler's hooks give an atomic's size but not its type, so this guesses whether an 8-byte
+// value is a pointer or a number.
 std::string print_word(Bits bits) {
   const auto number = static_cast<std::int64_t>(bits);
   const bool is_address = number >> 40 > 0 && number >> 47 == 0;
@@ -103,7 +105,9 @@ Shadow& AtomicAt::shadow() const {
   return found;
 }
 
-// A plain write comes after all atomic operations, or is a race. So no older store can be read.
+// Updates the shadow if the memory was changed without an atomic operation. A non-atomic write
+// either happens after all earlier atomic operations, or is a data race. So no load can read an
+// older store any more, and the history of stores starts again.
 void AtomicAt::refresh(Shadow& shadow) const {
   AtomRecord& record = world.atoms[shadow.handle.index];
   const Store newest = record.stores[record.count - 1];

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The engine's atomics, locks and conditions for objects that are plain memory to the compiler: a
-// std::atomic, a pthread_mutex_t. A *shadow* is found by the object's address, made at its first
-// use, and begins anew after a plain write, which is all that a constructor is.
+// A *shadow* is the explorer's model of an atomic, a lock or a condition variable, for an object
+// that is just memory to the compiler, such as a std::atomic or a pthread_mutex_t. A shadow is
+// looked up by the object's address, and is created at first use. A non-atomic write to the object
+// resets its shadow, because such a write is all that the explorer sees of a constructor.
 //
 // Interface:
 //   shadow_at(place, role), has_shadow(place, role)
@@ -24,7 +25,7 @@ struct Shadow : Atom {
   void* place = nullptr;
   std::size_t size = 0;
   Role role = Role::atomic;
-  std::uint32_t next = 0;  // in the same word
+  std::uint32_t next = 0;  // links the shadows of one 8-byte word in a list
   Lock lock;
   Condition condition;
   int holds[threads_max] = {};  // how often each thread holds the lock

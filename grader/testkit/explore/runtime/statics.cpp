@@ -24,7 +24,8 @@ constexpr pthread_once_t once_done = 2;  // glibc's __PTHREAD_ONCE_DONE
 testkit::PlainVector<Local> static_destructors;
 testkit::PlainVector<pthread_key_t> keys_of_execution;
 void (*key_destructors[PTHREAD_KEYS_MAX])(void*);
-constinit thread_local const void* foreign_guard = nullptr;  // the outermost one that this holds
+// Set while this thread initialises a static of uninstrumented code: the outermost such guard.
+constinit thread_local const void* foreign_guard = nullptr;
 
 class Exclusive {
  public:
@@ -39,7 +40,9 @@ class Exclusive {
   const Lock& lock_;
 };
 
-// As at exit, but late: a static thread pool ends its threads, and other threads may use statics.
+// Destroys the statics as exit() would, but first waits until the other threads are idle, since
+// they may still use statics. It cannot wait until they end: the threads of a static thread pool
+// end only when the pool is destroyed.
 void destroy_statics(void*) {
   await_quiescence();
   for (int i = 1; i < world.thread_count; ++i) learn_all(me(), world.threads[i]);
@@ -112,7 +115,8 @@ extern "C" {
 int __real___cxa_atexit(void (*)(void*), void*, void*);
 int __wrap___cxa_atexit(void (*destroy)(void*), void* object, void* library) {
   if (!is_watched()) return __real___cxa_atexit(destroy, object, library);
-  testkit::PlainVector<Local>& locals = world.threads[0].locals;  // the first of them ends last
+  // Locals are destroyed from the back, so destroy_statics goes to the front, and runs last.
+  testkit::PlainVector<Local>& locals = world.threads[0].locals;
   if (static_destructors.empty())
     locals.insert(locals.begin(), {&static_destructors, nullptr, destroy_statics});
   static_destructors.push_back({nullptr, object, destroy});
@@ -163,7 +167,7 @@ void* pthread_getspecific(pthread_key_t key) noexcept {
   return found == me().locals.end() ? nullptr : found->value;
 }
 
-// The values end after the thread's thread_local variables, as in glibc.
+// As in glibc, these values are destroyed after the thread's thread_local variables.
 int pthread_setspecific(pthread_key_t key, const void* value) noexcept {
   if (!is_explored_thread || key >= PTHREAD_KEYS_MAX)
     return PATINA_NEXT(pthread_setspecific)(key, value);

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What is done once in a process is done once in each execution: local statics, pthread_once, keys
-// of thread-specific data. Their flags are restored like other globals (restore.hpp). What a shared
-// library initialises is no part of the test, and stays.
+// Initialisation that normally runs once per process runs once per execution: local statics,
+// pthread_once, and keys of thread-specific data. Their "initialised" flags are restored like other
+// globals (restore.hpp). Initialisation inside a shared library is not part of the test, and is not
+// undone.
 //
 // Interface: forget_statics(), after an execution.
 // Thread rule: one exploration at a time.

@@ -20,7 +20,8 @@
 namespace testkit::explore {
 namespace {
 
-constexpr std::size_t donor_stack_size = std::size_t{16} << 20;  // the storage lies at its top
+// glibc puts a thread's thread-local storage at the top of its stack.
+constexpr std::size_t donor_stack_size = std::size_t{16} << 20;
 
 // The thread-local variables of the program or of one library.
 struct Segment {
@@ -38,7 +39,8 @@ struct Storage {
 };
 Storage storages[threads_max];
 
-// The C library's own variables stay, such as the caches of malloc.
+// Records the thread-local segment of one module. It skips the C library's segment (the one with
+// errno), whose variables, such as malloc's caches, must not be reset.
 int take_segment(dl_phdr_info* info, std::size_t, void* data) {
   for (int i = 0; i < info->dlpi_phnum; ++i) {
     const auto& part = info->dlpi_phdr[i];
@@ -52,7 +54,8 @@ int take_segment(dl_phdr_info* info, std::size_t, void* data) {
   return 0;
 }
 
-// All signals are blocked. The last call is not pause(), which writes to the thread's descriptor.
+// The body of a donor thread, which has all signals blocked. It sleeps in a raw ppoll system call,
+// because pause() would write to the thread's descriptor, which a fiber now uses.
 void* donate(void* data) {
   Storage& storage = *static_cast<Storage*>(data);
   const auto call = PATINA_NEXT(syscall);
@@ -82,7 +85,8 @@ void start_donor(int thread) {
   }
   ::pthread_attr_destroy(&attributes);
   while (::sem_wait(&storage.is_ready) != 0) continue;
-  world.threads[thread].thread_pointer = reinterpret_cast<void*>(id);  // so it is on x86-64
+  // On x86-64, a pthread_t has the same value as the thread pointer.
+  world.threads[thread].thread_pointer = reinterpret_cast<void*>(id);
 }
 
 }  // namespace

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Thread-local storage for fibers. The C library lays it out only for its own threads, so each
-// fiber borrows that of a *donor*: a thread of the system that sleeps for ever. A switch between
-// fibers then also changes the processor's thread pointer, and `thread_local`, errno and
-// pthread_self() are the fiber's own.
+// Thread-local storage for fibers. The C library sets up such storage only for its own threads, so
+// each fiber borrows the storage of a *donor*: an OS thread that sleeps for ever. A switch between
+// fibers also changes the processor's thread pointer. So each fiber has its own `thread_local`
+// variables, errno and pthread_self().
 //
 // Interface:
 //   has_thread_storage     is that possible on this processor?
 //   prepare_storage()      before an exploration
-//   reset_storage(thread)  its thread-local variables get their initial values
+//   reset_storage(thread)  gives the thread's thread-local variables their initial values
 //   donor_of(thread)
 // Thread rule: one exploration at a time.
 #pragma once
@@ -27,7 +27,7 @@ inline constexpr bool has_thread_storage = false;
 
 struct Donor {
   pthread_t id;
-  pid_t number;  // the kernel's
+  pid_t number;  // the kernel's thread id, from gettid()
 };
 
 void prepare_storage();

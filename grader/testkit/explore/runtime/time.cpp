@@ -30,7 +30,8 @@ Nanoseconds after(Nanoseconds start, std::int64_t seconds, std::int64_t nanoseco
   return seconds < 0 ? start : start + Nanoseconds(seconds * billion + nanoseconds);
 }
 
-// Each reading takes longer than the one before, so a loop that waits for the clock ends soon.
+// Each reading advances the clock more than the previous one did, so a loop that polls the clock
+// ends soon.
 timespec read_clock(clockid_t clock) {
   if (std::exchange(readings_execution, world.epoch) != world.epoch) readings = 0;
   readings = std::min<std::int64_t>(readings + 1, 100'000);

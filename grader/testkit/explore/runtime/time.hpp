@@ -5,8 +5,8 @@
 // constant.
 //
 // Interface:
-//   deadline_at(clock, time)   as the engine counts; Nanoseconds::max() if it is too far
-//   deadline_in(span)
+//   deadline_at(clock, time)   converts to the explorer's time; Nanoseconds::max() if too far ahead
+//   deadline_in(span)          the same for a time relative to now
 // Thread rule: inside of an execution.
 #pragma once
 

@@ -29,7 +29,8 @@ int wait_on(pthread_cond_t* condition, pthread_mutex_t* mutex, Nanoseconds deadl
   return condition_wait(shadow, lock, deadline, Where()) ? 0 : ETIMEDOUT;
 }
 
-// glibc keeps the value of a semaphore in its first four bytes. The error is EAGAIN for a mere try.
+// glibc keeps the value of a semaphore in its first four bytes. For sem_trywait, `error` is EAGAIN,
+// and this function does not wait.
 int take_one(sem_t* semaphore, Nanoseconds deadline, int error, const void* caller) {
   const AtomicAt value{semaphore, 4, caller};
   while (value.change("sem_wait", Order::acquire, [](Bits n) { return n > 0 ? n - 1 : n; }) == 0)
@@ -143,7 +144,7 @@ int pthread_barrier_init(pthread_barrier_t* barrier, const pthread_barrierattr_t
   return PATINA_NEXT(pthread_barrier_init)(barrier, attributes, count);
 }
 
-// Both counters only grow, by `count` in each round.
+// `arrived` and `round` are never reset. Each grows by `count` in each round of the barrier.
 int pthread_barrier_wait(pthread_barrier_t* place) noexcept {
   if (!is_watched()) return PATINA_NEXT(pthread_barrier_wait)(place);
   const auto* const barrier = reinterpret_cast<const Barrier*>(place);
@@ -169,7 +170,8 @@ long syscall(long number, ...) noexcept {
   long a[6];
   std::va_list list;
   va_start(list, number);
-  for (long& argument : a) argument = va_arg(list, long);  // glibc, too, takes six in any case
+  // Like glibc's syscall(), this always reads six arguments, however many were passed.
+  for (long& argument : a) argument = va_arg(list, long);
   va_end(list);
   if (is_watched() && number == SYS_futex) return futex(a, PATINA_CALLER);
   if (is_watched() && number == SYS_gettid) return donor_of(world.current).number;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Where seq_cst is mixed with weaker orders, a result has every outcome that a processor may show,
-// or it names the limit of the model.
+// If a program mixes seq_cst with weaker orders, the explorer must either find every outcome that a
+// processor may show, or report that its memory model has a limit (Result::model_limit).
 #include "litmus.hpp"
 
 using namespace litmus;

@@ -2,7 +2,7 @@
 // Copyright The Patina Authors
 
 // Generated programs in which threads poll a flag under locks. A fair scheduler ends each of them,
-// so none is a livelock. Each has a twin in which nobody sets the flag, and the twin is one.
+// so none is a livelock. Each has a twin in which no thread sets the flag. The twin is a livelock.
 #include <patina/base/random.hpp>
 #include <testkit/channel.hpp>
 
@@ -24,7 +24,7 @@ enum class Pause { none, yield, hint, sleep, count };
 struct Shape {
   std::vector<Locking> locks;  // nested, the outermost first
   int pollers = 1;
-  int steps_inside = 0;  // of the critical section
+  int steps_inside = 0;  // steps inside the critical section
   int steps_outside = 0;
   bool writes = false;        // these steps are writes
   bool main_polls = false;    // thread 0 is a poller, and not the setter

@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// A yield, a sleep or a long spin is no promise that another thread runs.
+// Tests that the explorer does not assume that another thread runs during a yield, a sleep or a
+// long spin.
 #include "litmus.hpp"
 
 using namespace litmus;
 
 namespace {
 
-// Waits for a flag by `rounds` pauses, and then by a condition variable.
+// Polls a flag up to `rounds` times with a pause in between, and then waits on a condition
+// variable.
 template <class Pause>
 void spin_then_sleep(int rounds, Pause pause, bool waker_locks) {
   rt::mutex mutex;

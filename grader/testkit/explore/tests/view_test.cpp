@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The view of a schedule: what a player is shown and offered.
+// Tests the view of a schedule (view/view.hpp): the state and the next moves that a player sees.
 #include "../view/view.hpp"
 
 #include "../exploration.hpp"
@@ -26,7 +26,7 @@ explore::StepView view_after(Body body, const std::string& moves, bool is_weak =
   return explore::view_of(subject_of(body, is_weak), explore::moves_in(moves).value());
 }
 
-// "b1 load 0 old"
+// Describes each offered move as text, such as "b1 load 0 old".
 Words offers_of(const explore::StepView& view) {
   Words offers;
   for (const auto& [move, events] : view.offers) {

@@ -74,7 +74,8 @@ class MoveSearch : public Search {
   PlayedMoves played_;
 };
 
-// Writes down the moves of a trail, and stops where the trail ends or no longer fits.
+// Follows a trail and records it as moves. Stops where the trail ends or no longer fits the
+// program.
 class TrailSearch : public GuidedSearch {
  public:
   explicit TrailSearch(const Trail& trail) : GuidedSearch(trail), length_(trail.schedule.size()) {}
@@ -150,7 +151,8 @@ std::optional<StepMoves> moves_in(std::string_view text) {
   return moves;
 }
 
-// As in a report, a livelock is told without its overtime: thousands of steps that nobody chose.
+// Like a report, the view shows a livelock without its overtime (livelock.hpp), which would add
+// thousands of steps that the player did not choose.
 PlayedMoves play_moves(const StepSubject& subject, const StepMoves& moves, Tracing tracing,
                        int steps_ahead) {
   const auto play = [&](Tracing traced, bool skips_overtime) {

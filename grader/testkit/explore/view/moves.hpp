@@ -1,17 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// A schedule as a player makes it, one move after the other, and the execution that it leads to.
+// Runs a schedule that a player builds one move at a time. A move lets one thread make one step.
 //
 // Interface:
-//   text_of(moves), moves_in(text)   "abb1a": a letter for the thread, then its outcome unless that
-//                                    is the plain one. A step with two choices has "0.1"
-//   play_moves(subject, moves, ..)   runs the program up to the end of the moves, and leaves it in
-//                                    `world` and the trace
-//   moves_of_trail(subject, trail)   the same execution as moves, as far as the trail fits
+//   text_of(moves), moves_in(text)   convert to and from text such as "abb1a". Each move is a
+//                                    letter for the thread, followed by its outcome unless that is
+//                                    the default, 0. A step with two choices has two, as in "b0.1"
+//   play_moves(subject, moves, ..)   runs the program up to the end of the moves, and leaves the
+//                                    resulting state in `world` and the trace
+//   moves_of_trail(subject, trail)   converts a trail (the recorded choices of an execution) to
+//                                    moves, as far as the trail fits the program
 //
-// REQUIRES: a Hooked lives, and begin_exploration() has been called.
-// Thread rule: one thread of the system.
+// REQUIRES: a Hooked object exists (hooks.hpp), and begin_exploration() has been called.
+// Thread rule: one OS thread.
 #pragma once
 
 #include <optional>
@@ -36,21 +38,22 @@ struct StepSubject {
   Program program;
   bool is_weak = false;
   bool is_unfair = false;
-  // 1: thread 0 only sets the stage. It runs whenever it can, and the next thread is called 0.
+  // If this is 1, thread 0 only sets up the test. It runs whenever it can, the player does not see
+  // it, and the other threads are numbered from 0.
   int first_thread = 0;
 };
 
 enum class Tracing { nothing, last_move, everything };
 
 struct PlayedMoves {
-  std::size_t fitting = 0;          // the moves before the first one that was not possible
-  Mask offered = 0;                 // who may move next; nobody if the execution has ended
+  std::size_t fitting = 0;          // the number of moves before the first impossible one
+  Mask offered = 0;                 // threads that may move next; none after the end
   std::vector<int> choices;         // how many outcomes each choice of the last move has
   std::vector<std::size_t> starts;  // for each move, the size of the trace before it
   std::vector<std::size_t> spurious_failures;  // places in the trace
 };
 
-// After the moves, `steps_ahead` more are made by chance.
+// After the given moves, the function makes `steps_ahead` more steps at random.
 PlayedMoves play_moves(const StepSubject& subject, const StepMoves& moves, Tracing tracing,
                        int steps_ahead = 0);
 

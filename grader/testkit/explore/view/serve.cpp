@@ -50,7 +50,8 @@ void set_watchdog(suseconds_t tick_us) {
   ::setitimer(ITIMER_VIRTUAL, &timer, nullptr);
 }
 
-// A view takes many executions, and the learner is to see the prints of one.
+// Runs `work` with stdout and stderr discarded. Computing a view takes many executions, and the
+// learner should see the output of only one.
 template <class Work>
 auto without_prints(const Work& work) {
   const int output = ::dup(STDOUT_FILENO);
@@ -65,7 +66,8 @@ auto without_prints(const Work& work) {
   return result;
 }
 
-// A copy of the process tries the work, and kills itself if the work returns.
+// Returns true iff `work` would end the process. A forked child tries the work, and kills itself
+// with SIGKILL if the work returns. So any other end of the child means that the work has ended it.
 bool exits_during(const std::function<void()>& work) {
   const pid_t copy = ::fork();
   if (copy == 0) {

@@ -1,22 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// A test program under ./grade step. Each explore() answers the lines on descriptor 0, with a line
-// of JSON there:
+// The test program's side of ./grade step. Each explore() reads request lines from file descriptor
+// 0, and answers each with a line of JSON on the same descriptor:
 //
 //   view weak; abb1    the view after these moves; the words before ';' are those of choices_of()
-//   trail CHOICES      what choices_of() wrote, as moves; and whether it fits, and fails
-//   next               {}, and explore() returns, so that the test goes on to its next one
+//   trail CHOICES      converts the output of choices_of() to moves, and says whether they fit the
+//                      program and whether they lead to a failure
+//   next               answers {}; explore() then returns, and the test goes on to its next
+//                      explore()
 //
 // A thread that runs for half a second without an operation ends its execution, as a crash does.
-// Thread rule: one thread of the system.
+// Thread rule: one OS thread.
 #pragma once
 
 #include "../shrink.hpp"
 
 namespace testkit::explore {
 
-bool is_stepped();  // has the supervisor said "follow step"?
+bool is_stepped();  // true iff the grader has sent "follow step"
 void serve_views(const Options& options, const Program& program);
 
 }  // namespace testkit::explore

@@ -3,9 +3,9 @@
 
 // Reads the execution that has just stopped, from `world` and the trace.
 //
-// Threads are counted from `first_thread`, and those before it are left out. Each stack is still
-// one text of addresses (testkit/stack.hpp).
-// Thread rule: one thread of the system, between two executions.
+// Threads are numbered from `first_thread`, and earlier threads are left out. Each stack is still a
+// single string of addresses (testkit/stack.hpp); view_of() turns these into source lines.
+// Thread rule: one OS thread, between two executions.
 #pragma once
 
 #include "../trace.hpp"

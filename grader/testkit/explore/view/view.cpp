@@ -16,11 +16,12 @@ namespace {
 
 constexpr std::size_t past_moves_max = 100;
 constexpr std::size_t move_events_max = 24;
-constexpr std::size_t offered_choices_max = 2;  // of one move; later ones have the plain outcome
+// Alternatives are offered for this many choices of a move. Later choices take the default outcome.
+constexpr std::size_t offered_choices_max = 2;
 constexpr std::size_t value_uses_max = 6;
 constexpr int scouted_steps = 60;
 
-// The events of one move. Of a long one, its first and its last few.
+// Returns the events of one move. A long move is shortened to its first event and its last few.
 StepEvents events_of_move(const StepSubject& subject, const PlayedMoves& played, std::size_t move) {
   const std::size_t begin = played.starts[move];
   const std::size_t end =
@@ -43,7 +44,8 @@ bool would_exit(const StepSubject& subject, const StepMoves& moves, const StepLo
          looks.would_exit([&] { play_moves(subject, moves, Tracing::last_move, steps_ahead); });
 }
 
-// The explorer knows neither the name nor the outcomes of a pending operation, so it is tried.
+// The explorer does not know the name or the possible outcomes of a pending operation. So this
+// function plays the move to find them, and adds an offer for each outcome.
 void add_offers(const StepSubject& subject, StepMoves moves, const StepLooks& looks,
                 std::vector<StepOffer>& offers) {
   if (would_exit(subject, moves, looks, 0)) {
@@ -105,7 +107,8 @@ std::vector<std::string> addresses_in(const StepStack& stack) {
   return addresses;
 }
 
-// addr2line takes longer than all executions of a view, so it sees each address once.
+// Replaces addresses with source lines. addr2line takes longer than all executions of a view
+// together, so the result for each address is cached.
 void name_places(const std::vector<StepStack*>& stacks) {
   static std::map<std::string, StepStack> known;
   std::vector<std::string> unknown;

@@ -1,18 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The one function behind the game "You Are the Scheduler" and ./grade step (decision 0086).
+// view_of() computes all that the game "You Are the Scheduler" and ./grade step show (decision
+// 0086).
 //
 // Interface:
 //   view_of(subject, moves, looks)   plays the moves from the start, and returns what to draw
 //   json_of(view)                    on one line, for grader/workshop/scheduler/engine.js
-//   state_json_of(view, targets)     the same without the past, and with a number in each move
+//   state_json_of(view, targets)     the same without the past moves; the offer at index i gets the
+//                                    field "to" with the value targets[i]
 //
 // A stack is a list of "file:line", innermost first, without the frames of std and the testkit.
 // An object is named as in a report: "atomic 1".
 // ENSURES: the view depends on the program and the moves alone.
 // REQUIRES: as in moves.hpp.
-// Thread rule: one thread of the system.
+// Thread rule: one OS thread.
 #pragma once
 
 #include <functional>
@@ -34,7 +36,7 @@ struct StepThread {
   // "ready" or "done"; or it waits: "lock", "asleep", "timed", "join", "quiet" (until the others
   // sleep), "yielded" (until something changes).
   std::string state;
-  std::string object = {};  // that it waits for
+  std::string object = {};  // the object that the thread waits for
   int other = -1;           // the thread that it joins
   StepStack stack = {};
 };
@@ -43,35 +45,38 @@ struct StepValue {
   std::string object;
   const void* address = nullptr;
   bool is_gone = false;
-  std::string value = {};         // of an atomic, its newest store
-  std::vector<int> threads = {};  // that hold the mutex, or sleep on the condition variable
+  std::string value = {};  // for an atomic, the value of its newest store
+  // The threads that hold the mutex, or that sleep on the condition variable.
+  std::vector<int> threads = {};
   std::string name = {}, type = {};
-  StepEvents uses = {};  // a few, also later ones, by which it can be named
+  // A few operations on the object, including future ones. Their source lines help to name it.
+  StepEvents uses = {};
 };
 
 struct StepOffer {
   StepMove move;
-  StepEvents events;  // what it would do
+  StepEvents events;  // the events that this move would cause
 };
 
 struct StepView {
   std::size_t played = 0;        // fewer than the moves, if one of them was not possible
-  std::vector<StepEvents> past;  // of the last few of these moves
+  std::vector<StepEvents> past;  // the events of the most recent moves
   std::vector<StepThread> threads;
   std::vector<StepValue> values;
   std::vector<StepOffer> offers;
-  // Empty while it goes on. "passed", the name of a Kind, "stub", or "spin": a loop without end,
-  // while others could run.
+  // How the execution has ended; empty if it has not. One of "passed", the name of a failure's
+  // Kind, "stub", or "spin" (a thread looped endlessly although others could run).
   std::string end;
-  std::string text;     // of the failure
-  StepEvents culprits;  // that broke the rule together
+  std::string text;     // describes the failure
+  StepEvents culprits;  // the events that together caused the failure
 };
 
 struct StepLooks {
-  // For a program that knows the names of its values, and shows only some of its lines.
+  // Optional hooks. `label` gives the values their names, and `trim` removes frames from a stack.
   std::function<void(std::vector<StepValue>& values)> label = {};
   std::function<void(StepStack& stack)> trim = {};
-  // For one that may call exit: would this work end the process? Asked before each look ahead.
+  // For a program that may call exit(): returns true iff `work` would end the process. It is called
+  // before each trial run of moves that the player has not made yet.
   std::function<bool(const std::function<void()>& work)> would_exit = {};
 };
 

@@ -21,7 +21,7 @@ std::string json_value(const std::vector<Item>& items) {
   return "[" + text + "]";
 }
 
-// Each field but the first of an object.
+// Formats a field with a leading comma, so it suits every field of an object except the first.
 template <class Value>
 std::string json_field(const std::string& name, const Value& value) {
   return ",\"" + name + "\":" + json_value(value);
@@ -48,7 +48,7 @@ std::string json_value(const StepValue& value) {
 
 }  // namespace
 
-// A Record knows how to escape bytes of any kind.
+// Borrows the escaping of Record, which can handle arbitrary bytes.
 std::string json_string(std::string_view text) {
   const std::string line = Record(text).line();
   const std::size_t begin = line.find(':') + 1;

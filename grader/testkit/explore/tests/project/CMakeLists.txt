@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# A project that uses the explorer: grader/tests/explorer builds what it needs of it.
+# A project that uses the explorer. The tests in grader/tests/explorer build the targets that they need.
 cmake_minimum_required(VERSION 3.22)
 project(explored LANGUAGES CXX)
 add_subdirectory(../../../../.. patina)
@@ -35,7 +35,7 @@ elseif(Catch2_FOUND)
   target_link_libraries(in_catch2 PRIVATE patina::explorer catch_main)
 endif()
 
-# LIBRARY chooses the test, and SCRATCH holds a changed copy of a header, or nothing.
+# LIBRARY is the macro that selects the test. SCRATCH is a folder that may hold a modified copy of a header.
 add_executable(library libraries.cpp)
 set_target_properties(library PROPERTIES CXX_STANDARD 17)
 target_compile_definitions(library PRIVATE ${LIBRARY})

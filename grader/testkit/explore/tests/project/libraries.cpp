@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Small tests of libraries that Debian packs. The macro chooses one; test_libraries.py says
-// what each has to come to.
+// Small tests of libraries that Debian packages. A macro selects the library, and test_libraries.py
+// has the expected result for each.
 #include <testkit/explore/test.hpp>
 
 #include <cassert>
@@ -11,7 +11,7 @@
 testkit::explore::Options options;
 void body();
 
-// Small values have a way of their own in some queues.
+// The payload is a struct, because some queues use a special code path for small values.
 struct Parcel {
   int number;
   int twice;

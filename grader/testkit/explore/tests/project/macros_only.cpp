@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Catch2 3 has many headers, and the explorer must not rely on a test to include more than this
-// one.
+// Catch2 3 has many headers. The explorer must work in a test that includes only this one.
 #if __has_include(<catch2/catch_test_macros.hpp>)
 #include <catch2/catch_test_macros.hpp>
 

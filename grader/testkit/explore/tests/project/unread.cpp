@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Nobody looks at the result, and there is no framework: the status is 1 all the same.
+// This program ignores the result of explore(), and uses no test framework. It must still exit with
+// status 1.
 #include <testkit/explore.hpp>
 
 #include <atomic>

@@ -1,15 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The vocabulary of the tests that run plain C++ under patina::explorer. They are a program of
-// their own, because such code is compiled with -fsanitize=thread: ../project builds it.
+// Helpers for the tests that run unmodified C++ under patina::explorer. These tests are a separate
+// program, because they must be compiled with -fsanitize=thread. ../project builds that program.
 //
 // Interface:
-//   expect(kind, title, body)            the explorer finds this, and nothing else
-//   expect_outcomes(set, title, body)    it finds nothing, tries everything, and sees exactly these
+//   expect(kind, title, body)            checks that the explorer finds this kind of failure
+//   expect_outcomes(set, title, body)    checks that it finds no failure, tries every schedule, and
+//                                        sees exactly these outcomes
 //   expect_true(ok, title)
-//   together(f, g), seen(numbers...)     in a body
-// Thread rule: of the tests' own thread.
+//   together(f, g)                       in a body: runs each function in a thread, and joins them
+//   seen(numbers...)                     in a body: records these numbers as the outcome
+// Thread rule: call the expect functions only from the tests' main thread.
 #pragma once
 
 #include <testkit/arena.hpp>

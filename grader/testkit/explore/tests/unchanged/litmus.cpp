@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The classic litmus tests in std's own types: exactly the outcomes that C++20 allows, but for load
-// buffering. The names are those of Alglave, Maranget and Tautschnig, "Herding cats" (TOPLAS 2014).
+// The classic litmus tests, written with std::atomic. The explorer must show exactly the outcomes
+// that C++20 allows, except for load buffering, which it does not model. The tests' names are those
+// of Alglave, Maranget and Tautschnig, "Herding cats" (TOPLAS 2014).
 #include <atomic>
 
 #include "expect.hpp"
@@ -14,7 +15,7 @@ using enum std::memory_order;
 using Atomic = std::atomic<int>;
 using Order = std::memory_order;
 
-// A relaxed fence is none.
+// A relaxed fence has no effect, so `relaxed` for `before` or `after` means "no fence".
 template <Order store, Order load, Order before = relaxed, Order after = relaxed>
 void message_passing() {
   Atomic data = 0, flag = 0;

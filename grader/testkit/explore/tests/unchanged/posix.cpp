@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The C library's own calls, in a test and outside of one.
+// Tests the C library's POSIX functions, both inside an exploration and outside of one.
 #include <pthread.h>
 #include <semaphore.h>
 #include <unistd.h>

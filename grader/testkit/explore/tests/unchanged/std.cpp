@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The types of <future>, <mutex>, <semaphore> and their kin, as libstdc++ builds them.
+// Tests libstdc++'s types from <future>, <mutex>, <semaphore> and related headers.
 #include <barrier>
 #include <condition_variable>
 #include <future>

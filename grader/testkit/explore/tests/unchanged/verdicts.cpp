@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What the explorer claims: no bug hides behind a spin, and it says what it has left out.
+// Tests the explorer's verdicts: a spin loop hides no bug, and an incomplete search is reported.
 #include <atomic>
 #include <cassert>
 #include <condition_variable>
