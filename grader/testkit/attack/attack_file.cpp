@@ -49,7 +49,7 @@ bool is_number(const std::string& word, std::uint64_t low, std::uint64_t high) {
   return std::stoul(word) >= low && std::stoul(word) <= high;
 }
 
-// "1,1,2": numbers from 1 to `high` that never fall.
+// Accepts a list such as "1,1,2": numbers from 1 to `high`, in ascending order.
 bool is_sorted_list(const std::string& list, std::uint64_t high) {
   std::istringstream words(list);
   std::uint64_t low = 1;
@@ -143,7 +143,8 @@ class CommandChecker {
   std::set<std::uint64_t> reads_;
 };
 
-// What a transcript prints. The report shows every change anyway.
+// These commands only control what a transcript prints. A script ignores them, because the report
+// shows every change anyway.
 bool is_display(const std::string& name) {
   return name == "log" || name == "status" || name == "quiet" || name == "loud";
 }

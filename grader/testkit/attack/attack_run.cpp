@@ -70,7 +70,9 @@ class Attack final : public WatchedRun {
     after_input(node);
   }
 
-  // Of equal messages, the oldest that is under way; for a duplicate, the newest.
+  // Finds a message in sent_, and returns its position, counted from 1. Among equal messages it
+  // takes the oldest one that is still in flight. If none is in flight, the message is a duplicate,
+  // and the newest one is taken.
   std::int64_t take_number(const raft::Message& message) {
     std::size_t number = 0;
     for (std::size_t i = 0; i < sent_.size(); ++i) {
@@ -86,7 +88,7 @@ class Attack final : public WatchedRun {
   AttackRun run_;
 };
 
-// The first line of `effects` that `others` lack, or have less often.
+// Returns the first line of `effects` that occurs less often in `others`, or not at all.
 std::string own_effect(const Lines& effects, const Lines& others) {
   for (const std::string& effect : effects)
     if (std::ranges::count(effects, effect) > std::ranges::count(others, effect))

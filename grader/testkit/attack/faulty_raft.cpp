@@ -82,7 +82,8 @@ class FaultyRaft final : public Node {
   Glance glance() const override { return node_->glance(); }
 
  private:
-  // A counter in place of a set: each vote seems to come from a node that has not answered yet.
+  // Imitates a candidate that counts votes in an integer and not in a set of voters: a duplicate
+  // vote is rewritten so that it seems to come from a node that has not answered yet.
   void credit_new_voter(Message& vote) {
     if (counted_.emplace(vote.term, vote.from).second || !vote.is_granted) return;
     const Status now = status();
@@ -93,7 +94,9 @@ class FaultyRaft final : public Node {
     }
   }
 
-  // Only an older term is overlooked, because the log asserts that its terms never fall.
+  // Makes the follower's check of the previous entry pass although that entry has an older term
+  // than the leader expects. A newer term is still rejected, because the log asserts that its terms
+  // never decrease.
   void match_previous_term(Message& append) const {
     if (append.log_index != Index{} && append.log_index <= glance().last.index)
       append.log_term = std::min(append.log_term, entry(append.log_index).term);

@@ -80,7 +80,8 @@ void FilmedRun::after_input(const raft::Solo& node) {
                          .add("refused", node.reads.back().is_refused));
 }
 
-// `leaving` has been taken from the tray, and has not arrived yet.
+// Records a frame. `leaving` is null, or a message that has left the queue of messages in flight
+// (the tray) but has not arrived yet. The frame still shows it.
 void FilmedRun::take_frame(const raft::Message* leaving) {
   ++frames_;
   records_.emplace_back("frame");

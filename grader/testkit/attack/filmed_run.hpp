@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// A run that takes the frames of a view (script_view.hpp). A frame shows no disk, because that
-// would give two bugs away.
+// A run that records frames (pictures of all nodes and of the messages in flight) for the web view,
+// see script_view.hpp. A frame does not show the disks, because they would reveal two of the bugs.
 // Thread rule: one thread.
 #pragma once
 
@@ -16,7 +16,7 @@ class FilmedRun final : public WatchedRun {
  public:
   using WatchedRun::WatchedRun;
 
-  // Forgets the earlier frames, and takes the one before the next command.
+  // Discards the earlier frames, and records a frame of the state before the next command.
   void begin_film();
   std::vector<Record> end_film();
   Record node_record(std::string_view type, std::uint64_t id);

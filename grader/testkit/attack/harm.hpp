@@ -2,7 +2,8 @@
 // Copyright The Patina Authors
 
 // Finds the harm that counts in task 3j: two leaders of one term, a committed entry that is lost or
-// replaced, and a stale read. Unlike the simulator's referee, it raises no early alarm.
+// replaced, and a stale read. Unlike the simulator's referee, it reports only actual harm, and not
+// a broken rule that might lead to harm later.
 // Thread rule: one thread.
 #pragma once
 
@@ -18,7 +19,7 @@ struct Harm {
   std::string kind;  // "leaders", "lost", "replaced" or "stale"; in a view also "rule" or "unfair"
   std::string text;
   raft::NodeId node;
-  raft::Index index = {};   // of the entry that it concerns
+  raft::Index index = {};   // the index of the affected entry
   raft::NodeId rival = {};  // the first of two leaders
 };
 
@@ -32,7 +33,7 @@ class HarmChecker {
  private:
   struct Committed {
     raft::Entry entry;
-    raft::Term term;  // in which it was committed
+    raft::Term term;  // the term in which the entry was committed
   };
 
   std::optional<Harm> check_leader(const raft::Solo& node);

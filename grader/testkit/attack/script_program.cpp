@@ -40,7 +40,7 @@ std::string transcript_of(const std::string& argument) {
   bytes.resize(static_cast<std::size_t>(file.gcount()));
   Lines lines = lines_of(plain_text(bytes));
   if (std::ranges::none_of(lines, is_command)) return on_one_line(commands_in(bytes));
-  // A kept transcript is a C++ string: its first and last line make it one.
+  // A stored transcript is a C++ raw string literal. Remove the lines that open and close it.
   std::erase_if(lines, [](const std::string& line) { return line == "R\"(" || line == ")\""; });
   return joined(lines);
 }

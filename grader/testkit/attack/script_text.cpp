@@ -13,7 +13,8 @@ namespace testkit::attack {
 
 namespace {
 
-// For the character of three bytes with which `text` begins.
+// Returns the ASCII replacement for the three-byte UTF-8 character at the start of `text`, if that
+// is a special space, an invisible character or a full-width form.
 std::optional<std::string> ascii_for(std::string_view text) {
   if (text.size() < 3 || (text[0] & 0xf0) != 0xe0) return std::nullopt;
   if ((text[1] & 0xc0) != 0x80 || (text[2] & 0xc0) != 0x80) return std::nullopt;

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The rules of the exhaustive search, checked between the commands of a script. They break earlier
-// than harm is done, so a script from the search's report needs them to fail at its last command.
-// Like the search, they know at most three nodes, all voters, and no snapshots.
+// Checks the safety rules of the exhaustive search between the commands of a script. A run breaks
+// these rules before it does visible harm. The search's report prints a script that ends at the
+// broken rule, so that script fails only if the same rules are checked here. Like the search, the
+// rules support at most three nodes, which all vote, and no snapshots.
 // Thread rule: one thread.
 #pragma once
 

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Plays commands on one of the Rafts of task 3j, up to the first harm. The tests, the page and
-// `./grade play 03 script` all judge through it, so they agree on what harm is.
+// Plays commands on one of the Raft implementations of task 3j, until the first harm occurs. The
+// tests, the web page and `./grade play 03 script` all use this class, so they agree on what counts
+// as harm.
 // Thread rule: one thread.
 #pragma once
 
@@ -24,11 +25,13 @@ class WatchedRun : public raft::ScriptWatcher {
 
   Lines play(const std::string& command);
 
-  // For a learner's own Raft: checks the search's rules, and the nodes that had no input. An old
-  // leader may commit an entry that a newer one lacks.
+  // Extra checks for a learner's own Raft: the rules of the exhaustive search, and harm on all
+  // nodes, including those that had no input. For example, an old leader may commit an entry that
+  // an idle, newer leader lacks.
   void check_strictly();
 
-  // Starts the nodes if no command has, so `nodes` and `start` must come before it.
+  // Returns the nodes, and starts them if no command has done so yet. So the commands `nodes` and
+  // `start` must be played before this call.
   raft::Ensemble& nodes();
   const std::optional<Harm>& harm() const { return harm_; }
   bool is_cut_short() const { return sent_count_ > messages_max; }
