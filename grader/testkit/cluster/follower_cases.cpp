@@ -60,7 +60,8 @@ class DrawnFollower final : public patina::cluster::FollowingReplica {
     return refuses_;
   }
 
-  // A second call succeeds, here and in has_applied, so a reader that tries again gets rows.
+  // Only a reader's first call can fail, here and in has_applied(). A solution that wrongly retries
+  // therefore returns rows, and judge() notices that.
   Task<Result<Index, Trouble>> ask_leader(Timestamp at) override {
     const bool fails = reader_.of_leader && reader_.questions == 0;
     ++reader_.questions;
@@ -118,11 +119,11 @@ class DrawnFollower final : public patina::cluster::FollowingReplica {
  private:
   struct Reader {
     AskRegion question;
-    Index index;  // that the leader names
+    Index index;  // the index that the leader returns
     std::optional<Trouble> at_once, of_leader;
     bool is_behind = false;
     std::size_t answer_kind = 0;
-    // What has happened:
+    // What has happened during this read:
     int questions = 0;
     bool refuses_after_question = false, refuses_after_wait = false, has_timed_out = false;
     std::vector<Trouble> refusals;
@@ -137,7 +138,7 @@ class DrawnFollower final : public patina::cluster::FollowingReplica {
     }
     if (reader_.questions == 0)
       return check(false, "reads.noted", "the replica asks its leader for each read");
-    // "If the leader answers with a Trouble, this is the answer."
+    // The contract says: "If the leader answers with a Trouble, this is the answer."
     if (reader_.of_leader) return check_reply_is(reply, *reader_.of_leader, "reads.refused");
     const auto* const trouble = std::get_if<Trouble>(&reply);
     const std::vector<Trouble>& refusals = reader_.refusals;
@@ -153,7 +154,8 @@ class DrawnFollower final : public patina::cluster::FollowingReplica {
     check_reply_is(reply, *reader_.rows, "reads.applied");
   }
 
-  // Entries are applied during a wait. returns true iff the replica has a new reason to refuse
+  // Changes the replica at random during a wait: it may apply an entry, and it may get a new reason
+  // to refuse the read. Returns true iff it has got such a reason.
   bool change() {
     applied_ = applied_ + dice_.below(2);
     if (!dice_.one_in(5)) return false;
@@ -161,7 +163,7 @@ class DrawnFollower final : public patina::cluster::FollowingReplica {
     return true;
   }
 
-  // Rows, no rows, rows behind a lock, or an error of the disk.
+  // Returns what a read finds now: rows, no rows, rows that a lock blocks, or a disk error.
   Reply rows_now() const {
     if (reader_.answer_kind == 3) return Trouble{Trouble::Kind::failed, {}, {}, "the disk fails"};
     const std::string value = "entry " + to_string(applied_);

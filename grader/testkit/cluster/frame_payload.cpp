@@ -35,7 +35,7 @@ std::string quote_bytes(std::string_view bytes) {
 std::string describe_frame(std::string_view bytes) {
   static const std::map<std::uint64_t, std::string_view> kinds = {
       {1, "message"}, {2, "question"}, {3, "answer"}, {4, "refusal"}, {5, "cancel"}};
-  // On the wire a frame is four varints, and as many more bytes as the last of them says.
+  // On the wire, a frame is four varints and then the payload. The last varint is its size.
   std::string_view payload = bytes;
   const std::vector<std::uint64_t> head = cut_varints(payload, 4);
   const bool fits = head.size() == 4 && head[3] == payload.size();

@@ -54,7 +54,8 @@ class DrawnLeader final : public patina::cluster::LeadingReplica {
   Index proposed() const override { return proposed_; }
   Trouble why_not() const override { return why_not_; }
 
-  // A second call says yes, so a reader that tries again gets a wrong answer.
+  // A second call for the same reader always returns true, so a solution that wrongly retries gives
+  // a wrong reply.
   Task<bool> still_leads() override {
     const Index before = proposed_;
     const bool was_committed = committed_ == proposed_;
@@ -87,7 +88,7 @@ class DrawnLeader final : public patina::cluster::LeadingReplica {
   Index committed_, proposed_;
   Trouble why_not_;
   int readers_ = 0;
-  // Of the present reader:
+  // The state of the current read:
   Timestamp at_;
   bool is_leading_ = true;
   std::optional<Index> log_when_noted_;

@@ -22,7 +22,8 @@ const Reach lease_reach("5j lease",
                         {"read", "give up", "lead again", "cancel", "a majority answers",
                          "a round fails", "an earlier term is answered"});
 
-LeaseUnderTest* lease_under_test = nullptr;  // check_sequences makes its models without arguments
+// This is a global because check_sequences() cannot pass it to the constructor of a model.
+LeaseUnderTest* lease_under_test = nullptr;
 
 class LeaseSequence {
  public:
@@ -54,7 +55,8 @@ class LeaseSequence {
     } else {
       check(may_skip, "reads.lease-span", "a read without a lease asks the others");
     }
-    if (dice.one_in(3)) wait(dice);  // Rounds then overlap in a run of reads, too.
+    // Sometimes let time pass, so that consecutive reads also start overlapping rounds.
+    if (dice.one_in(3)) wait(dice);
   }
 
   void wait(Dice& dice) {
@@ -123,9 +125,9 @@ class LeaseSequence {
 
   struct TermState {
     patina::Time proven_until{};  // the end of the longest lease that a solution may have
-    patina::Time sure_until{};    // and of the shortest
+    patina::Time sure_until{};    // the end of the shortest lease that a solution may have
     bool is_given_up = false;
-    int late_answers = 0;  // to rounds of earlier terms
+    int late_answers = 0;  // how many rounds of earlier terms were answered in this term
   };
 
   bool has_lease() const { return !term_.is_given_up && office_.now() < term_.proven_until; }

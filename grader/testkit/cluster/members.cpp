@@ -10,7 +10,7 @@ patina::cluster::NodeConfig config_of(NodeId id, std::uint64_t nodes) {
   config.id = id;
   for (std::uint64_t i = 1; i <= nodes; ++i) config.nodes.push_back(NodeId{i});
   config.seed = id.value();
-  config.flush_rows = 64;  // so that flushes, cuts of the log and restarts meet
+  config.flush_rows = 64;  // small, so that flushes, log truncations and restarts overlap
   config.segment_bytes = 16 << 10;
   config.patience.request = 3s;
   config.patience.attempt = 300ms;

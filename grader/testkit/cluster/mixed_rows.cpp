@@ -14,7 +14,8 @@ namespace {
 using namespace patina::cluster;
 using patina::base::Random;
 
-// Some texts look like other cells, alone or when two are joined.
+// Draws a cell. Some strings print like other cells (the string "1" and the number 1), or do so
+// when two are concatenated ("1" and "1" give "11").
 Cell mixed_cell(Random& random, std::uint64_t column) {
   static constexpr std::array texts{"", "1", "11", "null", "Z"};
   static constexpr std::array<std::int64_t, 6> numbers{0, 1, -1, 2, 11, std::int64_t{1} << 40};

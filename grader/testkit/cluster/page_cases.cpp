@@ -45,7 +45,8 @@ class PageCase {
   void play(Dice& dice) {
     const PlanRows expected = client_result(plan_, rows_in(next_, end_));
     while (!pages_.is_done()) {
-      // "Between two pages anything may happen": any of several questions may get the answer.
+      // The contract says: "Between two pages anything may happen". So the test may call question()
+      // several times, and then answers any one of these requests.
       std::vector<Asked> open;
       do {
         const std::optional<Asked> asked = ask(dice);
@@ -80,16 +81,20 @@ class PageCase {
   }
 
  private:
-  // Positions are indexes of all_keys_, whose size stands for no end.
+  // A request for a page. `end`, like every position in this class, is an index into all_keys_. The
+  // index all_keys_.size() means that the range has no end.
   struct Asked {
     AskPlan question;
     std::size_t end;
   };
 
-  // Every other key is the lowest one after its neighbour. Half of all keys have a row.
+  // Draws the keys and rows. Every second key is the immediate successor of the key before it (the
+  // same key with '\0' appended). About half of the keys have a row.
   void draw_table(const PlanDraws& draws, std::size_t count, Dice& dice) {
     const std::size_t high_from = dice.one_in(4) ? count / 2 : count;
-    Dice of_rows(dice.next());  // so that the shrinker's rolls are left for the pages
+    // The rows get their own dice. The shrinker records only a limited number of rolls, and these
+    // are better spent on the pages.
+    Dice of_rows(dice.next());
     for (std::size_t i = 0; i < count; ++i) {
       std::string key = i < 2 ? "" : (i >= high_from ? "\xff" : "") + order_key(i / 2);
       if (i % 2 == 1) key += '\0';
@@ -145,7 +150,8 @@ class PageCase {
     return std::nullopt;
   }
 
-  // returns true iff the plan goes on where it should
+  // Answers the request with a page. Returns true iff the learner's code is then done, or continues
+  // at the right key.
   bool answer(const Asked& asked, Dice& dice) {
     const std::size_t size = asked.end - next_;
     const bool is_early = size > 1 && (size > 14 || dice.one_in(2));
@@ -192,7 +198,7 @@ class PageCase {
   Region region_;
   std::size_t region_end_ = 0;
   std::size_t next_ = 0, end_ = 0;
-  std::size_t found_ = 0;  // result rows of all pages
+  std::size_t found_ = 0;  // the number of result rows in all pages so far
   std::size_t page_count_ = 0;
 };
 

@@ -30,7 +30,8 @@ std::vector<NodeId> take_nodes(std::vector<NodeId>& free, std::size_t count, Ran
   return taken;
 }
 
-// Each irregularity of the members has a chance of one in `calm`.
+// Draws a region. Each irregularity of its membership, such as a learner or a wrong number of
+// voters, has a chance of about one in `calm`.
 RegionSeen draw_region(const std::vector<NodeId>& nodes, const Limits& limits, std::uint64_t calm,
                        Random& random) {
   RegionSeen seen;
@@ -66,7 +67,7 @@ Limits draw_limits(Random& random) {
   return limits;
 }
 
-// Nodes are often exactly at a limit, or 1 ms below it.
+// Draws how long a node has been silent. This is often exactly a limit, or 1 ms below it.
 std::chrono::milliseconds draw_silence(const Limits& limits, std::uint64_t calm, Random& random) {
   using std::chrono::milliseconds;
   const bool is_late = random.chance(1, 2);
@@ -91,7 +92,7 @@ PictureCase draw_picture(Random& random) {
   }
   for (std::uint64_t i = 0, count = random.below(random.chance(1, 16) ? 41 : 9); i < count; ++i) {
     RegionSeen seen = draw_region(nodes, limits, calm, random);
-    // Neither the groups nor the keys are in the picture's order.
+    // Scramble the order, so that the regions are sorted neither by group nor by key.
     const std::string begin = std::to_string(10 + (3 + i * 7) % 41);
     seen.region = {GroupId{1 + i * 17 % 41}, {begin, begin + "~"}, Epoch{10 + i}};
     if (random.chance(1, 8)) seen.middle = begin + "m";
@@ -109,7 +110,7 @@ void toggle_node(std::vector<NodeId>& nodes, NodeId node) {
     nodes.insert(std::lower_bound(nodes.begin(), nodes.end(), node), node);
 }
 
-// The region has moved on in one way since the instruction was given.
+// Makes the instruction stale: changes the region's epoch or its members in one random way.
 void outdate(MembersCase& drawn, NodeId stranger, Random& random) {
   patina::raft::Configuration& members = drawn.members;
   const std::uint64_t way = random.below(7);

@@ -16,17 +16,19 @@ using namespace patina::cluster;
 using Kind = Instruction::Kind;
 
 struct Ruling {
-  int rule = 0;  // its number in the contract; 0: none applies
+  int rule = 0;  // the rule's number in the contract, or 0 if no rule applies
   Kind kind{};
   NodeId node{};
   std::string at{};
 };
 
-// All that the contract allows for a region. A report names the first.
+// Rulings lists all the outcomes that the contract allows for a region; a report names the rule of
+// the first. This list says that the region gets no instruction.
 using Rulings = std::vector<Ruling>;
 const Rulings no_rule{Ruling{}};
 
-// By the number of the rule. The illegal pairs follow from the order of the rules.
+// The names are indexed by the rule's number. The pairs below are combinations that cannot occur,
+// because an earlier rule would apply first.
 const std::vector<std::string_view> rule_names{"no rule", "rule 1", "rule 2", "rule 3",
                                                "rule 4",  "rule 5", "rule 6"};
 const Reach placement_reach("5h", rule_names,
@@ -40,7 +42,8 @@ const Reach placement_reach("5h", rule_names,
                              {"rule 5", "too large"},
                              {"rule 6", "too large"}});
 
-// What a solution may count or not, as bits.
+// The contract leaves open whether a solution includes these things in its counts of the nodes'
+// loads. Each choice is one bit, and placement_fault() accepts every combination.
 constexpr unsigned counts_promotion = 1, counts_new_leader = 2, counts_new_replicas = 4;
 constexpr unsigned skips_old_voters = 8;
 
@@ -120,7 +123,7 @@ class Referee {
     return best;
   }
 
-  // REQUIRES: a candidate is not the leader.
+  // REQUIRES: at least one candidate is not the leader.
   NodeId fullest(std::vector<NodeId> candidates, NodeId leader) {
     std::erase(candidates, leader);
     NodeId best = candidates.front();
@@ -147,8 +150,8 @@ class Referee {
       allowed.push_back({3, Kind::remove, node});
     if (!allowed.empty()) return allowed;
     const NodeId node = fullest(region.members.voters, region.leader);
-    // "If that one is silent, you may remove it, or pass over silent voters." The page also allows
-    // to wait for it.
+    // The contract says: "If that one is silent, you may remove it, or pass over silent voters."
+    // The lab's page also allows waiting for the silent voter.
     if (!nodes_[node].is_well) allowed = {{3, Kind::remove, node}, {}};
     if (well.size() > limits_.replicas)
       allowed.push_back({3, Kind::remove, fullest(well, region.leader)});
@@ -206,7 +209,8 @@ class Referee {
       for (const NodeId voter : region.members.voters) ++nodes_[voter].replicas;
   }
 
-  // Counts the region's instruction, if it is an allowed one.
+  // Checks the region's instruction in `given` against `allowed`. If it is allowed, the nodes'
+  // loads are updated as if it had been carried out.
   std::optional<PlacementFault> follow(const RegionSeen& region, const Rulings& allowed,
                                        const std::vector<Instruction>& given) {
     const std::string name = "region " + to_string(region.region.group);
@@ -248,7 +252,9 @@ class Referee {
   unsigned counting_;
   std::map<NodeId, Node> nodes_;
   bool may_move_ = true;
-  bool may_wait_ = false;        // a move may wait for a region that is left alone
+  // true if a solution may postpone moves, because a region that gets no instruction now is in a
+  // joint configuration or lacks voters
+  bool may_wait_ = false;
   std::size_t found_count_ = 0;  // instructions for the regions that were judged
 };
 

@@ -18,7 +18,7 @@ namespace {
 
 const Reach plan_reach("5f plans", {"run", "merge", "finish"});
 
-// Rows that are neighbours, and the learner's result for them.
+// A run of adjacent rows, and the result that the learner's code gives for them.
 struct PlanPart {
   PlanRows rows;
   PlanRows result;
@@ -56,7 +56,7 @@ class PlanCase {
     step("the plan is " + printable(sql_of(plan_)));
   }
 
-  // Each of these returns true iff the learner's result is right.
+  // run(), merge() and finish() each return true iff the learner's result is right.
   bool run(PlanPart& part) const {
     step("run on " + shown(part.rows));
     plan_reach.count("run", PlanSituation{plan_, part.rows});
@@ -88,8 +88,8 @@ class PlanCase {
     return false;
   }
 
-  // The contract asks only of finish() that it gives the row for no rows. run and merge may have
-  // it already.
+  // An aggregate over no rows still has one result row, such as a count of 0. The contract requires
+  // that row only from finish(), but run() and merge() may already return it.
   bool is_right_before_finish(const PlanPart& part, const char* rule) const {
     const PlanRows expected = page_result(plan_, part.rows);
     if (expected.empty() && !part.result.empty()) {
@@ -100,7 +100,8 @@ class PlanCase {
     return is_expected(part.result, expected, rule);
   }
 
-  // A shrunk plan has only the parts that the mistake needs.
+  // Names the rule that a wrong result of run() breaks. After shrinking, the plan has only the
+  // clauses that are needed to trigger the mistake, so the remaining clause identifies the rule.
   const char* rule_of_run() const {
     if (!plan_.where.empty()) return "plan.where";
     if (!plan_.measures.empty()) return "plan.measures";
@@ -130,7 +131,8 @@ void play_plan_case(const PlanFunctions& functions, Dice& dice) {
   drawn.finish(parts.front());
 }
 
-// A whole plan seldom compares two particular cells in one particular way.
+// Tests a plan with one condition and nothing else. A complete random plan would seldom compare a
+// particular pair of cells with a particular operator.
 void play_condition_case(const PlanFunctions& functions, Dice& dice) {
   PlanPart part;
   const std::size_t row_count = 1 + dice.below(6);

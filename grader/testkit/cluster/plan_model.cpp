@@ -43,7 +43,8 @@ Cell measure_of(const Measure& measure, const std::vector<const Row*>& group) {
   return measure.kind == Measure::Kind::min ? lowest : highest;
 }
 
-// A stable sort by each column, from the last of the order to the first.
+// Sorts by several columns with one stable sort for each, from the last column of `order` to the
+// first. Then applies the limit.
 PlanRows ordered_and_limited(const Plan& plan, PlanRows rows) {
   for (auto order = plan.order.rbegin(); order != plan.order.rend(); ++order)
     std::stable_sort(rows.begin(), rows.end(), [&](const Row& left, const Row& right) {
@@ -54,7 +55,8 @@ PlanRows ordered_and_limited(const Plan& plan, PlanRows rows) {
   return rows;
 }
 
-// Neighbours are easy to mix up: by their text, their lower half, or their value as a double.
+// Adjacent cells of this list look equal to sloppy code, for example if it compares their text,
+// their lower 32 bits, or their values as doubles.
 const std::vector<Cell>& tricky_cells() {
   using namespace std::string_literals;
   using Limit = std::numeric_limits<std::int64_t>;
@@ -83,7 +85,7 @@ const std::vector<Cell>& tricky_cells() {
   return cells;
 }
 
-// Column 4 is beyond every row.
+// Sometimes draws column 4 (order_columns), which no row has.
 std::uint64_t draw_plan_column(Dice& dice) {
   return dice.one_in(12) ? order_columns : (1 + dice.below(order_columns + 2)) % order_columns;
 }

@@ -96,7 +96,7 @@ void ReadHunt::begin_lease() {
 }
 
 void ReadHunt::cut_off(NodeId node, sim::Duration time) {
-  number.rests = true;  // what is being written ends first
+  number.rests = true;  // let the writes in progress finish before the cut
   world().run_for(300ms);
   world().isolate(actor(node));
   number.rests = false;

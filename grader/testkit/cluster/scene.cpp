@@ -73,7 +73,7 @@ std::string Scene::said() const {
   return text;
 }
 
-// Can only rule 5 or rule 6 have given it?
+// Returns true iff only a balancing rule (rule 5 or rule 6) can have produced the instruction.
 bool Scene::is_for_balance(const Instruction& given) const {
   const Members& members = given.members;
   if (members.is_joint() || !members.learners.empty() || members.voters.size() != limits.replicas)
@@ -85,7 +85,7 @@ bool Scene::is_for_balance(const Instruction& given) const {
 }
 
 void Scene::expect(const std::string& expected, std::source_location where) const {
-  std::string rest;  // without the hand-overs and moves that nobody expects
+  std::string rest;  // the instructions, except for unexpected leader transfers and replica moves
   for (const Instruction& each : instructions())
     if (!is_for_balance(each) || expected.find(text_of(each)) != std::string::npos)
       rest += (rest.empty() ? "" : "; ") + text_of(each);

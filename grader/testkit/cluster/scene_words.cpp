@@ -47,7 +47,7 @@ std::string picture_words(const patina::cluster::Picture& picture) {
   return text.words + "\n" + loads_words(picture);
 }
 
-// A line for each run of nodes in one zone.
+// Prints one line for each group of consecutive nodes that are in the same zone.
 std::string sites_words(const patina::cluster::Sites& sites) {
   using patina::cluster::Health;
   NoteText text{"The sites:"};

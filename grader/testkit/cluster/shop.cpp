@@ -10,7 +10,8 @@ namespace testkit::oncall {
 
 using namespace std::chrono_literals;
 
-// As a Service it is the link between the layers and the cluster, which may be congested.
+// One node of the shop. It also acts as the Service below the learner's layers, where it models the
+// network link to the cluster. That link may be congested.
 class ShopNode final : public mvcc::Service {
  public:
   ShopNode(cluster::Surroundings& machine, Executor& executor, const Layers& layers, Customers& all)
@@ -54,7 +55,8 @@ class ShopNode final : public mvcc::Service {
   }
 
  private:
-  // With the sizes of a real node no new file is made in a run, so no error hits the directory.
+  // Uses the file sizes of a real node. With these, a run never has to create another file, so an
+  // injected disk error never hits the directory.
   static patina::cluster::NodeConfig config(cluster::NodeId id) {
     const patina::cluster::NodeConfig real;
     patina::cluster::NodeConfig config = cluster::config_of(id, shop_nodes);

@@ -67,7 +67,8 @@ class Customer {
     if (outcome != TransactionOutcome::committed) ++all_.usage.hot_conflicts;
   }
 
-  // Looks first, so that no new version hides the loss of the last one.
+  // Views the cart before editing it. Otherwise the new version could hide that the last saved
+  // version was lost.
   Task<void> edit_cart() {
     const int views = views_;
     co_await view_cart();

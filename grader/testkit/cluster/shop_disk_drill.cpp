@@ -31,7 +31,8 @@ Errno change_file(patina::storage::File& file, std::string& model, patina::base:
   return file.write(offset, data);
 }
 
-// Changes and syncs the file twice. Returns what it must hold then; nothing after an error.
+// Changes and syncs the file twice. Returns the contents that the file must have afterwards, or
+// nothing if a change or a sync has reported an error.
 std::optional<std::string> fill_file(sim::Run& run, patina::storage::File& file) {
   sim::World& world = run.world();
   patina::base::Random random = world.stream("drill");

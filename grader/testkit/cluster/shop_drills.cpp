@@ -20,7 +20,8 @@ using namespace std::chrono_literals;
 
 std::string value_for(const mvcc::Get& get) { return get.key + " at " + to_string(get.at); }
 
-// Each key has another value at each timestamp, and was last written at `written`.
+// A fake store. A read returns a different value for each key and timestamp. For detecting write
+// conflicts, every key counts as last written at `written`.
 struct DrillStore final : mvcc::Service {
   Task<TimestampReply> timestamp() override {
     co_await patina::sleep_for(1ms);
@@ -56,13 +57,13 @@ struct DrillStore final : mvcc::Service {
   int requests = 0;
   int answers = 0;
   mvcc::Timestamp written;
-  std::set<mvcc::Timestamp> commits;  // by their start
-  bool loses_next_commit = false;     // only its answer
+  std::set<mvcc::Timestamp> commits;  // the start timestamps of the committed transactions
+  bool loses_next_commit = false;     // the commit succeeds, but its answer is lost
   patina::VirtualTime time;
   const patina::Time began = time.now();
 };
 
-// The client of one layer above a DrillStore.
+// A client that calls a DrillStore through a single one of the learner's layers.
 struct DrillClient {
   mvcc::Timestamp begin() { return executor.block_on(layer->timestamp()).value(); }
   Reply call(mvcc::Request request) { return executor.block_on(layer->call(std::move(request))); }
@@ -103,8 +104,10 @@ bool read_as_crowd(DrillClient& client, mvcc::Timestamp start, std::source_locat
   return true;
 }
 
-// Each crowd waits while one answer to an abandoned read arrives. If slots take turns in a pool of
-// up to 150,000, some crowd holds the slot of its late answer, with only 800 reads open at a time.
+// Checks that the late answer to an abandoned read does not reach another reader. 400 reads are
+// abandoned. Then 400 crowds of 400 readers read, one crowd after another, and one late answer
+// arrives while each crowd waits. If the layer reuses a pool of up to 150,000 slots in turn, some
+// crowd holds the very slot that its late answer goes to. Yet only 800 reads are open at a time.
 void drill_late_answers(const Layers& layers, std::source_location where) {
   step("drill: 400 readers give up, and their answers arrive while crowds of others read", where);
   DrillClient client;
@@ -124,7 +127,7 @@ void drill_late_answers(const Layers& layers, std::source_location where) {
     const mvcc::Timestamp start = client.begin();
     client.executor.block_on(patina::sleep_for(time_until_crowd(crowd)));
     if (!read_as_crowd(client, start, where)) return;
-    if (store.answers == crowd_size) return;  // abandoned reads get no answers at all
+    if (store.answers == crowd_size) return;  // this layer cancels abandoned reads entirely
   }
 }
 
@@ -185,7 +188,8 @@ void drill_commits(const Layers& layers, std::source_location where) {
     }
     client.executor.block_on(patina::sleep_for(10s));
   };
-  bytes_leaked_by(traffic);  // 10,000 transactions of each kind fill whatever table the layer has
+  // Warm up: 10,000 transactions of each kind fill any table that the layer has.
+  bytes_leaked_by(traffic);
   check(bytes_leaked_by(traffic) < 8, "oncall.gain",
         "the layer's memory stops growing within 10,000 transactions", where);
   for (const mvcc::Timestamp start : {getter, scanner, begin_and_read()})

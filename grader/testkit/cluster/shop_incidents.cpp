@@ -19,7 +19,8 @@ using namespace std::chrono_literals;
 constexpr Traffic rush_hour{.is_congested = true, .is_impatient = true};
 constexpr Traffic ticket_sale{.has_sale = true};
 
-// Returns the figure as a line for the report.
+// Fails the run if `part` exceeds `percent_max` percent of `whole`. Returns the measured figure as
+// a line for the report.
 std::string expect_share(sim::Run& run, int part, int whole, int percent_max, const char* what) {
   const std::string figure = std::to_string(part) + " " + what + " in " + std::to_string(whole) +
                              "; the limit is " + std::to_string(whole * percent_max / 100);
@@ -106,7 +107,8 @@ constexpr std::array<Incident, 3> incidents{{
     {no_restart, {}, drill_disk, fsyncgate},
 }};
 
-// The last run in this process is the one that the report tells, so its monitor is printed.
+// Simulates the day with several seeds, and returns true iff all pass. After a failure it prints
+// the monitor of the last run in this process, because that is the run which the report describes.
 bool simulate_days(const Layers& layers, std::uint64_t seeds, const std::function<Day>& day,
                    std::source_location where) {
   Monitor monitor;

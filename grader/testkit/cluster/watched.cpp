@@ -12,7 +12,8 @@ namespace {
 const std::vector<std::string> functions = {"encode",     "decode",        "apply_rows",
                                             "find_route", "sort_requests", "sum_bytes"};
 
-// main calls all of them. `guilty` works as much as three quarters of the time.
+// Draws a CPU profile in which main calls all of the functions above. If a `guilty` function is
+// given, it gets three quarters of the samples.
 patina::seeing::Profile draw_profile(Random& random, const std::string& guilty) {
   patina::seeing::Profile profile;
   const std::uint64_t length = 1 + random.below(20);  // nodes are watched for different times
@@ -26,9 +27,10 @@ patina::seeing::Profile draw_profile(Random& random, const std::string& guilty) 
   return profile;
 }
 
-// Events of some seconds. All clients and nodes wait for a slow one.
+// Adds a few seconds of latency samples to a node's histograms. If any node is slow, commands are
+// slow on every node, because they all wait for the slow one.
 void live(NodeLife& life, Random& random, const std::optional<Suspect>& slow, bool is_slow) {
-  const int work = static_cast<int>(random.between(1, 10));  // some nodes have ten times as much
+  const int work = static_cast<int>(random.between(1, 10));  // some nodes do ten times the work
   const bool has_slow_disk = is_slow && slow->function.empty();
   const bool is_busy = is_slow && !slow->function.empty();
   life.add(life.late, 100, microseconds(is_busy ? 60'000 : random.between(110, 900)));
@@ -75,11 +77,11 @@ Case draw_case(Random& random) {
     node.id = patina::raft::NodeId{id};
     const bool is_slow = drawn.slow && drawn.slow->node == node.id;
     NodeLife life;
-    // What was long ago says nothing: a node may have been slow then.
+    // Old samples must not affect the diagnosis, so the node may have been slow in the past.
     life.add(life.late, 500, microseconds(random.chance(1, 2) ? 400'000 : 200));
     life.add(life.syncs, 500, microseconds(random.chance(1, 2) ? 400'000 : 400));
     node.before = life.metrics();
-    if (random.chance(1, 4)) life = {};  // it has restarted
+    if (random.chance(1, 4)) life = {};  // a restart has reset the node's histograms
     live(life, random, drawn.slow, is_slow);
     node.after = life.metrics();
     node.profile = draw_profile(random, is_slow ? drawn.slow->function : "");

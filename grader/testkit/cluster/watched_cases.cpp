@@ -22,13 +22,15 @@ using patina::seeing::LabelMap;
 using patina::seeing::Profile;
 using patina::seeing::Scrape;
 
-// Some bounds are exactly ten times another, in doubles too, and some are nearly so.
+// The upper bounds of the histogram's buckets. Some are exactly ten times another bound, even in
+// floating point, and some are almost ten times another.
 constexpr std::array bounds{"2.5e-05", "0.001", "0.005", "0.0099", "0.01", "0.095",
                             "0.1",     "0.25",  "1",     "10",     "+Inf"};
 constexpr std::array profiled{"parse",     "sort", "encode",    "apply",
                               "sort_keys", "main", "Node::turn"};
 
-// For each bound, the number of events for which it is the lowest that they keep to.
+// Draws `count` events. The result is not cumulative: each event counts only in the bucket with the
+// lowest bound that it does not exceed.
 using Events = std::array<std::uint64_t, bounds.size()>;
 
 Events draw_events(Random& random, std::uint64_t count, std::uint64_t weight = 1) {
@@ -44,7 +46,7 @@ Events joined(Events events, const Events& more) {
   return events;
 }
 
-// The counts of the buckets.
+// Converts to cumulative counts, which is what the buckets of a Prometheus histogram hold.
 Events cumulated(Events events) {
   for (std::size_t i = 1; i < events.size(); ++i) events[i] += events[i - 1];
   return events;
@@ -60,9 +62,10 @@ void add_series(Scrape& scrape, const std::string& metric, LabelMap labels, cons
   }
 }
 
-// Old events, after which a restart lets some buckets of `events` fall, and maybe not all. The page
-// says of samples: "Each is a counter of its own: find its growth first". So `events` become those
-// that the growths show.
+// Draws the events of the first scrape for a node that then restarts. `events` are those of the
+// second scrape. The restart makes some buckets decrease, but perhaps not all. The lab's page says
+// of samples: "Each is a counter of its own: find its growth first". So `events` is changed to the
+// events that the growth of each bucket implies.
 Events draw_events_before_restart(Events& events, Random& random, std::uint64_t size) {
   const Events after = cumulated(events);
   Events old = draw_events(random, random.below(3 + 3 * size));
@@ -72,7 +75,7 @@ Events draw_events_before_restart(Events& events, Random& random, std::uint64_t 
   if (random.chance(1, 2) && std::is_sorted(grown.begin(), grown.end()))
     std::adjacent_difference(grown.begin(), grown.end(), events.begin());
   else
-    old.front() += after.back() + 1;  // so that every bucket falls
+    old.front() += after.back() + 1;  // so that every bucket decreases at the restart
   return old;
 }
 
@@ -83,7 +86,7 @@ std::string series_text(const Scrape& scrape) {
   return text.words.empty() ? "no series" : text.words;
 }
 
-// Functions call each other, and themselves.
+// Draws random call stacks, in which a function may occur more than once, as in recursion.
 Profile draw_stacks(Random& random, std::uint64_t size) {
   Profile profile;
   const std::uint64_t length = !random.chance(1, 3) ? 1 : size < 6 ? 1000 : 1ULL << 31;
@@ -104,7 +107,8 @@ double own_share(const Profile& profile, const std::string& function) {
   return own == 0 ? 0 : own / static_cast<double>(patina::seeing::samples_in(profile));
 }
 
-// Empty if no function is clearly ahead.
+// Returns the function whose share of the samples on the slow node most exceeds its mean share on
+// the other nodes. Returns "" if no function is clearly ahead.
 std::string guilty_of(const Profile& slow, const std::vector<Profile>& others) {
   std::vector<std::pair<double, const char*>> ranking;
   for (const char* const function : profiled) {
@@ -118,8 +122,8 @@ std::string guilty_of(const Profile& slow, const std::vector<Profile>& others) {
   return ranking[0].first > std::max(ranking[1].first, 0.0) + 1e-4 ? ranking[0].second : "";
 }
 
-// Events whose p99 is this bound. Often exactly 99 of 100 keep to it, or one too few to the next
-// lower bound.
+// Draws events whose p99 latency is bounds[bound]. Many are edge cases: exactly 99% of the events
+// are within this bound, or the buckets below it are one event short of 99%.
 Events draw_events_with_p99(std::size_t bound, Random& random) {
   Events events{};
   if (random.chance(1, 2)) {
@@ -134,7 +138,8 @@ Events draw_events_with_p99(std::size_t bound, Random& random) {
   return events;
 }
 
-// Gives each node the metric, and returns their p99 latencies; 0: a node has no new events.
+// Adds the metric to each node, and returns the nodes' p99 latencies. A latency of 0 means that the
+// node has no new events.
 std::vector<double> add_metric(std::vector<WatchedNode>& nodes, const std::string& metric,
                                Random& random) {
   const std::size_t usual = random.below(1 + random.below(bounds.size()));
@@ -162,7 +167,9 @@ std::optional<std::size_t> outlier_of(std::vector<double> latencies) {
   return static_cast<std::size_t>(worst - latencies.begin());
 }
 
-// The mean may leave out the nodes that lack the events of one metric, or those of both.
+// A solution may leave idle nodes out of the mean profile: the nodes that have no events of one
+// metric, or those that have none of either. Returns true iff that choice changes which function is
+// guilty, so that the case has no single right answer.
 bool depends_on_idle_nodes(const std::vector<WatchedNode>& nodes, std::size_t slow,
                            const std::vector<double>& lags, const std::vector<double>& syncs,
                            const std::string& guilty) {

@@ -9,7 +9,8 @@
 namespace testkit {
 namespace {
 
-// Counts are cumulative, so a bucket with the count of the one before it adds nothing.
+// Lists the buckets that have events of their own. Counts are cumulative, so a bucket with the same
+// count as the previous bucket has none.
 std::string rising_buckets(const std::vector<patina::seeing::Sample>& buckets) {
   NoteText text;
   double below = 0;

@@ -32,7 +32,7 @@ int living_in(const std::string& zone, const NodeIds& voters, const Sites& sites
   return count;
 }
 
-// The chances, in twelfths, with which a node of one case is something.
+// The probabilities, in twelfths, that a node of this case is a voter, silent, dead or full.
 struct ZoneChances {
   std::uint64_t voter, silent, dead, full;
 };
@@ -135,7 +135,8 @@ void answer_leader(ZoneCase& drawn) {
   }
 }
 
-// All functions get the same cases, so the table lists their answers.
+// The coverage table. All functions of 5i are tested on the same cases, so the table lists their
+// possible answers in place of operations.
 const Reach zone_reach("5i",
                        {"outlives", "does not outlive", "a place", "no place", "a move", "no move",
                         "the leader stays", "another leader"},
