@@ -25,7 +25,7 @@ class AsyncClientModel : TracedWorld {
  public:
   explicit AsyncClientModel(Dice& dice) { begin(dice); }
 
-  // One more key gets its lock or its record, as if by a request that was under way.
+  // Locks or commits one more key directly in the store, as a request still in flight would.
   void advance_key(Dice& dice) {
     const Mutation& mutation = whole_.mutations[dice.below(whole_.mutations.size())];
     if (!fate_.committed) return lock_key(mutation, !dice.one_in(4));
@@ -194,7 +194,7 @@ class AsyncClientModel : TracedWorld {
     }
   }
 
-  // A read comes first, so that each lock has a min_commit of its own.
+  // Reads the key before locking it, so that each lock gets a different min_commit.
   void lock_key(const Mutation& mutation, bool is_in_time) {
     serve(Get{mutation.key, store.timestamp_now(), {}});
     Prewrite part{whole_.start, whole_.primary, {mutation}, whole_.ttl_ms};
@@ -205,7 +205,8 @@ class AsyncClientModel : TracedWorld {
          mutation.key + " reaches the store: " + details_of(answer));
   }
 
-  // None: the answer is Unreachable.
+  // Sends a request to the learner's service, sometimes with a fault. Returns nothing if the
+  // service answers Unreachable.
   template <class Asked>
   std::optional<typename Asked::Answer> send(const char* name, const Asked& asked, Dice& dice) {
     static constexpr std::array faults = {Wire::lose_request, Wire::lose_answer, Wire::hold_back,
@@ -253,7 +254,8 @@ class AsyncClientModel : TracedWorld {
           "the outcome that is told is also written to the primary key");
   }
 
-  // Heartbeats prolong only the primary lock, so the caller's flag counts only if there is none.
+  // Heartbeats extend only the primary lock, so `asked.is_overdue` counts only if there is no such
+  // lock.
   bool is_overdue(const AsyncFate& fate, const CheckStatus& asked) {
     return fate.primary_lock ? age_now_ms() > fate.primary_lock->ttl_ms : asked.is_overdue;
   }
@@ -276,7 +278,7 @@ class AsyncClientModel : TracedWorld {
   Prewrite whole_;
   bool is_async_ = false;
   Timestamp rival_;
-  Timestamp passed_;  // the latest reader that was told that it may pass the locks
+  Timestamp passed_;  // the latest reader that was allowed to read past the locks
   AsyncFate fate_;
 };
 

@@ -16,12 +16,14 @@ namespace {
 
 using namespace patina::mvcc;
 
-// drawn_history.cpp lists the kinds of state.
+// The coverage table of 4h. Its kinds of state are listed in drawn_history.cpp.
 const Reach async_rules_reach("4h rules", {"prewrite_async", "check_secondaries"},
-                              // A transaction that holds keys sets `for_update`, and 4g answers it.
+                              // A transaction with pessimistic locks sets `for_update`, so the code
+                              // of 4g handles its request.
                               {{"prewrite_async", "own pessimistic lock"}});
 
-// As the core tasks draw them, but more locks are of an async commit, each with its own min_commit.
+// Draws a history as for the core tasks, and then turns most of the transaction's locks into
+// async-commit locks, with different values of min_commit.
 void draw_async_locks(DrawnHistory& rows, Dice& dice) {
   draw_history(rows, dice);
   if (dice.one_in(2)) rows.remove_obstacles();
@@ -37,7 +39,7 @@ void draw_async_locks(DrawnHistory& rows, Dice& dice) {
   }
 }
 
-// The order of the secondaries is left open.
+// Checks the secondary keys that each lock lists. The contract allows them in any order.
 void check_names(const DrawnHistory& rows, const patina::storage::Batch& batch,
                  const DrawnHistory::Keys& after) {
   const auto engine = rows.engine_after(batch);
@@ -56,9 +58,9 @@ void check_names(const DrawnHistory& rows, const patina::storage::Batch& batch,
   }
 }
 
-// "A new lock has `min_commit` = computed_after(max(newest_read, start))", and "if min_commit would
-// be later than `max_commit`, new locks are ordinary ones". "The answer has `min_commit`, the
-// latest of all locks of the request, if each of them has `secondaries`."
+// The contract says: "A new lock has `min_commit` = computed_after(max(newest_read, start))", and
+// "if min_commit would be later than `max_commit`, new locks are ordinary ones". "The answer has
+// `min_commit`, the latest of all locks of the request, if each of them has `secondaries`."
 std::optional<Timestamp> add_async_locks(DrawnHistory::Keys& keys, const DrawnHistory::Named& named,
                                          const Prewrite& request, Timestamp computed,
                                          const patina::storage::Batch& batch) {
@@ -91,7 +93,8 @@ void prewrite_async_on(const DrawnHistory& rows, Dice& dice) {
     const KeyHistory& key = rows.keys[index];
     request.mutations.push_back(key.mutation());
     findings.add(key, rows.start);
-    // An earlier request with the same max_commit has written that lock.
+    // This lock stands for an earlier attempt of the same request, so its min_commit cannot be
+    // later than the request's max_commit.
     if (key.is_locked_by(rows.start) && key.is_async)
       request.max_commit = std::max(request.max_commit, key.lock->min_commit);
   }
@@ -117,8 +120,8 @@ void prewrite_async_on(const DrawnHistory& rows, Dice& dice) {
   if (!batch.is_empty()) check_names(rows, batch, after);
 }
 
-// "The answer is live, with them, ttl_ms and min_commit. Nothing is written, even if the lock is
-// expired".
+// For a primary lock that lists secondaries, the contract says: "The answer is live, with them,
+// ttl_ms and min_commit. Nothing is written, even if the lock is expired".
 void check_async_on(const DrawnHistory& rows, Dice& dice) {
   const KeyHistory& key = rows.keys[rows.primary];
   CheckStatus asked{key.name, rows.start, rows.draw_moment(dice), rows.start};
@@ -137,7 +140,8 @@ void check_async_on(const DrawnHistory& rows, Dice& dice) {
   rows.expect(batch, rows.keys);
 }
 
-// The table of check_secondaries. Rolls the key back where that says so.
+// Returns the expected answer for one key, following the table in the contract of
+// check_secondaries(). It also rolls the key back if the table requires that.
 CheckSecondaries::Answer state_of(KeyHistory& key, const CheckSecondaries& asked) {
   using enum CheckSecondaries::State;
   if (key.is_locked_by(asked.start))

@@ -65,7 +65,8 @@ void campaign(sim::Run& run, OpenStore open, const CampaignOptions& options) {
   limits.pace = 25ms;
   sim::Swarm swarm = sim::draw_swarm(run.seed(), limits);
   for (const auto& [name, value] : swarm.drawn) run.tell(name, value);
-  // One key of a transaction is locked long before the other.
+  // In half of the runs, some messages are slow, so that one key of a transaction is locked long
+  // before the other.
   if (patina::base::Random::stream(run.seed(), "slowness").chance(1, 2)) {
     swarm.network.slow_per_million = 150'000;
     swarm.network.slow_delay = 40ms;

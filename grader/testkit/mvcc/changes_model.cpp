@@ -17,7 +17,8 @@ using namespace patina::mvcc;
 
 const Reach changes_reach("4i changes", {"all rows", "a part of the rows"});
 
-// What the rows of one key mean to a scan.
+// Classifies the rows of one key for a scan for changes: whether the key has changed, whether a
+// lock blocks it, and which edge cases it covers.
 struct KeyChanges {
   KeyChanges(const KeyHistory& key, const Scan& scan) {
     const auto passes = [&](Timestamp start) { return std::ranges::count(scan.passes, start) > 0; };
@@ -73,7 +74,8 @@ struct KeyChanges {
   bool has_later_lock = false;
 };
 
-// Up to three transactions that have a row, in any order, and perhaps one of them twice.
+// Draws the `passes` of a scan: the start timestamps of up to three transactions that have a lock
+// or a record, in any order and possibly with duplicates.
 std::vector<Timestamp> draw_passes(const DrawnHistory& rows, Dice& dice) {
   std::vector<Timestamp> starts;
   for (const KeyHistory& key : rows.keys) {

@@ -17,8 +17,8 @@ OpenStore direct_store() {
 
 namespace {
 
-// What clients say to a store, it answers. One whose file can't be opened is silent until its next
-// start.
+// The store's process, which answers the clients' requests. If it cannot open its database file, it
+// ignores all requests until it is restarted.
 class StoreProgram final : public machine::Program {
  public:
   StoreProgram(sim::World& world, sim::Process& process, const sim::Duration& jumped,
@@ -45,12 +45,13 @@ class StoreProgram final : public machine::Program {
   }
 
  private:
-  // No process starts within a millisecond: a store's timestamps rest on that.
+  // Starting takes at least a millisecond. The store relies on that to keep its timestamps
+  // increasing across a restart.
   patina::Task<> open() {
     co_await patina::sleep_for(1ms);
     patina::storage::SqliteOptions options;
     options.vfs = &vfs_;
-    options.checkpoint_pages = 64;  // so that checkpoints and crashes meet
+    options.checkpoint_pages = 64;  // small, so that crashes hit checkpoints
     options.cache_kib = 256;
     auto opened = patina::storage::SqliteEngine::open("rows.db", options);
     if (!opened.has_value()) co_return process().note("can't open its file");
@@ -77,7 +78,7 @@ class StoreProgram final : public machine::Program {
 
   patina::storage::SqliteVfs vfs_;
   std::unique_ptr<patina::storage::SqliteEngine> engine_;
-  std::unique_ptr<ShownRows> rows_;  // over it
+  std::unique_ptr<ShownRows> rows_;  // wraps engine_
   std::unique_ptr<patina::mvcc::Service> service_;
   const OpenStore& open_;
   std::vector<std::pair<sim::ActorId, sim::PayloadPtr>> outgoing_;
@@ -119,7 +120,7 @@ struct ClientWorld::Core {
   RemoteOptions remote;
   patina::mvcc::TransactionOptions options;
   machine::Jumps jumps;
-  std::uint64_t numbers = 0;  // of questions
+  std::uint64_t numbers = 0;  // the number of the latest request of any client
 };
 
 ClientWorld::ClientWorld(sim::Run& run, OpenStore open, const ClientWorldOptions& options)

@@ -22,9 +22,9 @@ using patina::storage::Family;
 
 const Reach collect_reach("4j rules", {"close", "locks", "remove", "remove in small pages"});
 
-// "Of each key, the newest put or erase at or before the safepoint stays [...]. Everything older
-// goes, and so do rollbacks at or before the safepoint. [...] If the version that stays is an
-// erase, it goes as well".
+// The contract says: "Of each key, the newest put or erase at or before the safepoint stays [...].
+// Everything older goes, and so do rollbacks at or before the safepoint. [...] If the version that
+// stays is an erase, it goes as well".
 bool is_garbage(const KeyHistory& key, const KeyHistory::Entry& entry, Timestamp safepoint) {
   if (entry.at > safepoint) return false;
   return entry.record.kind != RecordKind::put || key.version_at(safepoint)->at != entry.at;
@@ -60,7 +60,8 @@ struct KeyAtSafepoint {
   }
 };
 
-// The store may have an earlier safepoint, or a later one of another collector.
+// Draws the rows. In half of the cases the store already has a safepoint. It may be earlier than
+// the request's, or later, as if another collector had set it.
 void draw_store(DrawnHistory& rows, Dice& dice) {
   draw_versions(rows, dice);
   const Timestamp stored = draw_boundary(rows, dice);
@@ -78,7 +79,8 @@ class CollectCase {
     page_.limit = limits[dice.below(limits.size())];
   }
 
-  // "Writes the safepoint (safepoint.hpp), and never an earlier one than the view has".
+  // The contract of the step `close`: "Writes the safepoint (safepoint.hpp), and never an earlier
+  // one than the view has".
   void close() {
     begin("mvcc.safepoint", "close");
     const auto [batch, answer] = compiled::collect(rows_.view(), page_);
@@ -88,7 +90,8 @@ class CollectCase {
       check(change.key == safepoint_row, "`close` writes only the safepoint");
   }
 
-  // "Tells the locks of transactions that began at or before the safepoint".
+  // The contract of the step `locks`: "Tells the locks of transactions that began at or before the
+  // safepoint".
   void tell_locks() {
     begin("mvcc.locks-first", "locks");
     std::vector<Blocker> told_locks;
@@ -151,7 +154,8 @@ class CollectCase {
                "\" at " + to_string(entry.at) + " " + what);
   }
 
-  // Removes from `left` the records that the view has lost, and returns their number.
+  // Removes from the model `left` the records that are no longer in `view`, and returns their
+  // number. It fails the test if one of them was not garbage.
   std::size_t follow(const KeyHistory& drawn, KeyHistory& left,
                      const patina::storage::View& view) const {
     const RuleScope scope("mvcc.collect-keeps");
@@ -167,7 +171,8 @@ class CollectCase {
     return gone;
   }
 
-  // "A page does some work even if the limit is 1. So whoever asks on and on comes to the end."
+  // Moves on to the next page, and returns false if there is none. The contract says: "A page does
+  // some work even if the limit is 1. So whoever asks on and on comes to the end."
   bool turn_page(const Collect::Answer& answer, bool has_removed) {
     if (!answer.next || broken_rules() > 0) return false;
     const bool makes_progress = has_removed || *answer.next > page_.begin;
@@ -184,7 +189,8 @@ class CollectCase {
   int pages_ = 0;
 };
 
-// The table at the top of collect.hpp. No other timestamp of a request counts.
+// Checks is_too_late() against the table at the top of collect.hpp. Only the timestamp that the
+// table names may matter, so the requests' other timestamps are often later.
 void check_lateness(Dice& dice) {
   const Timestamp safepoint{30};
   const Timestamp at = safepoint + 2 - dice.below(5);
@@ -216,7 +222,8 @@ void check_lateness(Dice& dice) {
 }  // namespace
 
 void check_collect(Dice& dice) {
-  // Each request has a roll of its own, so that shrinking can leave out the others.
+  // One random number for each request decides whether it is sent, so that shrinking can drop the
+  // requests that the failure does not need.
   std::array<bool, 6> is_needed{};
   for (bool& each : is_needed) each = DrawnHistory::is_needed(dice);
   const DrawnHistory rows(dice, draw_store);

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// "`locks` and `remove` begin at request.begin, and look at about request.limit rows."
+// A kind of table on which the work for one page is measured. The contract says: "`locks` and
+// `remove` begin at request.begin, and look at about request.limit rows."
 #include <testkit/mvcc/collect_model.hpp>
 
 #include <patina/mvcc/compiled_rules.hpp>
@@ -19,7 +20,8 @@ using patina::mvcc::Collect;
 
 struct TableShape {
   const char* words;
-  std::string (*rows)(std::uint64_t number);  // from 1000 on; the safepoint is 5000
+  // Returns the text of the rows for one number. Numbers start at 1000, and the safepoint is 5000.
+  std::string (*rows)(std::uint64_t number);
 };
 
 std::string versions_of(std::uint64_t number) {
@@ -43,7 +45,8 @@ const std::array<TableShape, 6> table_shapes = {
       [](std::uint64_t i) { return "k1000 put " + versions_of(i) + " x*256"; }},
      {"old erases of one key", [](std::uint64_t i) { return "k1000 erase " + versions_of(i); }}}};
 
-// For `locks` and `remove`: the first page, the page near the last key, and a range of one key.
+// Counts the lookups of `locks` and of `remove` for three pages each: the first page, a page near
+// the last key, and a range of one key. The requests are returned in `pages`.
 std::vector<int> count_lookups(const TableShape& shape, std::uint64_t size,
                                std::vector<Collect>& pages) {
   std::string rows;

@@ -41,7 +41,8 @@ constexpr std::array<const char*, 6> fault_words = {"no fault",
 
 const Reach collector_reach("4j collector", {fault_words.begin(), fault_words.end()});
 
-// It stands between the collector and the wire: it makes the pages small, and checks their order.
+// A Service between the learner's collector and the wire. It lowers the limit of each page, and
+// checks that the collector's steps come in the right order.
 class CollectorModel final : TracedWorld, public Service {
  public:
   explicit CollectorModel(Dice& dice) {
@@ -52,7 +53,8 @@ class CollectorModel final : TracedWorld, public Service {
     rows_per_page_ = std::array<std::uint64_t, 4>{1024, 1, 2, 3}[dice.below(4)];
     closes_in_two_pages_ = dice.one_in(2);
     const bool waits = has(LeftLock::expiring) || has(LeftLock::lasting);
-    // One patience may count for a whole step, so it has room for a wait and an outage together.
+    // A solution may apply one time limit to a whole step, so the limit is long enough for a wait
+    // for a lock and an outage together.
     limit_ = milliseconds(dice.one_in(2) && !waits ? 20'000 : 1200);
     leave_rows();
   }
@@ -64,7 +66,7 @@ class CollectorModel final : TracedWorld, public Service {
   }
 
   Task<Result<Answer, Unreachable>> call(Request request) override {
-    REQUIRE(wire.requests().size() < 3000);  // the collector asks without end
+    REQUIRE(wire.requests().size() < 3000);  // stops a collector that sends requests for ever
     Collect* const page = std::get_if<Collect>(&request);
     if (page != nullptr) {
       page->limit = std::min(page->limit, rows_per_page_);
@@ -120,8 +122,9 @@ class CollectorModel final : TracedWorld, public Service {
     serve(Prewrite{store.timestamp_now(), key, {{LockKind::put, key, value}}, 0, true});
   }
 
-  // The primary keys sort before and after the others. Each is overwritten, so that the record
-  // which tells the outcome is garbage.
+  // Leaves a lock on key number `index`. Its primary key sorts before or after all other keys. A
+  // committed primary key is then overwritten, so the record with the transaction's outcome is
+  // garbage, and a collector that removes it before resolving the lock loses the outcome.
   void leave_lock(std::size_t index, std::uint64_t ttl_ms) {
     const LeftLock lock = locks_[index];
     const std::string key = key_of(index);
@@ -214,7 +217,7 @@ class CollectorModel final : TracedWorld, public Service {
 
   std::array<LeftLock, 3> locks_{};
   Fault fault_ = Fault::none;
-  std::size_t faulty_ = 0;  // the number of the first request that the fault meets
+  std::size_t faulty_ = 0;  // the number of the first request that the fault affects
   std::uint64_t rows_per_page_ = 0;
   bool closes_in_two_pages_ = false;
   milliseconds limit_{};

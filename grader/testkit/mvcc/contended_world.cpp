@@ -14,7 +14,8 @@ namespace {
 
 constexpr std::uint64_t short_life_ms = 300;
 constexpr std::uint64_t long_life_ms = 20'000;
-// Three keys need far fewer, so a client that sends so many at one instant does not wait.
+// A transaction on three keys needs far fewer requests than this. A client that sends so many while
+// no time passes is busy-waiting.
 constexpr int requests_at_once_max = 300;
 
 template <class Asked>
@@ -83,7 +84,8 @@ void ContendedWorld::lock(Dice& dice) {
                                             ", but not its primary key p"};
   const auto kind = static_cast<Other::Kind>(dice.below(4));
   const bool is_older = dice.one_in(2) && !older_starts_.empty();
-  // A reader has to wait for a transaction that has not locked its primary key.
+  // A reader cannot pass a transaction that has not locked its primary key, and has to wait for it.
+  // So such a transaction never gets a long time to live.
   const bool is_lasting = dice.one_in(4) && kind != Other::without_primary;
   const std::uint64_t life_ms = is_lasting ? long_life_ms : short_life_ms;
   Other other{kind, {}, {}, draw_writes(dice), day.milliseconds() + life_ms};
@@ -194,7 +196,8 @@ void ContendedWorld::end_call(const Rows& writes,
                               const std::optional<patina::mvcc::TransactionOutcome>& outcome) {
   using namespace patina::mvcc;
   const bool is_certain = outcome && outcome->kind != TransactionOutcome::undetermined;
-  if (!writes.empty()) run(patina::sleep_for(std::chrono::milliseconds(50)));  // for the background
+  // Give the client's background tasks time to finish.
+  if (!writes.empty()) run(patina::sleep_for(std::chrono::milliseconds(50)));
   wire.on_request = nullptr;
   std::map<Timestamp, std::string> primaries;
   for (std::size_t i = first_request_; i < wire.requests().size(); ++i) {
@@ -206,7 +209,8 @@ void ContendedWorld::end_call(const Rows& writes,
   is_silent = false;
   wire.deliver_late();
 
-  // A rollback of the primary key tells for good whether a transaction has committed.
+  // Find out whether each transaction has committed. A Rollback of its primary key either reports
+  // the commit, or makes sure that there will never be one.
   std::optional<Timestamp> commit;
   for (const auto& [start, primary] : primaries) {
     const std::optional<Timestamp> at = answer_of(store, Rollback{start, {primary}}).committed;

@@ -24,12 +24,13 @@ bool CrashPoint::play(CrashAt at, std::uint64_t nth) {
   begin(clients_[0], 1, first);
   begin(clients_[1], 2, second);
   const auto is_over = [&] { return (*first && *second) || !world.is_up(id); };
-  // A client that is stuck writes nothing, so the crash would never come.
+  // The wait has a time limit, because a stuck client writes nothing and so would never reach the
+  // crash point.
   std::uint64_t events = 0;
   const auto is_due = [&] { return is_over() || (at == CrashAt::event && ++events >= nth); };
   testkit::check(world.run_until(is_due, 60s), "client.progress",
                  "the transactions of two clients end within a minute if nothing fails");
-  world.crash_at_write(id, 0);  // the crash that has not come does not come later either
+  world.crash_at_write(id, 0);  // cancels a crash that has not happened yet
   world.crash_at_sync(id, 0);
   if (*first && *second) return false;
   testkit::step(std::string(name_of(victim_)) + " crashes");

@@ -9,7 +9,8 @@
 namespace testkit::mvcc {
 namespace {
 
-// "locked", "committed @1200", "rolled back" or "nothing"; more than one where a rule is broken.
+// Describes the state of transaction `start` on one key: "locked", "committed @1200", "rolled back"
+// or "nothing". If the code under test is wrong, several of these may be true at once.
 std::string state_on_key(const patina::storage::View& view, const std::string& key,
                          Timestamp start) {
   const std::optional<Lock> lock = patina::mvcc::lock_on(view, key);
@@ -37,13 +38,14 @@ void Disorder::run(int steps) {
       const bool is_overdue = random_.chance(1, 3);
       meet(random_.below(shape_.keys.size()), is_overdue);
     } else if (random_.chance(1, 3) && !sent_.empty()) {
-      deliver(sent_[random_.below(sent_.size())]);  // once more, or for the first time
+      deliver(sent_[random_.below(sent_.size())]);  // a duplicate, or a delayed request
     } else {
       go_on(clients_[random_.below(clients_.size())]);
     }
   }
   settle_all();
-  for (const patina::mvcc::Request& request : sent_) deliver(request);  // all of it, too late
+  // Deliver every request again, long after it was sent.
+  for (const patina::mvcc::Request& request : sent_) deliver(request);
   settle_all();
 }
 
@@ -150,7 +152,8 @@ void Disorder::meet(std::size_t index, bool is_overdue) {
 }
 
 void Disorder::settle_all() {
-  // A try removes a lock in about half of all cases, so right rules fail 60 in a row once in 10^18.
+  // Each attempt removes a lock with a probability of about 1/2, so correct code fails all 60
+  // attempts only once in 10^18 runs.
   for (int tries = 0; tries < 60 && locks() > 0; ++tries) {
     now_ = fresh(100 * shape_.ttl_ms);
     for (std::size_t i = 0; i < shape_.keys.size(); ++i) meet(i, true);
@@ -162,7 +165,8 @@ void Disorder::expect(bool is_true, const Client& client, const std::string& sen
   check(is_true, "transaction " + moment_of(client.start) + " " + sentence);
 }
 
-// The rules are pure functions, so the same requests have the same effects once more.
+// Reports what happened to the client's transaction, by replaying all delivered requests on an
+// empty table. The rules under test are pure functions, so the replay has the same effects.
 void Disorder::tell(const Client& client) const {
   step("transaction " + moment_of(client.start) + " writes" + list_of(client.keys) +
        "; the first is its primary key. These requests about it arrive (repeats that change "

@@ -43,7 +43,8 @@ std::string history_words(const KeyHistory& key) {
   return text.substr(2);
 }
 
-// As async_lock.hpp writes it. That header is left out, because it includes the code of task 4b.
+// Encodes a lock's `secondaries` field as async_lock.hpp does. That header is not included here,
+// because it includes the learner's code of task 4b.
 std::string secondaries_field(const KeyHistory& key) {
   patina::storage::ByteWriter others;
   if (key.lock->primary == key.name)
@@ -70,7 +71,8 @@ Batch batch_of(const DrawnHistory::Keys& keys, Timestamp safepoint) {
   return batch;
 }
 
-// Does the batch turn the rows `before` into the very bytes of `after`? This saves two engines.
+// Returns true iff the batch turns the rows `before` into exactly the bytes of `after`. This fast
+// path avoids building two engines for the comparison.
 bool has_effect(const Batch& before, const Batch& batch, const Batch& after) {
   using patina::storage::Change;
   std::vector<Change> rows = before.changes();
@@ -84,7 +86,8 @@ bool has_effect(const Batch& before, const Batch& batch, const Batch& after) {
                              after.changes().end());
 }
 
-// A lock's later fields are left out: a rule that writes the lock again need not keep them.
+// Describes a row for the comparison. The optional fields at the end of a lock (its secondaries)
+// are omitted, because a solution that rewrites the lock need not keep them.
 std::string row_words(Family family, std::string_view row, std::string_view value) {
   if (family == Family::data && row == patina::mvcc::safepoint_row) return "the safepoint";
   if (family == Family::lock)
@@ -179,7 +182,8 @@ std::string DrawnHistory::show(const Named& named) const {
   return text;
 }
 
-// Rows have plain numbers, but a failed check splits off the milliseconds of a large timestamp.
+// Rows print a timestamp as a plain number, but a failed check prints a large one as milliseconds
+// and a counter. For a large timestamp this function shows both forms.
 std::string DrawnHistory::show_time(Timestamp moment) {
   if (moment == patina::mvcc::newest) return "newest";
   if (milliseconds_of(moment) == 0) return to_string(moment);

@@ -11,7 +11,8 @@ DrawnKey draw_key(patina::base::Random& random, const std::string& name) {
   const auto add = [&](const std::string& row) {
     key.rows += (key.rows.empty() ? "" : "; ") + name + " " + row;
   };
-  const auto others = [&](std::uint64_t from, std::uint64_t count) {  // did anybody commit?
+  // Adds `count` records of other transactions, and returns true iff any of them is a commit.
+  const auto others = [&](std::uint64_t from, std::uint64_t count) {
     bool has_committed = false;
     for (std::uint64_t i = 0; i < count; ++i, from += 10) {
       const std::string moments = std::to_string(from) + "@" + std::to_string(from + 4);

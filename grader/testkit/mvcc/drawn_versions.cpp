@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Each choice takes one roll, and 0 is the plain case, so that shrinking removes rows one by one.
+// Draws keys with many versions. Each choice uses one random number (a roll), and 0 gives the
+// simplest case, so that shrinking can remove the rows one by one.
 //
-// Timestamps count from rows.start. The records of a key have the slots 20, 30 and so on to 60: a
-// transaction starts at its slot, or before all slots, and commits 4 after its slot.
+// Timestamps are relative to rows.start. A key has up to five records, in the slots 20, 30, 40, 50
+// and 60. A record's transaction starts at its slot or before all slots, and commits at slot + 4.
 #include <testkit/mvcc/drawn_versions.hpp>
 
 #include <testkit/mvcc/words.hpp>
@@ -36,8 +37,8 @@ void draw_record(const DrawnHistory& rows, KeyHistory& key, std::size_t slot, st
   if (roll == 8) key.add_commit(early_start, commit, "");
 }
 
-// The transaction starts 6 after a slot. Nobody commits on a locked key, so min_commit is later
-// than each commit.
+// May add a lock, whose transaction starts at slot + 6. No other transaction can commit on a locked
+// key, so the lock's min_commit is later than every commit of the key.
 void draw_lock(const DrawnHistory& rows, KeyHistory& key, Dice& dice) {
   const std::size_t kind = dice.below(10);
   const Timestamp start = slot_at(rows, dice.below(slot_count)) + 6;

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The random choices of a DrawnHistory. Each takes one roll whatever the others gave, and 0 is the
-// plain case, so that shrinking can remove the rows one by one.
+// The random choices of a DrawnHistory. Each choice uses one random number (a roll), regardless of
+// the other choices, and 0 gives the simplest case. That lets shrinking remove the rows one by one.
 //
-// The timestamps are slots on a scale, on which the transaction starts at 0:
+// Timestamps are slots on a scale, on which the transaction under test starts at 0:
 //   -12 to -6   earlier transactions; the safepoint is at -7
 //   -5 to -1    the starts of older transactions that overlap with it
 //   1 to 3      what others did before it locked the key
@@ -60,7 +60,8 @@ class HistoryDraws {
     return {"a", "b", "c"};
   }
 
-  // Each writer of a key has its own letter. With any style but 0, their sizes differ too.
+  // Returns the value of one writer of a key. Each writer has its own letter. Unless style_ is 0,
+  // the sizes of their values differ too.
   std::string value(char letter) const {
     static constexpr std::array<std::size_t, 4> sizes = {1, 256, 0, 255};
     const std::size_t place = style_ == 0 ? 0 : style_ + static_cast<std::size_t>(letter);
@@ -92,7 +93,8 @@ class HistoryDraws {
     if ((bits & 8) != 0) key.add_commit(at(-6), rows_.start - 1, value('p'));
   }
 
-  // Of all that is older than the safepoint, only the put that a read there sees is left.
+  // Imitates garbage collection: of the records before the safepoint, it keeps only the put that a
+  // read at the safepoint sees.
   void collect(KeyHistory& key) const {
     const KeyHistory::Value kept = key.value_at(rows_.safepoint);
     key.records.clear();
@@ -100,7 +102,8 @@ class HistoryDraws {
     if (kept) key.add_commit(at(-12), at(-11), kept);
   }
 
-  // A transaction that takes pessimistic locks may lock a key after such a commit.
+  // Draws records that other transactions wrote after the transaction under test had started. A
+  // pessimistic transaction may still lock a key after such a commit.
   void draw_overlap(KeyHistory& key) {
     const std::size_t newer = sometimes(4, 3);
     if (newer == 1) key.add_commit(at(1), at(2), value('n'));
@@ -137,7 +140,8 @@ class HistoryDraws {
     key.is_async = own == OwnRow::async_lock;
   }
 
-  // Locks with the primary key p belong to two transactions, and each other lock to its own.
+  // Adds a lock of another transaction. The locks whose primary key is "p" are shared between two
+  // transactions, an older and a younger one. Every other lock has a transaction of its own.
   void add_other_lock(KeyHistory& key, int index, std::size_t variant) const {
     const bool is_older = (variant & 1) != 0;
     const bool is_pessimistic = variant >= 12;
@@ -166,7 +170,7 @@ class HistoryDraws {
   Dice& dice_;
   std::uint64_t unit_ = 2;
   Progress progress_ = Progress::unsent;
-  std::size_t style_ = 0;  // of the key that is being drawn
+  std::size_t style_ = 0;  // picks the sizes of the current key's values; see value()
 };
 
 }  // namespace

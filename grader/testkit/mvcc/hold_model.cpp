@@ -15,10 +15,10 @@ namespace {
 
 using namespace patina::mvcc;
 
-// drawn_history.cpp lists the kinds of state.
+// The coverage table of 4g. Its kinds of state are listed in drawn_history.cpp.
 const Reach hold_reach("4g rules", {"hold", "release", "prewrite_held"});
 
-// As the core tasks draw them, but the transaction holds more keys.
+// Draws a history as for the core tasks, and then gives the transaction more pessimistic locks.
 void draw_held_keys(DrawnHistory& rows, Dice& dice) {
   draw_history(rows, dice);
   if (dice.one_in(2)) rows.remove_obstacles();
@@ -35,7 +35,8 @@ struct HoldCase {
   const char* reason;
 };
 
-// "Go through these cases from above, and do what the first that fits says."
+// Returns the expected outcome of a Hold. The contract says: "Go through these cases from above,
+// and do what the first that fits says."
 HoldCase case_of(const KeyHistory& key, const Hold& request) {
   using enum Hold::Outcome;
   if (key.is_held_by(request.start)) return {held, "mvcc.late-hold", "it holds the key already"};
@@ -50,8 +51,9 @@ HoldCase case_of(const KeyHistory& key, const Hold& request) {
   return {held, "mvcc.hold", "nothing is in the way"};
 }
 
-// "A lock lives request.ttl_ms from `for_update` on. But a Lock counts from the start of its
-// transaction". Of a lock that was there, "its time to live may grow".
+// Adds the expected pessimistic lock to the model. The contract says: "A lock lives request.ttl_ms
+// from `for_update` on. But a Lock counts from the start of its transaction". If the lock already
+// existed, "its time to live may grow".
 void add_held_lock(KeyHistory& key, const Hold& request, const patina::storage::Batch& batch) {
   std::uint64_t ttl_ms =
       milliseconds_of(request.for_update) - milliseconds_of(request.start) + request.ttl_ms;
@@ -107,7 +109,8 @@ void release_on(const DrawnHistory& rows, Dice& dice) {
 }
 
 // "A key with a held lock of the transaction gets a lock with the new value instead", which
-// "commits after newest_read, and after request.for_update". It may keep a longer time to live.
+// "commits after newest_read, and after request.for_update". The new lock may keep the old lock's
+// time to live if that is longer.
 void turn_held_lock(KeyHistory& key, const Prewrite& request, Timestamp seen,
                     const patina::storage::Batch& batch) {
   Lock lock{{}, request.primary, request.start, request.ttl_ms, seen + 1, {}};
@@ -148,7 +151,7 @@ void prewrite_held_on(const DrawnHistory& rows, Dice& dice) {
     if (key.is_held_by(rows.start)) turn_held_lock(key, request, seen, batch);
     if (key.lock) continue;
     add_ordinary_lock(key, request, batch);
-    // One min_commit for all new locks of the request is as good.
+    // A solution may also give all new locks of the request the same min_commit.
     const std::optional<Lock> written = DrawnHistory::lock_in(batch, key.name);
     if (written && written->min_commit > seen && written->min_commit <= seen + 2)
       key.lock->min_commit = written->min_commit;

@@ -12,7 +12,8 @@ namespace {
 using patina::mvcc::LockKind;
 using patina::mvcc::RecordKind;
 
-// Returns the short value, if that is what the value is.
+// Returns a short value, which the caller stores inline in a lock or a record. A long value goes
+// into key.long_values, and nothing is returned.
 KeyHistory::Value store_value(KeyHistory& key, KeyHistory::Timestamp start,
                               const KeyHistory::Value& value) {
   if (!value || value->size() <= patina::mvcc::short_value_bytes_max) return value;

@@ -15,7 +15,7 @@ void write_note(NoteText& text, const patina::mvcc::Timestamp& timestamp) {
   text.words += mvcc::in_full(timestamp);
 }
 
-// A decoder may have made a kind that has no name.
+// The learner's decoder may have produced an invalid kind, which is printed as a number.
 void write_note(NoteText& text, const patina::mvcc::Lock& lock) {
   if (lock.kind == patina::mvcc::LockKind::put || lock.kind == patina::mvcc::LockKind::erase)
     text.add("lock ").words += name_of(lock.kind);

@@ -38,7 +38,7 @@ std::unique_ptr<patina::storage::View> NotedEngine::view() const {
 
 NotedEngine::Written NotedEngine::write(const patina::storage::Batch& batch) {
   if (keeps_notes()) {
-    // A view that is still open during the write would make the engine copy its rows.
+    // `old` must be closed before the write below. Otherwise the engine would copy its rows.
     const auto old = peek();
     contents_->lookup.reset();
     auto& before = contents_->before.emplace();

@@ -12,8 +12,8 @@
 namespace testkit::mvcc {
 namespace {
 
-// The lookups of one view. Those between two other events are one event, of which the last are
-// told.
+// Records the lookups of one view for the report. Consecutive lookups are merged into one event,
+// which shows only the last few of them.
 class LookupLog {
  public:
   explicit LookupLog(std::shared_ptr<std::optional<Lookup>> last) : last_(std::move(last)) {}

@@ -10,7 +10,8 @@ namespace testkit::mvcc {
 using patina::mvcc::Prewrite;
 using patina::mvcc::Timestamp;
 
-// "Go through these cases from above, and do what the first that fits says."
+// Classifies one key of a Prewrite. The contract says: "Go through these cases from above, and do
+// what the first that fits says."
 void PrewriteFindings::add(const KeyHistory& key, Timestamp start) {
   if (key.is_locked_by(start)) {
     has_own_lock = true;
@@ -26,8 +27,8 @@ void PrewriteFindings::add(const KeyHistory& key, Timestamp start) {
   }
 }
 
-// Beside a conflict, a client does not look at the blockers. Nor does it look at the `secondaries`
-// of a blocker's lock.
+// Returns the correct answer that is closest to `given`. Fields that a client ignores are copied
+// from `given`: the blockers if there is a conflict, and the `secondaries` of a blocker's lock.
 Prewrite::Answer PrewriteFindings::nearest_to(const Prewrite::Answer& given) const {
   if (committed) return {{}, std::nullopt, committed};
   for (const Prewrite::Conflict& conflict : conflicts)

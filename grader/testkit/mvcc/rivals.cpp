@@ -90,7 +90,7 @@ patina::Task<> Rivals::live(std::uint32_t client) {
     Line& line = new_line();
     try {
       co_await append(line, client, 2);
-    } catch (const Wire::Died&) {  // the next one takes its place
+    } catch (const Wire::Died&) {  // the client carries on with a new transaction
     }
     co_await patina::sleep_for(std::chrono::milliseconds(random_.below(50)));
     if (random_.chance(1, 4)) lines_[random_.below(lines_.size())]->wire.deliver_late();

@@ -28,7 +28,7 @@ std::string family_words(patina::storage::Family family) {
   return std::string(family == patina::storage::Family::data ? "data" : name_of(family));
 }
 
-// As the call that makes it.
+// Describes an encoded key as the call that produces it, such as encode_key("a").
 std::string encoded_key_words(const RowPlace& place) {
   const auto& [key, family] = place;
   NoteText text;
@@ -82,7 +82,8 @@ std::string row_words(const RowPlace& place, const std::string& value) {
   return NoteText{place_words(place)}.add(": ", value).words;
 }
 
-// The lines of each row that differs.
+// For each row that differs from `before`, returns a "-" line with its old contents and a "+" line
+// with its new contents.
 std::map<RowPlace, std::string> marked_rows(const patina::storage::View& view,
                                             const std::vector<patina::storage::Change>& before) {
   std::map<RowPlace, std::string> lines;
@@ -98,7 +99,8 @@ std::map<RowPlace, std::string> marked_rows(const patina::storage::View& view,
   return lines;
 }
 
-// Of each family, one row more than can be listed on either side of the key.
+// Returns the rows on both sides of `key` in each column family. It takes one row more on each side
+// than a report can list, so that the report knows when it omits rows.
 std::map<RowPlace, std::string> rows_around(const patina::storage::View& view,
                                             const std::string& key) {
   std::map<RowPlace, std::string> rows;
@@ -114,8 +116,8 @@ std::map<RowPlace, std::string> rows_around(const patina::storage::View& view,
   return rows;
 }
 
-// Adds the lines of the rows that there is room for, the nearest to the key first. The others get
-// an empty line.
+// Adds a line to `lines` for each row, starting with the rows nearest to `key`. Once the list is
+// full, the remaining rows get an empty line.
 void add_nearest_rows(const std::map<RowPlace, std::string>& rows, const std::string& key,
                       std::map<RowPlace, std::string>& lines) {
   const auto add = [&](const auto& row) {

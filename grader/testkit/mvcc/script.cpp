@@ -57,7 +57,8 @@ std::string words_of(patina::storage::Family family, std::string_view value) {
   const patina::mvcc::Lock lock = decoded(patina::mvcc::decode_lock, "encode(Lock)", value);
   std::string text = describe(lock).substr(5) + ", primary " + lock.primary + ", lives " +
                      std::to_string(lock.ttl_ms) + " ms";
-  // An even timestamp is the next that a client may get: both are right for a new lock.
+  // A new lock's min_commit may be start + 1, or start + 2, which is the next timestamp that a
+  // client can get. Both are correct, so only a later min_commit is shown.
   if (lock.min_commit > lock.start + 2) text += ", commits behind a reader";
   return text;
 }

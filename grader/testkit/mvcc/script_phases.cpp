@@ -14,7 +14,8 @@ std::string prewrite(ScriptStore& store, const Command& command) {
       store.apply(patina::mvcc::prewrite(*store.view(), request, store.newest_read));
   if (answer.committed) return "committed at " + to_string(*answer.committed);
   if (answer.conflict && answer.conflict->with == request.start)
-    return "refused: it was rolled back";  // on which keys: an answer names any of them
+    // no key is shown, because the answer may name any of them
+    return "refused: it was rolled back";
   if (answer.conflict)
     return "refused: " + to_string(answer.conflict->with) + " has committed " +
            answer.conflict->key + " at " + to_string(answer.conflict->committed);

@@ -39,7 +39,7 @@ class SerializableModel : TracedWorld {
     if (!prewrite_) get_key(draw_key(dice));
   }
 
-  // More reads than a service might have room for.
+  // Sometimes reads up to 131 keys, to overflow a read set of a fixed size.
   void get_many(Dice& dice) {
     if (prewrite_ || !dice.one_in(8)) return get(dice);
     const std::size_t count = 1 + dice.size(130);
@@ -72,7 +72,7 @@ class SerializableModel : TracedWorld {
     reads_.push_back(range);
   }
 
-  // Mostly at the edges of what the transaction has read.
+  // Lets another transaction write a key, often at an edge of a range that was read.
   void write(Dice& dice) {
     std::string key = draw_key(dice);
     if (!reads_.empty() && dice.one_in(2)) {
@@ -150,14 +150,17 @@ class SerializableModel : TracedWorld {
     reads_.push_back({key, key + '\0'});
   }
 
-  // "Of a page only what it shows counts" leaves open whether such a page ends with its last row.
+  // Returns true iff the scan's page is exactly full and has no more rows after it. The contract
+  // ("Of a page only what it shows counts") leaves open whether the range that was read then ends
+  // at the last row, so the test avoids this case.
   bool is_full_last_page(Scan scan) {
     scan.passes = others_.older_starts();
     const auto page = std::get<Scan::Answer>(store.execute_now(scan).value());
     return page.rows.size() == scan.limit && !page.has_more;
   }
 
-  // As a Transaction does, it sends a blocked read again, and then passes the locks.
+  // Sends a read. If locks block it, sends it again with the older transactions in `passes`, as a
+  // Transaction does.
   template <class Read>
   typename Read::Answer read_past_locks(Read read) {
     auto answer = std::get<typename Read::Answer>(run(service_.call(read)).value());
@@ -188,7 +191,7 @@ class SerializableModel : TracedWorld {
     const Wire::Fate fault = dice.one_in(2) ? Wire::lose_answer : Wire::lose_request;
     std::size_t sent = 0;
     wire.on_request = [&](const Request&, int) {
-      REQUIRE(sent < 5000);  // the service asks without end
+      REQUIRE(sent < 5000);  // stops a service that sends requests for ever
       return ++sent == lost ? fault : Wire::arrives;
     };
     step("the transaction commits at " + moment_of(request.commit));
@@ -243,7 +246,7 @@ class SerializableModel : TracedWorld {
   OtherWriters others_{store};
   Timestamp start_;
   OtherWriters::Reads reads_;
-  std::optional<Prewrite> prewrite_;  // none: the transaction still reads
+  std::optional<Prewrite> prewrite_;  // empty until the transaction has locked its keys
 };
 
 }  // namespace

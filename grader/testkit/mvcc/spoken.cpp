@@ -65,7 +65,7 @@ struct RequestWords {
   }
 
  private:
-  // A transaction's name is the moment of its start.
+  // A transaction is named by its start timestamp.
   static std::string of(patina::mvcc::Timestamp start) { return " of " + moment_of(start); }
 };
 

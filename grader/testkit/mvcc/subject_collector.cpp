@@ -17,7 +17,7 @@ namespace {
 patina::Task<patina::Result<std::uint64_t, patina::mvcc::Unreachable>> noted_collection(
     patina::mvcc::Service& service, patina::mvcc::Timestamp safepoint,
     std::optional<std::chrono::milliseconds> limit) {
-  std::optional<Wire> wire;  // notes the requests, which a store does not
+  std::optional<Wire> wire;  // records the requests for the report; a DirectStore does not
   if (auto* const store = dynamic_cast<patina::mvcc::DirectStore*>(&service)) wire.emplace(*store);
   patina::mvcc::Service& target = wire ? *wire : service;
   auto collecting = limit ? patina::mvcc::collect_garbage(target, safepoint, *limit)

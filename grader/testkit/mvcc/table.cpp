@@ -66,7 +66,7 @@ void Table::add_row(Batch& batch, const std::string& row) {
 
 namespace {
 
-// Puts the rows of a view into words.
+// Converts the rows of a view to text.
 class Tabulator {
  public:
   explicit Tabulator(const patina::storage::View& view) : view_(view) {}
@@ -112,7 +112,7 @@ class Tabulator {
     owned_.insert(row);
     return " " + short_text(view_.get(Family::data, row).value_or("(its value is missing)"));
   }
-  // Long values that no lock and no record belongs to.
+  // Lists the long values that no lock or record refers to, and the safepoint.
   std::string strays() const {
     std::string text;
     const auto cursor = view_.cursor(Family::data);
@@ -130,7 +130,7 @@ class Tabulator {
   }
 
   const patina::storage::View& view_;
-  std::map<std::string, std::string> rows_;  // by the keys of the rows
+  std::map<std::string, std::string> rows_;  // the text of each row, by its encoded key
   std::set<std::string> owned_;
 };
 
