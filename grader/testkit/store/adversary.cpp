@@ -57,7 +57,7 @@ void Adversary::begin_phase() {
     resume(phase_.group);
 }
 
-// The node's round stays half done, with its messages or all answers to them in flight.
+// Leaves the node's round half done, with its messages or all answers to them in flight.
 void Adversary::stall(sim::ActorId node) {
   favour(node);
   phase_.rival = node;
@@ -73,7 +73,7 @@ void Adversary::resume(NodeSet receivers) {
   for (const std::size_t message : traffic_.resume(receivers)) deliver(message);
 }
 
-// The node goes on with a minority, and so leaves work behind that few others know of.
+// Isolates the node in a minority, where it leaves unfinished work that few nodes know of.
 void Adversary::cut_off(sim::ActorId node) {
   favour(node);
   if (dice_.percent(odds::late_cut)) {
@@ -90,7 +90,7 @@ void Adversary::cut_off(sim::ActorId node) {
   drain();
   if (dice_.percent(odds::resume_at_cut)) resume(minority);
   if (dice_.percent(weights_.echo)) echo(node);
-  // If a minority has replied, the others may not know what it said.
+  // If the minority has answered a client, the other nodes may not know of that answer.
   if (progress_.replies > 0 || dice_.percent(odds::exclude_minority)) phase_.shunned = minority;
   if (phase_.rival == 0 || dice_.percent(odds::replace_rival)) phase_.rival = node;
 }
@@ -165,7 +165,7 @@ void Adversary::urge() {
 
 void Adversary::time_out() {
   if (++progress_.timeouts > phase_.timeouts_max) return;
-  // Its log may be too old to win, or the others may have to give up their leader too.
+  // Switch favourites: its log may be too old to win, or others may need to time out too.
   if (progress_.timeouts_of_favourite >= 3 ||
       (progress_.is_ignored && dice_.percent(odds::replace_ignored_favourite)))
     favour(dice_.other_member_of(phase_.group, phase_.favourite));
@@ -203,7 +203,7 @@ void Adversary::deliver(std::optional<std::size_t> message) {
     take({Kind::tick, delivery.actor});
 }
 
-// A node may take an old answer for a new one, or let an old order undo a newer one.
+// Redelivers old messages. The node may take an old answer or command for a new one.
 void Adversary::echo(sim::ActorId node) {
   is_echoing_ = true;
   for (const std::size_t message : traffic_.recent(node)) deliver(message);
@@ -231,8 +231,8 @@ NodeSet Adversary::unobserved_receivers(sim::ActorId sender) const {
   return peers;
 }
 
-// An outsider takes a member's place, and gets this round without the one before it. Once the
-// stalled links have resumed, an outsider would only repair the damage before a client sees it.
+// Swaps an outsider into the group, which then sees this round without the previous one. This is
+// done only while links are stalled: later, an outsider would repair the damage unseen.
 void Adversary::maybe_change_quorum(sim::ActorId sender, NodeSet receivers) {
   if (!traffic_.has_stalled() || !phase_.group[sender] || progress_.cut_at != 0) return;
   if (!dice_.percent(weights_.new_quorum)) return;
@@ -247,7 +247,8 @@ void Adversary::observe(std::size_t index, Kind cause) {
   const WalkMessage& message = walk_.messages()[index];
   if (message.to > walk_.nodes()) return observe_answer(index);
   if (message.from > walk_.nodes()) return traffic_.add(index);
-  if (message.from == message.to || is_echoing_) return;  // most answers to an echo are refusals
+  // Ignore messages to the node itself, and answers to an echo, which are mostly refusals.
+  if (message.from == message.to || is_echoing_) return;
   traffic_.add(index);
   if (!phase_.group[message.from]) return;
   if (message.to == phase_.favourite) progress_.is_ignored = false;
@@ -273,7 +274,7 @@ bool Adversary::reaches_goal(const WalkMessage& message, Kind cause) {
   return progress_.told.set(message.to).count() > 1 || dice_.percent(odds::cut_at_first_copy);
 }
 
-// Most answers arrive at once: the sooner a request ends, the fewer orders can explain it.
+// Delivers most answers at once, because short requests allow fewer linearizations.
 void Adversary::observe_answer(std::size_t index) {
   const WalkMessage& message = walk_.messages()[index];
   const auto& answer = static_cast<const ClientPayload&>(*message.payload);

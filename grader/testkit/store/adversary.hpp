@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Chooses the steps of a walk, phase by phase (walk_plan.hpp). It knows no protocol: it guesses
-// who leads from what the nodes send, and a wrong guess only wastes steps.
+// Chooses the steps of a walk (walk.hpp), phase by phase (walk_plan.hpp). It does not know the
+// learner's protocol. It guesses the leader from the messages that the nodes send, and a wrong
+// guess only wastes steps.
 //
-// It delivers the messages within the phase's group. When the group falls silent, it urges the
-// favourite with a request or a timeout. Stray steps of any kind come in between.
+// In each phase it delivers the messages within one group of nodes. When none are left, it urges
+// one member, the favourite, to act: it sends that node a request or fires its timeout. Random
+// steps of any kind are mixed in.
 //
-// In a duel it stalls one node's round, lets a rival finish a newer one, and resumes the first.
+// In a duel, it stalls one node's round of messages, lets a rival node finish a newer round, and
+// then resumes the first round.
 // Thread rule: one thread.
 #pragma once
 
@@ -27,9 +30,9 @@ class Adversary {
 
   // How far the phase has come.
   struct Progress {
-    sim::ActorId client = 0;  // whose request it pursues
-    NodeSet told;             // to whom that request's value was sent
-    sim::ActorId cut_at = 0;  // the node that has reached the goal by a message
+    sim::ActorId client = 0;  // the client whose request this phase follows
+    NodeSet told;             // the nodes to which that request's value has been sent
+    sim::ActorId cut_at = 0;  // the node at which a message has met the phase's goal
     std::uint32_t replies = 0;
     std::uint32_t timeouts = 0;  // since the last reply
     std::uint32_t timeouts_of_favourite = 0;
@@ -49,7 +52,7 @@ class Adversary {
   void audit();
 
   void disturb();
-  bool advance();  // false: the group is silent
+  bool advance();  // takes a step in the group; false if there is nothing to do
   void drain();
   void urge();
   void time_out();
@@ -73,9 +76,10 @@ class Adversary {
   WalkPhase phase_;
   Progress progress_;
   std::uint32_t steps_ = 0;
-  std::size_t observed_ = 0;  // messages
+  std::size_t observed_ = 0;  // how many of the walk's messages observe() has seen
   sim::ActorId last_replier_ = 0;
-  bool has_needed_heartbeats_ = false;  // has a node acted only after sending some?
+  // True once a node has acted only after sending several heartbeats.
+  bool has_needed_heartbeats_ = false;
   bool is_echoing_ = false;
 };
 

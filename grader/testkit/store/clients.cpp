@@ -52,7 +52,8 @@ class StoreClient final : public sim::Actor {
   }
 
  private:
-  // A request and its time follow from its period alone, so shrinking one away changes no other.
+  // Time is divided into periods. A request and its send time depend only on the number of its
+  // period, so when the shrinker removes one request, the others stay the same.
   std::uint64_t period() const { return run_.world().now() / client_period; }
   patina::base::Random draws_of(std::uint64_t nth) const {
     return patina::base::Random::stream(run_.seed() + nth, stream_);
@@ -62,7 +63,8 @@ class StoreClient final : public sim::Actor {
     return all_.is_busy || !all_.keys_to_audit.empty() || all_.owed.contains(number_);
   }
 
-  // All clients ask early in a period, so that their requests overlap.
+  // Waits until the next request is due. All clients send in the first half of a period, so that
+  // their requests overlap.
   void pause() {
     call_ = 0;
     const sim::Duration rest = client_period - run_.world().now() % client_period;
@@ -94,7 +96,7 @@ class StoreClient final : public sim::Actor {
     return kind > 2 && all_.workload.has_cas ? Operation::cas : Operation::put;
   }
 
-  // The clients move on to new keys, so that no later write hides one that was lost.
+  // The clients keep moving on to new keys, so that a later write does not hide a lost write.
   std::uint64_t choose_key(patina::base::Random& random) {
     if (all_.keys_to_audit.empty())
       return (all_.is_busy ? 0 : period() / 2) + random.below(all_.workload.keys);
@@ -125,7 +127,7 @@ class StoreClient final : public sim::Actor {
   const std::string stream_;
   sim::ActorId node_;
   Request request_;
-  std::uint32_t call_ = 0;  // of the open request, in the history; 0: none is open
+  std::uint32_t call_ = 0;  // the open request's number in the history, or 0 if none is open
   bool is_owed_ = false;
   sim::Time began_{};
   sim::TimerId timeout_ = 0;

@@ -23,9 +23,11 @@ class Dice {
   std::uint32_t one_to(std::uint32_t most);
   std::uint32_t one_of(std::initializer_list<std::uint32_t> values);
   std::uint32_t recent_of(
-      std::size_t count);                  // an index, more often a high one; 0 if there is none
-  std::uint32_t member_of(NodeSet nodes);  // REQUIRES: there is one
-  std::uint32_t other_member_of(NodeSet nodes, std::uint32_t node);  // `node`, if it is alone
+      // a random index below `count`, biased to the end; 0 if `count` is 0
+      std::size_t count);
+  std::uint32_t member_of(NodeSet nodes);  // REQUIRES: `nodes` is not empty
+  // Returns a member of `nodes` other than `node`, or `node` if there is no other.
+  std::uint32_t other_member_of(NodeSet nodes, std::uint32_t node);
 
  private:
   patina::base::Random random_;

@@ -14,7 +14,8 @@ namespace {
 using namespace std::chrono_literals;
 using patina::base::Random;
 
-// One of a series of faults. It has draws of its own, so that shrinking one away changes no other.
+// One fault in a series. It has its own random stream, so that when the shrinker removes one fault,
+// the others stay the same.
 struct Episode {
   Episode(Deployment& store, const std::string& series, std::uint64_t nth)
       : random(store.world().stream(series + "/" + std::to_string(nth))),
@@ -41,7 +42,8 @@ void bring_up(sim::World& world, sim::ActorId node) {
   world.restart(node);
 }
 
-// A store that keeps its data on one node would otherwise only have to wait for the faults to end.
+// Ends a test with a minority of the nodes down for good. Without this, a store that keeps its data
+// on a single node could pass by waiting for the faults to end.
 void end_with_minority_down(Deployment& store) {
   if (!store.run().allows("last minority", 1)) return;
   step("all nodes are up and connected");
@@ -127,7 +129,9 @@ void mixed_faults(Deployment& store) {
   for (const auto& [name, value] : swarm.drawn) store.run().tell(name, value);
   sim::Nemesis nemesis(store.world(), swarm, store.nodes(), [&] { return store.last_replier(); });
   nemesis.begin();
-  store.run_for(limits.safety + 5 * limits.pace);  // until the last event that calls the nemesis
+  // Run until the last event that calls the nemesis is over, because the nemesis is a local
+  // variable.
+  store.run_for(limits.safety + 5 * limits.pace);
   end_with_minority_down(store);
 }
 

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// How the clients of task 3k, with and without time, record and judge what they see.
+// Records what the clients of task 3k see, and checks it for linearizability. Both the timed
+// simulation and the walks (walk.hpp) use these functions.
 // Thread rule: one thread.
 #pragma once
 
@@ -14,7 +15,7 @@ namespace testkit::store {
 
 std::string unique_value(const Request& request);  // "c2.7" for request 7 of client 2
 
-// Returns the number of the call.
+// Adds the request to the history, and returns its number there.
 std::uint32_t record_request(linearizable::KvHistory& history, const Request& request,
                              std::uint64_t event);
 linearizable::Answer answer_for_checker(const Request& request, const Reply& reply);

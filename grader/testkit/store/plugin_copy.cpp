@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Reloading would take half of a search's time. It is skipped where it would change nothing: the
-// copy's writable memory is byte for byte as it was loaded, and it has no state anywhere else.
+// Reloading the plugin at every restart would take half of a search's time. So the reload is
+// skipped if it would change nothing: if the copy's writable memory is byte for byte as it was when
+// loaded, and the copy has no state anywhere else.
 #include "plugin_copy.hpp"
 
 #include <testkit/attachment.hpp>
@@ -35,10 +36,11 @@ struct PluginCopy {
   void* handle = nullptr;
   patina::store::PluginEntry entry{};
   std::vector<Segment> writable;
-  bool has_state = false;  // once it has shown any, it is always reloaded
+  bool has_state = false;  // once true, the copy is reloaded at every restart
 };
 
-// A static constructor may have allocated memory, which can change while the pointer does not.
+// Returns true iff the segment seems to contain a pointer to the heap. A static constructor may
+// have allocated memory, and its contents can change while the segment stays the same.
 bool points_to_heap(const Segment& segment) {
   const auto page_bytes = static_cast<std::uintptr_t>(::sysconf(_SC_PAGESIZE));
   const auto begin = reinterpret_cast<std::uintptr_t>(segment.memory.data());
@@ -83,7 +85,7 @@ void load(PluginCopy& copy, int binding) {
 void load_first(PluginCopy& copy, patina::store::NodeId node) {
   tell_plugin_frames();
   copy.path = attachment_path("plugin-" + std::to_string(node) + ".so");
-  load(copy, RTLD_NOW);  // lazy binding would write to its memory
+  load(copy, RTLD_NOW);  // lazy binding would later write to the plugin's memory
   // AddressSanitizer forbids reading the gaps between variables.
   if (::dlsym(RTLD_DEFAULT, "__asan_init") == nullptr) ::dl_iterate_phdr(note_segments, &copy);
   if (copy.writable.empty() || std::ranges::any_of(copy.writable, points_to_heap))

@@ -3,7 +3,8 @@
 
 // Gives a node its own copy of the learner's design, with all static variables as new.
 //
-// A copy stays loaded until its node starts again: an exception of its code may outlive the Server.
+// A copy stays loaded until its node restarts, because an exception that its code has thrown may
+// outlive the Server.
 // Thread rule: one thread.
 #pragma once
 

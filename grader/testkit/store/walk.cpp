@@ -9,8 +9,8 @@ namespace {
 
 constexpr std::uint64_t restart_effort = 20;
 constexpr int own_messages_per_step_max = 100;
-// If a design answers a batch with a batch, duplicates make its messages grow exponentially. So
-// after this much, the network loses all messages between nodes.
+// If a design answers each batch with another batch, duplicated messages make its traffic grow
+// exponentially. So once this many bytes are delivered, all messages between nodes are dropped.
 constexpr std::size_t delivered_bytes_max = std::size_t{16} << 20;
 
 class WalkClient final : public sim::Actor {
@@ -40,7 +40,7 @@ Walk::Walk(sim::Run& run, std::uint32_t nodes)
   };
   const auto make_client = [this](sim::Process&) { return std::make_unique<WalkClient>(clients_); };
   for (std::uint32_t i = 1; i <= nodes; ++i) world_.add("n" + std::to_string(i), make_node);
-  // A client starts with its first request, so that a report names no others.
+  // Clients stay down until their first request, so that a report lists only those that were used.
   for (std::uint32_t i = 1; i <= WalkClients::count; ++i)
     world_.crash(world_.add("c" + std::to_string(i), make_client));
   world_.run_for({});
@@ -123,7 +123,8 @@ void Walk::bring_up(sim::ActorId id) {
   }
 }
 
-// What a node sends to itself does not cross the network, so it arrives once and in order.
+// Restarts the node if it has crashed, and delivers the messages that it has sent to itself. These
+// do not cross the network, so they arrive exactly once and in order.
 void Walk::settle(sim::ActorId id) {
   for (int delivered = 0;; ++delivered) {
     bring_up(id);

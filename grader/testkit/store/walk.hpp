@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// One execution of a store without time: nothing happens but the steps that are taken.
+// A walk is one execution of a store in which time plays no part. Nothing happens except the steps
+// that the caller takes, such as delivering a message, firing a timer or crashing a node.
 //
-// Invariant: every list of steps is an execution that design.hpp and host.hpp allow, because a step
-// that is impossible is skipped. Neither the adversary nor the shrinker can wrong a right design.
-// A crashed node restarts at once: to be down is the same as to take no step.
+// Invariant: every list of steps is an execution that design.hpp and host.hpp allow, because an
+// impossible step is skipped. So neither the adversary nor the shrinker can make a correct design
+// fail. A crashed node restarts at once, because being down is the same as taking no steps.
 // Thread rule: one thread.
 #pragma once
 
@@ -26,8 +27,11 @@ class Walk {
   WalkNode& node(sim::ActorId id) const;
   const WalkClients& clients() const { return clients_; }
   const std::vector<WalkMessage>& messages() const { return network_.messages(); }
-  std::uint32_t starts(sim::ActorId id) const { return starts_[id]; }  // so far, of a node
-  std::uint64_t effort() const;  // the events, and an equivalent for ticks and restarts
+  // Returns how often the node has started so far.
+  std::uint32_t starts(sim::ActorId id) const { return starts_[id]; }
+  // Returns the cost of the walk so far: the number of events, plus a charge for ticks and
+  // restarts.
+  std::uint64_t effort() const;
 
  private:
   bool is_possible(const WalkStep& step) const;

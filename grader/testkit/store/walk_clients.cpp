@@ -59,7 +59,8 @@ void WalkClients::receive(sim::ActorId from, const ClientPayload& answer) {
   if (from == client.node) send_request(client, answer.redirect_to);
 }
 
-// A surprise is judged at once: a store that has gone wrong often crashes later, which says less.
+// An unexpected reply triggers the linearizability check at once. A store that has gone wrong often
+// crashes later, and a report of that crash would be less helpful.
 void WalkClients::complete(Client& client, const Reply& reply) {
   const Request& request = client.request;
   history_.told(std::exchange(client.call, 0), answer_for_checker(request, reply),

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The clients of a walk. Steps say when they ask, and this class holds them to design.hpp: one open
-// request each, a cas is never abandoned, and a get or a put is sent again only after a redirect.
+// The clients of a walk. The walk's steps decide when they send requests, and this class enforces
+// the rules of design.hpp: each client has one open request at a time, a cas is never abandoned,
+// and a get or a put is resent only after a redirect.
 // Thread rule: one thread.
 #pragma once
 
@@ -16,7 +17,8 @@ namespace testkit::store {
 
 class WalkClients {
  public:
-  static constexpr std::uint32_t count = 10;  // with five nodes, a WalkStep can name no more
+  // A WalkStep can name only 15 actors, and up to five of them are nodes.
+  static constexpr std::uint32_t count = 10;
 
   WalkClients(sim::Run& run, WalkNetwork& network, std::uint32_t nodes);
 
@@ -24,15 +26,15 @@ class WalkClients {
   void ask(const WalkStep& step);  // REQUIRES: allows(step)
   void receive(sim::ActorId from, const ClientPayload& answer);
 
-  const Request* open_request(sim::ActorId client) const;  // null: it is idle
+  const Request* open_request(sim::ActorId client) const;  // null if the client is idle
   bool has_open_cas(sim::ActorId client) const;
   void expect_linearizable() const;
 
  private:
   struct Client {
     Request request;
-    std::uint32_t call = 0;  // in the history; 0: the request is closed
-    sim::ActorId node = 0;   // which it has asked last
+    std::uint32_t call = 0;  // the request's number in the history, or 0 if it is closed
+    sim::ActorId node = 0;   // the node to which the request was last sent
   };
 
   void begin_request(Client& client, const WalkStep& step);

@@ -22,7 +22,8 @@ const WalkMessage& WalkNetwork::send(sim::ActorId from, sim::ActorId to, sim::Pa
   return messages_.back();
 }
 
-// By value, since the receiver's own messages make the vector grow.
+// The message is taken by value, because the receiver may send messages, which can reallocate
+// messages_.
 void WalkNetwork::deliver(WalkMessage message) {
   world_.perform({.kind = sim::EventKind::deliver,
                   .actor = message.to,

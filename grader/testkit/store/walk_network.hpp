@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The network of a walk keeps every message that was ever sent. One that no step delivers is lost.
+// The network of a walk keeps every message that was ever sent. A message counts as lost if no step
+// delivers it.
 //
 // A message is named by the step that sent it, so it keeps its name when other steps are removed.
 // Thread rule: one thread.
@@ -38,7 +39,7 @@ class WalkNetwork {
   sim::World& world_;
   std::vector<WalkMessage> messages_;
   std::uint32_t step_ = 0;
-  std::array<std::uint32_t, 16> sent_to_{};  // each actor, in this step
+  std::array<std::uint32_t, 16> sent_to_{};  // how many messages each actor was sent in this step
 };
 
 }  // namespace testkit::store

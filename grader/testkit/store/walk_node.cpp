@@ -12,8 +12,10 @@ namespace testkit::store {
 
 namespace {
 
-constexpr sim::Time::rep batch_wait_us_max = 15'000;  // a longer one misses the budget of latency
-constexpr sim::Time::rep timeout_us_max = 5'000'000;  // a longer one takes two steps
+// A design that waits longer to fill a batch would miss the latency budget.
+constexpr sim::Time::rep batch_wait_us_max = 15'000;
+// A longer timeout needs more than one time_out step.
+constexpr sim::Time::rep timeout_us_max = 5'000'000;
 constexpr std::uint64_t silent_ticks_max = 10'000;
 constexpr std::uint64_t silent_ticks_per_event = 64;
 
@@ -27,7 +29,8 @@ WalkNode::WalkNode(sim::Process& process, sim::World& world, WalkNetwork& networ
       nodes_(nodes),
       node_(make_store_node(*this, nodes, clients)) {}
 
-// A Server's destructor may still call its Host, when the walk is gone.
+// A Server's destructor may call its Host after the walk has been destroyed. is_ending_ makes
+// send() ignore such calls.
 WalkNode::~WalkNode() {
   is_ending_ = true;
   node_.reset();
@@ -57,7 +60,9 @@ std::optional<WalkMessage> WalkNode::take_message_to_itself() {
 
 std::uint64_t WalkNode::tick() { return fire_until_send(now_us_ + batch_wait_us_max); }
 
-// Where all nodes send heartbeats, a node suspects another only after many of its own.
+// Fires timers until the node sends a message, and skips up to `heartbeats` repeated heartbeats.
+// That is needed for designs in which all nodes send heartbeats: there, a node sends many of its
+// own before it suspects that another node has failed.
 std::uint64_t WalkNode::time_out(std::uint32_t heartbeats) {
   const sim::Time::rep end_us = now_us_ + timeout_us_max;
   const std::uint64_t syncs = world_.syncs(id());
@@ -93,7 +98,8 @@ void WalkNode::fire_early(std::uint32_t nth) {
   timer(tag);
 }
 
-// A guess, which ignores counters. A wrong one only loses a message, as any network may.
+// Guesses that a message is a repeated heartbeat if this step has already sent the receiver one of
+// the same length, not counting digits. A wrong guess only loses a message, as any network may.
 bool WalkNode::is_repeated_heartbeat(sim::ActorId to, const sim::Payload& payload) {
   if (!heartbeats_ || to == id() || to > nodes_) return false;
   const auto is_text = [](char byte) { return byte < '0' || byte > '9'; };

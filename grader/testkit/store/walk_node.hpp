@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// A node in a walk. It stands between the node of node.hpp and its simulated process: the disk
-// stays the simulator's, messages go to the walk's network, and timers wait until a step fires
+// A node in a walk. It is an adapter between the node of node.hpp and its simulated process: the
+// disk stays the simulator's, messages go to the walk's network, and timers wait until a step fires
 // them.
 //
-// The node's clock only orders its own timers, and stands still between such steps.
+// The node's clock serves only to order its own timers. It advances only in steps that fire them.
 // Thread rule: one thread. A WalkNode lives from a start to the next crash.
 #pragma once
 
@@ -26,14 +26,17 @@ class WalkNode final : public sim::Actor, private sim::Process {
   void receive(sim::ActorId from, const sim::PayloadPtr& payload) override;
   void timer(sim::TimerTag tag) override;
 
-  // The steps of these names. The first two return their effort, in units of about an event.
+  // These perform the steps of the same names in walk_step.hpp. tick() and time_out() return their
+  // cost, in units of about one event.
   // REQUIRES: has_timers().
   std::uint64_t tick();
   std::uint64_t time_out(std::uint32_t heartbeats);
   void fire_early(std::uint32_t nth);
 
   bool has_timers() const { return !timers_.empty(); }
-  bool may_be_batching() const;  // does its last input seem to wait for a short timer?
+  // Returns true iff the node seems to be waiting for a short timer before it handles its last
+  // input.
+  bool may_be_batching() const;
   bool has_acted_after_heartbeats() const { return has_acted_after_heartbeats_; }
   std::optional<WalkMessage> take_message_to_itself();
 
@@ -47,7 +50,7 @@ class WalkNode final : public sim::Actor, private sim::Process {
   sim::Time now() const override { return sim::Time(now_us_); }
   void send(sim::ActorId to, sim::PayloadPtr payload) override;
   sim::TimerId set_timer(sim::Duration after, sim::TimerTag tag) override;
-  void cancel_timer(sim::TimerId) override {}  // a Host cannot
+  void cancel_timer(sim::TimerId) override {}  // the Host interface cannot cancel timers
   patina::storage::Directory& files() override { return process_.files(); }
   patina::base::Random& random() override { return process_.random(); }
   void note(std::string text) override { process_.note(std::move(text)); }
@@ -60,13 +63,14 @@ class WalkNode final : public sim::Actor, private sim::Process {
   WalkNetwork& network_;
   const std::uint32_t nodes_;
   sim::Time::rep now_us_ = 0;
-  std::vector<Timer> timers_;  // the next one is last
+  std::vector<Timer> timers_;  // sorted; the timer that is due next is at the back
   std::deque<WalkMessage> to_itself_;
   bool is_ending_ = false;
   bool has_sent_ = false;
   bool may_have_work_ = false;
   bool has_acted_after_heartbeats_ = false;
-  // During a time_out that skips heartbeats: the receiver and the length of each that has left.
+  // Set only during a time_out() that skips heartbeats. It holds the receiver and the length of
+  // each message sent so far.
   std::optional<std::set<std::pair<sim::ActorId, std::size_t>>> heartbeats_;
   std::unique_ptr<sim::Actor> node_;
 };

@@ -9,7 +9,7 @@ namespace testkit::store {
 
 namespace {
 
-constexpr std::uint32_t urges_max = 5;  // a request, and timeouts that may elect its receiver
+constexpr std::uint32_t urges_max = 5;  // the most requests and timeouts in one call of serve()
 constexpr std::size_t old_answers_max = 12;
 
 }  // namespace
@@ -59,7 +59,7 @@ void RestartEpisodes::play_episode() {
   ask_about_last_key(witness, majority_with(witness, only_node));
 }
 
-// The node crashes just after it has sent something, and its peers answer that too late.
+// Crashes the node just after it has sent something, so that its peers' answers come too late.
 void RestartEpisodes::interrupt(sim::ActorId node, NodeSet group) {
   const bool crashes_at_sync = dice_.percent(odds::first_life_ends_at_sync);
   victim_ = node;
@@ -126,7 +126,8 @@ void RestartEpisodes::drain(NodeSet group) {
   }
 }
 
-// They come in their first order, so that those of one round can begin the next.
+// The answers are redelivered in their original order, so that the answers of one round can make
+// the node begin the next round.
 void RestartEpisodes::repeat_old_answers(sim::ActorId node) {
   for (const std::size_t index : old_answers_) {
     if (is_over()) return;
@@ -157,7 +158,8 @@ void RestartEpisodes::take(WalkStep step) {
   while (observed_ < walk_.messages().size()) observe(observed_++);
 }
 
-// A client that followed a redirect would leave the chosen node without work.
+// Redirects are never delivered, because the client would then leave the chosen node without a
+// request to work on.
 void RestartEpisodes::observe(std::size_t index) {
   const WalkMessage message = walk_.messages()[index];
   if (message.from == message.to) return;

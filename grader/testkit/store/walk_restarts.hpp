@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Chooses the steps of a walk that looks for a number which a node uses again after a restart: a
-// ballot, or the number of a round. Like Adversary it knows no protocol.
+// Chooses the steps of a walk that looks for one kind of bug: after a restart, a node reuses a
+// number, such as a ballot or a round number. Like Adversary, it does not know the protocol.
 //
-// Such a walk is a series of episodes. In each, one node crashes in the middle of a request, and
-// then serves another. Meanwhile it gets the answers to its earlier life again, or it reaches nodes
-// that have missed that life. At last the other nodes are asked what they know.
+// Such a walk is a series of episodes. In each, one node crashes in the middle of a request,
+// restarts, and then serves another request. Meanwhile it receives again the answers to messages
+// that it sent before the crash, or it talks to nodes that never got those messages. Finally, a
+// client reads the key from another node.
 // Thread rule: one thread.
 #pragma once
 
@@ -28,7 +29,8 @@ class RestartEpisodes {
   void interrupt(sim::ActorId node, NodeSet group);
   void ask_about_last_key(sim::ActorId node, NodeSet group);
 
-  // Urges the node until a client has a reply, or is_over(). Returns true iff there was a reply.
+  // Sends the node the request and fires its timeouts, until a client has a reply or is_over() is
+  // true. Returns true iff there was a reply.
   bool serve(sim::ActorId node, NodeSet group, const WalkStep& request);
   bool is_over() const;
   void drain(NodeSet group);
@@ -47,15 +49,17 @@ class RestartEpisodes {
   WalkWorkload workload_;
   WalkTraffic traffic_;
   std::uint32_t steps_ = 0;
-  std::size_t observed_ = 0;  // messages
+  std::size_t observed_ = 0;  // how many of the walk's messages observe() has seen
   bool has_reply_ = false;
 
-  // While a node is being interrupted.
+  // These are used during interrupt(). The victim is the node that is to crash.
   sim::ActorId victim_ = 0;
   std::uint32_t victim_starts_ = 0;
-  std::uint32_t answers_left_ = 0;  // that may still reach it
+  std::uint32_t answers_left_ = 0;  // how many more answers the victim gets before it crashes
 
-  std::vector<std::size_t> old_answers_;  // to the victim's earlier life, while it serves again
+  // The answers to the victim's messages from before the crash. They are redelivered while it
+  // serves the next request.
+  std::vector<std::size_t> old_answers_;
 };
 
 }  // namespace testkit::store

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// One step of a walk. It fits into the number of a sim::Decision, so the decisions of a run are
-// its whole script, and the simulator's shrinker removes steps.
+// One step of a walk. A step can be encoded in the number of a sim::Decision. So the decisions of a
+// run are its complete script, and the simulator's shrinker can remove steps.
 // Thread rule: none.
 #pragma once
 
@@ -13,22 +13,22 @@ namespace testkit::store {
 
 struct WalkStep {
   enum class Kind : std::uint8_t {
-    deliver,        // the nth message that step `source` has sent to the actor
-    tick,           // the node's timers fire for a moment, as for a group commit
-    time_out,       // they fire until it acts; `nth` heartbeats do not count
-    fire_early,     // its nth timer overtakes the others
-    crash,          // and restart
-    crash_at_sync,  // later, in its nth sync from now
-    get,            // the client asks node `source`, about the nth key
+    deliver,        // delivers the nth message that step `source` sent to the actor
+    tick,           // fires the timers that are due soon, as for a group commit
+    time_out,       // fires timers until the node acts, skipping `nth` heartbeats
+    fire_early,     // fires the node's nth timer before the others
+    crash,          // crashes and restarts the node
+    crash_at_sync,  // makes the node crash in its nth sync from now
+    get,            // the client sends node `source` a get for the nth key
     put,
-    cas,          // from the last value that a client has seen
-    chained_cas,  // from the last value that a client has tried to write
-    retry,        // of the client's open cas
+    cas,          // expects the last value that any client has seen
+    chained_cas,  // expects the last value that any client has tried to write
+    retry,        // resends the client's open cas
   };
 
   static constexpr std::string_view stream = "step";
 
-  // Codes ascend with the steps' numbers.
+  // A step with a higher `number` gets a higher code.
   std::uint64_t encode() const;
   static WalkStep decode(std::uint64_t code);
 
@@ -36,7 +36,7 @@ struct WalkStep {
   std::uint32_t actor = 0;
   std::uint32_t nth = 0;
   std::uint32_t source = 0;
-  std::uint32_t number = 0;  // in the walk as it was found; shrinking leaves gaps
+  std::uint32_t number = 0;  // the position in the original walk; shrinking leaves gaps
 };
 
 }  // namespace testkit::store

@@ -3,9 +3,10 @@
 
 // Chooses which message of a walk arrives: a ready one, one that was held back, or a duplicate.
 //
-// Messages are named by their index in the walk. Those between members of the group are ready, and
-// so are those of clients. A held message arrives only by chance. A stalled one waits until the
-// adversary resumes its link, and newer messages overtake it meanwhile.
+// Messages are named by their index in Walk::messages(). Messages between members of the connected
+// group are ready, and so are those to and from clients. A held message arrives only if a random
+// step picks it. A stalled message waits until the adversary resumes its link, and newer messages
+// overtake it meanwhile.
 // Thread rule: one thread.
 #pragma once
 
@@ -24,11 +25,12 @@ class WalkTraffic {
   void connect(NodeSet group);
   void release_backlog();
 
-  // Sets aside the ready messages that peers have sent to this node.
+  // Stalls the ready messages that peers have sent to this node.
   void stall_links_to(sim::ActorId node);
-  // Sets aside what the node has sent to peers in its last step, whether it is ready or held.
+  // Stalls the messages that the node sent to peers in its last step, whether ready or held.
   void stall_links_from(sim::ActorId node);
-  // Takes the stalled messages for these nodes, whoever has sent them. The rest are only held.
+  // Removes and returns the stalled messages that are addressed to `receivers`. All other stalled
+  // messages become held messages.
   std::vector<std::size_t> resume(NodeSet receivers);
   bool has_stalled() const { return !stalled_.empty(); }
 
@@ -36,7 +38,8 @@ class WalkTraffic {
   std::size_t next_ready();
   std::optional<std::size_t> any_held();
   std::optional<std::size_t> any_old(sim::ActorId to);
-  std::vector<std::size_t> recent(sim::ActorId to);  // some of its last ones, the newest first
+  // Returns some of the last messages that peers sent to this node, the newest first.
+  std::vector<std::size_t> recent(sim::ActorId to);
 
  private:
   bool is_connected(std::size_t message) const;

@@ -46,7 +46,8 @@ std::uint32_t WalkWorkload::key_to_read() {
                                                                         : answered_keys_.back();
 }
 
-// On a new key, no write hides one that was lost. On an old key, writes conflict.
+// Both choices are useful: moving on to a new key keeps later writes from hiding a lost write, and
+// staying on the old key makes writes conflict.
 std::uint32_t WalkWorkload::key_to_write() {
   if (dice_.percent(weights_.new_key)) ++newest_key_;
   return newest_key_;

@@ -15,9 +15,9 @@ class WalkWorkload {
   WalkWorkload(const Walk& walk, Dice& dice, const WalkWeights& weights);
 
   sim::ActorId any_client();
-  // A retry, if the client has an open cas.
+  // Returns a step that sends a random request, or a retry if the client has an open cas.
   WalkStep request(sim::ActorId client, sim::ActorId node, bool has_to_write = false);
-  // Gets of the keys that were answered last, by all clients that are free to ask.
+  // Returns gets for the most recently answered keys, one for each client without an open cas.
   std::vector<WalkStep> audit(sim::ActorId node) const;
 
   void note_reply(const Request& request);
@@ -30,7 +30,7 @@ class WalkWorkload {
   Dice& dice_;
   const WalkWeights& weights_;
   std::uint32_t newest_key_ = 0;
-  std::vector<std::uint32_t> answered_keys_;  // each once, the latest last
+  std::vector<std::uint32_t> answered_keys_;  // without duplicates; the most recent is at the back
 };
 
 }  // namespace testkit::store
