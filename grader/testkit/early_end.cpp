@@ -30,7 +30,8 @@ void count_step() {
   if (failures > 0 && ++steps_after_failure > steps_after_failure_max) end_if_failed();
 }
 
-// A disconnected process is a child whose exit code means something to its parent.
+// A process that is not connected to the grader is never ended here. It is a forked child, and its
+// parent interprets its exit code.
 void end_if_failed() {
   if (failures > 0 && is_allowed && is_connected()) std::_Exit(EXIT_FAILURE);
 }

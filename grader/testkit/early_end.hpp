@@ -13,7 +13,8 @@
 
 namespace testkit::detail {
 
-// Without this call no test is ended: a program that is started by hand runs many tests.
+// Turns on early ends. They are off by default, because a test program that is started by hand runs
+// many tests in one process.
 void allow_early_end();
 
 // Each of these ends the process if the test has failed and has used up its limit.

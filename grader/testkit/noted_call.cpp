@@ -24,7 +24,8 @@ std::string byte_in_note(char letter) {
   return code.data();
 }
 
-// Takes bytes from the front, until their text is `columns` wide.
+// Removes bytes from the front of `bytes` and returns their printable form. It stops when that text
+// is `columns` wide.
 std::string take_bytes(std::string_view& bytes, std::size_t columns) {
   std::string shown;
   while (!bytes.empty() && shown.size() < columns) {

@@ -28,7 +28,7 @@ constexpr std::size_t notes_max = 20;
 constexpr std::size_t noted_states_max = 5;
 constexpr std::size_t noted_events_max = 16;
 constexpr std::size_t state_lines_max = 16;
-constexpr std::size_t note_lines_max = 36;  // as many as a report prints without a gap
+constexpr std::size_t note_lines_max = 36;  // the most lines that a report prints in full
 constexpr std::size_t note_columns_max = 240;
 constexpr suseconds_t describe_cpu_us = 300'000;
 constexpr unsigned describe_limit_s = 2;
@@ -39,7 +39,7 @@ struct Note {
 };
 
 struct KeptNotes {
-  std::mutex mutex;  // of `lines`
+  std::mutex mutex;  // protects `lines`
   std::vector<std::string> lines;
   std::deque<Note> states;  // the newest first
   std::deque<Note> events;  // the newest first
@@ -55,11 +55,12 @@ KeptNotes& kept_notes() {
   return *notes;
 }
 
-// The child answers to nobody: a stub or a sanitizer's report would otherwise decide the verdict.
+// Isolates the child process that turns notes into text. That may run the learner's code, and a
+// stub or a sanitizer's report in it must not reach the grader and decide the verdict.
 void isolate_describer() {
   disconnect();
   is_noting_thread = false;
-  ::dup2(STDERR_FILENO, STDOUT_FILENO);  // which death_of has silenced
+  ::dup2(STDERR_FILENO, STDOUT_FILENO);  // silences stdout; death_of() has silenced stderr
   if (__sanitizer_set_report_path != nullptr) __sanitizer_set_report_path("stderr");
   std::signal(SIGVTALRM, SIG_DFL);
   const itimerval limit{{}, {0, describe_cpu_us}};
@@ -67,7 +68,7 @@ void isolate_describer() {
   ::alarm(describe_limit_s);
 }
 
-// Its lines after the first are indented as far as the margin is wide.
+// Formats one note. Its first line starts with `margin`, and later lines are indented to match.
 std::string note_lines(const std::string& margin, const Describe& describe) {
   std::string text;
   try {
@@ -90,7 +91,8 @@ std::size_t count_of_lines(const std::string& text) {
   return static_cast<std::size_t>(std::count(text.begin(), text.end(), '\n'));
 }
 
-// As many notes as fit whole, or the beginning of the first. Empty if the child does not survive.
+// Formats the notes in a child process. Returns as many whole notes as fit into `lines_max` lines,
+// or the beginning of the first note if even that is too long. Returns "" if the child dies.
 std::string described(const std::deque<Note>& notes, bool shows_labels, std::size_t lines_max) {
   if (notes.empty()) return "";
   const Death death = death_of([&] {
@@ -107,7 +109,7 @@ std::string described(const std::deque<Note>& notes, bool shows_labels, std::siz
       text += more;
     }
     while (count_of_lines(text) > lines_max) text.erase(text.rfind('\n', text.size() - 2) + 1);
-    throw std::runtime_error(text);  // death_of brings it to the parent
+    throw std::runtime_error(text);  // death_of() passes this text to the parent
   });
   return death.how == Death::How::threw ? death.sentence : "";
 }

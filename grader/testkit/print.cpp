@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// A signature ends with its template's arguments. GCC writes "[with auto ...Values = {a, b}]", and
-// clang "[Values = <a, b>]".
+// The names of types, enumerators and fields are parsed from a function template's signature, which
+// ends with the template arguments. GCC writes "[with auto ...Values = {a, b}]", and clang "[Values
+// = <a, b>]".
 #include <testkit/print.hpp>
 
 #include <array>
@@ -34,7 +35,8 @@ std::vector<std::string_view> split_pack(std::string_view pack) {
   return values;
 }
 
-// "live" of "mvcc::State::live", and "key" of "{&unmade<Row>.value.key}". "(State)7" has none.
+// Returns the last identifier of a qualified name: "live" for "mvcc::State::live", and "key" for
+// "{&unmade<Row>.value.key}". Returns "" for "(State)7".
 std::string_view last_name(std::string_view value) {
   while (!value.empty() && (value.back() == ')' || value.back() == '}')) value.remove_suffix(1);
   std::size_t begin = value.size();
@@ -45,7 +47,7 @@ std::string_view last_name(std::string_view value) {
 
 }  // namespace
 
-// Without namespaces, whose names are in lower case.
+// Returns a type's name without its namespaces, which are recognized by their lower-case names.
 std::string type_text(const char* type) {
   std::string text(arguments_text(type));
   for (const std::string_view unnamed : {"{anonymous}::", "(anonymous namespace)::"})

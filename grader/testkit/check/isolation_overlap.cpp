@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// First committer wins, in real time: of two transactions that are open at once and write one key,
-// at most one commits. Blind writes leave no trace of their order in any read, so the graph would
-// find these only in small histories.
+// Checks the rule "first committer wins" in real time: of two transactions that are open at the
+// same time and write the same key, at most one commits. No read reveals the order of blind writes,
+// so the dependency graph would find such a violation only in small histories.
 #include "isolation_links.hpp"
 #include "isolation_story.hpp"
 
@@ -18,7 +18,8 @@ namespace testkit::isolation {
 
 namespace {
 
-// When a writer was certainly open: after BEGIN had returned, and before COMMIT was sent.
+// The interval in which a writing transaction was certainly open: after BEGIN had returned, and
+// before COMMIT was sent.
 struct OpenSpan {
   std::uint64_t began;
   std::uint64_t committing;

@@ -18,8 +18,9 @@ constexpr std::uint64_t workload_lane_keys = 3;
 
 std::string lane_of(std::uint32_t client) { return "lane" + std::to_string(client) + "/"; }
 
-// A pessimistic transaction has no one snapshot: its reads count as made at its commit, while it
-// holds their locks. So they prove nothing unless it has committed.
+// Adds the job's transaction to `history`. A pessimistic transaction does not read from a single
+// snapshot. Its reads count as made at its commit, when it still holds their locks, so they are
+// recorded only if it has committed.
 void replay_job(const ModeJob& job, IsolationHistory& history) {
   const bool is_pessimistic = job.commands.front().back() == "PESSIMISTIC";
   const std::size_t commit = job.commands.size() - 1;
@@ -65,7 +66,7 @@ ModeJob& ModeWorkload::draw(std::uint32_t client, patina::base::Random& random) 
   if (job.kind == pipeline) {
     fill_pipeline(job, random);
   } else if (job.kind == snapshot) {
-    // Of the latest pipeline, which may still be running.
+    // Read the keys of the latest pipeline, which may still be running.
     const auto latest = std::find_if(jobs_.rbegin(), jobs_.rend(),
                                      [](const Job& each) { return each.is_pipeline(); });
     Words read = {"MGET"};
@@ -78,7 +79,8 @@ ModeJob& ModeWorkload::draw(std::uint32_t client, patina::base::Random& random) 
   return job;
 }
 
-// It reads two or three registers and replaces some of them, which invites write skew.
+// The transaction reads two or three registers and overwrites some of them. This pattern provokes
+// write skew.
 void ModeWorkload::fill_transaction(Job& job, patina::base::Random& random) {
   const bool is_mixed = job.kind == Job::Kind::mixed;
   const std::uint64_t mode = is_mixed ? random.below(5) : 1;
@@ -157,7 +159,8 @@ std::string ModeWorkload::check_transactions(Job::Kind kind, Level level) const 
 }
 
 std::string ModeWorkload::check_counter(const std::string& counter) const {
-  std::map<Value, std::pair<std::uint64_t, std::uint64_t>> given;  // when sent, and when answered
+  // For each value that an INCR returned: when the INCR was sent, and when it was answered.
+  std::map<Value, std::pair<std::uint64_t, std::uint64_t>> given;
   Value undetermined = 0;
   Value last = 0;
   std::uint64_t last_sent = 0;
@@ -184,7 +187,7 @@ std::string ModeWorkload::check_counter(const std::string& counter) const {
       return "An INCR of " + counter + " has got " + std::to_string(value) +
              ", and one that was sent later has got less.";
   }
-  // An INCR that was under way during the last read need not be in it.
+  // The last read need not reflect an INCR that was still in flight when the read was sent.
   Value least = 0;
   for (const auto& [value, times] : given)
     if (times.second < last_sent) least = value;
@@ -196,8 +199,10 @@ std::string ModeWorkload::check_counter(const std::string& counter) const {
          std::to_string(undetermined) + " undetermined ones.";
 }
 
-// Values grow in the order in which a client sends them. A SET without an acknowledgment may land
-// at any time, so it may hide any other.
+// Checks that a snapshot which shows a pipelined SET also shows the same client's earlier SETs. The
+// values tell the order, because they grow in the order in which they are sent. A SET that was not
+// acknowledged may take effect at any time and overwrite any other, so a key that shows such a
+// value is skipped.
 std::string ModeWorkload::check_order() const {
   std::map<std::string, std::vector<Value>> acknowledged;  // ascending
   for (const Job& job : jobs_)

@@ -16,7 +16,8 @@ std::uint64_t Dice::random_bits() {
   return bits ^ (bits >> 31);
 }
 
-// A fraction of the bound picks a similar item after shrinking has removed others.
+// Favours 0 and bound - 1. Other results are a random fraction of the bound, and not a remainder,
+// so that the same seed picks a similar item after shrinking has removed other items.
 std::size_t Dice::random_below(std::size_t bound) {
   const std::uint64_t bits = random_bits();
   if (bits % 8 == 0) return 0;

@@ -14,7 +14,7 @@ using Fields = std::vector<std::string>;
 constexpr int shown_fields_max = 4;
 constexpr const char* left_out = "...";
 
-// The quotes of a string and the braces of a list belong to no field.
+// Splits the text at ", " and "; ", after removing a string's quotes or a list's braces.
 Fields split_fields(std::string text) {
   if (text.size() > 2 && text.starts_with('"') && text.ends_with('"'))
     text = text.substr(1, text.size() - 2);
@@ -32,7 +32,7 @@ Fields split_fields(std::string text) {
   return fields;
 }
 
-// Gives the shorter list its missing fields, before the end that both have in common.
+// Pads the shorter list with "(nothing)" fields, which go before the suffix that both lists share.
 void align(Fields& shorter, const Fields& longer) {
   const auto common_end = std::mismatch(shorter.rbegin(), shorter.rend(), longer.rbegin()).first;
   shorter.insert(common_end.base(), longer.size() - shorter.size(), "(nothing)");

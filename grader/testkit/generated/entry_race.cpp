@@ -21,7 +21,8 @@ constexpr std::uint64_t blocks_max = 100;
 constexpr int poll_us = 1000;
 constexpr int polls_max = 500;
 
-// It lies in shared memory, because an assertion ends the process of each race.
+// The state of one race. It is in shared memory, because each race runs in a child process that an
+// assertion ends, and the parent reads the state afterwards.
 struct Race {
   std::atomic<bool> has_rival = false;
   std::atomic<bool> is_rival_inside = false;
@@ -38,7 +39,8 @@ void start_rival(Race& race, const WayIn& enter) {
   }).detach();
 }
 
-// Returns only if both threads were inside at once, so right code passes whatever the timing.
+// Interrupts this thread's call at basic block number `block`, and lets a rival thread enter. It
+// returns only if both threads were inside at once, so correct code passes under any timing.
 void run_race(Race& race, const WayIn& enter, std::uint64_t block) {
   const std::function<void()> inside = [&] {
     race.is_last = race.is_last || !race.has_rival;
@@ -48,7 +50,8 @@ void run_race(Race& race, const WayIn& enter, std::uint64_t block) {
   const auto let_rival_overtake = [&] {
     start_rival(race, enter);
     for (int polls = 0; polls < polls_max && !race.is_rival_inside; ++polls) ::usleep(poll_us);
-    // The rival waits for a lock that this thread holds, and would do so in the next races too.
+    // If the rival has not got in, it waits for a lock that this thread holds. The same would
+    // happen in the later races, so this one is the last.
     if (!race.is_rival_inside) race.is_last = true;
   };
   const auto go_in = [&] { enter(inside); };

@@ -18,7 +18,8 @@ namespace {
 constexpr int first_rounds = 300;
 constexpr std::int64_t growth_bytes_max = 8192;
 
-// glibc counts the blocks in a thread's cache as used. A full cache adds the same to each reading.
+// glibc counts the free blocks in a thread's cache (tcache) as in use. Filling the cache before
+// each measurement makes that error the same every time.
 void fill_malloc_cache() {
   for (std::size_t size = 24; size <= 1032; size += 16) {
     std::array<void* volatile, 32> blocks{};

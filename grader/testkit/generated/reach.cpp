@@ -18,7 +18,8 @@ const char* reach_file() {
   return file;
 }
 
-// Returns false if this process has written the line before. Each line is one write.
+// Appends a line to the coverage file, with a single write. Returns false, and writes nothing, if
+// this process has written the same line before.
 bool write_once(std::string_view name, std::string_view operation, std::string_view kind,
                 std::string_view standing) {
   static std::mutex mutex;
@@ -45,7 +46,8 @@ bool Reach::is_illegal(std::string_view operation, std::string_view kind) const 
   });
 }
 
-// The first call that names a kind declares its pairs with all operations.
+// The first time that a kind of state is named, this also writes one line for each operation, which
+// says whether the operation is legal in that state.
 void Reach::count(std::string_view operation, const Kinds& kinds) const {
   if (!is_measured()) return;
   for (const auto& [kind, holds] : kinds) {

@@ -20,17 +20,20 @@ namespace {
 using Calls = std::vector<detail::DrawnCall>;
 
 constexpr std::size_t repeats_max = 300;
-// A child that takes longer is played again in the test's process, whose limits decide.
+// If a child process takes longer than this, its sequence is played again in the test's own
+// process. The test's normal time limit then decides whether it fails.
 constexpr unsigned child_limit_s = 2;
 constexpr int exit_of_failed_check = 3;
-// Shrinking has a budget of calls, and one of rolls. A crash counts as many, since a sanitizer
-// reports it slowly.
+// Shrinking has two budgets: the calls that it may replay to remove calls, and the dice rolls that
+// it may replay to lower numbers. Each child process is charged a fixed amount on top. A crash is
+// charged much more, because a sanitizer is slow to report it.
 constexpr std::size_t shrink_calls_max = 40'000;
 constexpr std::size_t shrink_rolls_max = 15'000;
 constexpr std::size_t calls_per_child = 50;
 constexpr std::size_t calls_per_crash = 4000;
 
-// Swarm testing (Groce et al., 2012): some states are reached only while an operation is left out.
+// Draws a sequence of calls by swarm testing (Groce et al., 2012): each sequence has its own mix of
+// operations, because some states are reached only if certain operations are left out.
 Calls draw_calls(Dice& dice, std::size_t operations, bool is_long) {
   std::vector<std::size_t> mix = {0};
   for (std::size_t operation = 0; operation < operations; ++operation)
@@ -57,7 +60,7 @@ Death play_in_child(const detail::PlayCalls& play, Dice setup, const Calls& call
       [](const detail::FailedCheck&) -> bool { ::_exit(exit_of_failed_check); }};
   return death_of([&] {
     disconnect();
-    ::dup2(STDERR_FILENO, STDOUT_FILENO);  // which death_of has silenced
+    ::dup2(STDERR_FILENO, STDOUT_FILENO);  // silences stdout; death_of() has silenced stderr
     ::alarm(child_limit_s);
     detail::watcher = &silent;
     play(setup, calls);
@@ -77,7 +80,8 @@ bool is_alike(const Death& left, const Death& right) {
   return left.how == right.how && left.status == right.status;
 }
 
-// Removes ever smaller runs of calls, from the end, as long as the rest fails in the same way.
+// Shrinks a failing sequence. It removes blocks of calls, starting at the end, and keeps each
+// removal after which the sequence fails in the same way. The block size is halved between passes.
 Calls shrink_calls(const detail::PlayCalls& play, Dice setup, Calls calls, const Death& failure) {
   std::size_t spent = 0;
   for (auto run = std::ssize(calls) / 2; run > 0;) {
@@ -95,7 +99,8 @@ Calls shrink_calls(const detail::PlayCalls& play, Dice setup, Calls calls, const
   return calls;
 }
 
-// Lowers the rolls of a failing sequence one by one, as long as it fails in the same way.
+// Lowers the random numbers (rolls) of a failing sequence one by one, as long as the sequence still
+// fails in the same way.
 class NumberShrinker {
  public:
   static constexpr std::size_t calls_max = 30;
@@ -122,7 +127,7 @@ class NumberShrinker {
  private:
   using AllRolls = std::array<detail::Rolls, 1 + calls_max>;  // of the setup, and of each call
 
-  // A child records its rolls here, where they outlive a crash.
+  // Shared memory in which a child process records its rolls, so that they survive a crash.
   static AllRolls& shared() {
     static void* const memory = ::mmap(nullptr, sizeof(AllRolls), PROT_READ | PROT_WRITE,
                                        MAP_SHARED | MAP_ANONYMOUS, -1, 0);
@@ -143,7 +148,8 @@ class NumberShrinker {
     return best < before;
   }
 
-  // A case that needs more rolls is not smaller.
+  // Plays the candidate, and keeps it as the best case so far if it fails in the same way. A
+  // candidate that draws more rolls is rejected, because it is not a smaller case.
   bool keep_if_failing(const AllRolls& candidate) {
     shared() = candidate;
     const Death death = play_in_child(play_, setup_, calls_);
@@ -169,7 +175,8 @@ class NumberShrinker {
   std::size_t spent_ = 0;
 };
 
-// returns true iff the sequence passes; otherwise the test has failed with its shrunk form
+// Returns true iff the sequence passes. A failing sequence is shrunk and then played in this
+// process, which fails the test.
 bool passes(const detail::PlayCalls& play, std::uint64_t setup_seed, Calls calls, Shrink shrink) {
   const Dice setup(setup_seed);
   const Death death = play_in_child(play, setup, calls);
@@ -194,7 +201,7 @@ std::string numbered(const char* text, std::uint64_t number) {
   return text + std::to_string(number);
 }
 
-// Short sequences come first, and have a third of the calls.
+// Short sequences are tried first. They get a third of the budget of `calls_total` calls.
 void detail::search_sequences(std::size_t operations, std::size_t calls_total,
                               const PlayCalls& play, Shrink shrink) {
   Dice dice(seed());

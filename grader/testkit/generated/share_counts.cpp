@@ -34,7 +34,8 @@ std::size_t Share::weaks() const { return has_value() ? value_->weaks : 0; }
 
 int Share::values_alive() { return values_with_owner; }
 
-// The new value is counted first, because it may be the old one.
+// The counts of the new value are raised before those of the old value are lowered, because both
+// may be the same value.
 void Share::hold(Value* value, std::size_t owners, std::size_t weaks) {
   if (value != nullptr) {
     if (value->owners == 0 && owners > 0) ++values_with_owner;

@@ -11,13 +11,13 @@ namespace testkit {
 namespace {
 
 constexpr std::uint64_t growth_max = 3;
-// A container may happen to reallocate during the larger run alone.
+// Extra allowance per item, because a container may happen to reallocate only in the larger run.
 constexpr std::uint64_t slack_blocks = 200;
 constexpr std::uint64_t slack_bytes = 512;
 
 thread_local std::uint64_t blocks_run = 0;
 thread_local std::uint64_t bytes_touched = 0;
-thread_local std::uint64_t interrupted_block = 0;  // 0 if none is
+thread_local std::uint64_t interrupted_block = 0;  // 0 if no block is to be interrupted
 thread_local const std::function<void()>* on_interrupt = nullptr;
 
 std::string describe(const Meter::Reading& reading, int size) {
@@ -45,7 +45,8 @@ void Meter::all(const char* operation, const std::function<void()>& call,
   readings_.push_back({operation, where, blocks_run / items, bytes_touched / items});
 }
 
-// The figures depend on the compiler, so the failing step, which a kill matrix records, has none.
+// The measured figures depend on the compiler. The kill matrix records the text of the last step
+// before a failure, so that step contains no figures.
 void check_work(const std::function<void(Meter&)>& scenario, int size, std::source_location where) {
   const NotesPaused paused;
   Meter small(size);

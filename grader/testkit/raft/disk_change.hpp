@@ -20,10 +20,11 @@ struct DiskChange {
 
 void make(std::string& image, const DiskChange& change);
 
-// What a crash has left of a change. A truncation counts as one byte.
+// Describes how much of an unsynced change has survived a crash. A truncation counts as one byte.
 std::string fate_text(const DiskChange& change, std::uint64_t kept_bytes);
 
-// Any of its sectors; the file may have grown all the same. Returns how many bytes were kept.
+// Imitates a torn write: applies a random subset of the change's sectors to `image`. The file may
+// grow to its full new size even if sectors are lost. Returns how many bytes were kept.
 std::uint64_t make_sectors(std::string& image, const DiskChange& change,
                            patina::base::Random& random);
 

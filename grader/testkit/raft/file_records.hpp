@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What a file of a SegmentStore holds, for a report. It does not use the code under judgement.
+// Describes the contents of a SegmentStore's file for a report, without using the learner's code.
 //
-// Interface: records_text(bytes), such as "term 2 vote 1, entry 1:2, synced". It is empty for a
-// file that does not begin with an intact record, as those of other stores.
+// Interface: records_text(bytes) returns a text such as "term 2 vote 1, entry 1:2, synced". It
+// returns "" if the file does not begin with an intact record, like the files of other stores.
 // Thread rule: a pure function.
 #pragma once
 

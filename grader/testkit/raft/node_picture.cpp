@@ -31,7 +31,8 @@ std::string pictured_log(const NodePicture& picture) {
   return text.empty() ? "empty" : text.substr(1);
 }
 
-// Most tests have voters 1 to n and nothing else, which the peers already tell.
+// Returns true iff the members are just the voters 1 to n, as in most tests. A report does not
+// print such a configuration, because the list of peers already shows it.
 bool has_plain_members(const patina::raft::Configuration& members) {
   return !members.is_joint() && members.learners.empty() && !members.voters.empty() &&
          members.voters.back() == patina::raft::NodeId{members.voters.size()};

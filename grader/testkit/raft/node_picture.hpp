@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// NodePicture: a copy of what a Raft node shows of itself, and its words in a report.
+// NodePicture: a snapshot of a Raft node's visible state, and functions that print it in a report.
 //
 // Interface:
-//   picture_of(node)             its status, and the end of its log
+//   picture_of(node)             copies the node's status and the end of its log
 //   state_text(picture)          "node 1: leader in term 2, ...", its log, and a line for each peer
-//   change_text(before, after)   "commit 0 -> 2, peer 2's match_index 0 -> 2"; empty if the same
+//   change_text(before, after)   "commit 0 -> 2, peer 2's match_index 0 -> 2"; empty if nothing
+//                                changed
 // Thread rule: pure functions.
 #pragma once
 
@@ -20,7 +21,7 @@ namespace testkit::raft {
 struct NodePicture {
   patina::raft::Status status;
   std::vector<patina::raft::LastEntry> log_end;
-  std::string details;  // further lines, which picture_of leaves empty (node_traffic.hpp)
+  std::string details;  // extra lines from node_traffic.hpp; picture_of() leaves this empty
 };
 
 NodePicture picture_of(const patina::raft::Node& node);

@@ -66,7 +66,8 @@ void NodeTraffic::on_sent(const core::Message& message) {
   if (features.async && message.type == MessageType::install_snapshot)
     link.piece = Piece{message.offset, message.round, now_};
   if (!features.flow || message.entries.empty()) return;
-  // Entries that are sent again replace the messages that the peer has refused.
+  // If entries are sent again, the peer has rejected the earlier messages that carried them. Those
+  // messages no longer count as in flight.
   std::erase_if(link.batches, [&](const Batch& batch) { return batch.last > message.log_index; });
   link.batches.push_back({message.entries.back().index, entry_bytes(message)});
 }
@@ -113,7 +114,7 @@ std::string NodeTraffic::details(const core::Node& node, const core::Status& sta
   return text;
 }
 
-// Only the limits that a test has changed.
+// Lists only the limits that the test has changed from their defaults.
 std::string NodeTraffic::limits_text(const core::Node& node, const core::Status& status) const {
   const core::Config usual;
   std::string text;

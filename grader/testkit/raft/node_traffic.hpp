@@ -4,13 +4,15 @@
 // NodeTraffic: what a node's messages tell about the state that tasks 3f to 3i add.
 //
 // The learner designs that state, so a report cannot read it. It shows instead what the node has
-// sent and received: sessions (3f), unanswered messages (3g), pieces (3h) and echoed rounds (3i).
-// A node without these features gets no details.
+// sent and received: sessions (3f), unanswered messages (3g), snapshot chunks (3h) and echoed
+// rounds (3i). A node without these features gets no details.
 //
 // Interface:
-//   on_tick(), on_received(message, term), on_sent(ready)   the node's inputs and outputs
-//   text_of(message), text_of(commands)   with the fields that matter to the node's features
-//   details(node, status)                 lines for the node's state, each after a line break
+//   on_tick(), on_received(), on_sent()   record the node's inputs and outputs
+//   text_of(message), text_of(commands)   describe these, with the fields that matter to the node's
+//                                         features
+//   details(node, status)                 extra lines about the node's state, each starting with a
+//                                         line break
 // Thread rule: one thread.
 #pragma once
 
@@ -66,7 +68,7 @@ class NodeTraffic {
   bool shows_rounds_;
   patina::raft::Ticks now_ = 0;
   std::optional<patina::raft::Ticks> heard_leader_at_;
-  patina::raft::Term led_term_;  // the links are of this term
+  patina::raft::Term led_term_;  // the term of leadership that links_ describes
   std::map<patina::raft::NodeId, Link> links_;
   std::map<std::uint64_t, patina::raft::Ticks> round_sent_at_;
 };

@@ -10,7 +10,7 @@
 
 namespace testkit {
 
-// The bytes of a command, or of an answer.
+// Prints bytes as a key-value answer or command, if they decode as one.
 static void write_note(NoteText& text, const patina::raft::Bytes& bytes) {
   if (const auto answer = patina::kv::decode<patina::kv::Answer>(bytes)) {
     text.words += name_of(answer->outcome);

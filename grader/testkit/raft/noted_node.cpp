@@ -15,14 +15,16 @@
 
 namespace testkit::raft {
 
-std::string_view name_of(patina::raft::Refusal refusal);  // print.hpp would bring in Catch2
+// Declared here because including print.hpp would also include Catch2.
+std::string_view name_of(patina::raft::Refusal refusal);
 
 namespace {
 
 namespace core = patina::raft;
 using SharedPicture = std::shared_ptr<const NodePicture>;
 
-// One input, and all that came of it before the next event or step.
+// One input of a node, and the state changes and outputs that it caused before the next event or
+// step.
 struct NodeReaction {
   static constexpr std::size_t outputs_max = 5;
 
@@ -147,7 +149,8 @@ class NotedNode final : public core::Node {
   std::span<const core::Entry> entries(core::IndexRange range) const override {
     return node_->entries(range);
   }
-  // The node that a check has just looked at comes first in the report.
+  // status() and glance() call show(), so that the node which a check has just inspected comes
+  // first in the report.
   core::Status status() const override {
     show();
     return node_->status();
@@ -213,7 +216,7 @@ class NotedNode final : public core::Node {
   std::string name_;
   SharedPicture picture_;
   std::shared_ptr<NodeReaction> reaction_;
-  std::uint64_t event_ = 0;  // the number of `reaction_` among the notes
+  std::uint64_t event_ = 0;  // the number that note_event() gave to `reaction_`
 };
 
 }  // namespace

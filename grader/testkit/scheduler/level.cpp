@@ -7,7 +7,8 @@
 
 namespace testkit::scheduler {
 
-// For the search, all such steps write one object, so that it tries them in every order.
+// Adds a scheduling point. The search is told that all these points write to the same object, so
+// that it tries them in every order.
 void before_access() {
   constexpr std::uint32_t plain_memory = UINT32_MAX - 1;
   explore::point({plain_memory, 0, explore::Access::write, false, false});

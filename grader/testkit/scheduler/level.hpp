@@ -1,17 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What the levels of "You Are the Scheduler" are written with (docs/scheduler.md).
+// The building blocks for the levels of "You Are the Scheduler" (docs/scheduler.md).
 //
-// A level is a struct, and a second one that derives from it and fixes the bug:
+// A level consists of a struct with a bug, and a derived struct that fixes it. Each has:
 //   its members              the shared values
 //   thread_a(), thread_b()   what the page shows. Each line has an operation, or is a brace
 //   check_end()              optional: runs when both threads have ended
 //   labels()                 the values that the page shows
 //
-// atomic, mutex and condition_variable are the explorer's flavour of those of std. The explorer
-// does not stop at plain memory, so plain<T> and before_delete() add the stops that a player needs.
-// Thread rule: one thread of the system.
+// Here, atomic, mutex and condition_variable are the explorer's versions of the std types. The
+// explorer does not switch threads at accesses to plain memory, so plain<T> and before_delete() add
+// the scheduling points that a player needs.
+// Thread rule: use from one OS thread.
 #pragma once
 
 #include <testkit/check.hpp>
@@ -43,8 +44,8 @@ inline bool cas(atomic<int>& shared, int expected, int desired) {
 }
 
 void before_access();
-void note_value(const std::string& value);  // of the access that was just made
-void before_delete(const void* block);      // for a destructor
+void note_value(const std::string& value);  // records the value of the latest access
+void before_delete(const void* block);      // a destructor calls this to add a scheduling point
 
 template <class T>
 inline constexpr const char* type_name = "int";
@@ -75,15 +76,15 @@ struct plain {
     return *this;
   }
 
-  patina::rt::cell<char> accesses;  // first, so that it has the variable's address
+  patina::rt::cell<char> accesses;  // declared first, so that it has the variable's address
   T value;
 };
 
 struct ValueLabel {
   std::string name, type;
-  std::string kind;  // of the explorer's object, or "block" for one on the heap
+  std::string kind;  // the explorer's kind of object, or "block" for a heap object
   const void* address;
-  std::string value = {};  // where the explorer has none
+  std::string value = {};  // set only if the explorer does not know the value
 };
 using ValueLabels = std::vector<ValueLabel>;
 

@@ -4,12 +4,13 @@
 // One program of a level, as the page shows it.
 //
 // Interface:
-//   view(moves)      explore::view_of, with the level's names, and only the lines of its threads
-//   graph_json()     the code of both threads, and every view that can be reached. Equal views with
-//                    equal futures are one state, and the last state is the start
-//   explore_all()    the explorer's own verdict, with weak memory and spurious wake-ups
+//   view(moves)     like explore::view_of, but values have the level's names, and stacks have only
+//                   the lines of the level's two threads
+//   graph_json()    the code of both threads, and a graph of all reachable views. Equal views with
+//                   equal successors are one state. The last state is the start
+//   explore_all()   the explorer's own verdict, with weak memory and spurious wake-ups
 //
-// Thread rule: one thread of the system.
+// Thread rule: use from one OS thread.
 #pragma once
 
 #include <map>

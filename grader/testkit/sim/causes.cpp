@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What has to be told with the moments that were chosen: the cut or the crash to which a message is
-// lost; the loss itself, if the message was on its way by then; the end of a cut that is told;
-// and both ends of a crash or a pause.
+// Adds the events that a report needs in order to explain the events that were chosen for it: the
+// partition (cut) or crash that made a message get lost; the loss itself, if the message was
+// already in flight at that fault; the end of each partition that is shown; and both the beginning
+// and the end of a crash or a pause.
 #include <set>
 #include <unordered_map>
 
@@ -17,8 +18,10 @@ bool changes_links(const Moment& moment) {
 }
 
 void add_faults(const std::vector<Moment>& moments, std::set<std::size_t>& told) {
-  std::unordered_map<std::uint64_t, std::size_t> sendings;  // of those that are told
-  std::unordered_map<ActorId, std::size_t> faults;          // the last crash; of 0, the last cut
+  // by message: its send, if that is shown
+  std::unordered_map<std::uint64_t, std::size_t> sendings;
+  // each actor's last crash; at 0, the last cut
+  std::unordered_map<ActorId, std::size_t> faults;
   for (std::size_t i = 0; i < moments.size(); ++i) {
     const Moment& moment = moments[i];
     if (changes_links(moment) || moment.kind == EventKind::crash) faults[moment.actor] = i;

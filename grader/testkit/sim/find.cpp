@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Finds the events of a run by what they say, and by who takes part.
+// Finds the events of a run by their text, and by the actors involved.
 #include <algorithm>
 #include <cctype>
 #include <set>

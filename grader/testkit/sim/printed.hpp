@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Catches what the program prints while a run is recorded, so that it can stand among the events.
+// Captures the program's output while a run is recorded, so that a report can show the output
+// between the events.
 //
-// Interface: while a PrintCatcher lives, stdout and stderr go to it. take() returns the last lines
-// that were printed since the call before, and take_all() all of them.
+// Interface: while a PrintCatcher exists, stdout and stderr are redirected to it. take() returns
+// the last few lines that were printed since the previous call, and take_all() all of those lines.
 // Thread rule: one thread.
 #pragma once
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The whole run in few words, for the overview of a page: of each actor only what says who leads,
-// and whether it is up.
+// A compact summary of the whole run, for the overview on a report's web page. For each actor it
+// keeps only the changes of role, term and leadership, and the crashes and restarts.
 #include <deque>
 #include <map>
 
@@ -11,7 +11,7 @@
 namespace testkit::sim {
 namespace {
 
-constexpr std::size_t timeline_changes_max = 1000;  // the last ones
+constexpr std::size_t timeline_changes_max = 1000;  // only the latest changes are kept
 
 std::string office_of(const Lane& lane) {
   std::string text;
@@ -27,7 +27,7 @@ std::string office_of(const Lane& lane) {
 
 std::string timeline_of(const Recorder& recorder) {
   std::deque<std::string> lines;
-  std::map<ActorId, std::string> states;  // 0: the network
+  std::map<ActorId, std::string> states;  // by actor; the key 0 stands for the network
   const auto change = [&](const Moment& moment, const std::string& state) {
     const auto [known, is_new] = states.try_emplace(moment.actor, state);
     if (!is_new && known->second == state) return;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Notes: their order and their limits, and that describing harms no test.
+// Tests of notes: their order, their limits, and that a broken description cannot harm the test.
 #include <testkit/catch.hpp>
 #include <testkit/noted_call.hpp>
 
@@ -15,7 +15,8 @@
 
 namespace {
 
-// Other tests of this program have the same thread, and keep no notes.
+// Turns notes on for one test only. The other tests of this program run on the same thread, and
+// must not keep notes.
 struct NotingTest {
   NotingTest() { testkit::begin_notes(); }
   const testkit::NotesPaused restores_at_its_end;

@@ -39,7 +39,7 @@ struct Outcome {
   bool is_good;
 };
 
-// What a learner may make of a struct.
+// Unusual shapes that a learner may give to a struct. Printing must cope with all of them.
 struct WithBase : Lock {
   int more = 0;
 };

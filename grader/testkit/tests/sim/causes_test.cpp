@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What a failed run tells of its faults.
+// Tests which faults the report of a failed run shows.
 #include <testkit/sim/run.hpp>
 
 #include "counting.hpp"
@@ -10,7 +10,7 @@ using namespace counting;
 
 namespace {
 
-// The link is cut while the client's first request is on its way; `after` follows.
+// Cuts the link while the client's first request is in flight, calls `after`, and fails the run.
 Caught run_with_cut(const std::function<void(World&)>& after) {
   return records_of("PATINA1 n 80 x 7\nunshrunk\n", [&] {
     simulate(with(even()), [&](Run& run) {

@@ -124,7 +124,7 @@ TEST_CASE("Overlapping blind writes are found among many thousands") {
   CHECK(found(history, Level::strict_snapshot) == "txn.real-time-order T1 T2");
 }
 
-// Of 300 drawn histories.
+// Counts the histories, among 300 random ones, whose finding starts with `beginning`.
 int count_findings(snapshot_store::Shape shape, Level level, const std::string& beginning) {
   shape.has_calls = true;
   int count = 0;
