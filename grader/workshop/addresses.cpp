@@ -18,8 +18,8 @@
 namespace grader::workshop {
 namespace {
 
-// Guests are most likely on the Wi-Fi, and then on a cable. A VPN's interface has no device, and
-// neither has the bridge of a container engine.
+// Ranks a network interface by how likely guests are to reach it: Wi-Fi first (0), then a cable
+// (1). The bridge of a container engine (2) and a VPN (3) have no hardware device.
 int rank_of(const ifaddrs& interface) {
   const auto folder = std::filesystem::path("/sys/class/net") / interface.ifa_name;
   std::error_code error;

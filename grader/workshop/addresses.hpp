@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Where guests reach a room.
+// Finds the network addresses at which guests can connect to a room.
 //
 // Interface:
-//   published_addresses()                those of the laptop that runs our container, if one does
-//   addresses_of_machine(listen, port)   as guests type them, the likeliest first; loopback only
-//                                        if there is no other
+//   published_addresses()                the addresses of the laptop that runs our container; empty
+//                                        outside a container
+//   addresses_of_machine(listen, port)   the addresses for guests to type, the most likely first.
+//                                        Loopback is listed only if there is no other
 // Thread rule: the main thread.
 #pragma once
 

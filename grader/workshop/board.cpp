@@ -35,13 +35,16 @@ bool Board::take(const Json& report, Guest& guest) const {
   return has_changed;
 }
 
-// A pair is stuck at its first step that is not green, if it has written code that runs there.
+// A pair is stuck at the first test of the path that it does not pass. It does not count if that
+// test has not really run, for example because the code is a stub or does not build.
 Json Board::most_stuck(const Roster& roster) const {
-  std::map<std::pair<std::string, std::string>, int> pairs;  // by test and rule
+  // the number of pairs, by test and rule
+  std::map<std::pair<std::string, std::string>, int> pairs;
   for (const auto& [number, guest] : roster.guests()) {
     for (const std::string& id : steps_) {
       const auto found = guest.tests.find(id);
-      if (found == guest.tests.end()) continue;  // an older folder's path has fewer tests
+      // A guest with an older version of the course may lack some tests of the path.
+      if (found == guest.tests.end()) continue;
       const std::optional<Verdict> verdict = verdict_of(found->second.verdict);
       if (verdict == Verdict::pass) continue;
       if (verdict != Verdict::not_implemented && verdict != Verdict::build &&
@@ -63,7 +66,7 @@ Json Board::most_stuck(const Roster& roster) const {
           {"hint", hint_for(*course_.test(test))}};
 }
 
-// A test that a host has added to the path gets its task's first hint.
+// A test that a host has added to the path has no workshop hint, so it gets its task's first hint.
 std::string Board::hint_for(const Test& test) const {
   if (has_sentence("evening.hint-" + test.id)) return say("evening.hint-" + test.id);
   const auto rungs = hints_.find(test.task);

@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Board: the pairs by the steps of a lab's path, and the rule that most of them are stuck on.
+// Board: the table that shows how far each pair of guests has come in the workshop's list of tests
+// (the lab's path), and the rule that most pairs are stuck on.
 //
 // Interface:
-//   Board board(course, lab)
-//   board.take(report, guest)   keeps what the report says of the path's tests. Returns true iff
-//                               something has changed. Only words that the course knows are kept
-//   board.view(roster)          for pages/board.js
+//   Board board(course, lab)    makes the board of this lab
+//   board.take(report, guest)   stores the report's verdicts for the path's tests in `guest`, and
+//                               returns true iff any has changed. Unknown verdicts and rules are
+//                               not stored
+//   board.view(roster)          returns the JSON that pages/board.js draws
 // Thread rule: one thread.
 #pragma once
 
@@ -31,7 +33,7 @@ class Board {
 
   const Course& course_;
   const Lab& lab_;
-  std::vector<std::string> steps_;  // the path, and then its bonus
+  std::vector<std::string> steps_;  // the ids of the path's tests, and then of the bonus tests
   std::map<std::string, std::vector<Rung>> hints_;
 };
 

@@ -26,7 +26,9 @@
 namespace grader::workshop {
 namespace {
 
-// In the forked process, whose descriptors from 3 on are free. A pipe holds far more than this.
+// Runs in the forked child, in which the descriptors from 3 on are free. It makes the assignment
+// readable on descriptor 3, opens /dev/null as descriptor 4, and limits the memory. The write
+// cannot block, because a pipe holds far more than an assignment.
 void become_assigned(const std::string& assignment) {
   constexpr rlim_t data_bytes_max = rlim_t{1} << 30;
   const rlimit data{data_bytes_max, data_bytes_max};
@@ -50,7 +52,8 @@ Child::Child(std::vector<std::string> command, const std::string& assignment) {
   process_ = ::fork();
   if (process_ == 0) {
     ::prctl(PR_SET_PDEATHSIG, SIGKILL);
-    ::dup2(ends[1], STDIN_FILENO);  // it answers there too, so a learner's prints disturb nothing
+    // The child also answers on this socket, so a learner's prints to stdout do no harm.
+    ::dup2(ends[1], STDIN_FILENO);
     ::closefrom(STDERR_FILENO + 1);
     if (!assignment.empty()) become_assigned(assignment);
     ::execv(words[0], words.data());

@@ -4,14 +4,17 @@
 // Child: a program that answers each line on its standard input with one line.
 //
 // Interface:
-//   Child child(command)     starts it; the destructor kills it
-//   Child child(command, assignment)   a test program, which reads that on descriptor 3. Its
-//   records
-//                            on descriptor 4 are dropped, and its memory is limited
-//   child.ask(line)          the answer. Nothing: it has ended, or is silent for five seconds
-//   child.fate()             then: a sentence that says which
-//   rule_of_assertion(sentence)   the rule behind an invariant that a node checks itself; or ""
-//   built_app(root, name, tree)   builds a program of lab 03 as ./grade play does; its path
+//   Child child(command)               starts the program; the destructor kills it
+//   Child child(command, assignment)   starts a test program, which reads `assignment` on
+//                                      descriptor 3. Its records on descriptor 4 are dropped, and
+//                                      its memory is limited
+//   child.ask(line)                    returns the answer, or nothing if the program has ended or
+//                                      is silent for five seconds
+//   child.fate()                       after a failed ask(), a sentence that says what happened
+//   rule_of_assertion(sentence)        the id of the rule that a node's failed assertion checks, or
+//                                      ""
+//   built_app(root, name, tree)        builds a program of lab 03 as ./grade play does, and returns
+//                                      its path
 // Thread rule: one thread.
 #pragma once
 
@@ -33,7 +36,7 @@ class Child {
   [[nodiscard]] const std::string& fate() const { return fate_; }
 
  private:
-  int stop();  // its status
+  int stop();  // kills the process, and returns its status from waitpid()
 
   int process_ = -1, socket_ = -1;
   std::string input_, fate_;

@@ -13,7 +13,8 @@
 namespace grader::workshop {
 namespace {
 
-// The module becomes a function that returns its exports, after those that it imports.
+// Converts a module into a function call that returns the module's exports. The modules that it
+// imports are converted first, and come before it in the result.
 std::string with_imports(const std::string& name, const ReadModule& read,
                          std::set<std::string>& seen) {
   static const Pattern imported(R"re(import (.+) from "\./([\w.-]+)".*;)re");

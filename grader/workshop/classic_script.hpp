@@ -3,14 +3,14 @@
 
 // Joins JavaScript modules into one classic script, which a browser also runs from file://.
 //
-// Interface: classic_script("slides.js", read) has that module and all that it imports. `read`
-// gives a module's text by its file's name.
+// Interface: classic_script("slides.js", read) returns a script with that module and all that it
+// imports. `read` returns a module's text, given its file name.
 //
 // It knows only the forms that pages/ uses, each at the start of a line:
 //   import { a, b } from "./name.js";      import a from "./name.json" with { type: "json" };
 //   export const a      export function a      export class A
 // No module may await at its top level, or import itself through others.
-// Thread rule: as `read`.
+// Thread rule: the same as for `read`.
 #pragma once
 
 #include <functional>

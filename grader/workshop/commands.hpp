@@ -25,9 +25,10 @@ inline constexpr int room_port = 7400;
 inline constexpr int live_port = 7300;
 
 struct RoomOptions {
-  std::string lab;      // empty: that of the room that was open last, or 03
-  std::string program;  // that fills up the clusters; empty: the reference, where there is one
-  std::string course_address;  // for git clone; empty: that of the room that was open last
+  std::string lab;  // if empty, the lab of the last room; 03 if there was none
+  // The node program that fills up the clusters. If empty, the reference is used, if there is one.
+  std::string program;
+  std::string course_address;  // the URL for git clone; if empty, the URL of the last room
   std::string listen = "0.0.0.0";
   int port = room_port;
   int tick_ms = 300;
@@ -43,7 +44,8 @@ struct Membership {
   std::string address, token;
   std::string code = {};  // identifies the room when its address changes
 };
-Membership membership_of(const std::filesystem::path& root);  // a UsageError if it has none
+// Throws a UsageError if the folder has not joined a room.
+Membership membership_of(const std::filesystem::path& root);
 
 int join_room(const Course& course, std::string address, std::string code, const std::string& name);
 int leave_room(const std::filesystem::path& root);
@@ -54,10 +56,10 @@ int take_home(const Course& course, const std::filesystem::path& clone, bool may
 
 struct LiveOptions {
   std::string program;
-  std::string task;  // empty: the last one that runs
+  std::string task;  // if empty, the last task whose code runs
   std::uint64_t seed = 1;
   int port = live_port;
-  std::string open, replay;  // capsules
+  std::string open, replay;  // paths of capsules (recorded runs)
 };
 int serve_live(const Course& course, LiveOptions options);
 

@@ -25,7 +25,8 @@ std::vector<std::size_t> cluster_sizes(std::size_t guests, bool has_reference) {
 Finale::Finale(Roster& roster, FinaleOptions options)
     : roster_(roster), options_(std::move(options)) {
   if (!roster_.setting("deal").empty()) seat(parse_object(roster_.setting("deal")));
-  if (roster_.setting("cut") == "yes") cut();  // version 0.2.0 stored no sides
+  // Version 0.2.0 stored only "yes", and not which nodes were cut off.
+  if (roster_.setting("cut") == "yes") cut();
   if (!roster_.setting("cut").empty()) apply_cut(Json::parse(roster_.setting("cut")));
 }
 
@@ -44,7 +45,8 @@ void Finale::deal() {
   for (const std::size_t size : cluster_sizes(here.size(), !options_.reference.empty())) {
     std::vector<std::int64_t> ids(next, next + static_cast<std::ptrdiff_t>(size));
     next += static_cast<std::ptrdiff_t>(size);
-    if (!options_.reference.empty()) ids.resize(size <= 5 ? 5 : 7, 0);  // 0: the reference
+    // Fill up the cluster. The id 0 stands for a node of the reference.
+    if (!options_.reference.empty()) ids.resize(size <= 5 ? 5 : 7, 0);
     clusters.push_back(ids);
   }
   if (clusters.empty()) throw Refusal(409, say("workshop.too-few", here.size()));
@@ -143,11 +145,13 @@ void Finale::advance() {
 void Finale::run_local(Local& local, Clock::time_point now) {
   const auto [relay, id] = local.place;
   if (relay->is_held(id)) return;
-  if (!relay->is_up(id) && local.process->fate().empty()) relay->start(id);  // the host slept
+  // The relay stops a silent node. If its process is still fine, the host's machine was asleep.
+  if (!relay->is_up(id) && local.process->fate().empty()) relay->start(id);
   Json reports = Json::array();
   for (const std::string& input : relay->take_inputs(id))
     reports.push_back(Json::parse(local.process->ask(input).value_or(""), nullptr, false));
-  if (relay->hear(id, reports, now)) relay->hold(id, true);  // --program may break a rule, too
+  // A program that was given with --program may break a rule too. It is then stopped.
+  if (relay->hear(id, reports, now)) relay->hold(id, true);
 }
 
 void Finale::hold(const Json& body, bool is_held) {
@@ -156,7 +160,8 @@ void Finale::hold(const Json& body, bool is_held) {
   relay.hold(static_cast<int>(number_in(body, "id", 1, relay.size())), is_held);
 }
 
-// The sides are stored, so that a restart of the room does not move the cut.
+// Partitions every cluster. The minorities are stored, so that the partition stays the same if the
+// room is restarted.
 void Finale::cut() {
   Json minorities = Json::array();
   for (const Relay& relay : relays_) minorities.push_back(relay.choose_minority());

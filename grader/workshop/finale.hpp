@@ -1,19 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Finale: deals the guests' nodes into clusters, and fills these up with nodes of the reference.
+// Finale: the last part of a workshop. It assigns (deals) the guests' Raft nodes to clusters, and
+// fills up the clusters with nodes that run the reference solution.
 //
 // Interface:
-//   Finale finale(roster, options)       takes up the deal that the roster remembers
-//   finale.poll(guest, body, respond)    a guest's reports; it is answered with its next inputs
-//   finale.deal()                        all nodes that are here now; a Refusal if they are too few
-//   finale.hold(body, true)              stops the node `id` of `cluster`; false restarts it
-//   finale.show()                        the screen of a finale that needs no clusters
-//   finale.end(), dismiss()              the closing screen, or the board: no clusters in either
-//   finale.cut(), heal(), advance(), view()
+//   Finale finale(roster, options)      restores the clusters that the roster has stored
+//   finale.poll(guest, body, respond)   takes a node's reports, and later responds with its next
+//                                       inputs
+//   finale.deal()                       forms clusters of the nodes that are connected now; throws
+//                                       a Refusal if they are too few
+//   finale.hold(body, true)             stops the node `id` of `cluster`; false restarts it
+//   finale.show()                       shows the screen of a finale that needs no clusters
+//   finale.end(), dismiss()             remove the clusters, and show the closing screen (end) or
+//                                       the board (dismiss)
+//   finale.cut(), heal()                partition every cluster, and end the partitions
+//   finale.advance(), view()            pass on ticks and messages; return the JSON for the page
 //
-// A guest's node runs on the guest's laptop. Its `session` lasts as long as every answer has
-// reached it; with a new one it starts anew, from the term and vote that it has stored.
+// A guest's node runs on the guest's laptop. Its `session` lasts as long as it has received every
+// answer from the host. In a new session the node restarts from its stored term and vote.
 // Thread rule: one thread.
 #pragma once
 
@@ -32,12 +37,12 @@
 namespace grader::workshop {
 
 struct FinaleOptions {
-  std::string reference;  // the program; empty: there is none
+  std::string reference;  // the path of the reference's node program, or empty if there is none
   std::filesystem::path folder;
   std::chrono::milliseconds tick{300};
 };
 
-// How many of `guests` nodes go to each cluster. None: they are too few.
+// Returns how many of the guests' nodes go to each cluster. The list is empty if they are too few.
 std::vector<std::size_t> cluster_sizes(std::size_t guests, bool has_reference);
 
 class Finale {
@@ -57,7 +62,7 @@ class Finale {
 
  private:
   struct Place {
-    Relay* relay = nullptr;  // null: it waits for a deal
+    Relay* relay = nullptr;  // null while the node is not in a cluster
     int id = 0;
   };
   struct Remote {
@@ -71,7 +76,7 @@ class Finale {
     std::unique_ptr<Child> process;
   };
 
-  // Those who have not left the room, and whose node has asked lately.
+  // Returns the guests who have not left the room, and whose node has polled recently.
   [[nodiscard]] std::vector<std::int64_t> guests_here() const;
   void apply_cut(const Json& minorities);
   void seat(const Json& deal);
@@ -79,7 +84,7 @@ class Finale {
 
   Roster& roster_;
   FinaleOptions options_;
-  std::string deal_;  // a word that names it, and the files of its nodes
+  std::string deal_;  // a name for the current deal, also used in its nodes' file names
   std::list<Relay> relays_;
   std::map<std::int64_t, Remote> remotes_;
   std::vector<Local> locals_;

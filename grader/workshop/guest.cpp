@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// A guest's side of the board. Runs only append to the outbox (gradebook/outbox.hpp), and deliver()
-// takes it to the room in a process of its own, for as long as that takes.
+// A guest's side of the board. Test runs only append their verdicts to the outbox
+// (gradebook/outbox.hpp). deliver() sends the outbox to the room from a separate process, so a slow
+// network does not delay a test run.
 #include <grader/course/catalogue.hpp>
 #include <grader/course/text.hpp>
 #include <grader/course/workshop.hpp>
@@ -32,11 +33,12 @@ std::optional<Membership> find_membership(const fs::path& root) {
   Membership membership;
   std::ifstream file(membership_file(root));
   if (!(file >> membership.address >> membership.token)) return std::nullopt;
-  file >> membership.code;  // version 0.2.0 stored none
+  file >> membership.code;  // missing in a file from version 0.2.0
   return membership;
 }
 
-// What the room says is shown as text: it is somebody else's machine.
+// Sends a request to the room. The room runs on somebody else's machine, so the text of an error is
+// shortened and reduced to one plain line before it is shown.
 Json ask_room(const Membership& room, const std::string& path, const Json& body) {
   HttpClient client(room.address);
   const std::optional<HttpResponse> response = client.post(path, room.token, dump(body));
@@ -59,7 +61,8 @@ Json read_outbox(const fs::path& root) {
   return {{"tests", tests}};
 }
 
-// A Chinese input method types full-width digits, letters and signs, and its own full stop.
+// Converts to ASCII the full-width digits, letters and punctuation that a Chinese input method
+// types, including the Chinese full stop.
 std::string in_half_width(const std::string& typed) {
   std::string text;
   for (std::size_t begin = 0, end = 0; begin < typed.size(); begin = end) {
@@ -98,7 +101,7 @@ int join_room(const Course& course, std::string address, std::string code,
   write_text(membership_file(course.root),
              address + " " + one_line(text_in(answer, "token")) + " " + one_line(code) + "\n");
 
-  // The outbox takes only the tests that it begins with.
+  // The outbox accepts verdicts only for the tests that it lists from the start.
   const auto done = LearnerProgress(course.root).tests();
   std::string outbox;
   for (const std::string& id : lab != nullptr ? path_and_bonus(*lab) : std::vector<std::string>())
@@ -106,10 +109,11 @@ int join_room(const Course& course, std::string address, std::string code,
   write_text(outbox_file(course.root), outbox);
   start_delivery(course.root);
   fmt::print("{}\n", say("workshop.joined", one_line(name), address));
-  // An older room has only Raft's card, and does not say so.
+  // An older version of the room sends no "has_card". It has an API card for lab 03 only.
   if (text_in(answer, "lab") == "03" || answer.value("has_card", Json()) == true)
     fmt::print("{}\n", say("workshop.card", address));
-  if (answer.contains("course") && !text_in(answer, "course").empty())  // an older room names none
+  // An older version of the room sends no "course".
+  if (answer.contains("course") && !text_in(answer, "course").empty())
     fmt::print("{}\n", say("workshop.course", one_line(text_in(answer, "course"))));
   if (lab == nullptr)
     fmt::print("{}\n", say("workshop.other-lab", one_line(text_in(answer, "lab"))));
@@ -134,8 +138,8 @@ int raise_hand(const fs::path& root, bool is_up) {
   return 0;
 }
 
-// One process delivers at a time. A run that finds the lock taken relies on its holder, so the
-// holder looks at the outbox once more after it has let go.
+// Only one process delivers at a time. A process that finds the lock taken exits, and relies on the
+// lock's holder to send its results. So the holder checks the outbox again after unlocking.
 int deliver(const fs::path& root) {
   const int lock = ::open(outbox_file(root).parent_path().c_str(), O_RDONLY | O_CLOEXEC);
   const Clock::time_point end = Clock::now() + std::chrono::hours(3);

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// A guest's node in the finale: passes the room's inputs to the pair's own Raft, and its reports
-// back. Whenever an answer is lost, the node starts anew from the term and vote that it has stored.
+// Runs a guest's node in the finale. It passes the room's inputs to the guest's own Raft code, and
+// sends that code's reports back. Whenever an answer from the room is lost, the node restarts from
+// its stored term and vote.
 #include <grader/course/catalogue.hpp>
 #include <grader/course/translation.hpp>
 #include <grader/gradebook/outbox.hpp>
@@ -54,7 +55,8 @@ class GuestNode {
     session_ = text_in(answer, "session");
     if (session_.empty()) tell(why_idle(answer));
     std::string deal = text_in(answer, "deal").substr(0, 32);
-    std::erase_if(deal, [](unsigned char c) { return std::isalnum(c) == 0; });  // a file's name
+    // `deal` becomes part of a file name, so keep only letters and digits.
+    std::erase_if(deal, [](unsigned char c) { return std::isalnum(c) == 0; });
     const auto file = outbox_file(course_.root).parent_path() / (deal + ".vote");
     for (const Json& input : answer.value("inputs", Json::array())) {
       const std::string line = input.is_string() ? one_line(input.get<std::string>()) : "";

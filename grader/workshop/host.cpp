@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The room's two ports. Guests reach one, with the join code or their token. The other is on
-// loopback, and has the host's controls.
+// Serves a room on two ports. Guests connect to the first, with the join code or their token. The
+// second listens on loopback, and serves the host's controls.
 //
-// In a container, the engine publishes both (cmake/container_arguments.sh). The controls then can't
-// listen on loopback, so they need a key; and all guests may arrive from the engine's one address.
+// In a container, the container engine publishes both ports (cmake/container_arguments.sh). The
+// controls then cannot listen on loopback, so they require a key. Also, all guests may then appear
+// to come from a single address, that of the engine.
 #include <grader/course/catalogue.hpp>
 #include <grader/course/parts.hpp>
 #include <grader/course/syntax/pattern.hpp>
@@ -48,7 +49,7 @@ class Room {
       require_code(request, body);
       return respond({200, cached_view()});
     }
-    const InEnglish sent;  // each guest translates for itself
+    const InEnglish sent;  // sends English; each guest translates it locally
     if (request.path == "/join") return respond({200, dump(join(request, body))});
     Guest* const guest = guest_of(request);
     if (guest == nullptr) throw Refusal(401, say("workshop.unknown-token"));
@@ -88,8 +89,8 @@ class Room {
   [[nodiscard]] bool has_game() const { return pages_.has_game(); }
   [[nodiscard]] bool has_qr_codes() const { return pages_.has_qr_codes(); }
 
-  std::string host_key;  // empty: the controls need none
-  int sharers = 1;       // one address has the limits of so many
+  std::string host_key;  // if empty, the controls require no key
+  int sharers = 1;       // multiplies the rate limits of one address
 
  private:
   struct Caller {
@@ -121,7 +122,7 @@ class Room {
     throw Refusal(403, say("workshop.wrong-code"));
   }
 
-  // A folder that joins again keeps its place on the board.
+  // A guest who joins again from the same folder keeps their place on the board.
   Json join(const HttpRequest& request, const Json& body) {
     require_code(request, body);
     if (!caller_of(request).joins.take()) throw Refusal(429, say("workshop.http-too-fast"));
@@ -165,7 +166,7 @@ class Room {
     return all;
   }
 
-  // Every phone in the room may ask.
+  // The view is cached for 100 ms, because every phone in the room may poll for it.
   const std::string& cached_view() {
     if (Clock::now() - viewed_ > std::chrono::milliseconds(100)) {
       view_ = dump(view());
@@ -186,7 +187,7 @@ class Room {
   Clock::time_point viewed_;
 };
 
-// The lock lasts as long as the process.
+// Creates and locks the room's folder. The lock is held until the process ends.
 std::filesystem::path open_room_folder(const Course& course, bool is_new) {
   std::filesystem::path folder = course.root / room_folder;
   std::filesystem::create_directories(folder);
@@ -199,15 +200,16 @@ std::filesystem::path open_room_folder(const Course& course, bool is_new) {
   return folder;
 }
 
-// Guests join another lab from another folder, under the names that they had. The code stays.
+// Switches the room to another lab, and keeps the join code. All guests are removed, so that they
+// can join again from the new lab's folder under the same names.
 void begin_lab(Roster& roster, const std::string& lab) {
   for (const char* setting : {"cut", "deal", "shown", "ended", "began_s"}) roster.set(setting, "");
   while (!roster.guests().empty()) roster.remove(roster.guests().begin()->first);
   roster.set("lab", lab);
 }
 
-// Guests type it into a shell, and read it from a projector: so no special characters, and no
-// token.
+// Guests read the course's address from a projector and type it into a shell. So it must not
+// contain special characters or an access token.
 void require_course_address(const std::string& address) {
   constexpr std::size_t bytes_max = 200;
   const Pattern plain(R"((?:(?:https?|git|file)://|(?:ssh://)?[\w.-]+@|/)[\w.:/~+%-]+)");
@@ -215,7 +217,7 @@ void require_course_address(const std::string& address) {
     throw UsageError(say("workshop.bad-course", bytes_max));
 }
 
-// The evening can go on without the game, so a failure is only reported.
+// The workshop can go on without the game, so a failed build is only reported.
 void export_scheduler(const Course& course) {
   fmt::print("{}\n", say("workshop.building-scheduler"));
   std::fflush(stdout);
@@ -245,7 +247,7 @@ int host_room(const Course& course, const RoomOptions& options) {
   }
   if (lab->id == "02") export_scheduler(course);
 
-  HttpServer server;  // outlives the requests that the room holds
+  HttpServer server;  // must outlive the pending requests that `room` holds
   Room room(course, *lab, roster, finale);
   const bool is_published = !published_addresses().empty();
   if (is_published) {

@@ -1,19 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// HTTP/1.1, as far as a room needs it: small requests with a Content-Length, and kept connections.
+// A minimal HTTP/1.1 server and client for a room: small requests with a Content-Length, and
+// keep-alive connections.
 //
 // Interface:
-//   HttpServer server
-//   server.listen(address, port, handler)   the port; a UsageError if it is not to be had
-//   server.every(period, work), run()       until SIGINT or SIGTERM
-//   HttpClient client("host:port")
-//   client.post(path, token, body)          nothing: no answer came in time
+//   server.listen(address, port, handler)   returns the port; throws a UsageError if it cannot be
+//                                           bound
+//   server.every(period, work)              calls `work` periodically while the server runs
+//   server.run()                            serves until SIGINT or SIGTERM
+//   HttpClient client("host:port")          connects at its first request
+//   client.post(path, token, body)          returns nothing if no answer came in time
 //
-// A handler answers at once or later, by calling `respond`; a Refusal that it throws is the answer.
-// Limits: a head has 8 KiB and a body 64 KiB, and each arrives within ten seconds. One address has
-// 32 connections and 300 requests a second, and all together have 900 connections. Behind a
-// proxy, one address gets the allowance of `sharers` addresses.
+// A handler answers by calling `respond`, at once or later. If it throws a Refusal, that is sent as
+// the answer. Limits: the headers may have 8 KiB and the body 64 KiB, and they must arrive within
+// ten seconds. One address may have 32 connections and send 300 requests a second. A port accepts
+// 900 connections in all. For guests behind a proxy, `sharers` multiplies the limits of an address.
 // Thread rule: one thread.
 #pragma once
 
@@ -33,7 +35,7 @@ using Clock = std::chrono::steady_clock;
 struct HttpRequest {
   std::string method, path, body;
   std::map<std::string, std::string> headers;  // names in lower case
-  std::string peer;                            // its address
+  std::string peer;                            // the sender's IP address
 
   [[nodiscard]] std::string header(const std::string& name) const;
 };
@@ -44,10 +46,10 @@ struct HttpResponse {
   std::string type = "application/json";
   bool may_run_webassembly = false;
   std::string caching = "no-store";  // the value of Cache-Control
-  std::string headers = {};          // further ones, each with its line end
+  std::string headers = {};          // extra header lines, each ending in "\r\n"
 };
 
-// A request that is not carried out. what() is a sentence for the sender.
+// Thrown to reject a request. what() is the error message for the sender.
 struct Refusal : std::runtime_error {
   Refusal(int code, const std::string& sentence) : std::runtime_error(sentence), status(code) {}
   int status;
@@ -57,7 +59,7 @@ class TokenBucket {
  public:
   TokenBucket(double a_second, double burst) : rate_(a_second), burst_(burst), tokens_(burst) {}
   bool is_empty();
-  bool take();  // false: it is empty
+  bool take();  // takes a token; returns false if there is none
 
  private:
   double rate_, burst_, tokens_;
@@ -88,7 +90,8 @@ class HttpClient {
 
   std::optional<HttpResponse> post(const std::string& path, const std::string& token,
                                    const std::string& body);
-  [[nodiscard]] bool was_turned_away() const;  // the last failure: nothing listens at that port
+  // Returns true iff the last request failed because nothing listens on that port.
+  [[nodiscard]] bool was_turned_away() const;
 
  private:
   struct State;

@@ -21,7 +21,8 @@ struct HttpHead {
   std::size_t body_bytes = 0;
 };
 
-// `text` ends with its empty line. Nothing: it is malformed, or its body comes in chunks.
+// `text` ends with the empty line after the headers. Returns nothing if it is malformed, or if it
+// has a Transfer-Encoding header, as a chunked message does.
 std::optional<HttpHead> parse_head(std::string_view text);
 
 }  // namespace grader::workshop

@@ -30,7 +30,7 @@ struct Peer {
 };
 
 struct Peers {
-  std::map<std::string, Peer> by_address;  // those that are connected, and some that were
+  std::map<std::string, Peer> by_address;  // current clients, and some earlier ones
   int sharers = 1;
   int connections = 0;
 };
@@ -99,7 +99,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
       });
     } catch (const Refusal& refusal) {
       write({refusal.status, refusal.what(), "text/plain"}, true);
-    } catch (const std::exception& error) {  // a full disk must not end the evening
+    } catch (const std::exception& error) {  // an error such as a full disk must not stop the room
       write({500, error.what(), "text/plain"}, true);
     }
   }
@@ -126,7 +126,8 @@ class Connection : public std::enable_shared_from_this<Connection> {
         "Content-Security-Policy: default-src 'self'; frame-ancestors 'none'{}\r\n\r\n{}",
         goes_on ? "keep-alive" : "close", response.caching, response.headers, scripts,
         response.body);
-    if (output_.size() > body_bytes_max) close_after(std::chrono::seconds(60));  // on slow Wi-Fi
+    // A large response gets more time, because the Wi-Fi may be slow.
+    if (output_.size() > body_bytes_max) close_after(std::chrono::seconds(60));
     asio::async_write(socket_, asio::buffer(output_),
                       [self = shared_from_this(), goes_on](asio::error_code error, std::size_t) {
                         if (!error && goes_on) self->read_head();
@@ -143,7 +144,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
   HttpHead head_;
 };
 
-// Each port counts its own connections, so a flood from the room leaves the host's page alone.
+// Each port counts its own connections, so a flood on the guests' port cannot lock out the host.
 struct Listener {
   tcp::acceptor acceptor;
   HttpHandler handler;
@@ -206,7 +207,7 @@ bool TokenBucket::take() {
 }
 
 struct HttpServer::State {
-  std::list<Peers> peers;  // outlive the connections, which `io` holds
+  std::list<Peers> peers;  // must outlive the connections, which `io` owns
   asio::io_context io{1};
   std::list<Listener> listeners;
   std::list<Ticker> tickers;

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The page of ./grade play 03 live. The simulator runs in a child (labs/03-raft/apps/live), so the
-// page outlives a crash of the learner's code. A run is its seed, its task and its script.
+// The page of ./grade play 03 live. The simulator runs in a child process (labs/03-raft/apps/live),
+// so the page outlives a crash of the learner's code. A run is fully determined by its seed, its
+// task and its script of actions.
 #include <grader/course/catalogue.hpp>
 #include <grader/course/syntax/pattern.hpp>
 #include <grader/course/text.hpp>
@@ -35,7 +36,8 @@ class LiveRun {
   [[nodiscard]] const Json& view() const { return view_; }
   [[nodiscard]] bool is_broken() const { return view_.contains("broken"); }
 
-  // Consecutive advances are one action of the script, up to a minute.
+  // Performs an action and records it in the script. Consecutive `advance` actions are merged into
+  // one, up to a total of one minute.
   void act(const std::string& action) {
     static const Pattern known(
         R"(look|step|heal|advance \d{1,5}|(kill|restart) [1-5]|(cut|link) [1-5] [1-5]|)"
@@ -170,7 +172,7 @@ int serve_live(const Course& course, LiveOptions options) {
     if (action == "save" || (run->is_broken() && !was_broken)) run->save();
     respond({200, dump(translated_view(run->view()))});
   };
-  // In the container the port is published from another interface.
+  // In a container, the published port is not reached through loopback.
   const char* const address = std::getenv("PATINA_LIVE_LISTEN");
   HttpServer server;
   const int port = server.listen(address != nullptr ? address : "127.0.0.1", options.port, handle);

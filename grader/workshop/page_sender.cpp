@@ -13,7 +13,8 @@
 namespace grader::workshop {
 namespace {
 
-// "gzip;q=0" refuses it. The header's start is enough, and keeps the pattern's stack small.
+// The value "gzip;q=0" means that gzip is not accepted. Only the start of the header is searched,
+// which limits the stack that the regular expression needs.
 bool accepts_gzip(const HttpRequest& request) {
   static const Pattern accepted(R"(\bgzip\b(?! *; *q=0(?:\.0*)? *(?:,|$)))");
   return accepted.occurs_in(request.header("accept-encoding").substr(0, 200));
@@ -23,7 +24,7 @@ bool accepts_gzip(const HttpRequest& request) {
 
 HttpResponse PageSender::prepared(const HttpRequest& request, HttpResponse page) {
   if (page.status != 200) return page;
-  // The tag is weak, because the compressed form has the same one.
+  // The ETag is weak ("W/"), because the compressed and the plain page share it.
   const std::string tag = fmt::format("W/\"{:x}\"", std::hash<std::string>()(page.body));
   if (page.caching == "no-store") page.caching = "no-cache";
   page.headers = "ETag: " + tag + "\r\nVary: Accept-Encoding, Accept-Language\r\n";
@@ -47,7 +48,7 @@ const std::string& PageSender::gzipped(const std::string& tag, const std::string
     os::Command command;
     command.arguments = {"gzip", "-9", "-n", "-f", (folder_ / "page").string()};
     if (os::run_process(command).status == 0) entry->second = read_text(folder_ / "page.gz");
-  } catch (const CourseError&) {  // on a full disk, the page goes out as it is
+  } catch (const CourseError&) {  // if the disk is full, the page is sent uncompressed
     entry->second.clear();
   }
   return entry->second;

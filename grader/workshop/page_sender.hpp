@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Saves bytes on a slow network: a page is sent compressed, and not again to a browser that has it.
+// Saves bandwidth on a slow network: it compresses pages, and does not resend a page that the
+// browser has cached.
 //
 // Interface:
-//   PageSender sender(folder)       it keeps its temporary files there
-//   sender.prepared(request, page)  with an ETag, and gzipped if the browser accepts that and gzip
-//                                   is installed; or 304, if the browser has named this ETag
+//   PageSender sender(folder)        keeps its temporary files in `folder`
+//   sender.prepared(request, page)   returns the page with an ETag, and gzipped if the browser
+//                                    accepts that and gzip is installed. Returns status 304 if the
+//                                    request names this ETag
 //
 // Each content is compressed once, when it is first asked for.
 // Thread rule: one thread.

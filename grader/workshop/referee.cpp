@@ -11,7 +11,7 @@ namespace {
 using Type = RaftMessage::Type;
 
 constexpr std::int64_t term_max = std::int64_t{1} << 48;
-constexpr int election_ticks_min = 10;  // of Config, in lab 03
+constexpr int election_ticks_min = 10;  // the default in lab 03's Config
 
 bool is_message(const NodeInput& input, Type type) {
   return input.kind == NodeInput::Kind::step && input.message.type == type;
@@ -19,7 +19,7 @@ bool is_message(const NodeInput& input, Type type) {
 
 }  // namespace
 
-// The relay stamps the sender: a node cannot speak for another.
+// The sender of each message is set to `id` here, so that a node cannot impersonate another.
 NodeReport report_of(const Json& json, int id, int nodes) {
   NodeReport report{text_in(json, "role"),
                     number_in(json, "term", 0, term_max),
@@ -75,7 +75,8 @@ std::optional<BrokenRule> NodeReferee::judge(const NodeInput& input, const NodeR
 
 std::optional<BrokenRule> NodeReferee::judge_term(const NodeInput& input,
                                                   const NodeReport& report) {
-  if (input.kind == NodeInput::Kind::start) {  // it may have stored a term that it never reported
+  // After a restart, the node may have a stored term that it never reported.
+  if (input.kind == NodeInput::Kind::start) {
     ticks_ = 0;
     supporters_.clear();
     if (report.term < term_ || report.term > term_max / 2)

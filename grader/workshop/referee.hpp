@@ -5,13 +5,15 @@
 // blamed for a neighbour's mistake.
 //
 // Interface:
-//   NodeReferee referee(id, nodes)
-//   referee.judge(input, report)    the rule that the report breaks, if any
-//   may_relay(input, message)       false for what would only keep the cluster busy
-//   report_of(json, id, nodes)      a Refusal for nonsense
+//   NodeReferee referee(id, nodes)   judges node `id` in a cluster of `nodes` nodes
+//   referee.judge(input, report)     returns the rule that the report breaks, if any
+//   may_relay(input, message)        false if this input is no reason to send the message, which
+//                                    would only keep the cluster busy
+//   report_of(json, id, nodes)       parses a report; throws a Refusal if it is malformed
 //
-// Two leaders in a term need two majorities, which share a node. So either a node has voted twice,
-// or a leader has miscounted, and the referee sees that before the messages are relayed.
+// Two leaders in one term would need two majorities, and these share a node. So either a node has
+// voted twice, or a leader has miscounted its votes. The referee detects both mistakes in the node
+// that makes them, before its messages are relayed.
 // Thread rule: one thread.
 #pragma once
 
@@ -60,7 +62,8 @@ class NodeReferee {
   NodeReferee(int id, int nodes) : id_(id), nodes_(nodes) {}
 
   std::optional<BrokenRule> judge(const NodeInput& input, const NodeReport& report);
-  [[nodiscard]] std::size_t votes() const { return supporters_.size(); }  // won in its term
+  // Returns how many votes the node has won in its current term.
+  [[nodiscard]] std::size_t votes() const { return supporters_.size(); }
 
  private:
   std::optional<BrokenRule> judge_term(const NodeInput& input, const NodeReport& report);
@@ -70,9 +73,9 @@ class NodeReferee {
 
   int id_, nodes_;
   std::int64_t term_ = 0;
-  int vote_ = 0;              // in term_
-  std::set<int> supporters_;  // in term_
-  int ticks_ = 0;             // since it last had to restart its election timer
+  int vote_ = 0;              // the candidate that the node voted for in term_, or 0
+  std::set<int> supporters_;  // the nodes that voted for this node in term_
+  int ticks_ = 0;             // ticks since the node last had to reset its election timer
 };
 
 }  // namespace grader::workshop

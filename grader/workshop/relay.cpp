@@ -112,7 +112,8 @@ std::optional<BrokenRule> Relay::hear_one(int id, const NodeInput& input, const 
   return std::nullopt;
 }
 
-// Nodes that are down go first, so that the majority can elect. Guests go last, so that one wins.
+// Nodes that are down are put into the minority first, so that the majority can elect a leader.
+// Then comes the leader. Guests' nodes come last, so that a guest wins the next election.
 std::set<int> Relay::choose_minority() const {
   const auto rank = [this](int id) {
     const Seat& seat = seats_[index(id)];

@@ -4,19 +4,22 @@
 // Relay: one cluster of the finale. It gives its nodes their ticks, and carries their messages.
 //
 // Interface:
-//   Relay relay(names, tick)           node i + 1 is names[i]; all are away at first
-//   relay.start(id), stop(id)          the node's process is new; it is gone
-//   relay.advance(now)                 ticks, and messages that have arrived, wait as inputs
-//   relay.take_inputs(id)              as lines for labs/03-raft/apps/room-node
-//   relay.hear(id, reports, now)       one for each input that was taken. A broken rule, or
-//                                      nonsense, stops the node, and nothing of that report leaves
-//   relay.hold(id, true)               the host has stopped the node: it must not be started
-//   relay.cut(minority)                of no nodes: heals
-//   relay.choose_minority()            the leader's side, unless the other would lack a quorum
-//   relay.view(now)                    for pages/cluster.js. It names no rule: that is private
+//   Relay relay(names, tick)       node i + 1 is called names[i]; all nodes are down at first
+//   relay.start(id), stop(id)      restart the node; mark it as down
+//   relay.advance(now)             queues the ticks and messages that are due as the nodes' inputs
+//   relay.take_inputs(id)          returns a node's inputs as lines for labs/03-raft/apps/room-node
+//   relay.hear(id, reports, now)   takes one report for each input that was taken. If a report is
+//                                  malformed or breaks a rule, the node is stopped, and that
+//                                  report's messages are dropped
+//   relay.hold(id, true)           the host has stopped the node, so it must not be started
+//   relay.cut(minority)            cuts these nodes off; an empty set heals the partition
+//   relay.choose_minority()        picks a minority that includes the leader, unless the other side
+//                                  would then lack a quorum
+//   relay.view(now)                returns the JSON for pages/cluster.js. It names no broken rule,
+//                                  because that is private to the guest
 //
-// A node of the reference has a slow election timer while a guest's node can reach it, so that
-// guests win the elections. Raft is safe at any speed of its clocks.
+// A node that runs the reference gets slower ticks while a guest's node can reach it, so that the
+// guests win the elections. Raft stays safe whatever the speed of the nodes' clocks.
 // Thread rule: one thread.
 #pragma once
 
@@ -50,8 +53,10 @@ class Relay {
   [[nodiscard]] Json view(Clock::time_point now) const;
 
  private:
-  static constexpr std::size_t inputs_max = 64;  // a node that falls so far behind is away
-  static constexpr int slowdown = 3;  // the shortest slow timeout exceeds the longest normal one
+  static constexpr std::size_t inputs_max = 64;  // a node with more waiting inputs is stopped
+  // The factor by which a reference node's ticks are slowed. It makes the shortest slow election
+  // timeout longer than the longest normal one.
+  static constexpr int slowdown = 3;
 
   struct Seat {
     std::string name;
@@ -73,9 +78,9 @@ class Relay {
                                      Clock::time_point now);
 
   std::vector<Seat> seats_;
-  std::deque<Flight> flights_;  // by their arrival
+  std::deque<Flight> flights_;  // messages in flight, in the order of their arrival
   std::set<int> minority_;
-  std::chrono::milliseconds tick_, delay_;  // messages are slow, so that the room can see them
+  std::chrono::milliseconds tick_, delay_;  // messages are delayed, so that people can watch them
 };
 
 }  // namespace grader::workshop

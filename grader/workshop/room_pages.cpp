@@ -11,8 +11,9 @@
 namespace grader::workshop {
 namespace {
 
-// The name is only compared with the folder's listing, and never becomes a path. A game has dozens
-// of files, so a browser may keep them for ten minutes without asking again.
+// Serves a file from `folder`. The requested name is only compared with the folder's listing and is
+// never used as a path, which rules out path traversal. A game has dozens of files, so the browser
+// may cache them for ten minutes.
 HttpResponse static_file(const std::filesystem::path& folder, const std::string& name) {
   for (const std::filesystem::path& file : files_under(folder)) {
     if (file.lexically_relative(folder).string() != (name.empty() ? "index.html" : name)) continue;
@@ -34,7 +35,8 @@ HttpResponse RoomPages::get(const HttpRequest& request) const {
   constexpr std::string_view game = "/game/";
   constexpr std::string_view scheduler = "/scheduler/";
   const std::string& path = request.path;
-  if (path == "/game" || path == "/scheduler")  // a game's links are relative to its folder
+  // Redirect to the path with a trailing slash, because a game's links are relative to its folder.
+  if (path == "/game" || path == "/scheduler")
     return {200, R"(<meta http-equiv="refresh" content="0; url=)" + path + R"(/">)", "text/html"};
   if (path.starts_with(game)) return game_file(path.substr(game.size()));
   if (path.starts_with(scheduler)) return scheduler_file(path.substr(scheduler.size()));

@@ -4,15 +4,15 @@
 // What a browser can GET from a room: the files of pages/, the lab's talk, and the games.
 //
 // Interface:
-//   open_at(address)   makes the talk's pages, which show where guests reach the room
-//   get(request)       a Refusal if there is no such page
+//   open_at(address)   builds the talk's pages, which show the room's address
+//   get(request)       returns the page; throws a Refusal if there is no such page
 //   has_game()         has the host built or copied Break Raft into build/game?
 //   has_scheduler()    is You Are the Scheduler in build/scheduler?
-//   has_qr_codes()     has the lab a talk, and the host qrencode?
+//   has_qr_codes()     does the lab have a talk, and is qrencode installed?
 //
-// The games are static files, which are read on demand so that the host can add them to an open
-// room. Their scripts run in the browser.
-// Invariant: no page has the join code, because whoever is on the network may read them all.
+// The games are static files. They are read at each request, so the host can add a game while the
+// room is open. Their scripts run in the browser.
+// Invariant: no page contains the join code, because anyone on the network can read the pages.
 // Thread rule: one thread.
 #pragma once
 

@@ -14,7 +14,8 @@
 namespace grader::workshop {
 namespace {
 
-// No markup, no control characters, and none that turn the direction of writing.
+// A name must not contain markup, control characters, or Unicode characters that change the
+// direction of the text.
 bool is_plain_name(const std::string& name) {
   std::size_t characters = 0;
   for (std::size_t at = 0; at < name.size(); ++characters) {
@@ -46,8 +47,8 @@ bool is_same_secret(const std::string& known, const std::string& given) {
 }
 
 Roster::Roster(const std::filesystem::path& file) : database_(file, Access::read_write) {
-  // No sync for each verdict: on a busy disk the whole room would wait. This survives kill -9, and
-  // a power cut loses only the last changes.
+  // Do not sync for each verdict, because on a busy disk the whole room would wait. The data still
+  // survives kill -9, and a power cut loses only the last changes.
   database_.run(
       "PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL;"
       "CREATE TABLE IF NOT EXISTS settings(name TEXT PRIMARY KEY, value TEXT NOT NULL);"

@@ -1,15 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Roster: all that a room remembers. It is in SQLite before a request is answered, so a host that
-// is killed comes back as it was.
+// Roster: the persistent state of a room. Each change is written to SQLite before the request is
+// answered, so a room whose process is killed restarts with the same state.
 //
 // Interface:
-//   Roster roster(file)                 makes the join code if the room is new
-//   roster.join(name)                   a Refusal for a name that is taken or is no plain text
-//   roster.by_token(token), by_id(id)   null: there is none
-//   roster.save(guest), remove(id)
-//   roster.setting(name), set(name, value)    the room's own; "" if it was never set
+//   Roster roster(file)                      opens the database, and makes the join code if the
+//                                            room is new
+//   roster.join(name)                        adds a guest; throws a Refusal if the name is taken or
+//                                            is not plain text
+//   roster.by_token(token), by_id(id)        return the guest, or null if there is none
+//   roster.save(guest), remove(id)           store a guest's changes; delete a guest
+//   roster.setting(name), set(name, value)   read and write a setting of the room; it is "" if it
+//                                            was never set
 // Invariant: guests() is in the order of joining.
 // Thread rule: one thread.
 #pragma once
@@ -33,7 +36,7 @@ struct Guest {
   std::int64_t id = 0;
   std::string token, name;
   std::map<std::string, Standing> tests = {};
-  std::int64_t hand_at_s = 0;  // when it was raised; 0: it is down
+  std::int64_t hand_at_s = 0;  // when the guest raised a hand, or 0 if it is down
   TokenBucket requests{80, 160};
 };
 
@@ -63,7 +66,8 @@ class Roster {
   std::map<std::string, std::string> settings_;
 };
 
-std::string random_word(std::size_t length);  // of letters and digits that nobody confuses
+// Returns random letters and digits, without those that look alike, such as O and 0.
+std::string random_word(std::size_t length);
 bool is_same_secret(const std::string& known, const std::string& given);  // in constant time
 
 }  // namespace grader::workshop

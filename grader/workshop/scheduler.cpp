@@ -13,7 +13,7 @@
 namespace grader::workshop {
 namespace {
 
-// Marks a folder as an export, and lists its files.
+// This file marks a folder as an export, and lists the exported files.
 constexpr const char* export_list = ".scheduler-files";
 
 }  // namespace
@@ -38,7 +38,8 @@ void require_export_folder(const std::filesystem::path& folder) {
     throw UsageError(say("step.foreign-folder", folder.string()));
 }
 
-// The list comes first, so that an export that is interrupted can be made again.
+// The list of files is written first. It marks the folder as an export, so that an interrupted
+// export can be repeated.
 void export_game(const GameFiles& files, const std::filesystem::path& folder) {
   static const Pattern exported_name(R"((?:scheduler/|game/)?[^/]+)");
   require_export_folder(folder);

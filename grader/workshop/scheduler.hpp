@@ -4,12 +4,13 @@
 // The game "You Are the Scheduler" as static files (docs/scheduler.md).
 //
 // Interface:
-//   scheduler_game(root, progress)   the page, and the graphs of the levels, which are recorded if
-//                                    need be. A MachineError if they can't be built
-//   export_game(files, folder)       writes those that differ, and removes those that an earlier
-//                                    export wrote and the game no longer has
-//   require_export_folder(folder)    a UsageError unless it is new, empty, or an earlier export
-//   serve_scheduler(files, port)     until SIGINT or SIGTERM
+//   scheduler_game(root, progress)   returns the page and the levels' graphs, and records the
+//                                    graphs if necessary. Throws a MachineError if that build fails
+//   export_game(files, folder)       writes the files that have changed, and removes those of an
+//                                    earlier export that the game no longer has
+//   require_export_folder(folder)    throws a UsageError unless the folder is new, empty, or an
+//                                    earlier export
+//   serve_scheduler(files, port)     serves the game until SIGINT or SIGTERM
 // Thread rule: the main thread.
 #pragma once
 

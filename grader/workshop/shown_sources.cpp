@@ -18,7 +18,9 @@ std::size_t line_of_place(const std::string& place) {
   return std::strtoul(place.c_str() + place.rfind(':') + 1, nullptr, 10);
 }
 
-// Where the line calls no member function: park(word_), a guard, or an operator of an atomic.
+// Guesses the variable that a line operates on if the line calls no member function, as with
+// park(word_), a lock guard, or an operator of an atomic. Returns "" unless the line names exactly
+// one of the file's atomics and mutexes.
 std::string operand_in(const std::string& line, const std::vector<std::string>& lines) {
   static const Pattern declared(R"((?:atomic<.*>|atomic_flag|\bmutex)\s+(\w+))");
   static const Pattern word(R"(\w+)");

@@ -2,11 +2,12 @@
 // Copyright The Patina Authors
 
 // The source files that the stepper may show: the labs' contracts, their public tests, and the
-// learner's own code and tests. The reference is among them only if it is what was asked for.
+// learner's own code and tests. The reference solution is shown only if the user has asked to step
+// through it.
 //
-// Interface: sources.add_to(view) takes the frames of all other files out of the view's stacks. It
-// adds "sources", the lines of the files that are left; "edited", one of them that has changed
-// since the start; and to each value the name that these lines call it by.
+// Interface: sources.add_to(view) removes the frames of all other files from the view's stacks. It
+// adds "sources", the text of the files that remain, and "edited", the name of a file that has
+// changed since the start. It also gives each value the name that it has in the source code.
 // Invariant: files are read at the start, when the program has just been built from them.
 // Thread rule: one thread.
 #pragma once
@@ -22,7 +23,9 @@ class ShownSources {
   void add_to(Json& view) const;
 
  private:
-  std::string shown_file(const std::string& place) const;  // from the root; empty: not shown
+  // Returns the path of the file in `place` ("file:line") relative to the course's root, or "" if
+  // that file must not be shown.
+  std::string shown_file(const std::string& place) const;
   std::string name_of(const Json& uses) const;
   void trim_stacks(Json& part, Json& sources) const;
 

@@ -37,7 +37,7 @@ int serve_game(GameFiles files, const GameOpening& opening,
     if (!files.contains(name)) throw Refusal(404, say("workshop.http-unknown"));
     respond({200, files.at(name), media_type_of(name)});
   };
-  // In the container the port is published from another interface.
+  // In a container, the published port is not reached through loopback.
   const char* const address = std::getenv("PATINA_LIVE_LISTEN");
   HttpServer server;
   const int port = server.listen(address != nullptr ? address : "127.0.0.1", opening.port, handle);

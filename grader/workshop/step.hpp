@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Serves a game's page at home.
+// Serves a game's page on the learner's own machine.
 //
 // Interface:
-//   files_of_game(root, folder)        its files, with those of shell/ on top (shell.js)
-//   serve_game(files, opening, view)   `view` answers the request of each POST /view
-//   failure_json(text)                 the answer in place of a program that has crashed or hung
-//   serve_steps(root, options)         Break Raft. Each request starts the program again, so code
-//                                      that crashes or hangs costs only that click
+//   files_of_game(root, folder)        returns the game's files together with those of shell/,
+//                                      which win if names clash (see shell.js)
+//   serve_game(files, opening, view)   serves the files; `view` answers each POST /view
+//   failure_json(text)                 the answer for the page if the program has crashed or hung
+//   serve_steps(root, options)         serves Break Raft. Each request starts the program again, so
+//                                      a crash or a hang affects only that click
 // Thread rule: the main thread.
 #pragma once
 
@@ -21,7 +22,7 @@ using GameFiles = std::map<std::string, std::string>;  // by name
 
 struct GameOpening {
   int port = live_port;
-  std::string level = "0";  // where the page opens, after `script`
+  std::string level = "0";  // the page opens at this level, with `script` played
   std::string script = {};
 };
 

@@ -25,7 +25,8 @@ class StoppedTest {
  public:
   explicit StoppedTest(const SteppedTest& test) : test_(test) {}
 
-  // Without an answer, the result is that of failure_json().
+  // Sends `line` to explore() call number `call`. If the program does not answer, the result is
+  // that of failure_json().
   Json ask(int call, const std::string& line) {
     if (!child_ || call < call_) start();
     while (call_ < call && child_->ask("next")) ++call_;
@@ -55,8 +56,9 @@ struct TestOpening {
   Json trail;
 };
 
-// A schedule does not say which explore() it is from: it is the first one that it makes fail, or
-// else the one that it fits longest. A quiet one is expected to fail.
+// A schedule does not say which call of explore() it belongs to. This function picks the first call
+// that the schedule makes fail, and otherwise the call for which most of its moves are valid. Quiet
+// calls are picked last, because they are expected to fail.
 TestOpening opening_of(StoppedTest& program, const std::string& schedule) {
   const auto rank = [](const Json& trail) {
     return std::tuple(-trail.value("quiet", 0), trail.value("fails", 0),
@@ -66,7 +68,7 @@ TestOpening opening_of(StoppedTest& program, const std::string& schedule) {
   for (int call = 1; call <= explorations_max; ++call) {
     Json trail = program.ask(call, "trail none");
     if (!trail.contains("moves")) break;
-    trail["fits"] = 0;  // stays if the program does not survive the schedule
+    trail["fits"] = 0;  // this value remains if the schedule crashes the program
     if (!schedule.empty()) trail.update(program.ask(call, "trail " + schedule));
     if (call == 1 || rank(trail) > rank(opening.trail)) opening = {call, call, trail};
     opening.calls = call;
@@ -74,14 +76,15 @@ TestOpening opening_of(StoppedTest& program, const std::string& schedule) {
   return opening;
 }
 
-// The id of a sentence of the page, and of the terminal.
+// Returns the id of the message that both the page and the terminal show.
 std::string notice_on(const SteppedTest& test, const Json& trail) {
   if (test.schedule.empty()) return test.has_failed ? "step.no-schedule" : "step.passes";
   if (trail.value("fails", 0) != 0) return "step.opened";
   return trail.value("fits", 0) != 0 ? "step.no-longer-fails" : "step.no-longer-fits";
 }
 
-// `request` is "2 weak; abb1": which explore(), and what its `view` takes.
+// `request` looks like "2 weak; abb1": the number of the explore() call, and then the arguments of
+// the program's command `view`.
 Json view_of_test(StoppedTest& program, int calls, const std::string& request) {
   const std::size_t blank = request.find(' ');
   const long call = std::strtol(request.c_str(), nullptr, 10);

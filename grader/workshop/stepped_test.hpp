@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The page of "You Are the Scheduler" on an explorer test. The test's own program computes each
-// view (testkit/explore/view/serve.hpp). It keeps running between two clicks, and is started again
-// after a crash or a hang.
+// Serves the page of "You Are the Scheduler" for stepping through an explorer test. The test's own
+// program computes each view (testkit/explore/view/serve.hpp). That program keeps running between
+// clicks, and is restarted after a crash or a hang.
 //
 // Interface:
-//   is_schedule(text)          is it what a report prints, "weak; 0x3 1x2; 1", of a sensible size?
-//   serve_test(course, test)   opens the page at the schedule, in the explore() that it is from
+//   is_schedule(text)          returns true iff the text is a schedule as reports print it, such as
+//                              "weak; 0x3 1x2; 1", and is not too long
+//   serve_test(course, test)   serves the page, opened at the test's schedule in the call of
+//                              explore() that the schedule belongs to
 // Thread rule: the main thread.
 #pragma once
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Copies a guest's work from the evening's handout into a clone of the course.
+// Copies a guest's work from a workshop's handout into a clone of the course.
 //
-// The work is the files of the evening's tasks, and whatever else the guest has edited or added,
-// such as the file of a bonus.
-// The handout's other files are the reference solution, and would finish the course for them.
+// The work consists of the files of the workshop's tasks, and any other file that the guest has
+// edited or added, such as that of a bonus task. The handout's remaining files are not copied: they
+// are the reference solution, and would solve the rest of the course for the guest.
 // Invariants: the handout is only read. Work in the clone is replaced only on request, and after it
 // has been backed up.
 #include <grader/course/catalogue.hpp>
@@ -36,7 +36,7 @@ std::set<std::string> edited_files(const fs::path& root, const std::vector<Lab>&
       for (const fs::path& file : files_under(root / "labs" / lab.folder / folder)) {
         const std::string path = file.lexically_relative(root).generic_string();
         const bool is_hidden =
-            file.filename().string().starts_with('.');  // as an editor's swap file
+            file.filename().string().starts_with('.');  // such as an editor's swap file
         if (!is_hidden && read_text(file) != starters[path]) edited.insert(path);
       }
     }

@@ -42,8 +42,9 @@ void keep_if(std::string& page, const std::string& feature, bool is_there) {
   }
 }
 
-// The lab's file has a line with its h1, and below it the content of the frame's main. The index
-// has only a frame, and the title of the slides.
+// Fills the template `name` with the lab's file. The h1 of that file becomes the title, and the
+// lines below it go into the template's <main>. The index page has no file of its own, and takes
+// its title from the slides.
 std::string framed_page(const std::filesystem::path& talk, const std::string& name) {
   const std::string own = read_text(talk / (name == "index" ? "slides.html" : name + ".html"));
   const std::size_t title = own.find("<h1>") + std::string_view("<h1>").size();
@@ -54,7 +55,7 @@ std::string framed_page(const std::filesystem::path& talk, const std::string& na
   return page;
 }
 
-// None without qrencode. The codes are black on white, also on a dark page.
+// Returns no files if qrencode is not installed. The codes are black on white, even on a dark page.
 GameFiles qr_codes(const Lab& lab, const Venue& venue) {
   GameFiles paths = {{"qr-home.svg", "/"}, {"qr-card.svg", "/card.html"}};
   if (venue.has_scheduler) paths["qr-scheduler.svg"] = "/scheduler/";

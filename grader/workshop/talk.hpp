@@ -1,15 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// An evening's slides, card and invitation as static files, for a room or for a folder.
+// Builds a workshop's slides, API card and invitation as static files, which a room serves or
+// `./grade room --export` writes to a folder.
 //
 // Interface:
-//   talk_files(course, lab, venue)   by name; none if the lab has no talk
+//   talk_files(course, lab, venue)   returns the files by name; none if the lab has no talk
 //   has_raft_game(root)              has the host built or copied Break Raft into build/game?
 //
-// A page is a frame of talks/, around the file of the same name in talks/LAB/. Each comes as
-// NAME.en.html and NAME.zh.html, and as NAME.html in the current language. What a page has between
-// <!-- if X --> and <!-- end --> stays only if the venue has X: room, qr, scheduler or game.
+// A page consists of a template in talks/, filled with the file of the same name in talks/LAB/.
+// Each page is produced as NAME.en.html and NAME.zh.html, and as NAME.html in the current language.
+// Text between <!-- if X --> and <!-- end --> is kept only if the venue has the feature X, which is
+// room, qr, scheduler or game.
 // Invariant: links are relative and scripts are classic, so the pages also open from file://.
 // Thread rule: the main thread.
 #pragma once
@@ -22,7 +24,8 @@ namespace grader::workshop {
 inline constexpr const char* built_raft_game = "build/game";
 
 struct Venue {
-  std::string url;           // of the files' folder, without the last slash; empty if unknown
+  // the URL of the pages' folder, without a trailing slash; empty if unknown
+  std::string url;
   std::string join_address;  // as guests type it; empty if no room is open
   bool has_scheduler = false;
 };

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// ./grade room --export: an evening's pages and games, as a folder that needs no room.
+// ./grade room --export: writes a workshop's pages and games to a folder that works without a room.
 #include <grader/course/catalogue.hpp>
 #include <grader/course/syntax/pattern.hpp>
 #include <grader/course/text.hpp>
@@ -22,7 +22,8 @@ std::string folder_url(std::string address) {
   return address;
 }
 
-// Break Raft if the host has built it, and otherwise a page that says how to.
+// Returns the files of Break Raft if the host has built it, and otherwise a page that explains how
+// to build it.
 GameFiles raft_game_files(const std::filesystem::path& root) {
   if (!has_raft_game(root))
     return {{"index.html", translated_page(root / "grader/workshop/pages/no-game.html")}};

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Interface: translated_page(file) is a file of pages/ in the current language. It translates the
-// text and labels of an HTML file, and the values of quoted keys in words.js and runs.json.
-// With a translation and its language, it and translated_html(page, ...) do so in any language.
+// Interface: translated_page(file) returns a file of pages/ in the current language. It translates
+// the text and labels of an HTML file, and the values of quoted keys in words.js and runs.json. Its
+// second overload and translated_html() take the translation and the language as arguments.
 // Thread rule: reads only.
 #pragma once
 

@@ -65,8 +65,9 @@ const HttpResponse& Pages::get(const std::string& path, const std::string& index
   return found->second;
 }
 
-// Another site can post a form here, but not with this type; and if it points a name of its own at
-// loopback, the request has that name.
+// Defends against two attacks by other web sites. A site can post a form to this server (CSRF), but
+// not with the content type JSON. It can also point its own host name at loopback (DNS rebinding),
+// but then the Host header has that name.
 void require_own_page(const HttpRequest& request) {
   const std::string host = request.header("host");
   const std::string name = host.substr(0, host.rfind(':'));

@@ -1,15 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What the room's programs tell each other: JSON, which nobody trusts.
+// Helpers for the JSON that a room's programs exchange, which is all treated as untrusted input,
+// and for serving pages.
 //
 // Interface:
-//   parse_object(text)          a Refusal unless it is an object of at most eight levels
-//   text_in, number_in          a field of that type; a Refusal if there is none
-//   dump(json)                  on one line
-//   media_type_of(file)         by its extension; empty for a file that is not served
-//   Pages pages(root)           the files of pages/, for GET
-//   require_own_page(request)   a Refusal for what a page of another site makes a browser send
+//   parse_object(text)          throws a Refusal unless the text is a JSON object that is nested at
+//                               most eight levels deep
+//   text_in, number_in          return a field of that type; throw a Refusal if there is none
+//   dump(json)                  returns the JSON as one line
+//   media_type_of(file)         returns the type for its extension; empty if it is not served
+//   Pages pages(root)           holds the files of pages/, for GET requests
+//   require_own_page(request)   throws a Refusal for a cross-site request
 // Thread rule: pure functions and values.
 #pragma once
 
@@ -26,7 +28,7 @@ namespace grader::workshop {
 
 using Json = nlohmann::json;
 
-// Every page runs it, so that a failure to load is shown.
+// Every page runs this script, which shows an error if the page fails to load.
 inline constexpr const char* loading_script = "grader/workshop/shell/loading.js";
 
 Json parse_object(const std::string& text);
@@ -39,7 +41,7 @@ std::string media_type_of(const std::filesystem::path& file);
 class Pages {
  public:
   explicit Pages(const std::filesystem::path& root);
-  // "/" is the file `index`.
+  // Returns the file at `path`. For the path "/" it returns the file named `index`.
   [[nodiscard]] const HttpResponse& get(const std::string& path, const std::string& index) const;
 
  private:

@@ -12,7 +12,7 @@ import { isOldLeader, majorityOf } from "./view.js";
 
 export const flightMs = 280;
 
-/** In hundredths of the board's width. */
+/** The layout of the nodes in a ring. All lengths are in percent of the board's width. */
 class Ring {
   /** @param {number} count of nodes */
   constructor(count) {
@@ -31,7 +31,8 @@ class Ring {
     return { x: 50 + (this.count === 4 ? 35 : 39) * Math.sin(angle), y: top + depth * (this.height - 2 * top + 1) };
   }
 
-  /** A point on the straight arrow of a message, `along` from its sender, or if negative from its receiver.
+  /** A point on a message's straight arrow, at the distance `along` from its sender. A negative distance counts back
+   * from the receiver.
    * @type {(message: Message, along: number) => Point} */
   lane({ from, to }, along) {
     const [a, b] = [this.node(from), this.node(to)];
@@ -54,7 +55,8 @@ class Ring {
 
   /** A message keeps to one side of its link, so that the two directions stay apart. @param {Message} message */
   message(message, bend = 1) {
-    if (this.hasLanes) return this.lane(message, this.nodeRadius + 5.5); // before the first crossing
+    // Place the message near its sender, before the first point where links cross.
+    if (this.hasLanes) return this.lane(message, this.nodeRadius + 5.5);
     const [a, b] = [this.node(message.from), this.node(message.to)];
     const side = (bend * (this.count <= 3 ? 6.5 : 3.9)) / (Math.hypot(b.x - a.x, b.y - a.y) || 1);
     return { x: (a.x + b.x) / 2 + (b.y - a.y) * side, y: (a.y + b.y) / 2 - (b.x - a.x) * side };
@@ -137,7 +139,7 @@ function drawFate(ring, message) {
   return made;
 }
 
-/** With the frame `before` it, messages move.
+/** Draws a frame. If the previous frame is given as `before`, the messages are animated.
  * @type {(frame: Frame, selected: string, harm?: Harm, before?: Frame) => void} */
 export function drawBoard(frame, selected, harm, before) {
   const ring = new Ring(frame.nodes.length);

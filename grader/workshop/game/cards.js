@@ -21,7 +21,8 @@ export function drawMission({ level, at }) {
   return drawBrief(level, brief, say(level === "2" ? "2.goal" : `goal.${attack.goal}`));
 }
 
-/** Nothing while the run goes on. @param {Position} position */
+/** Returns no elements while the run is not over.
+ * @param {Position} position */
 export function drawVerdict(position) {
   const { level, view: { harm, now } } = position;
   const attack = attacks.get(level);

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The levels: "0" is the lesson, "1" to "8" are the Rafts of task 3j, "free" is a right Raft, and "3a" to "3i" are
-// the same with the rules up to that task. Their texts are in en.json and zh.json.
+// The levels: "0" is the lesson, "1" to "8" are the Rafts of task 3j, "free" is a correct Raft, and "3a" to "3i" are a
+// correct Raft with only the features up to that task. Their texts are in en.json and zh.json.
 
 /** The lengths are those of labs/03-raft/tests/3j/attacks.cpp. `report` is the real bug's path on GitHub.
  * @type {Map<string, {shortest: number, goal: string, report: string, opening?: string}>} */
@@ -17,7 +17,7 @@ export const attacks = new Map([
   ["8", { shortest: 10, goal: "any", report: "tikv/tikv/issues/1610" }],
 ]);
 
-/** The first nine moves are an election and a write. The others are what levels 3 and 4 need. */
+/** The first nine moves are an election and a write. The others teach the moves that levels 3 and 4 need. */
 export const lesson = ["campaign 1", "campaign 3", "deliver 1 2", "restart 2", "deliver 3 2", "deliver 2 1",
   "stabilize", "propose 1 a", "stabilize",
   "away 1", "propose 1 b", "campaign 2", "stabilize", "read 1 1", "back", "stabilize",

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Break Raft (docs/game.md), as the shell sees it. The page itself knows no rule of Raft.
+// Describes the game Break Raft (docs/game.md) to the shell that all games share. The page itself
+// implements no Raft logic.
 import { drawMission, drawVerdict } from "./cards.js";
 import { drawDeliverAll } from "./controls.js";
 import { attacks, isLevel, isTask, movesMax } from "./levels.js";

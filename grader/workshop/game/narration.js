@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Says what the last move did and why, and how a right Raft would differ. Nothing here needs a browser.
+// Says what the last move did and why, and how a correct Raft would differ. Nothing here needs a browser.
 import { setbacksOf, whyNoChange } from "./reasons.js";
 import { committedIn, entriesOf, entryAt, firstMissing, isOldLeader, lastIndexOf, majorityOf } from "./view.js";
 
 /** @import {Sentence} from "./reasons.js" */
 /** @import {Frame, RaftNode, Read, View} from "./view.js" */
 
-/** A phone has room for about so many. Only sentences that explain nothing are left out. */
+/** A phone has room for about this many sentences. Only sentences that give no reason are dropped to fit. */
 const sentencesMax = 3;
 
 /** The one change of a node that matters most. @type {(was: RaftNode, now: RaftNode) => Sentence[]} */
@@ -72,7 +72,8 @@ function lossesOf({ frames, now }, verb) {
   return [cut.length === 1 ? ["why.cut-off", cut[0].id] : ["why.several-cut-off"]];
 }
 
-/** Elections and writes that have come to a stop with the last message. @type {(view: View) => Sentence[]} */
+/** Describes the elections and writes that are stuck now that no message is in flight.
+ * @type {(view: View) => Sentence[]} */
 function standstillsOf({ frames, now }) {
   if (now.messages.length > 0) return [];
   const fates = frames.flatMap((frame) => frame.fates);
@@ -88,7 +89,8 @@ function standstillsOf({ frames, now }) {
   });
 }
 
-/** New leaders and commits, and why a new leader is no win yet. @type {(view: View, goal: string) => Sentence[]} */
+/** Describes new leaders, and explains why a new leader does not win the level yet.
+ * @type {(view: View, goal: string) => Sentence[]} */
 function outcomesOf({ frames: [before], now, harm }, goal) {
   const elected = now.nodes.filter(({ role, term }, at) =>
     role === "leader" && (before.nodes[at].role !== role || before.nodes[at].term !== term));
@@ -102,7 +104,9 @@ function outcomesOf({ frames: [before], now, harm }, goal) {
   return told;
 }
 
-/** When several nodes refuse one sender for one reason, the first stands for all. @param {Sentence} sentence */
+/** A key for removing duplicates: if several nodes refuse one sender for the same reason, only the first refusal is
+ * described.
+ * @param {Sentence} sentence */
 function topicOf([id, node, other]) {
   return /^why\.(log-|old-request|gap|conflict|voted$)/.test(id) ? `${id} ${other}` : `${id} ${node} ${other}`;
 }

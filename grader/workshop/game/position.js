@@ -12,7 +12,8 @@ import { ProgramFailure, troubleOf } from "./shell.js";
 /** @param {string} level */
 const raftOf = (level) => (level === "free" ? "0" : level);
 
-/** How many commands set up the nodes. They are no moves. @param {string[]} commands */
+/** Counts the commands that set up the nodes. These do not count as moves.
+ * @param {string[]} commands */
 export const setupOf = (commands) => commands.filter((command) => /^(nodes|start)\s/.test(command)).length;
 
 /** The move that the lesson asks for. @param {Position} position */
@@ -33,7 +34,8 @@ export async function positionAt(level, commands, at) {
   return view.played < at ? positionAt(level, commands, view.played) : { level, commands, at, view };
 }
 
-/** Goes forwards, because each try of a command that hangs takes five seconds.
+/** Finds the last position before the program fails. It tries the commands from the first one on, so that it runs a
+ * command that hangs only once: each such try takes five seconds.
  * @type {(level: string, script: string) => Promise<Position>} */
 async function positionBeforeFailure(level, script) {
   const commands = script.split(/[;\n]/).map((command) => command.trim()).filter(Boolean);
@@ -64,7 +66,8 @@ export async function openScript(level, script, at) {
   }
 }
 
-/** For a level with a bug, as attacks.txt wants it. @param {Position} position */
+/** The text for "Copy script". For a level with a bug, it has the format of attacks.txt.
+ * @param {Position} position */
 export function copyOf({ level, commands, at }) {
   const played = commands.slice(0, at);
   if (!attacks.has(level)) return played.join("; ");

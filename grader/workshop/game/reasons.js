@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Why a message had the effect that it had, or none. Each reason rests on the receiver's state before and after it,
-// so it stays true of a Raft with a bug. Nothing here needs a browser.
+// Explains why a message had its effect, or why it had none. Each explanation is derived from the receiver's state
+// before and after the message, so it is also true for a buggy Raft. Nothing here needs a browser.
 import { entriesOf, entryAt, firstMissing, lastIndexOf } from "./view.js";
 
 /** @import {Arrival, Frame} from "./view.js" */
@@ -35,7 +35,7 @@ function whyFollower({ message: { from, to, term, type }, was }, end) {
   return winner ? ["why.taken", to, term, winner] : ["why.outvoted", to, term];
 }
 
-/** What stands in the player's way: a refusal, a lost office or an overwritten entry.
+/** Describes a message's setbacks for the player: a refusal, a node that steps down, or an overwritten entry.
  * @type {(arrival: Arrival, end: Frame, level: string) => Sentence[]} */
 export function setbacksOf(arrival, end, level) {
   const { message, was, now, sent } = arrival;

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// For the type checker. The game is served as one folder, where the shell's file takes this one's place.
+// This file exists only for the type checker. The game is served as one flat folder, in which ../shell/shell.js
+// replaces it.
 export * from "../shell/shell.js";

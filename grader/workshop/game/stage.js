@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Draws the board, the logs and the story, and owns the selection. The board plays a move wave by wave.
+// Draws the board, the logs and the narration, and keeps track of the selected node or message. The board animates a
+// move as a series of frames, one for each wave of messages.
 import { drawBoard, flicker, flightMs } from "./board.js";
 import { drawActions, drawFlight } from "./controls.js";
 import { operandsOf } from "./parts.js";
@@ -10,7 +11,7 @@ import { drawLogs, drawStory } from "./story.js";
 
 /** @import {Position} from "./position.js" */
 
-/** A node, "2", or a message, "1 2 nth=1". */
+/** The selection: a node such as "2", or a message such as "1 2 nth=1". */
 let selected = "1";
 let nextWave = 0;
 

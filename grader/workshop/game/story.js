@@ -24,7 +24,8 @@ function drawEntry(node, index, harm) {
   const mark = harm?.index === index && harm.node === node.id ? "harmed" : "";
   if (index <= node.snapshot) return html("td", { class: "entry committed" }, say("log.snapshot"));
   if (!entry) return html("td", { class: mark }, mark && "✕");
-  const isFiller = entry.value === `${index}:${entry.term}`; // the value of an entry whose script names none
+  // This is the default value of an entry for which the script gave none.
+  const isFiller = entry.value === `${index}:${entry.term}`;
   const isCommitted = index <= node.commit;
   const value = entry.value ? html("b", {}, isFiller ? "•" : entry.value) : html("i", {}, say("log.empty"));
   return html("td", { class: `entry ${isCommitted ? "committed" : ""} ${mark}` },

@@ -57,7 +57,8 @@ export function viewFrom(records) {
   return view;
 }
 
-/** An entry without a value is empty: a new leader's, and no write. @param {RaftNode} node */
+/** Parses a node's log. An entry without a value is a new leader's no-op, and not a client's write.
+ * @param {RaftNode} node */
 export const entriesOf = (node) => node.log.split(" ").filter(Boolean).map((entry, at) => {
   const [term, value = ""] = entry.split("=");
   return { index: node.snapshot + at + 1, term: Number(term), value };

@@ -9,7 +9,8 @@ import { nameOf, say } from "./words.js";
 /** @import {Message, RaftNode, View} from "./story.js" */
 /** @typedef {{x: number, y: number}} Point */
 
-// In the drawing's units. Each side of a cut has a square panel, and the cut runs through the gap between the two.
+// Sizes in SVG units. Each side of a network partition (a cut) has a square panel, and the cut is drawn in the gap
+// between the two panels.
 const radius = 62;
 const panel = 660;
 const gap = 170;
@@ -73,7 +74,7 @@ function shorten(name) {
   return columns <= 16 ? name : `${kept.join("")}…`;
 }
 
-/** The ring is what is left of the election timeout.
+/** Draws a node. The ring around it shows how much of its election timeout is left.
  * @type {(view: View, node: RaftNode, place: Point, isTop: boolean) => Element} */
 function drawNode(view, node, place, isTop) {
   const { elapsed = 0, timeout = 0 } = node;

@@ -23,7 +23,7 @@ export const prefersStillness = matchMedia("(prefers-reduced-motion: reduce)").m
 
 const drawn = new WeakMap();
 
-/** Leaves the element alone while its data stays, so that focus and clicks survive.
+/** Redraws the element only if its data has changed, so that the focus and clicks in progress are not lost.
  * @type {(element: Element, data: unknown, children: () => (Node | string)[]) => void} */
 export function redraw(element, data, children) {
   const key = JSON.stringify(data);

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Turns the slides of a talk, and draws their pictures. A slide with a question shows its answer before it turns.
-// grader/tests/workshop/test_slides.py records runs.json. The pages get this module as a classic script
-// (../classic_script.hpp), so that they open from the disk too.
+// Pages through the slides of a talk, and draws their pictures. On a slide with a question, "next" first reveals the
+// answer. grader/tests/workshop/test_slides.py records runs.json. The pages load this module as a classic script
+// (../classic_script.hpp), so that they also work from file://.
 import { ClusterPicture } from "./cluster.js";
 import { byId, html, post } from "./dom.js";
 import runs from "./runs.json" with { type: "json" };
@@ -59,7 +59,9 @@ function highlight(listing) {
   listing.replaceChildren(...parts);
 }
 
-/** Prose has names between backticks, so that a sentence is translated as a whole. @param {Element} prose */
+/** Turns names in backticks into code elements. The HTML uses backticks so that each sentence is one text node, which
+ * can be translated as a whole.
+ * @param {Element} prose */
 function setNamesAsCode(prose) {
   const parts = (prose.textContent ?? "").split("`");
   if (parts.length > 1) prose.replaceChildren(...parts.map((part, i) => (i % 2 ? html("code", {}, part) : part)));
@@ -67,7 +69,8 @@ function setNamesAsCode(prose) {
 
 const slides = [...document.querySelectorAll("section")];
 
-/** The address keeps the slide's number. @param {number} by */
+/** Moves `by` slides forwards or back. The current slide's number is kept in the URL's fragment.
+ * @param {number} by */
 function turn(by) {
   const number = Math.min(Math.max((parseInt(location.hash.slice(1)) || 1) + by, 1), slides.length);
   history.replaceState(null, "", `#${number}`);
@@ -85,7 +88,8 @@ byId("notes").addEventListener("click", () => document.body.classList.toggle("wi
 addEventListener("hashchange", () => turn(0));
 addEventListener("keydown", (event) => {
   const { key, target, shiftKey, altKey, ctrlKey, metaKey } = event;
-  // Space presses the control that has the focus, and scrolls a page that lists all slides.
+  // Space changes the slide only if the browser does not need the key: to press a focused control, or to scroll a page
+  // that lists all slides.
   const isSpaceFree = byId("next").offsetParent && !(target instanceof Element && target.closest("button, summary"));
   const space = isSpaceFree ? (shiftKey ? "back" : "next") : "";
   const button = { ArrowLeft: "back", PageUp: "back", ArrowRight: "next", PageDown: "next", n: "notes", " ": space }[key];
@@ -95,7 +99,8 @@ addEventListener("keydown", (event) => {
 });
 turn(0);
 
-/** Only the host's port tells the join code. On the guests' port the line keeps the word CODE. */
+/** Shows the join command. Only the host's port reveals the join code, so on the guests' port the line keeps the
+ * placeholder CODE. */
 async function showJoinLine() {
   try {
     const { host } = /** @type {{host: {addresses: string[], code: string}}} */ (

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What a view of a cluster means: its sides, who really leads, and two sentences that say so. Pure functions.
+// Interprets a view of a cluster: finds the sides of a partition and the real leader, and describes them in two
+// sentences. All functions are pure.
 import { nameOf, say } from "./words.js";
 
 /** @typedef {{id: number, role: string, term: number, name?: string, vote?: number, votes?: number,
@@ -36,7 +37,8 @@ export function sidesOf(view) {
   return isClean ? [near, far].sort((a, b) => a.length - b.length) : [view.nodes];
 }
 
-/** The isolate keeps a right-to-left name from reordering its sentence. @param {RaftNode} node */
+/** A node's name for a sentence. Unicode isolate marks keep a right-to-left name from reordering the sentence.
+ * @param {RaftNode} node */
 const who = (node) => (node.name && !node.is_reference ? `\u2068${node.name}\u2069` : nameOf(node.id));
 
 /** @param {View} view */

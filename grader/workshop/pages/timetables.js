@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What the board's clock says. The hosts' guides have the same timetables in more detail.
+// The phases of a workshop, which the board's clock displays. The hosts' guides have the same timetables in more
+// detail.
 import { say } from "./words.js";
 
 /** Each phase with the minute at which it ends. @type {Record<string, [string, number][]>} */

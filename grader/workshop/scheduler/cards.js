@@ -51,7 +51,8 @@ export function drawMission(position) {
     html("div", { class: "goal" }, html("p", {}, say("fixed.goal", schedulesOf(graphOf(level)).length)))];
 }
 
-/** The level's schedules, as buttons that play them. Of too many it shows a few, which fail if any does.
+/** Draws the level's schedules as buttons that play them. If there are too many, it shows a sample, which consists of
+ * failing schedules if there are any.
  * @param {string} level */
 function drawSchedules(level) {
   const schedules = schedulesOf(graphOf(level));
@@ -92,7 +93,8 @@ function drawFailure(position) {
     ...culprits, html("p", {}, say("test.undo"))];
 }
 
-/** Nothing while the run goes on. @param {Position} position */
+/** Returns no elements while the run is not over.
+ * @param {Position} position */
 export function drawVerdict(position) {
   const { level, view } = position;
   if (isStepper()) return hasFailed(view) ? drawFailure(position) : [];

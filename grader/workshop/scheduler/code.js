@@ -11,7 +11,8 @@ const tokens = /(\/\/.*|"(?:[^"\\]|\\.)*"|\w+)/;
 const keywords = new Set(("auto bool break case class const continue delete do else for if int new noexcept return " +
   "static struct template this throw void while").split(" "));
 
-/** "a.cpp:3". @type {(place: string) => [string, number]} */
+/** Splits a source location such as "a.cpp:3" into its file and line.
+ * @type {(place: string) => [string, number]} */
 export const fileAndLine = (place) => [place.replace(/:\d+$/, ""), Number(place.match(/\d+$/)?.[0])];
 
 /** @param {string} place */
@@ -45,8 +46,8 @@ export function differences(before, after) {
   return added.length < removed.length ? added : removed;
 }
 
-/** The stack that a thread's panel is about. After a failure that is where it broke the rule; and if that is none of
- * the learner's lines, its last operation on one of them.
+/** Returns the stack that a thread's panel shows. After a failure, this is the stack at which the thread broke the
+ * rule. If that has no line of the learner's code, it is the stack of the thread's last operation in that code.
  * @type {(view: View, thread: number) => {stack: string[], isPast: boolean}} */
 export function stackOf(view, thread) {
   const { stack } = view.threads[thread];

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Turns a script into a position. A level's view is looked up in its graph, and a test's comes from its own program.
+// Turns a script into a position. The view of a level is looked up in its recorded graph. The view of a test is
+// computed by the test's own program.
 //
-// A script is moves without blanks, "abb1a" (testkit/explore/view/moves.hpp). A test's script begins with one command
-// that is no move, "2:weak:": which call of explore(), and on which memory.
+// A script is a string of moves without spaces, such as "abb1a" (testkit/explore/view/moves.hpp). A test's script
+// begins with a prefix such as "2:weak:", which selects the call of explore() and the memory model.
 import { hasFailed, viewIn } from "./graph.js";
 import { graphOf, isFixed, isStepper, lesson, test } from "./levels.js";
 import { askProgram, currentPosition, navigate, ProgramFailure, say, setup } from "./shell.js";

@@ -8,7 +8,7 @@ import { loadJson, say, setup } from "./shell.js";
 
 /** @import {Graph} from "./graph.js" */
 
-/** These do not say at once that a move was wrong, or trial and error would solve them. */
+/** These levels do not reveal at once that a move was wrong, because trial and error would then solve them. */
 export const puzzles = ["9", "10", "11"];
 export const numbered = ["1", "2", "3", "4", "5", "6", "7", "8", ...puzzles];
 export const lesson = ["a", "b", "a", "b"];
@@ -16,7 +16,7 @@ export const lesson = ["a", "b", "a", "b"];
 /** By level: with the bug, and fixed. @type {Graph[][]} */
 let graphs = [];
 
-/** What ../stepped_test.cpp says about the test. */
+/** The test's description, which ../stepped_test.cpp serves as test.json. */
 export const test = { title: "", calls: 0, notice: "" };
 
 export const isStepper = () => Boolean(setup.native) && setup.level !== "0";

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// You Are the Scheduler (docs/scheduler.md), as the shell sees it. The page itself runs no thread.
+// Describes the game You Are the Scheduler (docs/scheduler.md) to the shell that all games share. The page itself runs
+// no threads.
 import { drawMission, drawVerdict } from "./cards.js";
 import { firstMove, isWon, openScript, playedMoves, positionAt, runLine } from "./engine.js";
 import { isLevel, lesson, loadLevels, numbered, numberOf, shortestWin } from "./levels.js";
@@ -12,7 +13,8 @@ import { chosenFrames } from "./threads.js";
 
 const beadsMax = 8;
 
-/** "1 a.cpp:3". @type {(value: string) => [number, string]} */
+/** Parses a value such as "1 a.cpp:3" into a thread and a source location.
+ * @type {(value: string) => [number, string]} */
 const threadAndPlace = (value) => [parseInt(value), value.slice(value.indexOf(" ") + 1)];
 
 startGame({

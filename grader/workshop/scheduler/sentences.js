@@ -32,7 +32,8 @@ export function objectName({ values }, object) {
   return values.filter((value) => value.name === name).length > 1 ? `${name} #${object.split(" ")[1]}` : name;
 }
 
-/** The end of an event's ids in en.json. @param {Event} event */
+/** The kind of an event, which is the last part of the ids of its sentences in en.json.
+ * @param {Event} event */
 export function kindOf({ name, value, note }) {
   const isSpurious = note === "for no reason";
   if (value.includes(" -> ")) return "change";

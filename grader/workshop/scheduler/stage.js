@@ -40,16 +40,19 @@ function drawValues(position) {
   });
 }
 
-/** In a level, the thread's bead is the first word. @type {(view: View, events: Event[]) => (Node | string)[]} */
+/** Describes the events of a move. In a level, the thread's coloured mark (its bead) replaces the thread's name as the
+ * first word.
+ * @type {(view: View, events: Event[]) => (Node | string)[]} */
 function toldEvents(view, allEvents) {
-  const events = allEvents.filter(({ name }) => isStepper() || name !== "check"); // a level has its own words for that
+  // A level describes the outcome of its check with its own text.
+  const events = allEvents.filter(({ name }) => isStepper() || name !== "check");
   if (events.length === 0) return ["…"];
   const told = events.length > toldEventsMax ? [events[0], ...events.slice(1 - toldEventsMax)] : events;
   return [beadOf(events[0].thread), " ", ...withCode(told.map((event) => sentenceOf(view, event)).join(" ").replace(/^[AB] /, ""))];
 }
 
-/** Says that the level can no longer be won, and why: at once, or at the end of a puzzle. A level may have one reason
- * for each kind of event, by one thread or by both, and for each value.
+/** Says that the level can no longer be won, and why. A puzzle says so only at its end, and other levels at once. The
+ * reason is looked up by the fatal event's thread and kind, then by its kind alone, and then by its variable.
  * @param {Position} position */
 function drawSetback(position) {
   const { level, view } = position;

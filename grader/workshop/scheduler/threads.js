@@ -57,8 +57,8 @@ function levelButtons({ level, view }, thread) {
   return [run];
 }
 
-/** A local variable has the value that the last operation on the line of its declaration came to, or that an exchange
- * took out. There is room for the last two.
+/** Shows the thread's last two local variables. A variable's value is the result of the last operation on the line that
+ * declares it. For an exchange, that is the old value.
  * @type {(position: Position, thread: number) => Element[]} */
 function drawLocals({ level, view }, thread) {
   const { first, lines } = graphOf(level).code[thread];

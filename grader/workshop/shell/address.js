@@ -23,7 +23,8 @@ export function fieldsOf(address) {
   return { level, script, at: /^\d+$/.test(at) ? Number(at) : Infinity, lang };
 }
 
-/** A room may serve a copy of the site's folder, without the site around it. @type {(place: Place, page: Page) => boolean} */
+/** Is this page part of the course's site? It may not be, because a room can serve a copy of just the game's folder.
+ * @type {(place: Place, page: Page) => boolean} */
 const isOnSite = ({ course, address }, page) =>
   course !== undefined && page.href.startsWith(new URL(course === "/" && address ? address : course, page.href).href);
 

@@ -13,7 +13,8 @@ export const iconOf = (path, name = "") =>
 export const button = (action, value, look, ...children) =>
   /** @type {HTMLButtonElement} */ (html("button", { "data-do": action, "data-with": value, class: look }, ...children));
 
-/** Drawing replaces the buttons. The focus goes to the one with the same title or action, or to a neighbour.
+/** Calls `draw`, which replaces the buttons, and then restores the keyboard focus: to the new button with the same
+ * title or action, or to a neighbour.
  * @param {() => void} draw */
 export function keepingFocus(draw) {
   const focused = document.activeElement;
@@ -32,7 +33,7 @@ export function keepingFocus(draw) {
 export async function copy(text, pressed) {
   try {
     await navigator.clipboard.writeText(text);
-  } catch { // a room's page comes over plain HTTP, where only the older way works
+  } catch { // A room is served over plain HTTP, where the clipboard API is missing. Fall back on execCommand.
     const field = /** @type {HTMLTextAreaElement} */ (html("textarea", { readonly: "" }, text));
     pressed.after(field);
     field.select();

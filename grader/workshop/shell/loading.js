@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Says that a page has failed to load, and offers to try again. It is a classic script without imports, and comes
-// first in the page, so it still runs when a module or a style sheet is lost. A script whose data is lost sends the
-// event "loadingfailed".
+// Says that a page has failed to load, and offers to try again. It is a classic script without imports, and comes first
+// in the page, so it still runs when a module or a style sheet fails to load. A script whose data fails to load sends
+// the event "loadingfailed".
 {
   const sentences = {
     en: { lost: "This page could not be loaded completely. Check your connection.", retry: "Try again",
@@ -26,7 +26,7 @@
     document.getElementById("waiting")?.remove();
   };
 
-  // The errors of elements do not bubble, so they are caught on their way down.
+  // Error events of elements do not bubble, so this listener uses the capture phase.
   addEventListener("error", ({ target }) => {
     if (target instanceof HTMLScriptElement) showFailure(target.type === "module" && location.protocol === "file:");
     if (target instanceof HTMLLinkElement && target.rel === "stylesheet") showFailure();

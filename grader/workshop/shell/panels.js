@@ -17,7 +17,8 @@ export const labelled = (label, ...text) => html("p", {}, html("b", {}, label), 
 /** @type {(above: string, title: string) => Element[]} */
 export const heading = (above, title) => [html("p", { class: "eyebrow" }, above), html("h2", {}, title)];
 
-/** All steps lie on top of each other, so that the card keeps its height and the stage its place.
+/** Draws all steps of the lesson on top of each other, with one visible. So the card's height never changes, and the
+ * stage does not move.
  * @type {(stepsDone: number, count: number) => Element[]} */
 export const drawLesson = (stepsDone, count) => Array.from({ length: count }, (_, at) =>
   html("div", { class: at === Math.min(stepsDone, count - 1) ? "slide" : "slide unseen" },

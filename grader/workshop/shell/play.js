@@ -26,11 +26,13 @@ export const showAgain = () => show(position, hintsShown, false);
 
 const editor = () => /** @type {HTMLTextAreaElement | null} */ (document.getElementById("script"));
 
-/** The state marks the entry as the page's own, so that Back to a level's start does not resume the level.
+/** Writes the position into the URL. The history state "own" marks the entry as written by this page, so that going
+ * Back to a level's start does not resume the stored position.
  * @param {"pushState" | "replaceState"} how */
 const writeAddress = (how) => history[how]("own", "", addressOf(position) + (isLanguageChosen ? `&lang=${language()}` : ""));
 
-/** A link that is only looked at does not replace the stored position, and the learner's own code has none.
+/** Remembers the position. It goes into the browser's storage only if the player has played, and not merely opened a
+ * link. A position in the learner's own code is never stored there.
  * @param {boolean} isPlayed */
 function remember(isPlayed) {
   const { level, commands } = position;
@@ -113,9 +115,11 @@ const actions = {
   },
 };
 
-/** A script that is refused opens its level without it, and waits in the editor. */
+/** Opens the position in the URL. If its script is invalid, the level opens at its start, and the script is put into
+ * the editor. */
 async function openAddress() {
-  // At home the page's own address may be from an earlier command, which served another test.
+  // When the page is served locally, its address may be left over from an earlier ./grade command that served another
+  // test.
   if (setup.native && history.state === "own" && !game.isLevel(fieldsOf(location.hash).level ?? "0"))
     history.replaceState(null, "", location.pathname);
   const fields = fieldsOf(location.hash);
@@ -129,7 +133,8 @@ async function openAddress() {
   try {
     if (!game.isLevel(level)) throw new Error(say("trouble.level"));
     arrive(await (script || history.state === "own" ? game.open(level, script, fields.at) : resume(level)));
-    // At home a reload without an address opens what the command has named, which may have changed.
+    // When the page is served locally, leave an empty address empty. A reload then opens the level and script that the
+    // ./grade command has named, which may have changed.
     if (!script && (isNamed || !setup.native)) writeAddress("replaceState");
   } catch (error) {
     arrive({ ...await game.open(game.isLevel(level) ? level : "0", "", Infinity), trouble: troubleOf(error) });
@@ -159,7 +164,7 @@ export function attempt(work, command) {
 function onClick({ target }) {
   const pressed = target instanceof Element ? target.closest("button") : null;
   const { do: action, with: value = "" } = pressed?.dataset ?? {};
-  // While a move is under way, the buttons are still those of the position before it.
+  // Ignore clicks while a move is in progress, because the buttons still belong to the previous position.
   if (!pressed || !action || !position || byId("game").getAttribute("aria-busy") === "true") return;
   attempt(() => (game.actions?.[action] ?? actions[action])(value, pressed), action === "move" ? value : undefined);
 }

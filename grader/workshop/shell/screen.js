@@ -20,7 +20,8 @@ export function showTrouble(text = "") {
   byId("trouble").hidden = !text;
 }
 
-/** Also writes the words that no move changes. @param {string} tag such as "zh-CN" */
+/** Sets the language, and fills in the page's static texts.
+ * @param {string} tag such as "zh-CN" */
 export function chooseLanguage(tag) {
   const isChinese = tag.startsWith("zh");
   document.documentElement.lang = isChinese ? "zh" : "en";

@@ -3,9 +3,9 @@
 
 // Wins and positions in the browser's storage, which all tabs share.
 //
-// The wins are one item, {level: moves}, under the game's key. A tab merges before it writes, and again when another
-// tab has written. Each level's position is an item of its own. If the browser refuses storage, both last as long as
-// the page.
+// All wins are stored as one item, {level: moves}, under the game's key. A tab merges the stored wins with its own
+// before it writes, and again when another tab has written. Each level's position is a separate item. If the browser
+// refuses storage, wins and positions last only until the page is closed.
 import { game } from "./game.js";
 
 /** The fewest moves with which the player has won each level. @type {Record<string, number>} */
