@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""Draws a lab's ratios to its best-known peers, with gnuplot."""
+"""Draws a bar chart, with gnuplot, of a lab's times divided by those of well-known other implementations (peers)."""
 
 import subprocess
 from pathlib import Path

@@ -27,7 +27,8 @@ class NotMeasured(Exception):
 
 
 def output(*command: str | Path, may_fail: bool = False) -> str:
-    """With `may_fail`, exit code 1 is an answer: a bench leaves with it for a missed goal."""
+    """Runs a command and returns its output. With `may_fail`, exit code 1 is accepted, because a benchmark exits with 1
+    if it misses a goal."""
     done = subprocess.run(command, cwd=ROOT, stdout=subprocess.PIPE, text=True, env={**os.environ, "LC_ALL": "C.UTF-8"})
     if done.returncode not in ((0, 1) if may_fail else (0,)):
         raise NotMeasured(f"{done.stdout[-2000:]}{' '.join(map(str, command))} has failed.")
@@ -44,7 +45,7 @@ def peer_versions() -> list[str]:
         raise NotMeasured(f"Packages are missing. Type: sudo apt-get install --no-remove {' '.join(missing)}")
     versions = {side: installed[names[0]] for side, names in packages.items()}
     for peer in peers:
-        if "program" in peer:  # the first in PATH, which may be newer than the package's
+        if "program" in peer:  # Ask the program in PATH, which may be newer than the installed package.
             versions[peer["side"]] = re.findall(r"\d[\d.]+", output(peer["program"], "--version"))[0]
     return [f"{side} {version}" for side, version in versions.items()]
 
@@ -84,7 +85,8 @@ def versions() -> str:
 
 
 def explorer() -> Result:
-    """For each test and program: million random runs a second in each round, and the runs of a complete search."""
+    """For each test and program, measures the random search's speed in each of five rounds (millions of runs a second),
+    and how many runs an exhaustive search takes."""
     programs = ("explorer_bench", "relacy_bench")
     output("cmake", "--preset", "grader")  # looks for relacy again
     output("cmake", "--build", "build/grader", "--target", *programs)
@@ -101,7 +103,8 @@ def explorer() -> Result:
 
 
 def judge(lab: str) -> float:
-    """Seconds for the reference with a new line in each file, so that no cache knows it."""
+    """Returns the seconds that judging the reference takes. A unique line is added to each header first, so that no
+    build cache can help."""
     submission = WORK / "submission"
     shutil.rmtree(submission, ignore_errors=True)
     shutil.copytree(next(ROOT.glob(f"solutions/{lab}-*/src")), submission)

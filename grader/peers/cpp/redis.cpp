@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// One redis-server on loopback, which syncs its log before it answers (appendfsync always). It gets
-// the load of labs/05-cluster/bench from the same client, in the rows with many commands at once.
+// Benchmarks one redis-server on loopback, which syncs its log before it answers (appendfsync
+// always). It gets the workloads of labs/05-cluster/bench from the same client, but only those that
+// keep many commands in flight.
 #include "../../../labs/03-raft/bench/folder.hpp"
 #include "../../../labs/05-cluster/bench/measure.hpp"
 
@@ -16,7 +17,7 @@ namespace {
 
 using namespace patina::bench;
 
-// 0 if there is none.
+// Returns an unused TCP port, or 0 if there is none.
 std::uint16_t free_port() {
   const int socket = ::socket(AF_INET, SOCK_STREAM, 0);
   sockaddr_in address = loopback(0);
@@ -54,7 +55,8 @@ class Redis {
   }
 
  private:
-  // It never rewrites its log: the child process that does so would escape cpu_time().
+  // Log rewriting is turned off, because Redis does it in a child process, which cpu_time() would
+  // not count.
   [[noreturn]] void become_server() const {
     ::setpgid(0, 0);
     ::prctl(PR_SET_PDEATHSIG, SIGKILL);

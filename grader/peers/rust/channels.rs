@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-//! The same load for every channel, and the same as in labs/02-concurrency/bench/workload.hpp: the
-//! numbers below MESSAGES, each sent once; senders and receivers on different processors, and the
-//! receivers go on until the channel is disconnected. Their sum is checked.
-#![allow(dead_code)] // a channel of std has one receiver
+//! The workload for every channel, which matches labs/02-concurrency/bench/workload.hpp. Each
+//! number below MESSAGES is sent once. Senders and receivers run on different processors, and the
+//! receivers go on until the channel is disconnected. The sum of the received numbers is checked.
+#![allow(dead_code)] // std's channel has one receiver, so its benchmark does not use ends()
 
 use super::measure::{average, hide, measure, stay_on, wall_time};
 use std::thread;
 
 pub const CAPACITY: usize = 1024;
-const MESSAGES: u64 = 1_000_000; // a pass
+const MESSAGES: u64 = 1_000_000; // per pass
 const PASSES: u32 = 3;
 
 pub trait Send8: Send + 'static {
@@ -20,7 +20,8 @@ pub trait Receive8: Send + 'static {
     fn receive_one(&self) -> Option<u64>;
 }
 
-/// Senders stand on even places of the list of processors, receivers on odd ones.
+/// Senders are pinned to the processors at even positions of the list, and receivers to the odd
+/// ones.
 fn exchange<S: Send8, R: Receive8>(senders: Vec<S>, receivers: Vec<R>, messages: u64) {
     let share = messages / senders.len() as u64;
     let mut receiving = Vec::new();
@@ -47,7 +48,7 @@ fn exchange<S: Send8, R: Receive8>(senders: Vec<S>, receivers: Vec<R>, messages:
     assert_eq!(sum, messages * (messages - 1) / 2, "messages were lost");
 }
 
-/// Nanoseconds a message. `make` makes a channel with all its ends.
+/// Returns the nanoseconds per message. `make` creates a channel's senders and receivers.
 pub fn measure_channel<S: Send8, R: Receive8>(make: impl Fn() -> (Vec<S>, Vec<R>)) -> f64 {
     let (senders, receivers) = make();
     exchange(senders, receivers, MESSAGES / 10); // warms up
@@ -59,7 +60,7 @@ pub fn measure_channel<S: Send8, R: Receive8>(make: impl Fn() -> (Vec<S>, Vec<R>
     })
 }
 
-/// One thread sends and receives in turn: what the operations themselves cost.
+/// Measures the cost of the operations without contention: one thread sends and receives in turn.
 pub fn measure_alone<S: Send8, R: Receive8>((sender, receiver): (S, R)) -> f64 {
     measure(1, || {
         sender.send_one(1);
@@ -67,7 +68,7 @@ pub fn measure_alone<S: Send8, R: Receive8>((sender, receiver): (S, R)) -> f64 {
     })
 }
 
-/// `count` ends of each side, of a channel both of whose ends can be cloned.
+/// Clones a channel's sender and receiver into `count` of each.
 pub fn ends<S: Clone, R: Clone>(count: usize, (sender, receiver): (S, R)) -> (Vec<S>, Vec<R>) {
     (vec![sender; count], vec![receiver; count])
 }

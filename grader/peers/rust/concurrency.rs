@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-//! Lab 02 by Rust's standard library alone. Built by `./grade bench 02` with `rustc -O`.
+//! The benchmarks of lab 02, using only Rust's standard library. `./grade bench 02` builds this
+//! file with `rustc -O`.
 mod channels;
 mod locks;
 mod measure;

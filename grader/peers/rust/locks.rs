@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-//! What one thread, or two on different processors, do again and again: as in workload.hpp.
+//! The workloads for locks, as in workload.hpp: one thread, or two threads on different processors,
+//! repeat one operation.
 use super::measure::{average, clobber_memory, far_away, measure, stay_on, wall_time};
 use std::thread;
 
-const OPERATIONS: u64 = 1_000_000; // of each of the two threads, a pass
+const OPERATIONS: u64 = 1_000_000; // per thread and pass
 const PASSES: u32 = 5;
 
 pub trait Add: Sync + 'static {
@@ -29,7 +30,8 @@ pub fn add_contended<A: Add>(mutex: A) -> f64 {
     })
 }
 
-/// Two threads do `operation`; wall time by the operations of both.
+/// Two threads repeat `operation`. Returns the wall time in nanoseconds, divided by the total
+/// number of operations.
 pub fn run_two(operation: impl Fn() + Sync) -> f64 {
     average(PASSES, 2 * OPERATIONS, || {
         wall_time(|| {

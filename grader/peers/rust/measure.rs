@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-//! What the Rust sides of benches share: clocks, loops, and values that the compiler can't see
-//! through.
+//! Helpers that all Rust benchmarks share: clocks, measuring loops, and optimization barriers.
 //!
-//! A side is a program: `PROGRAM --list` names its rows, one a line, and `PROGRAM ROW` prints
-//! nanoseconds an operation. Rows of one thread are measured in CPU time, those of several in wall
-//! time, as their C++ neighbours are. It rests on nothing but Rust's standard library.
-#![allow(dead_code)] // no side needs all of it
+//! Each benchmark program has several measurements (rows). `PROGRAM --list` prints their names, one
+//! per line, and `PROGRAM ROW` prints the nanoseconds per operation. As in the C++ benchmarks,
+//! single-threaded rows measure CPU time, and the others wall time. This module needs only Rust's
+//! standard library.
+#![allow(dead_code)] // no program uses all of these helpers
 
 use std::arch::asm;
 use std::time::{Duration, Instant};
@@ -31,7 +31,8 @@ fn cpu_ns() -> i64 {
     now.seconds * 1_000_000_000 + now.nanoseconds
 }
 
-/// Calls `operation` often enough to be measured; it does `per_call` operations a call. CPU time.
+/// Returns the CPU time per operation in nanoseconds. It calls `operation`, which performs
+/// `per_call` operations, often enough for a reliable measurement.
 pub fn measure(per_call: usize, mut operation: impl FnMut()) -> f64 {
     let mut calls = 1usize;
     loop {
@@ -47,7 +48,8 @@ pub fn measure(per_call: usize, mut operation: impl FnMut()) -> f64 {
     }
 }
 
-/// The sum of what `passes` calls say that they took, by `items` operations a call.
+/// Returns the mean nanoseconds per operation over `passes` calls of `pass`. Each call performs
+/// `items` operations, and returns how long they took.
 pub fn average(passes: u32, items: u64, mut pass: impl FnMut() -> Duration) -> f64 {
     let took: Duration = (0..passes).map(|_| pass()).sum();
     took.as_nanos() as f64 / (u64::from(passes) * items) as f64
@@ -59,7 +61,8 @@ pub fn wall_time(work: impl FnOnce()) -> Duration {
     start.elapsed()
 }
 
-/// PATINA_PROCESSORS, "0,1", lists what the bench may use: neighbours in it are different cores.
+/// PATINA_PROCESSORS, such as "0,1", lists the processors that a benchmark may use. Adjacent
+/// entries are on different cores.
 fn processors() -> Vec<usize> {
     let list = std::env::var("PATINA_PROCESSORS").unwrap_or_default();
     list.split(',').filter_map(|number| number.parse().ok()).collect()
@@ -75,7 +78,7 @@ fn stay_on_these(numbers: &[usize]) {
     }
 }
 
-/// This thread runs on the processor of that place in the list from now on.
+/// Pins this thread to the processor at position `place` of the list.
 pub fn stay_on(place: usize) {
     let all = processors();
     if !all.is_empty() {
@@ -83,15 +86,15 @@ pub fn stay_on(place: usize) {
     }
 }
 
-/// This thread, and those that it starts, run on the first two processors from now on.
+/// Pins this thread, and the threads that it starts later, to the first two processors.
 pub fn stay_on_two() {
     let all = processors();
     stay_on_these(&all[..all.len().min(2)]);
 }
 
-/// The compiler has to believe that the value, and whatever may be reached from it, was read and
-/// changed here. What Google Benchmark's DoNotOptimize does on the other side: std's black_box, of
-/// 1.66, sends even a number through memory.
+/// An optimization barrier, like DoNotOptimize in the C++ benchmarks: the compiler must assume that
+/// the value, and anything reachable from it, is read and changed here. std's black_box (Rust 1.66)
+/// is not used, because it forces even a number through memory.
 #[inline(always)]
 pub fn hide(mut value: i64) -> i64 {
     unsafe { asm!("/* {0} */", inout(reg) value, options(nostack, preserves_flags)) };
@@ -106,7 +109,7 @@ pub fn clobber_memory() {
     unsafe { asm!("", options(nostack, preserves_flags)) };
 }
 
-/// A value on the heap, behind an address that the compiler does not know.
+/// Moves a value to the heap, and hides its address from the optimizer.
 pub fn far_away<T>(value: T) -> &'static T {
     let mut address = Box::leak(Box::new(value)) as *const T;
     unsafe {
@@ -117,7 +120,7 @@ pub fn far_away<T>(value: T) -> &'static T {
 
 pub type Row = (&'static str, fn() -> f64);
 
-/// What `main` does: lists the rows, or measures the one that is asked for.
+/// The body of `main`: lists the rows, or measures the row that the command line names.
 pub fn serve(rows: &[Row]) {
     let word = std::env::args().nth(1).unwrap_or_default();
     if word == "--list" {

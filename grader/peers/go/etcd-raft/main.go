@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// etcd's raft, as Debian packages it: three RawNodes in one goroutine over its MemoryStorage. Does the
-// same work the same number of times as labs/03-raft/bench/core.cpp: commands of 128 bytes, so many in
-// a proposal, applied by all three nodes before the next one; a snapshot each 10,000 entries; pre-vote
-// and check-quorum are on.
+// Benchmarks etcd's raft library, as Debian packages it: three RawNodes in one goroutine, each with
+// a MemoryStorage. It does the same work as labs/03-raft/bench/core.cpp. A proposal has a fixed
+// number of 128-byte commands, and all three nodes apply them before the next proposal. A snapshot
+// is taken every 10,000 entries. Pre-vote and check-quorum are on.
 //
-// `PROGRAM --list` names its rows, one a line. `PROGRAM ROW` prints nanoseconds of CPU time an entry,
-// and below that what was counted an entry, a name and a number a line.
+// `PROGRAM --list` prints the names of the benchmarks (rows), one per line. `PROGRAM ROW` prints
+// the CPU time per entry in nanoseconds, and then other counts per entry, each as a name and a
+// number.
 package main
 
 import (
@@ -30,7 +31,8 @@ const (
 	measured                = 50 * time.Millisecond
 )
 
-// Like Tally: counts commands and adds up their first eight bytes.
+// One node. Like Tally in the C++ benchmark, its state machine counts the commands and adds up
+// their first eight bytes.
 type member struct {
 	node     *raft.RawNode
 	storage  *raft.MemoryStorage
@@ -63,7 +65,7 @@ func newMember(id uint64) *member {
 	return m
 }
 
-// Does all that its node has ready, and returns the messages with those that were there before.
+// Processes each Ready of the node, and returns `sent` with the node's new messages appended.
 func (m *member) pump(sent []pb.Message) []pb.Message {
 	for m.node.HasReady() {
 		ready := m.node.Ready()
@@ -132,7 +134,7 @@ func (c *cluster) pump() {
 	}
 }
 
-// New commands, each with a number of its own, in one proposal.
+// Proposes `batch` new commands at once, each with a unique number.
 func (c *cluster) propose(batch int) {
 	entries := make([]pb.Entry, batch)
 	for i := range entries {
@@ -167,7 +169,7 @@ func cpuTime() time.Duration {
 func measure(batch int) {
 	c := newCluster()
 	for c.proposed < 2*entriesBetweenSnapshots {
-		c.propose(batch) // as it will go on
+		c.propose(batch) // warm up, to reach a steady state
 	}
 	var before, after runtime.MemStats
 	runtime.ReadMemStats(&before)

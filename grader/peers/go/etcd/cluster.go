@@ -21,15 +21,15 @@ import (
 
 const size = 3
 
-// Three nodes of etcd, each a process. They and their data are gone after end().
+// Three etcd nodes, each in its own process. end() kills them and deletes their data.
 type cluster struct {
 	folder    string
 	endpoints []string
 	processes []*os.Process
 }
 
-// Addresses of loopback that nobody uses now. All are held until the last is chosen, so that none is
-// given twice.
+// Returns unused loopback addresses. All ports stay bound until the last one is chosen, so that no
+// port is returned twice.
 func freeAddresses(count int) (addresses []string, err error) {
 	for len(addresses) < count {
 		listener, err := net.Listen("tcp", "127.0.0.1:0")
@@ -42,7 +42,8 @@ func freeAddresses(count int) (addresses []string, err error) {
 	return addresses, nil
 }
 
-// The data is beside this program: where there is only memory behind /tmp, a sync would cost nothing.
+// The nodes' data is stored next to this program and not in /tmp, because /tmp may be in memory,
+// where a sync costs nothing.
 func startCluster() (*cluster, error) {
 	c := &cluster{}
 	program, err := os.Executable()
@@ -69,7 +70,8 @@ func startCluster() (*cluster, error) {
 	return c, nil
 }
 
-// In a process group of its own: Ctrl-C is for this program, which then ends the nodes.
+// Starts a node in its own process group, so that Ctrl-C reaches only this program, which then
+// stops the nodes.
 func (c *cluster) start(i int, peer, members string) error {
 	name := fmt.Sprintf("n%d", i)
 	node := exec.Command("etcd", "--name", name, "--data-dir", filepath.Join(c.folder, name),
@@ -95,7 +97,7 @@ func (c *cluster) end() {
 	}
 }
 
-// A client that takes the nodes in turn, once each of them answers.
+// Waits until every node answers, and returns a client that uses the nodes round-robin.
 func (c *cluster) connect(ctx context.Context) (*clientv3.Client, error) {
 	limited, cancel := context.WithTimeout(ctx, startLimit)
 	defer cancel()
@@ -107,7 +109,8 @@ func (c *cluster) connect(ctx context.Context) (*clientv3.Client, error) {
 	return newClient(c.endpoints)
 }
 
-// Output is for figures: what the client says of nodes that are still starting is no part of it.
+// The client logs only errors, so that its warnings about nodes that are still starting do not get
+// mixed with the results.
 func newClient(endpoints []string) (*clientv3.Client, error) {
 	log := zap.NewProductionConfig()
 	log.Level = zap.NewAtomicLevelAt(zap.ErrorLevel)
@@ -132,7 +135,7 @@ func waitFor(ctx context.Context, endpoint string) error {
 	}
 }
 
-// What the nodes and this process have used so far.
+// Returns the CPU time that the nodes and this process have used so far.
 func (c *cluster) cpuTime() time.Duration {
 	sum := cpuTimeOf(os.Getpid())
 	for _, process := range c.processes {
@@ -141,7 +144,7 @@ func (c *cluster) cpuTime() time.Duration {
 	return sum
 }
 
-// As clock_getcpuclockid(3) makes it: the number of a process's clock holds that of the process.
+// Computes the id of a process's CPU clock from its process id, as clock_getcpuclockid(3) does.
 func cpuTimeOf(process int) time.Duration {
 	clock := ^process<<3 | 2
 	var used syscall.Timespec

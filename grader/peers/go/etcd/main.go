@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Three nodes of etcd on loopback, and clients over clientv3. Does the same as labs/05-cluster/bench:
-// a new cluster with its data on the disk, 10,000 keys of 100 bytes, clients that each send a command,
-// wait for the answer and send the next one, and that take the three nodes in turn.
-// etcd has neither pipelines nor a command that increments, so it lacks those two rows.
+// Benchmarks three etcd nodes on loopback through clientv3, with the same workload as
+// labs/05-cluster/bench: a new cluster with its data on disk, and 10,000 keys with values of 100
+// bytes. Each client waits for an answer before it sends its next command, and commands go to the
+// three nodes round-robin. etcd has neither pipelines nor an increment command, so those two
+// benchmarks (rows) are missing.
 //
-// `PROGRAM --list` names its rows, one a line. `PROGRAM ROW` prints nanoseconds of CPU time an operation,
-// of all nodes and this client, and below that what else was counted, a name and a number a line.
+// `PROGRAM --list` prints the names of the rows, one per line. `PROGRAM ROW` prints the CPU time
+// per operation in nanoseconds, summed over all nodes and this client. Other counts follow, each as
+// a name and a number.
 package main
 
 import (
@@ -46,7 +48,7 @@ func put(ctx context.Context, client *clientv3.Client, key int) error {
 	return err
 }
 
-// Linearizable: that is etcd's default.
+// The read is linearizable, which is etcd's default.
 func get(ctx context.Context, client *clientv3.Client, key int) error {
 	_, err := client.Get(ctx, keyOf(key))
 	return err
@@ -62,7 +64,7 @@ type row struct {
 	name     string
 	run      operation
 	clients  int
-	keys     int // only the first keyCount are there at the start
+	keys     int // only the first keyCount keys exist at the start
 	measured time.Duration
 }
 
@@ -92,9 +94,9 @@ func fill(ctx context.Context, client *clientv3.Client) error {
 type load struct {
 	isOver    int32
 	all       sync.WaitGroup
-	mutex     sync.Mutex // of what follows
+	mutex     sync.Mutex // protects the fields below
 	done      int
-	failed    int // got an error: it costs time, and is not done
+	failed    int // operations that got an error; they do not count as done
 	latencies []time.Duration
 }
 
@@ -109,7 +111,7 @@ func (l *load) note(latency time.Duration, err error) {
 	}
 }
 
-// What was noted since the last call; failures are never reset.
+// Returns the results since the last call, except that `failed` counts from the start.
 func (l *load) take() (done, failed int, latencies []time.Duration) {
 	l.mutex.Lock()
 	defer l.mutex.Unlock()
@@ -196,7 +198,8 @@ func measure(ctx context.Context, r row) error {
 	return nil
 }
 
-// The system ends the nodes when the thread that started them ends: so it has to be the main one.
+// Pdeathsig kills the nodes when the thread that started them exits, so main() must stay on the
+// main thread.
 func init() { runtime.LockOSThread() }
 
 func main() {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-//! Lab 02's channels by flume.
+//! The channel benchmarks of lab 02, using flume.
 #[path = "../channels.rs"]
 mod channels;
 #[path = "../measure.rs"]

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-//! Lab 02's mutex by parking_lot.
+//! The mutex benchmarks of lab 02, using parking_lot.
 #[path = "../locks.rs"]
 mod locks;
 #[path = "../measure.rs"]

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-//! Lab 02's join, reduce and sort by rayon: the loads of labs/02-concurrency/bench/pool.cpp.
+//! The join, reduce and sort benchmarks of lab 02, using rayon. The workloads are those of
+//! labs/02-concurrency/bench/pool.cpp.
 #[path = "../measure.rs"]
 mod measure;
 
@@ -63,7 +64,8 @@ fn sort() -> f64 {
 const SUMMED: usize = 16_000_000;
 const MIXED: usize = 4_000_000;
 
-/// Calls `sum`, which is to return `expected`, on the pool: once to warm up, and then measured.
+/// Runs `sum` on the pool, once to warm up and then for the measurement. Each result must equal
+/// that of a first call outside the pool.
 fn reduce(count: usize, sum: impl Fn(&[u64]) -> u64 + Sync) -> f64 {
     let pool = pool_of_two();
     let numbers = random_numbers(count);
@@ -75,7 +77,7 @@ fn reduce(count: usize, sum: impl Fn(&[u64]) -> u64 + Sync) -> f64 {
     average(20, count as u64, pass)
 }
 
-/// Eight rounds of arithmetic, so that memory is not what is waited for.
+/// Eight rounds of arithmetic, so that the benchmark is limited by the CPU and not by memory.
 fn mix(mut x: u64) -> u64 {
     for _ in 0..8 {
         x = (x ^ (x >> 29)).wrapping_mul(0xbf58_476d_1ce4_e5b9);

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-//! Lab 02's executor by tokio's current-thread runtime: the loads of
-//! labs/02-concurrency/bench/async.cpp.
+//! The executor benchmarks of lab 02, using tokio's current-thread runtime. The workloads are those
+//! of labs/02-concurrency/bench/async.cpp.
 #[path = "../measure.rs"]
 mod measure;
 
@@ -63,15 +63,15 @@ fn oneshot() -> f64 {
     })
 }
 
-/// Room for one message between two tasks of one thread, without a lock: so what is measured is how
-/// the runtime wakes and switches.
+/// A one-message mailbox between two tasks on the same thread. It has no lock, so the benchmark
+/// measures only how the runtime wakes and switches tasks.
 #[derive(Default)]
 struct Slot {
     is_full: Cell<bool>,
     message: Cell<i64>,
     waiter: RefCell<Option<Waker>>,
 }
-// Both tasks run on the one thread of the runtime.
+// This is safe because both tasks run on the runtime's only thread.
 unsafe impl Sync for Slot {}
 
 impl Slot {
