@@ -1,16 +1,17 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# Turns what `./grade show TEST --text` prints of a simulated run into an SVG: a lane for each node, a row for each
-# timeout and delivery, and an arrow from the row in which a delivered message was sent.
-# `sh grader/tests/pytest.sh course -k picture --rewrite` makes failing-run.svg with it.
+# Turns the output of `./grade show TEST --text` for a simulated run into an SVG: a lane for each node, a row for each
+# timeout and delivery, and an arrow from the row in which a delivered message was sent. `sh grader/tests/pytest.sh
+# course -k picture --rewrite` makes failing-run.svg with it.
 
 function escaped(text) { gsub(/&/, "\\&amp;", text); gsub(/</, "\\&lt;", text); gsub(/>/, "\\&gt;", text); return text }
 function x_of(node) { return 430 + 85 * substr(node, 2) }
 function label(class, x, at, text) {
   body = body sprintf("<text class=\"%s\" x=\"%d\" y=\"%d\">%s</text>\n", class, x, at, escaped(text))
 }
-# A straight arrow would run through the dots of a broadcast's earlier deliveries, and seem to start there.
+# Arrows are curved, because a straight one would run through the dots of a broadcast's earlier deliveries, and seem to
+# start there.
 function arrow(class, from_x, from_y, to_x, to_y) {
   body = body sprintf("<path class=\"arrow %s\" d=\"M%d %dQ%d %d %d %d\"/>\n", class, from_x, from_y,
                       (from_x + 3 * to_x) / 4, from_y, to_x, to_y)

@@ -71,7 +71,8 @@ def carried_patch(patch: str, base: str) -> str:
 
 
 def carried_file(path: Path, text: str, base: str) -> str:
-    """An alternate's whole file has its own solution, so it takes in only what has changed in the given code."""
+    """Carries over an alternate that replaces a whole file. Such a file has its own solution, so only the changes to
+    the given code, outside the SOLUTION markers, are merged into it."""
     lab, _, *inside = path.relative_to(ROOT / "grader/alternates").parts
     name = Path("solutions", lab, *inside).as_posix()
     if text_in(base, name) is None:

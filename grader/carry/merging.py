@@ -4,8 +4,8 @@
 """Merges an edit of the reference with a variant of it, such as a mutant.
 
 `git merge-file` does the merging, with two additions. A name that the edit has replaced everywhere in the file is
-replaced in the variant too, since the variant's own lines would no longer compile. And changes of neighbouring lines,
-which git takes for a conflict, are kept apart.
+replaced in the variant too, since the variant's own lines would no longer compile. And changes to adjacent lines,
+which git would report as a conflict, are merged.
 """
 
 import difflib
@@ -26,13 +26,14 @@ def code_tokens(text: str) -> list[str]:
 
 @functools.cache
 def renames_between(base: str, edited: str) -> dict[str, str]:
-    """The names that are gone from the code, each with the one new name that has taken all of its places."""
+    """Detects renames: maps each identifier that the edit has removed to the new identifier that has replaced it
+    everywhere."""
     before, after = code_tokens(base), code_tokens(edited)
     gone = {name for name in set(before) - set(after) if name.isidentifier()}
     new = {name for name in set(after) - set(before) if name.isidentifier()}
     if not gone or not new:
         return {}
-    # Old and new names look alike to the comparison, so that it pairs them up by their places.
+    # Both removed and new names are replaced by "", so that the diff pairs them up by position.
     matcher = difflib.SequenceMatcher(None, ["" if token in gone else token for token in before],
                                       ["" if token in new else token for token in after], autojunk=False)
     successors: dict[str, set[str]] = {}
@@ -44,7 +45,8 @@ def renames_between(base: str, edited: str) -> dict[str, str]:
 
 
 def with_renames(base: str, edited: str, variant: str) -> tuple[str, str]:
-    """The base and the variant with the edit's new names, except those that the variant uses for something else."""
+    """Applies the edit's renames to the base and the variant. A rename is skipped if the variant uses both the old and
+    the new name."""
     used = set(code_tokens(variant))
     renames = {old: new for old, new in renames_between(base, edited).items() if not {old, new} <= used}
 
@@ -63,7 +65,8 @@ def merge_file(base: str, edited: str, variant: str) -> str | None:
 
 
 def with_separators(base: str, changed: str) -> str:
-    """Puts a numbered line above and below each line that stems from a line of the base."""
+    """Puts a numbered marker line above and below each line that comes from the base, so that git no longer sees
+    changes to adjacent lines as a conflict."""
     old, new = base.splitlines(keepends=True), changed.splitlines(keepends=True)
     lines = []
     for _, old_start, old_end, new_start, new_end in difflib.SequenceMatcher(None, old, new, False).get_opcodes():
@@ -78,7 +81,7 @@ def with_separators(base: str, changed: str) -> str:
 
 
 def merge(base: str, edited: str, variant: str) -> str | None:
-    """The variant with the edit in it; None if both have changed the same line."""
+    """Returns the variant with the edit applied, or None if both have changed the same line."""
     base, variant = with_renames(base, edited, variant)
     merged = merge_file(base, edited, variant)
     if merged is not None:

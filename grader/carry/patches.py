@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""Reads, applies and writes the patch of a mutant, an alternate or a hostile submission. Its note comes first."""
+"""Reads, applies and writes the patch of a mutant, an alternate or a hostile submission. A patch file begins with a
+note that describes it."""
 
 import os
 import re
@@ -32,7 +33,7 @@ def git_beside(texts: Texts, folder: Path, *words: str, text: str = "") -> subpr
 
 
 def applied(patch: str, texts: Texts) -> Texts | None:
-    """None if the patch does not fit. The grader applies it in the same way."""
+    """Returns the patched texts, or None if the patch does not apply. The grader applies patches in the same way."""
     with tempfile.TemporaryDirectory() as folder:
         if git_beside(texts, Path(folder), "apply", "--whitespace=nowarn", "-", text=patch).returncode != 0:
             return None

@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""The faults that each stage of ./test has to find. CONTRIBUTING.md explains their fields."""
+"""Reads the faults that are planted to prove that each stage of ./test can fail. CONTRIBUTING.md explains their
+fields."""
 
 import configparser
 import subprocess

@@ -2,12 +2,12 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# What the three completion scripts beside this one ask: prints the completions of the last word, one a line.
+# Prints the completions of the last word, one per line. The three completion scripts in this folder call it.
 #
-#   complete.sh run 1a.     the words behind ./grade; the last one may be empty
+#   complete.sh run 1a.     the arguments are the words after ./grade; the last one may be empty
 #
-# It asks the grader that was built or found last (cli/completion.hpp), and never builds one. Before the first build
-# it knows only the verbs.
+# It asks the grader program that was built or found most recently (cli/completion.hpp), and never starts a build.
+# Before the first build it can complete only the names of the commands.
 PATINA_ROOT=$(readlink -f -- "${0%/*}/../..")
 export PATINA_ROOT
 cd "$PATINA_ROOT" || exit 0

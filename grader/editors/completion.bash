@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# Completion of ./grade in bash: source this file. It asks the course whose ./grade you type.
+# Completion of ./grade in bash: source this file. It uses the course that the typed ./grade belongs to.
 _patina_grade() {
   local grade script
   grade=$(readlink -f -- "$(type -P -- "${COMP_WORDS[0]/#\~/$HOME}")")

@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# Completion of ./grade in fish: source this file. It asks the course whose ./grade you type.
+# Completion of ./grade in fish: source this file. It uses the course that the typed ./grade belongs
+# to.
 function __patina_grade
     set -l words (commandline -opc)
     set -l typed (commandline -ct)

@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# Completion of ./grade in zsh: source this file. It asks the course whose ./grade you type.
+# Completion of ./grade in zsh: source this file. It uses the course that the typed ./grade belongs
+# to.
 _patina_grade() {
   local grade=${${(Q)words[1]}/#\~/$HOME}
   local script=${grade:c:A:h}/grader/editors/complete.sh

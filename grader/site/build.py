@@ -35,7 +35,8 @@ def add_scheduler(public: Path, base: str) -> None:
 
 
 def add_evenings(public: Path, base: str, address: str | None) -> None:
-    """Call it once Break Raft is built, because lab 03's evening takes a copy of that game."""
+    """Exports each workshop's pages. Call it after Break Raft is built, because the workshop of lab 03 includes a copy
+    of that game."""
     for lab in contents.EVENINGS:
         folder = public / "evenings" / lab
         published = ["--address", f"{address}evenings/{lab}"] if address else []

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""The order of the book's pages, and the way in for each kind of reader."""
+"""The order of the book's pages, and the entry page for each kind of reader."""
 
 import json
 from pathlib import Path
@@ -18,7 +18,7 @@ READERS = {
     "Contribute": ("CONTRIBUTING", "How the grader works, how it proves itself, and how to add a test."),
 }
 
-# With a target, the router of VitePress leaves the link to the browser.
+# VitePress' router does not intercept a link that has a `target`, so the browser loads these pages itself.
 GAME = {"link": "/game/index.html", "target": "_self"}
 SCHEDULER = {"link": "/scheduler/index.html", "target": "_self"}
 EVENINGS = {"01": "Ownership", "02": "Threads", "03": "Raft"}

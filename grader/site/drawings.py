@@ -42,7 +42,8 @@ def draw(root: Path, course: Path, into: Path) -> None:
     for task, (mutant, test) in RUNS.items():
         print(f"Drawing {test} with the mutant {mutant}", flush=True)
         run("git", "apply", patch_of(root, mutant))
-        shutil.copytree(course / "solutions", course / "labs", dirs_exist_ok=True)  # as a learner's work
+        # Install the mutated solution as if it were a learner's work.
+        shutil.copytree(course / "solutions", course / "labs", dirs_exist_ok=True)
         if run("./grade", "run", test, "--base", "labs", check=False) != 1:
             sys.exit(f"{test} does not fail with {mutant}. Choose another test in {__file__}.")
         run("./grade", "show", test, "--base", "labs")

@@ -40,7 +40,7 @@ def search_path() -> str:
 
 
 def has_emscripten() -> bool:
-    """Debian 12's version 3.1.6 lacks headers of C++20."""
+    """Looks for version 4 or newer. Debian 12's version 3.1.6 lacks some C++20 headers."""
     if not shutil.which("em++", path=search_path()):
         return False
     printed = subprocess.run(["em++", "--version"], env={**os.environ, "PATH": search_path()},
@@ -58,7 +58,7 @@ def user_agrees() -> bool:
 
 
 def get_emscripten(may_install: bool) -> bool:
-    """Returns whether it is there now."""
+    """Installs emscripten if it is missing and the user allows it. Returns whether it is available."""
     if has_emscripten():
         return True
     names = [os.environ.get("MAMBA_EXE", ""), "micromamba", "mamba", os.environ.get("CONDA_EXE", ""), "conda"]
@@ -76,7 +76,7 @@ def compile_raft(into: Path) -> None:
         subprocess.run(["em++", *words], input=source, text=True, cwd=ROOT, check=True,
                        env={**os.environ, "PATH": search_path()})
 
-    # size_t has 32 bits here, and the log narrows a count of its entries to it.
+    # size_t has 32 bits in WebAssembly, and the Raft log narrows a 64-bit count of entries to it.
     run("-std=c++20", "-Oz", "-Wno-c++11-narrowing", *(f"-I{folder}" for folder in INCLUDES), "-c", "-xc++", "-",
         "-o", f"{into}/raft.o", source="".join(f'#include "{file}"\n' for file in SOURCES))
     # Linking with -O needs a newer binaryen than conda-forge's package brings.
@@ -117,7 +117,8 @@ def write_address(game: Path, site: str) -> None:
 
 
 def tell_address(built: Path, site: str) -> None:
-    """Each game of the built site learns its public address, which a copy in a room puts into shared links."""
+    """Writes each game's public address into its setup.json, so that a copy served by a room can use that address in
+    shared links."""
     for file in built.glob("*/setup.json"):
         write_address(file.parent, site)
 

@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""Copies the pages for the generator, at their paths. A source file or folder that one links to gets a page."""
+"""Copies the Markdown pages into the site generator's source folder, keeping their paths. Each source file or folder
+that a page links to gets a page of its own."""
 
 import os
 import re
@@ -32,7 +33,7 @@ def with_figure(text: str, figure: str) -> str:
 
 
 def stage_link(root: Path, source: Path, page: Path, link: re.Match[str]) -> str:
-    """Stages what the link leads to, and returns the link for the site."""
+    """Copies the link's target into the site, or makes a page for it, and returns the rewritten link."""
     name = Path(os.path.normpath(page.parent / link[1]))
     if name.suffix == ".md" or not (root / name).exists():  # code such as f[i](x) only looks like a link
         return link[0]
@@ -53,13 +54,15 @@ def stage(root: Path, source: Path, base: str) -> None:
             task = page.name.split("-")[0]
             if task in drawings.RUNS:
                 text = with_figure(text, drawings.figure(root, task, base))
-            if page.name == "hints.md" or page.parts[0] == "solutions":  # a search must give no answer away
+            # Keep hints and solutions out of the search, so that it shows no spoilers.
+            if page.name == "hints.md" or page.parts[0] == "solutions":
                 text = NOT_SEARCHED + text
             (source / page).parent.mkdir(parents=True, exist_ok=True)
             (source / page).write_text(text)
 
 
 def colours(root: Path) -> str:
-    """The variables of the other pages' style sheet. The site has a switch where those ask the system."""
+    """Returns the colour variables of base.css for the site. base.css picks dark mode by the system's setting, but the
+    site has its own switch, which sets the class `dark`."""
     light, dark = re.findall(r":root \{(.*?)\}", (root / "grader/report/pages/base.css").read_text(), re.S)[:2]
     return f":root {{{light}}}\n:root.dark {{{dark}}}\n"

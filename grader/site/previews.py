@@ -26,7 +26,7 @@ def site_address(text: str) -> str:
 
 
 def with_preview(page: str, path: str, picture: str, site: str) -> str:
-    """`site` is the site's address, or only its path if no more is known."""
+    """Adds the preview tags to a page. `site` is the site's URL, or only its path if the host is unknown."""
     title = re.search(r"<title>(.*?)</title>", page, re.S)
     if title is None:
         return page

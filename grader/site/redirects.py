@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""Keeps the addresses of version 0.3.0's chapters, which syllabuses link to."""
+"""Writes redirects from the chapter addresses of version 0.3.0, because syllabuses link to them."""
 
 import json
 from pathlib import Path

@@ -26,7 +26,8 @@ rect { fill: var(--wash); stroke: var(--tone) } path { fill: none; stroke: var(-
 
 
 def style() -> str:
-    """A picture has its own background, so it stays legible on a page whose theme is not the browser's."""
+    """Returns the CSS. A picture has its own background, so it stays legible even if the page's theme (light or dark)
+    differs from the browser's."""
     light, dark = ("; ".join(f"--{name}: {value}" for name, value in re.findall(r"--([\w-]+): (#\w+)", theme)
                              if name in COLOURS)
                    for theme in re.findall(r":root \{(.*?)\}", STYLE_SHEET.read_text(), re.S)[:2])
@@ -35,7 +36,8 @@ def style() -> str:
 
 
 class Canvas:
-    """`look` is a list of CSS classes: a tone, and perhaps start, end, bold, mono or dashed."""
+    """An SVG picture. The methods' argument `look` is a string of CSS classes: a tone (a colour), and optionally start,
+    end, bold, mono or dashed."""
 
     def __init__(self, title: str, height: int) -> None:
         self.title, self.height = title, height

@@ -3,9 +3,9 @@
 
 // Your tests of 1f. Each needs a title of its own, and a tag of its own: [1f.my7], [1f.my-idea].
 //
-// Send and Sync are questions to the compiler, so a test needs no object and no thread. Ask about
-// types that should get a no, too. The bugs of this task are in its types, so a drill builds each
-// one by itself, and takes longer than others.
+// Send and Sync are checked at compile time, so a test needs no object and no thread. Also test
+// types that must not be Send or Sync. The bugs of this task are in its types, so a drill compiles
+// each bug separately, and takes longer than other drills.
 #include <testkit/catch.hpp>
 
 #include <patina/send.hpp>

@@ -3,10 +3,10 @@
 
 // Your tests of 5c. Each needs a title of its own, and a tag of its own: [5c.my7], [5c.my-idea].
 //
-// A ScriptedNode is a Raft node that has ready what the test says
-// (testkit/cluster/scripted_node.hpp). next() returns that Ready, so that you can add messages or a
-// hard state. on_disk() lists the Readies that it knows to be persisted. Recovery and the use of
-// the log need no fixture: give them LogRecords, such as those of a turn.
+// A ScriptedNode is a Raft node whose Ready the test fills in (testkit/cluster/scripted_node.hpp).
+// next() returns that Ready, so that you can add messages or a hard state. on_disk() lists the
+// Readies that the node was told are persisted. Recovery and the use of the log need no fixture:
+// give them LogRecords, such as those of a turn.
 #include <testkit/catch.hpp>
 #include <testkit/cluster/scripted_node.hpp>
 

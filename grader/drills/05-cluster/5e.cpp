@@ -3,9 +3,9 @@
 
 // Your tests of 5e. Each needs a title of its own, and a tag of its own: [5e.my7], [5e.my-idea].
 //
-// A RegionMap is what the client believes. report() adds a route to it: a region, with its group,
-// keys and epoch, and its leader. The task's functions do no I/O, so a test can call them with any
-// map, and with any answer of a node.
+// A RegionMap is the client's cache of routes. report() adds a route to it: a region, with its
+// group, keys and epoch, and its leader. The task's functions do no I/O, so a test can call them
+// with any map, and with any answer of a node.
 #include <testkit/catch.hpp>
 
 #include <patina/cluster/region_errors.hpp>

@@ -2,7 +2,7 @@
 // Copyright The Patina Authors
 
 // The options of the site's search. VitePress sends the text of these functions to the browser, so each must be
-// complete in itself.
+// self-contained.
 
 /**
  * Splits a page or a query into words. `Arc<T>` gives "Arc" and "T", and NOT_IMPLEMENTED stays whole. Chinese has no

@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What WebAssembly exports to the game's page. ../game.py joins it with the sources of task 3j.
+// The functions that the WebAssembly module exports to the game's page. ../game.py compiles this
+// file together with the sources of task 3j.
 // Thread rule: one thread.
 #include <patina/base/assert.hpp>
 #include <testkit/attack/script_view.hpp>
 #include <testkit/check.hpp>
 
-// There is no test runner to tell.
+// The browser has no test runner to report a broken rule to, so it fails an assertion instead.
 void testkit::broke_rule_in_step(std::string_view sentence) { patina::fail_assertion(sentence); }
 
 // The answer is valid until the next call.

@@ -16,7 +16,7 @@
 
 using namespace testkit;
 
-// The macro lets threads share it. The explorer still reports a race on its cell.
+// The macro declares Counter safe to share. The explorer still reports a race on its cell.
 struct Counter {
   mutable patina::rt::cell<int> count{0};
   PATINA_UNSAFE_SYNC(Counter, true);
