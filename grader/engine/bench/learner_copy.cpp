@@ -33,7 +33,7 @@ void copy_given_files(const Course& course, const fs::path& target) {
 
 }  // namespace
 
-// Edits are numbered from the clock, so that they differ from those of every earlier bench too.
+// Edit numbers start from the current time, so that they also differ from those of earlier runs.
 LearnerCopy::LearnerCopy(const Course& course)
     : course_(course),
       root_(course.root / "build/waits/course"),
@@ -55,8 +55,9 @@ void LearnerCopy::solve(const Task& task) {
   if (!solved_.contains(task.id)) write_solution(task, "");
 }
 
-// Every file, because a test need not include the task's first one, and would then wait for
-// nothing. A comment would not do: a cache may look at the preprocessor's output.
+// Edits every file of the task: a test may not include the first file, and then nothing would be
+// recompiled. The edit adds code, because a cache that looks at the preprocessor's output would not
+// notice a new comment.
 void LearnerCopy::edit(const Task& task) {
   write_solution(task, "\nstatic_assert(" + std::to_string(++last_edit_) + " != 0);\n");
 }

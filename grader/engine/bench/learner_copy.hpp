@@ -5,12 +5,12 @@
 // the grader without touching the real learner's files, builds or progress.
 //
 // Interface:
-//   LearnerCopy copy(course)   a new copy under build/waits: every task a starter, nothing built
-//   copy.solve(task)           the task's files become the solution's, unless they are already
-//   copy.edit(task)            gives each of its files a text, and tokens, that it never had
+//   LearnerCopy copy(course)   makes a copy under build/waits, with starter files and nothing built
+//   copy.solve(task)           replaces the task's files with the solution, unless that was done
+//   copy.edit(task)            writes the solution plus a unique line, which forces a recompilation
 //
 // Invariants: the real learner's labs/NN/src is never read, and the copy holds no symbolic link.
-// The copy goes with the object; one that an interrupted bench left is removed first.
+// The destructor deletes the copy. The constructor deletes any copy that an interrupted bench left.
 // Thread rule: one owner. A second process waits until the first one's copy is gone.
 #pragma once
 
@@ -33,7 +33,7 @@ class LearnerCopy {
 
   const std::filesystem::path& root() const { return root_; }
 
-  // REQUIRES, for both: the course has the solutions of the task's lab.
+  // REQUIRES for solve() and edit(): the course has the solutions of the task's lab.
   void solve(const Task& task);
   void edit(const Task& task);
 

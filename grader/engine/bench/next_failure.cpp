@@ -23,7 +23,7 @@ constexpr std::chrono::seconds time_to_fix{10};
 
 struct MadeMistake {
   fs::path patch;
-  std::set<std::string> failing;  // its public tests
+  std::set<std::string> failing;  // the public tests that this mistake fails
 };
 
 std::vector<MadeMistake> mistakes_of(const Course& course, const Task& task) {
@@ -39,7 +39,7 @@ std::vector<MadeMistake> mistakes_of(const Course& course, const Task& task) {
   return mistakes;
 }
 
-// The task's files in the bench's copy, as the reference has them but for some mistakes.
+// The task's files in the bench's copy: the reference solution with some mistakes patched in.
 class MistakenFiles {
  public:
   MistakenFiles(const Course& course, const Task& task, const fs::path& copy)
@@ -61,7 +61,7 @@ class MistakenFiles {
     return true;
   }
 
-  // A changed file ends in the comment, so that no cache knows its text.
+  // Writes each file that has changed. `comment` is appended, so that no cache knows the new text.
   void save(const std::string& comment) const {
     for (const std::string& file : files_) {
       const std::string text = read_text(patched_ / file) + "// ";
@@ -78,7 +78,7 @@ class MistakenFiles {
   const fs::path learner_;
 };
 
-// Where the screen first names a failure of this mistake; npos if it names none.
+// The offset in `screen` of the first failing test of this mistake, or npos if none is shown.
 std::size_t place_on(const std::string& screen, const MadeMistake& mistake) {
   std::size_t place = std::string::npos;
   for (const std::string& id : mistake.failing)

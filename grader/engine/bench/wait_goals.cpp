@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Sets the measured waits beside their goals.
+// Compares the measured waits with their goals.
 #include <grader/engine/bench/waits.hpp>
 
 #include <algorithm>
@@ -37,7 +37,8 @@ void add_goals(const std::string& id, const std::vector<double>& seconds, bool i
   goals.insert(goals.end(), {median, max});
 }
 
-// Each task has a bound of its own, so the second goal is that of the task which fares worst.
+// Adds two goals: the median, and the worst case. Each task has its own limit for the worst case,
+// so that goal reports the task whose time is highest relative to its limit.
 void add_next_failure_goals(const std::vector<TaskWaits>& tasks, bool is_complete,
                             std::vector<WaitGoal>& goals) {
   std::vector<double> seconds;

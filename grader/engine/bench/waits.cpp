@@ -46,7 +46,7 @@ std::string end_of_output(const std::string& output) {
   return text;
 }
 
-// What keeps the JSON report of a run from showing that all `tests` passed; empty if nothing does.
+// Checks that a run's JSON report shows all `tests` as passed. Returns the problem, or "" if none.
 std::string fault_in_report(const nlohmann::json& report, const std::vector<const Test*>& tests) {
   std::map<std::string, const nlohmann::json*> results;
   for (const auto& lab : report.at("labs"))
@@ -71,7 +71,7 @@ class TimedLearner {
   LearnerCopy& copy() { return copy_; }
   const fs::path& grader() const { return grader_; }
 
-  // Its input is empty, so a prompt ends as soon as it is there.
+  // The command's stdin is empty, so an interactive command exits as soon as it shows its prompt.
   Wait time(const std::vector<std::string>& words, const std::vector<std::string>& options = {}) {
     os::Command command;
     command.arguments = {grader_.string()};
@@ -91,7 +91,7 @@ class TimedLearner {
     return wait;
   }
 
-  // `run WHAT...`, in which every test has to pass.
+  // Times `./grade run` with the arguments `what`. Every selected test has to pass.
   Wait time_run(std::vector<std::string> what) {
     std::vector<const Test*> tests = select(course_, what, false);
     std::erase_if(tests, [&](const Test* test) { return !is_run_plainly(course_, *test); });
@@ -116,8 +116,8 @@ class TimedLearner {
   LearnerCopy copy_;
 };
 
-// The whole task comes last: then the grader knows that the files pass as they are left, and does
-// not judge them again for the next task.
+// The whole task is timed last. The grader then has a record that the final files pass, and does
+// not judge them again when the next task is measured.
 TaskWaits measure_task(const Course& course, const Task& task, TimedLearner& learner) {
   TaskWaits waits;
   waits.task = task.id;
@@ -158,7 +158,7 @@ WaitsResult result_on_this_machine() {
   return result;
 }
 
-// A usage error where this copy of the course lacks the lab, or its solutions.
+// Returns the lab. Throws UsageError if this copy of the course lacks the lab or its solutions.
 const Lab& solved_lab(const Course& course, std::string_view id) {
   const Lab* const lab = course.lab(id);
   if (lab == nullptr) throw UsageError(say("waits.no-lab", id));
@@ -166,7 +166,7 @@ const Lab& solved_lab(const Course& course, std::string_view id) {
   return *lab;
 }
 
-// A guest of the workshop, who has done nothing but the evening's task.
+// Times the first test run of a workshop participant, who has solved only the workshop's task.
 Wait first_tests(const Course& course, const Lab& lab, const fs::path& grader) {
   TimedLearner learner(course, grader);
   for (const std::string& id : lab.workshop) learner.copy().solve(course.task_of(*course.test(id)));
@@ -199,7 +199,7 @@ std::vector<const Test*> sample_tests(const Course& course, const Task& task) {
 
 WaitsResult measure_waits(const Course& course, const std::vector<const Task*>& tasks,
                           const fs::path& grader, const Progress& progress) {
-  std::vector<const Task*> done;  // by the learner, when the last of `tasks` is reached
+  std::vector<const Task*> done;  // every task of the course up to the last of `tasks`
   for (const Lab& lab : course.labs)
     for (const Task& task : lab.tasks) done.push_back(&task);
   while (!done.empty() && (tasks.empty() || done.back() != tasks.back())) done.pop_back();

@@ -27,7 +27,7 @@ std::string wait_units() {
              wait_columns);
 }
 
-// Without the blanks that pad the last cell.
+// Ends a line of the table, and drops the spaces that pad its last cell.
 std::string table_line(std::string cells) {
   cells.erase(cells.find_last_not_of(' ') + 1);
   return cells + "\n";

@@ -19,7 +19,7 @@ namespace {
 struct WrongEdit {
   std::string mutant;
   std::string test;
-  fs::path file;  // the learner's, in the copy
+  fs::path file;  // the learner's file in the bench's copy
   std::string right_text;
   std::string wrong_text;
 };
@@ -85,7 +85,8 @@ std::optional<WatchWaits> measure_watch(const Course& course, const Task& task,
     seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - start).count();
     return is_shown;
   };
-  // The store knows a file by its text, so a comment is enough to compile it again.
+  // The object store's keys hash a file's text, so a new comment is enough to force a
+  // recompilation.
   const bool is_measured =
       await_preview(terminal, edit->test + " WRONG") &&
       time_save(edit->wrong_text + "// Edited.\n", "WRONG", waits.wrong_edit_s) &&

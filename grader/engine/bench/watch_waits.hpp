@@ -3,13 +3,14 @@
 
 // How long `watch` takes from a save to a new screen, in a real terminal.
 //
-// Interface: measure_watch(course, task, copy, grader). The wrong edit is the task's first mutant
-// that a plain public test kills (in 2d, an explorer test), and that test is on screen. The typo is
-// a stray line where the mutant differs. Each is saved a second after a preview, so the save has to
-// stop the whole task.
+// Interface: measure_watch(course, task, copy, grader) times two saves: a wrong edit and a typo.
+// The wrong edit is the task's first mutant that a plain public test kills (in 2d, an explorer
+// test), and `watch` is showing that test. The typo is a stray line at the place where the mutant
+// differs. Each save comes one second after a preview, so `watch` first has to cancel its run of
+// the whole task.
 //
 // Invariant: a screen that lacks the expected verdict gives an error and no figure. The task's file
-// stays broken, so the caller writes it again.
+// is left broken, so the caller must rewrite it.
 // Thread rule: as measure_waits().
 #pragma once
 
@@ -30,7 +31,7 @@ struct WatchWaits {
   std::optional<double> next_failure_s = {};  // next_failure.hpp
 };
 
-// Nothing if the task has no such mutant, as in a handout.
+// Returns nullopt if the task has no such mutant, for example in a handout.
 std::optional<WatchWaits> measure_watch(const Course& course, const Task& task,
                                         const LearnerCopy& copy,
                                         const std::filesystem::path& grader);

@@ -18,7 +18,7 @@ WatchedTerminal::WatchedTerminal(const std::filesystem::path& grader,
                  {}}),
       preview_mark_(say("watch.preview", what)) {}
 
-// The line of the keys ends each screen.
+// Every screen ends with the line that lists the keyboard shortcuts.
 std::optional<std::string> WatchedTerminal::next_screen() {
   const std::string keys = say("watch.keys");
   const auto deadline = std::chrono::steady_clock::now() + std::chrono::minutes(20);

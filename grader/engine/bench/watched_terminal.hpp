@@ -5,9 +5,9 @@
 //
 // Interface:
 //   WatchedTerminal terminal(grader, copy, "1b")   starts `watch 1b`; the destructor ends it
-//   terminal.next_screen()                         waits for it; nothing if it never comes
-//   terminal.skip_screens()                        forgets those that are drawn by now
-//   terminal.is_preview(screen)                    is it of a preview, and not of the whole task?
+//   terminal.next_screen()                         waits for the next screen; nullopt if none comes
+//   terminal.skip_screens()                        discards the screens drawn so far
+//   terminal.is_preview(screen)                    true for a preview, false for the whole task
 //
 // Thread rule: one thread.
 #pragma once
