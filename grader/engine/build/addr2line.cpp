@@ -16,7 +16,8 @@ std::vector<std::string> addr2line_command(const std::string& file,
   return words;
 }
 
-// A line "0x00012ab", then two for each frame: "main" and "/c/a.cpp:3 (discriminator 2)".
+// For each address, addr2line prints a line such as "0x00012ab", and then two lines for each frame:
+// "main" and "/c/a.cpp:3 (discriminator 2)".
 SourceFrames read_addr2line(const std::string& output) {
   SourceFrames frames;
   std::string address;

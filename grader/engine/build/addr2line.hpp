@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// From addresses in a program or an object to functions and source lines.
+// Translates addresses in a program or an object file to function names and source lines.
 //
 // Interface: the caller runs addr2line_command(file, addresses), in a sandbox if need be, and hands
 // its output to read_addr2line. Addresses are hexadecimal, and there is at least one.
@@ -16,11 +16,12 @@
 namespace grader {
 
 struct SourceFrame {
-  std::string function;  // both have "??" for what is unknown
+  std::string function;  // "??" if unknown, here and in `place`
   std::string place;     // "/c/a.cpp:3"
 };
 
-// By address, without leading zeros: its frame, then the frames that this one was inlined into.
+// Maps an address, without leading zeros, to its frames: the innermost function first, then the
+// functions into which it was inlined.
 using SourceFrames = std::map<std::string, std::vector<SourceFrame>>;
 
 std::vector<std::string> addr2line_command(const std::string& file,

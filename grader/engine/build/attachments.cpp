@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Attachments: the files that a test program finds beside itself (testkit/attachment.hpp). They are
-// its task's data files, and the copies of its plugin. These parts of UnitPlanner and ObjectStore
-// choose and store them.
+// Attachments are files that a test program finds in its own folder (testkit/attachment.hpp): the
+// data files of its task, and the copies of its plugin. This file has the members of UnitPlanner
+// and ObjectStore that choose and store attachments.
 #include <grader/course/sha256.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/build/object_store.hpp>
@@ -66,7 +66,8 @@ Artifact ObjectStore::link(const std::string& name, const Recipe& recipe,
   return program.is_ok && !contents.empty() ? attach(program.file, contents) : program;
 }
 
-// A folder for each content, because another grader may still be running the previous one.
+// Every distinct set of attachments gets its own folder, because another grader may still be
+// running the program with the previous set.
 Artifact ObjectStore::attach(const fs::path& program,
                              const std::map<std::string, std::string>& contents) const {
   Sha256 hash;
@@ -76,7 +77,7 @@ Artifact ObjectStore::attach(const fs::path& program,
     hash.add(bytes);
   }
   const fs::path folder = own_ / "programs" / hash.hex().substr(0, 32);
-  const auto is_stored = [](const fs::path& file) {  // and now counts as recently used
+  const auto is_stored = [](const fs::path& file) {  // also marks the file as recently used
     std::error_code absent;
     fs::last_write_time(file, fs::file_time_type::clock::now(), absent);
     return !absent && has_content(file);
@@ -85,7 +86,8 @@ Artifact ObjectStore::attach(const fs::path& program,
     if (!is_stored(folder / name)) write_text(folder / name, bytes);
   const fs::path copy = folder / program.filename();
   if (is_stored(copy)) return {true, copy, ""};
-  // If this process wrote it, another thread's child could inherit the open file: ETXTBSY.
+  // The copy is made by `cp`. If this process had the file open for writing, a child forked by
+  // another thread could inherit the descriptor, and running the program would fail with ETXTBSY.
   const fs::path part = folder / "unfinished";
   const os::Completed copied = run({"cp", program, part});
   if (copied.status != 0) return {false, {}, copied.output};

@@ -40,7 +40,7 @@ std::vector<Recipe> BuiltLibraries::recipes() const {
   return all;
 }
 
-// Whoever configures the folder again, or upgrades the compiler or Catch2, changes it too.
+// The digest also changes when the folder is reconfigured, or the compiler or Catch2 is upgraded.
 std::string BuiltLibraries::state_with(const Recipe& recipe) const {
   FileStates files;
   Sha256 hash;

@@ -1,16 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Remembers that CMake has built the testkit's libraries, so that a learner's next run neither
-// starts it nor looks at all files of the course (build_inputs.hpp).
+// Remembers that CMake has built the testkit's libraries, so that a learner's next run does not
+// have to start CMake or scan all files of the course (build_inputs.hpp).
 //
 // Interface:
 //   BuiltLibraries libraries(course, tests, options)
-//   libraries.are_current()   are those of these tests there, and made of the files that are there?
-//   libraries.note(targets)   after CMake has built them
+//   libraries.are_current()   do the libraries of these tests exist, and are they up to date?
+//   libraries.note(targets)   records that CMake has built these targets
 //
-// These libraries are made of the testkit and of the labs' include/ alone. Those of the reference
-// hold given code too, so they never count as current. Nor do any in judge mode.
+// These libraries depend only on the testkit and on the labs' include/ folders. The reference's
+// libraries also contain given code, so they never count as current. In judge mode, no library
+// counts as current.
 // Thread rule: one thread, which holds the build folder's lock.
 #pragma once
 
@@ -41,7 +42,7 @@ class BuiltLibraries {
   const std::vector<WantedTest>& tests_;
   const Sanitize sanitize_;
   const std::filesystem::path record_;
-  std::string sources_;  // their state before the build; empty if it proves nothing
+  std::string sources_;  // the state of the sources before the build; empty if it cannot be trusted
 };
 
 }  // namespace grader

@@ -12,7 +12,8 @@
 namespace grader {
 namespace {
 
-// One ambiguous call can hide another that takes its result.
+// One retry may not be enough: in f(g(x)), the compiler reports an ambiguous f only after g is
+// fixed.
 constexpr int clash_retries_max = 4;
 
 bool has_error_in(const std::string& output, const std::string& path) {

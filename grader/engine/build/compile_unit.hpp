@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Which text of a unit the compiler gets, and what is tried next if a name of the learner's
-// clashes with one of ours (name_clashes.hpp).
+// Decides which source text the compiler gets for a unit, and retries with a modified copy if a
+// name in the learner's code clashes with a name in the course's code (name_clashes.hpp).
 //
-// Interface: compile_unit(unit, copy, compiler). `copy` is a path for a temporary source, and
-// `compiler` runs with the arguments that name the source.
+// Interface: compile_unit(unit, copy, compiler). `copy` is a path for a temporary source file.
+// `compiler` is a callback that runs the compiler; it receives the arguments that name the source.
 // Invariant: a learner's files are compiled as they are. Thread rule: as `compiler`.
 #pragma once
 

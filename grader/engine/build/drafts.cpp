@@ -79,7 +79,8 @@ std::list<Draft> Drafter::draft(const std::vector<WantedTest>& tests) {
   return drafts;
 }
 
-// After a whole task or lab, a few of its tests need no compiler.
+// If the whole lab or task has been built before, widens the draft to those files. The cached
+// objects are then reused, and running a few of the tests needs no compilation.
 void Drafter::widen_to_what_is_built(Draft& draft, const WantedTest& first) {
   const auto is_built = [&](UnitPlanner& planner, const std::vector<fs::path>& folders) {
     Draft wider = draft;

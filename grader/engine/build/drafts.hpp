@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Which programs the wanted tests go into, and which units these have.
+// Groups the requested tests into programs, and plans the compilation units of each program.
 //
 // Interface:
-//   drafter.draft(tests)      a draft for each task, visibility and flavour. The reference of
-//                             several tasks is not being edited: it has one a lab and flavour
-//   drafter.plan(draft)       fills in its units
-//   drafter.join_less(unit)   after this unit has failed: later plans split it
-//   drafter.file_of(test)     null if no source holds the test
+//   drafter.draft(tests)      one draft per task, visibility and flavour. When the reference runs
+//                             several tasks, nobody is editing it, so there is one draft per lab
+//                             and flavour
+//   drafter.plan(draft)       fills in the draft's units
+//   drafter.join_less(unit)   records that the unit failed to compile, so that later plans split it
+//   drafter.file_of(test)     the test's source file, or null if there is none
 //
 // Thread rule: one thread.
 #pragma once
@@ -25,15 +26,15 @@
 
 namespace grader {
 
-// A program on its way. It loses the files that do not compile.
+// A test program that is still being built. Files that fail to compile are removed from it.
 struct Draft {
   UnitPlanner* planner = nullptr;
   Flavour flavour = Flavour::plain;
   std::string name;
   bool is_learners = false;
-  bool has_several_files = false;  // in its task's folder, whether they were asked for or not
+  bool has_several_files = false;  // counts all files in the task's test folder, requested or not
   SourceList files;
-  SourceList helpers;  // of the same folder, without tests of their own
+  SourceList helpers;  // files in the same folder that contain no tests
   std::vector<Unit> units;
   Artifact program;
 };
@@ -63,7 +64,8 @@ class Drafter {
   std::map<std::pair<std::string, Code>, UnitPlanner> planners_;
   std::map<std::string, const SourceFile*> file_of_;  // by the test's id
   std::set<const SourceFile*> with_tests_;
-  std::set<const SourceFile*> wanted_;  // a draft may have more, if these were built already
+  // The files of the requested tests. A draft may contain more files if they are already compiled.
+  std::set<const SourceFile*> wanted_;
   Joining joining_;
 };
 

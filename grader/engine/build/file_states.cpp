@@ -14,7 +14,7 @@ namespace grader {
 namespace fs = std::filesystem;
 
 std::string FileStates::line_of(const fs::path& file) {
-  constexpr std::time_t coarsest_tick_s = 2;  // of FAT
+  constexpr std::time_t coarsest_tick_s = 2;  // the resolution of FAT's timestamps
   struct stat about {};
   if (::stat(file.c_str(), &about) != 0) return "";
   if (about.st_ctim.tv_sec + coarsest_tick_s >= std::time(nullptr)) are_settled_ = false;

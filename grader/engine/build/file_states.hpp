@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Says whether given files are the same as before, without reading them: where a file's inode, size
-// and time of change are the same, its text is too.
+// Detects whether given files have changed, without reading them. If a file has the same inode,
+// size and ctime as before, its text is taken to be the same too.
 //
 // Interface:
-//   states.of(path)            a digest of a file, or of all files below a folder. It leaves out
-//                              subfolders named `tests`, which no lab's program is made of
-//   states.are_settled()       was every file so far changed long enough before it was looked at? A
-//                              second change within one tick of the clock leaves no trace
+//   states.of(path)        a digest of a file, or of all files below a folder. Subfolders named
+//                          `tests` are left out, because no lab's program is built from them
+//   states.are_settled()   false if any file so far was changed just before it was examined. A
+//                          second change within the same clock tick would then go unnoticed
 //
-// Each path is looked at once, so an object serves one run of the grader and no more.
+// Each path is examined once and then cached, so use an object for only one run of the grader.
 // Thread rule: one thread.
 #pragma once
 

@@ -17,7 +17,7 @@ namespace {
 
 constexpr std::size_t told_error_bytes_max = 400;
 
-// The #include lines before anything else in the file, without those that the prelude has obeyed.
+// The #include lines at the very top of the file, except those that the prelude already has.
 std::vector<std::string> leading_includes(const SourceFile& file, const Prelude& prelude) {
   std::vector<std::string> includes;
   for (const std::string& line : lines_of(file.text)) {
@@ -36,7 +36,8 @@ std::optional<LearnersError> learners_error(const std::string& output,
   if (!report || !report->error.place) return std::nullopt;
   const SourcePlace& place = *report->error.place;
   const std::string file = std::filesystem::path(place.path).lexically_relative(root);
-  if (!is_learners_file(file) || place.column == 0) return std::nullopt;  // a linker has no columns
+  // A location without a column comes from the linker.
+  if (!is_learners_file(file) || place.column == 0) return std::nullopt;
   const std::string sentence = cut_bytes(report->error.sentence, told_error_bytes_max);
   return LearnersError{place.path,
                        fmt::format("{}:{}:{}: error: {}", file, place.line, place.column, sentence),
@@ -54,7 +55,7 @@ std::optional<LearnersError> HeaderErrors::note(const std::string& output) {
 
 std::optional<std::string> HeaderErrors::failure_of(const Unit& unit) {
   const std::lock_guard lock(mutex_);
-  // An error in a template may need a call that only some tests make.
+  // An error in a template may appear only when it is instantiated, which not every test does.
   if (!error_ || error_->is_in_instantiation) return std::nullopt;
   if (unit.kind != UnitKind::tests && unit.kind != UnitKind::given) return std::nullopt;
   if (std::ranges::count(unit.closure, error_->path, &SourceFile::path) == 0) return std::nullopt;

@@ -5,13 +5,14 @@
 //
 // Interface:
 //   learners_error(output, root)   the compiler's first error, if it is in a learner's file
-//   errors.note(output)            after a unit has failed; returns its error if that is the first
-//                                  in a learner's file
-//   errors.failure_of(unit)        what the compiler would say, if the noted error stops it
+//   errors.note(output)            call after a unit has failed. Records and returns its error if
+//                                  this is the first error seen in a learner's file
+//   errors.failure_of(unit)        the compiler's output, if the recorded error also breaks `unit`
 //
-// Invariant: no verdict changes. A file fails here only if a compiler has found the same error in
-// the same prelude and the same first #include lines, before it could read any code of the file's
-// own. Thread rule: any.
+// Invariant: this shortcut changes no verdict. A file fails here only if the compiler reports the
+// same error for the file's prelude and leading #include lines alone, which come before any of the
+// file's own code.
+// Thread rule: any.
 #pragma once
 
 #include <grader/engine/build/object_store.hpp>

@@ -15,7 +15,7 @@
 namespace grader {
 namespace {
 
-// A larger file is left to the compiler, like a header of the system, and nothing of it is cached.
+// A larger file is not scanned. Only the compiler reads it, and the resulting object is not cached.
 constexpr std::int64_t scanned_bytes_max = std::int64_t{16} << 20;
 
 std::optional<std::string> text_of_source(const std::string& path) {
@@ -47,7 +47,7 @@ void scan_directive(std::string_view directive, int& depth, SourceFile& file) {
   std::optional<Include> found;
   if (directive.starts_with(include))
     found = include_at(after_blanks(directive.substr(include.size())), depth > 0);
-  // An #else or #endif belongs to an #if, which has decided.
+  // #else and #endif are always allowed: the matching #if has already been checked.
   const bool is_of_twin = directive == "ifdef PATINA_TWIN" || directive == "ifndef PATINA_TWIN" ||
                           directive.starts_with("else") || directive.starts_with("endif");
   if (found ? found->is_quoted || found->is_conditional : !is_of_twin) file.can_be_wrapped = false;
@@ -63,7 +63,7 @@ void scan_directive(std::string_view directive, int& depth, SourceFile& file) {
 
 void scan_directives(SourceFile& file) {
   const std::string_view text = file.text;
-  // Only a file may begin with a byte order mark.
+  // A byte order mark is valid only at the start of a file, so this file cannot follow another.
   if (text.starts_with("\xef\xbb\xbf")) file.can_be_wrapped = false;
   int depth = 0;
   for (const std::string_view directive : directives_of(text))

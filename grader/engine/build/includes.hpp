@@ -5,14 +5,15 @@
 //
 // Interface:
 //   SourceFiles files;  files.find(path)   a file, read once; null if there is none
-//   is_unchanged(file)                     is it still what was read?
-//   IncludeGraph graph(files, folders)     the files as one include path sees them
-//   graph.resolve(from, include)           null for a header of the system
+//   is_unchanged(file)                     does the file on disk still have the text that was read?
+//   IncludeGraph graph(files, folders)     resolves #include lines against these include folders
+//   graph.resolve(from, include)           the included file; null for a system header
 //   graph.closure(roots)                   the roots and all that they include, each once
-//   graph.components(roots, shared)        which roots are connected by these shared files
+//   graph.components(roots, shared)        groups the roots that are connected by `shared` files
 //
-// The scan ignores #if, so a closure may hold too much. It misses an include whose name a macro
-// makes: the object store compares with what the compiler read, and does not keep such an object.
+// The scan ignores #if, so a closure may contain too many files. The scan also misses an #include
+// whose name comes from a macro. The object store notices that case by comparing the closure with
+// the files that the compiler read, and does not cache the object.
 // Thread rule: one thread; a SourceFile never changes, and any thread may read it.
 #pragma once
 
@@ -30,17 +31,18 @@ namespace grader {
 struct Include {
   std::string name;
   bool is_quoted = false;
-  bool is_conditional = false;  // under an #if, or only asked for by __has_include
+  bool is_conditional = false;  // under an #if, or only named in __has_include
 };
 
 struct SourceFile {
-  std::size_t number = 0;  // counts the files that were read
+  std::size_t number = 0;  // a unique small number, in the order of reading
   std::string path;
   std::string text;
   std::string hash;
   std::vector<Include> includes;
-  // Does it mean the same inside a namespace, behind other files? Not if it has any directive but
-  // #include <...> and the test for PATINA_TWIN, or opens a named namespace.
+  // Can the file be wrapped in a namespace and appended to other files without changing its
+  // meaning? It cannot if it opens a named namespace, or has any directive other than #include
+  // <...> and the test for PATINA_TWIN.
   bool can_be_wrapped = true;
 };
 
@@ -51,7 +53,8 @@ bool is_unchanged(const SourceFile& file);
 class SourceFiles {
  public:
   const SourceFile* find(const std::string& path);
-  // False if `name` is not below the folder. One listing answers for all the headers of the system.
+  // Returns false if `name` is certainly not below the folder. The folder's listing is cached, so
+  // all system headers are ruled out without a system call for each.
   bool may_hold(const std::string& folder, const std::string& name);
 
  private:
@@ -65,7 +68,8 @@ class IncludeGraph {
 
   const SourceFile* resolve(const SourceFile* from, const Include& include);
   SourceList closure(const SourceList& roots);
-  // Names each root's component by one of the shared files. The name is empty if it includes none.
+  // Maps each root to the name of its connected component, which is the path of one of the `shared`
+  // files. The name is empty for a root that includes no shared file.
   std::map<const SourceFile*, std::string> components(const SourceList& roots,
                                                       const std::set<std::string>& shared);
 

@@ -9,7 +9,7 @@
 
 namespace grader {
 
-// The words of a rule of make, which the compiler has written for the target "unit".
+// The prerequisites (file names) in a make rule that the compiler wrote for the target "unit".
 std::vector<std::string> prerequisites_in(const std::string& rule);
 
 }  // namespace grader

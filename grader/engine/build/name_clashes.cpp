@@ -16,7 +16,8 @@ constexpr std::string_view test_namespace_prefix = "patina_unit_";
 constexpr std::string_view testkit_scope = "testkit::";
 constexpr std::size_t test_namespace_digits = 8;
 
-// Inside another namespace, such a file would open a new namespace of the same name.
+// Does the file open a library's namespace? If the file were wrapped in a test namespace, it would
+// create a new nested namespace of that name instead.
 bool extends_a_library(const std::string& text) {
   return has(text, "\nnamespace patina") || has(text, "\nnamespace testkit") ||
          has(text, "\nnamespace Catch") || has(text, "\nnamespace std");
@@ -47,7 +48,8 @@ bool is_member_or_qualified(std::string_view before) {
 std::string test_namespace(const std::string& text) {
   Sha256 hash;
   hash.add(text);
-  // There the testkit's names hide the learner's. A using-directive alone would mix the two.
+  // Inside namespace testkit, the testkit's names hide the learner's. With only the file's
+  // using-directive, a name that both declare would be ambiguous.
   std::string name(has(text, "\nusing namespace testkit") ? testkit_scope : "");
   return name.append(test_namespace_prefix).append(hash.hex(), 0, test_namespace_digits);
 }
@@ -65,7 +67,8 @@ std::string scoped_test(const std::string& path, const std::string& text) {
   static constexpr std::string_view byte_order_mark = "\xef\xbb\xbf";
   const std::vector<std::string> lines =
       lines_of(text.substr(text.starts_with(byte_order_mark) ? byte_order_mark.size() : 0));
-  // The code begins after the last header. A quoted file may be data in the middle of a test.
+  // The code begins after the last #include. An included .txt file is data inside a test, so it
+  // does not count.
   std::size_t code_begins = 0;
   for (std::size_t at = 0; at < lines.size(); ++at)
     if (lines[at].starts_with("#include") && !has(lines[at], ".txt\"")) code_begins = at + 1;
@@ -87,7 +90,8 @@ std::string without_test_namespaces(const std::string& output) {
     rest.append(output, from, at - from);
     if (rest.ends_with(testkit_scope)) rest.resize(rest.size() - testkit_scope.size());
     from = at + size;
-    if (from <= output.size() && output[from - 1] != ':') from -= 2;  // no name follows
+    // No "::" follows the namespace.
+    if (from <= output.size() && output[from - 1] != ':') from -= 2;
   }
   return rest;
 }
@@ -99,8 +103,9 @@ std::set<std::string> ambiguous_names(const std::string& output) {
   return names;
 }
 
-// Given code shares its namespace with the learner, so its local helper gets another name. A test
-// meets the learner's function only by argument-dependent lookup, which parentheses turn off.
+// Given code is in the same namespace as the learner's code, so its clashing helper is renamed. A
+// test finds the learner's function only by argument-dependent lookup, so the call f(x) becomes
+// (f)(x), which turns that lookup off.
 std::string with_own_names(const std::string& text, const std::set<std::string>& names) {
   const bool shares_namespace = has(text, "\nnamespace patina");
   std::string copy;

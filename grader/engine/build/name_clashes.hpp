@@ -6,11 +6,11 @@
 //
 // Interface:
 //   test_namespace(text)           the namespace of one test file
-//   line_directive(line, path)     makes a copy's errors and debug information name its original
+//   line_directive(line, path)     makes a copy's errors and debug info name the original file
 //   scoped_test(path, text)        a copy whose code is in that namespace
 //   without_test_namespaces(text)  a compiler's output as if there were no such namespace
 //   ambiguous_names(output)        the names that the compiler could not resolve
-//   with_own_names(text, names)    a copy in which these names cannot mean a learner's function
+//   with_own_names(text, names)    a copy in which `names` cannot resolve to a learner's function
 //
 // Invariant: a copy has the line numbers of its original. Thread rule: pure functions.
 #pragma once

@@ -34,7 +34,7 @@ std::mutex& mutex_of_entry(const fs::path& entry) {
   return mutexes[entry.string()];
 }
 
-// A folder for one run of a tool.
+// A temporary folder for one run of a tool.
 class Workbench {
  public:
   explicit Workbench(const fs::path& store) : path_(store / "work" / unique_entry_name()) {
@@ -52,7 +52,7 @@ class Workbench {
   fs::path path_;
 };
 
-// Returns whether the entry is there. An empty one is what a power cut has left, and is made again.
+// Returns whether the entry exists. An empty file, as left by a power cut, counts as missing.
 bool mark_used(const fs::path& entry) {
   std::error_code absent;
   fs::last_write_time(entry, fs::file_time_type::clock::now(), absent);
@@ -64,7 +64,8 @@ void store_entry(const fs::path& made, const fs::path& entry) {
   fs::rename(made, entry);
 }
 
-// Did the compiler read what the key was made of? What is in the build folder is the grader's own.
+// Did the compiler read only files that the key covers, unchanged? The store's own files are
+// exempt.
 bool was_read_as_keyed(const std::string& rule_file, const SourceList& closure,
                        const fs::path& folder) {
   std::set<std::string> keyed;
@@ -78,11 +79,11 @@ bool was_read_as_keyed(const std::string& rule_file, const SourceList& closure,
   return std::all_of(read.begin(), read.end(), [&](const std::string& file) {
     return keyed.contains(file) || file.starts_with(own) ||
            keyed.contains((folder / file).lexically_normal().string()) ||
-           has(file, "/overlay/");  // clang names those that a precompiled header was made with
+           has(file, "/overlay/");  // clang also lists the overlay headers of a PCH
   });
 }
 
-// For whoever wonders what a build has waited for: seconds, and the unit's files.
+// Logs the compile time and the files of a unit, to help in finding out why a build was slow.
 void note_time(const fs::path& log, const Unit& unit, std::chrono::duration<double> time) {
   std::string line = fmt::format("{:6.1f} {}", time.count(), unit.sees_task ? "edited" : "stable");
   for (const SourceFile* file : unit.files)
@@ -126,7 +127,7 @@ ObjectStore::ObjectStore(fs::path folder, const TestBuild& options)
 
 os::Completed ObjectStore::run(const std::vector<std::string>& arguments,
                                os::Stop stopped_with) const {
-  // Gettext asks LANGUAGE first, even where LC_ALL is C.UTF-8.
+  // LANGUAGE is cleared because gettext gives it priority, even if LC_ALL is C.UTF-8.
   std::vector<std::string> environment = {"LC_ALL=C.UTF-8", "LANGUAGE="};
   if (!sandbox_.empty()) environment.insert(environment.end(), {"HOME=/tmp", "TMPDIR=/tmp"});
   os::Command command{arguments, folder_, environment, {}, sandbox_};
@@ -149,7 +150,7 @@ bool ObjectStore::has(const Unit& unit) const {
 
 fs::path ObjectStore::header_of(const Prelude& prelude) const {
   fs::path header = shared_ / "preludes" / (prelude.key + ".hpp");
-  const std::lock_guard lock(mutex_of_entry(header));  // waits for whoever precompiles it
+  const std::lock_guard lock(mutex_of_entry(header));  // waits while it is being precompiled
   if (!has_content(header)) {
     const Workbench bench(shared_);
     write_text(bench / "prelude.hpp", prelude.text);
@@ -162,7 +163,7 @@ bool ObjectStore::mark_precompiled_used(const Prelude* prelude) const {
   return prelude != nullptr && mark_used(shared_ / "preludes" / (prelude->key + ".hpp.gch"));
 }
 
-// If it fails, so do the units that include it, and they tell why.
+// A failure is ignored here: the units that include the prelude fail too, and report the error.
 void ObjectStore::precompile(const Prelude& prelude) const {
   const fs::path header = header_of(prelude);
   const fs::path entry = header.string() + ".gch";
@@ -184,10 +185,10 @@ void ObjectStore::precompile(const Prelude& prelude) const {
 CompileCommand ObjectStore::command_for(const Unit& unit) const {
   if (is_shared_with_original(unit)) return command_as_original(unit);
   CompileCommand command = unit.toolchain->recipe.compile;
-  // A warning in a learner's own test is only advice, also when it is built with the reference.
+  // A warning in a learner's own test is never an error, even when it is built with the reference.
   if (grader::has(unit.files.front()->path, "/my_tests/"))
     command.arguments.emplace_back("-Wno-error");
-  if (unit.checks_library) {  // the precompiled headers have no assertions
+  if (unit.checks_library) {  // the precompiled headers were built without assertions
     Prelude checked = unit.task == nullptr ? *unit.base : *unit.task;
     checked.key += "-checked";
     command.arguments.insert(command.arguments.end(),
@@ -208,7 +209,7 @@ Artifact ObjectStore::compile(const Unit& unit) const {
   fs::path entry = entry_of(unit);
   const std::lock_guard lock(mutex_of_entry(entry));
   mark_used(warnings_file(entry));
-  // Even if the object is there, the next edit needs its precompiled header.
+  // Mark the precompiled header as used even if the object is cached: the next edit will need it.
   if (unit.sees_task && !mark_precompiled_used(unit.task)) mark_precompiled_used(unit.base);
   if (mark_used(entry)) return {true, entry, ""};
   const Workbench bench(shared_);
@@ -216,10 +217,11 @@ Artifact ObjectStore::compile(const Unit& unit) const {
   const auto start = std::chrono::steady_clock::now();
   const os::Completed done = compile_unit(unit, bench / "joined.cpp", [&](const auto& source) {
     std::vector<std::string> words = command.arguments;
-    // With -pipe the assembler works beside the compiler, and not after it.
+    // With -pipe, the assembler runs in parallel with the compiler.
     words.insert(words.end(), {"-pipe", "-MMD", "-MT", "unit", "-MF", bench / "read", "-c", "-o",
                                bench / "made"});
-    // Nobody reads the errors of a joined unit, and a preview shows only the first.
+    // Stop at the first error: a joined unit's errors are never shown, and a preview shows only
+    // one.
     if (is_preview_ || unit.files.size() > 1) words.emplace_back("-Wfatal-errors");
     words.insert(words.end(), source.begin(), source.end());
     return run(words, unit.sees_task ? os::Stop::outdated_work : os::Stop::all_work);
@@ -267,8 +269,8 @@ Artifact ObjectStore::link_file(const std::string& name, const Recipe& recipe,
   std::vector<std::string> fast = words;
   fast.insert(fast.end(), recipe.fast_link.begin(), recipe.fast_link.end());
   os::Completed done = run(fast);
-  // The system's linker has the last word: reports read its messages. After a short cut nobody
-  // does.
+  // If the fast linker fails, retry with the system's linker, whose messages the reports parse. A
+  // preview with short cuts needs no messages, because it is rebuilt without the short cuts.
   if (done.status != 0 && !recipe.fast_link.empty() && !has_short_cuts_) done = run(words);
   if (done.status != 0) return {false, {}, done.output};
   store_entry(bench / "made", entry);
@@ -281,7 +283,8 @@ bool ObjectStore::has_strong_symbol_of_header(const Unit& unit, const fs::path& 
                                              [this](const auto& words) { return run(words); });
 }
 
-// A proof that runs beside this grader holds no lock, but it is never in a sandbox.
+// Recent folders are kept, because a concurrent `prove` uses them without holding the lock. `prove`
+// never runs in a sandbox, so a sandboxed build removes them all.
 void ObjectStore::forget_unfinished() const {
   const auto recently = fs::file_time_type::clock::now() - std::chrono::hours(1);
   std::error_code ignored;

@@ -1,24 +1,27 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Objects, precompiled headers and programs of a build folder, each under the key of what it is
-// made of (unit.hpp). What is there is never compiled again, and never out of date.
+// The cache of a build folder: object files, precompiled headers and programs. Each entry is stored
+// under a key that hashes its inputs (unit.hpp), so an entry is never out of date and never
+// compiled twice.
 //
 // Interface:
 //   ObjectStore store(folder, options)
-//   store.has(unit)                  is its object there?
-//   store.precompile(prelude)        makes its precompiled header, unless that is there
-//   store.compile(unit)              its object, or the compiler's complaint
-//   store.check_syntax(unit, text)   what the compiler says of `text`, after the unit's prelude
-//   store.link(name, recipe, ..)     a program, or the linker's complaint
-//   store.command_for(unit)          the unit's command, without its file and its output
-//   store.trim(began)                removes what any mode used longest ago, down to the budget,
-//                                    but nothing that was used since the build began
+//   store.has(unit)                  is the unit's object file cached?
+//   store.precompile(prelude)        builds the precompiled header, unless it is cached
+//   store.compile(unit)              the object file, or the compiler's errors
+//   store.check_syntax(unit, text)   the compiler's output for the unit's prelude plus `text`
+//   store.link(name, recipe, ..)     the program, or the linker's errors
+//   store.command_for(unit)          the compile command, without the source and output files
+//   store.trim(began)                evicts the least recently used entries of all build modes
+//                                    until they fit the budget; keeps entries used since `began`
 //
-// Invariants: an object is stored only if the compiler read the files of the unit's closure and no
-// others, and if these are still as they were read. An entry appears whole, by a rename. A joined
-// unit's text exists only while it compiles, since it may hold hidden tests.
-// Thread rule: any; two threads that want one entry make it once. trim() needs the folder's lock.
+// Invariants: an object is cached only if the compiler read no file outside the unit's closure, and
+// those files have not changed since they were hashed. An entry appears atomically, by a rename.
+// The source text of a joined unit (several files compiled as one) exists only during compilation,
+// because it may contain hidden tests.
+// Thread rule: any. If two threads want the same entry, it is built once. trim() needs the folder's
+// lock.
 #pragma once
 
 #include <grader/engine/build/test_programs.hpp>
@@ -38,10 +41,10 @@ struct Artifact {
   std::string output;  // of the tool, when it failed
 };
 
-// Holds what the compiler printed when it made this object, if it printed anything.
+// The path of the file that holds the compiler's warnings for this object, if there were any.
 std::filesystem::path warnings_file(const std::filesystem::path& object);
 
-// A name that no other thread or process has, and that no lookup asks for.
+// A file name that is unique across threads and processes, and never equals a cache key.
 std::string unique_entry_name();
 
 class ObjectStore {
@@ -52,16 +55,18 @@ class ObjectStore {
   void precompile(const Prelude& prelude) const;
   Artifact compile(const Unit& unit) const;
   os::Completed check_syntax(const Unit& unit, const std::string& text) const;
-  // `archived` objects are linked only if the others need them. A plugin and the recipe's data
-  // files become attachments: files beside the program, whose changes do not link it again.
+  // `archived` objects are linked only if the other objects need them. A plugin and the recipe's
+  // data files become attachments: files in the program's folder, which can change without a
+  // relink.
   Artifact link(const std::string& name, const Recipe& recipe,
                 const std::vector<std::string>& objects,
                 const std::vector<std::string>& archived) const;
   CompileCommand command_for(const Unit& unit) const;
   bool has_strong_symbol_of_header(const Unit& unit, const std::filesystem::path& object) const;
-  void forget_unfinished() const;  // what a build left that was stopped; needs the folder's lock
+  // Removes the temporary files of interrupted builds. Needs the folder's lock.
+  void forget_unfinished() const;
   void trim(std::filesystem::file_time_type began) const;
-  bool has_grown() const { return has_grown_; }  // by this object
+  bool has_grown() const { return has_grown_; }  // has this ObjectStore added an entry?
 
  private:
   Artifact link_file(const std::string& name, const Recipe& recipe,
@@ -84,8 +89,10 @@ class ObjectStore {
 
   std::filesystem::path folder_;
   std::filesystem::path shared_;
-  std::filesystem::path own_;  // for what only one variant needs; otherwise the same as shared_
-  std::filesystem::path original_;  // the store of the clone that a test has copied, if any
+  // For entries that only one variant needs; equals shared_ without a variant.
+  std::filesystem::path own_;
+  // In a test's copy of the course: the store of the original clone.
+  std::filesystem::path original_;
   Sandbox sandbox_;
   std::filesystem::file_time_type kept_since_;
   bool is_preview_;

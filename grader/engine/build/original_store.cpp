@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The parts of ObjectStore with which a test's copy of the course shares compiled given code with
-// the clone that it was made from (course/original_course.hpp).
+// An end-to-end test works in a copy of the course. These members of ObjectStore let that copy
+// share compiled given code with the original clone (course/original_course.hpp).
 #include <grader/course/original_course.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/build/object_store.hpp>
@@ -12,7 +12,8 @@ namespace fs = std::filesystem;
 
 fs::path ObjectStore::original_store_of(const fs::path& folder, const TestBuild& options) {
   const fs::path original = original_course(folder.parent_path().parent_path());
-  // Judge mode takes nothing from outside its sandbox, and a debugger needs this course's paths.
+  // Nothing is shared in judge mode, which takes nothing from outside its sandbox, or in a build
+  // for a debugger, which needs this copy's own paths.
   if (original.empty() || !options.sandbox.empty() || options.wants_variables) return {};
   return original / "build" / folder.filename() / "store";
 }
@@ -21,8 +22,8 @@ bool ObjectStore::is_shared_with_original(const Unit& unit) const {
   return !original_.empty() && unit.kind == UnitKind::given && !unit.sees_task;
 }
 
-// The object names the original's files, whoever compiles it. So it cannot begin with a precompiled
-// header, in which __FILE__ is expanded already.
+// The object must contain the original clone's paths, whichever copy compiles it. It therefore
+// cannot use a precompiled header, in which __FILE__ has already been expanded.
 CompileCommand ObjectStore::command_as_original(const Unit& unit) const {
   Prelude plain = *unit.base;
   plain.key += "-plain";

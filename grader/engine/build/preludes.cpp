@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The parts of UnitPlanner that choose the headers which come before a unit, and are precompiled.
+// The members of UnitPlanner that choose a prelude: the precompiled headers that precede a unit.
 #include <grader/course/text.hpp>
 #include <grader/engine/build/unit_planner.hpp>
 
@@ -17,8 +17,8 @@ const Prelude& UnitPlanner::base_prelude(Flavour flavour) {
   return at->second;
 }
 
-// Of the task's own files only the course's headers count: the line may be inside a comment, where
-// the gate has not looked at it.
+// From the task's own files, only includes of the course's headers are taken. Such an #include line
+// may be inside a comment, where the gate (the check for forbidden code) has not examined it.
 void UnitPlanner::add_unedited_headers(Flavour flavour, const SourceFile& file,
                                        std::set<const SourceFile*>& seen,
                                        std::vector<std::string>& headers) {

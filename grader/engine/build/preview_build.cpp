@@ -21,8 +21,10 @@ fs::path path_in_lab(const Course& course, const Task& task, const std::string& 
   return course.root / "labs" / course.lab_of(task).folder / name;
 }
 
-// Lab 03 declares all its rules in one header and defines them inline in others, so a rule may call
-// one that its header does not include. raft.hpp lists them all, but it would also emit them all.
+// Lab 03 declares all Raft rules in one header and defines them inline in other headers, so a rule
+// may call another rule whose header it does not include. This returns the #include lines of
+// raft.hpp, which lists all those headers. Including raft.hpp itself would make the compiler emit
+// every rule.
 std::string includes_of_all_rules(const Course& course, const Task& task) {
   const fs::path list = path_in_lab(course, task, "include/patina/raft/raft.hpp");
   std::string includes;
@@ -32,7 +34,8 @@ std::string includes_of_all_rules(const Course& course, const Task& task) {
   return includes;
 }
 
-// Once a header is split, no unit may see both definitions, and so the compiler would not object.
+// Does another header define one of this header's functions too? After a split, no unit might see
+// both definitions, so the compiler would miss the error.
 bool repeats_a_function(const Course& course, const Task& task, const fs::path& header) {
   const std::vector<DefinedFunction> own = functions_defined_in(read_text(header));
   for (const char* const folder : {"include", "src"}) {
@@ -72,7 +75,7 @@ BuildResult build_preview(const Course& course, const WantedTest& wanted, TestBu
   options.is_preview = true;
   try {
     options.short_cuts = short_cuts_for(course, task, *wanted.test);
-  } catch (const CourseError&) {  // if the disk is full, the build says so
+  } catch (const CourseError&) {  // go on without short cuts; the build reports a full disk
   }
   for (const std::string& name : task.files)
     if (const fs::path header = path_in_lab(course, task, name);

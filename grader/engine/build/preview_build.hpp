@@ -1,14 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The program of one test, as soon as it can be had (docs/decisions/0083-a-preview-comes-first.md).
+// Builds the program for one test as fast as possible
+// (docs/decisions/0083-a-preview-comes-first.md).
 //
-// Interface: build_preview(course, wanted, options, saved, progress) answers as build_tests() does.
-// `saved` are the files that have changed. One of the task's that the program does not include is
-// checked by itself, and its error is then the test's.
+// Interface: build_preview(course, wanted, options, saved, progress) returns the same kind of
+// result as build_tests(). `saved` lists the files that have changed. If the program does not
+// include a saved file of the task, that file gets a separate syntax check, and any error is
+// reported for the test.
 //
-// It takes the short cuts of short_cuts.hpp, whose texts are in build/preview. If one of them may
-// be the cause of an error, it builds again without them. Thread rule: as build_tests().
+// The build uses the short cuts of short_cuts.hpp, and writes their generated sources to
+// build/preview. If a short cut may have caused an error, the build is repeated without short cuts.
+// Thread rule: as build_tests().
 #pragma once
 
 #include <grader/engine/build/test_programs.hpp>

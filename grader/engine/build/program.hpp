@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// A test program: the tests that it holds, how its build went, and the results that it fills in.
+// A test program: its tests, the outcome of its build, and where the tests' results go.
 //
 // Interface: Program.
 // Invariant: its tests are of one task, one visibility and one flavour.
@@ -24,12 +24,12 @@ struct Program {
   Built built;
   std::vector<const Test*> tests;
   std::vector<TestResult*> results;  // parallel to tests; owned by the caller
-  Sandbox sandbox;                   // of its compiler and other tools, when judging strangers
-  std::vector<std::string> environment = {};  // of its tests, beyond what every test gets
+  Sandbox sandbox;                   // for the compiler and other tools, when the code is untrusted
+  std::vector<std::string> environment = {};  // extra environment variables for its tests
 };
 
-// Gives each program what build_tests() has said of its tests. A program whose tests have fared
-// differently becomes several.
+// Copies the outcome of build_tests() into each program. If the tests of one program have different
+// outcomes, for example because one file did not compile, the program is split into several.
 void take_built(const BuildResult& result, std::deque<Program>& programs);
 
 std::vector<WantedTest> wanted_by(const std::deque<Program>& programs);

@@ -5,7 +5,8 @@
 // (grader/cmake/lab_tests.cmake), and the grader follows.
 //
 // Interface: read_recipe(root, sanitize, lab, tree, flavour); a CourseError if there is none.
-// use_given_libraries() changes one of the reference, where CMake has such libraries.
+// use_given_libraries() makes a recipe of the reference link CMake's prebuilt libraries of the
+// given code, if the lab has any.
 // REQUIRES: the build folder is configured.
 // Thread rule: reads only.
 #pragma once
@@ -22,16 +23,16 @@ struct Recipe {
   CompileCommand compile;
   std::vector<std::string> prelude;        // headers that come before every unit
   std::vector<std::string> precompile;     // options for making a precompiled header
-  std::vector<std::string> targets;        // of CMake, which have to be built before linking
-  std::vector<std::string> link;           // the words behind the objects
-  std::vector<std::string> fast_link;      // the words that choose a faster linker, if there is one
-  bool has_given = false;                  // is the compiled given code among those of `link`?
+  std::vector<std::string> targets;        // the CMake targets to build before linking
+  std::vector<std::string> link;           // linker arguments that follow the object files
+  std::vector<std::string> fast_link;      // linker arguments that select a faster linker, if any
+  bool has_given = false;                  // does `link` include the compiled given code?
   std::vector<std::string> plugin;         // further options for compiling a plugin (unit.hpp)
-  std::vector<std::string> plugin_link;    // the words behind its object
-  std::vector<std::string> plugin_copies;  // the names of its copies, beside the program
-  std::vector<std::string> data_files;     // of the task; they are copied beside the program too
+  std::vector<std::string> plugin_link;    // linker arguments that follow the plugin's object file
+  std::vector<std::string> plugin_copies;  // file names of the plugin's copies beside the program
+  std::vector<std::string> data_files;     // the task's data files, also copied beside the program
   std::vector<std::string> counting;       // further options for tests that count work (unit.hpp)
-  std::vector<std::string> counting_link;  // and for linking them
+  std::vector<std::string> counting_link;  // further options for linking those tests
 };
 
 Recipe read_recipe(const std::filesystem::path& root, Sanitize sanitize, const Lab& lab, Tree tree,

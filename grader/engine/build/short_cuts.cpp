@@ -34,13 +34,13 @@ bool has_any_token(const OuterDeclaration& declaration, const std::string& words
                              [&](const std::string& word) { return declaration.has_token(word); });
 }
 
-// A member that is defined outside of its class has been declared there.
+// Is the name qualified, as in `Box::get`? Such a member is already declared in its class.
 bool has_qualified_name(const OuterDeclaration& function) {
   const auto parameters = std::ranges::find(function.tokens, "(", &Token::text);
   return parameters - function.tokens.begin() >= 2 && (parameters - 2)->text == "::";
 }
 
-// What takes its place among the declarations; nothing if it needs its text to stay as it is.
+// The text that represents `declaration` in the generated header, or nullopt if it cannot be split.
 std::optional<std::string> declared(const OuterDeclaration& declaration) {
   const std::string line = on_one_line(declaration);
   switch (declaration.kind) {

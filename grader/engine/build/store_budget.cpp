@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// How much of the disk the object stores of all build modes may take together: the parts of
-// ObjectStore that remove the least recently used entries.
+// The disk budget that the object stores of all build modes share, and the members of ObjectStore
+// that enforce it by evicting the least recently used entries.
 #include <grader/engine/build/object_store.hpp>
 #include <grader/engine/os/file_lock.hpp>
 
@@ -19,13 +19,14 @@ namespace {
 constexpr std::uintmax_t stored_bytes_max = std::uintmax_t{1} << 30;  // of objects and programs
 // A task has up to four precompiled headers of its own, of 90 to 250 MB each.
 constexpr std::uintmax_t precompiled_bytes_max = std::uintmax_t{2} << 30;
-constexpr auto recent_use = std::chrono::minutes(10);  // a grader may still be running it
+// Entries that were used this recently are kept, because a grader may still be running the program.
+constexpr auto recent_use = std::chrono::minutes(10);
 
 struct StoredEntry {
   fs::path path;
   fs::file_time_type used;
   std::uintmax_t bytes = 0;
-  bool is_kept = false;  // whatever the budget says
+  bool is_kept = false;  // never evicted, even if the store is over budget
 };
 
 void add_entries(const fs::path& folder, fs::file_time_type kept_since,
@@ -39,7 +40,7 @@ void add_entries(const fs::path& folder, fs::file_time_type kept_since,
   }
 }
 
-// What is kept has the first claim on the budget, and the newest of the others get the rest.
+// Returns the entries to evict. Kept entries use the budget first, then the others, newest first.
 std::vector<fs::path> beyond_budget(std::vector<StoredEntry> entries, std::uintmax_t bytes_max) {
   std::sort(entries.begin(), entries.end(), [](const auto& a, const auto& b) {
     return std::tie(a.is_kept, a.used) > std::tie(b.is_kept, b.used);
@@ -53,8 +54,8 @@ std::vector<fs::path> beyond_budget(std::vector<StoredEntry> entries, std::uintm
   return surplus;
 }
 
-// The build folders beside `folder`, each with the time from which its entries are kept. Previews
-// are built in the plain mode.
+// Maps the build folder of each mode to a time: entries used since then are never evicted. Only the
+// plain mode has such a time, because previews are built there.
 std::map<fs::path, fs::file_time_type> modes_beside(const fs::path& folder,
                                                     fs::file_time_type kept_since) {
   const fs::path build = folder.parent_path();
@@ -65,7 +66,7 @@ std::map<fs::path, fs::file_time_type> modes_beside(const fs::path& folder,
 
 }  // namespace
 
-// A compiler that misses a precompiled header reads the header itself, so any may go at any time.
+// A precompiled header can be removed at any time: the compiler then reads the plain header.
 void ObjectStore::trim_precompiled() const {
   std::vector<StoredEntry> entries;
   for (const auto& [mode, kept_since] : modes_beside(folder_, kept_since_))
@@ -90,7 +91,7 @@ void ObjectStore::trim(fs::file_time_type began) const {
   std::error_code kept;
   for (const fs::path& file : beyond_budget(std::move(entries), stored_bytes_max)) {
     fs::remove(file, kept);
-    fs::remove(file.parent_path(), kept);  // a program's own folder
+    fs::remove(file.parent_path(), kept);  // succeeds only if the folder is now empty
   }
 }
 

@@ -24,7 +24,7 @@ bool has_strong_symbol_of_header(const Unit& unit, const std::filesystem::path& 
   words.insert(words.begin() + 1, "--section=.text");
   std::size_t own = 0;
   for (const auto& [address, frames] : read_addr2line(run(words).output)) {
-    const std::string& place = frames.back().place;  // the others were inlined there
+    const std::string& place = frames.back().place;  // the outermost frame; others are inlined
     const auto holds = [&](const SourceFile* file) { return place.starts_with(file->path + ":"); };
     if (std::ranges::any_of(unit.files, holds)) ++own;
   }

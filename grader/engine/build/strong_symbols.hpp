@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Do the headers of a unit define something that a second object could not define, too?
+// Checks whether a unit's headers define a strong symbol, such as a function without `inline`. The
+// link would fail if a second object file included the same header.
 //
-// Interface: has_strong_symbol_of_header(unit, object, run) asks nm and addr2line, which it starts
-// through `run`. What the unit's files define themselves does not count. In doubt the answer is
-// yes, which costs a compilation and nothing else.
+// Interface: has_strong_symbol_of_header(unit, object, run) starts nm and addr2line through `run`.
+// Symbols that the unit's source files define themselves do not count. If in doubt it returns true,
+// which only costs one extra compilation.
 // Thread rule: any.
 #pragma once
 

@@ -54,7 +54,7 @@ void TestPrograms::fail(const SourceFile* file, const std::string& output) {
   outcomes_[file].output = output;
 }
 
-// A draft fails with a header that has an error, although it does not include it.
+// Fails a draft if one of `checked_headers` has an error, even if the draft does not include it.
 void TestPrograms::check_headers() {
   drafts_.remove_if([&](Draft& draft) {
     drafter_.plan(draft);
@@ -70,8 +70,8 @@ void TestPrograms::check_headers() {
   });
 }
 
-// Returns whether all units have compiled. Given code comes first: where the learner's file has an
-// error, it shows there, and no test has to be compiled alone to show it again.
+// Returns whether all units have compiled. Failures of given code are handled first: an error in
+// the learner's file shows up there, so no test has to be compiled alone to find it again.
 bool TestPrograms::sort_out_failures(Draft& draft) {
   for (const bool is_given : {true, false}) {
     bool is_whole = true;
@@ -81,14 +81,15 @@ bool TestPrograms::sort_out_failures(Draft& draft) {
       if ((unit.kind != UnitKind::tests) != is_given) continue;
       is_whole = false;
       const SourceFile* const first = unit.files.front();
-      if (!options_.short_cuts.test.empty()) {  // the preview builds again without them
+      if (!options_.short_cuts.test.empty()) {  // a preview retries without short cuts
         for (const SourceFile* file : std::exchange(draft.files, {})) fail(file, object.output);
         return false;
       }
       if (draft.planner->retry_without_overlay(draft.flavour, unit)) continue;
       drafter_.join_less(unit);
       if (unit.files.size() > 1) {
-        if (!draft.is_learners && options_.variant.empty())  // ours should join: ./test looks here
+        // Our tests should compile joined; ./test checks this folder for those that do not.
+        if (!draft.is_learners && options_.variant.empty())
           write_text(path_ / "unjoined" / (unit.key + ".log"), object.output);
         continue;
       }
@@ -107,9 +108,10 @@ bool TestPrograms::sort_out_failures(Draft& draft) {
   return true;
 }
 
-// A function in a learner's header that lacks `inline` links as long as one unit has it, and breaks
-// a later task. With a second unit the linker says so now. That unit is not free: at -O0, GCC emits
-// every coroutine of a header, used or not. So it is made only if there is such a function.
+// A function in a learner's header that lacks `inline` links as long as only one unit includes it,
+// and then breaks a later task. A second unit that includes the header makes the linker report the
+// problem now. That unit takes time, because at -O0 GCC emits every coroutine of a header, used or
+// not. It is therefore compiled only if such a function exists.
 std::vector<Unit> TestPrograms::second_units(const Draft& draft) const {
   const auto is_suspect = [&](const Unit* unit) {
     return store_.has_strong_symbol_of_header(*unit, compiler_.object_of(*unit).file);
@@ -132,7 +134,8 @@ std::vector<Unit> TestPrograms::second_units(const Draft& draft) const {
 void TestPrograms::link(Draft& draft) {
   std::vector<std::string> objects;
   std::vector<std::string> archived;
-  // Of an inline function that several units have, the linker takes the first.
+  // If several units define an inline function, the linker keeps the first, so units with the
+  // library's assertions go first.
   std::ranges::stable_partition(draft.units, &Unit::checks_library);
   for (const Unit& unit : draft.units)
     if (unit.kind != UnitKind::includes)
@@ -161,14 +164,14 @@ void TestPrograms::conclude(Draft& draft, std::list<Draft>& again) {
       }
     } else if (draft.files.size() == 1) {
       fail(file, draft.program.output);
-    } else if (drafter_.is_wanted(file)) {  // the fault may lie in what only some files use
+    } else if (drafter_.is_wanted(file)) {  // link each file alone: maybe only some fail
       again.push_back(draft);
       again.back().files = {file};
     }
   }
 }
 
-// bin/ has the newest program of each name, for a debugger and for people.
+// Keeps a link in bin/ to the newest program of each name, for debuggers and for running by hand.
 void TestPrograms::point_to(const std::string& target, const fs::path& program) const {
   const fs::path link = path_ / (options_.wants_variables ? "bin/debug" : "bin") / target;
   std::error_code ignored;

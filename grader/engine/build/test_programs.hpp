@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Step 3, build: the programs that hold the tests that were asked for, and no others.
+// Step 3, build: builds only the programs that contain the requested tests.
 //
 // Interface: build_tests(course, programs, options, progress) builds the programs' tests, and says
 // for each test, by its id, in which program it is or why there is none.
 //
-// Invariants: a test gets the same answer whichever other tests are built with it. A joined unit
-// that fails is built again file by file, and those results count. For a learner's code, public and
-// hidden tests share neither a unit nor a program.
-// Thread rule: a lock file keeps two graders apart. Variants may be built at once, without the
-// lock; REQUIRES for them: the libraries of the same tests have been built (variant.hpp).
+// Invariants: a test's build result does not depend on which other tests are built with it. If a
+// joined unit (several files compiled as one) fails, its files are compiled one by one, and those
+// results count. For a learner's code, public and hidden tests share neither a unit nor a program.
+// Thread rule: a lock file keeps two graders apart. Variants may be built concurrently without the
+// lock. A variant REQUIRES that the libraries of the same tests have been built (variant.hpp).
 #pragma once
 
 #include <grader/engine/build/build.hpp>
@@ -23,28 +23,30 @@ namespace grader {
 
 // What a preview compiles in place of the real files (short_cuts.hpp).
 struct ShortCuts {
-  std::string test;                    // the only TEST_CASE in a file that an edit compiles again
-  std::filesystem::path declarations;  // headers that stand in for those of the task's src/
-  std::vector<std::filesystem::path> definitions;  // a source for each of them
+  std::string test;  // the id of the only TEST_CASE to compile in a file that an edit affects
+  std::filesystem::path declarations;  // a folder of headers that replace those in the task's src/
+  std::vector<std::filesystem::path> definitions;  // one source file for each of those headers
 };
 
 struct TestBuild {
   Sanitize sanitize = Sanitize::none;
   int jobs = 1;
-  Sandbox sandbox;                // of every tool, if the code is nobody's that we trust
-  std::filesystem::path variant;  // files that stand in for those of the solution's src/
-  bool is_repeated = false;       // more edits will follow: precompile what they leave alone
-  bool wants_variables = false;   // for a debugger; otherwise functions and lines are enough
+  Sandbox sandbox;                // every tool runs in it if the code is untrusted
+  std::filesystem::path variant;  // a folder of files that replace those in the solution's src/
+  bool is_repeated = false;       // more edits will follow, so precompile the unaffected headers
+  bool wants_variables = false;   // debug info for variables too, not just functions and lines
   bool checks_library = false;    // the task's code gets the standard library's assertions
-  bool tells_errors = false;      // by the stage "error" of Progress
+  bool tells_errors = false;      // report the first error early, as the stage "error" of Progress
   bool is_preview = false;        // a compiler stops at its first error, and bin/ stays as it is
   ShortCuts short_cuts;
-  std::vector<std::filesystem::path> checked_headers;  // also if no program includes them
-  // With it, CMake is not started while its libraries are known to be current. Null in judge mode.
+  // Headers that get a syntax check even if no program includes them.
+  std::vector<std::filesystem::path> checked_headers;
+  // If set, CMake is skipped while its libraries are known to be current. Null in judge mode.
   FileStates* given_files = nullptr;
-  // What is used after this stays in the store, also through a second build with these options.
+  // Entries used after this time are not evicted, even by a second build with these options.
   std::filesystem::file_time_type began = std::filesystem::file_time_type::clock::now();
-  std::filesystem::file_time_type kept_since = std::filesystem::file_time_type::max();  // Request's
+  // Precompiled headers and objects used since this time are not evicted (Request::kept_since).
+  std::filesystem::file_time_type kept_since = std::filesystem::file_time_type::max();
 };
 
 struct WantedTest {

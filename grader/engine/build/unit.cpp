@@ -24,12 +24,14 @@ std::vector<std::string> include_folders(const CompileCommand& command) {
   return folders;
 }
 
-// Warnings change no object. -Wa, -Wl, and -Wp, are no warnings.
+// Can this option affect the object file? -I and warning options are left out of the key. The
+// options -Wa, -Wl, and -Wp, only look like warnings.
 bool shapes_object(const std::string& word) {
   return !word.starts_with("-I") && !(word.starts_with("-W") && word.find(',') != 3);
 }
 
-// Another compiler empties the whole build folder. This notices another Catch2 or SQLite.
+// Hashes a system header's size and mtime, so that an upgrade of Catch2 or SQLite changes the key.
+// A change of compiler is handled elsewhere: it empties the whole build folder.
 void add_system_header(const std::string& name, Sha256& hash) {
   static const std::set<std::string> folders = {"/usr/local/include/", "/usr/include/",
                                                 os::toolchain_prefix() / "include/"};
@@ -40,7 +42,7 @@ void add_system_header(const std::string& name, Sha256& hash) {
   }
 }
 
-// A copy of the course in another folder has the same keys.
+// Removes the course's root from a path, so that a copy in another folder gets the same keys.
 std::string without_root(const Toolchain& toolchain, const std::string& path) {
   const std::size_t at = path.find(toolchain.root);
   return at == std::string::npos ? path : std::string(path).erase(at, toolchain.root.size());
@@ -76,7 +78,8 @@ std::string include_lines(const SourceList& files) {
   return text;
 }
 
-// A copy without the directives, which have been obeyed outside the namespace.
+// Wraps a test file in its namespace. Its #include lines are dropped, because the joined unit
+// already has them at the top, outside the namespace.
 std::string wrapped_test(const SourceFile& file) {
   std::string text = "namespace " + test_namespace(file.text) + " {\n";
   text += line_directive(1, file.path);
@@ -127,7 +130,8 @@ bool counts_work(const SourceFile& file) {
 
 std::string text_of(const Unit& unit) {
   std::string text;
-  // A name in one file's headers may shadow a name that only another file makes visible.
+  // -Wshadow is turned off, because joining puts the headers of several files together. A name in
+  // one file's headers may then shadow a name that only another file makes visible.
   if (unit.kind != UnitKind::given)
     text = "#pragma GCC diagnostic ignored \"-Wshadow\"\n" + include_lines(unit.files);
   for (std::size_t i = 0; i < unit.files.size(); ++i) {

@@ -1,17 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// A unit: what one run of the compiler is given, and the key under which its result is cached.
+// A unit is the input of one compiler run. Its key is the name under which the result is cached.
 //
 // Interface:
-//   Toolchain(recipe, files)      a recipe, and the files as its include path sees them
+//   Toolchain(recipe, files)      a recipe, with the include graph for the recipe's include path
 //   make_prelude(toolchain, ..)   headers that come before a unit, and can be precompiled
 //   make_unit(kind, files, ..)
 //   text_of(unit)                 what is compiled, unless the unit is one file (compile_unit.hpp)
 //
-// Invariant: equal keys mean equal objects. A key covers the compiler's options, and the text of
-// every file that is read, with its path in the course. It covers neither the include path nor the
-// overlay, only where they lead, so that tasks, trees and mutants share what is the same for them.
+// Invariant: equal keys mean equal object files. A key covers the compiler's options, and the text
+// and course-relative path of every file that is read. It does not cover the include path or the
+// overlay's forwarding headers, only the files that they resolve to. Tasks, trees and mutants can
+// therefore share the objects that they have in common.
 // Thread rule: made by one thread; any thread may read the result.
 #pragma once
 
@@ -30,7 +31,7 @@ struct Toolchain {
   Recipe recipe;
   IncludeGraph graph;
   std::string overlays;  // the folder of all forwarding headers, with a final slash
-  std::string root;      // of the course, likewise
+  std::string root;      // the course's root folder, with a final slash
 };
 
 struct Prelude {
@@ -41,10 +42,10 @@ struct Prelude {
 };
 
 enum class UnitKind : std::uint8_t {
-  tests,     // joined, each file gets a namespace of its own
-  given,     // joined as they are: a name means one thing in a room
+  tests,     // test files; when they are joined, each file gets its own namespace
+  given,     // given code, joined without namespaces: names are unique in a folder
   added,     // a learner's own .cpp file, which is never joined
-  includes,  // the #include lines of its files and nothing else; compiled only on suspicion
+  includes,  // only the #include lines of its files; compiled to detect a missing `inline`
   plugin,    // plugin.cpp beside the tests: a shared object, which they load when they run
 };
 
@@ -53,7 +54,7 @@ struct Unit {
   SourceList files;
   const Toolchain* toolchain = nullptr;
   const Prelude* base = nullptr;  // the same for all tasks
-  const Prelude* task = nullptr;  // or null; it begins with the base
+  const Prelude* task = nullptr;  // the task's own prelude, which begins with `base`; may be null
   bool checks_library = false;    // with the standard library's assertions
   bool sees_task = false;         // is it compiled again after an edit of the task's files?
   std::string only_test;          // if not empty, its one file is compiled without other tests

@@ -10,7 +10,8 @@
 namespace grader {
 namespace {
 
-// Of headers beyond the base prelude. Fewer are read in less time than a learner notices.
+// A task gets its own precompiled header only if it adds this many bytes of headers to the base
+// prelude. Less than that compiles too fast for a learner to notice.
 constexpr std::size_t precompiled_bytes_min = 40'000;
 
 std::size_t bytes_of_sources(const SourceList& files) {
@@ -37,7 +38,7 @@ void UnitCompiler::add_precompiling(const std::vector<const Unit*>& units,
                          bytes_of_sources(unit->task->closure) >=
                              bytes_of_sources(unit->base->closure) + precompiled_bytes_min;
     const Prelude* const prelude = has_own ? unit->task : unit->base;
-    // One given unit that is compiled once does not pay for a precompiled header.
+    // Precompiling is not worth it for a single unit of given code that is compiled only once.
     const int before = users[prelude->key];
     users[prelude->key] += unit->sees_task || unit->kind == UnitKind::tests ? 2 : 1;
     if (before < 2 && users[prelude->key] >= 2)
@@ -59,7 +60,8 @@ void UnitCompiler::compile(const std::list<Draft>& drafts) {
         missing.push_back(&unit);
     }
   }
-  // The longest first, so that no processor ends alone; but last what waits for a task's prelude.
+  // Start the largest units first, so that the workers finish at about the same time. Units that
+  // have to wait for a task's precompiled header go last.
   std::stable_sort(missing.begin(), missing.end(), [](const Unit* a, const Unit* b) {
     return std::pair(a->task == nullptr, bytes_of_sources(a->files)) >
            std::pair(b->task == nullptr, bytes_of_sources(b->files));

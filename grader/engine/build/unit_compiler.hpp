@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Compiles the units of one build on several workers, each once, and keeps what became of them.
+// Compiles the units of one build on several worker threads, each unit once, and keeps the results.
 //
 // Interface:
-//   compiler.compile(drafts)     their units, precompiled headers and CMake's libraries
-//   compiler.object_of(unit)     REQUIRES: it is a unit of a draft that was compiled
-//   compiler.failed_libraries()  null unless CMake's part has failed
-//   compiler.run_jobs(jobs)      further work on the same workers, with the same count of progress
+//   compiler.compile(drafts)     builds the drafts' units, precompiled headers and CMake libraries
+//   compiler.object_of(unit)     the result; REQUIRES: the unit is in a draft that was compiled
+//   compiler.failed_libraries()  null unless CMake's build has failed
+//   compiler.run_jobs(jobs)      runs more jobs on the workers, under the same progress count
 //
 // Thread rule: one thread, which starts the workers.
 #pragma once

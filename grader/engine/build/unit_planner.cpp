@@ -11,8 +11,8 @@ namespace grader {
 namespace fs = std::filesystem;
 namespace {
 
-// Of test sources in one unit. The compiler then needs about a gigabyte, and a lab has enough
-// units for several processors.
+// The most bytes of test sources in one unit. At this size the compiler needs about a gigabyte, and
+// a lab still has enough units for several processors.
 constexpr std::size_t joined_bytes_max = 160'000;
 
 std::vector<fs::path> entries_of(const fs::path& folder) {
@@ -35,8 +35,8 @@ Tree tree_of_code(Code code) {
   return code == Code::solutions_on_solutions ? Tree::solutions : Tree::labs;
 }
 
-// Core tasks are joined apart from these, so a run of either builds a part of the whole lab's
-// units.
+// Tests of stretch tasks and of core tasks never share a unit, so a run of either kind builds a
+// subset of the whole lab's units.
 bool is_stretch_test(const Course& course, const Lab& lab, Flavour flavour,
                      const SourceFile& file) {
   return std::ranges::any_of(lab.tasks, [&, folder = folder_of_source(file)](const Task& task) {
@@ -80,7 +80,7 @@ void UnitPlanner::find_given() {
         if (room.filename() != "tests") append_sources(given_, files_in(room));
   }
   const fs::path testkit = course_.root / "grader/testkit";
-  if (!given_.empty())  // these parts drive given code
+  if (!given_.empty())  // these parts of the testkit call given code
     for (const char* room : {"mvcc", "cluster"}) append_sources(given_, files_in(testkit / room));
   if (task_ == nullptr || task_->is_project)
     for (const char* room : {"attack", "store"}) append_sources(given_, files_in(testkit / room));
@@ -119,9 +119,9 @@ Toolchain& UnitPlanner::toolchain(Flavour flavour, bool has_overlay) {
     words.insert(words.begin() + 1, "-I" + options_.short_cuts.declarations.string());
   if (!options_.variant.empty()) {
     words.insert(words.begin() + 1, "-I" + options_.variant.string());
-    words.emplace_back("-Wno-error");  // as for a submission: an optimiser sees some mutants
+    words.emplace_back("-Wno-error");  // as for a submission; mutants may cause warnings
   }
-  // With DWARF 5, addr2line 2.40 takes the first header with code in it for the unit's own file.
+  // With DWARF 5, addr2line 2.40 mistakes the first header that has code for the unit's own file.
   words.emplace_back("-gdwarf-4");
   words.emplace_back(options_.wants_variables ? "-g2" : "-g1");
   return toolchains_.try_emplace(key, std::move(recipe), files_).first->second;
@@ -165,9 +165,9 @@ SourceList UnitPlanner::given_for(Flavour flavour, const SourceList& tests,
   return roots;
 }
 
-// More than `tests` need, so that other programs find the same units: whole rooms for a whole lab,
-// and otherwise what the task's other tests need. A few tests get of that only what no edit
-// touches, and what calls nothing that an edit touches.
+// Returns more given sources than `tests` need, so that other programs can reuse the units: whole
+// folders for a whole lab, and otherwise those that the task's other tests need. A run of a few
+// tests gets only the extra sources that neither see the task's files nor need one that does.
 SourceList UnitPlanner::shared_given_for(Flavour flavour, const SourceList& tests) {
   SourceList wanted;
   if (toolchain(flavour).recipe.has_given) return wanted;
@@ -202,7 +202,7 @@ Unit UnitPlanner::unit_of(UnitKind kind, Flavour flavour, SourceList files) {
     return plugin_unit(flavour, *files.front());
   const bool is_edited = std::any_of(files.begin(), files.end(),
                                      [&](auto* file) { return sees_task(flavour, *file); });
-  // Given code that no edit touches is compiled once, as simulated tests want it, for all flavours.
+  // Given code that no edit affects is compiled once, in the sim flavour, and then shared.
   if (kind == UnitKind::given && !is_edited && flavour != Flavour::explore) flavour = Flavour::sim;
   const bool has_prelude = is_edited && kind != UnitKind::added && flavour != Flavour::compile;
   const bool has_overlay = !without_overlay_.contains(files.front());
@@ -216,7 +216,7 @@ Unit UnitPlanner::unit_of(UnitKind kind, Flavour flavour, SourceList files) {
   const std::string& test = options_.short_cuts.test;
   const bool has_test = kind == UnitKind::tests && unit.is_one_file() && !test.empty() &&
                         has(unit.files.front()->text, "[" + test + "]");
-  // A compile test is alone in its file.
+  // A compile test is alone in its file, so there are no other tests to leave out.
   if (is_edited && has_test && flavour != Flavour::compile) {
     unit.only_test = test;
     unit.key += "-" + test;
@@ -224,14 +224,14 @@ Unit UnitPlanner::unit_of(UnitKind kind, Flavour flavour, SourceList files) {
   return unit;
 }
 
-// It may belong to a task whose files the overlay takes from the reference.
+// The source may belong to another task, whose headers the overlay takes from the reference.
 bool UnitPlanner::retry_without_overlay(Flavour flavour, const Unit& unit) {
   if (unit.kind != UnitKind::added || unit.toolchain != &toolchain(flavour)) return false;
   without_overlay_.insert(unit.files.front());
   return true;
 }
 
-// A header that a preview has split counts as used: the source of its definitions has its stem.
+// Compares stems, so a header that a preview has split into a .cpp file counts as used.
 std::optional<Unit> UnitPlanner::unit_of_unused(Flavour flavour, const fs::path& header,
                                                 const std::vector<Unit>& units) {
   const auto is_it = [&](const SourceFile* file) {
@@ -284,7 +284,7 @@ std::vector<Unit> UnitPlanner::plan(Flavour flavour, const SourceList& tests,
     given = given_for(flavour, tests);
   for (SourceList& files : join(UnitKind::given, flavour, given, joining))
     units.push_back(unit_of(UnitKind::given, flavour, std::move(files)));
-  // Where only given code includes a learner's header, a second unit shows a missing `inline`.
+  // If only given code includes a learner's header, a second unit reveals a missing `inline`.
   std::erase_if(given, [&](const SourceFile* file) {
     return !sees_task(flavour, *file) || std::count(subjects_.begin(), subjects_.end(), file) > 0;
   });

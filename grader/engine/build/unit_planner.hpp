@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Which units a test program has, so that an edit compiles little
+// Divides a test program into units so that an edit recompiles as little as possible
 // (docs/decisions/0040-the-grader-compiles-test-programs.md).
 //
 // Interface:
@@ -9,13 +9,17 @@
 //   planner.given_for(flavour, tests)       the given sources that these test files need
 //   planner.plan(flavour, tests, joining)   the units of a program of these test files
 //
-// A given source is needed if the tests, or another needed source, reach the header that it
-// implements: its first #include. What sees the task's files is joined apart from what does not,
-// which an edit then leaves alone. So are sources that share none of the task's files. Without a
-// task, as for the reference of a whole lab, no file counts as edited, and CMake's libraries of the
-// given code serve where there are any.
-// Invariant: a test file has the same prelude alone and joined, at home and in judge mode. It is
-// made from public files only. Thread rule: one thread.
+// A given source implements the header in its first #include. The source is needed if the tests or
+// another needed source include that header, directly or indirectly.
+//
+// Several files are joined into one unit. Files that include the task's files are kept apart from
+// files that do not, so an edit does not recompile the latter. Files that have none of the task's
+// files in common are also kept apart. Without a task, as for the reference of a whole lab, no file
+// counts as edited, and CMake's libraries of the given code are used if they exist.
+//
+// Invariant: a test file has the same prelude whether it is compiled alone or joined, locally or in
+// judge mode. The prelude is derived from public files only.
+// Thread rule: one thread.
 #pragma once
 
 #include <grader/engine/build/test_programs.hpp>
@@ -29,11 +33,12 @@
 
 namespace grader {
 
-// What has failed to compile in a joined unit is joined less the next time.
+// Files whose joined unit failed to compile. The next plan puts them into smaller units.
 struct Joining {
-  std::set<const SourceFile*> by_folder;  // only with the files of the same folder
+  std::set<const SourceFile*> by_folder;  // joined only with files of the same folder
   std::set<const SourceFile*> alone;
-  std::set<const SourceFile*> broken;  // failed alone: only a program that needs it has it
+  // Failed even alone; left out of programs that do not need them.
+  std::set<const SourceFile*> broken;
 };
 
 class UnitPlanner {
@@ -44,10 +49,12 @@ class UnitPlanner {
   SourceList given_for(Flavour flavour, const SourceList& tests, const SourceList& also = {});
   std::vector<Unit> plan(Flavour flavour, const SourceList& tests, const Joining& joining);
   Unit unit_of(UnitKind kind, Flavour flavour, SourceList files);
-  // A unit with the prelude for a header of the task's; nothing if one of `units` includes it.
+  // A unit, with its prelude, for checking a header of the task. Returns nullopt if one of `units`
+  // already includes the header.
   std::optional<Unit> unit_of_unused(Flavour flavour, const std::filesystem::path& header,
                                      const std::vector<Unit>& units);
-  // For a learner's own source that has failed; returns whether the next plan has another try.
+  // Call after a source file that the learner added has failed to compile. Returns true if the next
+  // plan will try it again without the overlay.
   bool retry_without_overlay(Flavour flavour, const Unit& unit);
   SourceList files_in(const std::filesystem::path& folder);  // its .cpp files
   Toolchain& toolchain(Flavour flavour, bool has_overlay = true);
@@ -74,7 +81,8 @@ class UnitPlanner {
   const TestBuild& options_;
   SourceFiles& files_;
   SourceList given_;
-  SourceList subjects_;  // part of every program that runs
+  // The .cpp files directly in the lab's tests/, linked into every program that runs.
+  SourceList subjects_;
   SourceList added_;
   std::set<const SourceFile*> without_overlay_;
   std::set<std::string> edited_;  // the task's files, and those that the learner has added
