@@ -25,7 +25,7 @@ std::string address_of_copy(const WrittenFile& file) {
   return "records/answers/" + address_of(file.copy);
 }
 
-// An SVG file that is opened by itself runs its scripts.
+// An SVG file gets no link, because a browser that opens it directly runs its scripts.
 std::string link_to_copy(const WrittenFile& file, const std::string& markup) {
   if (file.copy.empty() || file.copy.ends_with(".svg")) return markup;
   return fmt::format(R"(<a href="{}">{}</a>)", address_of_copy(file), markup);
@@ -52,7 +52,7 @@ std::size_t shared_blocks(const Blocks& asked, const Blocks& answer) {
   return static_cast<std::size_t>(std::ranges::count_if(asked, is_shared));
 }
 
-// From lines such as "[image1]: <heap.png>".
+// Maps labels to addresses, from Markdown link definitions such as "[image1]: <heap.png>".
 std::map<std::string, std::string> labelled_addresses(const std::string& text) {
   std::map<std::string, std::string> addresses;
   for (const std::string& line : lines_of(text)) {
@@ -115,7 +115,8 @@ class AnswerWriter {
                                           address_of_copy(file), markup_of(file.name)));
   }
 
-  // An upload of loose files has lost its folders, so the name alone may have to decide.
+  // Finds the picture by its path, or failing that by its file name alone: files that were uploaded
+  // one by one have lost their folders.
   std::string figure_of(std::string address, const std::string& description) {
     while (has(address, "%20")) address.replace(address.find("%20"), 3, " ");
     const std::string path = "/" + address.substr(address.starts_with("./") ? 2 : 0);
@@ -173,8 +174,8 @@ class AnswerWriter {
 
   const std::vector<WrittenFile>& files_;
   const std::vector<AskedPart>& parts_;
-  std::set<const AskedPart*> repeated_;  // a text has some of their questions
-  std::set<const WrittenFile*> shown_;   // pictures
+  std::set<const AskedPart*> repeated_;  // the parts whose questions appear in an answer
+  std::set<const WrittenFile*> shown_;   // the pictures that are already on the page
 };
 
 }  // namespace

@@ -4,8 +4,8 @@
 // One learner's written files, as markup for answers.html.
 //
 // Interface: answer_html(files, questions) shows texts and pictures, links to other documents, and
-// lists the unused files. A text is shown whole, and what it has of the questions is dimmed.
-// Invariant: nothing that a learner wrote becomes markup, and no address of theirs is loaded.
+// lists the unused files. A text is shown in full. The parts that repeat the questions are dimmed.
+// Invariant: no HTML that a learner wrote is passed through, and no URL in an answer is loaded.
 // Thread rule: pure.
 #pragma once
 

@@ -6,7 +6,7 @@
 //
 // Interface: answers_page(course, lab, ledger). The page has no script, and loads only the pictures
 // in records/answers.
-// Thread rule: pure, but for reading the questions.
+// Thread rule: pure, except that it reads the questions from disk.
 #pragma once
 
 #include <grader/engine/class/ledger.hpp>

@@ -27,14 +27,14 @@ Submission unless_unreadable(const std::vector<Upload>& uploads, const Read& rea
   }
   try {
     return read();
-  } catch (const CourseError&) {  // ours, or the machine's
+  } catch (const CourseError&) {  // a fault of the course or the machine, not of the upload
     throw;
   } catch (const std::exception& error) {
     return refused_for(error.what());
   }
 }
 
-// Nothing in these uploads is judged.
+// Adds these uploads to the submission as written answers only. No code in them is judged.
 void add_as_written(const Course& course, const Assignment& assignment,
                     const std::vector<Upload>& uploads, Submission& submission) {
   Submission found = unless_unreadable(uploads, [&] {

@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// One learner's uploads as a submission.
+// Turns one learner's uploads into a submission.
 //
 // Interface:
 //   take_in_one(course, tests, assignment, from)   `assignment` may be null. If it asks for a
-//                                written answer, typed-in texts count, and `tests` may be empty
-//   store_copies(files, folder)  moves the bytes of written files into this folder
+//                                                  written answer, text typed into the platform's
+//                                                  editor counts too, and `tests` may be empty
+//   store_copies(files, folder)                    moves the bytes of written files into `folder`
 //
-// Whatever is wrong with one submission is said in its row, and the others go on.
+// A problem with one submission is reported in that learner's row, and does not stop the others.
 // Thread rule: as the file system.
 #pragma once
 

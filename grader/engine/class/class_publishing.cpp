@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The second half of ClassFolder: from the judged submissions to the files.
+// The second half of ClassFolder: publishes the judged submissions and writes the output files.
 #include <grader/course/catalogue.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/class/class_folder.hpp>
@@ -45,21 +45,22 @@ ClassRows ClassFolder::rows_of(const std::vector<JudgedHandedIn>& judged,
     row.written_labels = labels_of(ledger_.written_columns);
     if (ledger_.rows.contains(one.from.key()))
       settle_other_tests(one, ledger_.rows.at(one.from.key()), row);
-    row.decision = decisions.of(one.from.key());  // until decide_row() has looked at it
+    row.decision = decisions.of(one.from.key());  // provisional: decide_row() checks it later
     if (!row.decision.score.empty()) row.max = max_of(one.judgement.run, written_maxima_);
   }
   for (std::string& note : adopt_older_answers(ledger_.rows, rows))
     notes_.push_back(std::move(note));
   for (auto& [key, row] : rows) {
     if (row.decision.word != "keep" || !ledger_.rows.contains(key)) continue;
-    row.hints = ledger_.rows.at(key).hints;  // the stored code tells neither
+    row.hints = ledger_.rows.at(key).hints;  // the stored code has no hints or written files
     row.files = ledger_.rows.at(key).files;
   }
   return rows;
 }
 
-// `before` gets the history of a row that had none: a decision that an older grader has stored is
-// about its published row.
+// Applies the teacher's decisions to one row. If the row has no history yet, because an older
+// grader stored it, its decisions are taken to refer to the published row. The new history is then
+// also added to `before`.
 void ClassFolder::decide_row(const std::string& key, ClassRows& rows, Decisions& decisions,
                              RowHistories& before) {
   const bool is_published = ledger_.rows.contains(key);
@@ -124,7 +125,7 @@ void ClassFolder::store_uploads(const std::vector<JudgedHandedIn>& judged) const
   }
 }
 
-// The ledger goes first: after a stop, no file shows a grade that is not published.
+// The ledger is written first, so that after a crash no output file shows an unpublished grade.
 void ClassFolder::write_outputs(const OutputFiles& files) {
   const SavedEdits saved = save_edits(folder_, ledger_.written, files);
   if (!saved.names.empty())
@@ -137,7 +138,7 @@ void ClassFolder::write_outputs(const OutputFiles& files) {
 }
 
 ClassOutcome ClassFolder::publish_results(const std::vector<JudgedHandedIn>& judged) {
-  // They are read again, because the teacher may have gone on during the judging.
+  // Read the decisions again, because the teacher may have edited them during the judging.
   UnmergedCells unmerged;
   Decisions decisions = read_decisions(unmerged);
   if (decisions.dropped() != plan_.dropped) throw UsageError(say("class.drop-meanwhile"));

@@ -10,7 +10,7 @@
 namespace grader {
 namespace {
 
-// The heading takes the number of lines. Nothing if there are none.
+// A heading that states the number of lines, followed by the lines. Empty if there are no lines.
 std::string counted_list(const char* heading, const std::vector<std::string>& lines) {
   if (lines.empty()) return "";
   std::string text = say(heading, lines.size()) + "\n";

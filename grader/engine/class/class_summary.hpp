@@ -3,8 +3,8 @@
 
 // What `class` prints at its end.
 //
-// Interface: class_summary(outcome, folder): what changed, where the files are, and last what
-// waits for the teacher.
+// Interface: class_summary(outcome, folder) says what has changed, where the files are, and finally
+// what the teacher still has to do.
 // Thread rule: pure.
 #pragma once
 

@@ -12,7 +12,7 @@ namespace grader {
 namespace fs = std::filesystem;
 namespace {
 
-// A file of version 0.5.0 does not name its assignment, but the folder that it belongs to does.
+// A file from version 0.5.0 does not name its assignment, so check the ledger in the file's folder.
 void require_own_folder(const fs::path& file, const Lab& lab) {
   const fs::path path = fs::canonical(file);
   const bool is_backup = path.parent_path().filename() == "backups";
@@ -50,8 +50,9 @@ class CopyMerger {
   }
 
  private:
-  // Version 0.5.0 has only its published rows and its backups to tell. A backup's rows begin with
-  // the key, the name and the id.
+  // Did our own decisions.csv ever hold this text? For results from version 0.5.0, the only
+  // evidence is the published rows and the backups. A backup's rows begin with the key, the name
+  // and the id.
   [[nodiscard]] bool was_ours_before(const std::string& subject, std::size_t column,
                                      const std::string& text) const {
     const std::string name = is_test_id(subject) ? subject : key_mark + subject;
@@ -63,7 +64,8 @@ class CopyMerger {
     return ledger_.rows.contains(subject) && ledger_.rows.at(subject).decision.cell(column) == text;
   }
 
-  // Version 0.6.0 counted the changes of a row's answer and maxima in a column.
+  // Is the copy's cell outdated according to version 0.6.0? That version had a column `revision`,
+  // which counted the changes of a row's answer and maxima.
   [[nodiscard]] bool was_outdated_before(const std::string& subject, std::size_t column) const {
     const auto since = ledger_.history.maximum_since.find(subject);
     const bool has_new_max =
@@ -110,7 +112,7 @@ class CopyMerger {
   const Decisions& copy_;
   const Ledger& ledger_;
   Decisions& decisions_;
-  std::size_t older_state_ = 0;  // of the row, if its origin is of version 0.6.0
+  std::size_t older_state_ = 0;  // the current row's state number, if its origin is from 0.6.0
   CsvTable backed_up_;
   bool is_restoring_ = false;
   bool has_cleared_cell_ = false;

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// --merge: takes into decisions.csv what a second grader has entered in a copy of it.
+// --merge: merges into decisions.csv the cells that a co-teacher has filled in in a copy of it.
 //
 // Interface: merge_copy(copy, ledger, decisions) fills empty cells, and returns a sentence for each
-// cell that it does not take. A copy without a decision, or of another assignment, is a UsageError.
-// Whether a cell that it takes still counts is for held_decisions.hpp to say.
+// cell that it does not merge. It throws UsageError if the copy has no decision or belongs to
+// another assignment. Whether a merged cell is still valid is decided later, in held_decisions.hpp.
 //
-// Invariant: a cell that decisions.csv has had since the copy was made is the teacher's own, and
-// does not come back. A file of backups/ is meant to bring such cells back, so it does. And so does
-// a copy, if a backup has just been put in the place of decisions.csv.
+// Invariant: if decisions.csv has held a value since the copy was made, and the teacher then
+// changed or removed that value, the merge does not bring it back. The exception is a restore: the
+// copy is a file from backups/, or decisions.csv has just been replaced by such a file.
 // Thread rule: one thread.
 #pragma once
 
@@ -19,9 +19,9 @@
 namespace grader {
 
 struct UnmergedCells {
-  std::vector<std::string> conflicts;  // the teacher has to decide
-  std::vector<std::string> withdrawn;  // the teacher has changed or removed them since
-  bool is_unchecked = false;           // a decision has no origin that the ledger knows
+  std::vector<std::string> conflicts;  // cells that the teacher has to resolve
+  std::vector<std::string> withdrawn;  // values that the teacher has since changed or removed
+  bool is_unchecked = false;  // a decision in the copy has an origin that is not in the ledger
 };
 
 UnmergedCells merge_copy(const Decisions& copy, const Ledger& ledger, Decisions& decisions);

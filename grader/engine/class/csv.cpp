@@ -21,7 +21,7 @@ namespace {
 constexpr std::uintmax_t table_bytes_max = 16U << 20U;
 constexpr std::size_t table_cells_max = 2'000'000;
 
-// Of the first rows, the one with most of the headings: how many it has, and its index.
+// Finds the row near the top that has the most `headings`. Returns their count and the row's index.
 std::pair<std::ptrdiff_t, std::size_t> heading_row(const CsvTable& table, const CsvRow& headings) {
   constexpr std::size_t title_rows_max = 10;
   std::pair<std::ptrdiff_t, std::size_t> best;
@@ -34,7 +34,8 @@ std::pair<std::ptrdiff_t, std::size_t> heading_row(const CsvTable& table, const 
   return best;
 }
 
-// Whichever reveals most of the headings, and then splits their row into the most cells.
+// Picks the separator with which the most headings are found. In a tie, picks the separator that
+// splits the heading row into the most cells.
 char separator_of(const std::string& text, const CsvRow& headings) {
   constexpr std::size_t sample_bytes = 16'000;
   const auto rank = [&](char separator) {
@@ -53,7 +54,7 @@ std::string csv_quoted(const std::string& text) {
   return cell + '"';
 }
 
-// Excel runs a cell that begins so, also between quotes.
+// Excel evaluates a cell that begins with one of these characters, even if the cell is quoted.
 std::string csv_text(const std::string& text) {
   return csv_quoted(text.find_first_of("=+-@\t\r") == 0 ? "'" + text : text);
 }
@@ -76,7 +77,7 @@ CsvTable read_csv(std::string_view text, char separator) {
   char before = 0;
   for (const char c : text) {
     if (c == '"') {
-      if (!is_quoted && before == '"') rows.back().back() += c;  // the second of a pair
+      if (!is_quoted && before == '"') rows.back().back() += c;  // "" inside quotes is one quote
       is_quoted = !is_quoted;
     } else if (c == separator && !is_quoted) {
       rows.back().emplace_back();

@@ -1,20 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// CSV as RFC 4180 has it.
+// Reads and writes CSV as specified in RFC 4180.
 //
 // Interface:
 //   csv_quoted(text)   a cell with exactly this text
-//   csv_text(text)     the same, but text that a spreadsheet would take for a formula stays text
-//   csv_line(cells)    of cells that are quoted already, or are numbers
+//   csv_text(text)     like csv_quoted, but stops a spreadsheet from reading the text as a formula
+//   csv_line(cells)    one line, from cells that are already quoted or are numbers
 //   read_csv(text)     the rows, without a byte order mark and without empty lines
 //   read_table(file, encoding, known, headings, titles)
-//                      the same of a file as any spreadsheet saves it: with commas, semicolons or
-//                      tabs, in any encoding (encoding.hpp). Short rows are filled up. It begins
-//                      with the row that has most of `headings`; the rows above are `titles`
-//   column_in(head, heading)   its index, whatever its case and margins; or head.size()
+//                      the rows of a file saved by any spreadsheet: with commas, semicolons or
+//                      tabs, in any encoding (encoding.hpp). Short rows are padded. The table
+//                      starts at the row with most of `headings`; the rows above go to `titles`
+//   column_in(head, heading)
+//                      the heading's index, ignoring case and outer spaces; head.size() if absent
 //
-// Thread rule: pure, but for reading the file.
+// Thread rule: pure, except for reading the file.
 #pragma once
 
 #include <filesystem>
@@ -27,21 +28,23 @@ namespace grader {
 using CsvRow = std::vector<std::string>;
 using CsvTable = std::vector<CsvRow>;
 
-inline constexpr std::string_view utf8_mark = "\xEF\xBB\xBF";  // by which Excel knows UTF-8
+// The byte order mark (BOM), by which Excel recognises UTF-8.
+inline constexpr std::string_view utf8_mark = "\xEF\xBB\xBF";
 
 std::string csv_quoted(const std::string& text);
 std::string csv_text(const std::string& text);
 std::string csv_line(const CsvRow& cells);
-std::string csv_of(const CsvTable& table);  // with the mark, and all cells quoted
+std::string csv_of(const CsvTable& table);  // with the BOM, and all cells quoted
 CsvTable read_csv(std::string_view text, char separator = ',');
 CsvTable read_table(const std::filesystem::path& file, const std::string& encoding,
                     const std::vector<std::string>& known, const CsvRow& headings = {},
                     CsvTable* titles = nullptr);
 std::size_t column_in(const CsvRow& head, const std::string& heading);
-// " 48101.0" is "48101".
+// Undoes a spreadsheet's formatting of an id: " 48101.0" becomes "48101".
 std::string id_in(const std::string& cell);
 
-// "12,50" and "12.5" are "12.5". Empty unless it is a number with at most two decimals.
+// Normalises a number: "12,50" and "12.5" both become "12.5". Returns "" unless the cell is a
+// number with at most two decimals.
 std::string points_in(const std::string& cell);
 
 }  // namespace grader

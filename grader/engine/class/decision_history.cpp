@@ -9,7 +9,8 @@
 
 namespace grader {
 
-// A second grader may run the command too, so a count would not tell their versions from ours.
+// An id is a hash and not a counter, because a co-teacher may run the command on a copy, and the
+// two counters would then give the same id to different versions.
 void add_version(RowHistory& history, const std::string& subject, const DecidedCells& cells) {
   constexpr std::size_t id_digits = 6;
   if (!history.empty() && history.back().cells == cells) return;
@@ -19,7 +20,7 @@ void add_version(RowHistory& history, const std::string& subject, const DecidedC
   history.push_back({key_of_entry(content).substr(0, id_digits), cells});
 }
 
-// Without the part from "#" on, a spreadsheet would turn lab 01 into 1.
+// The "#..." part also keeps a spreadsheet from turning the assignment "01" into the number 1.
 std::string origin_of(const std::string& assignment, const RowHistory& history) {
   constexpr std::size_t ids_max = 8;
   std::string ids;

@@ -3,13 +3,14 @@
 
 // The versions that a row of decisions.csv has had (docs/decisions/0089).
 //
-// The row's *origin*, as in "essay#3fa2c1.09be47", names its last versions. Each copy of the file
-// has it too, so the grader knows what a person started from, and what they were shown.
+// A row's *origin* is a cell such as "essay#3fa2c1.09be47": the assignment, and the ids of the
+// row's latest versions. A copy of the file carries the origin along, so the grader knows which
+// version a person started from, and which work that person was shown.
 //
 // Interface:
-//   add_version(history, subject, cells)   unless the last version has these cells
-//   origin_of(assignment, history)
-//   base_of(history, origin)               the newest version that it names, if there is one
+//   add_version(history, subject, cells)   appends a version, unless the last one has these cells
+//   origin_of(assignment, history)         the text of the origin cell
+//   base_of(history, origin)               the index of the newest version that `origin` names
 //
 // Thread rule: pure.
 #pragma once
@@ -21,7 +22,7 @@
 
 namespace grader {
 
-// What a decision is about. A field is empty if it does not matter.
+// The work and the maximum that a decision refers to. A field that does not matter is empty.
 struct DecisionBasis {
   std::string code;    // the fingerprint of the judged files
   std::string answer;  // a digest of the written answer
@@ -31,8 +32,8 @@ struct DecisionBasis {
 
 struct DecidedCell {
   std::string text;
-  DecisionBasis basis;  // what the person saw who entered the text
-  DecisionBasis shown;  // what the run showed that wrote this version
+  DecisionBasis basis;  // what the person saw when entering the text
+  DecisionBasis shown;  // what the grader showed in the run that wrote this version
   bool operator==(const DecidedCell&) const = default;
 };
 

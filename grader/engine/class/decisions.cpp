@@ -86,13 +86,14 @@ Decision Decisions::decision_in(std::size_t line) const {
   return decision;
 }
 
-// All whom the line may mean. One that was copied and changed in part means two.
+// The keys of all learners that the line could refer to. A line that was copied and only partly
+// edited refers to two learners.
 std::set<std::string> Decisions::learners_in(std::size_t line) const {
   const std::string key = cell(line, "key");
   if (!key.empty() && key.front() != key_mark) throw UsageError(say("class.decisions-key", key));
   std::set<std::string> meant;
   if (!key.empty() && learners_.contains(key.substr(1))) meant.insert(key.substr(1));
-  // The line of somebody who has left must not pass to a namesake.
+  // If the line's id is unknown, that learner has left. Do not match another one of the same name.
   if (meant.empty() && !cell(line, "id").empty() && keys_named(learners_, cell(line, "id")).empty())
     return {};
   for (const char* heading : {"id", "submission"}) {
@@ -180,7 +181,7 @@ std::vector<EnteredCell> Decisions::entered(const std::string& subject, bool is_
   if (column_in(table_.front(), origin_heading) == table_.front().size()) origin = unknown_origin;
   if (is_recent) origin.clear();
   const Decision decision = of(subject);
-  // Whoever filled in this file did not see a `keep` that was merged from a copy.
+  // If the `keep` was merged from a copy, the person who filled in this file did not see it.
   const bool says_keep = decision.word == "keep" && !taken_.contains({subject, word_column});
   std::vector<EnteredCell> cells;
   for (std::size_t column = 0; column < written_column + written_parts_; ++column) {

@@ -4,17 +4,20 @@
 // decisions.csv: the one file among a class's results that belongs to the teacher.
 //
 // Interface:
-//   Decisions(file, lab, learners, ..)         reads it; a UsageError names a row that is wrong
-//   accept(key), drop(test)                    what --reviewed and --drop add to it
-//   set(subject, column, text)                 what settling a held decision changes in it
-//   take(subject, column, cell)                what --merge adds; the cell keeps its own origin
-//   of(subject), entered(subject), dropped()   what it says. A subject is a key or a test's id
-//   names_assignment(name)                     in a row's origin? Another one is a UsageError
-//   save(rows, ..)                             with an empty line for each learner who has none
+//   Decisions(file, lab, learners, ..)         reads the file; a UsageError names an invalid row
+//   accept(key), drop(test)                    record the options --reviewed and --drop
+//   set(subject, column, text)                 changes a cell when a held decision is settled
+//   take(subject, column, cell)                adds a cell from --merge, which keeps its own origin
+//   of(subject), entered(subject), dropped()   return the decisions
+//   names_assignment(name)                     does a row's origin name this assignment? Throws
+//                                              UsageError if an origin names another one
+//   save(rows, ..)                             writes the file, with a line for every learner
 //   heading_of(column)                         "decision", .., "written", "written 2", ..
 //
-// A line is found by its column `key`, because a spreadsheet turns the id 0012345 into 12345 and
-// may lose the letters of a name. A line without a key is found by its id or name.
+// A subject is a learner's key or a test's id.
+//
+// A line is identified by its column `key`, because a spreadsheet turns the id 0012345 into 12345
+// and may garble the characters of a name. A line without a key is identified by its id or name.
 // Invariant: the grader changes a decision only when the teacher settles it.
 // Thread rule: one thread.
 #pragma once
@@ -26,12 +29,13 @@
 namespace grader {
 
 inline constexpr const char* origin_heading = "origin of file";
-inline constexpr char key_mark = 'k';  // so that no spreadsheet takes a key for a number
+// Precedes each key, so that no spreadsheet treats the key as a number.
+inline constexpr char key_mark = 'k';
 
 struct EnteredCell {
   std::string text;
-  std::string origin;      // of its row; empty if somebody has added the row to decisions.csv
-  bool says_keep = false;  // its row
+  std::string origin;      // the origin of the cell's row; empty if the row was added by hand
+  bool says_keep = false;  // is the decision in the cell's row `keep`?
 };
 
 class Decisions {
@@ -44,13 +48,15 @@ class Decisions {
   void set(const std::string& subject, std::size_t column, const std::string& text);
   void take(const std::string& subject, std::size_t column, EnteredCell cell);
   [[nodiscard]] Decision of(const std::string& subject) const;
-  // By column. With `is_recent`, the row counts as that of the last run, whatever its origin.
+  // The subject's cells, indexed by column. With `is_recent`, the row's origin is ignored, and the
+  // row counts as written by the last run.
   [[nodiscard]] std::vector<EnteredCell> entered(const std::string& subject,
                                                  bool is_recent = false) const;
   [[nodiscard]] std::vector<std::string> subjects() const;
   [[nodiscard]] const std::set<std::string>& dropped() const { return dropped_; }
   [[nodiscard]] std::string label_of(const std::string& subject) const;
-  [[nodiscard]] std::string revision_of(const std::string& subject) const;  // of version 0.6.0
+  // The cell in the column `revision`, which version 0.6.0 wrote.
+  [[nodiscard]] std::string revision_of(const std::string& subject) const;
   bool names_assignment(const std::string& name) const;
   [[nodiscard]] const std::filesystem::path& file() const { return file_; }
   [[nodiscard]] const Lab& lab() const { return lab_; }
@@ -69,7 +75,8 @@ class Decisions {
   std::filesystem::path file_;
   const Lab& lab_;
   const ClassRows& learners_;
-  const std::size_t written_parts_;  // without any, a column `written` is the teacher's own
+  // If 0, a column named `written` is the teacher's and is ignored.
+  const std::size_t written_parts_;
   CsvTable titles_;
   CsvTable table_;
   std::map<std::string, std::size_t> lines_;  // by subject
@@ -79,7 +86,7 @@ class Decisions {
 };
 
 std::string heading_of(std::size_t column);
-std::string as_text_cell(const std::string& text);  // which no spreadsheet takes for a formula
+std::string as_text_cell(const std::string& text);  // escaped so that it is not read as a formula
 inline bool is_test_id(const std::string& subject) { return subject.find('.') != subject.npos; }
 
 }  // namespace grader

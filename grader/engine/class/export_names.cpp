@@ -32,8 +32,9 @@ void read_moodle_name(ExportEntry& entry) {
   entry.file = (*found)[4];
 }
 
-// A name may end in a number, as "team_2" does, and a file's name may begin with one. Of three
-// numbers in a row, the first belongs to the name if it is much shorter than the second.
+// A student's name may end in a number, as "team_2" does, and a file's name may begin with one. If
+// three numbers follow each other, the first belongs to the student's name if it has at most two
+// digits and the second has at least three.
 std::optional<ExportEntry> read_canvas_name(ExportEntry entry) {
   static const std::string rest = R"(_(?:(\d+)_([^]+)|(?:text|link)\.html))";
   static const Pattern anonymous("()(LATE_)?(anon_[A-Za-z0-9]+)" + rest);
@@ -55,11 +56,12 @@ std::optional<ExportEntry> read_canvas_name(ExportEntry entry) {
   return entry;
 }
 
-// "ada_2026_10_lab.zip" fits too. But in Canvas an id has one name, and a file's number is unique.
+// An ordinary name such as "ada_2026_10_lab.zip" also matches Canvas' pattern. A match is therefore
+// accepted only if the user id has one name and the file id is unique, as in a real export.
 void read_canvas_names(std::vector<ExportEntry>& entries) {
   std::map<ExportEntry*, ExportEntry> read;
   std::map<std::string, std::set<std::string>> names;  // by id
-  std::map<std::string, int> uses;                     // by id and the file's number
+  std::map<std::string, int> uses;  // counts the entries with each user id and file id
   for (ExportEntry& entry : entries) {
     if (!entry.platform.empty() || fs::is_directory(fs::symlink_status(entry.path))) continue;
     if (const auto one = read_canvas_name(entry)) {
@@ -73,12 +75,12 @@ void read_canvas_names(std::vector<ExportEntry>& entries) {
       *entry = std::move(one);
 }
 
-// Both the title and the username may have underscores. A receipt tells where one ends.
+// Both the title and the username may contain underscores. A receipt shows where the title ends.
 class BlackboardNames {
  public:
   explicit BlackboardNames(std::vector<ExportEntry>& entries) {
     static const Pattern form(R"((.+?_.+?)_([^_]+)_(\d{4}(?:-\d\d){5})(?:\.txt|_([^]+)))");
-    std::set<std::string> words = {"attempt"};  // another word counts if a receipt has it
+    std::set<std::string> words = {"attempt"};  // receipts add the word in other languages
     for (const ExportEntry& entry : entries)
       if (const auto found = form.match(entry.file); found && (*found)[4].empty()) {
         words.insert((*found)[2]);
@@ -111,8 +113,9 @@ class BlackboardNames {
     bool is_group = false;
   };
 
-  // Its first line is "Name: Full Name (username)", or names a group. Each file has two lines, of
-  // its original name and of its name here. The labels are in the language of the course.
+  // A receipt's first line is "Name: Full Name (username)", or names a group. Each file then has
+  // two lines: its original name, and its name in the export. The labels are in the course's
+  // language.
   void read_receipt(const fs::path& file, const std::string& prefix) {
     static const Pattern person(R"([^:]*: *(.*?)(?: *\(([^()]+)\))?\s*)");
     static const Pattern labelled(R"(\t[^:]*: (.*?)\s*)");
@@ -136,7 +139,8 @@ class BlackboardNames {
     }
   }
 
-  // Without a receipt: the title is that of another receipt, or what all names begin with.
+  // Finds the username for an entry that has no receipt. The title is taken from another receipt,
+  // or failing that is the prefix that all entries have in common.
   std::string username_in(const std::string& prefix) const {
     for (const std::string& title : titles_)
       if (prefix.starts_with(title)) return prefix.substr(title.size());
@@ -150,7 +154,7 @@ class BlackboardNames {
   std::map<ExportEntry*, Pattern::Found> found_;
   std::map<std::string, Named> students_;         // by TITLE_USERNAME
   std::map<std::string, std::string> originals_;  // by the name in the export
-  std::set<std::string> titles_;                  // with the underscore behind them
+  std::set<std::string> titles_;                  // each includes its trailing underscore
 };
 
 }  // namespace

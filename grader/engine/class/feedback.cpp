@@ -31,7 +31,8 @@ std::string zip_u16(std::size_t value) {
 }
 std::string zip_u32(std::size_t value) { return zip_u16(value) + zip_u16(value >> 16U); }
 
-// PKWARE's APPNOTE, section 4.3, without compression. An archiver would add the time of day.
+// Writes an uncompressed zip file (PKWARE's APPNOTE, section 4.3). An external archiver would add
+// timestamps, and the output would no longer be reproducible.
 std::string stored_zip(const std::map<std::string, std::string>& files) {
   const std::string version = zip_u16(20);
   const std::string utf8_and_stored = zip_u16(0x800) + zip_u16(0);
@@ -50,8 +51,9 @@ std::string stored_zip(const std::map<std::string, std::string>& files) {
          zip_u32(entries.size()) + zip_u16(0);
 }
 
-// Both platforms split at underscores, and Canvas takes the first number for the user's id: the
-// report for "team_2" must not go to user 2.
+// The learner's name, made safe for a feedback file's name. Canvas and Moodle split that name at
+// underscores, and Canvas takes the first number as the user's id. The report for "team_2" must not
+// go to user 2.
 std::string addressee(const ClassRow& row) {
   constexpr std::size_t name_bytes_max = 100;
   std::string name = cut_bytes(row.name, name_bytes_max);
@@ -65,7 +67,7 @@ std::string addressee(const ClassRow& row) {
 
 std::string findings_of(const Course& course, RunResult run, const std::set<std::string>& dropped) {
   if (run.labs.empty()) return receipt_text(run);  // the assignment has no task
-  // The verdicts may have been stored before the hints were withheld.
+  // Remove withheld hints here: the verdicts may have been stored before the hints were withheld.
   for (LabResult& lab : run.labs)
     for (TaskResult& task : lab.tasks)
       for (TestResult& test : task.tests)
@@ -73,7 +75,7 @@ std::string findings_of(const Course& course, RunResult run, const std::set<std:
   ReportOptions options;
   options.is_plain = true;
   std::string text = write_report(Format::text, run, course, options);
-  const std::string no_times = say("report.time", "0.0", "0.0") + "\n";  // they are not kept
+  const std::string no_times = say("report.time", "0.0", "0.0") + "\n";  // times are not stored
   if (const std::size_t at = text.rfind(no_times); at != std::string::npos)
     text.erase(at, no_times.size());
   if (dropped.empty()) return text;

@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What goes back to the learners.
+// The feedback that is returned to the learners.
 //
 // Interface:
 //   findings_of(course, run, dropped)   what the tests found in one upload
-//   learner_report(row)                 the findings under the learner's name, grade and remark
-//   feedback_zip(rows)                  the reports of those that have a `reply_to`, named as
-//                                       Canvas and Moodle deliver them (docs/decisions/0061)
+//   learner_report(row)                 the learner's name, grade and remark, then the findings
+//   feedback_zip(rows)                  a zip with the report of each row that has a `reply_to`,
+//                                       named so that Canvas and Moodle deliver it
+//                                       (docs/decisions/0061)
 //
 // Invariant: the same rows give the same bytes.
 // Thread rule: pure.

@@ -12,8 +12,8 @@
 namespace grader {
 namespace {
 
-// Canvas asks for these five columns in this order, and finds a student by the second. The maximum
-// is for a new assignment: one that exists keeps its own.
+// Canvas requires these five columns in this order, and finds a student by the column "ID". The
+// maximum is written only for a new assignment, because an existing assignment keeps its own.
 std::string canvas_import(const ImportPlan& plan, const GradedRows& rows) {
   std::string text = csv_line({"Student", "ID", "SIS User ID", "SIS Login ID", "Section",
                                csv_quoted(import_heading(plan))});
@@ -24,8 +24,8 @@ std::string canvas_import(const ImportPlan& plan, const GradedRows& rows) {
   return text;
 }
 
-// Moodle refuses a worksheet without the last column. With no date in it, Moodle replaces a grade
-// only if the teacher allows this on the upload's page.
+// Moodle refuses a worksheet without the column "Last modified (grade)". The column has no date
+// here, so Moodle overwrites an existing grade only if the teacher allows that on the upload page.
 std::string moodle_import(const ImportPlan& plan, const GradedRows& rows) {
   std::string text = csv_line(
       {"Identifier", "Full name", csv_quoted(import_heading(plan)), "Last modified (grade)"});
@@ -40,9 +40,11 @@ std::string blackboard_import(const ImportPlan& plan, const GradedRows& rows) {
   return text;
 }
 
-// The one that most grades have. In a tie, a change that is held back leaves the column as it is.
+// The maximum that most grades have. In a tie, the maximum of the rows with a pending change wins,
+// so that the column stays as it was.
 std::string maximum_of_column(const ClassRows& rows) {
-  std::map<std::string, std::pair<int, int>> counts;  // of the grades, and of those with a change
+  // Maps a maximum to its number of grades, and to how many of those have a pending change.
+  std::map<std::string, std::pair<int, int>> counts;
   for (const auto& [key, row] : rows) {
     if (row.needs_review() || row.max.empty()) continue;
     ++counts[row.max].first;
@@ -53,7 +55,7 @@ std::string maximum_of_column(const ClassRows& rows) {
   return most == counts.end() ? "" : most->first;
 }
 
-// Empty if it is imported.
+// The reason why the row is left out of the import, or "" if it is imported.
 std::string why_not_imported(const ImportPlan& plan, const ClassRow& row, const std::string& max) {
   if (row.score.empty() && row.needs_review()) return say("class.out-fault", row.label());
   if (row.platform != plan.platform || (!row.is_importable && plan.worksheet.empty()))
@@ -76,7 +78,9 @@ GradeImport grade_import(const ImportPlan& plan, const ClassRows& rows) {
   GradedRows graded;
   const std::string max = maximum_of_column(rows);
   for (const ClassRow* row : rows_by_name(rows)) {
-    if (row->needs_review() && !row->is_provisional()) continue;  // the summary counts these
+    // A row that only waits for written points is not listed here, because the summary counts
+    // those.
+    if (row->needs_review() && !row->is_provisional()) continue;
     const std::string why = why_not_imported(plan, *row, max);
     if (why.empty())
       graded.push_back(row);

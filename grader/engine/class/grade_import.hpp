@@ -4,12 +4,12 @@
 // The file that a course platform's gradebook imports (docs/decisions/0049).
 //
 // Interface:
-//   import_heading(plan)      of the column with the grades
-//   grade_import(plan, rows)  the file's text, and a sentence for each row that is not in it
+//   import_heading(plan)      the heading of the column with the grades
+//   grade_import(plan, rows)  the file's text, and a sentence for each row that was left out
 //
-// Invariant: a row without a grade is left out, not left blank, because a blank cell
-// would erase a grade in Canvas. So is a row whose id is not one of this platform's. All grades in
-// the file are out of the same maximum.
+// Invariant: a row without a grade is left out, because a blank cell would erase a grade in Canvas.
+// A row whose id is not from this platform is left out too. All grades in the file are out of the
+// same maximum.
 // Thread rule: pure.
 #pragma once
 
@@ -24,8 +24,8 @@ namespace grader {
 
 struct ImportPlan {
   std::string platform;  // "canvas", "moodle", "blackboard"; empty: none
-  std::string lab;       // names a new column
-  std::string column;    // the heading of one that the gradebook has
+  std::string lab;       // used in the heading if a new column is created
+  std::string column;    // the heading of an existing gradebook column, if any
   CsvTable worksheet;    // Moodle's grading worksheet, to be filled in
 };
 
@@ -34,7 +34,7 @@ using GradedRows = std::vector<const ClassRow*>;
 struct GradeImport {
   std::string text;
   std::size_t grades = 0;
-  GradedRows rows;  // that are in it
+  GradedRows rows;  // the rows that the file contains
   std::vector<std::string> left_out;
   std::vector<std::string> notes;
 };

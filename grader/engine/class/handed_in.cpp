@@ -22,8 +22,9 @@ namespace grader {
 namespace fs = std::filesystem;
 namespace {
 
-// A password is given, because bsdtar would ask for one for ever. An archive's own permissions
-// could keep us from reading or removing a folder.
+// A dummy passphrase is given, because bsdtar would prompt forever on an encrypted archive. The
+// archive's own permissions are overridden, because they could stop us reading or removing a
+// folder.
 constexpr const char* unpack_export_script = R"(
 bsdtar_on /tmp/export -xf - -C "$1" --passphrase - --no-same-owner --no-same-permissions
 status=$?
@@ -46,7 +47,7 @@ std::vector<fs::path> entries_handed_in(const fs::path& folder, const fs::path& 
   return found;
 }
 
-// Canvas numbers a name that a student has used before: "box-1.hpp", "lab1.tar-2.gz".
+// Canvas adds a number to a file name that a student has used before: "box-1.hpp", "lab1.tar-2.gz".
 std::string without_canvas_number(const std::string& file) {
   static const Pattern numbered(R"((.*)-\d+(\.[^.]*))");
   const auto found = numbered.match(file);
@@ -60,8 +61,8 @@ bool supersedes(const ExportEntry& later, const ExportEntry& entry) {
          without_canvas_number(later.file) == without_canvas_number(entry.file);
 }
 
-// Canvas gives feedback the name of the file that it answers, so the answer to a zip is a zip.
-// Before 4.1, Moodle wrote and expected an underscore at the end of a folder's name.
+// Canvas gives a feedback file the name of the submitted file, so the feedback for an archive must
+// be a zip. Before 4.1, Moodle wrote and expected an underscore at the end of a folder's name.
 std::string reply_for(const ExportEntry& entry) {
   if (!entry.is_importable) return "";
   if (entry.platform == "moodle") {
@@ -75,7 +76,7 @@ std::string reply_for(const ExportEntry& entry) {
          (is_archive_name(entry.file) ? "_report.zip" : "_report.txt");
 }
 
-// Blackboard's "2026-10-01-09-15-00".
+// Converts Blackboard's "2026-10-01-09-15-00" to "2026-10-01 09:15:00".
 std::string time_of_attempt(std::string attempt) {
   attempt.at(10) = ' ';
   attempt.at(13) = attempt.at(16) = ':';
@@ -90,7 +91,7 @@ HandedIn joined_entries(const std::vector<ExportEntry>& entries) {
   one.id = first.id;
   one.is_importable = first.is_importable;
   for (const ExportEntry& entry : entries) {
-    if (!entry.is_work && entry.platform != "blackboard") {  // which has receipts instead
+    if (!entry.is_work && entry.platform != "blackboard") {  // in Blackboard it is a receipt
       one.typed.push_back({entry.path.filename().string(), entry.path});
       one.is_typed_late = one.is_typed_late || entry.is_late;
     }

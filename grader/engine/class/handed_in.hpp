@@ -4,13 +4,13 @@
 // What a class has handed in: one submission for each student, or for each entry of a plain folder.
 //
 // Interface:
-//   handed_in(folder, out, is_plain)   the submissions, sorted by name. `out`, where the results
-//                                      go, is none. With `is_plain`, names are not interpreted
+//   handed_in(folder, out, is_plain)   the submissions, sorted by name. The results folder `out` is
+//                                      skipped. With `is_plain`, names are not parsed
 //   UnpackedExport(archive, scratch)   an archive of such a folder, unpacked while the object lives
 //
-// The entries of one student in a platform's export (export_names.hpp) are joined. The last attempt
-// that has a file counts, and of two uploads of one file the later. Receipts are no uploads, but a
-// student who has only a receipt still has a submission.
+// In a platform's export (export_names.hpp), all entries of one student form one submission. The
+// last attempt that has a file counts. If a file was uploaded twice, the later upload counts. A
+// receipt is not an upload, but a student who has only a receipt still has a submission.
 // REQUIRES for UnpackedExport: os::sandbox_trouble() is empty. bsdtar runs in a sandbox, where it
 // can write only to the new folder.
 // Thread rule: as os::run_process. A second grader with the same `scratch` waits.
@@ -26,24 +26,25 @@
 namespace grader {
 
 struct HandedIn {
-  std::string name;  // of the student, or of the entry: its bytes, whatever they are
+  std::string name;  // the student's or the entry's name, as raw bytes in any encoding
   std::vector<Upload> uploads;
   std::string platform;  // as in ExportEntry; empty for a plain entry
   std::string id;
   bool is_importable = false;
   bool is_late = false;
   std::vector<std::string> superseded;  // entries that a later upload has replaced
-  std::string time;                     // "2026-10-01 09:15:00", if the export tells it
-  std::string doubt;                    // why it needs review, whatever its files are: "draft"
-  std::string reply_to;  // how the name of its feedback has to end, for the platform to deliver it
+  std::string time;                     // "2026-10-01 09:15:00", if the export has the time
+  std::string doubt;  // a reason for review that is not in the files, such as "draft"
+  // The ending that the feedback file's name needs, so that the platform delivers it.
+  std::string reply_to;
   std::vector<Upload> typed;  // texts from the platform's editor: they count as written answers
   bool is_typed_late = false;
-  std::string stamp;  // of a stored upload, which no longer holds its own
+  std::string stamp;  // set for a stored upload, whose files no longer include the stamp
 
-  [[nodiscard]] std::string key() const;  // a plain word for it, the same in a later export
+  [[nodiscard]] std::string key() const;  // an id that stays the same in later exports
 };
 
-// The key that an entry has by itself.
+// The key of a plain entry: a hash of its name.
 std::string key_of_entry(const std::string& name);
 
 std::vector<HandedIn> handed_in(const std::filesystem::path& folder,
@@ -56,7 +57,7 @@ class UnpackedExport {
   UnpackedExport(const UnpackedExport&) = delete;
   UnpackedExport& operator=(const UnpackedExport&) = delete;
 
-  // Where the submissions are: inside the archive's only folder, if it has nothing else.
+  // The folder with the submissions. If the archive contains just one folder, this is that folder.
   [[nodiscard]] std::filesystem::path folder() const;
 
  private:

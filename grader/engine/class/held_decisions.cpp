@@ -51,7 +51,7 @@ std::string scaled_points(const DecidedCell& cell) {
 
 }  // namespace
 
-// A file that is only renamed is the same answer.
+// Only the files' contents are hashed, so renaming a file does not change the answer.
 std::string answer_digest(const ClassRow& row) {
   std::set<std::string> checksums;
   for (const WrittenFile& file : row.files)
@@ -66,7 +66,8 @@ DecidedCells cells_in(const ClassRow& row, const ClassRow& shown, std::size_t co
   return cells;
 }
 
-// A row that was just added has no origin. One of an unknown origin may be as old as the history.
+// A row without an origin was just added by hand, so it is based on the newest version. A row with
+// an unknown origin could be of any age, so it is taken to be based on the oldest version.
 DecidedCells traced_cells(const RowHistory& history, const std::vector<EnteredCell>& entered,
                           const ClassRow& published, const ClassRow& latest) {
   DecidedCells cells;
@@ -104,7 +105,7 @@ DecidedCells settled_cells(DecidedCells cells, const std::string& held, const st
   return cells;
 }
 
-// A cell that is about work which still waits leaves the published row's earlier value in place.
+// If a cell refers to work that is not published yet, the published row keeps its earlier value.
 void apply_cells(const DecidedCells& cells, ClassRow& published, ClassRow& latest) {
   const bool had_grade = !published.needs_review();
   if (published.decision.word == "keep") published.decision.word.clear();

@@ -1,19 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The one rule for a teacher's decisions (docs/decisions/0089): a decision is about something that
-// the person saw. If that has changed since, the decision is held, and the published grade stays.
+// A teacher's decision applies only to the work that the teacher saw (docs/decisions/0089). If that
+// work has changed since, the decision is *held*: it is not applied, and the published grade stays.
 //
-//   score                   is about an upload and the maximum; 0 fits any maximum
-//   accept                  is about an upload
-//   a written part's points are about the answer and that part's maximum
+//   a score          depends on the upload and the maximum; a score of 0 fits any maximum
+//   `accept`         depends on the upload
+//   written points   depend on the answer and on that written part's maximum
 //
 // Interface:
 //   cells_in(row, shown, columns)          the decisions of a row that has no history yet
-//   traced_cells(history, entered, ..)     the row of decisions.csv, with what each cell is about
-//   settled_cells(cells, held, points)     after --held and --written-points
-//   apply_cells(cells, published, latest)  gives both rows their decisions, and notes the held ones
-//   answer_digest(row)                     empty if nothing is asked in writing
+//   traced_cells(history, entered, ..)     a row of decisions.csv, with what each cell depends on
+//   settled_cells(cells, held, points)     the cells after applying --held and --written-points
+//   apply_cells(cells, published, latest)  sets both rows' decisions, and records which are held
+//   answer_digest(row)                     a hash of the written answer; empty if none is required
 //
 // `latest` is the row that would be published now, with late work and regrades.
 // Thread rule: pure.

@@ -17,7 +17,7 @@ nlohmann::json over_defaults(nlohmann::json defaults, const nlohmann::json& fiel
   return defaults;
 }
 
-// Version 0.4.0 had one written part, and no list of files. Earlier ones had neither.
+// Version 0.4.0 had one written part, and no list of files. Earlier versions had no written part.
 void upgrade_row(nlohmann::json& row) {
   if (row.contains("written_maxima")) return;
   const std::string max = row.value("written_max", "");

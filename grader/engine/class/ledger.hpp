@@ -4,9 +4,9 @@
 // What is published for a class, in records/published.json. Every output is derived from it.
 //
 // Interface: has_ledger(folder), read_ledger(folder, lab), write_ledger(folder, lab, ledger).
-// A new folder has an empty ledger. One of another lab, or a damaged one, is a UsageError.
+// A new folder has an empty ledger. A damaged ledger, or one for another lab, is a UsageError.
 // Invariant: fields are only added, and those that an older grader did not write are empty.
-// Thread rule: one writer a folder.
+// Thread rule: one writer per folder.
 #pragma once
 
 #include <grader/engine/class/class_rows.hpp>
@@ -16,20 +16,23 @@
 
 namespace grader {
 
-// Version 0.6.0 counted states of the whole decisions.csv, for --merge. None is added any more.
+// For --merge, version 0.6.0 numbered the successive states of the whole decisions.csv. This
+// history is still read, but nothing is added to it.
 struct OlderHistory {
-  std::vector<std::string> origins;                  // by state, as in "essay#3fa2c1"
-  std::map<std::string, std::size_t> last_seen;      // the state, by "key/heading/text"
-  std::map<std::string, std::size_t> maximum_since;  // the state, by the learner's key
+  std::vector<std::string> origins;  // indexed by state number; for example "essay#3fa2c1"
+  // Maps "key/heading/text" to the last state with it.
+  std::map<std::string, std::size_t> last_seen;
+  // Maps a learner's key to the state in which the row's maximum last changed.
+  std::map<std::string, std::size_t> maximum_since;
 };
 
 struct Ledger {
   ClassRows rows;
-  Fingerprints written;    // of each output as the grader left it, by its path in the folder
-  RowHistories versions;   // of the rows of decisions.csv
-  std::string assignment;  // as their origins name it
+  Fingerprints written;    // a hash of each output file as the grader wrote it, by relative path
+  RowHistories versions;   // the history of each row of decisions.csv
+  std::string assignment;  // the assignment's name in the rows' origin cells
   OlderHistory history;
-  CsvTable decisions;  // as 0.5.0 or 0.6.0 has last read them; empty once `versions` has them
+  CsvTable decisions;  // decisions.csv as 0.5.0 or 0.6.0 last read it; `versions` replaces it
   WrittenColumns written_columns;
 
   // Options that stay in force for later runs.
@@ -39,7 +42,8 @@ struct Ledger {
   CsvTable worksheet;
   CsvTable roster;
 
-  // The comments, each with its grade, that a learner has had in one download of a worksheet.
+  // The comments, each of which states a grade, that have been filled in for a learner. The key is
+  // "download/learner", where "download" is a hash of the downloaded worksheet.
   std::map<std::string, std::set<std::string>> filled;
 };
 

@@ -16,7 +16,7 @@ namespace {
 
 void list_lost_cells(const std::string& label, const RowVersion& before, const RowVersion& now,
                      std::vector<std::string>& lines) {
-  // The column of a written part that no longer counts is not read.
+  // Only current columns are compared, so a written part that was removed is not reported as lost.
   for (std::size_t column = 0; column < now.cells.size(); ++column) {
     const std::string old = before.cell(column).text;
     const std::string& text = now.cells[column].text;
@@ -60,7 +60,8 @@ std::vector<std::filesystem::path> unread_copies(const std::filesystem::path& fo
   std::vector<std::filesystem::path> copies;
   for (const auto& entry : std::filesystem::directory_iterator(folder)) {
     const std::string name = in_lower_case(entry.path().filename().string());
-    const bool is_lock = name.starts_with('.') || name.starts_with('~');  // a spreadsheet's
+    // A spreadsheet's lock file.
+    const bool is_lock = name.starts_with('.') || name.starts_with('~');
     if (has(name, "decisions") && name.ends_with(".csv") && name != "decisions.csv" && !is_lock)
       copies.push_back(entry.path());
   }

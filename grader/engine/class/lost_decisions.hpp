@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// No decision that a run has read goes away without a backup, whoever has overwritten the file.
+// Backs up any decision that a run has read before it disappears, whoever overwrote decisions.csv.
 //
 // Interface:
-//   back_up_lost(folder, before, ledger, learners)   looks at the versions that the ledger has
-//                                       added. If a cell is gone or differs, it writes the
-//                                       decisions of `before` to backups/
-//   unread_copies(folder)               other files there that are named like decisions.csv
+//   back_up_lost(folder, before, ledger, learners)   examines the row versions that are newer than
+//                                                    `before`. If a cell was cleared or changed, it
+//                                                    writes `before` to backups/
+//   unread_copies(folder)                            other files there named like decisions.csv
 //
-// Thread rule: one writer a folder.
+// Thread rule: one writer per folder.
 #pragma once
 
 #include <grader/engine/class/ledger.hpp>
@@ -18,7 +18,7 @@ namespace grader {
 
 struct LostDecisions {
   std::filesystem::path backup;
-  std::vector<std::string> lines;  // one for each cell; if there is none, there is no backup
+  std::vector<std::string> lines;  // one per lost cell; if empty, no backup was written
   bool has_scaled = false;         // the command itself has changed written points
 };
 

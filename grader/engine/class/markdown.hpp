@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The part of Markdown that answers are written in (docs/decisions/0081).
+// The subset of Markdown that is supported in written answers (docs/decisions/0081).
 //
 // Interface:
 //   markdown_blocks(text)           headings, paragraphs, list items, quotes, code, tables, rules
-//   html_of_blocks(blocks, picture) also with `code`, **bold**, one *emphasised* word, and pictures
+//   html_of_blocks(blocks, picture) their HTML. Also renders `code`, **bold**, one *emphasised*
+//                                   word, and pictures
 //
-// Invariant: all else stays text as it was typed, HTML and links included. So Box<T> and *this
-// survive, and the only markup that is not made here is what `picture` returns.
+// Invariant: everything else, including HTML and links, is shown as the text that was typed, so
+// Box<T> and *this survive. The only markup from outside this module is what `picture` returns.
 // Thread rule: pure.
 #pragma once
 

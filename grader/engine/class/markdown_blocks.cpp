@@ -11,14 +11,16 @@ namespace {
 
 constexpr std::size_t code_indent = 4;
 
-// The run of `signs` that begins the line, and then one of `ends` if there are any, before a blank.
+// The marker at the start of the line, such as "##" or "12.", or "" if there is none. A marker is a
+// run of `signs`, then one of `ends` if any are given. A space or the line's end must follow.
 std::string marker_of(const std::string& line, const char* signs, std::string_view ends = "") {
   std::size_t size = std::min(line.find_first_not_of(signs), line.size());
   if (size == 0 || (!ends.empty() && ends.find(line[size++]) == std::string_view::npos)) return "";
   return size == line.size() || line[size] == ' ' ? line.substr(0, size) : "";
 }
 
-// An editor has broken a long line of prose. Short lines, and code without a fence, stay apart.
+// Does the last line look like prose that an editor has wrapped? The next line is then joined to
+// it. Short lines, and lines that end like code, keep their line breaks.
 bool is_wrapped_prose(const std::string& text) {
   constexpr std::size_t wrapped_line_bytes_min = 60;
   return text.size() - (text.rfind('\n') + 1) >= wrapped_line_bytes_min &&
@@ -47,7 +49,7 @@ class BlockReader {
     blocks_.back().text += "\n" + line;
   }
 
-  // Anything but a language's name behind the fence is the first line of the code.
+  // Text after the opening fence is the first line of the code, unless it is a language's name.
   void begin_fence(const std::string& words) {
     constexpr std::string_view languages =
         " asm bash c c++ cc cmake console cpp cxx diff go h hpp java json plain plaintext py "
@@ -105,7 +107,7 @@ class BlockReader {
   }
 
   std::vector<MarkdownBlock> blocks_;
-  std::string fence_;     // that has begun the current code; empty outside of it
+  std::string fence_;     // the fence that opened the current code block; empty outside code
   bool is_open_ = false;  // may the last block get another line?
 };
 

@@ -19,7 +19,7 @@ constexpr std::size_t span_bytes_max = 600;  // so that reading a text takes lin
 
 struct InlineSpan {
   std::string html;
-  std::size_t size = 0;  // of its source
+  std::size_t size = 0;  // the length of its Markdown source
 };
 
 bool is_word_byte(char c) {
@@ -27,7 +27,7 @@ bool is_word_byte(char c) {
   return byte >= 0x80 || std::isalnum(byte) != 0;
 }
 
-// Chinese and Japanese have no blanks between words, so any of their characters may end one.
+// Chinese and Japanese have no spaces between words, so any non-ASCII character may be a boundary.
 bool is_outside_ascii(char before, char after) {
   return static_cast<unsigned char>(before) >= 0x80 || static_cast<unsigned char>(after) >= 0x80;
 }
@@ -42,7 +42,7 @@ std::optional<InlineSpan> code_span(std::string_view rest) {
   return InlineSpan{"<code>" + escape_markup(code) + "</code>", end + ticks.size()};
 }
 
-// ![[name|size]] is Obsidian's form, and ![description][label] that of a document's export.
+// Obsidian writes ![[name|size]], and a document exported as Markdown has ![description][label].
 std::optional<InlineSpan> named_picture_span(std::string_view rest, const PictureMarkup& picture) {
   const bool is_wiki_link = rest.starts_with("![[");
   const std::size_t middle = rest.find(']');
@@ -78,7 +78,7 @@ std::optional<InlineSpan> picture_span(std::string_view rest, const PictureMarku
   return InlineSpan{picture(address, description), end + 1};
 }
 
-// In C++ a star is mostly a pointer, so one star marks a single word and nothing longer.
+// In C++ a star usually means a pointer, so *...* counts as emphasis only around a single word.
 std::optional<InlineSpan> emphasis_span(std::string_view rest, const PictureMarkup& picture) {
   const std::string_view mark = rest.substr(0, rest.starts_with("**") ? 2 : 1);
   const std::size_t end = rest.find(mark, mark.size());
@@ -110,7 +110,7 @@ std::optional<InlineSpan> span_at(std::string_view text, std::size_t at,
 
 std::string html_of_inline(std::string_view text, const PictureMarkup& picture) {
   std::string html;
-  std::size_t plain = 0;  // where the text begins that is not in `html` yet
+  std::size_t plain = 0;  // the start of the text that has not been added to `html` yet
   for (std::size_t at = 0; (at = text.find_first_of("`!*_\\", at)) != std::string_view::npos;) {
     if (const std::optional<InlineSpan> span = span_at(text, at, picture)) {
       html += escape_markup(text.substr(plain, at - plain)) + span->html;
@@ -160,7 +160,7 @@ std::string html_of_block(const MarkdownBlock& block, const PictureMarkup& pictu
   const std::string indented = block.indent > 1 ? " indented" : "";
   if (block.kind == Kind::paragraph)
     return (indented.empty() ? "<p>" : R"(<p class="indented">)") + words + "</p>";
-  // A number stays as it was typed, since it may be that of a question.
+  // An item keeps the number that was typed, because it may be the number of a question.
   return fmt::format(R"(<p class="item{}"><span>{}</span> <span>{}</span></p>)", indented,
                      block.marker.size() == 1 ? "&bull;" : block.marker, words);
 }

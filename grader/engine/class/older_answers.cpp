@@ -15,7 +15,7 @@
 namespace grader {
 namespace {
 
-// What 0.4.0 wrote behind the name of a file that it could not show.
+// The text that version 0.4.0 wrote after the name of a file that it could not show.
 constexpr std::string_view after_older_name =
     " is not plain text of at most 256 KiB. Read it in the learner's upload.";
 constexpr std::size_t older_answers_max = 8;
@@ -27,7 +27,7 @@ WrittenFile file_of_older(const std::string& answer) {
   return {name, "document", "unknown", "", "", ""};
 }
 
-// It unpacked a word processor's file, and named the text inside.
+// Version 0.4.0 unpacked a word processor's file, and recorded the name of the text file inside.
 bool is_same_answer(const WrittenFile& older, const WrittenFile& file) {
   if (file.checksum.empty()) return false;
   if (older.kind != "document") return older.checksum == file.checksum;
@@ -43,8 +43,8 @@ bool was_shown_by_older(const WrittenFile& file) {
 
 struct AnswerComparison {
   bool is_same = true;
-  bool has_unchecked = false;  // known by its name alone
-  bool has_unseen = false;     // 0.4.0 has not shown it
+  bool has_unchecked = false;  // a file could be compared only by its name
+  bool has_unseen = false;     // the upload has a file that 0.4.0 did not show
 };
 
 AnswerComparison compare_answers(const ClassRow& old, const ClassRow& fresh) {
@@ -69,11 +69,12 @@ AnswerComparison compare_answers(const ClassRow& old, const ClassRow& fresh) {
 }  // namespace
 
 std::vector<std::string> adopt_older_answers(ClassRows& published, const ClassRows& judged) {
-  std::map<std::string, std::set<std::string>> learners;  // by the id of their sentence
+  std::map<std::string, std::set<std::string>> learners;  // labels, by the id of the note's message
   for (auto& [key, old] : published) {
     if (!old.has_older_answers) continue;
     for (const std::string& answer : old.answers) old.files.push_back(file_of_older(answer));
-    for (WrittenFile& file : old.files) file.copy.clear();  // it has kept none
+    // 0.4.0 stored no copies
+    for (WrittenFile& file : old.files) file.copy.clear();
     old.answers.clear();
     old.has_older_answers = false;
     if (!judged.contains(key)) continue;

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Version 0.4.0 kept the texts of written answers, only the names of PDFs, and nothing of pictures.
+// Upgrades rows from version 0.4.0, which stored the text of written answers, only the names of
+// PDFs, and no record of pictures.
 //
-// Interface: adopt_older_answers(published, judged) gives each such row a list of files. If nothing
-// shows that its upload has changed, that is the list of today's upload. Otherwise it is what the
-// old ledger knew, and the new answer is held back. Returns what the teacher should look at.
+// Interface: adopt_older_answers(published, judged) gives each such row a list of files. If there
+// is no sign that the upload has changed, the row gets the files of the current upload. Otherwise
+// it gets the files that the old ledger knew, and the new answer is held back. Returns notes on the
+// answers that the teacher should check.
 // Thread rule: pure.
 #pragma once
 

@@ -12,7 +12,8 @@
 namespace grader {
 namespace {
 
-// A task that is still its starter gets no points from any version of its tests.
+// Has the learner edited the task? An untouched starter gets no points from any version of the
+// tests.
 bool was_begun(const Course& course, const Task& task, const Receipt& receipt) {
   return std::ranges::any_of(task.files, [&](const std::string& file) {
     const std::string place = "labs/" + course.lab_of(task).folder + "/" + file;

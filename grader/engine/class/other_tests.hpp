@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Work that was packed with other public tests than those that judge it (docs/decisions/0061).
+// Handles work that was packed with another version of the public tests than the version that
+// judges it (docs/decisions/0061).
 //
 // Interface:
-//   note_other_tests(course, own, judged)   `own` is the course's stamp. A task that loses points
-//   is
-//                                   noted if it has other tests, or was not assigned then
-//   settle_other_tests(judged, published, row)   ends the review of `row` if these tasks do no
-//                                   worse than when the same files got their published grade
+//   note_other_tests(course, own, judged)
+//       adds a note for each task that loses points, if its tests differed or it was not assigned
+//       when the work was packed. `own` is the course's stamp
+//   settle_other_tests(judged, published, row)
+//       ends the review of `row` if these tasks do no worse than when the same files got their
+//       published grade
 //
 // Thread rule: pure.
 #pragma once

@@ -4,12 +4,12 @@
 // The files that a teacher opens, uploads and hands back.
 //
 // Interface:
-//   outputs_of(course, lab, ledger, plan)   all of them, from the ledger alone
+//   outputs_of(course, lab, ledger, plan)   generates all these files from the ledger
 //   save_edits(folder, written, files)      copies to edited/ each file that is about to be
 //                                           replaced or removed, if somebody has changed it
-//   replace_outputs(folder, written, files) writes them, and removes those that are no longer made
+//   replace_outputs(folder, written, files) writes `files`, and removes obsolete outputs
 //
-// Thread rule: one writer a folder.
+// Thread rule: one writer per folder.
 #pragma once
 
 #include <grader/engine/class/grade_import.hpp>

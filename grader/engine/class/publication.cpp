@@ -47,7 +47,8 @@ bool brings_late_work(const ClassRow& from, const ClassRow& to) {
 bool needs_consent(const ClassRow& from, const ClassRow& to) {
   if (brings_late_work(from, to)) return true;
   if (from.is_provisional()) return false;
-  // Without a grade yet, the teacher has to see the maximum that its points will count out of.
+  // If the written parts have changed, a row that has a grade needs consent. So does a row that
+  // would get its first grade because a part was removed: the teacher has to see the new maximum.
   if (from.written_maxima != to.written_maxima)
     return !from.needs_review() ||
            (!to.needs_review() && to.written_parts().size() < from.written_parts().size());
@@ -55,7 +56,7 @@ bool needs_consent(const ClassRow& from, const ClassRow& to) {
          from.tasks != to.tasks || from.max != to.max;
 }
 
-// Empty if the tests have no part in it.
+// Explains how the upload or the tests caused the change. Empty if they did not.
 std::string cause_of_change(const ClassRow& from, const ClassRow& to) {
   const std::string verdicts = verdicts_that_changed(from, to);
   if (from.submission != to.submission)
@@ -97,7 +98,8 @@ ScoreChange change_between(const ClassRow& from, const ClassRow& to) {
   return change;
 }
 
-// A late newcomer counts as published without a grade, so that getting one is a change.
+// A new late submission is treated as published without a grade. Its grade is then a change, which
+// needs the teacher's consent.
 ClassRows with_late_newcomers(ClassRows published, const ClassRows& judged) {
   if (published.empty()) return published;
   for (const auto& [key, row] : judged) {

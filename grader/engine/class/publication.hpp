@@ -7,8 +7,8 @@
 // `agreed` holds the keys of the rows that may change. REQUIRES: all rows have their decisions.
 //
 // Invariants: a published grade stays until the teacher agrees to the change. Late work that
-// arrives after the first run waits too. A row with a held decision stays even if they agree.
-// Everything else is published at once.
+// arrives after the first run also needs agreement. A row with a held decision (held_decisions.hpp)
+// does not change even if the teacher agrees. Everything else is published at once.
 // Thread rule: pure.
 #pragma once
 
@@ -19,11 +19,11 @@ namespace grader {
 struct ScoreChange {
   std::string name;
   std::string from;
-  std::string to;  // empty: it is no longer there
+  std::string to;  // empty if the submission is gone
   std::string why;
   bool is_held = false;
   bool is_late = false;
-  std::string outdated = {};  // the decisions that hold it, in words (held_decisions.hpp)
+  std::string outdated = {};  // describes the held decisions that block it (held_decisions.hpp)
 };
 
 struct Publication {

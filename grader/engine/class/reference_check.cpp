@@ -15,7 +15,8 @@
 namespace grader {
 namespace {
 
-// A learner is told to check their last edit. The reference has none.
+// Removes the sentence that tells a learner to check their last edit: it makes no sense for the
+// reference.
 std::string without_learners_advice(const std::string& message) {
   const std::string& advice = sentence("cause.unknown");
   return without_margins(message.substr(0, message.find(advice.substr(0, advice.find('{')))));

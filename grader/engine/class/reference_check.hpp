@@ -3,9 +3,9 @@
 
 // A test costs a learner points only if the reference passes it.
 //
-// Interface: check.confirm(run) throws a FaultyTest if the reference fails a test that `run` fails.
-// It judges the reference only for tasks with such a test, once for each state of the course.
-// A course without solutions can't be checked.
+// Interface: check.confirm(run) throws FaultyTest if a test that fails in `run` also fails on the
+// reference. The reference is judged only for tasks that have a failed test, and a pass is cached
+// until the course changes. A course without solutions can't be checked.
 // Thread rule: as judge_class().
 #pragma once
 
@@ -34,7 +34,8 @@ class ReferenceCheck {
   std::filesystem::path file_;
   JudgeOne judge_one_;
   Fingerprints tasks_;
-  std::string passed_;  // a line for each test, with what its verdict depends on
+  // A line per test that the reference passed: its id and its task's fingerprint.
+  std::string passed_;
 };
 
 }  // namespace grader

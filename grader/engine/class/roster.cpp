@@ -19,7 +19,8 @@ const CsvRow roster_headings = {"ID",        "Username",   "Student",   "Student
 
 namespace {
 
-// The number 101 is in "101张三.zip", but not in "1012.zip". Nor is 张三 in "张三丰.zip".
+// Matches whole words only: 101 is in "101张三.zip" but not in "1012.zip", and 张三 is not in
+// "张三丰.zip".
 bool has_whole_word(const std::string& name, const std::string& word) {
   const auto kind = [](char c) {
     const auto byte = static_cast<unsigned char>(c);
@@ -33,7 +34,8 @@ bool has_whole_word(const std::string& name, const std::string& word) {
   return name == word;
 }
 
-// Canvas writes "Étudiant, Zoë" as "étudiantzoë", and Moodle drops the apostrophe of "O'Holt".
+// Reduces a name to its lower-case letters and digits, because platforms change names. Canvas
+// writes "Étudiant, Zoë" as "étudiantzoë", and Moodle drops the apostrophe of "O'Holt".
 std::u32string letters_of_name(const std::string& name) {
   static const locale_t unicode = ::newlocale(LC_CTYPE_MASK, "C.UTF-8", nullptr);
   const std::string lower = in_lower_case(name);
@@ -50,7 +52,8 @@ bool is_all_digits(const std::string& word) {
   return word.find_first_not_of("0123456789") == std::string::npos;
 }
 
-// By a heading. Otherwise it is the column with the most different cells that could be names.
+// Finds the column of names by its heading. Failing that, takes the column with the most distinct
+// cells that could be names.
 std::size_t column_of_names(const CsvTable& roster) {
   for (const char* heading : {"Student", "Students", "Full name", "Name", "Names", "Learner",
                               "姓名", "Last name", "Surname", "First name"})
@@ -82,7 +85,8 @@ class RosterMatcher {
     by_name_.erase(U"");
   }
 
-  // Learners are named by the cells of the columns from `first` to `last`.
+  // Matches the roster with the submissions, identifying a learner by the columns `first` to
+  // `last`.
   Attendance by_columns(std::size_t first, std::size_t last) const {
     Attendance result;
     std::map<std::string, std::set<CsvRow>> namesakes;
@@ -100,7 +104,8 @@ class RosterMatcher {
       std::string label = is_name ? who : without_margins(cells[names_]) + " (" + who + ")";
       if (!keys.empty()) label = say("class.roster-namesake", who);
       if (&cells == &roster_.front() && !is_all_digits(who)) {
-        if (is_all_digits(id_in(roster_.back()[first]))) continue;  // a heading above numbers
+        // A word at the top of a column of numbers is a heading, not a learner.
+        if (is_all_digits(id_in(roster_.back()[first]))) continue;
         label = say("class.roster-first-row", label);
       }
       result.absent.push_back(one_line(label));
@@ -135,8 +140,8 @@ class RosterMatcher {
 
   const CsvTable& roster_;
   const ClassRows& rows_;
-  const std::size_t names_;  // the column; past the last one if there is none
-  std::map<std::string, std::set<std::string>> by_id_;  // keys of rows
+  const std::size_t names_;  // the column of names; one past the last column if there is none
+  std::map<std::string, std::set<std::string>> by_id_;  // maps an id to the keys of its rows
   std::map<std::u32string, std::set<std::string>> by_name_;
 };
 

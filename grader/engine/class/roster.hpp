@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Who is enrolled, and has handed in nothing.
+// Finds the enrolled learners who have handed in nothing.
 //
 // Interface: attendance(roster, rows). A roster is a gradebook's download or any list, with or
-// without headings. Learners are found by its column "ID" (Canvas) or "Username" (Blackboard).
-// Otherwise the column counts, or the pair of first and last name, that fits most submissions.
+// without headings. Learners are matched by the column "ID" (Canvas) or "Username" (Blackboard). If
+// another column, or a pair of first and last name, matches more submissions, that is used instead.
 // Thread rule: pure.
 #pragma once
 
@@ -14,12 +14,13 @@
 
 namespace grader {
 
-extern const CsvRow roster_headings;  // by which its row of headings is known
+extern const CsvRow roster_headings;  // used to recognise a roster's heading row
 
 struct Attendance {
-  std::size_t present = 0;             // 0: the roster fits nobody, and tells nothing
+  // 0 means that the roster matches nobody and is useless
+  std::size_t present = 0;
   std::vector<std::string> absent;     // as the roster names them
-  std::vector<std::string> strangers;  // submissions that fit no row of it
+  std::vector<std::string> strangers;  // submissions that match no row of the roster
 };
 
 Attendance attendance(const CsvTable& roster, const ClassRows& rows);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// How long the rest of a class will take.
+// Estimates how long it will take to judge the remaining submissions of a class.
 //
 // Interface: time_left(spent, judged, left) is a sentence after the 1st, 2nd, 4th, 8th... judged
 // submission, and otherwise empty. It is also empty if less than two minutes are left.

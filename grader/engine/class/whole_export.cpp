@@ -22,7 +22,9 @@ bool is_named_as_in_lab(const Lab& lab, const FileName& name) {
   return false;
 }
 
-// One learner seldom uploads two files of one name, or several of one type that the lab lacks.
+// Does this submission look like the files of several learners? One learner seldom uploads two
+// files of the same name, or several files of one type of which none is named like a file of the
+// lab.
 bool looks_like_several(const Lab& lab, const HandedIn& one) {
   std::set<std::string> endings;
   bool has_ending_twice = false;
@@ -46,7 +48,8 @@ std::string without_copy_number(const fs::path& results, const std::string& what
   return found ? (*found)[1] : name;
 }
 
-// Most of the smaller class is in the other. A name without an id counts only for a numbered copy.
+// Is more than half of the smaller class also in the other class? A match by name without an id
+// counts only if `is_copy`, that is, if the folders' names differ only by a download's number.
 bool has_same_learners(const ClassRows& rows, const std::vector<HandedIn>& submissions,
                        bool is_copy) {
   std::size_t shared = 0;

@@ -1,15 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What only a whole export can tell, and no single name in it.
+// Decisions that need a whole export of submissions, because a single file name is not enough.
 //
 // Interface:
-//   decode_names(submissions, asked, source)   turns the names into UTF-8, all from one encoding,
-//                                              and returns it; empty if they needed none
-//   require_separate_learners(lab, submissions)   a UsageError if names of the form a_1_2_b may
-//                                              have joined several learners as one user of Canvas
-//   results_beside(source, what)               "handed-in.zip" and "03": handed-in-03
-//   results_of_assignment(source, what, ..)    that folder, or that of an earlier download
+//   decode_names(submissions, asked, source)
+//       converts all names from one encoding to UTF-8. Returns that encoding, or "" if none changed
+//   require_separate_learners(lab, submissions)
+//       throws UsageError if names like a_1_2_b were probably misread as Canvas names, so that
+//       several learners were merged into one user
+//   results_beside(source, what)
+//       the default results folder: "handed-in.zip" and "03" give "handed-in-03"
+//   results_of_assignment(source, what, ..)
+//       the default results folder, or the existing one of an earlier download of the same class
 //
 // Thread rule: reads only.
 #pragma once

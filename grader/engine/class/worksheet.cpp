@@ -24,7 +24,7 @@ std::string as_moodle_folder(std::string name) {
   return without_margins(name);
 }
 
-// These columns are found by their places, which are the same in every language.
+// The code relies on the positions of these columns, which are the same in every language.
 bool has_moved_columns(const CsvRow& head) {
   const auto is_outside = [&](const char* heading, std::size_t first, std::size_t last) {
     const std::size_t at = column_in(head, heading);
@@ -60,7 +60,7 @@ CsvTable read_worksheet(const std::filesystem::path& file, const std::string& co
     if (number == 0 && !cells[0].empty() && column_in(table.front(), "Identifier") == 0)
       cells[0].insert(0, "Participant ");
   }
-  for (std::size_t i = 1; i < headings.size(); ++i)  // --column may be spelled in any way
+  for (std::size_t i = 1; i < headings.size(); ++i)  // skips the --column heading
     if (const std::size_t at = column_in(table.front(), headings[i]); at < table.front().size())
       table.front()[at] = headings[i];
   return table;
@@ -76,7 +76,7 @@ Worksheet::Worksheet(const CsvTable& table, const std::string& column, const Cla
     const std::string number = number_at_end(table[line].front());
     if (number.empty()) continue;
     participants_.emplace(number, line);
-    // The group stands between the full name and the grade.
+    // The group's column lies somewhere between the full name and the grade.
     for (std::size_t i = 2; i < grade_; ++i)
       groups_[as_moodle_folder(table[line][i])][table[line][i]].push_back(line);
   }
@@ -93,7 +93,7 @@ std::string Worksheet::cell(std::size_t line, const char* heading) const {
 
 std::string Worksheet::label(std::size_t line) const {
   const bool has_names =
-      grade_ > 1 && table_.front()[1] != "Status";  // not if grading is anonymous
+      grade_ > 1 && table_.front()[1] != "Status";  // an anonymous worksheet has no names
   const CsvRow& cells = table_[line];
   return one_line(has_names ? cells[1] + " (" + number_at_end(cells[0]) + ")" : cells[0]);
 }
@@ -138,7 +138,7 @@ std::vector<std::string> Worksheet::absent() const {
   return names;
 }
 
-// The maximum follows the grade. Moodle skips a higher grade without a word.
+// The maximum is in the column after the grade. Moodle silently skips a grade above that maximum.
 void Worksheet::compare_maxima(const ClassRow& row, GradeImport& result) const {
   if (table_.size() < 2 || grade_ + 1 == table_.front().size()) return;
   const std::string max = points_in(table_[1][grade_ + 1]);
@@ -148,14 +148,15 @@ void Worksheet::compare_maxima(const ClassRow& row, GradeImport& result) const {
   result.notes.push_back(say("class.worksheet-max-high", max, row.max));
 }
 
-// In any language, the grade is followed by its maximum or the lines of its scale, by the state of
-// a marking workflow if there is one, and then by whether it can be changed.
-// Empty if Moodle takes the line.
+// Returns why Moodle would skip this line, or "" if Moodle accepts it. In every language, these
+// columns follow the grade: its maximum or its scale (several lines), the state of a marking
+// workflow if there is one, and whether the grade can be changed.
 std::string Worksheet::why_skipped(std::size_t line, const ClassRow& row) const {
   CsvRow cells = table_[line];
   cells.resize(cells.size() + 3);
-  const bool has_scale = has(cells[grade_ + 1], "\n") &&  // a comment has lines too, but differs
-                         table_[1][grade_ + 1] == table_.back()[grade_ + 1];
+  // A comment may have several lines too, but only a scale is the same in the first and last row.
+  const bool has_scale =
+      has(cells[grade_ + 1], "\n") && table_[1][grade_ + 1] == table_.back()[grade_ + 1];
   if (has_scale || !cell(line, "Scale").empty())
     return say("class.out-scale", label(line), row.grade());
   for (const std::string& word :

@@ -1,18 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Moodle's grading worksheet, in any language. A line begins with "Participant 12". It lists each
-// member of a group, where the export has one folder with the group's name and the group's number.
+// Moodle's grading worksheet, in any language. A line begins with an identifier such as
+// "Participant 12". For group work the worksheet has a line for each member, while the export has
+// one folder with the group's name and the group's number.
 //
 // Interface:
 //   Worksheet(table, column, learners)   REQUIRES: the table has the grade's column
-//   read_worksheet(file, column, ..)     the table, spelled as Moodle expects it back
-//   mark(submission)                     as late, or as a draft, if the worksheet is in English
+//   read_worksheet(file, column, ..)     the table, normalised to the spelling that Moodle imports
+//   mark(submission)                     marks it as late or as a draft (English worksheets only)
 //   absent()                             the participants who have no submission
-//   fill(rows, result)                   the lines of these rows, with grades and comments
+//   fill(rows, result)                   writes these rows' lines, with grades and comments
 //
-// Invariants: no group's number is taken for a participant's. A grade that did not come from the
-// grader is replaced only after the teacher's decision, and such a comment never.
+// Invariants: a group's number is never mistaken for a participant's. A grade that the grader did
+// not write is replaced only if the teacher decides so. A comment that the grader did not write is
+// never replaced.
 // Thread rule: pure.
 #pragma once
 
@@ -41,8 +43,8 @@ class Worksheet {
   const CsvTable& table_;
   const ClassRows& learners_;
   std::size_t grade_;
-  std::multimap<std::string, std::size_t> participants_;  // lines, by number
-  // Lines, by a group's name in the export and then by its real name.
+  std::multimap<std::string, std::size_t> participants_;  // maps a participant's number to a line
+  // The lines of each group, keyed by the group's folder name in the export, then by its real name.
   std::map<std::string, std::map<std::string, std::vector<std::size_t>>> groups_;
   bool has_groups_ = false;
 };

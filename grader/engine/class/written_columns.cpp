@@ -15,15 +15,17 @@ namespace {
 
 constexpr int likeness_max = 3;
 
-// Questions say more than a name, because files are renumbered when one of them goes. A part that
-// was gone gets its points back only with the questions and the maximum that they were given for.
+// How well a column matches a part, from 0 to 3. Equal questions count more than an equal file
+// name, because files get renumbered when one is removed. A part that was removed and comes back
+// gets its old column only if its questions and its maximum are unchanged.
 int likeness(const WrittenColumn& column, const WrittenPart& part) {
   const bool asks_alike = column.checksum == part.checksum;
   if (column.position < 0 && (!asks_alike || column.points != part.points)) return 0;
   return (asks_alike ? 2 : 0) + (column.file == part.file ? 1 : 0);
 }
 
-// Rows without points take a change at once, so those with points tell what was graded.
+// The maxima that were used for grading. Rows that have written points are preferred, because rows
+// without points adopt a changed maximum at once.
 std::vector<int> graded_maxima(const ClassRows& rows) {
   std::pair<bool, std::size_t> best;
   std::vector<int> maxima;

@@ -4,16 +4,16 @@
 // Which column of decisions.csv holds the points of which written part (docs/decisions/0081).
 //
 // Interface:
-//   columns_for_parts(known, parts)   the columns of the last run, brought up to date. A part is
-//                                     known by its questions, and otherwise by its file's name
-//   require_older_order(rows, parts)  for results that know their parts only by position: a
-//                                     UsageError if the parts may have moved since
-//   maxima_of(columns)                by column; 0 for a part that is no longer asked for
-//   labels_of(columns)                by column, the files' names; none while the parts are in the
-//                                     order of their columns, so that numbers tell them apart
-//   column_sentences(maxima, labels)  tell the teacher the column of each labelled part
+//   columns_for_parts(known, parts)   updates the columns of the last run. A part is recognised by
+//                                     its questions, or failing that by its file's name
+//   require_older_order(rows, parts)  for older results, which identify parts only by position:
+//                                     throws UsageError if the parts may have been reordered
+//   maxima_of(columns)                each column's maximum; 0 for a part that was removed
+//   labels_of(columns)                each column's file name. Empty if the parts are in the order
+//                                     of their columns, because numbers are then enough
+//   column_sentences(maxima, labels)  sentences that tell the teacher each labelled part's column
 //
-// Invariant: a column never passes to another part, so no cell ever has to move.
+// Invariant: a column is never reassigned to another part, so no cell ever has to move.
 // Thread rule: pure.
 #pragma once
 
@@ -25,7 +25,7 @@ struct WrittenColumn {
   std::string file;
   std::string checksum;  // of the questions
   int points = 0;
-  int position = -1;  // among the assignment's parts; -1 if it is no longer one of them
+  int position = -1;  // the part's index in the assignment; -1 if the part was removed
 };
 
 using WrittenColumns = std::vector<WrittenColumn>;
