@@ -15,14 +15,15 @@ namespace {
 
 using DrilledTests = std::vector<const Test*>;
 
-// A bug may make a test loop, so the test gets a few times what it took on the reference. With a
-// bug, a search may have far more to try and still pass.
+// The timeout of a test when it runs against a bug. A bug may make the test loop forever, so the
+// limit is a few times the test's duration on the reference. Explorer and simulation tests get
+// more, because a bug may enlarge their search without making them fail.
 int limit_on_bugs_s(const Test& test, std::int64_t reference_ms) {
   const bool is_search = test.flavour == Flavour::explore || test.flavour == Flavour::sim;
   return (is_search ? 10 : 2) + static_cast<int>(3 * reference_ms / 1000);
 }
 
-// What the machine has spoiled is neither a test's mistake nor a bug that was caught.
+// Throws if the machine caused a build to fail. That is neither a faulty test nor a caught bug.
 void require_sound_machine(const BuildResult& built) {
   if (!built.is_configured) throw MachineError(built.trouble);
   for (const auto& [id, program] : built.programs)
@@ -74,7 +75,7 @@ class DrillRun {
     return results;
   }
 
-  // Returns the tests that pass, with their limits for bugs, the quickest first.
+  // Returns the tests that pass on the reference, quickest first, with their timeouts for bugs.
   DrilledTests try_on_reference(const DrilledTests& tests) {
     FileStates given_files;
     TestBuild options;
@@ -104,8 +105,8 @@ class DrillRun {
     return passed;
   }
 
-  // A template of the shared build has the code of all its bugs. One of them may not compile with a
-  // type that the learner has chosen.
+  // In the shared build, a C++ template contains the code of all its bugs, and one of them may not
+  // compile with a type that the learner's test uses. Such a test is built separately for each bug.
   void try_on_shared_build(const DrilledTests& tests) {
     progress_("drill-build", 0, 0, "");
     shared_ = bugs_.build_shared(tests, jobs_);
@@ -139,7 +140,7 @@ class DrillRun {
 
   void try_bugs() {
     const std::vector<Mutant>& bugs = bugs_.all();
-    std::deque<bool> caught(bugs.size());  // the elements of a vector<bool> would share words
+    std::deque<bool> caught(bugs.size());  // vector<bool> packs bits, so threads would race
     for_each_index("drill", bugs.size(), [&](std::size_t i) { caught[i] = is_caught(bugs[i]); });
     for (std::size_t i = 0; i < bugs.size(); ++i)
       if (!caught[i]) result_.survivors.push_back(bugs[i]);
@@ -149,7 +150,7 @@ class DrillRun {
   const KnownBugs& bugs_;
   int jobs_;
   const Progress& progress_;
-  std::deque<Test> limited_tests_;  // what the two lists point to
+  std::deque<Test> limited_tests_;  // owns the tests that the next two lists point to
   DrilledTests shared_tests_;
   DrilledTests unshared_tests_;
   BuildResult shared_;

@@ -3,7 +3,8 @@
 
 // A drill: which of a task's known bugs do the learner's own tests catch? (Decision 0085.)
 //
-// Interface: drill(course, bugs, tests, jobs, progress). `course` has the own tests.
+// Interface: drill(course, bugs, tests, jobs, progress). `course` must include the learner's own
+// tests.
 //
 // Invariants: a test counts only if it passes on the reference, and in the shared build while no
 // bug is switched on. A bug is caught if a test that counts fails on it. Nothing is recorded, and
@@ -23,9 +24,9 @@ namespace grader {
 
 struct DrillResult {
   std::vector<Rejection> rejections;
-  std::size_t tests_counted = 0;  // if there is none, no bug was tried
+  std::size_t tests_counted = 0;  // if 0, no bug was tried
   std::vector<Mutant> survivors;
-  // Files of tests that do not compile in the shared build, and so cost a build for each bug.
+  // Test files that do not compile in the shared build, and so need a separate build for each bug.
   std::set<std::string> unshared_files;
 };
 

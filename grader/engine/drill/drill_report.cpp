@@ -14,7 +14,7 @@
 namespace grader {
 namespace {
 
-// Each header has its own contract, so this says which one to read again.
+// Counts the caught bugs per header. This tells the learner which header's contract to read again.
 std::string catches_by_file(const KnownBugs& bugs, const DrillResult& result) {
   struct Catches {
     int caught = 0;

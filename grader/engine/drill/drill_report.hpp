@@ -4,12 +4,12 @@
 // What a drill prints.
 //
 // Interface:
-//   drill_text(task, bugs, result)       the tests that do not count, and the bugs that were caught
-//   reveal_survivor(course, task, result)   the note's sentence about one that got through. Each
-//                                        call takes the next. REQUIRES: there is a survivor
+//   drill_text(task, bugs, result)          the rejected tests, and how many bugs were caught
+//   reveal_survivor(course, task, result)   describes one bug that was not caught; each call
+//                                           describes the next. REQUIRES: there is a survivor
 //
-// Invariant: neither names a mutant, and only the second says what one does.
-// Thread rule: while the task's KnownBugs live.
+// Invariant: neither function names a mutant, and only reveal_survivor() says what a mutant does.
+// Thread rule: call while the task's KnownBugs object, which holds the lock, is alive.
 #pragma once
 
 #include <grader/engine/drill/drill.hpp>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The files with which a learner begins a drill. grader/drills/LAB/TASK.cpp becomes first.cpp in
-// my_tests/TASK/, and one in a subfolder such as explore/ goes to the same subfolder there.
+// The test files with which a learner begins a drill. grader/drills/LAB/TASK.cpp is copied to
+// my_tests/TASK/first.cpp. A file in a subfolder such as explore/ goes to the same subfolder there.
 //
 // Interface: offer_first_tests(course, task) copies them, and returns the lines that say what to do
 // next. Invariant: it overwrites no file.

@@ -4,15 +4,16 @@
 // The mutants that a drill of one task uses, and their builds (decision 0085).
 //
 // Interface:
-//   require_known_bugs(course, task)   a UsageError where this copy has none, as a handout
-//   KnownBugs bugs(course, task)       waits for another drill of the same task
+//   require_known_bugs(course, task)   throws UsageError if there are no mutants, as in a handout
+//   KnownBugs bugs(course, task)       blocks while another drill of the same task is running
 //   bugs.all(), bugs.left_out()
 //   bugs.build_shared(tests, jobs)     programs that hold all bugs. REQUIRES: have_shared_build()
-//   bugs.selection_of(bug)             the setting of the environment that switches one on there
+//   bugs.selection_of(bug)             the environment setting that enables one bug in that build
 //   bugs.build_alone(bug, tests)       programs that hold this bug and no other
 //
-// Invariant: the builds go to the store of build/plain, so the next drill compiles only what
-// includes a changed test. REQUIRES for both: the reference's programs of these tests are built.
+// Invariant: the builds are cached in the store of build/plain, so the next drill compiles only the
+// units that contain a changed test.
+// REQUIRES for build_shared() and build_alone(): these tests have been built with the reference.
 // Thread rule: different bugs may be built at once.
 #pragma once
 
@@ -32,7 +33,7 @@ std::filesystem::path drill_file(const Course& course, const Task& task, const s
 
 class KnownBugs {
  public:
-  // REQUIRES: `task` is part of this very `course`, and not of a copy.
+  // REQUIRES: `task` refers into this `course` object, not into a copy of it.
   KnownBugs(const Course& course, const Task& task);
 
   [[nodiscard]] const std::vector<Mutant>& all() const { return bugs_; }

@@ -18,11 +18,12 @@ namespace grader {
 namespace {
 
 constexpr std::size_t rejection_line_bytes_max = 400;
-// Shorter strings occur in any sentence. Longer ones are known by their start, as values get cut.
+// Strings shorter than the minimum could occur in any sentence by chance. Strings longer than the
+// maximum are matched by their start, because reported values may be truncated.
 constexpr std::size_t quoted_bytes_min = 12;
 constexpr std::size_t quoted_bytes_max = 24;
 
-// The starts of the string literals with several words, in this lab's reference and earlier ones.
+// The start of each string literal of several words in the reference, up to and including this lab.
 std::vector<std::string> phrases_of_reference(const Course& course, const Lab& last) {
   std::vector<std::string> phrases;
   for (const Lab& lab : course.labs) {
@@ -50,7 +51,7 @@ class RejectionText {
         phrases_(phrases_of_reference(course, lab_)),
         text_(one_line(headline) + "\n") {}
 
-  // Adds nothing, and returns false, unless the file is in my_tests/.
+  // Adds the location and the source line if the file is in my_tests/. Returns whether it did.
   bool add_source(const std::string& path, std::size_t line) {
     const std::size_t start = path.rfind(fmt::format("labs/{}/{}/", lab_.folder, own_tests_folder));
     if (start == std::string::npos) return false;
@@ -62,7 +63,7 @@ class RejectionText {
     return true;
   }
 
-  // For words that the program or the compiler had a say in.
+  // Cuts text from the program or the compiler at the first quotation of a string of the reference.
   [[nodiscard]] std::string censored(const std::string& words) const {
     std::size_t end = std::string::npos;
     for (const std::string& phrase : phrases_) end = std::min(end, words.find(phrase));
@@ -88,7 +89,8 @@ bool is_inside_reference(const Course& course, const Diagnostic& diagnostic) {
       course.labs, [&](const Lab& lab) { return has(path, "solutions/" + lab.folder + "/src/"); });
 }
 
-// The message about a program that hangs names the function in which it was stopped.
+// For a program that hangs, the usual message names the function in which it was stopped. That
+// could reveal the reference, so a generic sentence is used.
 std::string sentence_without_stack(const Test& test, const TestResult& result) {
   const bool hangs = result.verdict == Verdict::timeout ||
                      (result.verdict == Verdict::deadlock && test.flavour != Flavour::explore);

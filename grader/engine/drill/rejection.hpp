@@ -1,16 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Tells why a learner's test does not count in a drill, without showing the reference.
+// Explains why a learner's test does not count in a drill, without revealing the reference.
 //
 // Interface:
-//   rejection_of_build(course, test, output)        its file does not compile with the reference
-//   rejection_of_run(course, test, result)          it fails on the reference
-//   rejection_of_second_run(course, test, result)   it passed there, and fails without any bug
+//   rejection_of_build(course, test, output)        the test does not compile with the reference
+//   rejection_of_run(course, test, result)          the test fails on the reference
+//   rejection_of_second_run(course, test, result)   the test passed on the reference, but fails in
+//                                                   the shared build with all bugs off
 //
-// Invariants: the only source lines in a text are those of my_tests/. It has no stack, nothing that
-// the program printed, and no error that the compiler found inside the reference. A message or a
-// value ends where it begins to quote a string of the reference, such as that of an assertion.
+// Invariants: an explanation quotes source lines only from my_tests/. It contains no stack trace,
+// no output of the program, and no compiler error from inside the reference. A message or a value
+// is cut off where it begins to quote a string of the reference, such as an assertion's message.
 // Thread rule: reads only.
 #pragma once
 
