@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What a handout or a package gets of the teacher's folder (docs/decisions/0077).
+// The files that a handout or a package gets from the teacher's folder (docs/decisions/0077).
 //
 // Interface:
-//   derived_syllabus(syllabus)           the list that read_syllabus() reads
-//   assignment_files(course, syllabus)   that list, a page of it, and the files that it names. One
-//                                        that may hold a class's data is a UsageError
-//   files_for_learners(syllabus)         where these are in the teacher's clone, by their place
-//   with_assigned_points(course, page)   a lab's README with the teacher's points in its table
+//   derived_syllabus(syllabus)           the list of assignments that read_syllabus() reads
+//   assignment_files(course, syllabus)   that list, a README made from it, and the files it names.
+//                                        Throws UsageError if a file may hold a class's data
+//   files_for_learners(syllabus)         maps each file's path in the handout to the teacher's path
+//   with_assigned_points(course, ..)     a lab's README with the teacher's points in its table
 //
 // Thread rule: reads only.
 #pragma once

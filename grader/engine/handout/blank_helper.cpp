@@ -18,7 +18,7 @@
 namespace grader {
 namespace {
 
-// Empty if the line begins no function's definition.
+// The name of the function whose definition begins on this line, or "" if there is none.
 std::string function_defined_in(const std::string& line) {
   static const Pattern head(R"( *(?:\[\[[\w:]+\]\] )?(?:[\w:<>]+ )+(\w+)\([^;]*\{)");
   const auto found = head.match(line);

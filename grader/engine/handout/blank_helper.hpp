@@ -1,15 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// A workshop's guests may write a helper of the reference, which an ordinary starter leaves out.
+// Turns a helper function of the reference into a stub for a workshop's participants to write. An
+// ordinary starter leaves such helpers out.
 //
 // Interface:
-//   with_blank_helper(text, function, task)   the text with a solution's markers around the body of
+//   with_blank_helper(text, function, task)   the text with solution markers around the body of
 //                                             this function, so that strip() leaves a stub
 //
-// The function's short contract replaces the comment above it, which explains the solution. Its
-// head is one line. A text without such a function stays as it is.
-// Thread rule: the main thread, because the contract is taken in English.
+// The comment above the function explains the solution, so it is replaced by the function's short
+// contract. The function's signature must be on one line. A text without the function is unchanged.
+// Thread rule: the main thread, because it switches the message language to English for the
+// contract.
 #pragma once
 
 #include <string>

@@ -39,7 +39,8 @@ bool is_spreadsheet(const FileName& name) {
   return has(" csv tsv xls xlsx xlsm ods numbers ", " " + name.ending + " ");
 }
 
-// Rosters come in every language, so a table has to show that it is about something else.
+// Rosters come in every language, so a table counts as personal unless it is recognisably about
+// something else, such as a schedule.
 bool is_impersonal_table(const std::string& bytes) {
   static const Pattern subject(
       R"(^"?(week|date|day|lecture|topic|task|lab|assignment|paper|key)\b)");
@@ -48,7 +49,7 @@ bool is_impersonal_table(const std::string& bytes) {
   return subject.occurs_in(start) && !person.occurs_in(start);
 }
 
-// By the names in its central directory (PKWARE's APPNOTE, section 4.3.12).
+// Decides by the file names in the zip's central directory (PKWARE's APPNOTE, section 4.3.12).
 bool is_impersonal_zip(const std::string& bytes) {
   constexpr std::size_t length_at = 28;
   constexpr std::size_t name_at = 46;
@@ -82,7 +83,7 @@ bool is_file_of_class(const fs::path& root, const std::string& path) {
          has(head, "last modified (grade)");
 }
 
-// A version of a task's file, away from its lab.
+// Is this a version of a task's file outside the course's folders, such as a student's submission?
 bool is_stray_work(const fs::path& root, const std::string& path,
                    const std::set<std::string>& task_files) {
   const FileName name(path);
@@ -100,9 +101,9 @@ std::set<std::string> class_data_among(const fs::path& root, const std::set<std:
   for (const fs::path& file : files_under(root / "solutions"))
     if (has(file.lexically_relative(root).string(), "/src/")) task_files.insert(file.filename());
   std::set<std::string> found;
-  std::set<std::string> folders;  // in which everything is the class's
+  std::set<std::string> folders;  // folders whose whole contents are class data
   for (const std::string& path : paths) {
-    if (path.starts_with("grader/tests/")) continue;  // its learners are made up
+    if (path.starts_with("grader/tests/")) continue;  // test fixtures, not real learners
     if (path == ledger) {
       folders.insert({"records/", "reports/", "private/", "edited/"});
     } else if (path.ends_with(ledger)) {

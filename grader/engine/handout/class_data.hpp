@@ -3,8 +3,9 @@
 
 // Which files of a teacher's clone may hold a class's submissions, roster or results.
 //
-// Interface: class_data_among(root, paths). It goes by names, contents and neighbours. In doubt an
-// archive or a table counts as a class's: a missing file is easily repaired, and a leak is not.
+// Interface: class_data_among(root, paths) decides by a file's name, its contents and the files
+// around it. If in doubt, an archive or a table counts as class data: a file that is missing from a
+// handout is easy to add, but a leak cannot be undone.
 // Thread rule: reads only.
 #pragma once
 

@@ -43,7 +43,8 @@ Clone::Clone(fs::path root, fs::path scratch)
     throw UsageError(say("update.detached"));
 }
 
-// What git says on stderr goes into a file: a warning must not become part of a learner's text.
+// Runs git, and returns its stdout or nullopt on failure. Stderr goes to a file, so that a warning
+// cannot end up in the text of a learner's file.
 std::optional<std::string> Clone::ask(const Words& words, const Words& environment) {
   os::Command command;
   command.arguments = {"sh", "-c", R"(exec git "$@" 2>"$0")", (scratch_ / "stderr").string()};

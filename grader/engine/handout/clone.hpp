@@ -1,22 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// A learner's git clone of the whole course, as `update` needs it.
+// The git operations that `update` needs on a learner's clone of the whole course.
 //
 // Interface:
-//   Clone(root, scratch)       a UsageError if this is no clone, git is in the middle of a merge,
-//                              or edits would be committed to no branch
-//   fetch(from)                from this address; without one from the remote `upstream`, otherwise
-//                              from `origin`. Changes no file, and no branch of the learner's
+//   Clone(root, scratch)       throws UsageError if `root` is not a clone, a merge or rebase is in
+//                              progress, or there are edits on a detached HEAD
+//   fetch(from)                fetches from this address; by default from the remote `upstream`, or
+//                              failing that `origin`. Changes none of the learner's files or
+//                              branches
 //   changed_paths(a, b)        the files that differ between two commits
-//   export_files(commit, ..)   writes those of the paths that the commit has into a folder
-//   starter_history(commit)    for each file under labs/*/src, the ids of its versions
+//   export_files(commit, ..)   writes the commit's version of these paths into a folder
+//   starter_history(commit)    for each file under labs/*/src, the blob ids of its versions
 //   commit_work()              commits what is staged, then the other edits of tracked files
 //   commit_merge(commit, ..)   records the paths, as they are now, as the merge of this commit
 //
-// The learner's settings of git hold, because a fetch may need them. No hook makes or refuses a
-// commit, and a learner who has given git no name needs none.
-// Thread rule: one writer a clone.
+// The learner's git configuration applies, because a fetch may need it. Commits do not run the
+// commit hooks, and work even if the learner has not configured a user name.
+// Thread rule: one writer per clone.
 #pragma once
 
 #include <filesystem>
@@ -31,7 +32,7 @@ namespace grader {
 struct FetchedCourse {
   std::string address;
   std::string commit;
-  std::string base;  // the newest commit that the learner has in common with it
+  std::string base;  // the merge base of `commit` and the learner's HEAD
 };
 
 class Clone {
@@ -54,7 +55,7 @@ class Clone {
 
   std::optional<std::string> ask(const Words& words, const Words& environment = {});
   std::string run(const Words& words, const Words& environment = {});
-  std::string value(const Words& words);  // the first line; empty if git fails
+  std::string value(const Words& words);  // the first line of git's output; empty if git fails
   std::string default_remote();
   bool commit_index(const std::string& message, const std::string& other_parent = "");
 

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// update_clone() of update.hpp. It decides on every file aside, and then renames the files into
-// their places: wherever it is stopped, each file is whole, and either old or new.
+// Implements update_clone() of update.hpp. It first prepares every file in a scratch folder, and
+// then renames the files into place. If it is interrupted, each file is entirely old or entirely
+// new.
 #include <grader/course/catalogue.hpp>
 #include <grader/course/manifest.hpp>
 #include <grader/course/starters/starter_files.hpp>
@@ -19,7 +20,7 @@ namespace grader {
 namespace fs = std::filesystem;
 namespace {
 
-// Ctrl-C waits while this lives: a grader that is half old might not build.
+// Blocks Ctrl-C and similar signals while it lives, because a half-updated grader might not build.
 class DeferredSignals {
  public:
   DeferredSignals() {
@@ -57,7 +58,8 @@ class CloneUpdater {
     result_.source = course.address;
     const Clone::Paths changed = clone_.changed_paths(course.base, course.commit);
     history_ = clone_.starter_history(course.commit);
-    Clone::Paths paths = changed;  // and all starters: an earlier pull may have left old contracts
+    // All starters are examined too, because an earlier `git pull` may have left old contracts.
+    Clone::Paths paths = changed;
     for (const auto& [path, versions] : history_) paths.insert(path);
     clone_.export_files(course.base, paths, scratch_ / "was");
     clone_.export_files(course.commit, paths, scratch_ / "comes");
@@ -78,7 +80,7 @@ class CloneUpdater {
     const auto mine = text_if_file(root_ / path);
     const auto was = text_if_file(scratch_ / "was" / path);
     const auto comes = text_if_file(scratch_ / "comes" / path);
-    if (!comes) {  // a file that the learner has edited is the learner's own now
+    if (!comes) {  // removed from the course; kept if the learner has edited it
       if (mine && is_same_text(*mine, was)) going_.push_back(path);
     } else if (!mine || is_same_text(*mine, was)) {
       if (!is_changed) return;
@@ -94,7 +96,8 @@ class CloneUpdater {
                       const std::optional<std::string>& was, const std::string& comes) {
     if (has("\n" + mine, "\n<<<<<<< ") && has(mine, "\n>>>>>>> "))
       throw UsageError(say("update.markers", path));
-    MergedSource merged{mine, false};  // without a base, the learner has added a file of this name
+    // Without a base version, the learner has added a file of the same name, and it stays as it is.
+    MergedSource merged{mine, false};
     if (was) {
       std::vector<std::string> older = {*was};
       for (const std::string& id : history_[path]) older.push_back(clone_.text_of(id));
@@ -165,14 +168,14 @@ class CloneUpdater {
   Clone clone_;
   std::map<std::string, std::vector<std::string>> history_;
   std::vector<std::string> going_;
-  std::vector<std::string> coming_;  // each is ready under comes/ of the scratch folder
+  std::vector<std::string> coming_;  // the files that are ready in the scratch folder's comes/
   Update result_;
 };
 
 }  // namespace
 
 Update update_clone(const fs::path& root, const std::string& from) {
-  std::error_code unwritable;  // the first file that is written says so
+  std::error_code unwritable;  // ignored: the first write reports the problem
   fs::create_directories(root / ".grader", unwritable);
   const FileLock lock(root / ".grader/update.lock");
   fs::remove_all(root / update_scratch_folder);

@@ -12,19 +12,20 @@
 namespace grader {
 namespace {
 
-// One comment of the newer starter, and its past. Texts are as comment_words() makes them.
+// One comment of the newer starter, with its earlier versions. Texts are normalised by
+// comment_words().
 struct Contract {
   const SourceComment* newer = nullptr;
-  std::vector<std::string> lines;  // to be written
+  std::vector<std::string> lines;  // the lines to write into the learner's file
   std::string now;
-  std::optional<std::string> base;          // nothing: the base had no such place
-  std::set<std::string> earlier;            // without `now`
-  bool is_added = false;                    // some earlier starter had no such place
+  std::optional<std::string> base;  // nullopt if the base starter had no such place
+  std::set<std::string> earlier;    // all earlier texts that differ from `now`
+  bool is_added = false;            // true if some earlier starter lacked this comment's place
   const SourceComment* anchored = nullptr;  // the learner's comment at the same place
   const SourceComment* found = nullptr;     // the learner's comment that is this contract
 };
 
-// Fewer words than these may be equal by chance.
+// Is the text long enough to identify a comment? Fewer than three words could match by chance.
 bool is_distinctive(const std::string& words) {
   constexpr int words_min = 3;
   return std::count(words.begin(), words.end(), ' ') > words_min;
@@ -40,7 +41,8 @@ const SourceComment* comment_at(const Outline& from, const SourceComment& commen
   return nullptr;
 }
 
-// A stub may be a last line in parentheses, which the learner replaces by code.
+// Drops a comment's last line if it is in parentheses. Such a line is a stub, which the learner
+// replaces with code.
 std::vector<std::string> without_stub(std::vector<std::string> lines) {
   if (lines.size() > 1 && lines.back().starts_with("// (") && lines.back().ends_with(')'))
     lines.pop_back();
@@ -67,7 +69,7 @@ Contract contract_of(const SourceComment& comment, const std::vector<Outline>& o
   return contract;
 }
 
-// The longest version of the contract that the comment holds whole; empty if it holds none.
+// The longest version of the contract that the comment contains in full, or "" if there is none.
 std::string version_in(const SourceComment& comment, const Contract& contract) {
   const std::string words = comment_words(comment.lines);
   std::string longest = has(words, contract.now) ? contract.now : "";
@@ -81,7 +83,7 @@ bool is_of_earlier(const std::string& words, const Contract& contract) {
                      [&](const std::string& version) { return has(version, words); });
 }
 
-// Is it an earlier version, with lines of the learner's own in between?
+// Is the comment an earlier version of the contract, with the learner's own lines in between?
 bool is_interrupted_earlier(const SourceComment& comment, const Contract& contract) {
   std::vector<std::string> known = comment.lines;
   std::erase_if(known, [&](const std::string& line) {
@@ -91,11 +93,12 @@ bool is_interrupted_earlier(const SourceComment& comment, const Contract& contra
   return !known.empty() && contract.earlier.contains(comment_words(known));
 }
 
-// For a comment that holds no version whole. If the learner has rewritten or removed a contract,
-// it comes back only when the course changes it.
+// Should this comment be replaced, although it contains no version of the contract in full? If the
+// learner has rewritten or removed a contract, it is restored only when the course changes it.
 bool is_outdated(const SourceComment& comment, const Contract& contract) {
   if (comment.is_trailing) return false;
-  if (comment.lines.empty() && contract.now.starts_with(" To do:")) return false;  // it is done
+  // The learner has removed a "To do:" comment, so that work is done.
+  if (comment.lines.empty() && contract.now.starts_with(" To do:")) return false;
   if (comment.slot == 0 && contract.base != contract.now) return true;
   if (comment.lines.empty()) return contract.earlier.contains("");
   if (is_interrupted_earlier(comment, contract)) return true;
@@ -105,8 +108,8 @@ bool is_outdated(const SourceComment& comment, const Contract& contract) {
   });
 }
 
-// Finds each contract in the learner's file. The surest evidence goes first, and no comment is
-// taken for two contracts.
+// Finds each contract in the learner's file. The most reliable matches are tried first, and no
+// comment is matched with two contracts.
 class ContractFinder {
  public:
   explicit ContractFinder(const Outline& mine) : mine_(mine) {}
@@ -153,8 +156,9 @@ class ContractFinder {
   std::set<const SourceComment*> taken_;
 };
 
-// For a contract that was not found: has it changed, or has an earlier merge dropped its function?
-// What is newer than the base comes with its code (merge.hpp).
+// Does a contract that was not found make the merge incomplete? It does if the contract has
+// changed, or if an earlier merge has dropped its function. A contract that the base starter did
+// not have is merged together with its code instead (merge.hpp).
 bool is_missed(const Contract& contract, const Outline& newer) {
   if (!contract.base || contract.now.empty()) return false;
   const bool is_of_function = contract.newer->slot == 0 &&
@@ -163,7 +167,8 @@ bool is_missed(const Contract& contract, const Outline& newer) {
          (is_of_function && contract.is_added && contract.anchored == nullptr);
 }
 
-// The newer contract in the place of the old one's lines, between the learner's own.
+// The comment's new lines: the newer contract replaces the old one, and the learner's lines are
+// kept.
 std::vector<std::string> renewed_lines(const Contract& contract) {
   const SourceComment& comment = *contract.found;
   const std::string version = version_in(comment, contract);
@@ -176,7 +181,8 @@ std::vector<std::string> renewed_lines(const Contract& contract) {
     const bool is_inside = version.empty() || (at >= begin && at + 1 < begin + version.size());
     const bool is_known = has(contract.now, words) || is_of_earlier(words, contract);
     const std::size_t inside = begin + version.size() - at;
-    if (!version.empty() && is_inside && inside < words.size())  // a note behind its last word
+    // The learner has added a note on the same line as the contract's last word.
+    if (!version.empty() && is_inside && inside < words.size())
       behind.push_back("// " + words.substr(inside, words.size() - inside - 1));
     else if (!is_known || !(is_inside || is_distinctive(words)))
       (at < begin ? before : behind).push_back(line);
@@ -190,7 +196,7 @@ std::vector<std::string> renewed_lines(const Contract& contract) {
   return before;
 }
 
-// Each of `lines` ends in its line break, so that it can become several lines or none.
+// Each element of `lines` includes its line break, so it can be replaced by several lines or none.
 void renew_comment(std::vector<std::string>& lines, const Contract& contract) {
   const SourceComment& comment = *contract.found;
   const std::string margin = lines[comment.line].substr(0, comment.column);
@@ -220,7 +226,7 @@ MergedSource with_contracts(const std::string& text, const std::vector<Outline>&
   std::vector<Contract> contracts = ContractFinder(mine).find(older, newer);
   std::vector<std::string> lines = lines_of(text);
   for (std::string& line : lines) line += "\n";
-  // From the end: a comment may be put before a line whose own comment changes too.
+  // Work backwards, because a comment may be inserted before a line whose own comment changes too.
   std::sort(contracts.begin(), contracts.end(), [](const Contract& a, const Contract& b) {
     return std::greater<>()(a.found, b.found);
   });

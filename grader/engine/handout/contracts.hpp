@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Puts the comments of a newer starter, its contracts, into a file that a learner has edited.
+// Updates the contracts (the comments of a starter file) in a file that a learner has edited.
 //
 // Interface:
 //   with_contracts(text, older, newer)   the text with the newer comments. `older` holds earlier
-//                                        starters, and first the one that the text is based on
+//                                        starters, beginning with the one that the text is based on
 //
-// A comment is found by the declaration below it, or by the words that any starter had there. So
-// the file may be reformatted, and may hold text that is older than its base. Lines of a comment
-// that no starter had are the learner's, and stay.
+// A comment is located by the declaration below it, or by the wording that it had in any starter.
+// This works even if the file was reformatted, or has comments that are older than its base.
+// Comment lines that were in no starter are the learner's own, and are kept.
 // Invariants: no token of the code changes. A second call changes nothing.
 // REQUIRES: `older` is not empty, and lines end in LF.
 // Thread rule: pure.
@@ -24,13 +24,14 @@ namespace grader {
 
 struct MergedSource {
   std::string text;
-  bool is_complete = true;  // has every change of the course found its place?
+  bool is_complete = true;  // could every change of the course be applied?
 };
 
 MergedSource with_contracts(const std::string& text, const std::vector<Outline>& older,
                             const Outline& newer);
 
-// " these words ", whatever the line breaks and the slashes; empty if there are none.
+// Normalises a comment to its words, without slashes or line breaks, and with a space at each end:
+// " these words ". Returns "" if the comment has no words.
 std::string comment_words(const std::vector<std::string>& lines);
 
 }  // namespace grader

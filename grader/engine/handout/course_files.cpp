@@ -17,7 +17,8 @@ namespace fs = std::filesystem;
 
 namespace {
 
-// For a course that came as a zip, and whose history does not tell whose a file is.
+// Is this a path that the course itself uses? Needed for a course that was downloaded as a zip,
+// where git's history does not show which files the teacher added.
 bool is_in_place_of_course(const std::string& path) {
   static const Pattern place(
       R"(^(docs|grader|labs|solutions|\.(ci|devcontainer|github|vscode))/)"
@@ -34,7 +35,7 @@ CourseFiles course_files(const fs::path& root) {
   static const Pattern built_from(
       R"(labs/[^/]+/((tests|include|given|server|apps|bench)/.*|lab\.json|(README|hints)\.md))"
       R"(|(grader/(hidden|testkit)|solutions)/.*)");
-  // Starters are derived from the solutions, whatever labs/NN/src holds.
+  // labs/NN/src is ignored, because starters are derived from the solutions.
   static const Pattern of_no_use(R"(^labs/[^/]+/src/|/[.#]|(~|\.(bak|orig|rej|swp|o))$)");
   const auto tracked = tracked_files(root);
   if (!tracked) throw UsageError(say("handout.no-history"));

@@ -4,16 +4,16 @@
 // Which files of a teacher's clone belong to the course.
 //
 // Interface:
-//   course_files(root).all        what git tracks, and `added`; sorted. Neither the teacher's
-//                                 folder nor `of_class` is in it
+//   course_files(root).all        the files that git tracks, plus `added`; sorted. Excludes the
+//                                 teacher's folder and `of_class`
 //   course_files(root).added      new tests, given code and solutions that git does not track yet,
 //                                 or ignores
 //   course_files(root).left_out   other untracked files under docs/ and labs/
 //   course_files(root).of_class   submissions, rosters and results (class_data.hpp)
-//   course_files(root).own        those of `all` that the teacher has added to git
+//   course_files(root).own        the files in `all` that the teacher has added to git
 //
-// A teacher's clone also holds notes, grades and submissions. So an untracked file counts only
-// where the build looks for it. An editor's leftovers are in none of the lists.
+// A teacher's clone also holds notes, grades and submissions, so an untracked file is included only
+// if it is in a folder that the build reads. An editor's backup files are in none of the lists.
 // Thread rule: as os::run_process.
 #pragma once
 
@@ -31,7 +31,7 @@ struct CourseFiles {  // relative to the root, with slashes
   std::vector<std::string> own;
 };
 
-// A UsageError if the course is no git repository.
+// Throws UsageError if the course is not a git repository.
 CourseFiles course_files(const std::filesystem::path& root);
 
 }  // namespace grader

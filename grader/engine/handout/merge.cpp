@@ -22,7 +22,7 @@ bool declares_name(const Outline& outline, const std::string& name) {
                      [&](const Declaration& declaration) { return declaration.name == name; });
 }
 
-// Has the course only added code, and under names that the learner has not taken?
+// Has the course only added code, and only under names that the learner has not declared?
 bool is_safe_addition(const Outline& base, const Outline& newer, const Outline& mine) {
   auto next = base.tokens.begin();
   for (const std::string& token : newer.tokens)
@@ -42,7 +42,8 @@ std::vector<std::string> stub_calls_in(const std::string& text) {
   return calls;
 }
 
-// A stub's sentence is contract and not code, so a reworded one gives a learner nothing to compare.
+// Updates the messages in not_implemented("...") calls. A message is part of the contract and not
+// code, so rewording it should not cause a conflict that the learner has to resolve.
 std::string with_stub_sentences(std::string text, const std::string& base,
                                 const std::string& newer) {
   const std::vector<std::string> old_calls = stub_calls_in(base);
@@ -65,7 +66,7 @@ MergedSource merge_plain_text(const fs::path& scratch, const std::string& mine,
   const Outline comes = outline_of(newer);
   MergedSource merged =
       with_contracts(with_stub_sentences(mine, older.front(), newer), outlines, comes);
-  // With the same comments in the base, git sees only the changes that are left.
+  // Update the comments in the base too, so that git sees only the remaining changes.
   const std::string reworded = with_stub_sentences(older.front(), older.front(), newer);
   const std::string base = with_contracts(reworded, outlines, comes).text;
   if (base == newer) return merged;

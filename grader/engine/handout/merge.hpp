@@ -4,17 +4,18 @@
 // Merges a file that both a learner and the course have changed.
 //
 // Interface (`scratch` is a folder for git's files):
-//   merge_starter(scratch, mine, older, newer)   a file under labs/*/src. `older` holds earlier
-//                                                starters, and first the base; it is not empty
-//   merge_lines(scratch, mine, base, newer)      any other file, as git merges it; nothing if there
-//                                                is a conflict, or no git
-//   with_lf(text)                                the text with LF in the place of each CRLF
+//   merge_starter(scratch, mine, older, newer)   merges a file under labs/*/src. `older` holds
+//                                                earlier starters, the base first; it is not empty
+//   merge_lines(scratch, mine, base, newer)      merges any other file as git does; nullopt if
+//                                                there is a conflict, or git is missing
+//   with_lf(text)                                the text with each CRLF replaced by LF
 //
-// A learner's file gets the newer comments (contracts.hpp), and the newer sentences of its stubs.
-// It gets newer code only where the course has just added some: a name that the course takes away
-// may be one that the learner uses.
-// Invariants: the learner's code, line ends and byte order mark stay. There are no conflict
-// markers. Thread rule: one caller a scratch folder.
+// A learner's file gets the newer comments (contracts.hpp) and the newer messages of its stubs. It
+// gets newer code only if the course has purely added code, because the learner may be using a name
+// that the course has removed.
+// Invariants: the learner's code, line endings and byte order mark are kept. There are no conflict
+// markers.
+// Thread rule: one caller per scratch folder.
 #pragma once
 
 #include <grader/engine/handout/contracts.hpp>

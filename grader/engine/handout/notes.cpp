@@ -47,7 +47,8 @@ std::vector<std::string> file_notes(const Course& course, const HandoutPlan* pla
 }
 
 std::vector<std::string> plan_notes(const Course& course, const HandoutPlan& plan) {
-  std::map<std::string, std::vector<std::string>> lists;  // by the id of their sentence
+  // By the id of the message that shows them.
+  std::map<std::string, std::vector<std::string>> lists;
   const auto add = [&](const std::string& id, const std::string& word) {
     if (std::ranges::count(lists[id], word) == 0) lists[id].push_back(word);
   };

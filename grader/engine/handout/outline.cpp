@@ -10,7 +10,7 @@
 namespace grader {
 namespace {
 
-// A function's name, otherwise that of a type or a namespace, otherwise that of a variable.
+// The name that these tokens declare: a function if any, else a type or namespace, else a variable.
 std::string declared_name(const std::vector<std::string>& tokens) {
   static const std::set<std::string> keywords = {"requires", "explicit", "decltype",
                                                  "alignas",  "noexcept", "sizeof"};
@@ -43,7 +43,7 @@ class Outliner {
       else
         take_token(lexeme);
     }
-    if (head_.empty()) begin({});  // for the comments at the end of the file
+    if (head_.empty()) begin({});  // a dummy declaration owns the comments at the end of the file
     return std::move(outline_);
   }
 
@@ -64,7 +64,8 @@ class Outliner {
 
   void take_token(const Lexeme& lexeme) {
     const std::string& token = lexeme.text;
-    if (token == "}" && depth_ == 0 && !head_.empty()) end(token);  // an enum's last name
+    // An enum's last value has no `;`.
+    if (token == "}" && depth_ == 0 && !head_.empty()) end(token);
     if (head_.empty()) begin(lexeme);
     const bool is_stub_text =
         token[0] == '"' && std::find(head_.begin(), head_.end(), "not_implemented") != head_.end();
@@ -108,11 +109,11 @@ class Outliner {
   }
 
   Outline outline_;
-  std::vector<std::string> head_;     // of the declaration that is being read
+  std::vector<std::string> head_;     // the tokens of the declaration that is being read
   std::vector<SourceComment> above_;  // comments that wait for their declaration
   std::vector<std::string> scopes_;
   int depth_ = 0;   // of parentheses
-  int inside_ = 0;  // comments in and behind the last declaration
+  int inside_ = 0;  // counts the comments inside and after the last declaration
 };
 
 }  // namespace

@@ -7,9 +7,10 @@
 //   outline_of(text)                      the file's tokens, declarations and `//` comments
 //   counterpart(from, declaration, in)    the same declaration in another version of the file
 //
-// This is no parser. A declaration is whatever ends at a `;`, a `{` or a `}`, or is a line of the
-// preprocessor, so a statement is one too. Any text has an outline, also one that does not compile.
-// Invariant: heads and names do not depend on blanks, line breaks or comments.
+// This is not a real parser. A "declaration" is any run of tokens that ends at a `;`, a `{` or a
+// `}`, or a preprocessor line, so a statement counts too. Any text has an outline, even if it does
+// not compile.
+// Invariant: heads and names do not depend on spaces, line breaks or comments.
 // Thread rule: pure.
 #pragma once
 
@@ -26,11 +27,13 @@ struct Declaration {
 
 struct SourceComment {
   std::size_t declaration = 0;
-  int slot = 0;              // 0: directly above it; -1, -2: further up; 1, 2: in it or behind it
-  std::size_t line = 0;      // the first one, from 0
-  std::size_t column = 0;    // of the `//`
-  bool is_trailing = false;  // code stands before it on its line
-  std::vector<std::string> lines;  // each from its `//` on; none where slot 0 is empty
+  // The position relative to the declaration. 0: directly above; -1, -2: further up; 1, 2: inside
+  // the declaration or after it.
+  int slot = 0;
+  std::size_t line = 0;            // the comment's first line, counted from 0
+  std::size_t column = 0;          // of the `//`
+  bool is_trailing = false;        // is there code before it on its line?
+  std::vector<std::string> lines;  // each starts at its `//`; empty if slot 0 has no comment
 };
 
 struct Outline {
@@ -41,7 +44,7 @@ struct Outline {
 
 Outline outline_of(const std::string& text);
 
-// By its head, and if that has changed, by its name. Nothing where this is ambiguous.
+// Matches by head, or by name if the head has changed. Returns nullopt if there is no clear match.
 std::optional<std::size_t> counterpart(const Outline& from, std::size_t declaration,
                                        const Outline& in);
 

@@ -20,7 +20,7 @@ namespace grader {
 namespace fs = std::filesystem;
 namespace {
 
-// The end of the ids of the sentences about this lab.
+// The lab's role in the handout, as the suffix of message ids such as "handout.lab-given".
 std::string part_in_handout(const HandoutPlan& plan, const Lab& lab) {
   if (lab.id > plan.through->id) return "later";
   if (plan.is_given(lab)) return "given";
@@ -71,7 +71,7 @@ std::string list_of_parts(const Lab& lab, const std::vector<std::string>& parts,
   return text;
 }
 
-// What guests do at the end, and then a section for those who are early.
+// The workshop's final exercise, followed by a bonus section for those who finish early.
 std::string finale_and_bonus(const Course& course, const Lab& lab, const Translation& language) {
   std::string finale = language.of(say("evening.finale-" + lab.id));
   if (lab.workshop_bonus.empty()) return finale;
@@ -82,7 +82,8 @@ std::string finale_and_bonus(const Course& course, const Lab& lab, const Transla
                      list_of_parts(lab, lab.workshop_bonus_parts, language));
 }
 
-// The room's API card as a section of Markdown. Its page has one element on each line.
+// Converts the workshop's API card to a section of Markdown. card.html has one element on each
+// line.
 std::string api_card(const Course& course, const Lab& lab, const Translation& language) {
   static const Pattern element("(?:<dt>([^<]+))?<(h1|h2|li|p|dd)>([^<]+)");
   std::string card;
@@ -112,7 +113,7 @@ const Task& first_task_of_evening(const Course& course, const Lab& lab) {
   return test != nullptr ? *course.task(test->task) : lab.tasks.front();
 }
 
-// From its heading up to the next one of the same level.
+// The section from `heading` up to the next heading of the same level.
 std::string section_of_page(const std::string& page, const std::string& path,
                             const std::string& heading) {
   const std::size_t begin = page.find("\n## " + heading + "\n");
@@ -166,7 +167,7 @@ std::string evening_readme(const Course& course, const HandoutPlan& plan, const 
   return has_talk(course, lab) ? page + api_card(course, lab, language) : page;
 }
 
-// The note follows the title.
+// Inserts the note below the page's title.
 std::string with_lab_note(std::string page, const std::string& note) {
   return page.insert(page.find('\n') + 1, "\n> " + note + "\n");
 }

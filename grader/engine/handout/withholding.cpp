@@ -30,7 +30,8 @@ std::string without_hints(const std::string& page, const WithheldTasks& tasks) {
   return text;
 }
 
-// A translation has each paragraph under its English text.
+// A translation file maps each English paragraph to its translation, so hints are found by their
+// text.
 std::string without_translated_hints(const Course& course, const std::string& text,
                                      const WithheldTasks& tasks) {
   std::set<std::string> paragraphs;

@@ -6,9 +6,10 @@
 // Interface: withhold_help(course, syllabus, files), for the tasks that the syllabus names.
 //
 // Hints are a task's section of hints.md, its translation, and files like 3j-hints.json. Answers
-// are the folded blocks called "Answer". Other folded blocks give something away too, and go with
-// either; only those about the given code stay. A page that is no task's goes with any task of its
-// lab. Thread rule: reads only.
+// are the <details> blocks titled "Answer". Other <details> blocks also give something away, so
+// they are removed if either hints or answers are withheld. Only the blocks about given code always
+// stay. A page that belongs to no task is affected if any task of its lab is.
+// Thread rule: reads only.
 #pragma once
 
 #include <grader/engine/handout/contents.hpp>
