@@ -26,7 +26,7 @@ struct BuildClues {
   const Course& course;
   const std::string& output;
   const CompilerError& error;
-  std::vector<std::string> names;  // that the error quotes
+  std::vector<std::string> names;  // the names that the error message quotes
 
   bool is_elsewhere() const { return !is_learners_file(error.file); }
   bool is_redefinition() const { return error.sentence.starts_with("redefinition of"); }
@@ -49,7 +49,7 @@ bool mentions_word(std::string_view text, std::string_view word) {
   return false;
 }
 
-// "leak" of "T& patina::Box<T>::leak(int) const".
+// For example, "T& patina::Box<T>::leak(int) const" gives "leak".
 std::string unqualified_name(std::string_view symbol) {
   std::string name;
   int depth = 0;
@@ -63,7 +63,7 @@ std::string unqualified_name(std::string_view symbol) {
   return name;
 }
 
-// Functions and variables come before types, whose names are capitalised.
+// The names in quotation marks. Capitalised names, which are types, are sorted to the end.
 std::vector<std::string> names_quoted_in(const std::string& sentence) {
   static const Pattern quote("(?:`|'|‘)(.*?)(?:'|’|$)");
   std::vector<std::string> names;
@@ -82,7 +82,8 @@ MaybeCause stray_main(const BuildClues& clues, const EditedFile& file) {
   return {};
 }
 
-// The header fails there, or it opens a second `std` or `patina`, which hides the real one.
+// Finds an #include inside braces. Either the included header fails to compile there, or it opens a
+// nested `std` or `patina` namespace, which hides the real one.
 MaybeCause nested_include(const BuildClues& clues, const EditedFile& file) {
   const std::string before_error =
       clues.output.substr(0, std::min(clues.output.find("error: "), traced_bytes_max));
@@ -101,7 +102,7 @@ MaybeCause nested_include(const BuildClues& clues, const EditedFile& file) {
   return cause;
 }
 
-// Does a type precede the name, or does it begin a member, as a constructor's does?
+// Is token `i` being declared? It is if a type precedes it, or if it looks like a constructor.
 bool is_declared_at(const EditedFile& file, std::size_t i) {
   const std::string_view before = file.text_at(i - 1);
   if (before.empty() || mentions_word("return co_return co_await else new delete", before))
@@ -122,7 +123,8 @@ bool may_be_repeated_at(const EditedFile& file, std::size_t i) {
   return false;
 }
 
-// The linker's own line is that of a caller, and for a second definition it is often wrong.
+// Finds the declaration for an undefined or duplicate symbol. The linker's line number is no help:
+// it points at a caller, and for a duplicate definition it is often wrong.
 MaybeCause linked_symbol(const BuildClues& clues, const EditedFile& file) {
   const bool is_missing = has(clues.error.sentence, "undefined reference to");
   if (clues.names.empty() || (!is_missing && !has(clues.error.sentence, "multiple definition of")))
@@ -140,7 +142,8 @@ MaybeCause linked_symbol(const BuildClues& clues, const EditedFile& file) {
   return {};
 }
 
-// The compiler reads the next file as the rest of it.
+// Finds a file that ends in the middle of a declaration. The compiler takes the following file as
+// the continuation, and reports the error there.
 MaybeCause unfinished_end(const BuildClues& clues, const EditedFile& file) {
   if (!clues.is_elsewhere()) return {};
   const auto last = std::find_if(file.tokens.rbegin(), file.tokens.rend(),
@@ -221,7 +224,7 @@ void trace_to_learner(const Course& course, const Task& task, const std::string&
     files.push_back(std::move(file));
   }
   const BuildClues clues{course, output, error, names_quoted_in(error.sentence)};
-  // From the surest sign to the weakest.
+  // The checks are ordered from the most reliable to the least.
   for (const auto find : {stray_main, nested_include, linked_symbol, unfinished_end, leaking_macro,
                           noted_by_compiler, lost_declaration, any_lost_line, quoted_declaration})
     for (const EditedFile& file : files)

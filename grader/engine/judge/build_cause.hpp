@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Finds the learner's line behind an error that the compiler or the linker reports elsewhere.
+// Finds the learner's line that caused an error which the compiler or the linker reports elsewhere.
 //
-// Interface: trace_to_learner(course, task, output, error) moves `error`, the first one in the
-// build's `output`, to that line, and adds what to do. The compiler's own excerpt follows. Where
-// nothing points to a line, the error keeps its place, and its advice names the task's file.
+// Interface: trace_to_learner(course, task, output, error). `error` is the first error in the
+// build's `output`. The function points it at the learner's line, and adds a suggested fix. The
+// compiler's own excerpt follows. If no line is found, the error keeps its location, and the
+// suggestion names the task's file.
 //
-// Invariant: a slip counts only if the error is of its kind. A harmless #include inside a namespace
-// hides no other error.
+// Invariant: a mistake is blamed only if it can cause this kind of error. For example, a harmless
+// #include inside a namespace is not blamed for an unrelated error.
 // Thread rule: reads only.
 #pragma once
 

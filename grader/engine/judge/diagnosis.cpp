@@ -20,7 +20,8 @@ namespace {
 
 constexpr int shown_warnings_max = 3;
 
-// Of "/usr/include/c++/12/optional:477: ...: Assertion 'this->_M_is_engaged()' failed."
+// Explains a failed assertion of libstdc++, or returns "" for any other line. An example of `line`:
+// "/usr/include/c++/12/optional:477: ...: Assertion 'this->_M_is_engaged()' failed."
 std::string library_sentence(const std::string& line) {
   const std::size_t at = line.rfind("Assertion '");
   if (at == std::string::npos || !has(line, "/c++/")) return "";
@@ -31,7 +32,7 @@ std::string library_sentence(const std::string& line) {
   return say("checked.other", condition);
 }
 
-// Returns false iff no assertion of the library has stopped this test.
+// If an assertion of the standard library has stopped the test, explains it and returns true.
 bool explain_library_stop(TestResult& test) {
   std::vector<std::string> lines = lines_of(test.output);
   if (test.verdict != Verdict::crash || !test.failure || lines.empty()) return false;
@@ -42,7 +43,7 @@ bool explain_library_stop(TestResult& test) {
   return test.failure->is_assertion;
 }
 
-// These never explain a failure.
+// Warnings of these kinds are never the cause of a failure.
 bool is_harmless_warning(const std::string& line) {
   const std::array names = {"[-Wmissing-field-initializers]", "[-Wunused-local-typedef",
                             "[-Wunused-label]", "[-Wcomment]", "[-Wextra-semi]"};
@@ -61,7 +62,8 @@ TestResult with_allocation(TestResult plain, const TestResult& sanitized) {
   return plain;
 }
 
-// Otherwise every earlier task would be judged under the sanitizer first.
+// Makes the request use the same tree for each earlier task as `run` did. Choosing the trees again
+// would first judge every earlier task under the sanitizer.
 void keep_base_of(const Course& course, const RunResult& run, Request& request) {
   const Lab& lab = course.lab_of(course.task_of(*request.tests.front()));
   if (request.base != Base::automatic || !has_solutions(course, lab)) return;
@@ -70,7 +72,8 @@ void keep_base_of(const Course& course, const RunResult& run, Request& request) 
     if (tree == "labs") request.own_tasks.insert(task);
 }
 
-// If a test itself reads an empty optional, the learner's wrong answer is the better explanation.
+// Did the rerun find undefined behaviour? A library assertion counts only in the learner's files.
+// If the test itself reads an empty optional, the learner's wrong answer is the better explanation.
 bool explain_undefined(TestResult& test, Recheck check) {
   if (!test.failure) return false;
   if (check == Recheck::address_sanitizer) return test.verdict == Verdict::ub;
@@ -149,7 +152,7 @@ std::optional<RunResult> find_undefined(const Course& course, Request request, c
     RunResult again = judge(course, request, progress);
     again.asked_base = run.asked_base;
     return first_undefined(std::move(again), check);
-  } catch (const std::exception&) {  // the verdict is out, and no trouble here may change it
+  } catch (const std::exception&) {  // the verdict is already reported, and must not change
     return std::nullopt;
   }
 }

@@ -22,7 +22,7 @@ struct ErrorKind {
   const char* unless = nullptr;
 };
 
-// The first kind that fits counts.
+// The first entry that matches is used.
 constexpr std::array error_kinds = {
     ErrorKind{"cause.move", R"(deleted function '.*\(const .*&\)|deleted (copy )?constructor of)",
               R"(\(const .*&&\))"},
@@ -66,7 +66,8 @@ std::string with_plain_quotes(std::string text) {
   return text;
 }
 
-// The compiler speaks of conversions and members here, and never of the word that is missing.
+// For a missing co_await or co_return, the compiler complains about conversions and members, and
+// never names the missing keyword.
 std::string coroutine_advice(const Course& course, const CompilerError& error) {
   if (has(error.sentence, "promise type") || has(error.sentence, "promise_type"))
     return say("cause.no-coroutine");
@@ -83,7 +84,8 @@ std::string coroutine_advice(const Course& course, const CompilerError& error) {
   return is_used_as_value && !has(lines[error.line - 1], "co_await") ? say("cause.co-await") : "";
 }
 
-// An undeclared name may be spelled right, and be that of a function in one of the lab's headers.
+// An undeclared name may be spelled correctly, and belong to a function in a header of the lab that
+// is not included at this point.
 std::string given_function_advice(const Course& course, const CompilerError& error,
                                   const std::string& sentence) {
   static const Pattern undeclared(R"('(\w+)' was not declared|undeclared identifier '(\w+)')");

@@ -16,7 +16,7 @@ namespace {
 // A task's file has about 10 KB. The search is quadratic at worst, and a submission may be huge.
 constexpr std::uintmax_t searched_bytes_max = 50'000;
 
-// CMake has a folder for each of its versions, with what it found out about the compiler.
+// Reads what CMake detected about the compiler, from CMakeFiles/VERSION/CMakeCXXCompiler.cmake.
 bool is_built_by_gcc_12(const std::filesystem::path& folder) {
   std::error_code absent;
   for (const auto& entry : std::filesystem::directory_iterator(folder / "CMakeFiles", absent)) {
@@ -29,7 +29,7 @@ bool is_built_by_gcc_12(const std::filesystem::path& folder) {
   return false;
 }
 
-// Braces around a temporary are harmless for most types, so the other kind comes first.
+// Prefers a trap of the kind `in_braces`, because a temporary in braces is harmless for most types.
 std::string caution_about(const Course& course, const Task& task) {
   std::string about_temporary;
   for (const std::string& name : task.files) {

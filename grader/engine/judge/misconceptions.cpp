@@ -24,7 +24,7 @@ bool has_outcome(const TestResult& test) {
          test.verdict != Verdict::not_implemented && test.verdict != Verdict::grader_error;
 }
 
-// A field of a row, which may be damaged: its text for this test, or nothing.
+// Returns row[field][test], or "" if that is missing or the row is malformed.
 std::string row_entry(const Json& row, const char* field, const std::string& test) {
   const bool is_there = row.contains(field) && row[field].contains(test);
   return is_there && row[field][test].is_string() ? row[field][test].get<std::string>() : "";
@@ -37,8 +37,9 @@ bool fails_alike(const Json& row, const Symptom& seen) {
   return sign.empty() || (sign == seen.sign && row_entry(row, "values", seen.test) == seen.value);
 }
 
-// Real threads and campaigns find a mistake by luck, so they count only if the mutant's note names
-// them. A row without marks has too little evidence to do without its campaigns.
+// Tests with real threads, and campaigns, find a mistake only by chance. They are ignored unless
+// the mutant's note names them. A row without marks has too little other evidence, so there
+// campaigns still count.
 bool is_by_luck(const Course& course, const Json& row, const Symptom& seen) {
   if (!row_entry(row, "signs", seen.test).empty()) return false;
   const Test* const entry = course.test(seen.test);
@@ -46,7 +47,7 @@ bool is_by_luck(const Course& course, const Json& row, const Symptom& seen) {
          (seen.is_campaign && row.contains("marks"));
 }
 
-// A row that knows nothing but verdicts, "WRONG", fits the opposite mistake just as well.
+// Does the row record more than verdicts? A bare "WRONG" would match the opposite mistake too.
 bool is_specific(const Course& course, const Json& row, const std::vector<Symptom>& symptoms) {
   return std::ranges::any_of(symptoms, [&](const Symptom& seen) {
     return !is_by_luck(course, row, seen) && (has(row_entry(row, "signs", seen.test), " ") ||
@@ -67,7 +68,8 @@ bool fits_row(const Course& course, const Json& row, const std::string& mode,
   });
 }
 
-// A part of a task's tests fits too many mistakes. A project's mutants are of our design alone.
+// Matching needs all tests of the task, because a subset matches too many mistakes. Projects are
+// excluded, because their mutants fit only the reference's design.
 bool can_be_matched(const Course& course, const TaskResult& task) {
   const Task& entry = *course.task(task.id);
   if (entry.is_project || task.tests.size() < course.tests_of(entry).size()) return false;
@@ -91,7 +93,7 @@ std::string sign_of(const TestResult& test) {
 
 std::string value_of(const TestResult& test) {
   std::string value = test.failure ? test.failure->actual.substr(0, value_bytes_max) : "";
-  // Catch2 prints a pointer so, and an address differs from run to run.
+  // This is how Catch2 prints a pointer. The address is hidden, because it differs from run to run.
   if (value.starts_with("0x0000") && value.size() == 2 + 2 * sizeof(void*)) return "an address";
   std::replace_if(
       value.begin(), value.end(), [](char c) { return c < ' ' || c > '~'; }, '?');
@@ -100,7 +102,7 @@ std::string value_of(const TestResult& test) {
 
 std::string mark_of(const TestResult& test) {
   std::string text = sign_of(test);
-  // The steps of a search depend on the design of the code, and on shrinking.
+  // Leave out the steps of a search, which depend on the design of the code and on shrinking.
   if (test.failure && test.choices.empty() && test.moments.empty() && test.threads.empty()) {
     for (const Step& step : test.failure->steps)
       if (step.number == test.failure->failing_step) text += " " + step.text;
@@ -110,7 +112,8 @@ std::string mark_of(const TestResult& test) {
   Sha256 digest;
   std::istringstream words(text);
   for (std::string word; words >> word;)
-    if (!has(word, "pp:") && !has(word, "0x")) digest.add(word + " ");  // no places, no addresses
+    // Skip source locations and addresses.
+    if (!has(word, "pp:") && !has(word, "0x")) digest.add(word + " ");
   return digest.hex().substr(0, mark_digits);
 }
 
@@ -133,10 +136,10 @@ std::string matching_mutant(const Course& course, const Json& rows, const std::s
 }
 
 void name_misconceptions(const Course& course, RunResult& run) {
-  if (run.seed != 1) return;  // the rows were measured with this one
+  if (run.seed != 1) return;  // the matrix was measured with seed 1
   for (LabResult& lab : run.labs) {
     for (TaskResult& task : lab.tasks) {
-      // The name of the mistake is a hint.
+      // Naming the mistake would be a hint, and the teacher has withheld this task's hints.
       if (course.syllabus.without_hints.contains(task.id)) continue;
       if (!can_be_matched(course, task)) continue;
       const Json matrix = read_matrix(matrix_file(course, *course.lab(lab.id)));

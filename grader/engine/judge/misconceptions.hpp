@@ -1,16 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Tells a learner which known mistake fails the tests as their code does, from the kill matrix.
+// Uses the kill matrix to tell a learner which known mistake (a mutant) fails the tests in the same
+// way as the learner's code.
 //
 // Interface:
 //   sign_of, value_of, mark_of          how a test failed, as a row of the matrix records it
-//   symptoms_of(task)                   these three, of each test that came to an outcome
-//   matching_mutant(.., rows, ..)       the id of the one row that fits; empty in any doubt
-//   name_misconceptions(course, run)    notes that mutant on a task's failing tests
+//   symptoms_of(task)                   the sign, value and mark of each test that has an outcome
+//   matching_mutant(.., rows, ..)       the id of the only row that matches; empty if in doubt
+//   name_misconceptions(course, run)    adds that mutant's description to the task's failing tests
 //
-// Invariant: a mutant is named only if the same tests fail, all that its row knows of them agrees,
-// the row knows more than verdicts, and no other row fits.
+// Invariant: a mutant is named only if the same tests fail, every detail in its row matches, the
+// row records more than just verdicts, and no other row matches.
 // Thread rule: as the file system.
 #pragma once
 
@@ -19,9 +20,11 @@
 
 namespace grader {
 
-// How a test fails, as far as another run of the same mistake fails alike: "WRONG box.size() == 2".
+// The verdict and the failed check or rule, which are the same in every run with the same mistake.
+// For example: "WRONG box.size() == 2".
 std::string sign_of(const TestResult& test);
-// What the failed check saw, cut short. It tells apart mistakes that fail the same check.
+// The actual value in the failed check, truncated. It tells apart mistakes that fail the same
+// check.
 std::string value_of(const TestResult& test);
 
 // A digest of the check, the step, the message and the value. Empty if only a verdict is known.

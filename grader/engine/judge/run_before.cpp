@@ -20,7 +20,7 @@ void tell_run_before_failure(const std::string& records, const std::string& test
   found.step = story.moments.back().step + 1;
   found.at_us = story.moments.back().at_us;
   if (!story.timeline.empty()) found.at_us = std::max(found.at_us, story.timeline.back().at_us);
-  // Each moment is a step too. The others are those that the test took after the run.
+  // `steps` begins with one entry per moment. The rest are the test's steps after the simulation.
   for (std::size_t i = story.moments.size(); i < story.steps.size(); ++i) {
     story.steps[i].number = 0;
     Moment& heading = story.moments.emplace_back(found);

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The events for a simulated test that failed in a check after its runs.
+// Provides the event trace for a simulated test that failed in a check after its simulation ended.
 //
-// Interface: tell_run_before_failure(records, test, root, result) takes the records of the same
-// test with its green runs told. The last run before the failure becomes the story of `result`, and
-// the failure its last line. If there is no such run, nothing changes.
+// Interface: tell_run_before_failure(records, test, root, result). `records` come from a rerun of
+// the test that also traces its passing simulations. The last simulation before the failure becomes
+// the trace of `result`, with the failure as its last line. Without such a simulation, nothing
+// changes.
 // REQUIRES: the result has a failure.
 // Thread rule: pure.
 #pragma once

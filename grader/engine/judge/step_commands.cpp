@@ -6,7 +6,8 @@
 namespace grader {
 namespace {
 
-// The option goes before the script, because a report may wrap the line inside or after it.
+// --tree goes before the script argument, because a report may wrap the line in or after the
+// script.
 void name_tree_in(std::string& text, const std::string& tree) {
   constexpr std::string_view command = "./grade play 03 step ";
   const std::size_t at = text.find(command);

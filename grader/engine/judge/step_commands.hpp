@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// A failing test of lab 03 offers a command that steps through its run. The test program does not
-// know on which tree it runs, so the grader completes that command.
+// A failing test of lab 03 prints a command that steps through its run. The test program does not
+// know which tree (labs or solutions) it was built from, so the grader adds that to the command.
 #pragma once
 
 #include <grader/report/result.hpp>

@@ -43,8 +43,8 @@ bool has_failure(const TaskResult& task) {
   });
 }
 
-// More has run, or the compiler got as far as another error in the task's own files: the learner
-// sees that one at home.
+// The later attempt is better if more tests have run. It is also better if the compiler reached a
+// different error in the task's own files, because that is the error that the learner sees locally.
 bool is_improvement(const Task& task, const TaskResult& later, const TaskResult& earlier) {
   if (later.score.rounded() < earlier.score.rounded()) return false;
   if (count_never_run(later) != count_never_run(earlier))
@@ -57,7 +57,8 @@ bool is_improvement(const Task& task, const TaskResult& later, const TaskResult&
 
 }  // namespace
 
-// Least first: what is the learner's may hold a mistake that has cost its points already.
+// The smallest set comes first, because the learner's other tasks may contain a mistake that has
+// already cost points.
 std::vector<TaskIds> own_bases(const TaskIds& handed, const std::string& task,
                                const TaskIds& failed) {
   std::vector<TaskIds> bases(3);
@@ -85,7 +86,9 @@ SubmissionBuild::SubmissionBuild(const Course& course, Request request,
   files_.insert(starters_.begin(), starters_.end());
   mirror_course(course.root, folder, &files_, course.syllabus.hidden_files);
   copy_ = load_course(folder);
-  add_private_tests(copy_, course.syllabus);  // a teacher's points must not change a verdict
+  // Only the tests are copied from the syllabus, because a teacher's points must not change a
+  // verdict.
+  add_private_tests(copy_, course.syllabus);
   for (const Test*& test : request_.tests) test = copy_.test(test->id);
   request_.is_untrusted = true;
   request_.keep_capsules = false;
@@ -109,7 +112,8 @@ SubmissionBuild::SubmissionBuild(const Course& course, Request request,
   }
 }
 
-// judge() takes only the labs that it judges through the gate, and these may include earlier ones.
+// judge() applies the gate only to the labs that it judges. Their code may include files of earlier
+// labs, so those files are checked here.
 void SubmissionBuild::note_refused(const Lab& lab) {
   for (const GateFinding& finding : gate(copy_, lab, Tree::labs, GateScope::all_files))
     if (refused_.emplace(finding.file, lab.id).second && request_.base == Base::labs)
@@ -117,7 +121,7 @@ void SubmissionBuild::note_refused(const Lab& lab) {
           say("intake.earlier-refused", finding.file, finding.line, say("gate." + finding.rule)));
 }
 
-// judge() puts starters in the place of refused files, so each attempt begins with the files anew.
+// judge() replaces refused files with starters, so the files are rewritten before each attempt.
 void SubmissionBuild::put_files(const Request& request, bool has_units) const {
   Texts files = files_;
   if (!has_units)
@@ -198,7 +202,9 @@ bool SubmissionBuild::passes_public_tests(const std::string& task) {
   return passes_public_[task];
 }
 
-// Right Rafts send different messages, and at home a script ran on the learner's passing tasks.
+// Retries a task that has data files, such as an attack script, on top of the learner's passing
+// tasks. Correct Raft implementations send different messages, and the learner wrote the script
+// against their own.
 void SubmissionBuild::try_data_on_own_files(TaskResult& result) {
   const Task& task = *copy_.task(result.id);
   const auto is_wrong = [](const TestResult& test) { return test.verdict == Verdict::wrong; };

@@ -1,15 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// A submission in the pristine copy of the course, and the attempts to build its tasks there.
+// Puts a submission into a pristine copy of the course, and tries to build and judge its tasks
+// there.
 //
 // Interface:
-//   SubmissionBuild build(course, request, submission, folder, progress, run)   lays it out
-//   build.judge_tasks(tasks)     fills in these results, which are part of `run`
-//   own_bases(handed, task, failed)   the sets of the learner's tasks on which `task` is tried, in
-//                                     this order, if it does not build on the reference
+//   SubmissionBuild build(course, request, submission, folder, progress, run)   makes the copy
+//   build.judge_tasks(tasks)          fills in these results, which are part of `run`
+//   own_bases(handed, task, failed)   if `task` does not build on top of the reference, it is
+//                                     retried on top of each of these sets of the learner's own
+//                                     tasks
 //
-// A learner's .cpp files join only when the linker misses something, so a stray one breaks nothing.
+// A learner's .cpp files are added only if the linker misses a symbol, so a stray file breaks
+// nothing.
 // Invariant: a further attempt never lowers a task's score.
 // REQUIRES: the folder's lock is held; tasks are judged in the course's order.
 // Thread rule: as judge().
@@ -49,14 +52,15 @@ class SubmissionBuild {
   Texts starters_;
   Texts files_;  // all of labs/*/src
   std::set<std::string> for_linking_;
-  std::map<std::string, std::string> refused_;  // files of earlier labs, each with its lab's id
+  // Maps a refused file of an earlier lab to its lab's id.
+  std::map<std::string, std::string> refused_;
   Course copy_;
-  Request request_;  // its tests are the copy's
+  Request request_;  // its tests point into copy_
   const Progress& progress_;
   RunResult& run_;
-  TaskIds handed_;                             // tasks that have work in the submission
-  TaskIds failed_;                             // those that have failed a test, or have a stub left
-  std::map<std::string, bool> passes_public_;  // of the tasks for which that is known
+  TaskIds handed_;  // tasks that have work in the submission
+  TaskIds failed_;  // tasks that have failed a test, or still have a stub
+  std::map<std::string, bool> passes_public_;  // by task, where already known
 };
 
 std::vector<TaskIds> own_bases(const TaskIds& handed, const std::string& task,
