@@ -13,7 +13,7 @@ namespace {
 
 constexpr std::int64_t compiler_bytes = 1'500'000'000;
 
-// "max", -1 and an absent file set no limit.
+// Lowers `limits` to those of this cgroup's folder. "max", -1 and a missing file mean no limit.
 void tighten(CgroupLimits& limits, const fs::path& folder) {
   for (const char* file : {"memory.max", "memory.limit_in_bytes"})
     if (std::int64_t bytes = 0; std::ifstream(folder / file) >> bytes && bytes > 0)
@@ -30,8 +30,9 @@ void tighten(CgroupLimits& limits, const fs::path& folder) {
 
 }  // namespace
 
-// A line is "0::/path" in v2, and "3:cpu,cpuacct:/path" in v1. Many containers mount their own
-// cgroup as the top one, where that path does not exist.
+// A line of /proc/self/cgroup is "0::/path" in v2, and "3:cpu,cpuacct:/path" in v1. Many containers
+// mount their own cgroup as the root, so that the path does not exist. The root is therefore read
+// too.
 CgroupLimits cgroup_limits(const fs::path& root) {
   CgroupLimits limits;
   std::ifstream stream(root / "proc/self/cgroup");

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What a container, or any other cgroup, lets this process use. The kernel reports the whole
-// machine's processors and memory inside one.
+// The processors and memory that a container, or any other cgroup, lets this process use. Inside a
+// cgroup, the usual system calls still report the whole machine.
 //
 // Interface:
 //   cgroup_limits(root)               the tightest limits of our cgroup and of those above it, in

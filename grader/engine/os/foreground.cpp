@@ -18,7 +18,7 @@ int open_foreground_lock(const std::filesystem::path& root, int more_flags) {
 
 }  // namespace
 
-// Without the file, no `watch` has ever run here.
+// If the lock file does not exist, no `watch` has ever run here, and no lock is needed.
 Foreground::Foreground(const std::filesystem::path& root) : fd_(open_foreground_lock(root, 0)) {
   while (fd_ >= 0 && ::flock(fd_, LOCK_SH) != 0 && errno == EINTR) {
   }
@@ -32,7 +32,8 @@ bool has_foreground(const std::filesystem::path& root) {
   const int fd = open_foreground_lock(root, O_CREAT);
   if (fd < 0) return false;
   const bool is_held = ::flock(fd, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK;
-  ::flock(fd, LOCK_UN);  // a child that another thread has just forked shares the descriptor
+  // Unlock explicitly: close() is not enough if a child that was just forked shares the descriptor.
+  ::flock(fd, LOCK_UN);
   ::close(fd);
   return is_held;
 }

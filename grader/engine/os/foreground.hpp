@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Tells a `watch` that builds ahead that somebody is waiting for another command in this course.
+// `watch` builds in the background. This tells it that the user is waiting for another command in
+// the same course.
 //
 // Interface:
-//   Foreground foreground(root)   while it lives, this process is such a command
-//   has_foreground(root)          is there any? The first call makes the file that they all lock
+//   Foreground foreground(root)   marks this process as such a command while the object lives
+//   has_foreground(root)          is such a command running? The first call creates the lock file
 //
-// Commands share the lock, so they never wait for each other. The kernel releases it when a process
-// dies. Thread rule: any.
+// The commands take a shared lock, so they never wait for each other. The kernel releases the lock
+// when a process dies.
+// Thread rule: any.
 #pragma once
 
 #include <filesystem>

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Ends a run whose result nobody wants any more.
+// Cancels a run whose result is no longer wanted.
 //
-// Interface: while an Interruption lives, it asks `what_to_stop` fifty times a second, on a thread
-// of its own. After any answer but `nothing`, running tests are ended, and supervise(),
-// run_on_workers() and a waiting FileLock throw Interrupted. A compiler is ended too if the answer
-// includes it (Command::stopped_with), and run_process() then throws.
+// Interface: while an Interruption lives, its own thread calls `what_to_stop` fifty times a second.
+// After any result but Stop::nothing, running tests are killed, and supervise(), run_on_workers()
+// and a waiting FileLock throw Interrupted. A compiler is killed too if the result is at least its
+// Command::stopped_with, and run_process() then throws.
 // Thread rule: one Interruption at a time.
 #pragma once
 
@@ -17,7 +17,7 @@
 
 namespace grader::os {
 
-struct Interrupted {};  // no std::exception: nobody is to report it as a fault
+struct Interrupted {};  // not a std::exception, so that no handler reports it as an error
 
 class Interruption {
  public:

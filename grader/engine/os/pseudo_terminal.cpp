@@ -15,7 +15,7 @@
 
 namespace grader::os {
 
-// If there is no terminal to be had, read() says that it is closed.
+// If no pseudo-terminal can be opened, read() behaves as if the terminal were closed.
 PseudoTerminal::PseudoTerminal(const Command& command)
     : master_(::posix_openpt(O_RDWR | O_NOCTTY | O_CLOEXEC)) {
   std::array<char, 128> name{};
@@ -33,7 +33,7 @@ PseudoTerminal::PseudoTerminal(const Command& command)
   child_ = fork_own();
   if (child_ == 0) {
     ::setsid();
-    ::ioctl(inside, TIOCSCTTY, 0);  // so that it ends when the bench does
+    ::ioctl(inside, TIOCSCTTY, 0);  // so that the child gets SIGHUP when the bench exits
     for (const int fd : {STDIN_FILENO, STDOUT_FILENO, STDERR_FILENO}) ::dup2(inside, fd);
     if (::chdir(command.folder.c_str()) == 0) ::execvp(arguments[0], arguments.data());
     ::_exit(127);

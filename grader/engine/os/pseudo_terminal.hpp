@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// A program in a terminal of its own, 100 columns by 40 rows, for a bench to read and type in.
+// Runs a program in a pseudo-terminal of 100 columns by 40 rows, so that a bench can read its
+// screen.
 //
 // Interface:
-//   PseudoTerminal terminal(command)   starts it; the destructor ends it
-//   terminal.read(patience_ms)         what it has printed since the last call; nothing once it has
-//                                      closed the terminal
+//   PseudoTerminal terminal(command)   starts the program; the destructor stops it
+//   terminal.read(patience_ms)         the program's output since the last call; nullopt once the
+//                                      program has closed the terminal
 //
 // Thread rule: one thread.
 #pragma once

@@ -1,15 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Where the compiler is installed, if not with the system: a conda environment, or /opt/gcc.
+// Locates a compiler that is installed outside the system's folders, as in conda or /opt/gcc.
 //
 // Interface:
 //   find_in_path(command)         the program's path; empty if there is none
-//   toolchain_folders(compiler)   what a sandbox has to show for this compiler and its programs
+//   toolchain_folders(compiler)   the folders that a sandbox has to expose for this compiler
 //   toolchain_folders()           the same for CXX
 //   toolchain_prefix()            the folder above CXX's bin/
 //
-// Invariant: a prefix may be somebody's home, so only a conda environment is shown whole.
+// Invariant: the prefix may be somebody's home folder, so it is exposed as a whole only if it is a
+// conda environment.
 // Thread rule: any.
 #pragma once
 

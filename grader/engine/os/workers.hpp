@@ -4,9 +4,10 @@
 // The grader's worker pool.
 //
 // Interface: run_on_workers(workers, count, job) calls job(0) to job(count - 1) on at most
-// `workers` threads, hands them out in this order, and returns when all have ended. Once a job has
-// thrown, no more are handed out, and the caller gets the first exception after the running jobs
-// have ended. Thread rule: any; a job may run a pool of its own.
+// `workers` threads. It starts the jobs in this order, and returns when all have ended. Once a job
+// has thrown, no more are started, and the caller gets the first exception after the running jobs
+// have ended.
+// Thread rule: any; a job may run a pool of its own.
 #pragma once
 
 #include <cstddef>
