@@ -2,15 +2,15 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# Judges one submission on the machine of a course platform, which prepare.sh has made ready.
+# Judges one submission on a course platform's machine, after prepare.sh has set that machine up.
 #
 #   judge.sh FORMAT SUBMISSION REPORT WHAT... [OPTION OF run...]
 #
 # Where this machine can make a sandbox, the submission is judged in one. Most platforms' containers cannot:
 # there the container itself is the sandbox, and it is thrown away afterwards.
 #
-# It ends with 0 if there is a report, whatever that says. If the grader itself has failed there is none, so
-# that the platform reports an error.
+# The exit status is 0 if a report was written, whatever its verdicts. If the grader itself has failed, there is no
+# report, so that the platform shows an error.
 set -eu
 format=${1:?the format of the report}
 submission=$(readlink -f -- "$2")
@@ -18,7 +18,7 @@ report=$(readlink -f -- "$3")
 shift 3
 cd "$(dirname -- "$0")/../../.."
 
-judge() {  # mode, what
+judge() {  # arguments: the mode, then what to judge
   mode=$1
   shift
   code=0
@@ -29,7 +29,8 @@ judge() {  # mode, what
 
 told=$(mktemp)
 judge judge "$@" 2>"$told"
-[ "$code" = 75 ] || cat "$told" >&2  # otherwise it says how to make a sandbox, to whoever handed in
+# Status 75 means that there is no sandbox. The message then explains how to set one up, so the student need not see it.
+[ "$code" = 75 ] || cat "$told" >&2
 rm -f "$told"
 [ "$code" != 75 ] || judge container "$@"
 case $code in

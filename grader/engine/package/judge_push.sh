@@ -11,7 +11,7 @@ report=build/report.md
 code=0
 ./grade run "$@" --format github --out "$report" || code=$?
 if [ -f "$report" ]; then
-  cat "$report"  # what begins with :: are commands for GitHub, which shows them beside the code
+  cat "$report"  # lines that begin with :: make GitHub show annotations beside the code
   [ -z "${GITHUB_STEP_SUMMARY:-}" ] || grep -v '^::' "$report" >>"$GITHUB_STEP_SUMMARY"
 fi
 exit "$code"

@@ -2,11 +2,11 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# Makes the machine of a course platform ready, once, before anybody hands anything in: installs what is
-# missing, builds the grader, and judges the reference. So a submission compiles only what depends on it, and
-# a machine that cannot judge is found out by the teacher.
+# Sets up a course platform's machine, once, before the first submission: installs missing packages, builds the grader,
+# and judges the reference. A submission then compiles only the files that depend on it, and the teacher learns early if
+# the machine cannot judge.
 #
-#   prepare.sh LAB WHAT...     01-ownership 01, for instance; LAB is . for an assignment; as root
+#   prepare.sh LAB WHAT...     run as root, for example with 01-ownership 01. For an assignment, LAB is "."
 set -eu
 PATINA_ROOT=$(readlink -f -- "$(dirname -- "$0")/../../..")
 export PATINA_ROOT
@@ -17,14 +17,14 @@ shift
 sh ./grade list >/dev/null
 # shellcheck source=grader/cmake/bootstrap.sh
 . grader/cmake/bootstrap.sh
-missing=  # of what only judge mode needs
+missing=  # the missing packages that only judge mode needs
 for package in $(patina_missing debian advised); do
   case $package in bubblewrap | libarchive-tools) missing="$missing$package " ;; esac
 done
 [ -z "$missing" ] || patina_install_by_apt || exit 75
 
 reference=solutions/$lab
-[ -d "$reference" ] || reference=labs/$lab  # a handout: the starter, which has to fail
+[ -d "$reference" ] || reference=labs/$lab  # a handout has only the starter, which must fail
 code=0
 sh ./grade run "$@" --mode container --submission "$reference" --out build/reference.txt || code=$?
 case $code:$reference in 0:solutions/* | 1:labs/*) exit 0 ;; esac

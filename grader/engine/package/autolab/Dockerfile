@@ -2,8 +2,8 @@
 #
 #   docker build -t patina@ID@ .
 #
-# `autograding_image` is the one that Autolab's own installation makes. From there comes the program that
-# Autolab starts, and the users are as there (https://github.com/autolab/Tango, vmms/Dockerfile).
+# `autograding_image` is the image that Autolab's own installation builds. This image copies autodriver, the program
+# that Autolab starts, from it, and creates the same users (https://github.com/autolab/Tango, vmms/Dockerfile).
 FROM autograding_image AS autolab
 FROM ubuntu:24.04
 RUN apt-get update && apt-get install --no-remove -y --no-install-recommends make

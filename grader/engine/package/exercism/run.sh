@@ -3,7 +3,8 @@
 #
 #   bin/run.sh SLUG SOLUTION/ OUTPUT/     writes OUTPUT/results.json
 #
-# An exercise whose slug ends in a task, as in patina-1a, is that task. Any other is all that this runner is for.
+# If the slug ends in a task's id, as in patina-1a, that task is judged. Any other slug means all of this runner's
+# tasks.
 set -eu
 case $1 in
   *-[0-9][a-z]) what=${1##*-} ;;
