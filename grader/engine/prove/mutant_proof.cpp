@@ -31,7 +31,7 @@ std::vector<const Test*> tests_among(const Course& course, const std::string& ta
   return tests;
 }
 
-// The test's own rule, or the one that a simulation found broken.
+// Is `rule` the test's own rule, or the rule that a simulation found broken?
 bool names_rule(const TestResult& result, const std::string& rule) {
   return result.rule == rule || result.broken_rule == rule;
 }
@@ -84,8 +84,8 @@ void judge_mutant(const std::vector<TestResult>& results, MutantProof& proof) {
   }
 }
 
-// The tests of the task that fail in one mode: a part of the mutant's row of the kill matrix. What
-// did not come to a judgement (no memory for the compiler, say) is no row.
+// Records the tests that fail in one mode, as a part of the mutant's row in the kill matrix. Throws
+// if a test could not be judged, for example because the compiler ran out of memory.
 void fill_row(const std::vector<TestResult>& results, Sanitize sanitize, MutantProof& proof) {
   std::vector<std::string>& failed = proof.row[sanitize];
   for (const TestResult& result : results) {
@@ -100,7 +100,8 @@ void fill_row(const std::vector<TestResult>& results, Sanitize sanitize, MutantP
   std::sort(failed.begin(), failed.end());
 }
 
-// The killers stay first: after some timeouts, the tests of a program get less time.
+// Appends the other tests to the killers (the tests named in the mutant's note). The killers run
+// first, because after several timeouts a program's remaining tests get less time.
 std::vector<const Test*> with_others(std::vector<const Test*> killers,
                                      const std::vector<const Test*>& all) {
   for (const Test* test : all)

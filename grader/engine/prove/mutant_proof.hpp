@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The proof of one mutant: do the tests of its note fail, and for the reason in the note?
+// Proves one mutant: do the tests named in the mutant's note fail, and for the reason given there?
 //
 // Interface:
 //   tests_to_run(course, mutant, request)           what the proof runs, by mode
 //   prove_mutant(course, mutant, request, shared)
 //
-// Invariant: a mutant that the task's shared build does not show killed is built from its patch
-// alone, and that result counts.
+// Invariant: if a mutant is not killed in the task's shared build, it is built alone from its
+// patch, and that result counts.
 // Thread rule: different mutants may be proved at once.
 #pragma once
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What is to be proved, and the proof of one mutant or alternate.
+// The request for `prove`, and its result for one mutant or alternate.
 //
 // Interface: ProveRequest, MutantProof with its Outcome, AlternateProof.
 // Thread rule: plain values.
@@ -20,25 +20,26 @@
 namespace grader {
 
 enum class Outcome {
-  killed,        // by the tests of its note, with the verdict of its note
-  survived,      // a test that was to fail passed
-  other_reason,  // failed, with another verdict or rule than its note's
-  broken,        // the patch does not fit, or what it makes does not compile
+  killed,        // the tests named in its note fail, with the verdict given there
+  survived,      // a test that should have failed has passed
+  other_reason,  // the tests fail, but with another verdict or rule than the note's
+  broken,        // the patch does not apply, or the result does not compile
 };
 
 struct MutantProof {
   Mutant mutant;
   Outcome outcome = Outcome::broken;
-  std::string verdict;                               // what it got
+  std::string verdict;                               // the verdict that the mutant got
   std::vector<std::string> caught_by;                // the tests that failed in its own mode
-  std::map<Sanitize, std::vector<std::string>> row;  // all tests that failed, by mode; if asked for
+  std::map<Sanitize, std::vector<std::string>> row;  // failed tests by mode; only if `is_full`
   std::map<std::string, std::string> signs;          // how the tests of its note fail (sign_of)
-  std::map<std::string, std::string> values;         // and what they see (value_of)
+  std::map<std::string, std::string> values;         // the values that they saw (value_of)
   std::map<std::string, std::string> marks;          // of every failing test (mark_of)
-  std::optional<std::int64_t> seeds;  // that a campaign ran until it failed; of several, the fewest
-  std::string detail;                 // for people: why it is not killed, or a trial's rule
+  // The number of seeds that a campaign needed to fail; the smallest, if several campaigns failed.
+  std::optional<std::int64_t> seeds;
+  std::string detail;  // for the report: why it was not killed, or the rule that a trial broke
   std::int64_t duration_ms = 0;
-  std::set<std::string> tests_run;  // in the matrix, the results of all others stay
+  std::set<std::string> tests_run;  // the matrix keeps its old results for all other tests
 };
 
 struct AlternateProof {
@@ -52,12 +53,12 @@ struct AlternateProof {
 struct ProveRequest {
   std::vector<Mutant> mutants;
   std::vector<Alternate> alternates;
-  bool is_full = false;       // all tests of the task; for an alternate, under the sanitizers too
-  bool counts_seeds = false;  // its simulated tests too, in the default mode
+  bool is_full = false;       // run all tests of the task; for an alternate, with sanitizers too
+  bool counts_seeds = false;  // also run the task's simulated tests, without a sanitizer
   int jobs = 0;
-  int seeds = 0;                // alternates' plain builds also run as with `run --seeds`
-  TestsByMutant outdated = {};  // besides their killers, these mutants run only these tests
-  // If there are any, the mutants are the patches of a blind trial, and run these (trial.hpp).
+  int seeds = 0;                // alternates' plain builds also run with `--seeds` of this value
+  TestsByMutant outdated = {};  // for these mutants, run only the killers and the listed tests
+  // If not empty, `mutants` are the patches of a blind trial, and these tests are run (trial.hpp).
   std::vector<const Test*> trial_tests = {};
 };
 

@@ -21,8 +21,8 @@ inline const int patina_mutant =
 #endif
 )";
 
-// What stands before a `{` in its declaration, without template arguments. A pair of brackets with
-// its content is the opening bracket alone.
+// The tokens of a declaration before its `{`, without template arguments. A bracketed group is
+// stored as its opening bracket alone, so `int f(int x)` is `int f (`.
 class Head {
  public:
   void add(const std::string& word) {
@@ -40,13 +40,13 @@ class Head {
     return (holds("namespace") || holds("class") || holds("struct")) && !holds("enum");
   }
 
-  // Not an initialiser's braces: of a variable, or of a member in a constructor's list.
+  // Does the `{` open a function's body, and not the initialiser of a variable or of a member?
   bool opens_function() const {
     if (!holds("(") || (holds("=") && !holds("operator"))) return false;
     return !holds(":") || words_.back() == "(" || words_.back() == "{";
   }
 
-  // The compiler may run such a function, and it has no environment to select by.
+  // Such a function may run at compile time, where no environment variable can select a mutant.
   bool is_constant() const { return holds("constexpr") || holds("consteval"); }
 
  private:
@@ -104,7 +104,7 @@ CutSource cut_at_bodies(const std::string& text) {
   return cut;
 }
 
-// A function is a coroutine in all of its branches, or in none.
+// Is this a coroutine's body? All branches of one function must be coroutines, or none of them.
 bool may_suspend(const FunctionBody& body) {
   return has(body.text, "co_return") || has(body.text, "co_await") || has(body.text, "co_yield");
 }

@@ -1,15 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// A mutant schema: one source file that holds many mutants, of which a process runs one.
+// A mutant schema is one source file that contains many mutants. Each process selects one of them
+// at run time, so they all share one compilation.
 //
 // Interface:
-//   fits_schema(original, mutated)   do the two differ only in bodies of functions?
-//   schema_of(original, mutants)     the file in which each changed body is an `if` over its forms
-//   selecting(number)                the setting of the environment that selects a mutant; without
-//                                    it a process runs the original
+//   fits_schema(original, mutated)   do the two texts differ only inside function bodies?
+//   schema_of(original, mutants)     the file, with an `if` over the versions of each changed body
+//   selecting(number)                the environment setting that selects a mutant; without it, the
+//                                    process runs the original
 //
-// This is no parser. What it takes for a function by mistake makes a schema that does not compile.
+// This is not a real parser. If it mistakes something for a function, the schema does not compile.
 // Thread rule: pure.
 #pragma once
 
@@ -20,7 +21,7 @@ namespace grader {
 
 bool fits_schema(const std::string& original, const std::string& mutated);
 
-// `mutants`: the file's text for each number, from 1. REQUIRES: each fits.
+// `mutants` maps a number, from 1 up, to the mutated text. REQUIRES: each passes fits_schema().
 std::string schema_of(const std::string& original, const std::map<int, std::string>& mutants);
 
 std::string selecting(int number);

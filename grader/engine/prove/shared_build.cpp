@@ -14,7 +14,8 @@ namespace {
 
 using TextsByFile = std::map<fs::path, std::string>;  // by the path below src/
 
-// Nothing if the mutant needs a build of its own, which also tells why a patch does not fit.
+// Empty if the mutant needs its own build. If its patch does not apply, that build reports the
+// error.
 TextsByFile texts_for_schema(const Course& course, const Mutant& mutant, const fs::path& original) {
   TextsByFile texts;
   try {

@@ -4,17 +4,18 @@
 // One build for the mutants of a task that fit a schema (schema.hpp).
 //
 // Interface:
-//   shared_source(course, mutants)       the files of such a build, and the mutants that they hold
+//   shared_source(course, mutants)       the schema's files, and the numbers of the mutants in them
 //   SharedBuild build(course, mutants, needed, jobs)
 //   build.holds(mutant)
-//   build.run(mutant, sanitize, tests)   their results, or nothing if this mode has no schema
-//   build.troubles()                     why a mode has none
+//   build.run(mutant, sanitize, tests)   the tests' results, or nullopt if this mode has no schema
+//   build.troubles()                     for each mode without a schema, the reason
 //   build.solution_failures()            the tests that the solution itself fails
 //
-// Invariants: a mode is built when it is first asked for. It is used only if all of its tests pass
-// while no mutant is selected, which also proves the solution. If the solution fails, run() throws
-// a CourseError. Tests of what compiles cannot run on a schema, and too few mutants get no build.
-// Thread rule: run() from any thread; the last two after the last run.
+// Invariants: a sanitizer mode is built on first use. Its schema is used only if all its tests pass
+// with no mutant selected, which also proves the solution. If the solution fails, run() throws a
+// CourseError. Compile tests cannot run on a schema. With too few mutants, there is no shared
+// build.
+// Thread rule: run() from any thread; troubles() and solution_failures() after the last run().
 #pragma once
 
 #include <grader/engine/prove/variant_run.hpp>
@@ -27,7 +28,7 @@ namespace grader {
 
 using TestsByMode = std::map<Sanitize, std::vector<const Test*>>;
 
-// Fewer are built as quickly one by one.
+// With fewer mutants than this, building them one by one is just as fast.
 constexpr std::size_t shared_mutants_min = 3;
 
 struct SharedSource {
@@ -35,12 +36,12 @@ struct SharedSource {
   std::map<std::string, int> numbers;                  // by the mutant's id
 };
 
-// `mutants` are of one task. Empty if too few of them fit.
+// All `mutants` belong to one task. The result is empty if too few of them fit a schema.
 SharedSource shared_source(const Course& course, const std::vector<Mutant>& mutants);
 
 class SharedBuild {
  public:
-  // `mutants` are of one task. `needed`: all tests that run() will be asked for.
+  // All `mutants` belong to one task. `needed` lists all tests that will be passed to run().
   SharedBuild(const Course& course, const std::vector<Mutant>& mutants, const TestsByMode& needed,
               int jobs);
   SharedBuild(const SharedBuild&) = delete;

@@ -31,7 +31,7 @@ std::optional<TestResult> first_failure_of(const Course& course, const Mutant& p
   return std::nullopt;
 }
 
-// A patch that is skipped in silence could be a survivor.
+// Rejects a patch whose name does not end in .diff. Skipping it silently could hide a survivor.
 void refuse_other_endings(const Course& course, const std::filesystem::path& folder) {
   std::error_code ignored;
   for (const auto& entry : std::filesystem::directory_iterator(folder, ignored)) {

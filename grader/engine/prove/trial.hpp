@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// A blind trial runs wrong solutions whose author has seen no test. Such a patch has no note that
-// says which test must fail, so the only question is whether it loses a point.
+// A blind trial runs wrong solutions that were written without seeing the tests. Such a patch has
+// no note that says which test must fail, so the only question is whether any test fails.
 //
 // Interface:
-//   load_trial(course, folder)                its files TASK-NAME.diff, as mutants without a note
+//   load_trial(course, folder)                loads each TASK-NAME.diff as a mutant without a note
 //   try_patch(course, patch, tests, shared)   runs the tests in the plain build until one fails
 //
-// Invariant: a patch that does not fit or compile is broken, and never counts as killed.
+// Invariant: a patch that does not apply or compile is broken, and never counts as killed.
 // Thread rule: different patches may be tried at once.
 #pragma once
 

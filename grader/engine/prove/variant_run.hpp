@@ -5,8 +5,8 @@
 //
 // Interface:
 //   tests_for(course, task, sanitize)              the task's tests that run in this mode
-//   run_variant(course, sanitize, variant, tests)  their results
-//   run_built(course, sanitize, built, tests, ..)  the same for programs that are there
+//   run_variant(course, sanitize, variant, tests)  builds and runs the tests; returns the results
+//   run_built(course, sanitize, built, tests, ..)  the same for programs that are already built
 //   failure_words(result, sanitize)                "1b.04 WRONG (asan)"
 //
 // Invariant: every test gets a result; a program that does not compile gives BUILD for its tests.
