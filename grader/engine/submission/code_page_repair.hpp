@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What a Windows code page would spoil in one submission.
+// Repairs the damage that a Windows code page (a legacy encoding such as GBK) does to a submission.
 //
 // Interface:
-//   encoding_of_names(entries)   empty if their names are UTF-8, or could be in several code pages
-//   repaired(submission, names)  no comment swallows a line of code, and the receipt and the
-//                                refusals show names of the encoding `names` in UTF-8
+//   encoding_of_names(entries)   the code page of the entries' names; empty if they are UTF-8, or
+//                                if several code pages are possible
+//   repaired(submission, names)  fixes comments whose last byte reads as a backslash, which would
+//                                hide the next line of code. Also converts the file names in the
+//                                receipt and in refusals from the encoding `names` to UTF-8
 //
-// Invariant: files keep the bytes of their names, by which other files include them.
+// Invariant: the files themselves are not renamed, because #include lines use the original bytes.
 // Thread rule: pure.
 #pragma once
 

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Pictures that an editor has put into a text, as addresses like data:image/png;base64,iVBOR...
+// Extracts pictures that an editor has embedded in a text, as URLs like
+// data:image/png;base64,iVBOR...
 //
-// Interface: take_pictures(text) returns them as files, and leaves their names in the text.
-// Invariant: they have no checksum, since that of the text's file covers them. Past 50 of them,
-// only the name is left.
+// Interface: take_pictures(text) returns the pictures as files, and replaces each URL by a file
+// name.
+// Invariant: the pictures have no checksum, because the checksum of the text's file covers them.
+// Only the first 50 are returned; later ones just leave their name in the text.
 // Thread rule: pure.
 #pragma once
 

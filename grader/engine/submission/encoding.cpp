@@ -20,7 +20,7 @@ namespace {
 struct CodePage {
   const char* of_names;
   const char* of_text;
-  // With two bytes a character: where its punctuation and its everyday characters are.
+  // For double-byte code pages: the byte ranges of punctuation and of common characters.
   unsigned char lead_min = 0;
   unsigned char lead_max = 0;
   unsigned char trail_min = 0;
@@ -40,10 +40,11 @@ constexpr std::array<CodePage, 10> code_pages = {{{"GBK", "GBK", 0xA1, 0xD7, 0xA
 bool is_ascii_letter(char32_t c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); }
 bool is_cyrillic(char32_t c) { return c >= U'Ѐ' && c <= U'џ'; }
 
-// Three of four: a name may well have a rare character.
+// Three quarters are enough, because a name may well contain a rare character.
 bool is_mostly(std::size_t usual, std::size_t all) { return 4 * usual >= 3 * all; }
 
-// A pair in the middle of a Latin word is rather an accented letter and its neighbour.
+// Are most byte pairs common characters of this double-byte code page? A pair in the middle of a
+// Latin word does not count: it is more likely an accented letter and its neighbour.
 bool has_usual_pairs(const std::string& bytes, const CodePage& page) {
   const std::string padded = bytes + " ";
   const auto at = [&](std::size_t i) { return static_cast<unsigned char>(padded[i]); };
@@ -65,8 +66,8 @@ bool has_usual_pairs(const std::string& bytes, const CodePage& page) {
   return is_mostly(usual, all);
 }
 
-// Accented letters and punctuation stand beside plain letters. Cyrillic letters stand beside each
-// other, with a capital only at the start.
+// Does the decoded text look natural? Accented letters should be next to ASCII letters. Cyrillic
+// letters should be next to each other, with a capital only at the start of a word.
 bool has_usual_letters(const std::string& text) {
   std::u32string letters = U" ";
   for (std::size_t at = 0; at < text.size();) letters += next_character(text, at);
@@ -95,7 +96,8 @@ const CodePage* code_page_named(const std::string& encoding) {
   return nullptr;
 }
 
-// Each word keeps the separator after it. No code page has these bytes inside a character.
+// Each word keeps its trailing separator. No code page uses these bytes inside a multi-byte
+// character.
 std::vector<std::string> separated_words(const std::string& text) {
   std::vector<std::string> words(1);
   for (const char c : text) {
@@ -105,7 +107,7 @@ std::vector<std::string> separated_words(const std::string& text) {
   return words;
 }
 
-// The GBK of a short name may be valid UTF-8 too, of letters with two bytes.
+// A short name in GBK may happen to be valid UTF-8 too, consisting of two-byte characters.
 bool is_utf8_by_chance(const std::string& word, const CodePage* page) {
   const auto begins_three_bytes = [](unsigned char c) { return c >= 0xE0; };
   return page != nullptr && page->lead_min != 0 && has_usual_pairs(word, *page) &&
@@ -123,7 +125,8 @@ std::optional<std::string> to_utf8(std::string bytes, const std::string& encodin
   std::size_t unread = bytes.size();
   std::size_t room = text.size();
   ::iconv(converter, &source, &unread, &target, &room);
-  ::iconv(converter, nullptr, nullptr, &target, &room);  // a letter may still wait for its accent
+  // Flush: iconv may hold back a letter in case a combining accent follows.
+  ::iconv(converter, nullptr, nullptr, &target, &room);
   ::iconv_close(converter);
   if (unread > 0) return std::nullopt;
   text.resize(text.size() - room);

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Text that Windows has saved in a code page: the names in a zip, or a spreadsheet's CSV.
+// Decodes text that Windows has saved in a code page: the names in a zip, or a spreadsheet's CSV.
 //
 // Interface:
-//   to_utf8(bytes, encoding)           nothing if the bytes are not in this encoding of iconv
-//   readings_of(bytes, saved, known)   the code pages in which they look like words of a language,
-//                                      one for each different text. A code page that reveals the
-//                                      `known` words wins. Exactly one reading is a decision
-//   words_outside_utf8(text)           the evidence in a text that may mix UTF-8 and a code page
-//   decoded_words(text, encoding)      such a text in UTF-8
+//   to_utf8(bytes, encoding)           converts with iconv; nullopt if the bytes are invalid
+//   readings_of(bytes, saved, known)   the distinct decodings that look like natural language. A
+//                                      decoding that contains `known` words is preferred. The
+//                                      encoding is certain only if there is just one
+//   words_outside_utf8(text)           the words of a mixed text that are not valid UTF-8
+//   decoded_words(text, encoding)      converts a mixed text to UTF-8, word by word
 //
 // Thread rule: pure.
 #pragma once
@@ -20,7 +20,7 @@
 
 namespace grader {
 
-// Outside East Asia, one Windows has two code pages: OEM for names in a zip, and ANSI for text.
+// Outside East Asia, Windows uses two code pages: OEM for names in a zip, and ANSI for text.
 enum class Saved { names, text };
 
 struct TextReading {
@@ -34,8 +34,8 @@ std::vector<TextReading> readings_of(const std::string& bytes, Saved saved,
 std::string words_outside_utf8(const std::string& text);
 std::string decoded_words(const std::string& text, const std::string& encoding);
 
-// `asked` if the user has named one, or the only reading. Otherwise a UsageError about
-// `source`, which shows the choices.
+// Returns `asked` if the user has named an encoding, and otherwise the only plausible encoding. If
+// there is no single one, throws a UsageError that names `source` and lists the candidates.
 std::string choose_encoding(const std::string& bytes, Saved saved, const std::string& asked,
                             const std::string& source, const std::vector<std::string>& known = {});
 

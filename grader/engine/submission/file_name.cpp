@@ -19,7 +19,7 @@ bool is_number_word(std::string_view word) {
   return !word.empty() && word.find_first_not_of("0123456789") == std::string_view::npos;
 }
 
-// What marks a copy or a version. A word in another script is no word here at all.
+// Does the word mark a copy or a version? Non-Latin words are already dropped by lower_words().
 bool is_decoration(const std::string& word) {
   return is_number_word(word) ||
          is_listed_word(" copy of kopie copie copia kopia von de di final new fixed latest ", word);
@@ -50,7 +50,7 @@ FileName::FileName(std::string_view path)
   const std::size_t dot = whole.find('.');
   if (dot == std::string::npos) return;
   const std::size_t before_dot = lower_words(whole.substr(0, dot)).size();
-  // "box.hpp (1)", "box.hpp.1", "box.hpp.txt"
+  // Strip what follows the real extension, as in "box.hpp (1)", "box.hpp.1" and "box.hpp.txt".
   while (words.size() > before_dot + 1 &&
          (is_decoration(words.back()) ||
           (words.back() == "txt" && is_cxx_ending(words[words.size() - 2]))))
@@ -69,7 +69,7 @@ bool FileName::is_renamed(const FileName& original) const {
   const auto at =
       std::find_end(words.begin(), words.end(), original.words.begin(), original.words.end());
   if (at == words.end()) return false;
-  // A platform's prefix ends with an id or a time.
+  // A platform may have added a prefix, which ends with a number: an id or a time.
   const bool is_prefixed = at != words.begin() && is_number_word(*(at - 1));
   return (is_prefixed || std::all_of(words.begin(), at, is_decoration)) &&
          std::all_of(at + static_cast<std::ptrdiff_t>(original.words.size()), words.end(),

@@ -4,11 +4,11 @@
 // The name of a file that was handed in, after browsers, platforms and systems have renamed it.
 //
 // Interface:
-//   FileName(path)              of the path's last part
+//   FileName(path)              parses the path's last component
 //   name.is_renamed(original)   "box (1).hpp", "Copy of Box.HPP", "ada_104_9001_box-2.hpp" and
 //                               "box.hpp.txt" are "box.hpp"; "box_helpers.hpp" is not
-//   name.is_cxx()               has it the ending of a C++ file?
-//   name.may_be_cxx()           or one that a text editor gives it, or none?
+//   name.is_cxx()               does it have the extension of a C++ file?
+//   name.may_be_cxx()           like is_cxx(), but also true for .txt and for no extension
 //
 // Thread rule: a plain value.
 #pragma once

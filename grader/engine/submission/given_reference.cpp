@@ -18,10 +18,11 @@
 namespace grader {
 namespace {
 
-// A line has the checksum of a whole file, or a file's place and those of its given statements.
+// Each line is either the checksum of a whole file, or a file's path followed by the checksums of
+// the statements that were given away.
 constexpr const char* given_code_file = ".grader/handed-out.txt";
 constexpr const char* solution_marker = "// BEGIN SOLUTION";
-constexpr std::size_t given_statements_min = 10;  // fewer may be anybody's
+constexpr std::size_t given_statements_min = 10;  // fewer could match by chance
 
 // A short checksum of each piece of code up to a semicolon or a brace. Stubs have none.
 std::set<std::string> statements_of(const std::string& text) {
@@ -43,7 +44,8 @@ std::set<std::string> statements_of(const std::string& text) {
   return statements;
 }
 
-// Empty if the handout gives too little of the file away.
+// The line of given_code_file for a partly given file. Empty if too little of the file is given
+// away.
 std::string line_of_given_part(const Starter& starter, const std::string& handed) {
   std::set<std::string> given = statements_of(handed);
   for (const std::string& statement : statements_of(starter.text)) given.erase(statement);
@@ -51,7 +53,8 @@ std::string line_of_given_part(const Starter& starter, const std::string& handed
   return fmt::format("{} {}", starter.path, fmt::join(given, " "));
 }
 
-// A tenth may be missing, because a guest may touch a line beside the stubs.
+// Does `text` contain the statements that were given away? A tenth may be missing, because a
+// workshop's participant may have edited a line next to the stubs.
 bool has_given_part(const std::string& remembered, const std::string& place,
                     const std::string& text) {
   for (const std::string& line : lines_of(remembered)) {
@@ -84,7 +87,8 @@ bool is_given_reference(const Course& course, const Task& task, const std::strin
   if (std::ranges::any_of(course.syllabus.assignments, gives_it) &&
       checksum_of_code(text) == checksum_of_reference(course, task, file))
     return true;
-  // No handout has the marker: this is how a teacher tries the reference.
+  // Handouts never contain the marker, so this file is from a teacher who is trying out the
+  // reference.
   if (has(text, solution_marker)) return false;
   const std::string remembered = remembered_code(course);
   return has(remembered, checksum_of_code(text)) ||
@@ -93,7 +97,7 @@ bool is_given_reference(const Course& course, const Task& task, const std::strin
 
 }  // namespace
 
-// A clone that cannot be written to still makes handouts.
+// Write errors are ignored, so that a read-only clone can still make handouts.
 void remember_given(const Course& course, const std::map<std::string, std::string>& handed) {
   const std::string known = remembered_code(course);
   std::string added;

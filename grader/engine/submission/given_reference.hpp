@@ -1,18 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// A reference that a handout has brought complete, and that comes back as a learner's work. This
-// happens by accident: `update` puts it in the place of a starter that has not been edited.
+// Detects reference code that a handout gave to the learners, and that comes back in a submission
+// as a learner's work. This happens by accident: `update` replaces an unedited starter with the
+// reference.
 //
 // Interface:
-//   remember_given(course, handed)   notes in .grader/ which code these files of a handout give
-//   away note_given_reference(course, tests, submission)   makes "given" the receipt's problem if a
-//   file
-//                                    of these tests has the code of such a reference
+//   remember_given(course, handed)
+//       records in .grader/ which reference code these files of a handout give away
+//   note_given_reference(course, tests, submission)
+//       sets the receipt's problem to "given" if a file of these tests' tasks has such code
 //
-// A task is given if an assignment says so, or if a handout of this clone has had it complete.
-// Comments and layout do not count. Any other edit does, since this is no search for cheats. A file
-// of an evening is complete but for a few functions, and is recognised by the rest.
+// A task is given if an assignment says so, or if a handout made from this clone contained its
+// solution. Changed comments and layout are ignored. Any other edit defeats the check, because this
+// is not plagiarism detection. A workshop's file is the reference except for a few functions, and
+// is recognised by the rest of its code.
 // Thread rule: as the file system.
 #pragma once
 

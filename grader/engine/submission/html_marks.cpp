@@ -28,7 +28,8 @@ std::string css_value(const std::string& css, const std::string& property) {
   return css.substr(begin, css.find(';', begin) - begin);
 }
 
-// Pasted text carries the black, white and grey of the page that it came from.
+// Did the author choose this colour? Black, white and grey do not count, because pasted text brings
+// them along from its original page.
 bool is_chosen_colour(const std::string& colour) {
   static const Pattern hex("#([0-9a-f]{2})([0-9a-f]{2})([0-9a-f]{2})");
   static const Pattern rgb(R"(rgba?\((\d{1,3}),(\d{1,3}),(\d{1,3}))");

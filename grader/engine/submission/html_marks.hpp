@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What stands in plain text for the things that HTML can show and plain text cannot.
+// Plain-text placeholders for the things that HTML can show and plain text cannot.
 //
 // Interface:
 //   mark_of_object(tag)   "[picture: heap.png]" for a picture, formula, video, checkbox and the
 //                         like; empty for any other element
 //   marks_around(tag)     what goes before and after the element's text, as "^(" and ")"
-//   numbering_of(list)    "a", "A", "i" or "I" as in the attribute `type`, also if a style says so
+//   numbering_of(list)    a list's numbering: "a", "A", "i" or "I", from its style or its `type`
 //   changes_meaning(css)  could these styles strike out, hide, raise or lower a text?
 //
 // Thread rule: pure.

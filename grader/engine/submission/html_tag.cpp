@@ -14,7 +14,8 @@ namespace {
 
 constexpr std::size_t entity_bytes_max = 12;
 
-// Each list names the characters that follow its first one, in the order of Unicode.
+// Each call of add() gives consecutive code points to a list of names, starting from the first
+// argument.
 std::map<std::string, std::uint32_t> named_entities() {
   std::map<std::string, std::uint32_t> codes = {
       {"quot", '"'},     {"amp", '&'},      {"apos", '\''},    {"lt", '<'},
@@ -61,7 +62,7 @@ std::optional<std::string> text_of_entity(const std::string& name) {
   return to_utf8(bytes, "UTF-32BE");
 }
 
-// Takes the text up to one of `ends`, or all of it.
+// Removes and returns the text before the first of `ends`, or the whole text if there is none.
 std::string_view take_until(std::string_view& text, std::string_view ends) {
   const std::string_view taken = text.substr(0, text.find_first_of(ends));
   text.remove_prefix(taken.size());

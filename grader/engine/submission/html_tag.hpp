@@ -4,8 +4,8 @@
 // The pieces of HTML's syntax that html_text.hpp needs.
 //
 // Interface:
-//   tag_at(html)          the tag that the text begins with; nothing if it never ends
-//   without_entities(text)   with &lt; and &#8805; decoded. An unknown entity stays as it is
+//   tag_at(html)             the tag at the start of the text; nullopt if it has no closing `>`
+//   without_entities(text)   decodes entities such as &lt; and &#8805;, and keeps unknown ones
 //
 // Thread rule: pure.
 #pragma once
@@ -21,10 +21,11 @@ struct HtmlTag {
   std::string name;  // in lower case, as are the names of the attributes
   bool is_end = false;
   std::map<std::string, std::string> attributes;
-  std::size_t size = 0;  // of its source
+  std::size_t size = 0;  // the tag's length in the HTML source
 
   [[nodiscard]] std::string value_of(const std::string& attribute) const;  // empty if absent
-  [[nodiscard]] bool is_among(std::string_view names) const;               // as in " a b "
+  // `names` is space-delimited, as in " a b ".
+  [[nodiscard]] bool is_among(std::string_view names) const;
 };
 
 std::optional<HtmlTag> tag_at(std::string_view html);

@@ -27,7 +27,7 @@ constexpr std::string_view inline_tags =
     "var video ";
 constexpr std::string_view frame_tags = " ol table tbody tfoot thead tr ul ";
 constexpr std::string_view empty_tags = " !doctype br col embed hr img input link meta source wbr ";
-constexpr std::string_view opaque_tags = " math script style svg title ";  // hold no prose
+constexpr std::string_view opaque_tags = " math script style svg title ";  // content is skipped
 
 // "c" for the third item of a list of type "a", and "iii" for one of type "i".
 std::string item_number(int number, const std::string& type) {
@@ -85,7 +85,7 @@ class HtmlReader {
         text_ += c;
   }
 
-  // Editors leave comments of their own around pasted text.
+  // A comment is shown, unless it is a marker that an editor has put around pasted text.
   void read_comment() {
     const std::size_t begin = at_ + 4;
     const std::size_t end = html_.find("-->", begin);
@@ -111,7 +111,8 @@ class HtmlReader {
     if (tag->is_among(opaque_tags)) skip_content(*tag);
   }
 
-  // An element that never ends hides nothing.
+  // Skips to the element's end tag. If there is none, the rest is shown as text, so nothing is
+  // lost.
   void skip_content(const HtmlTag& tag) {
     const std::size_t end = lower_.find("</" + tag.name, at_);
     if (end == std::string::npos) return read_words_until(end);
@@ -120,7 +121,8 @@ class HtmlReader {
     at_ = end;
   }
 
-  // A table's row stays on one line, except for code in it.
+  // Inside a table cell, line breaks are replaced so that the row stays on one line. Code is
+  // exempt.
   [[nodiscard]] bool is_in_cell() const { return !open_.empty() && open_.back().is_in_cell; }
 
   void end_line() {
@@ -179,7 +181,9 @@ class HtmlReader {
   std::size_t at_ = 0;
   std::vector<Element> open_;
   std::string text_;
-  std::size_t line_marks_end_ = 0;  // a paragraph that begins an item stays on the item's line
+  // Where the current line's leading marks, such as "- ", end. A paragraph that starts right there
+  // stays on the same line.
+  std::size_t line_marks_end_ = 0;
 };
 
 }  // namespace

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What was typed into a platform's editor, or exported from a word processor, as plain text.
+// Converts HTML from a platform's editor or a word processor to plain text.
 //
 // Interface: text_of_html(html) keeps words, lines, a table's columns and a list's numbers.
-// Invariant: what a browser would show and plain text cannot leaves a mark (html_marks.hpp). A tag
-// that is not known here stays as it was typed, so Box<T> survives. The time is linear.
+// Invariant: anything that a browser shows and plain text cannot is replaced by a placeholder
+// (html_marks.hpp). An unknown tag is kept as it was typed, so Box<T> survives. The conversion
+// takes linear time.
 // Thread rule: pure.
 #pragma once
 

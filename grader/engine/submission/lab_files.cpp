@@ -17,7 +17,7 @@ namespace {
 
 using Versions = std::vector<const HandedFile*>;
 
-// lab.json: "src/**", "src/" or a file.
+// An entry of `editable` in lab.json is "src/**", "src/" or the path of a file.
 bool is_editable(const Lab& lab, const std::string& inside) {
   return std::any_of(lab.editable.begin(), lab.editable.end(), [&](std::string place) {
     if (place.ends_with("/**")) place.resize(place.size() - 2);
@@ -35,7 +35,7 @@ bool is_program(const HandedFile& file) {
   return has(text, "\nint main") || has(text, "\nauto main") || has(text, "\nTEST_CASE");
 }
 
-// The first one that differs from the first of all; null if they are alike.
+// The first version that differs from versions.front(), or null if all have the same code.
 const HandedFile* rival_in(const Versions& versions) {
   for (const HandedFile* other : versions)
     if (!is_same_code(other->entry.text, versions.front()->entry.text)) return other;
@@ -77,7 +77,8 @@ class Chooser {
                        [&](const auto& one) { return one.second == &file; });
   }
 
-  // The submission's folder that stands for src/, if the file lies as it does in the course.
+  // The submission's folder that corresponds to src/. Empty unless the file has the same path below
+  // src/ as in the course.
   [[nodiscard]] std::string src_of(const std::string& place, const HandedFile& file) const {
     const std::string inside = place.substr(place.find("/src/") + 5);
     const std::string& path = file.location.path;
@@ -85,7 +86,8 @@ class Chooser {
     return path.substr(0, path.size() - inside.size());
   }
 
-  // A copy in "src/patina/old/" counts for nothing at home, so here it ranks like a renamed one.
+  // A copy in a folder like "src/patina/old/" is ignored by the learner's own build, so here it
+  // ranks only as high as a renamed file.
   [[nodiscard]] int rank_of(const std::string& place, const HandedFile& file) const {
     const bool is_work = file.entry.kind != Entry::Kind::file ||
                          (!is_same_code(file.entry.text, "") &&
@@ -129,7 +131,8 @@ class Chooser {
     unread_.push_back(place);
   }
 
-  // Of this lab or an earlier one, whose src/ is on the include path too.
+  // Is the place editable, and in the src/ of this lab or of an earlier one? Both are on the
+  // include path.
   [[nodiscard]] bool may_be_added(const std::string& place) const {
     return std::any_of(course_.labs.begin(), course_.labs.end(), [&](const Lab& lab) {
       const std::string folder = "labs/" + lab.folder + "/";
@@ -138,7 +141,7 @@ class Chooser {
     });
   }
 
-  // Returns whether there is a file at this place now.
+  // Takes the file that matches `is_meant`, if needed. Returns whether the place now has a file.
   template <class IsMeant>
   bool add_if_there(const std::string& place, const IsMeant& is_meant) {
     if (result_.chosen.contains(place) || recognizer_.starter_at(place) != nullptr) return true;
@@ -154,8 +157,9 @@ class Chooser {
     return true;
   }
 
-  // First where the compiler would have found it at home. An upload of loose files has lost its
-  // folders, and perhaps its names.
+  // Looks for an included file first where the learner's compiler would have found it. Then it
+  // looks by name alone, because files that were uploaded one by one lose their folders and may be
+  // renamed.
   void add_included(const std::string& from, const IncludedName& included) {
     const HandedFile& includer = *result_.chosen.at(from);
     const std::string beside = path_beside(from, included.name);
@@ -193,7 +197,7 @@ class Chooser {
     }
   }
 
-  // A .cpp file counts in the lab's src/, and beside a file that is taken.
+  // A .cpp file is taken if it is in the lab's src/, or next to a file that has been taken.
   void choose_unit(const HandedFile& file, const std::map<std::string, const HandedFile*>& taken) {
     if (file.entry.kind != Entry::Kind::file || !file.name.is_cxx() || is_program(file)) return;
     const std::string& path = file.location.path;
@@ -213,7 +217,7 @@ class Chooser {
   }
 
   static constexpr int work_rank = 2;
-  static constexpr std::size_t includes_max = 3000;  // of one lab: each is a search
+  static constexpr std::size_t includes_max = 3000;  // per lab; each needs a search
 
   const Course& course_;
   const Lab& lab_;

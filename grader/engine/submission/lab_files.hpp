@@ -6,8 +6,9 @@
 // Interface: choose_files(course, lab, judged, recognizer, files). `judged` is the last lab that is
 // judged. A RefusedError says why a file that the lab needs can't be taken.
 //
-// Of the versions of a task's file, work beats the starter, and the right name beats another one.
-// Two that differ and rank alike are in `rivals`, and neither is chosen.
+// If there are several versions of a task's file, an edited version beats the starter, and then the
+// correct name beats any other name. If two versions differ and have the same rank, they are
+// reported in `rivals`, and neither is chosen.
 // Thread rule: reads only.
 #pragma once
 
@@ -27,10 +28,11 @@ class AmbiguousError : public RefusedError {
 };
 
 struct LabFiles {
-  std::map<std::string, const HandedFile*> chosen;  // by place
-  std::set<std::string> for_linking;                // places, as in Submission
-  std::map<std::string, std::string> rivals;        // place -> a sentence that names both
-  std::vector<std::pair<std::string, const HandedFile*>> outranked;  // place, and other work
+  std::map<std::string, const HandedFile*> chosen;  // by place: the file's path in the course
+  std::set<std::string> for_linking;  // places of files that are used only if linking needs them
+  std::map<std::string, std::string> rivals;  // maps a place to a message that names both versions
+  // Edited versions that lost to a better one, each with its place.
+  std::vector<std::pair<std::string, const HandedFile*>> outranked;
 };
 
 LabFiles choose_files(const Course& course, const Lab& lab, const Lab& judged,

@@ -17,7 +17,8 @@ const Lab* lab_in_folder(const Course& course, const std::string& folder) {
   return nullptr;
 }
 
-// `rest` begins with `folder`. A learner's own folder may be called "solutions" or "tests", too.
+// Is this path one of the course's own? `rest` begins with `folder`. The folder's name alone is not
+// enough, because a learner's own folder may also be called "solutions" or "tests".
 bool is_of_course(const Course& course, const std::string& folder, const std::string& rest) {
   const std::string below = rest.substr(folder.size() + 1);
   const std::string next = below.substr(0, below.find('/'));
@@ -42,7 +43,7 @@ bool is_of_course(const Course& course, const std::string& folder, const std::st
 Location locate(const Course& course, std::string_view name) {
   Location location;
   std::string& path = location.path = name;
-  std::replace(path.begin(), path.end(), '\\', '/');  // as some programs of Windows pack them
+  std::replace(path.begin(), path.end(), '\\', '/');  // some Windows zip tools write backslashes
   path = fs::path(path).lexically_normal().generic_string();
   location.is_foreign = has("/" + path, "/._") || has("/" + path, "/.DS_Store");
   for (std::size_t at = 0, end = 0; (end = path.find('/', at)) != std::string::npos; at = end + 1) {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What the folders in the name of a handed-in file say about it.
+// Works out from the folders in a handed-in file's path where the file belongs.
 //
 // Interface: locate(course, name). A whole course folder may be handed in, so most names are
 // `is_foreign`: the course's own files, and what tools and operating systems leave behind.
@@ -16,10 +16,10 @@
 namespace grader {
 
 struct Location {
-  std::string path;          // the name with plain slashes
-  bool is_foreign = false;   // no work of the learner's
+  std::string path;          // the name, with forward slashes
+  bool is_foreign = false;   // true if the file is not the learner's work
   const Lab* lab = nullptr;  // if it lies in a lab's src/, as in "hw/01-ownership/src/mine.hpp"
-  std::string place;         // then "labs/01-ownership/src/mine.hpp"
+  std::string place;         // in that case "labs/01-ownership/src/mine.hpp"
 };
 
 Location locate(const Course& course, std::string_view name);

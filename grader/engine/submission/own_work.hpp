@@ -3,9 +3,10 @@
 
 // What a learner hands in for a lab: the files that judge mode would take from this course folder.
 //
-// Interface: own_work(course, lab) gives them by their places, byte for byte: the lab's files that
-// a build reads, and of earlier labs those that are not starters. A task's file that is gone is a
-// UsageError. If judge mode would refuse the files, they are all there, so that it can say why.
+// Interface: own_work(course, lab) maps each file's path to its exact bytes. It has the lab's files
+// that a build reads, and the files of earlier labs that differ from their starters. A missing task
+// file is a UsageError. If judge mode would refuse the files, none is filtered out, so that judge
+// mode can explain the refusal.
 // Thread rule: reads only.
 #pragma once
 

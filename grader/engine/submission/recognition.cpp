@@ -15,7 +15,8 @@ namespace grader {
 namespace {
 
 constexpr std::size_t telling_line_bytes_min = 16;
-// Of a starter's own lines. A helper that a learner has moved out of a file has fewer.
+// A file must keep this share of a starter's unique lines to match it. A helper that a learner has
+// moved into a separate file has fewer.
 constexpr double kept_share_min = 1.0 / 3;
 
 std::set<std::string> telling_lines(const std::string& text) {
@@ -58,7 +59,7 @@ bool Recognizer::is_in_way_of_starter(const std::string& place) const {
   });
 }
 
-// For each starter; zero where the share is too small to mean anything.
+// For each starter, the share of its unique lines that `text` contains; 0 if below kept_share_min.
 std::vector<double> Recognizer::shares_kept(const std::string& text) const {
   std::vector<double> shares(starters_.size());
   for (const std::string& line : telling_lines(text))
@@ -84,7 +85,7 @@ HandedFile Recognizer::recognize(Entry entry) const {
     const Known& starter = starters_[i];
     if (file.location.lab != nullptr && file.location.lab != starter.lab) continue;
     const bool has_its_name = is_namesake(starter);
-    // The longer name counts: "1_ref_cell.hpp" is no "cell.hpp".
+    // The longer name wins: "1_ref_cell.hpp" is a renamed "ref_cell.hpp", not "cell.hpp".
     const std::tuple likeness(file.location.place == starter.place, has_its_name, shares[i],
                               file.name.is_renamed(starter.name) ? starter.name.words.size() : 0);
     if (likeness <= best) continue;

@@ -1,19 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Which of the tasks' files a handed-in file is a version of.
+// Works out which task file a handed-in file is a version of.
 //
 // Interface:
 //   Recognizer recognizer(course, judged)   `judged`: the last lab that is judged
 //   recognizer.recognize(entry)             the entry as a HandedFile
-//   recognizer.starter_at(place)            its text; null if no task has this file
-//   recognizer.is_in_way_of_starter(place)  is it a starter's folder, or a starter one of its?
+//   recognizer.starter_at(place)            the starter's text; null if no task has this file
+//   recognizer.is_in_way_of_starter(place)  would a file here clash with a starter, because one of
+//                                           the two paths is a parent folder of the other?
 //
-// The name decides if it is exactly that of a task's file. Otherwise the text does: a learner's
-// file keeps most lines of its starter, the contracts above all. Last comes a name that looks
-// renamed. Where two labs have a file of one name, the folder decides, then the text, then the lab
-// that is judged.
-// Thread rule: read only after it is made.
+// An exact match of the file name decides first. Otherwise the text decides, because a learner's
+// file keeps most lines of its starter, especially the contracts. The last resort is a name that
+// looks like a renamed task file. If two labs have a file of the same name, the folder decides,
+// then the text, and finally the lab that is being judged wins.
+// Thread rule: read-only after construction.
 #pragma once
 
 #include <grader/course/manifest.hpp>
@@ -32,7 +33,7 @@ struct HandedFile {
   Entry entry;  // its text has gone through as_source()
   Location location;
   FileName name;
-  std::string version_of;  // the place of a task's file; empty if it is like none
+  std::string version_of;  // the path of the task file that it matches; empty if none
   bool has_its_name = false;
 };
 
@@ -50,14 +51,15 @@ class Recognizer {
     std::string place;
     FileName name;
     std::string text;
-    std::size_t own_lines = 0;  // that no other starter has
+    std::size_t own_lines = 0;  // the number of its lines that no other starter has
   };
 
   [[nodiscard]] std::vector<double> shares_kept(const std::string& text) const;
 
   const Course& course_;
-  std::vector<Known> starters_;                   // the judged lab first, then the earlier ones
-  std::map<std::string, std::size_t> own_lines_;  // with the index of the starter that has it
+  std::vector<Known> starters_;  // the judged lab first, then the earlier ones
+  // Maps each line that only one starter has to the index of that starter.
+  std::map<std::string, std::size_t> own_lines_;
 };
 
 }  // namespace grader

@@ -11,7 +11,8 @@
 namespace grader {
 namespace {
 
-// By its byte order mark, or by the zero beside each of its first letters. Null if it is no UTF-16.
+// Detects UTF-16 by a byte order mark, or by the zero bytes of the first two characters. Returns
+// the encoding's name, or null if the text is not UTF-16.
 const char* utf16_of(std::string_view bytes) {
   if (bytes.size() < 4) return nullptr;
   if (bytes.starts_with("\xff\xfe") || (bytes[1] == 0 && bytes[3] == 0)) return "UTF-16LE";

@@ -4,9 +4,10 @@
 // The text of a source file, however an editor has saved it.
 //
 // Interface:
-//   as_source(bytes)       in UTF-8 if it was in UTF-16, with line feeds, and without a byte order
-//                          mark or padding at its end. The gate and the compiler see the same lines
-//   is_same_code(a, b)     do two such texts differ in white space at most?
+//   as_source(bytes)       converts UTF-16 to UTF-8 and line endings to LF, and removes a byte
+//                          order mark and trailing padding, so that the gate and the compiler see
+//                          the same lines
+//   is_same_code(a, b)     are two such texts equal, ignoring white space?
 //
 // Thread rule: pure.
 #pragma once
@@ -17,7 +18,7 @@
 namespace grader {
 
 std::string as_source(std::string_view bytes);
-std::string checksum_of_code(std::string_view bytes);  // whatever its comments and layout
+std::string checksum_of_code(std::string_view bytes);  // ignores comments and layout
 bool is_same_code(std::string_view one, std::string_view other);
 
 }  // namespace grader

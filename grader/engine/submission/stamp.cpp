@@ -64,7 +64,8 @@ class TestDigests {
     std::vector<fs::path> needs;
   };
 
-  // A handout lacks the tests of the testkit itself.
+  // Leaves out tests/ subfolders: a handout lacks the testkit's own tests, but needs the same
+  // digests.
   const std::vector<fs::path>& sources_under(const fs::path& folder) {
     const auto [known, is_new] = folders_.try_emplace(folder);
     if (!is_new) return known->second;
@@ -77,7 +78,7 @@ class TestDigests {
     return known->second;
   }
 
-  // The bodies of testkit/life.hpp are in life.cpp, and those of testkit/raft/*.hpp in raft/.
+  // testkit/life.hpp is implemented in life.cpp, and testkit/raft/*.hpp in the folder raft/.
   void add_testkit(const fs::path& header, std::vector<fs::path>& needs) {
     const fs::path testkit = "grader/testkit";
     const fs::path module = header.begin()->stem();
@@ -114,7 +115,8 @@ class TestDigests {
   std::map<fs::path, std::vector<fs::path>> folders_;
 };
 
-// The rest of each line that begins so, by its second word: "5 asan" by "1a.01".
+// For each line that begins with `start`, maps its second word to the rest of the line. For
+// example, "test 1a.01 5 asan" maps "1a.01" to "5 asan".
 std::map<std::string, std::string> stamp_lines(const std::string& stamp, const std::string& start) {
   std::map<std::string, std::string> found;
   for (const std::string& line : lines_of(stamp)) {
@@ -125,7 +127,7 @@ std::map<std::string, std::string> stamp_lines(const std::string& stamp, const s
   return found;
 }
 
-// The second words of those lines that only one of the stamps has.
+// The keys (see stamp_lines) of the lines that differ between the two stamps, or that only one has.
 std::set<std::string> differing_lines(const std::string& stamp, const std::string& own,
                                       const std::string& start) {
   std::vector<std::pair<std::string, std::string>> lines;

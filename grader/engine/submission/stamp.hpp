@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What `submit` packs beside the work: the version of Patina, and a digest of each task's public
-// tests (docs/decisions/0061). A stamp has lines like "version 0.6.0" and "tests 1a 3f0c...".
-// Since 0.7.0, further lines tell what such a digest is made of, and what was assigned:
+// A stamp is a file that `submit` packs with the work. It records the version of Patina, and a
+// digest of each task's public tests (docs/decisions/0061), in lines like "version 0.6.0" and
+// "tests 1a 3f0c...". Since 0.7.0, further lines list the parts of each digest, and the assigned
+// tasks:
 //
 //   code 1a 77be...   file 1a/box.cpp 09c1...   test 1a.01 5 asan   assigned boxes 1a
 //
@@ -12,10 +13,12 @@
 //   is_stamp(name)                  is this entry of a submission a stamp?
 //   stamp_among(entries)            the well-formed lines of their stamps; empty if there are none
 //   version_in(stamp)               empty if it names none
-//   has_other_tests(stamp, own, task)   true iff it has a digest of the task that `own` has not
-//   other_tests(stamp, own, task, passed)   what differs, in words. The limits of the tests in
-//                                   `passed` do not count, unless the stamp cannot tell
-//   is_newly_assigned(stamp, own, task)     did its assignment lack this task?
+//   has_other_tests(stamp, own, task)   true iff `stamp` has another digest for the task than
+//                                       `own`, which is the judging course's stamp
+//   other_tests(stamp, own, task, passed)   describes the differences. Changed timeouts and modes
+//                                           of tests in `passed` are ignored, if the stamp has that
+//                                           much detail
+//   is_newly_assigned(stamp, own, task)     was the task added to its assignment after `stamp`?
 //
 // A digest covers the task's public entries in lab.json, their sources, and the fixtures and the
 // parts of the testkit that these include. Comments, layout and line ends do not count.
@@ -31,7 +34,7 @@
 
 namespace grader {
 
-// Every released grader skips a folder whose name begins with a dot.
+// Older graders ignore the stamp, because they all skip folders whose names begin with a dot.
 inline constexpr const char* stamp_folder = ".patina";
 inline constexpr const char* stamp_file = ".patina/submitted";
 

@@ -9,8 +9,8 @@
 
 namespace grader {
 
-// A clone that cannot be written to still makes handouts. What assignments.ini withholds is not
-// noted, so that an edit there applies at once.
+// Write errors are ignored, so that a read-only clone can still make handouts. Hints that
+// assignments.ini withholds are not recorded, so that an edit of that file takes effect at once.
 bool remember_withheld(const Course& course, const std::set<std::string>& tasks) {
   const std::filesystem::path file = course.root / withheld_hints_file;
   const std::set<std::string> earlier = with_withheld_hints(course).syllabus.without_hints;

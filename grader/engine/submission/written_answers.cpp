@@ -16,13 +16,14 @@
 namespace grader {
 namespace {
 
-constexpr std::size_t texts_shown_max = 8;  // further ones are linked to
+constexpr std::size_t texts_shown_max = 8;  // further texts only get a link
 constexpr std::size_t files_listed_max = 200;
 
-// In the order of the page.
+// Files are sorted in this order on answers.html.
 enum class Authorship { expected, own, beside_the_answer, course_or_tool };
 
-// Paths begin with a slash. A whole course folder has the course's pages, and other answers.
+// Classifies the files of a submission, which may be a whole course folder with the course's pages
+// and the answers to other assignments. Paths in this class begin with a slash.
 class AnswerFinder {
  public:
   AnswerFinder(const Course& course, const std::set<const Assignment*>& assignments,
@@ -103,18 +104,19 @@ class AnswerFinder {
 
   const Course& course_;
   const std::set<const Assignment*>& assignments_;
-  std::set<std::string> course_folders_;  // of the submission: a whole course, or a whole lab
+  // The submission's folders that hold a whole course or lab.
+  std::set<std::string> course_folders_;
 };
 
 WrittenFile listed_file(const Course& course, const Entry& entry, Authorship authorship,
                         std::vector<WrittenFile>& embedded) {
   if (authorship != Authorship::beside_the_answer) return written_file(entry, &embedded);
   WrittenFile file = written_file(entry);
-  if (locate(course, entry.name).is_foreign) file.copy.clear();  // it has not been read
+  if (locate(course, entry.name).is_foreign) file.copy.clear();  // its bytes were never read
   return {file.name, "unused", "", "", file.copy, file.bytes};
 }
 
-// Too many files share one line, which changes if one of them does.
+// Replaces the files beyond the limit by one entry, whose checksum changes if any of them changes.
 void shorten_list(std::vector<WrittenFile>& files) {
   if (files.size() <= files_listed_max) return;
   Sha256 hash;

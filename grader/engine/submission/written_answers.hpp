@@ -6,11 +6,12 @@
 // Interface:
 //   with_written_part(course, tests)   the assignments of these tests that ask for a written answer
 //   take_answers(course, assignments, entries, submission)   adds the entries that are not judged
-//                                      as code to its written files, the answer first
+//                                                            as code to submission.written, with
+//                                                            the answer first
 //
-// Learners rename an answer, export it or photograph it, so every document and picture of their
-// own is shown. Any other file of their own, except C++, is listed and may be the answer too.
-// Invariant: each entry is taken as code, listed, or counted among the course's and tools' files.
+// Learners may rename, export or photograph an answer, so all their documents and pictures are
+// shown. Their other files, except C++, are listed, and may be the answer too.
+// Invariant: each entry is taken as code, or listed, or counted as a file of the course or a tool.
 // Thread rule: reads only.
 #pragma once
 

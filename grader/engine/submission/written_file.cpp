@@ -20,7 +20,8 @@ namespace {
 constexpr std::string_view plain_endings = " md markdown txt tex rst html htm ";
 constexpr std::string_view office_endings = " pdf doc docx odt rtf pages ";
 constexpr std::string_view shown_endings = " png jpg jpeg gif webp avif bmp svg ";
-constexpr std::string_view unshown_endings = " heic heif tif tiff ";  // in most browsers
+// Most browsers cannot show these formats.
+constexpr std::string_view unshown_endings = " heic heif tif tiff ";
 
 bool has_ending_among(const std::string& name, std::string_view endings) {
   const FileName file(name);
@@ -41,7 +42,8 @@ std::string as_prose(const std::string& bytes) {
   return printable(readings.empty() ? text : readings.front().text);
 }
 
-// A large file keeps the checksum of its bytes, and is shown if only its pictures made it large.
+// A large file is shown as text only if its embedded pictures are what made it large. Its checksum
+// stays that of the raw bytes.
 std::vector<WrittenFile> read_as_text(bool is_small, WrittenFile& file) {
   if (!is_small && !has(file.bytes, "data:image/")) return {};
   const std::string source = as_prose(file.bytes);
@@ -51,7 +53,7 @@ std::vector<WrittenFile> read_as_text(bool is_small, WrittenFile& file) {
   file.kind = has_ending_among(file.name, " md markdown ") ? "markdown" : "text";
   file.text = has_ending_among(file.name, " html htm ") ? text_of_html(text) : text;
   if (is_small) file.checksum = checksum_of_bytes(source);
-  file.bytes = "\xEF\xBB\xBF" + source;  // a browser knows UTF-8 by this mark
+  file.bytes = "\xEF\xBB\xBF" + source;  // the BOM tells a browser that this is UTF-8
   return pictures;
 }
 

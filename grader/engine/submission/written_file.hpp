@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// One file of a submission that a teacher reads and no test does.
+// A file of a submission that is read by a teacher, and not judged by tests.
 //
 // Interface:
-//   is_document(name)     has it the ending of a text, a PDF or a word processor?
-//   is_picture(name)      or of a photo or a drawing?
+//   is_document(name)               is the extension that of a text, PDF or word processor file?
+//   is_picture(name)                is the extension that of a photo or a drawing?
 //   written_file(entry, embedded)   the entry as a part of a written answer. The pictures inside a
-//                         text are added to `embedded`
+//                                   text are added to `embedded`
 //
-// Invariant: `copy` never ends so that a browser would run what the learner wrote. The exception
-// is .svg, which a page must show and never link to.
+// Invariant: `copy` never has an extension, such as .html, with which a browser would run a
+// learner's script. The exception is .svg, which a page must show as an image and never link to.
 // Thread rule: pure.
 #pragma once
 
@@ -24,12 +24,12 @@ namespace grader {
 inline constexpr std::size_t copy_name_digits = 32;
 
 struct WrittenFile {
-  std::string name;      // in the submission
+  std::string name;      // the file's name in the submission
   std::string kind;      // "markdown", "text", "picture", "document" or "unused"
   std::string checksum;  // of its content; empty if it cannot be a part of the answer
-  std::string text;      // printable, of the first two kinds
-  std::string copy;      // a file name for `bytes`, the same for the same bytes; empty: no copy
-  std::string bytes;     // until the copy is written
+  std::string text;      // printable text, for "markdown" and "text" only
+  std::string copy;      // the stored copy's file name, derived from the checksum; empty if none
+  std::string bytes;     // the content; cleared once the copy is written
 };
 
 bool is_document(const std::string& name);
