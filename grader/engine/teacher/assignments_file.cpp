@@ -20,7 +20,7 @@ namespace {
 
 constexpr std::size_t setting_bytes_max = 1000;
 
-// Without its comment, and with plain blanks for those that were pasted from a page.
+// The line without its comment. Tabs, and no-break spaces pasted from a web page, become spaces.
 std::string setting_in(std::string line) {
   for (const std::string_view blank : {"\u00A0", "\t"})
     while (has(line, blank)) line.replace(line.find(blank), blank.size(), " ");
@@ -28,7 +28,7 @@ std::string setting_in(std::string line) {
   return line.starts_with('#') || line.starts_with(';') ? "" : line;
 }
 
-// "All-or-nothing" is "all or nothing".
+// Normalises a keyword: "All-or-nothing" becomes "all or nothing".
 std::string as_keyword(std::string text) {
   for (char& c : text)
     if (c == '-' || c == '_') c = ' ';
@@ -173,9 +173,9 @@ class AssignmentsReader {
   Syllabus syllabus_;
   std::size_t line_ = 0;
   std::size_t first_line_ = 0;                   // of the current assignment
-  std::set<std::string> keys_;                   // likewise
-  std::set<std::string> places_;                 // of all files in a handout
-  std::map<std::string, std::size_t> given_at_;  // lines, by task
+  std::set<std::string> keys_;                   // the keys seen in the current assignment
+  std::set<std::string> places_;                 // the handout paths of all files listed so far
+  std::map<std::string, std::size_t> given_at_;  // by task, the line where it is listed as `given`
 };
 
 }  // namespace

@@ -23,7 +23,8 @@ std::map<std::string, std::string> hidden_failures(const Course& course, const R
   std::map<std::string, std::string> reports;
   for (const TestResult* test : tests_of(shown)) {
     std::string text = plain_story(shown, course, *test);
-    // The commands at its end would run the teacher's own files.
+    // Drop the suggested commands at the end: they would test the teacher's files, not the
+    // learner's.
     if (const auto command = text.rfind("./grade run " + test->id); command != std::string::npos)
       text.resize(text.rfind("\n\n", command) + 1);
     for (const PrivateTest& added : course.syllabus.tests) {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// A file of teacher/tests becomes a hidden test in the copy of the course that judges. So the
-// sandbox and the reports keep it as secret as any other.
+// Each file in teacher/tests becomes a hidden test in the copy of the course that does the judging.
+// The sandbox and the reports therefore keep it as secret as any other hidden test.
 #include <grader/course/catalogue.hpp>
 #include <grader/course/sources.hpp>
 #include <grader/course/syntax/lexer.hpp>
@@ -25,7 +25,7 @@ class PrivateFile {
 
   void read() {
     const std::vector<SourceTest> sources = tests_in_text(text_);
-    std::vector<SourceTest> compiled;  // without those in comments
+    std::vector<SourceTest> compiled;  // excludes tests that are commented out
     Lexer lexer(text_);
     while (const Token token = lexer.next()) {
       if (token.kind == TokenKind::line_comment) read_comment(token.text.substr(2));
@@ -66,7 +66,8 @@ class PrivateFile {
     }
   }
 
-  // Returns the file's place. The helpers of the public test, such as a plugin, go along.
+  // Adds the file to the hidden tests, and returns its path there. The helper files of the public
+  // test `like_`, such as a plugin, are copied along.
   std::string lay_out(const std::string& id) {
     const std::string& lab = course_.lab_of(course_.task_of(*like_)).folder;
     std::string inside = like_->task + "/";
@@ -100,7 +101,8 @@ class PrivateFile {
   const std::string text_;
   int line_ = 1;
   const Test* like_ = nullptr;
-  int weight_ = 0;  // 0: that of like_
+  // 0 means the weight of like_
+  int weight_ = 0;
 };
 
 }  // namespace

@@ -16,10 +16,10 @@ inline constexpr const char* private_tests_folder = "teacher/tests/";
 Syllabus read_assignments(const Course& course);
 void read_private_tests(const Course& course, const std::string& file, Syllabus& syllabus);
 
-// In UTF-8 with line feeds, however it was saved.
+// The file's text in UTF-8 with LF line endings, however it was saved.
 std::string teacher_text(const Course& course, const std::string& file);
 UsageError mistake_at(const std::string& file, std::size_t line, const std::string& sentence);
-// From 1 to 1000; 0 if the word is no such number.
+// Parses a number from 1 to 1000. Returns 0 for anything else.
 int small_number_in(const std::string& word);
 
 }  // namespace grader

@@ -4,13 +4,14 @@
 // Reads teacher/, the one folder of a clone that belongs to its teacher (docs/courses.md).
 //
 // Interface:
-//   read_teacher_folder(course)      its assignments and private tests. REQUIRES: as loaded
-//   assignment_named(course, name)   or a UsageError that lists the names
-//   require_listed_tests(course, ..) refuses a test of the same labs that lab.json does not list
+//   read_teacher_folder(course)      the teacher's assignments and private tests. REQUIRES:
+//                                    `course` has not been modified since it was loaded
+//   assignment_named(course, name)   the assignment, or a UsageError that lists the valid names
+//   require_listed_tests(course, ..) throws if these labs have a test that lab.json does not list
 //   hidden_failures(course, run)     the whole report of each hidden test that failed, by its id.
-//                                    REQUIRES: the run has not been through told()
+//                                    REQUIRES: told() has not removed the run's hidden details
 //
-// A mistake is a UsageError that names its place and a remedy. Nothing is written.
+// A mistake in a file is a UsageError that names the line and suggests a fix. Nothing is written.
 // Thread rule: reads only.
 #pragma once
 
