@@ -21,8 +21,9 @@ int kernel_setting(const char* file) {
   return number;
 }
 
-// Ubuntu's profile lets /usr/bin/bwrap alone make namespaces, and it is loaded again at each boot.
-// Ubuntu 24.04 has it among the optional profiles, and later releases have it in place.
+// Ubuntu's AppArmor profile allows only /usr/bin/bwrap to create namespaces, and is reloaded at
+// each boot. In Ubuntu 24.04 it is an optional profile that has to be copied; later releases
+// install it.
 std::string apparmor_command() {
   const std::string profile = "/etc/apparmor.d/bwrap-userns-restrict";
   const std::string load = " && " + as_root("apparmor_parser -r " + profile);

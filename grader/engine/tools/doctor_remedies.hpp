@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The commands that the doctor prescribes. Each is empty where no command is known to help.
+// The shell commands that `doctor` suggests as fixes. A function returns "" if no fix is known.
 //
 // Thread rule: reads files and PATH only.
 #pragma once

@@ -30,7 +30,7 @@ SourceList program_units(const Course& course, const Lab& lab, SourceFiles& file
   return units;
 }
 
-// The tasks whose files the programs include, with the code of either tree.
+// The tasks whose files the programs include, in either the learner's tree or the reference.
 std::vector<const Task*> included_tasks(const Course& course, const Lab& lab) {
   SourceFiles files;
   const SourceList units = program_units(course, lab, files);
@@ -66,7 +66,8 @@ bool share_a_file(const Course& course, const Task& one, const Task& other) {
                             other.files.end()) != one.files.end();
 }
 
-// A file comes from one tree, so a task waits for all that it shares a file with.
+// A file comes from only one tree. If a task uses the reference, so must all tasks that share a
+// file with it.
 void lend_shared_files(const Course& course, ProgramSources& sources) {
   for (std::vector<const Task*>* const lent : {&sources.undone, &sources.failing}) {
     for (std::size_t i = 0; i < lent->size(); ++i) {
@@ -107,7 +108,8 @@ ProgramSources choose_sources(const Course& course, const Lab& lab,
   return sources;
 }
 
-// Each task has its headers here: a compiler cache does not see a new header before an old one.
+// The overlay has headers for every task. Otherwise a header added later would shadow one further
+// down the include path, and a compiler cache would not notice.
 void lay_sources(const Course& course, const fs::path& build_folder, const Lab& lab,
                  const ProgramSources& sources) {
   std::map<std::string, std::string> trees;
@@ -116,7 +118,7 @@ void lay_sources(const Course& course, const fs::path& build_folder, const Lab& 
       if (each.id <= lab.id) trees[task.id] = has_solutions(course, each) ? "solutions" : "labs";
   for (const auto* const tasks : {&sources.own, &sources.stubbed, &sources.adapted})
     for (const Task* const task : *tasks) trees[task->id] = "labs";
-  for (const std::string& app : apps_of(course, lab)) {  // one may start another
+  for (const std::string& app : apps_of(course, lab)) {  // all apps, since one may start another
     write_overlay(course, build_folder, lab, app, trees);
     write_aliases(course, build_folder, lab, app, sources.adapted);
   }
