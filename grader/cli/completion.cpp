@@ -10,7 +10,8 @@
 namespace grader {
 namespace {
 
-// Tests are many: where a task would do too, they come only once the task is typed.
+// There are many tests. So where a task id is also valid, test ids are offered only after the user
+// has typed two characters, such as "1a".
 void offer_ids(const Course& course, const std::string& value, const std::string& typed,
                std::vector<std::string>& words) {
   const bool is_any = has(value, "WHAT");

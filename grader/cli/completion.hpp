@@ -1,16 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What a shell offers for the word that is being typed (grader/editors/complete.sh asks).
+// Tab completion for ./grade. The shell script grader/editors/complete.sh calls this code.
 //
 // Interface:
-//   grader '--complete=run 1a.'             prints the completions, one a line
-//   completions(arguments, context, line)   for the last word of the line, which may be empty. A
-//                                           tab may follow, and what the word means. Where there
-//                                           are none, the shell offers files
+//   grader '--complete=run 1a.'            prints the completions, one per line
+//   completions(arguments, context, line)  completes the line's last word, which may be empty. A
+//                                          completion may be followed by a tab and a description.
+//                                          If there are no completions, the shell offers file names
 //
-// Verbs, options and choices come from the parser, and ids from the manifests. The line is one
-// argument, so that a grader that lacks this option finds no verb in it.
+// Commands, options and choices come from the argument parser, and ids come from the labs'
+// manifests. The whole line is passed as one argument, so that an older grader without this option
+// cannot mistake a part of it for a command.
 // Invariant: nothing is built, run or written.
 // Thread rule: the main thread.
 #pragma once

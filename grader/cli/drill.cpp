@@ -28,12 +28,13 @@ int exit_code_of_drill(const DrillResult& result) {
 }
 
 int drill_own_tests(const Context& context, const DrillOptions& options, const OwnRun& own) {
-  const Task& task = own.course.task_of(*own.tests.front());  // of the copy that has these tests
+  // The task comes from own.course, the copy of the course that includes the learner's tests.
+  const Task& task = own.course.task_of(*own.tests.front());
   Progress progress = progress_line(context);
   progress("drill-prepare", 0, 0, "");
   const KnownBugs bugs(own.course, task);
   const DrillResult result = drill(own.course, bugs, own.tests, options.jobs, progress);
-  progress = nullptr;  // stops its clock
+  progress = nullptr;  // stops the progress line's timer
   clear_progress();
   std::string text = drill_text(task, bugs, result);
   if (!result.survivors.empty())
@@ -44,7 +45,8 @@ int drill_own_tests(const Context& context, const DrillOptions& options, const O
 }
 
 void run_drill(Context& context, const DrillOptions& options) {
-  const Course course = load_course(context.root);  // mutants know nothing of a teacher's changes
+  // Mutants are written for the original course, so a teacher's changes are not loaded.
+  const Course course = load_course(context.root);
   const Task& task = task_named(course, options.task);
   require_known_bugs(course, task);
   const OwnRun own(course, {}, {&task});

@@ -42,8 +42,8 @@ std::vector<const Test*> tests_by_ids(const Course& course, const std::vector<st
   return tests;
 }
 
-// So that nobody waits for a compiler at the meetup. What fails here fails again when it is needed,
-// and says why then.
+// Builds everything in advance, so that nobody waits for a compiler at the meetup. Failures are
+// ignored here: a failed step fails again when the guest needs it, and prints its error then.
 void prepare_evening(Context& context, const Lab& lab) {
   const std::filesystem::path done = context.root / "build" / "evening";
   if (std::filesystem::exists(done)) return;
@@ -74,7 +74,7 @@ void prepare_evening(Context& context, const Lab& lab) {
   write_text(done, "");
 }
 
-// The bonus is counted only for those who have finished the path.
+// The count of bonus tests is shown only after all tests of the path pass.
 std::string counts_of_evening(const Course& course, const Lab& lab) {
   const auto &path = lab.workshop, &bonus = lab.workshop_bonus;
   std::string line = say("evening.count", count_passed(course, path), path.size()) + "\n";
@@ -90,9 +90,11 @@ std::string counts_and_finale(const Course& course, const Lab& lab) {
   return text + "\n" + say("evening.bonus-next") + "\n";
 }
 
-// The short contract of the function around the stub, as a paragraph. Empty if it has none.
+// Returns the short contract of the function that contains the stub, formatted as a paragraph. The
+// result is empty if that function has no short contract.
 std::string contract_at_stub(const Course& course, const TestResult& test, std::size_t columns) {
-  // A function's name follows its return type. A constructor's or destructor's stands alone.
+  // Matches a function's name after its return type, or the name of a constructor or destructor,
+  // which has no return type.
   static const Pattern signature(
       R"(^(?:\s*(?:inline |\[\[[\w:]+\]\] )?(?:void|bool|(?:const )?T[&*]) |  (?=~?[A-Z][a-z]+\()))"
       R"((operator[*>-]+|~?\w+)\()");
@@ -109,8 +111,9 @@ std::string contract_at_stub(const Course& course, const TestResult& test, std::
   return text;
 }
 
-// A guest reads the end of a report, and should not have to choose among its commands. A report
-// that is cut to a screen ends in this way already.
+// Returns a closing line with the ./grade step command. Guests read the end of a report, and should
+// not have to choose among several commands. A report that was cut to fit the screen already ends
+// with this command.
 std::string way_to_stepper(const Teller& teller, const TestResult& test) {
   for (const AgainCommand& again : commands_for(teller, test))
     if (again.command.starts_with("./grade step "))
@@ -153,7 +156,8 @@ std::string evening_report(Context& context, const Lab& lab, const RunResult& ru
   const auto open = open_tests(run);
   if (open.empty()) return counts_and_finale(context.course(), lab);
   const std::string counts = counts_of_evening(context.course(), lab);
-  if (rows > 0) rows -= static_cast<int>(lines_of(counts).size()) - 1;  // the caller expects one
+  // The caller has already reserved one row for the counts.
+  if (rows > 0) rows -= static_cast<int>(lines_of(counts).size()) - 1;
   return evening_story(context, run, open.at(shown)->id, rows) + "\n" + counts;
 }
 

@@ -1,17 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// A workshop's handout has one path of tests. Without words, ./grade, next and watch are about it.
+// The handout for a workshop evening has a "path": a short list of tests that guests work through
+// in order. In such a handout, ./grade, next and watch follow the path when they get no arguments.
 //
 // Interface:
-//   evening_tests(course, lab)             in the order of the path; once it is_path_done, also
-//                                          those of the bonus
-//   evening_report(context, lab, run, n)   the nth test that does not pass, without points and
-//                                          minutes; then "3 of 7", and after the last the finale
-//   evening_story(context, run, id, rows)  only the part about that test
-//   show_evening(context, lab)             ./grade: builds all that is needed, and shows the path
-//   greet_at_home(course, task)            in a clone, before the first task of the lab that
-//                                          take-home has brought: says once that more is asked here
+//   evening_tests(course, lab)             the path's tests in order, followed by the bonus tests
+//                                          once the path is done
+//   evening_report(context, lab, run, n)   reports the nth test that does not pass, without points
+//                                          or minutes, and a count such as "3 of 7". Once the path
+//                                          is done, it adds the closing message
+//   evening_story(context, run, id, rows)  only the part of the report about the test `id`
+//   show_evening(context, lab)             implements ./grade: builds all that the evening needs,
+//                                          and shows the path
+//   greet_at_home(course, task)            after take-home has copied a guest's work into a clone,
+//                                          says once that the full lab asks for more than the
+//                                          workshop did
 // Thread rule: the main thread.
 #pragma once
 
@@ -25,10 +29,10 @@ namespace grader {
 
 bool is_path_done(const Course& course, const Lab& lab);
 std::vector<const Test*> evening_tests(const Course& course, const Lab& lab);
-// REQUIRES: the run holds this test, and it does not pass.
+// REQUIRES: `run` contains the test `id`, and that test did not pass.
 std::string evening_story(Context& context, const RunResult& run, const std::string& id, int rows);
 std::string evening_report(Context& context, const Lab& lab, const RunResult& run,
-                           std::size_t shown, int rows = 0);  // 0: of any height
+                           std::size_t shown, int rows = 0);  // 0: no limit on the height
 void show_evening(Context& context, const Lab& lab);
 void greet_at_home(const Course& course, const Task& task);
 

@@ -3,7 +3,8 @@
 
 // The part of `run` that runs the learner's own tests (course/starters/own_tests.hpp).
 //
-// Interface: take_own_words(words) splits the command's words; OwnRun selects the tests.
+// Interface: take_own_words(words) separates the arguments that name the learner's own tests from
+// the other arguments. OwnRun selects those tests.
 // Thread rule: the main thread.
 #pragma once
 
@@ -18,15 +19,16 @@ namespace grader {
 std::vector<std::string> take_own_words(std::vector<std::string>& words);
 
 struct OwnRun {
-  // The tests that `own_words` name, and those of `tasks`. An unknown id is a UsageError.
+  // Selects the learner's own tests that `own_words` names or that belong to one of `tasks`. Throws
+  // UsageError for an unknown id.
   OwnRun(Course given, const std::vector<std::string>& own_words,
          const std::vector<const Task*>& tasks);
   OwnRun(const OwnRun&) = delete;
   OwnRun& operator=(const OwnRun&) = delete;
 
-  Course course;                   // a copy that has the own tests too
-  std::vector<const Test*> tests;  // point into it
-  std::string mistakes;            // a line for each
+  Course course;                   // a copy that also has the learner's own tests
+  std::vector<const Test*> tests;  // these point into `course`
+  std::string mistakes;            // one line for each mistake in the learner's test files
 };
 
 }  // namespace grader

@@ -1,17 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Whose code a lab's program runs when the learner asks for their own (demo and play).
+// Decides, task by task, whether a lab's program is built from the learner's code or from the
+// reference, when the learner asks `demo` or `play` to run their own code.
 //
-// Interface: prepare_program(context, wanted) chooses the code, writes its overlays, and says on
-// stderr whose code runs. If the program can't run yet, it says why, sets the exit code, and
-// returns nothing.
+// Interface: prepare_program(context, wanted) chooses the code, writes the overlays (folders of
+// headers that forward to the chosen files), and prints on stderr whose code runs. If the program
+// can't run yet, the function prints why, sets the exit code, and returns nullopt.
 //
-// With base auto, a program that lab.json lists under "programs" takes each task that is not done
-// from the reference (own_program.hpp). A task is judged only if its text has changed since its
-// last run. Every other program runs the learner's files of its lab as they are.
-// With base labs, only a lab's adapters stand in.
-// A program for debugging runs failing tasks too, and the named task as soon as it is begun.
+// With `--base auto`, a program that lab.json lists under "programs" uses the reference for each
+// task that is not done (own_program.hpp). To find out whether a task is done, its tests are run,
+// but only if its source has changed since their last run. Programs that are not listed use the
+// learner's files of their lab as they are.
+// With `--base labs`, only the lab's adapters can replace a task that is not done.
+// A program that is meant for debugging also uses the learner's code for tasks that fail their
+// tests, and for `named_task` as soon as the learner has edited it.
 // Thread rule: the main thread.
 #pragma once
 
@@ -30,11 +33,12 @@ struct WantedProgram {
   Base base;
   std::filesystem::path build_folder;
   std::string instead;          // the command that starts the reference's program
-  std::string named_task = {};  // among the program's arguments
+  std::string named_task = {};  // the task that the program's arguments name, if any
 };
 
 [[nodiscard]] std::optional<Code> prepare_program(Context& context, const WantedProgram& wanted);
-// The same for ./grade demo. A UsageError if it asks for a reference that this course lacks.
+// Like prepare_program, for ./grade demo. Throws UsageError if the reference is requested and this
+// copy of the course does not have it.
 [[nodiscard]] std::optional<Code> prepare_demo(Context& context, Tree tree, Base base);
 
 }  // namespace grader

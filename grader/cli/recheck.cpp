@@ -17,7 +17,8 @@
 namespace grader {
 namespace {
 
-// Returns true iff it has found undefined behaviour, which it then has printed.
+// Runs the tests again with `check`, and prints any undefined behaviour that this finds. Returns
+// true iff some was found.
 bool search(const Context& context, const Course& course, const Request& request,
             const RunResult& run, Recheck check) {
   const std::optional<RunResult> found =
@@ -33,7 +34,8 @@ bool has_mode(const Test& test, Sanitize mode) {
   return test.modes.empty() || std::ranges::count(test.modes, to_string(mode)) > 0;
 }
 
-// The first crash whose cause is not known. The one that the report shows comes before all others.
+// Returns the first crashed test whose cause is unknown, or null. The test that the report shows is
+// considered first.
 const TestResult* unexplained_crash(const Course& course, const RunResult& run) {
   std::vector<const TestResult*> tests = open_tests(run);
   tests.insert(tests.begin(), most_direct_failure(run));
@@ -43,7 +45,8 @@ const TestResult* unexplained_crash(const Course& course, const RunResult& run) 
   return crash != tests.end() ? *crash : nullptr;
 }
 
-// After a search without a result: the next check that could explain `failed`, if one is left.
+// Returns the sentence to print after a search has found nothing. The sentence suggests the next
+// sanitizer that could explain `failed`, if there is one left to try.
 std::string closing_sentence(const Course& course, const RunResult& run, const TestResult& failed,
                              bool is_memory_searched) {
   const Test& test = *course.test(failed.id);
@@ -54,8 +57,9 @@ std::string closing_sentence(const Course& course, const RunResult& run, const T
   return say(is_memory_searched ? "recheck.no-memory-error" : "recheck.nothing");
 }
 
-// AddressSanitizer needs a build of its own, so `run` starts it only for a crash. A crash that the
-// report shows has had the library's assertions already, and with `is_asked` any failure has.
+// AddressSanitizer needs a separate build, so `run` uses it only for a crash. The library's
+// assertions are tried here only for a wrong answer: a crash that the report shows has already been
+// run with them, and so has every failure if `is_asked` is true.
 void explain_failure(const Context& context, const Course& course, Request request,
                      const RunResult& run, bool is_asked) {
   const TestResult* const shown = most_direct_failure(run);

@@ -3,10 +3,14 @@
 
 // What `run` adds below its text report: a search for undefined behaviour (decision 0065).
 //
-// Interface: recheck_after_report(...) runs the wrong answer that the report shows once more, with
-// library assertions, and a test that has crashed with AddressSanitizer. If that finds nothing, it
-// names the next check to try. A failed assertion needs no search. If all tests pass, it runs them
-// all if `is_asked`, and else offers to. It changes neither the run nor the exit code.
+// Interface: recheck_after_report(...) runs tests again with extra checks.
+//   - If the report shows a wrong answer, that test runs with the standard library's assertions.
+//   - A test that has crashed runs with AddressSanitizer.
+//   - A failed assertion already names its cause, so nothing runs again.
+//   - If all tests pass and the user asked for the search (`is_asked`), they all run again.
+//     Without `is_asked`, the function only offers the search.
+// If a failure stays unexplained, the function suggests the next check to try. It changes neither
+// the run's results nor the exit code.
 // Thread rule: the main thread.
 #pragma once
 

@@ -18,9 +18,9 @@
 namespace grader {
 namespace {
 
-// Where we stand, else where the ./grade is that was typed, else where this program was built. The
-// sentence for when there is no course is the only one that can't come from the catalogue, which is
-// part of the course.
+// Looks for the course around the current directory, then around the ./grade script that was typed,
+// then around this executable. The error message is written here because the message catalogue is
+// part of the course. All other messages come from the catalogue.
 std::filesystem::path root_of_course() {
   const char* const typed = std::getenv("PATINA_ROOT");
   for (const auto& start :
@@ -35,7 +35,7 @@ std::filesystem::path root_of_course() {
   throw UsageError("There is no course here: go to the folder that holds `grade` and `labs`.");
 }
 
-// Before the arguments are declared, because their help is in this language too.
+// This must run before the arguments are declared, because their help texts are translated too.
 void choose_language(const std::vector<std::string>& words) {
   for (std::size_t i = 0; i + 1 < words.size() && words[i] != "--"; ++i)
     for (const std::string language : {"en", "zh"})
@@ -80,10 +80,10 @@ int run_guarded(int (*program)(int, char**), int count, char** words) {
 }
 
 void start_larger_program(const char* variable) {
-  const char* const root = std::getenv("PATINA_ROOT");  // of the ./grade that was typed
+  const char* const root = std::getenv("PATINA_ROOT");  // set by the ./grade script
   if (root == nullptr) throw std::runtime_error("this program is started by ./grade alone");
   std::string script = std::string(root) + "/grade";
-  std::string typed = read_text("/proc/self/cmdline");  // each word ends in a zero byte
+  std::string typed = read_text("/proc/self/cmdline");  // each argument ends in a zero byte
   std::string shell = "sh";
   std::vector<char*> words = {shell.data(), script.data()};
   for (std::size_t at = typed.find('\0') + 1; at < typed.size(); at = typed.find('\0', at) + 1)

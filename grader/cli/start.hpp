@@ -1,14 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What every program of the grader does before and after its verb.
+// The setup and error handling that all of the grader's programs share.
 //
 // Interface:
-//   prepare_context(typed)                finds the course, and loads the sentences of the language
-//   declare_general_options(arguments..)  --color and --lang
-//   run_guarded(program, count, words)    turns an exception into a sentence and an exit code
-//   start_larger_program(variable)        starts ./grade again with the words that were typed. The
-//                                         variable asks bootstrap.sh for a program (decision 0039)
+//   prepare_context(typed)                finds the course, and loads the messages in the chosen
+//                                         language
+//   declare_general_options(arguments..)  declares --color and --lang
+//   run_guarded(program, count, words)    runs `program`, and turns an exception into an error
+//                                         message and an exit code
+//   start_larger_program(variable)        runs ./grade again with the same arguments, and with the
+//                                         environment variable `variable` set. That makes
+//                                         bootstrap.sh choose a larger program (decision 0039)
 //
 // Thread rule: the main thread.
 #pragma once

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The words of ./grade step. The everyday program declares them for its help and for completion,
-// and the program `workshop` carries them out (workshop/step.cpp).
+// The arguments of ./grade step. The program `everyday` declares them for its help text and for tab
+// completion. The program `workshop` runs the command (workshop/step.cpp).
 // Thread rule: the main thread.
 #pragma once
 

@@ -41,7 +41,7 @@ std::vector<std::string> places_under(const Course& course, const std::string& f
   return places;
 }
 
-// Takes all that the learner has written in the assignment's folder.
+// Adds to `files` each file in the assignment's folder that the learner has created or changed.
 void add_written_answer(const Course& course, const Assignment& assignment, Texts& files) {
   HandoutRecord handed = read_record(course.root).value_or(HandoutRecord());
   for (const std::string& place : places_under(course, assignment.place_of(""))) {
@@ -50,7 +50,8 @@ void add_written_answer(const Course& course, const Assignment& assignment, Text
   }
 }
 
-// The pictures that an answer shows on the learner's machine, and that the package lacks.
+// Returns a warning for each picture that a written answer links to, but that will not be in the
+// package.
 std::string warnings_of_pictures(const Course& course, const Assignment& assignment,
                                  const Texts& files) {
   constexpr std::size_t link_bytes_max = 600;
@@ -103,7 +104,8 @@ Work work_to_submit(const Course& course, const std::set<const Lab*>& labs,
   return work;
 }
 
-// Returns the file to judge: what goes into a pipe can't be read back, so that is a copy.
+// Packs the files into `zip`, and returns the path of the archive to judge. If `zip` is a link or a
+// stream such as a pipe, it may be impossible to read back, so the result is the path of a copy.
 fs::path pack_work(const Texts& files, const std::string& stamp, const fs::path& folder,
                    const fs::path& zip) {
   fs::remove_all(folder);
@@ -118,7 +120,8 @@ fs::path pack_work(const Texts& files, const std::string& stamp, const fs::path&
   return packed;
 }
 
-// The code is the learner's own, so a machine without a sandbox and bsdtar can judge it too.
+// The learner is judging their own code, so no sandbox is required. On a machine without a sandbox
+// and bsdtar, the folder is judged in place of the archive.
 int judge_package(Context& context, const Request& request, const fs::path& folder,
                   const fs::path& packed) {
   const Course& course = context.course();

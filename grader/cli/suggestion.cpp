@@ -13,7 +13,7 @@
 namespace grader {
 namespace {
 
-// Each of our verbs, and the words that people try for it.
+// Each of our commands, with the synonyms that people may type for it.
 constexpr std::pair<const char*, const char*> verb_synonyms[] = {
     {"run", " test tests check verify grade judge build compile make lab task all "},
     {"watch", " start begin continue resume "},

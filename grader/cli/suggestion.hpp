@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What to type in place of a command that does not exist.
+// Suggests a valid command when the user has typed one that does not exist.
 //
-// Interface: suggested_command(course, verbs, words) is a whole command line, or empty if nothing
-// fits. The first word is no verb. It may be an id, another tool's word for a verb, or a typo.
+// Interface: suggested_command(course, verbs, words) returns a whole command line, or "" if nothing
+// fits. The first of `words` is not one of `verbs`. It may be an id such as "1a", another tool's
+// name for a command such as "test", or a typo.
 // Thread rule: pure.
 #pragma once
 

@@ -1,14 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What each word of a command line is: the verb, an operand, an option, or an option's value.
+// Classifies each word of a command line as the verb (the subcommand), an operand, an option, or an
+// option's value.
 //
 // Interface:
-//   classify_words(words, takes_value)   "--out=x" and "-ox" become an option and its value, and
-//                                        "-vo" two options. "--" ends the options, and is left out
+//   classify_words(words, takes_value)  splits "--out=x" and "-ox" into an option and its value,
+//                                       and "-vo" into two options. "--" ends the options, and is
+//                                       left out of the result
 //
-// CLI11 would expand "[a,b]" and "{}", end a command at "++", and take the word after "--out=" for
-// its value. So arguments.cpp asks this file, and gives CLI11 words in which it sees no syntax.
+// The argument parser CLI11 has syntax that we do not want: it expands "[a,b]" and "{}", ends a
+// command at "++", and takes the word after "--out=" as the option's value. So arguments.cpp
+// classifies the words with this file first, and passes CLI11 only words without such syntax.
 // Thread rule: pure.
 #pragma once
 
@@ -25,10 +28,10 @@ struct TypedWord {
   enum class Kind { verb, operand, option, value };
   Kind kind;
   std::string text;
-  std::size_t index;  // of the word that it comes from
+  std::size_t index;  // the position on the command line of the word that it comes from
 };
 
-// The verb is empty for an option that stands before it.
+// `verb` is empty for an option that comes before the verb.
 using TakesValue = std::function<bool(const std::string& verb, const std::string& option)>;
 
 // "-", "-5", "-.5" and "---" are operands.
@@ -40,8 +43,8 @@ inline bool is_option_word(std::string_view word) {
   return word[1] == '-' || std::isdigit(static_cast<unsigned char>(name[digit])) == 0;
 }
 
-// Appends the options of one word, and a value that is part of it. Returns true iff the next word
-// is a value.
+// Appends to `typed` the options in `word`, and the value if `word` includes one, as in "-ox".
+// Returns true iff the next word on the command line is the last option's value.
 inline bool split_option_word(const std::string& word, std::size_t index,
                               const std::function<bool(const std::string&)>& takes_value,
                               std::vector<TypedWord>& typed) {

@@ -62,7 +62,7 @@ void WatchScreen::stand_at(const Task& task) {
   choose_first_test();
 }
 
-// A test that runs only under a sanitizer has no record, so one that has failed comes first.
+// Prefers a test that has failed to one without a record: sanitizer-only tests never have a record.
 void WatchScreen::choose_first_test() {
   const auto known = LearnerProgress(course_.root).tests();
   const auto failed = std::ranges::find_if(tests_, [&](const Test* test) {
@@ -114,13 +114,13 @@ const TestResult* WatchScreen::open_test_on_screen() const {
   return open_test_of(newest_run(), on_screen_->id);
 }
 
-// The screen stays with a test that is still wrong, unless the edit has broken one that passed.
-// Otherwise a stub that comes before all failures is the next thing to do.
+// A test that is still wrong stays on screen, unless the edit has broken a test that passed before.
+// Otherwise, if the first open test is only a stub, that stub is the next thing to do.
 const TestResult* WatchScreen::test_to_show(const RunResult& run) const {
   const auto open = open_tests(run);
   if (open.empty()) return nullptr;
   const TestResult* const same = open_test_of(run, on_screen_->id);
-  if (same != nullptr && same->verdict == Verdict::build) return same;  // a typo loses no place
+  if (same != nullptr && same->verdict == Verdict::build) return same;  // keep our place
   const auto was_open = [&](const TestResult* test) { return open_test_of(run_, test->id); };
   if (same != nullptr && same->verdict == Verdict::wrong && std::ranges::all_of(open, was_open))
     return same;
@@ -175,7 +175,7 @@ std::string WatchScreen::story_of(const TestResult& test, const std::string& las
   options.rows = rows_beside(last_line);
   options.has_totals = false;
   std::string text = write_report(Format::text, only_test(newest_run(), test.id), course_, options);
-  if (test.verdict == Verdict::not_implemented)  // the report speaks of whole tasks then
+  if (test.verdict == Verdict::not_implemented)  // that report names only the task
     text = test.id + "  " + translated(test.title) + "\n\n" + text +
            say("explain.chapter", course_.task(test.task)->chapter) + "\n";
   return text + last_line;
@@ -234,7 +234,7 @@ std::string WatchScreen::done_line() const {
   return say("watch.done", label_, after->id, after->title) + "\n";
 }
 
-// The next test that does not pass; past the last one of a task that is done, the next task.
+// Shows the next test that does not pass. If all tests pass, moves on to the next unfinished task.
 bool WatchScreen::next() {
   if (const Task* const ahead = task_ahead()) {
     stand_at(*ahead);
@@ -248,14 +248,14 @@ bool WatchScreen::next() {
   return false;
 }
 
-// Each further press shows the next page.
+// Each further press of the key shows the next page of the list.
 void WatchScreen::list() {
   listed_from_ += page_size();
   if (view_ != View::list || listed_from_ >= tests_of(run_).size()) listed_from_ = 0;
   draw(View::list);
 }
 
-// The hint of the test comes first, because it costs none of the task's.
+// Shows the test's own hint first, because that does not use up one of the task's hints.
 void WatchScreen::hint() {
   if (view_ == View::checking) return;
   const TestResult* const open = open_test_on_screen();
@@ -267,7 +267,7 @@ void WatchScreen::hint() {
   if (!is_open) return show_message(say("watch.no-hint", task_->id));
   try {
     show_message(take_next_hint(course_, *on_screen_));
-  } catch (const std::exception& error) {  // a task without hints is no reason to leave
+  } catch (const std::exception& error) {  // keep watching if the task has no hints
     show_message(error.what());
   }
 }
@@ -276,7 +276,7 @@ std::size_t WatchScreen::page_size() const { return static_cast<std::size_t>(row
 
 std::size_t WatchScreen::columns() const { return static_cast<std::size_t>(context_.columns()); }
 
-// What these lines, the keys and the cursor leave of the screen.
+// The number of rows that remain after `lines`, the list of keys and the cursor's row.
 int WatchScreen::rows_beside(const std::string& lines) const {
   const auto taken = wrap(lines + "\n" + say("watch.keys"), columns()).size() + 1;
   return std::max(context_.rows() - static_cast<int>(taken), 4);

@@ -1,21 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What `watch` shows: which tests it is about, their last results, and which of them is on screen.
+// The screen of ./grade watch: the watched tests, their latest results, and the test that is shown.
 //
 // Interface:
-//   tests(), test_on_screen()     what to judge, and which test first
-//   test_to_preview_next()        the first other test that has not passed yet; null if none
-//   task_ahead()                  the task that `n` leads to; null until all tests pass
-//   show_checking()               after a save: the old results are off the screen
-//   show_preview(run)             one test, which is then on screen, until show_run() replaces it
-//   show_run(run, notice)         all tests
-//   tests_to_recheck()            the wrong answer or crash on screen, or all tests once they turn
-//                                 green; none after show_undefined(), or note_rechecked() of all
-//   show_undefined(found)         takes the place of its test's report until the next save
-//   next(), list(), hint()        the keys. next() returns true iff it has moved to another task
+//   tests(), test_on_screen()  the tests to run, and the one to run first
+//   test_to_preview_next()     the first other test that has not passed yet; null if there is none
+//   task_ahead()               the task that the key `n` moves to; null until all tests pass
+//   show_checking()            clears the old results after a file is saved
+//   show_preview(run)          shows the early result of one test, until show_run() replaces it
+//   show_run(run, notice)      shows the results of all tests
+//   tests_to_recheck()         the tests to search for undefined behaviour: the wrong answer or
+//                              crash on screen, or all tests once they all pass. Empty after
+//                              show_undefined(), or after note_rechecked() while all tests pass
+//   show_undefined(found)      shows undefined behaviour in place of the test's report, until the
+//                              next save
+//   next(), list(), hint()     handle key presses. next() returns true iff it has moved to another
+//                              task
 //
-// It moves forward only, and only when asked: a change in an earlier file is judged where we stand.
+// The screen moves only to later tasks, and only when the user asks. Editing a file of an earlier
+// task runs the current task's tests again.
 // Thread rule: the main thread, and not while the engine judges.
 #pragma once
 
@@ -77,17 +81,18 @@ class WatchScreen {
 
   Context& context_;
   const Course& course_;
-  const Task* task_ = nullptr;  // the last that is watched over
+  const Task* task_ = nullptr;  // the task of the last watched test
   const Lab* evening_ = nullptr;
   std::string label_;
   std::vector<const Test*> tests_;
   const Test* on_screen_ = nullptr;
   RunResult run_;  // empty until all of tests_ have been judged once
   std::optional<RunResult> preview_;
-  std::set<std::string> passed_;     // in the last whole run, or in a preview since
-  std::vector<std::string> gained_;  // those of them that the previews of this save have added
+  std::set<std::string> passed_;     // passed in the last whole run, or in a preview since then
+  std::vector<std::string> gained_;  // added to passed_ by the previews since the last save
   std::optional<RunResult> undefined_;
-  bool is_green_rechecked_ = false;  // since the tests last turned green, and nothing was found
+  // True if a search for undefined behaviour has found nothing since the tests last turned green.
+  bool is_green_rechecked_ = false;
   View view_ = View::checking;
   std::size_t listed_from_ = 0;
   std::string message_;

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// ./grade room, step and the guests' commands: builds grader/workshop/'s program, and becomes it.
+// ./grade room, step and the guests' commands. Each builds the program in grader/workshop/, and
+// replaces this process with that program (exec).
 #include <grader/cli/arguments.hpp>
 #include <grader/cli/choices.hpp>
 #include <grader/cli/context.hpp>
@@ -18,8 +19,8 @@
 namespace grader {
 namespace {
 
-// In the grader's own build folder, which the start script keeps up to date. With an installed
-// grader, nobody has configured that folder yet.
+// Builds the program `workshop` in the grader's own build folder, which ./grade keeps up to date.
+// With an installed grader that folder may not be configured yet, so the script configures it.
 std::filesystem::path built_workshop(const Context& context) {
   const std::filesystem::path folder = context.root / "build" / "grader";
   std::filesystem::create_directories(folder);
@@ -39,11 +40,14 @@ void become_workshop(Context& context, bool is_step = false) {
   std::vector<std::string> words;
   std::istringstream typed(read_text("/proc/self/cmdline"));
   for (std::string word; std::getline(typed, word, '\0');) words.push_back(word);
-  if (words.size() > 2 && (words[2] == "--live" || words[2] == "--step")) {  // from lab 03's apps
+  // One of lab 03's programs has called us.
+  if (words.size() > 2 && (words[2] == "--live" || words[2] == "--step")) {
     words.erase(words.begin());
     words[1].erase(0, 2);
   }
-  if (is_step) *std::find(words.begin() + 1, words.end(), "step") = "scheduler";  // not Raft's
+  // In the program `workshop`, the command "step" is Raft's stepper, and ours is called
+  // "scheduler".
+  if (is_step) *std::find(words.begin() + 1, words.end(), "step") = "scheduler";
   words.front() = built_workshop(context).string();
   ::setenv("PATINA_ROOT", context.root.c_str(), 1);
   os::become(words, std::filesystem::current_path());

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The smallest program of the grader, for a ./grade demo that is typed before anything is built. It
-// has the same verb as the others, and builds and starts the reference's cluster with it.
+// The smallest of the grader's programs. It is used when ./grade demo is typed before anything is
+// built. It runs the same `demo` command as the larger programs, which builds and starts the
+// reference solution's cluster.
 //
-// It cannot read the course. Whatever needs that hands over to `everyday` (decision 0039).
+// This program cannot load the course. Each function that would need the course starts the larger
+// program `everyday` instead (decision 0039).
 #include <grader/cli/arguments.hpp>
 #include <grader/cli/build_failure.hpp>
 #include <grader/cli/program_code.hpp>

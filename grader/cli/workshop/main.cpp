@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The program `workshop`: what of ./grade talks to a network. It is built when it is first needed,
-// so the grader itself needs no asio and opens no socket.
+// The program `workshop` has the commands of ./grade that use the network. It is a separate
+// program, built on first use, so that the grader itself needs no asio and opens no socket.
 #include <grader/cli/arguments.hpp>
 #include <grader/cli/step.hpp>
 #include <grader/course/catalogue.hpp>

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// ./grade step: the game "You Are the Scheduler", or its page on one of the learner's tests.
+// ./grade step: serves the game "You Are the Scheduler". Given a test, it serves the same page for
+// stepping through the threads of that test.
 #include <grader/cli/progress.hpp>
 #include <grader/cli/step.hpp>
 #include <grader/course/catalogue.hpp>
@@ -31,7 +32,7 @@ const Test& steppable_test(Course& course, const std::string& id) {
   }
   const Test* test = course.test(id);
   if (test == nullptr) {
-    const auto tests = select(course, {id}, false);  // an unknown word ends here
+    const auto tests = select(course, {id}, false);  // throws for an unknown id
     const auto explored = std::ranges::find(tests, Flavour::explore, &Test::flavour);
     if (explored != tests.end()) throw UsageError(say("step.one-test", id, (*explored)->id));
     test = tests.front();
@@ -45,7 +46,7 @@ const Test& steppable_test(Course& course, const std::string& id) {
   throw UsageError(say(has_debugger ? "step.debug" : "step.show", id, test->id));
 }
 
-// Judging builds the program, and finds the failing schedule if none was named.
+// Runs the test first. That builds its program, and finds a failing schedule if the user gave none.
 int step_test(Context& context, StepWords& words) {
   Course course = load_course(context.root);
   const Test& test = steppable_test(course, words.test);
