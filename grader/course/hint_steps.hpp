@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The steps of a task in hints.md, by which a learner gets only the hints about the failing test.
+// hints.md can divide a task into steps, so that a learner gets only the hints about the step whose
+// test fails.
 //
 //     ## 2b
 //     <!-- step lock: 01-02 18 -->       the step "lock" has the tests 2b.01, 2b.02 and 2b.18
@@ -9,11 +10,12 @@
 //     <!-- for: lock -->                 the passage up to the next mark is about this step
 //
 // Interface:
-//   read_hint_steps(root, lab)   each task's steps; a task without any is absent
-//   steps_about(steps, test)     the names of the test's steps, or of its sibling's. A test that no
-//                                step lists is about all of them
-//   text_about(rung, names)      the rung's passages about these steps, and its unmarked one
-// Thread rule: pure, but for reading the file.
+//   read_hint_steps(root, lab)  the steps of each task; a task without steps has no entry
+//   steps_about(steps, test)    the names of the steps that list the test or its public sibling. If
+//                               no step lists either, the names of all steps
+//   text_about(rung, names)     the passages of one hint level (a rung) that are about these steps,
+//                               and the passage that has no mark
+// Thread rule: pure, except that the file is read.
 #pragma once
 
 #include <grader/course/hints.hpp>
@@ -27,7 +29,8 @@ namespace grader {
 
 struct HintStep {
   std::string name;
-  std::set<std::string> tests;  // A word that is no number stays, so that course-check can name it.
+  // Test ids. A malformed entry is kept, so that course-check can report it.
+  std::set<std::string> tests;
 };
 
 std::map<std::string, std::vector<HintStep>> read_hint_steps(const std::filesystem::path& root,

@@ -12,7 +12,8 @@ std::filesystem::path original_course(const std::filesystem::path& root) {
   return named == nullptr || root == named ? "" : named;
 }
 
-// A copy is often in the original's build/, so only the folders of sources are replaced.
+// The copy is often inside the original's build/, so its paths begin with the original's root too.
+// That is why only the paths of the source folders are replaced, and not the root itself.
 std::string with_own_paths(std::string text, const std::filesystem::path& root) {
   const std::filesystem::path original = original_course(root);
   if (original.empty()) return text;

@@ -1,16 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The clone from which one of our tests has copied this course. The copy shares its compiled given
-// code (docs/decisions/0040-the-grader-compiles-test-programs.md).
+// Some of the grader's tests work in a copy of the course. This file finds the original clone, so
+// that the copy can reuse the given code that was compiled there
+// (docs/decisions/0040-the-grader-compiles-test-programs.md).
 //
 // Interface:
-//   original_course(root)       the folder that PATINA_ORIGINAL names; empty if that is `root`, or
-//                               if there is none, as for every user
-//   with_own_paths(text, root)  replaces the paths of the original's sources by those of this
-//   course
+//   original_course(root)       the folder that PATINA_ORIGINAL names. Empty if that folder is
+//                               `root`, or if the variable is unset, as it is outside our tests
+//   with_own_paths(text, root)  replaces the paths of the original's sources in `text` with the
+//                               matching paths under `root`
 //
-// Thread rule: as the environment.
+// Thread rule: no other thread may change the environment during a call.
 #pragma once
 
 #include <filesystem>

@@ -14,7 +14,7 @@ namespace grader {
 
 namespace {
 
-// Returns false for a line that `handout` cannot have written.
+// Returns false if the line is malformed, which means that ./grade handout did not write it.
 bool read_syllabus_line(const Course& course, const std::string& line, Syllabus& syllabus) {
   std::istringstream words(line);
   std::string kind;
@@ -57,7 +57,7 @@ void assign_points(Task& task, const Assignment* assignment) {
   if (task.is_all_or_nothing) task.title = say("syllabus.all-or-nothing", task.title);
 }
 
-// Of labs and tasks. A test stands for its task.
+// Returns the ids of the labs and tasks that the arguments name. A test's id counts as its task's.
 std::set<std::string> parts_named(const Course& course, const std::vector<std::string>& words) {
   std::set<std::string> ids;
   for (const std::string& word : words)

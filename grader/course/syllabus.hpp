@@ -1,18 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What a teacher has made of the course: assignments, their points, and private tests
-// (docs/decisions/0077). It is empty in the course as it is shipped.
+// A teacher's changes to the course: assignments, their points, and private tests
+// (docs/decisions/0077). The syllabus is empty in the course as it is shipped.
 //
 // Interface:
-//   read_syllabus(course)          the derived list that a handout or a package has, if any
-//   apply_syllabus(course, it)     the course with these points and tests
-//   add_private_tests(course, it)  only the tests
-//   use_lab_points(course, words)  a lab that is named as a whole has its own points
-//   count_named_tasks(course, words)   a task that is named counts, whatever its kind
-//   checksum_of_questions(text)    the same for a file that an editor has only saved again
+//   read_syllabus(course)                reads the generated syllabus of a handout or a package;
+//                                        empty if there is none
+//   apply_syllabus(course, syllabus)     gives the course these points and private tests
+//   add_private_tests(course, syllabus)  adds only the tests
+//   use_lab_points(course, words)        restores the original points of each lab that the
+//                                        arguments name as a whole
+//   count_named_tasks(course, words)     makes each task that the arguments name count towards the
+//                                        score, even an optional task
+//   checksum_of_questions(text)          ignores whitespace and a byte order mark, so that just
+//                                        saving the file again does not change it
 //
-// Invariant: a task is in one assignment at most. If there are any, other tasks have no points.
+// Invariant: a task belongs to at most one assignment. If there are assignments, a task that
+// belongs to none has no points.
 // Thread rule: read only after it is applied.
 #pragma once
 
@@ -36,9 +41,9 @@ struct AssignedTask {
 };
 
 struct WrittenPart {
-  std::string file;  // with the questions, relative to the teacher's folder
+  std::string file;  // the file with the questions, relative to the teacher's folder
   int points = 0;
-  std::string checksum;  // of the questions alone
+  std::string checksum;  // of the file before the learner has written in it
 };
 
 struct Assignment {
@@ -48,31 +53,31 @@ struct Assignment {
   std::string reading;
   std::vector<AssignedTask> tasks;
   std::vector<WrittenPart> written;
-  std::vector<std::string> files;  // further files for learners, likewise
-  std::set<std::string> given;     // tasks that are handed out complete with it
+  std::vector<std::string> files;  // more files for learners, relative to the teacher's folder
+  std::set<std::string> given;     // tasks that this assignment hands out already solved
 
   int written_points() const;
-  int points() const;                                   // in all
-  std::string place_of(const std::string& file) const;  // in a handout
+  int points() const;                                   // of tasks and written parts
+  std::string place_of(const std::string& file) const;  // the file's path in a handout
 };
 
 struct PrivateTest {
   std::string id;
-  std::string like;  // the public test whose rule, flavour and limits it has
+  std::string like;  // the public test from which this test takes its rule, flavour and limits
   int weight = 1;
-  std::string place;  // of its source where it is judged: under grader/hidden
-  std::string file;   // of its source in the teacher's clone; empty elsewhere
+  std::string place;  // the path of the test's source when it is judged, under grader/hidden
+  std::string file;   // the path of the source in the teacher's clone; empty in other copies
 };
 
 struct Syllabus {
   std::vector<Assignment> assignments;
   std::vector<PrivateTest> tests;
   std::set<std::string> without_hints;  // tasks
-  // Only the teacher's clone knows the rest.
-  std::map<std::string, std::string> hidden_files;  // the texts that private tests need, by place
+  // The next two fields are filled only in the teacher's clone.
+  std::map<std::string, std::string> hidden_files;  // contents of private test files, by path
   std::set<std::string> without_answers;
 
-  // Null if there is none.
+  // Each of these returns null if there is no match.
   const Assignment* named(std::string name) const;
   const Assignment* of_task(const std::string& id) const;
   const PrivateTest* private_test(const std::string& id) const;
@@ -83,7 +88,7 @@ Syllabus read_syllabus(const Course& course);
 void apply_syllabus(Course& course, const Syllabus& syllabus);
 void add_private_tests(Course& course, const Syllabus& syllabus);
 
-// Returns true iff this sets the points of assignments aside.
+// Returns true iff a lab's original points have replaced the points from the assignments.
 bool use_lab_points(Course& course, const std::vector<std::string>& words);
 void count_named_tasks(Course& course, const std::vector<std::string>& words);
 

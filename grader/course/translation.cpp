@@ -16,7 +16,8 @@ namespace {
 // A shorter pattern, such as "{0} starts", would match sentences that it was not written for.
 constexpr std::size_t pattern_bytes_min = 10;
 
-// What `text` has in place of each placeholder. Empty if it does not match.
+// Matches `text` against `pattern`, and returns the text that fills each placeholder. The result is
+// empty if `text` does not match.
 std::map<std::string_view, std::string_view> values_in(std::string_view text,
                                                        std::string_view pattern) {
   const auto parts = split_at_placeholders(pattern);

@@ -6,11 +6,11 @@
 //
 // Interface:
 //   translation_files(root, "zh")   grader/report/messages/zh/*.json and labs/*/zh.json
-//   Translation(root, "zh")         their texts, except those with wrong placeholders
-//   current_translation()           the one that load_catalogue has chosen; empty for English
-//   translated(text)                by the current one
+//   Translation(root, "zh")         loads these files, but skips texts with wrong placeholders
+//   current_translation()           the translation that load_catalogue chose; empty for English
+//   translated(text)                translates `text` with the current translation
 //
-// Thread rule: chosen before threads; then read only.
+// Thread rule: the translation is chosen before any thread starts, and is only read afterwards.
 #pragma once
 
 #include <filesystem>
@@ -25,7 +25,7 @@ namespace grader {
 struct TranslationFile {
   std::vector<std::string> sources;  // the files and folders that hold its English texts
   std::map<std::string, std::string> texts;
-  std::string error;  // if it can't be read
+  std::string error;  // why the file can't be read; empty if it can
 };
 
 std::vector<std::filesystem::path> translation_files(const std::filesystem::path& root,
@@ -33,8 +33,10 @@ std::vector<std::filesystem::path> translation_files(const std::filesystem::path
 TranslationFile read_translation(const std::filesystem::path& file);
 
 std::set<std::string> placeholders_of(std::string_view text);  // {0}, @PAGE@, and stray braces
-std::vector<std::string_view> split_at_placeholders(std::string_view text);  // odd ones are {N}
-std::vector<std::string_view> paragraphs_of(std::string_view markdown);      // and items of lists
+// The parts at odd indices are the placeholders, such as {0}.
+std::vector<std::string_view> split_at_placeholders(std::string_view text);
+// Each item of a list counts as a paragraph.
+std::vector<std::string_view> paragraphs_of(std::string_view markdown);
 std::string squeezed(std::string_view text);  // its words, with one space between them
 
 class Translation {
@@ -44,8 +46,9 @@ class Translation {
 
   [[nodiscard]] bool is_empty() const { return texts_.empty(); }
   [[nodiscard]] const std::string* find(std::string_view english) const;
-  // Also recognises a sentence whose placeholders are filled in, and translates `depth` levels of
-  // sentences that are quoted in each other.
+  // Unlike find(), this also recognises a sentence whose placeholders are already filled in. The
+  // text in a placeholder may be a sentence too, and is translated recursively, up to `depth`
+  // levels.
   [[nodiscard]] std::string of(std::string_view english, int depth = 3) const;
   [[nodiscard]] std::string of_markdown(std::string_view english) const;
 

@@ -30,7 +30,7 @@ enum class Verdict {
   premature_exit,
   pass,
   build,    // the program could not be built: nothing ran
-  refused,  // the gate refused the submission: nothing was built
+  refused,  // the checks on the submission's sources refused it: nothing was built
   skipped,  // not judged in this mode
 };
 

@@ -1,16 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What a lab's evening consists of (docs/workshop.md).
+// The contents of a lab's workshop evening (docs/workshop.md).
 //
 // Interface:
-//   path_and_bonus(lab)        the ids of the path's tests, and then those for guests who are early
-//   workshop_part(text)        a line of workshop_parts, taken apart
-//   blank_parts(lab)           the functions that guests write, those of the bonus included
-//   short_contract(function)   in the current language; empty if the function has none
-//   talk_folder(course, lab)   holds the lab's slides, card and invitation, if it has_talk
+//   path_and_bonus(lab)       the ids of the tests that all guests work through (the "path"),
+//                             followed by the bonus tests for guests who finish early
+//   workshop_part(text)       splits an entry of Lab::workshop_parts into file and function
+//   blank_parts(lab)          the functions that guests write, including those for the bonus tests
+//   short_contract(function)  the function's short contract in the current language; empty if it
+//                             has none
+//   talk_folder(course, lab)  the folder with the lab's slides, card and invitation. has_talk()
+//                             says whether it exists
 //
-// Thread rule: as the file system.
+// Thread rule: no shared state; only reads files.
 #pragma once
 
 #include <grader/course/manifest.hpp>
@@ -21,10 +24,12 @@
 
 namespace grader {
 
-// In a clone: the id of the lab whose evening take-home has brought, until `next` has said so.
+// ./grade take-home writes the workshop's lab id to this file in the guest's clone. ./grade next
+// removes the file after it has greeted the guest.
 inline constexpr const char* taken_home_file = ".grader/taken-home";
 
-inline constexpr const char* exported_scheduler = "build/scheduler";  // the game of lab 02's room
+// The folder into which the scheduler game is exported for lab 02's workshop.
+inline constexpr const char* exported_scheduler = "build/scheduler";
 
 struct WorkshopPart {
   std::string file;  // relative to the lab's folder

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Our own code has no co_await that GCC 12 miscompiles. A string of 16 characters in such an
-// expression is a double free, and a shorter one goes unseen.
+// Checks that the course's own code has no co_await expression that GCC 12 miscompiles. Tests can
+// miss this bug: a std::string of 16 or more characters in such an expression is freed twice, but a
+// shorter string owns no heap memory, and so nothing visibly fails.
 #include <grader/course/catalogue.hpp>
 #include <grader/course/checks/check.hpp>
 #include <grader/course/git.hpp>
@@ -13,7 +14,7 @@ namespace grader {
 
 void check_awaits(const Course& course, CheckReport& report) {
   const auto tracked = tracked_files(course.root);
-  if (!tracked) return;  // check_style says so
+  if (!tracked) return;  // check_style already reports this
   for (const std::string& path : *tracked) {
     if (!path.ends_with("pp") || path.starts_with("grader/tests/data/")) continue;
     if (!is_regular_file(course.root / path)) continue;

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The rules that tests name in their code (testkit/rule.hpp, check.hpp) are those of a lab.json.
+// Checks that each rule that a test names in its code (testkit/rule.hpp, check.hpp) is declared in
+// a lab.json.
 #include <grader/course/catalogue.hpp>
 #include <grader/course/checks/check.hpp>
 #include <grader/course/sources.hpp>
@@ -19,15 +20,15 @@ namespace {
 
 struct RuleCall {
   std::string_view name;
-  std::size_t arguments_min;  // with fewer it names no rule
-  std::size_t index;          // of the rule among them
+  std::size_t arguments_min;  // a call with fewer arguments names no rule
+  std::size_t index;          // the position of the rule among the arguments
 };
 constexpr std::array<RuleCall, 3> rule_calls = {
     {{"step_about", 2, 0}, {"RuleScope", 1, 0}, {"check", 3, 1}}};
 
 using TokenSpan = std::span<const Token>;
 
-// Of the call whose opening bracket is the first token.
+// Returns the arguments of a call. The first token of `code` is the call's opening bracket.
 std::vector<TokenSpan> arguments_at(TokenSpan code) {
   std::vector<TokenSpan> arguments;
   int depth = 0;
@@ -43,7 +44,8 @@ std::vector<TokenSpan> arguments_at(TokenSpan code) {
   return arguments;
 }
 
-// The rule that a call at the first token names by a literal.
+// If `code` begins with this call, and the call names its rule with a string literal, returns that
+// rule.
 std::optional<std::string> rule_named_at(TokenSpan code, const RuleCall& call) {
   if (code.size() < 3 || code[0].text != call.name) return std::nullopt;
   const bool has_variable = call.name == "RuleScope" && code[1].kind == TokenKind::word;
@@ -54,7 +56,9 @@ std::optional<std::string> rule_named_at(TokenSpan code, const RuleCall& call) {
     return std::nullopt;
   const std::string_view rule = arguments[call.index][0].text;
   if (!rule.starts_with('"')) return std::nullopt;
-  const bool is_sentence = call.name == "check" && has(rule, " ");  // before a source_location
+  // Check() also has a form whose second argument is a message and whose third is a
+  // source_location.
+  const bool is_sentence = call.name == "check" && has(rule, " ");
   if (is_sentence || rule.size() == 2) return std::nullopt;
   return std::string(rule.substr(1, rule.size() - 2));
 }

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The grader and the server each have a table "May know", the only list of their folders. A row
-// names a folder, and the folders whose headers its files may include, each by its last word. A
-// subfolder belongs to the folder above it.
+// Checks the layering of #include lines. The docs of the grader and of the server each have a table
+// with a column "May know", and that table is the only list of their folders. A row names a folder
+// (a `Room` in this file), and the folders whose headers its files may include. Those are named by
+// the last part of their path, such as "os". A subfolder without a row belongs to its parent.
 #include <grader/course/catalogue.hpp>
 #include <grader/course/checks/check.hpp>
 #include <grader/course/sources.hpp>
@@ -19,8 +20,8 @@ namespace fs = std::filesystem;
 
 struct LayerTable {
   const char* page;
-  const char* include_root;  // where an #include <...> begins
-  const char* folder;        // that the rows are relative to
+  const char* include_root;  // the folder that #include <...> is relative to
+  const char* folder;        // the folder that the table's rows are relative to
   const char* ours;          // matches the headers that need a row's permission
   bool covers_folder;        // does all of `folder` need a row, except for tests?
 };
@@ -34,7 +35,7 @@ constexpr LayerTable server_layers = {
 struct Room {
   std::string folder;  // "grader/engine/os/"
   std::string name;    // "os"
-  std::string place;   // of its row
+  std::string place;   // "page:line" of the folder's row in the table
   std::set<std::string> may_know;
 };
 
@@ -83,8 +84,9 @@ std::vector<Room> read_rooms(const LayerTable& table, const std::string& page,
   return rooms;
 }
 
-// How `source` knows `target`, directly or through others: "judge -> run -> os". Empty if it does
-// not. A room in `seen` is not entered again, so the search ends in a table with cycles too.
+// Returns a chain of allowed includes from `source` to `target`, such as "judge -> run -> os", or
+// "" if there is none. A room in `seen` is not visited again, so the search also ends if the table
+// has cycles.
 std::string chain_between(const std::vector<Room>& rooms, const Room& source, const Room& target,
                           std::set<const Room*>& seen) {
   if (!seen.insert(&source).second) return "";
@@ -154,7 +156,7 @@ void check_layers(const Course& course, const LayerTable& table, CheckReport& re
   const std::vector<Room> rooms = read_rooms(table, read_text(course.root / table.page), report);
   if (rooms.empty()) return report.add(table.page, say("check.room-table"));
   check_rows(course.root, rooms, report);
-  std::set<std::string> tops;  // "grader/engine": a new folder in it needs a row
+  std::set<std::string> tops;  // such as "grader/engine"; each folder in one of these needs a row
   const std::string folder = table.folder;
   for (const Room& room : rooms)
     tops.insert(table.covers_folder ? folder

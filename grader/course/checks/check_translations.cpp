@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// A translation is outdated if its sources no longer have its English text as a whole string,
-// paragraph or text of an HTML element. Where code joins a sentence, each part counts.
+// Finds outdated translations. A translation is outdated if its source files no longer contain its
+// English text as a whole string literal, paragraph or text of an HTML element. Code may build a
+// sentence from parts, so it is enough if each part between the placeholders is found in this way.
 #include <grader/course/catalogue.hpp>
 #include <grader/course/checks/check.hpp>
 #include <grader/course/text.hpp>
@@ -11,7 +12,8 @@
 namespace grader {
 namespace {
 
-// Adjacent string literals become one, and a paragraph looks like a literal.
+// Returns the file's text in a form that is easy to search. Adjacent string literals are joined,
+// and each Markdown paragraph is put in quotes like a literal.
 std::string searchable_text(const std::filesystem::path& file) {
   const std::string whole = read_text(file);
   std::string text;
@@ -28,7 +30,8 @@ std::string searchable_text(const std::filesystem::path& file) {
   return squeezed(text);
 }
 
-// A test's title follows its number, and so does a hint's.
+// Does `source` contain `english` as a whole text, between delimiters such as quotes or HTML tags?
+// A digit also counts as an opening delimiter, because titles of tests and hints follow a number.
 bool has_whole(std::string_view source, std::string_view english) {
   const std::string text = squeezed(english);
   if (text.empty()) return true;

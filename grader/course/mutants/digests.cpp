@@ -12,12 +12,13 @@ namespace {
 
 constexpr std::size_t short_digest_digits = 8;
 
-// A compile-fail test keeps the error that it expects in a comment.
+// Comments do not affect a verdict, except `// EXPECT`, where a compile-fail test states the error
+// that it expects.
 bool decides_verdicts(const Token& token) {
   return token.is_code() || token.text.starts_with("// EXPECT");
 }
 
-// One token a line, without the titles of tests.
+// Returns the code with one token per line, without the titles of tests.
 std::string digested_code(std::string_view text) {
   std::string code;
   Lexer lexer(text);

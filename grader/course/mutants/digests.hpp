@@ -1,15 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Digests of what a row of the kill matrix was measured on.
+// Checksums of the mutant and the tests with which a row of the kill matrix was measured. When a
+// checksum changes, the row is out of date.
 //
 // Interface:
-//   mutant_digest(mutant)        of its mode, its killers and the code that its patch changes
-//   test_digests(course, task)   for each file with tests of the task, by its path in the course
+//   mutant_digest(mutant)       covers the mutant's mode, the tests that must kill it, and the code
+//                               that its patch changes
+//   test_digests(course, task)  one digest for each file with tests of the task, keyed by the
+//                               file's path in the course
 //
-// Invariants: a digest covers code alone, so neither comments, layout nor a test's title change it.
-// A file's digest also covers what it includes in quotes, and the task's files without tests.
-// Thread rule: as the file system.
+// Invariants: a digest covers only code, so comments, layout and test titles do not change it. A
+// file's digest also covers the headers that the file includes in quotes, and the task's helper
+// files (those without tests).
+// Thread rule: no shared state; only reads files.
 #pragma once
 
 #include <grader/course/mutants/proofs.hpp>

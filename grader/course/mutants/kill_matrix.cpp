@@ -11,7 +11,8 @@
 namespace grader {
 namespace {
 
-// The objects in one field of the file. Whatever is damaged is left out.
+// Returns the JSON objects under one top-level field of the file. A damaged file, field or entry is
+// treated as missing.
 nlohmann::json read_matrix_field(const std::filesystem::path& file, const char* field) {
   nlohmann::json objects = nlohmann::json::object();
   if (!std::filesystem::exists(file)) return objects;

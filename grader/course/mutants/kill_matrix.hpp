@@ -5,14 +5,15 @@
 // (docs/architecture.md has the format).
 //
 // Interface:
-//   matrix_file(course, lab)
-//   read_matrix(file)                 its rows by mutant; none if it cannot be read
-//   read_measured_tests(file)         by task, the digests of the tests that its rows were measured
-//   on outdated_tests(course, mutants)   for each mutant whose row is not current, the tests to run
-//                                     again: all of its task, or those of the files that have
-//                                     changed
+//   matrix_file(course, lab)         the path of the lab's matrix.json
+//   read_matrix(file)                the rows, keyed by mutant; empty if the file cannot be read
+//   read_measured_tests(file)        for each task, the digests of the test files with which the
+//                                    rows were measured
+//   outdated_tests(course, mutants)  for each mutant whose row is out of date, the tests to run
+//                                    again: all tests of its task if the mutant has changed,
+//                                    otherwise the tests in the files that have changed
 //
-// Thread rule: as the file system.
+// Thread rule: no shared state; only reads files.
 #pragma once
 
 #include <grader/course/mutants/proofs.hpp>

@@ -30,7 +30,7 @@ std::string without_blanks(const std::string& text) {
   return text.substr(first, text.find_last_not_of(" \t") - first + 1);
 }
 
-// A note's words go into JSON reports, so JSON's own rule decides.
+// A note's text goes into JSON reports, so the JSON library decides what is valid UTF-8.
 bool is_utf8(const std::string& text) {
   try {
     return !nlohmann::json(text).dump().empty();
@@ -68,7 +68,8 @@ std::vector<std::string> test_ids_in(std::string list) {
 
 }  // namespace
 
-// Names that begin with a dot are an editor's lock files, or what macOS adds to an archive.
+// Skips names that begin with a dot: those are an editor's lock files, or metadata that macOS adds
+// to an archive.
 std::vector<fs::path> mutant_files(const fs::path& folder) {
   std::vector<fs::path> files;
   std::error_code ignored;

@@ -1,17 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// A mutant as one file, grader/mutants/LAB/ID.diff: its note as lines of "field: value", and below
-// them its patch (docs/architecture.md). `git apply` and `patch` skip the note.
+// Reads a mutant that is stored as one file, grader/mutants/LAB/ID.diff. The file begins with a
+// note, made of "field: value" lines, and the patch follows (docs/architecture.md). `git apply` and
+// `patch` skip the note.
 //
 // Interface:
-//   mutant_files(folder)      the files of this form in a lab's folder, sorted
-//   read_mutant_file(file)    the mutant, or the first problem that keeps the file from being one
-//   note_lines(text)          the lines above the patch, without a byte order mark and line ends
+//   mutant_files(folder)    the mutants' .diff files in a lab's folder, sorted
+//   read_mutant_file(file)  the mutant, or the first problem that makes the file invalid
+//   note_lines(text)        the lines above the patch, without a byte order mark or line endings
 //
-// Invariants: a mutant without a problem has every field, and a patch with a hunk. Whether its
-// task, tests and rule exist is for the caller to check.
-// Thread rule: pure, but for reading files.
+// Invariants: if `problem` is empty, the mutant has every field, and its patch has at least one
+// hunk. The caller must check that the mutant's task, tests and rule exist.
+// Thread rule: pure, except that files are read.
 #pragma once
 
 #include <grader/course/mutants/proofs.hpp>

@@ -28,7 +28,7 @@ std::vector<fs::path> folders_in(const fs::path& folder) {
   return found;
 }
 
-// Where GCC and clang look, whatever their versions and the processor.
+// The folders in which GCC and clang look for system headers, for any version and processor.
 std::vector<fs::path> system_include_folders() {
   std::vector<fs::path> folders = {"/usr/local/include", "/usr/include"};
   for (const fs::path& folder : folders_in("/usr/include"))
@@ -58,7 +58,8 @@ bool is_header_of_lab(const Course& course, const Lab& lab, const std::string& n
   return is_file_at(moved) && has(read_text(moved), "\n" + name + " ");
 }
 
-// A compiler would load a .gch or .pch file as its own state, which no gate can read.
+// Refuses .gch and .pch files among others: a compiler loads these as precompiled headers, and the
+// checks on a submission's sources cannot read that binary format.
 bool is_harmless_name(const std::string& name) {
   const auto is_harmless = [](unsigned char c) {
     return c >= 0x80 || std::isalnum(c) != 0 || has("_-./ +(),=@~", std::string(1, char(c)));
@@ -73,7 +74,8 @@ std::string_view without_leading(std::string_view text, std::string_view letters
   return text.substr(std::min(text.find_first_not_of(letters), text.size()));
 }
 
-// `roots` are relative to the lab's `folder`; that and the results are relative to the root.
+// Returns `roots`, and all files in the lab's src/ that they include, directly or indirectly.
+// `roots` are relative to `folder`. `folder` and the results are relative to the course's root.
 std::vector<std::string> with_included(const Course& course, const fs::path& folder,
                                        const std::vector<std::string>& roots) {
   const std::string src = (folder / "src/").string();
@@ -102,7 +104,8 @@ std::vector<IncludedName> included_names(std::string_view text) {
   static constexpr std::string_view directive = "include";
   std::vector<IncludedName> names;
   for (const std::string& whole : lines_of(text)) {
-    std::string_view line = without_leading(whole, " \t\xef\xbb\xbf");  // a byte order mark too
+    // Also skips a byte order mark.
+    std::string_view line = without_leading(whole, " \t\xef\xbb\xbf");
     if (!line.starts_with('#')) continue;
     line = without_leading(line.substr(1), " \t");
     if (!line.starts_with(directive)) continue;

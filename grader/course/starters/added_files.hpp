@@ -1,19 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Files that a learner adds to a lab's src/. The same rules hold at home and in judge mode.
+// Files that a learner adds to a lab's src/. The same rules apply on the learner's machine and in
+// judge mode.
 //
 // Interface:
-//   included_names(text)                      what the #include lines of a text name
-//   is_foreign_header(course, lab, name)      does #include <name> find a header of the system, or
-//                                             one of the course up to this lab?
-//   trouble_with_added(course, lab, place)    why a file at this place is refused, or empty
-//   files_in_use(course, lab, tree)           the tasks' files, the .cpp files, and what they
-//                                             include, each relative to the root
+//   included_names(text)                    the headers named in the text's #include lines
+//   is_foreign_header(course, lab, name)    does #include <name> find a system header, or a header
+//                                           of the course in this lab or an earlier one?
+//   trouble_with_added(course, lab, place)  why an added file with the path `place` is refused;
+//                                           empty if it is allowed
+//   files_in_use(course, lab, tree)         the tasks' files, the .cpp files, and the files that
+//                                           these include, relative to the course's root
 //
-// src/ stands on the include path before everything that is given, so an added file must not have
-// the name of a foreign header. Its name also reaches CMake, so it holds nothing that CMake
-// expands. Thread rule: reads only.
+// src/ comes before all given code on the include path, so an added file with the name of a foreign
+// header would hide that header, and is refused. File names are also passed to CMake, so they must
+// not contain characters that CMake expands.
+// Thread rule: reads only.
 #pragma once
 
 #include <grader/course/manifest.hpp>
@@ -35,7 +38,8 @@ std::vector<IncludedName> included_names(std::string_view text);
 bool is_foreign_header(const Course& course, const Lab& lab, const std::string& name);
 std::string trouble_with_added(const Course& course, const Lab& lab, const std::string& place);
 std::set<std::string> files_in_use(const Course& course, const Lab& lab, Tree tree);
-// The files of one task, and what they include of its lab's src/, each after its includer.
+// Returns the files of one task, and the files in its lab's src/ that they include. An included
+// file comes after the file that first includes it.
 std::vector<std::string> files_reached(const Course& course, const Task& task, Tree tree);
 
 }  // namespace grader

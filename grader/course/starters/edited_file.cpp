@@ -74,7 +74,7 @@ bool has_code_beside_stub(const Course& course, const EditedFile& file, unsigned
   const auto past_stub = past_token(stub, end, ";");
   const auto past_block = past_token(past_stub, end, "}");
   if ((stub - 1)->text == "{" && past_block - past_stub == 1) return false;
-  // Some starters have code there themselves.
+  // Some starters already have code next to the stub, and that code is not the learner's.
   const PlacedTokens starter = placed_tokens(starter_text_of(course, file.path));
   return has_tokens(starter, stub, past_stub) && !has_tokens(starter, stub - 1, past_block);
 }
@@ -85,7 +85,8 @@ std::vector<LostLine> lost_lines(const Course& course, const EditedFile& file) {
   const PlacedTokens starter = placed_tokens(text);
   const auto end = file.tokens.end();
   std::vector<LostLine> lost;
-  auto next = file.tokens.begin();  // past the last line that both have
+  // Just past the last line found in both the file and the starter.
+  auto next = file.tokens.begin();
   for (auto first = starter.begin(), last = first; first != starter.end(); first = last) {
     if (first->text == "not_implemented") {
       while (last != starter.end() && (last->text != "}" || last->depth > first->depth)) ++last;

@@ -4,10 +4,9 @@
 // A learner's file as tokens, and how it differs from its starter. Comments and layout don't count.
 //
 // Interface:
-//   read_edited(course, path)               `path` is relative to the root
-//   has_code_beside_stub(course, file, n)   has the learner written code next to the stub in line
-//   n? lost_lines(course, file)                the starter's lines that the file lacks, except
-//   stubs
+//   read_edited(course, path)              reads the file; `path` is relative to the course's root
+//   has_code_beside_stub(course, file, n)  has the learner written code next to the stub on line n?
+//   lost_lines(course, file)               the starter's lines that the file lacks, except stubs
 //
 // Thread rule: reads only.
 #pragma once
@@ -22,7 +21,7 @@ namespace grader {
 struct PlacedToken {
   std::string text;
   unsigned line = 0;
-  int depth = 0;  // the braces that are open before it
+  int depth = 0;  // the number of braces that are open before this token
   bool is_in_directive = false;
 };
 

@@ -18,7 +18,8 @@ constexpr std::size_t own_file_bytes_max = 1 << 20;
 constexpr std::size_t own_id_bytes_max = 40;
 constexpr int own_search_timeout_s = 30;
 
-// The string literals of each argument of a macro, whose name the lexer has just read.
+// Returns the text of the string literals in each argument of a macro call. The lexer has just read
+// the macro's name.
 std::vector<std::string> literal_arguments(Lexer& lexer) {
   std::vector<std::string> arguments(1);
   for (Token token = lexer.next(); token && token.text != ")"; token = lexer.next()) {
@@ -29,7 +30,8 @@ std::vector<std::string> literal_arguments(Lexer& lexer) {
   return arguments;
 }
 
-// The task and the flavour of the tests in this folder of my_tests/, if it may hold any.
+// Returns a Test with the task and flavour that tests in this subfolder of my_tests/ get. Returns
+// nullopt if tests are not allowed in the folder.
 std::optional<Test> kind_of_own_tests(const Lab& lab, const std::filesystem::path& folder) {
   for (const Task& task : lab.tasks) {
     for (const auto flavour : {Flavour::plain, Flavour::threads, Flavour::explore, Flavour::sim}) {

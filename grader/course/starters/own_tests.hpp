@@ -5,11 +5,12 @@
 //
 // Interface:
 //   is_own_id(word)          does it look like the id of such a test, "1a.my1"?
-//   add_own_tests(course)    appends them to their labs, and returns the mistakes in them
+//   add_own_tests(course)    appends these tests to their labs, and returns the mistakes in them
 //
-// Invariants: they weigh nothing, and neither load_course nor Course::tests_of lists them. A task
-// with a mistake gets none, because Catch2 refuses a whole program for one duplicate.
-// Thread rule: as the file system.
+// Invariants: a learner's own tests earn no points, and neither load_course nor Course::tests_of
+// lists them. If one own test of a task has a mistake, none of that task's own tests are added,
+// because Catch2 refuses to run a whole program that has a single duplicate test.
+// Thread rule: no shared state; only reads files.
 #pragma once
 
 #include <grader/course/manifest.hpp>
@@ -30,7 +31,7 @@ struct OwnTestMistake {
 
 bool is_own_id(std::string_view word);
 
-// Pointers to the course's tests become invalid.
+// Invalidates all pointers to the course's tests.
 std::vector<OwnTestMistake> add_own_tests(Course& course);
 
 }  // namespace grader

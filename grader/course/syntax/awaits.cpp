@@ -14,7 +14,7 @@ namespace {
 
 bool is_space(char c) { return std::isspace(static_cast<unsigned char>(c)) != 0; }
 
-// The same text, with blanks in place of comments and of what stands between quotes.
+// Returns the text with comments and the contents of literals replaced by spaces.
 std::string bare(const std::string& text) {
   std::string code;
   Lexer lexer(text);
@@ -35,7 +35,8 @@ std::size_t matching_brace(std::string_view text, std::size_t open) {
   return text.size();
 }
 
-// Does this brace open the body of a lambda? Before it stand its parameters, or its result's type.
+// Does this brace open the body of a lambda? It does if it follows the lambda's captures,
+// parameters, `mutable` or trailing return type.
 bool is_body(std::string_view text, std::size_t brace) {
   std::size_t at = brace;
   while (at > 0 && is_space(text[at - 1])) --at;
@@ -47,7 +48,8 @@ bool is_body(std::string_view text, std::size_t brace) {
          before.substr(end + 1, arrow - end - 1).find_first_not_of(" \n") == std::string_view::npos;
 }
 
-// Where in the expression behind a co_await a temporary stands that GCC 12 may destroy twice.
+// Searches the expression after a co_await, from offset `from`, for a temporary that GCC 12 may
+// destroy twice. Returns the temporary's offset, or npos.
 std::size_t find_temporary(std::string_view text, std::size_t from) {
   int depth = 0;
   for (std::size_t i = from; i < text.size(); ++i) {
@@ -70,7 +72,8 @@ std::size_t find_temporary(std::string_view text, std::size_t from) {
   return std::string_view::npos;
 }
 
-// Are the nearest braces around this place an initializer's? A block would hold a semicolon.
+// Do the innermost braces around offset `at` belong to an initializer? Braces that contain a
+// semicolon are taken for a block.
 bool is_in_initializer(std::string_view text, std::size_t at) {
   std::size_t open = at;
   for (int depth = 0; depth >= 0;) {

@@ -3,7 +3,7 @@
 
 // Finds the uses of co_await that GCC 12 miscompiles (docs/coroutines.md).
 //
-// Interface: await_traps(text), in the order of their co_await.
+// Interface: await_traps(text) returns these uses, in the order in which they appear in the text.
 // Thread rule: pure.
 #pragma once
 

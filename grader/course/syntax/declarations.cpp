@@ -12,7 +12,7 @@ class DeclarationReader {
  public:
   explicit DeclarationReader(std::string_view text) : lexer_(text) {}
 
-  // Its tokens are empty at the end of the text.
+  // Returns a declaration without tokens at the end of the text.
   OuterDeclaration next() {
     OuterDeclaration read;
     const Token first = next_code();
@@ -72,7 +72,7 @@ class DeclarationReader {
     }
   }
 
-  // A body that never ends leaves the kind `other`.
+  // If the body's closing brace is missing, the declaration keeps the kind `other`.
   void skip_body(OuterDeclaration& read) {
     int depth = 1;
     while (const Token token = next_code()) {

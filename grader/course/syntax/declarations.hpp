@@ -5,10 +5,10 @@
 //
 // Interface: declarations_of(text), in the order of the text.
 //
-// This is no parser. It recognises a function by parentheses that are followed by a body, so it
-// takes TEST_CASE(...) { ... } for one. Whatever it cannot tell is of kind `other`, and may then
-// span several declarations. Any text can be read, in linear time. Thread rule: pure. The tokens
-// point into the text.
+// This is not a full parser. It recognises a function by parentheses that are followed by a body,
+// so TEST_CASE(...) { ... } counts as a function. Code that it cannot classify gets the kind
+// `other`, and one such entry may span several declarations. Any text can be read, in linear time.
+// Thread rule: pure. The tokens point into the text.
 #pragma once
 
 #include <grader/course/syntax/lexer.hpp>
@@ -29,7 +29,7 @@ struct OuterDeclaration {
   };
 
   Kind kind = Kind::other;
-  std::vector<Token> tokens;  // the code, without comments; of a function, without its body
+  std::vector<Token> tokens;  // the code, without comments and without a function's body
   std::size_t end = 0;        // the offset after its last character
 
   std::size_t begin() const { return tokens.front().offset; }

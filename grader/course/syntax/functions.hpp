@@ -5,8 +5,9 @@
 //
 // Interface: functions_defined_in(text), in the order of the text.
 //
-// As in declarations.hpp, this is no parser: it ignores namespaces, and compares types by their
-// spelling. Thread rule: pure.
+// Like declarations.hpp, this is not a full parser: it ignores namespaces, and compares types by
+// their spelling.
+// Thread rule: pure.
 #pragma once
 
 #include <string>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The tokens of lexer.hpp with their lines, for those who read declarations.
+// The tokens of lexer.hpp with their line and column, for code that reads declarations.
 //
-// Interface: lexemes_of(text) has the code and the `//` comments. A preprocessor directive is one
-// lexeme, without its blanks.
+// Interface: lexemes_of(text) returns the code tokens and the `//` comments. A whole preprocessor
+// directive is one lexeme, with its whitespace removed.
 // Thread rule: pure.
 #pragma once
 

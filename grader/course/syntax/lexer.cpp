@@ -13,7 +13,8 @@ constexpr std::size_t raw_delimiter_bytes_max = 16;
 bool is_digit_byte(char c) { return c >= '0' && c <= '9'; }
 bool is_blank_byte(char c) { return c == ' ' || c == '\t' || (c >= '\v' && c <= '\r'); }
 
-// As GCC and clang do, this allows blanks between the backslash and the end of the line.
+// Skips the line splices (a backslash and a newline) at offset `at`. Like GCC and clang, it allows
+// spaces between the backslash and the newline.
 std::size_t after_splices(std::string_view text, std::size_t at) {
   while (at < text.size() && text[at] == '\\') {
     std::size_t end = std::min(text.find_first_not_of(" \t", at + 1), text.size());
@@ -58,7 +59,7 @@ TokenKind Lexer::take_token() {
   while (is_blank_byte(peek())) take();
   if (at_ != begin) return TokenKind::blank;
   if (peek() == '\n') {
-    ++at_;  // a splice after it belongs to the next line
+    ++at_;  // a splice after the newline belongs to the next line
     return TokenKind::newline;
   }
   const char first = take();
@@ -82,11 +83,11 @@ TokenKind Lexer::take_line_comment() {
 TokenKind Lexer::take_block_comment() {
   while (at_ < text_.size())
     if (take() == '*' && peek() == '/') break;
-  if (at_ < text_.size()) ++at_;  // a splice after it is no part of it
+  if (at_ < text_.size()) ++at_;  // a splice after the closing */ is not part of the comment
   return TokenKind::block_comment;
 }
 
-// One that is not closed ends with its line.
+// A literal without its closing character ends at the end of the line.
 TokenKind Lexer::take_literal(char closing) {
   while (peek() != '\n' && peek() != closing)
     if (take() == '\\' && closing != '>' && peek() != '\n') take();
@@ -110,7 +111,8 @@ TokenKind Lexer::take_number(char last) {
   return TokenKind::word;
 }
 
-// The name may be the prefix of a raw string, in which splices do not count.
+// The name may be the prefix of a raw string, such as R. Line splices have no effect in a raw
+// string.
 TokenKind Lexer::take_name(std::size_t begin) {
   while (is_identifier_byte(peek())) take();
   if (peek() != '"') return TokenKind::word;
@@ -131,8 +133,9 @@ std::string unspliced(std::string_view text) {
   return joined;
 }
 
-// Every run asks this of hundreds of files. Only splices, block comments and raw strings span
-// lines, so before the first of them a `#` in the first column needs no lexer.
+// Every run calls this function on hundreds of files, so it avoids the lexer where it can. Only
+// splices, block comments and raw strings span lines. Until the first of these appears, a `#` in
+// the first column is certain to begin a directive.
 std::vector<std::string_view> directives_of(std::string_view text) {
   constexpr std::size_t none = std::string_view::npos;
   std::vector<std::string_view> directives;

@@ -1,15 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The grader's C++ lexer. Whatever has to tell code from comments and literals asks here.
+// The grader's C++ lexer, for all code that must distinguish C++ code from comments and literals.
 //
 // Interface:
 //   Lexer lexer(text);  while (const Token token = lexer.next()) ...
-//   unspliced(text)       without line splices: a backslash at the end of a line, and that end
+//   unspliced(text)       the text without line splices (a backslash followed by a newline)
 //   directives_of(text)   the first line of each preprocessor directive, after its `#`
 //
-// Any text can be read, in linear time. Each sign is a token of its own, except in `::`.
-// Invariant: the tokens, put together, are the text. So a token may contain splices.
+// Any text can be read, in linear time. Each punctuation character (a `sign`) is a token of its
+// own, except that `::` is one token.
+// Invariant: concatenating the tokens gives back the text exactly, so a token may contain splices.
 // Thread rule: one thread for each Lexer.
 #pragma once
 
@@ -27,13 +28,13 @@ enum class TokenKind {
   word,         // a name or a number
   literal,      // "text", 'c', or <name> after #include
   raw_literal,  // with its prefix
-  directive,    // the `#` that begins one
+  directive,    // the `#` that begins a preprocessor directive
   sign,
 };
 
 struct Token {
   TokenKind kind = TokenKind::blank;
-  std::string_view text;  // empty at the end
+  std::string_view text;  // empty at the end of the input
   std::size_t offset = 0;
 
   explicit operator bool() const { return !text.empty(); }
@@ -59,7 +60,7 @@ class Lexer {
 
   std::string_view text_;
   std::size_t at_ = 0;
-  Token last_;  // the last code on this line
+  Token last_;  // the last code token on the current line
   bool expects_header_ = false;
 };
 
