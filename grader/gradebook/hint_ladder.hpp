@@ -1,17 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// How many rungs of a task's hints a learner has seen, for each of the task's steps.
+// Records how many hint levels (rungs) a learner has seen, separately for each step of a task.
 //
 // Interface:
 //   HintLadder(progress, task, steps)
-//   seen(names)                  the rungs that were seen for all of these steps
-//   steps_at(rung)               the steps for which this rung was seen
-//   take(names, rung, now_s)     records that it is seen now
+//   seen(names)               the number of rungs that the learner has seen for all of these steps
+//   steps_at(rung)            the steps for which the learner has seen this rung
+//   take(names, rung, now_s)  records that the learner now sees this rung for these steps
 //
-// A step is stored like a task, under the name "2b/lock". The task itself keeps the highest rung
-// of any step, which is what `solution` and a teacher read. If the task's rung is above those of
-// all its steps, it was shown whole, by an older version or from a hints.md without steps.
+// A step is stored like a task, under a name such as "2b/lock". The task's own record holds the
+// highest rung of any step, and that is the number that ./grade solution and teachers read.
+// If the task's rung is higher than that of every step, it counts as seen for all steps: the hint
+// was shown whole, by an older grader or from a hints.md without steps.
 // Thread rule: as LearnerProgress.
 #pragma once
 

@@ -33,7 +33,8 @@ void post_run(const std::filesystem::path& root, const RunResult& run) {
   start_delivery(root);
 }
 
-// It holds none of our descriptors, so whoever reads our output does not wait for it.
+// The background process keeps none of our file descriptors. Otherwise a program that reads our
+// output through a pipe would have to wait until the delivery ends.
 void start_delivery(const std::filesystem::path& root) {
   const std::string program = (root / "build/grader/bin/workshop").string();
   const pid_t child = ::fork();

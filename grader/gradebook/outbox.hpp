@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The outbox of a folder that has joined a room (./grade join): a line for each verdict of the
-// evening's tests, "3a.16 WRONG raft.one-vote". Of a test, the last line counts.
+// After a guest has joined a workshop room (./grade join), test results are queued in an outbox
+// file. It has one line for each verdict of the workshop's tests, such as "3a.16 WRONG
+// raft.one-vote". If a test has several lines, the last one counts.
 //
 // Interface:
-//   outbox_file(root)        it exists iff the folder has joined
-//   post_run(root, run)      appends the verdicts of the tests that the outbox has already
-//   start_delivery(root)     a process of its own takes the outbox to the room
+//   outbox_file(root)     the file's path. The file exists iff this copy of the course has joined a
+//                         room
+//   post_run(root, run)   appends the run's verdicts, but only for tests that the outbox already
+//                         lists
+//   start_delivery(root)  starts a background process that sends the outbox to the room
 //
 // Invariant: neither function waits for the network, and neither fails.
 // Thread rule: the main thread.

@@ -3,9 +3,10 @@
 
 // The written answers that a learner has not begun.
 //
-// Interface: unanswered_parts(course, assignment). A part is begun once its file has more than the
-// questions, or the assignment's folder has a file of the learner's own for it, such as a PDF. If
-// there are several parts, that file must be named after its part: why.pdf or why-2.jpg for "why".
+// Interface: unanswered_parts(course, assignment). A part counts as begun once its file contains
+// more than the questions, or once the learner has added a file for it, such as a PDF, to the
+// assignment's folder. If the assignment has several parts, the added file must be named after its
+// part: why.pdf or why-2.jpg for the part "why".
 // Thread rule: reads only.
 #pragma once
 

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What the pages that the grader writes have in common. Each is one file, and loads nothing
-// but, if it `has_pictures`, those in the folders beside it.
+// The parts that all HTML pages of the grader share. Each page is a single file and loads nothing
+// else, except that with `has_pictures` it may load pictures from the folders next to it.
 //
 // Interface:
 //   page_file("show.js")        a file of pages/, which the build embeds; empty if there is none
-//   page_head(title, styles)    up to <body>, with base.css and then these files
+//   page_head(title, styles)    the HTML up to <body>, with base.css and the files in `styles`
 //   page_header(heading)        the header of every page
-// `title` and `heading` are markup.
+// `title` and `heading` are HTML, so the caller must escape them.
 // Thread rule: pure functions of their arguments and the catalogue.
 #pragma once
 

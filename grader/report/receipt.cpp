@@ -27,7 +27,8 @@ std::string list_of_files(std::vector<std::string> places) {
   return comma_list(places);
 }
 
-// Files that have kept their names share a line for each folder.
+// Lists the files that were taken from the submission. A renamed file gets its own line, and the
+// other files share one line per folder.
 void add_taken(const Receipt& receipt, std::vector<std::string>& lines) {
   std::map<std::string, std::vector<std::string>> by_folder;
   for (const auto& [place, name] : receipt.taken) {

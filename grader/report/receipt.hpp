@@ -1,17 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What every format says about a submission besides its verdicts.
+// The receipt for a submission: the facts that every report format gives in addition to the
+// verdicts.
 //
 // Interface:
-//   attention_of(run)    why a teacher should look at it: "refused", "ambiguous", "nothing-found",
-//                        "given", "out-of-time" or "does-not-build". Empty for an ordinary score
-//   receipt_lines(run)   sentences: which file was taken for which, which are missing, the notes,
-//                        and which tasks ran on the learner's own earlier files
-//   receipt_text(run)    the same as a paragraph
+//   attention_of(run)   why a teacher should review the submission: "refused", "ambiguous",
+//                       "nothing-found", "given", "out-of-time" or "does-not-build". Empty if no
+//                       review is needed
+//   receipt_lines(run)  sentences that say which submitted file was used for which course file,
+//                       which files are missing, any notes, and which tasks ran on the learner's
+//                       own code for earlier tasks
+//   receipt_text(run)   the same sentences as a paragraph
 //
-// All are empty in learn mode. REQUIRES for the sentences: `run` has gone through told().
-// Thread rule: pure, but for the catalogue.
+// All three results are empty in learn mode.
+// REQUIRES: for receipt_lines and receipt_text, `run` has been sanitised by told() (told.hpp).
+// Thread rule: pure, except that the message catalogue is read.
 #pragma once
 
 #include <grader/report/result.hpp>

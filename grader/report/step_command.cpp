@@ -17,10 +17,12 @@ std::string step_command(const Capsule& capsule, const Course& course, std::size
   if (capsule.base == "labs" || capsule.base == "solutions") options += " --base " + capsule.base;
   if (capsule.seed != 1) options += " --seed " + std::to_string(capsule.seed);
   std::string schedule = capsule.choices;
-  while (schedule.ends_with(" 0")) schedule.resize(schedule.size() - 2);  // the plain outcome
+  // Choice 0 is the default, so trailing zeros can be dropped.
+  while (schedule.ends_with(" 0")) schedule.resize(schedule.size() - 2);
   const std::string command = "./grade step " + test->id;
   const std::string whole = command + " '" + schedule + "'" + options;
-  // A capsule may come from anybody, and this line goes into a shell.
+  // A capsule is untrusted input, and the user will paste this line into a shell. So the schedule
+  // is included only if all of its characters are harmless.
   const bool is_plain = schedule.find_first_not_of("0123456789; aefiklnqrstuwx") == schedule.npos;
   return !schedule.empty() && is_plain && whole.size() <= columns ? whole : command + options;
 }

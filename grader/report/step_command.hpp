@@ -3,9 +3,10 @@
 
 // The command that opens a failed explorer test in the stepper (docs/scheduler.md).
 //
-// Interface: step_command(capsule, course, columns) is empty for any other test. It reads only the
-// capsule's test, verdict, tree, base, seed and choices. A schedule that would make it longer than
-// `columns` is left out: ./grade step then finds the same one again.
+// Interface: step_command(capsule, course, columns) returns the command, or "" if the capsule is
+// not from a failed explorer test. It reads only the capsule's test, verdict, tree, base, seed and
+// choices. If the schedule would make the command longer than `columns`, the schedule is left out,
+// and ./grade step finds it again by running the test.
 // Thread rule: pure.
 #pragma once
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The estimate of how long the rest of a job will take: it goes on at the pace that it has had so
-// far. ./test applies the same rule to its stages (grader/cmake/test_progress.sh).
+// Estimates how long the rest of a job will take, assuming that the job continues at its average
+// pace so far. ./test applies the same rule to its stages (grader/cmake/test_progress.sh).
 // Thread rule: pure.
 #pragma once
 

@@ -16,7 +16,8 @@ void translate(std::string& text) {
   if (!text.starts_with(printed_mark)) text = translated(text);
 }
 
-// Replaces the first of these words. The names of an atomic's operations are code, and stay.
+// Translates the first occurrence of `words` in `text`, if the catalogue has an entry for them. The
+// names of atomic operations have no entry, because they are code.
 void translate_words(std::string& text, const std::string& words) {
   std::string id = "operation." + words;
   std::ranges::replace(id, ' ', '-');

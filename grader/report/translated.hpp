@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Results and capsules are made and stored in English. These are their copies for a reader.
+// Results and capsules are created and stored in English. These functions return translated copies
+// for display.
 // Invariant: code, values and what a program has printed stay as they are.
 // Thread rule: pure functions of their arguments and the catalogue.
 #pragma once

@@ -12,7 +12,8 @@
 namespace grader {
 namespace {
 
-// How much of `text` is the name of an operator, whose brackets open and close nothing.
+// If `text` begins with an operator's name, such as "operator<", returns the length of that name,
+// and otherwise 0. The brackets in such a name must not be counted as opening or closing anything.
 std::size_t operator_size(std::string_view text) {
   static constexpr std::string_view word = "operator";
   if (!text.starts_with(word)) return 0;
@@ -20,7 +21,8 @@ std::size_t operator_size(std::string_view text) {
   return text.find_first_not_of("<>=!+-*/&|[]", word.size());
 }
 
-// "Task<int> patina::Queue<int>::pop<8>(int) const [clone .actor]" is "Queue::pop".
+// Reduces a signature to the function's name. For example, "Task<int>
+// patina::Queue<int>::pop<8>(int) const [clone .actor]" becomes "Queue::pop".
 std::string plain_function(std::string_view signature) {
   std::string name;
   int depth = 0;
@@ -43,7 +45,7 @@ std::string plain_function(std::string_view signature) {
       if (name == "decltype" && rest.starts_with(" (")) continue;
       const bool are_arguments = rest.starts_with(" (") && !rest.starts_with(" (anonymous");
       if (are_arguments || rest.starts_with(" <") || rest.starts_with(" [")) break;
-      name.clear();  // it was the type of the result
+      name.clear();  // what we have read so far was the return type
     } else if (depth == 0) {
       name += c;
     }
@@ -59,7 +61,8 @@ bool is_frame_line(std::string_view line) {
   return begin != std::string_view::npos && line[begin] == '#';
 }
 
-// "#3  name (arguments) at file:line" of gdb, or "#3 name(types) file:line".
+// Parses gdb's "#3  name (arguments) at file:line", or "#3 name(types) file:line". Returns nullopt
+// for any other line, and for a frame outside the course's files.
 std::optional<StackFrame> course_frame(std::string_view line) {
   if (!is_frame_line(line)) return std::nullopt;
   const std::size_t begin = line.find_first_not_of(' ', line.find(' ', line.find('#')));
@@ -74,8 +77,9 @@ std::optional<StackFrame> course_frame(std::string_view line) {
   return StackFrame{plain_function(function), std::string(place)};
 }
 
-// The higher, the likelier the mistake is there; 0: not judged code. The task's files come first:
-// every coroutine runs through lab 02's Task, which is the learner's too.
+// Ranks a frame by how likely it is to contain the bug; 0 means that it is not in judged code. The
+// task's own files rank above the learner's other files, because every coroutine's stack passes
+// through lab 02's Task, which the learner also wrote.
 int suspicion(const StackFrame& frame, const std::vector<std::string>& task_files) {
   if (!has(frame.place, "/src/")) return 0;
   for (const std::string& file : task_files)
@@ -161,7 +165,7 @@ std::string busiest_stack(const std::vector<std::vector<StackFrame>>& samples,
   }
   if (top == nullptr) return "";
   std::string stack;
-  std::set<std::string> told;  // a recursion says the same again and again
+  std::set<std::string> told;  // a recursion repeats its frames, so print each place once
   for (const StackFrame& frame : *chosen) {
     const bool is_by_chance = &frame < top && weight(frame).second < weight(*top).second;
     if (!is_by_chance && told.insert(frame.place).second)

@@ -1,15 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Where a program was at its time limit, in few words.
+// Summarises stack traces, to show where a program was when it reached its time limit.
 //
-// Interface (texts are those of tidy_stacks):
-//   course_frames(text)      the frames that lie in the course, innermost first
-//   plain_stacks(text)       the same stacks with these frames alone, if there are any
-//   own_frame(text, files)   the first frame in these files, which are the task's; else in the
-//                            learner's other files; else in the solution's
-//   busiest_stack(samples, files)   a stack whose own_frame is the function that is in most
-//                            samples; of a caller and its callee, the callee. Empty if none has one
+// Interface (`text` is the output of tidy_stacks, and `files` are the task's files):
+//   course_frames(text)            the frames in the course's files, innermost first
+//   plain_stacks(text)             the stacks with only those frames; the unchanged text if there
+//                                  are none
+//   own_frame(text, files)         the first frame in `files`. Failing that, the first in the
+//                                  learner's other files, and then the first in the reference's
+//   busiest_stack(samples, files)  picks one of the sampled stacks: a stack whose own_frame is the
+//                                  function that appears in the most samples. If a caller and its
+//                                  callee tie, the callee wins. Empty if no sample has an own_frame
 // Thread rule: pure functions.
 #pragma once
 

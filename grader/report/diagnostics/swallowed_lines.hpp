@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// In Big5, GBK and Shift JIS, the second byte of some characters is that of a backslash. At the end
-// of a // comment, it makes the compiler take the next line as a part of the comment.
+// In the encodings Big5, GBK and Shift JIS, the second byte of some characters equals a backslash.
+// If such a character ends a // comment, the compiler treats the next line as part of the comment.
 //
-// Interface: swallowing_comments(text) gives the numbers of such lines, from 1, where code follows.
+// Interface: swallowing_comments(text) returns the line numbers, counted from 1, of such comments
+// that are followed by a line of code.
 // Thread rule: pure.
 #pragma once
 

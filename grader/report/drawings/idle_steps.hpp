@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Which events of a walk (testkit/store/walk.hpp) a reader can do without.
+// Finds the events of a walk (testkit/store/walk.hpp) that a report can leave out, because they do
+// not help to explain the run.
 //
 // Interface:
-//   idle_steps(moments, choices)   their numbers; none if the run is not a walk
-//   drop_idle_steps(capsule)       removes them; the other events keep their numbers
+//   idle_steps(moments, choices)  the step numbers of the idle events; empty if the run is not a
+//                                 walk
+//   drop_idle_steps(capsule)      removes the idle events; the other events keep their numbers
 //
 // An event is idle if it broke no rule, changed no state that is shown, and is one of these:
 //   - the sending of a message that never arrives;

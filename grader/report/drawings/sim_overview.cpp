@@ -18,7 +18,7 @@ constexpr std::size_t overview_rows_max = 9;
 
 using SpanKind = OverviewSpan::Kind;
 
-// "3" of "role=leader; term=3".
+// Returns one field of a state. For example, the field "term" of "role=leader; term=3" is "3".
 std::string part_of_state(const std::string& state, const std::string& name) {
   const std::size_t at = ("; " + state).find("; " + name + "=");
   if (at == std::string::npos) return "";
@@ -40,7 +40,8 @@ OverviewSpan span_of_state(const std::string& state) {
   return span;
 }
 
-// "n1 | n2 n3" if these links, and no others, part the actors that they name into such sides.
+// `cuts` lists the links that are cut, such as "n1>n2". If they form a complete partition of the
+// actors that they name, returns its sides, such as "n1 | n2 n3". Otherwise returns `cuts`.
 std::string sides_words(const std::string& cuts) {
   std::map<std::string, std::set<std::string>> cut_from;
   std::istringstream links(cuts);
@@ -143,7 +144,8 @@ class OverviewMaker {
     spans.push_back(std::move(span));
   }
 
-  // Where some actors have terms, the others are clients, and get a row only if they fail.
+  // If some actors have Raft terms, the other actors are clients. A client gets a row only if one
+  // of its events broke the rule.
   void choose_rows() {
     std::vector<OverviewRow>& rows = overview_.rows;
     const auto has_office = [](const OverviewSpan& span) {

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Sizes are in units of the picture, which is as wide as the window: on a projector, about pixels.
+// Draws the overview of sim_overview.hpp as SVG. Sizes are in SVG units. The picture is scaled to
+// the window's width, so on a projector one unit is about one pixel.
 #include <grader/course/catalogue.hpp>
 #include <grader/course/text.hpp>
 #include <grader/report/drawings/moment_words.hpp>
@@ -51,15 +52,16 @@ class OverviewPainter {
   static constexpr int right = 1840;
   static constexpr int top = 40;
   static constexpr int row_height = 64;
-  static constexpr int baseline = 41;  // of the words in a row
+  static constexpr int baseline = 41;  // of the text, measured from the top of its row
   static constexpr int axis_height = 44;
-  static constexpr int letter_width = 14;  // the width of one, at most
+  static constexpr int letter_width = 14;  // an upper bound for one letter
   static constexpr int tick_distance = 150;
-  static constexpr int last_width = 190;  // for the states at the end
+  static constexpr int last_width = 190;  // reserved for the states at the end of the run
   static constexpr std::size_t name_columns = 10;
 
-  // An election takes milliseconds and a term seconds. So half of the width goes by time, and the
-  // other half in equal parts to the intervals between changes.
+  // An election takes milliseconds and a term takes seconds, so a linear time axis would hide the
+  // elections. Half of the width is therefore proportional to time, and the other half is divided
+  // equally among the intervals between changes.
   void place_times() {
     const std::vector<std::int64_t>& times = overview_.times;
     const auto whole = static_cast<double>(times.back() - times.front());
@@ -93,7 +95,8 @@ class OverviewPainter {
         markup_of(time_words(overview_.times[span.begin]) + "  " + span.words));
   }
 
-  // Across the rows that a partition cuts off from its largest side; otherwise across all.
+  // Shades the duration of a network cut. For a partition, the band covers the rows that are cut
+  // off from the largest side. For any other cut, it covers all rows.
   [[nodiscard]] std::string band(const OverviewSpan& cut) const {
     const std::size_t largest = cut.words.rfind('|');
     if (largest == std::string::npos) return box("band", cut, top, bottom_ - top);
@@ -107,7 +110,7 @@ class OverviewPainter {
     return text;
   }
 
-  // With the longest label that fits: all words, the term with its name, the term alone.
+  // Draws a span with the longest label that fits: "leader, term 3", then "term 3", then "3".
   [[nodiscard]] std::string bar(const OverviewSpan& span, int y) const {
     static constexpr std::array kinds = {"up", "candidate", "leader", "down", "cut"};
     const char* const kind = kinds[static_cast<std::size_t>(span.kind)];
@@ -145,7 +148,7 @@ class OverviewPainter {
 
   const Overview& overview_;
   const int bottom_;
-  std::vector<int> x_;  // of each time
+  std::vector<int> x_;  // the x coordinate of each entry of Overview::times
 };
 
 std::string overview_list(const Overview& overview) {

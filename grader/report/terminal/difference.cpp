@@ -26,7 +26,8 @@ std::size_t character_start(std::string_view text, std::size_t at) {
   return at;
 }
 
-// The bytes that both values begin with, up to the start of a word if one is near.
+// Returns the length of the common prefix. If the prefix ends inside a short word, it is cut back
+// to the start of that word.
 std::size_t shared_head(std::string_view left, std::string_view right) {
   const auto size = static_cast<std::size_t>(std::ranges::mismatch(left, right).in1 - left.begin());
   const std::size_t blank = left.substr(0, size).find_last_of(" \n");
@@ -34,7 +35,8 @@ std::size_t shared_head(std::string_view left, std::string_view right) {
   return size - word <= word_bytes_max ? word : character_start(left, size);
 }
 
-// The bytes that both values end with, from the end of a word on if one is near.
+// Returns the length of the common suffix. If the suffix begins inside a short word, it is cut to
+// begin after that word.
 std::size_t shared_tail(std::string_view left, std::string_view right) {
   const auto first = std::mismatch(left.rbegin(), left.rend(), right.rbegin(), right.rend()).first;
   auto start = static_cast<std::size_t>(left.rend() - first);

@@ -10,7 +10,7 @@
 //     ...a@30, >><<c@10...
 //
 // It returns nothing for values that are short, equal, or different from start to end.
-// Invariant: an excerpt is one line, and cuts no character in two. Thread rule: pure.
+// Invariant: an excerpt is one line, and never splits a UTF-8 character. Thread rule: pure.
 #pragma once
 
 #include <optional>

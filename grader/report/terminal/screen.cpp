@@ -40,7 +40,8 @@ class ShownPart {
 
   std::string text() const {
     std::string all;
-    if (shown_ == 1 && lines_.size() > 1) return all;  // a heading alone
+    // Do not show a heading without any of its lines.
+    if (shown_ == 1 && lines_.size() > 1) return all;
     const bool ends_in_heading =
         !keeps_end_ && shown_ > 1 && shown_ < lines_.size() && lines_[shown_ - 1].ends_with(':');
     for (std::size_t i = 0; i < shown_ - (ends_in_heading ? 1 : 0); ++i)
@@ -49,7 +50,8 @@ class ShownPart {
   }
 
  private:
-  // A marked entry may have several lines; its last one has the arrow.
+  // Drops the lines after the last entry that is marked with ">>". That entry may have several
+  // lines, and ends with the line that contains "<- ".
   void drop_what_follows_the_mark() {
     const auto is_marked = [](const auto& line) {
       return without_colors(line).starts_with("  >>");

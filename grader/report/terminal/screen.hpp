@@ -3,9 +3,10 @@
 
 // Cuts a report to the height of a terminal.
 //
-// Interface: fit_screen(parts, rows, columns) returns the parts in their order, without empty
-// lines. By rank, each first gets its share of the rows, and then what is left.
-// wrap_screen(text, columns) breaks lines that are too wide at spaces; these lose their colours.
+// Interface: fit_screen(parts, rows, columns) returns the parts in their original order, without
+// empty lines. It hands out the rows in two passes, each in order of rank: first every part gets up
+// to its `share_rows`, and then the parts get the rows that remain.
+// wrap_screen(text, columns) breaks long lines at spaces. A line that is broken loses its colours.
 // Invariant: the text takes at most `rows` rows, also after wrap_screen.
 // Thread rule: pure.
 #pragma once
@@ -18,9 +19,11 @@ namespace grader {
 
 struct ScreenPart {
   std::string text;
-  int rank = 0;  // the lowest is served first
+  int rank = 0;  // the part with the lowest rank gets its rows first
   std::size_t share_rows = 0;
-  bool keeps_end = false;  // its heading, and the lines up to the last one marked with >>
+  // If the part must be cut, keep its heading and its end, rather than its beginning. The end is
+  // the last entry that is marked with >>, if there is one.
+  bool keeps_end = false;
 };
 
 std::string fit_screen(const std::vector<ScreenPart>& parts, std::size_t rows, std::size_t columns);

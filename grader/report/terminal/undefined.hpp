@@ -3,10 +3,12 @@
 
 // The report of undefined behaviour that was found after the verdict (engine/judge/diagnosis.hpp).
 //
-// Interface: undefined_report(found, has_passed, course, options) begins with the learner's line.
-// `found` holds one test, and `has_passed` says whether that test passes without the checks.
-// sanitized_command(run, id, course, "asan") repeats a test of this run under that sanitizer.
-// Thread rule: pure, but for the catalogue and for reading the learner's file.
+// Interface: undefined_report(found, has_passed, course, options) returns a report that begins with
+// the location in the learner's code. `found` holds one test, and `has_passed` says whether that
+// test passes without the extra checks.
+// sanitized_command(run, id, course, "asan") returns the command that repeats the test `id` of this
+// run under that sanitizer.
+// Thread rule: pure, except that the message catalogue and the learner's file are read.
 #pragma once
 
 #include <grader/report/formats/report.hpp>
