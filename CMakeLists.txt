@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# Start with ./grade or ./test: they configure, build and run. Policy lives in grader/cmake/.
-# In another project, or with -DPATINA_LIBRARY=ON, there are only the libraries: docs/library.md.
+# Start with ./grade or ./test: they configure, build and run. The build's settings are in grader/cmake/.
+# As part of another project, or with -DPATINA_LIBRARY=ON, this file defines only the libraries (docs/library.md).
 cmake_minimum_required(VERSION 3.22)
 
 if(CMAKE_CURRENT_SOURCE_DIR STREQUAL CMAKE_BINARY_DIR)
@@ -26,18 +26,18 @@ include(policy)   # language, warnings, ccache
 include(modes)    # PATINA_MODE: grader, plain, asan, tsan, release
 
 if(PATINA_MODE STREQUAL "grader")
-  include(grader)   # the command, and its own tests
+  include(grader)   # the grader, and its own tests
 else()
-  include(testkit)  # what tests are written with
+  include(testkit)  # the libraries that tests use
   include(lab)
   lab(01-ownership)
   lab(02-concurrency)
   lab(03-raft)
   lab(04-mvcc)
   lab(05-cluster)
-  include(own_tests)  # of the testkit and the given code
+  include(own_tests)  # the tests of the testkit and of the given code
 endif()
 if(PATINA_BY_HAND AND PATINA_MODE STREQUAL "plain")
   include(by_hand)
 endif()
-include(packages)      # what cpack makes of it
+include(packages)      # the packages that cpack builds

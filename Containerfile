@@ -1,10 +1,11 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# A Debian that has what ./grade needs, for laptops without Linux. The course itself is no part of it: it is
-# mounted at /course. ./grade builds and starts it (docs/containers.md); the stage `container` tries each step.
+# A Debian image with the packages that ./grade needs, for laptops without Linux. The course is not in the image: it is
+# mounted at /course. ./grade builds and starts the image (docs/containers.md), and the stage `container` of ./test
+# checks each step.
 #
-#   podman build -t patina --target course -f Containerfile grader/cmake     docker takes the same words
+#   podman build -t patina --target course -f Containerfile grader/cmake     docker takes the same arguments
 
 FROM docker.io/library/debian:trixie-slim AS course
 
@@ -27,14 +28,15 @@ RUN mkdir -p /course/build && chmod 777 /course/build
 ENV PATINA_VOLUME=/course/build PATINA_OUTPUTS=/laptop/build
 LABEL patina.volume=yes
 
-# ./grade play 03 live listens where a published port arrives.
+# ./grade play 03 live must listen on all addresses, because a published port does not reach the container's localhost.
 ENV PATINA_LIVE_LISTEN=0.0.0.0
 
 USER learner
 WORKDIR /course
 CMD ["bash"]
 
-# Debian has no micromamba. With it, ./test can offer a contributor the linters, which a learner does not need.
+# Debian has no package of micromamba, so it is copied from its own image. ./test uses it to offer the linters to
+# contributors. Learners do not need them.
 FROM course AS dev-container
 COPY --from=docker.io/mambaorg/micromamba:2 /bin/micromamba /usr/local/bin/micromamba
 ENV PATH=$PATH:/home/learner/.cache/patina/linters/bin

@@ -1,22 +1,24 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# What ./grade and ./test share: from a machine that has only a shell to a grader that is built.
+# Shell functions that ./grade and ./test share. They install the missing packages and build the grader, on a machine
+# that may have nothing but a shell.
 #
 # Interface (PATINA_ROOT is set and exported):
-#   patina_examine           ends with what to type where build/ or the compiler cannot be used
-#   patina_wanted            the program to build: demo for that verb and otherwise everyday, unless a program has
-#                            asked for a larger one (cli/start.hpp)
-#   patina_is_fresh          is it built from the files that are here now?
-#   patina_finds_installed   is a whole one installed that is of this version? Either way, patina_grader is its path
-#   patina_help              what ./grade --help says before there is a grader
-#   patina_lock              waits for another ./grade or ./test that installs or builds
-#   patina_install           installs what packages.txt asks for, or says what to type (exit 75)
-#   patina_build TARGET      configures build/grader if need be, and builds (exit 70 if it cannot)
+#   patina_examine          exits with instructions if build/ or the compiler cannot be used
+#   patina_wanted           a variable with the program to build: `demo` for ./grade demo and otherwise `everyday`,
+#                           unless a program has asked for a larger one (cli/start.hpp)
+#   patina_is_fresh         is that program built from the current sources?
+#   patina_finds_installed  is a complete grader of this version installed? If this function or the previous one
+#                           succeeds, patina_grader is the program's path
+#   patina_help             prints ./grade --help before the grader is built
+#   patina_lock             waits for any other ./grade or ./test that is installing or building
+#   patina_install          installs the packages in packages.txt, or prints the command that does (exit 75)
+#   patina_build TARGET     configures build/grader if necessary, and builds TARGET (exit 70 on failure)
 #
-# POSIX sh and what Debian calls essential (coreutils, diffutils, findutils, grep, sed, util-linux), no
-# more. Everything is said on stderr: stdout belongs to the report. These sentences stand here and not
-# in the catalogue because there is no grader yet that could read it.
+# These scripts use only POSIX sh and Debian's essential packages (coreutils, diffutils, findutils, grep, sed,
+# util-linux). They print all messages on stderr, because stdout is reserved for the report. The messages are written
+# here, not in the message catalogue, because the grader that reads the catalogue is not built yet.
 
 patina_build_folder=$PATINA_ROOT/build/grader
 patina_grader=$patina_build_folder/grader
@@ -26,14 +28,14 @@ patina_wanted=everyday
 [ -z "${PATINA_WHOLE-}" ] || patina_wanted=grader
 unset PATINA_EVERYDAY PATINA_LEARNER PATINA_WHOLE
 
-# A script that is told to stop says nothing more, least of all that a build has failed.
+# Exit silently on a signal, so that an interrupted build is not reported as a failed build.
 trap 'exit 130' INT
 trap 'exit 143' TERM HUP
 
-patina_say() { for patina_line; do patina_translated "$patina_line"; done >&2; }  # a line an argument
+patina_say() { for patina_line; do patina_translated "$patina_line"; done >&2; }  # prints one line per argument
 patina_fail() { patina_exit=$1; shift; patina_say "$@"; exit "$patina_exit"; }
 
-# Yes is the default. Without a terminal nobody is asked, and the answer is no.
+# Asks a yes/no question, with yes as the default. Without a terminal, it asks nothing and the answer is no.
 patina_ask() {
   [ -t 0 ] && [ -t 2 ] || return 1
   printf '%s [Y/n] ' "$(patina_translated "$1")" >&2
@@ -41,14 +43,15 @@ patina_ask() {
   case $answer in '' | [Yy]*) ;; *) return 1 ;; esac
 }
 
-# A compiler says nothing for twenty seconds, so this drives the progress line. It ends when its reader has gone.
+# Prints a heartbeat line every second. The heartbeat keeps the progress line moving while a compiler is silent, which
+# can last twenty seconds. The loop ends when the pipe's reader exits.
 patina_beat() {
   exec 9>&- 2>/dev/null
   while echo patina-beat; do sleep 1; done
 }
 
-# A wait is the life of the subshell that calls these. On a terminal it has one line, which is written over; elsewhere
-# it gets a line twice a minute.
+# The next two functions show progress. They count the waiting time from their first call in the current subshell. On a
+# terminal they keep overwriting one line. Otherwise they print a new line every 30 seconds.
 patina_is_progress_due() {
   patina_waited=$(date +%s)
   patina_waited=$((patina_waited - ${patina_wait_began:=$patina_waited}))
@@ -66,7 +69,7 @@ patina_progress() {
 }
 patina_progress_end() { [ ! -t 2 ] || printf '\r\033[K' >&2; }
 
-# Held by descriptor 9 until the script ends or says exec 9>&-.
+# File descriptor 9 holds the lock until the script exits or runs `exec 9>&-`.
 patina_lock() {
   patina_examine_room  # makes build/
   [ -w "$PATINA_ROOT/build" ] ||

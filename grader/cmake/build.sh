@@ -1,15 +1,15 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# Builds the grader, and says how far it is. Part of bootstrap.sh.
+# Builds the grader, and shows the build's progress. Part of bootstrap.sh.
 #
 # Interface:
 #   patina_build TARGET   configures build/grader if need be, and builds (exit 70 if it cannot, 75 if the
 #                         disk is full); then patina_grader is the program's path
 
-# Prints the smallest limit that FILE sets in our cgroup or one above it, as engine/os/cgroup.cpp finds it: bytes
-# of memory, or processors. The arguments are a controller of cgroup v1, or "" for v2, and the file. Tests put another
-# folder in the place of / by PATINA_SYSTEM_ROOT.
+# patina_cgroup_limit CONTROLLER FILE prints the smallest limit that FILE sets in our cgroup or its ancestors, in bytes
+# of memory or in processors. engine/os/cgroup.cpp does the same in C++. CONTROLLER is a cgroup v1 controller, or "" for
+# cgroup v2. Tests set PATINA_SYSTEM_ROOT to a folder that replaces /.
 patina_cgroup_limit() {
   cgroup=$(sed -n -E "s/^[0-9]+:${1:+([^:]*,)?$1(,[^:]*)?}://p" "${PATINA_SYSTEM_ROOT-}/proc/self/cgroup" 2>/dev/null)
   cgroup=/$cgroup/
@@ -24,7 +24,8 @@ patina_cgroup_limit() {
   done | sort -n | sed -n 1p
 }
 
-# A gigabyte and a half a compiler: a machine with little memory builds slowly rather than not at all.
+# Prints the number of parallel jobs. Each compiler is allowed 1.5 GB, so that a machine with little memory builds
+# slowly instead of running out of memory.
 patina_jobs() {
   jobs=$(nproc 2>/dev/null || echo 2)
   kilobytes=$(sed -n 's/^MemAvailable: *\([0-9]*\).*/\1/p' "${PATINA_SYSTEM_ROOT-}/proc/meminfo" 2>/dev/null)
@@ -83,11 +84,11 @@ patina_build() {
         patina-exit:*) code=${line#patina-exit:}; break ;;
         patina-beat) patina_progress "$shown${wait:+: $wait}"; continue ;;
         *'No space left on device'* | *'Disk quota exceeded'* | *'[Bus error]'*) full=${full:-$line} ;;
-        \[0/*) shown=$(patina_translated "Building the grader") ;;  # ninja looks at the folders first
+        \[0/*) shown=$(patina_translated "Building the grader") ;;  # ninja first rechecks its globs
         \[*[0-9]*\]*) shown="$(patina_translated "Building the grader") ${line%%]*}]" ;;
         '-- '*) shown=$(patina_translated "Configuring the grader") ;;
       esac
-      printf '%s\n' "$line" 2>/dev/null >>"$log" || :  # a full disk has no room for this either
+      printf '%s\n' "$line" 2>/dev/null >>"$log" || :  # this write also fails if the disk is full
     done
     patina_progress_end
     [ "$code" = 0 ] || [ -z "$full" ] || { patina_say "$full"; exit 75; }

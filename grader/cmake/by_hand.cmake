@@ -3,8 +3,8 @@
 
 # cmake -B build && cmake --build build && ctest --test-dir build
 #
-# builds the grader and `patina`, links both into bin/, and runs the stages of ./test --quick. Each mode needs a build
-# folder of its own, so the work is done in those that ./grade and ./test use, and nothing is compiled twice.
+# builds the grader and `patina`, symlinks both into bin/, and runs the stages of ./test --quick. Each build mode needs
+# its own build folder, so these targets reuse the folders of ./grade and ./test, and nothing is compiled twice.
 set(script "${CMAKE_CURRENT_LIST_DIR}/by_hand.sh")
 add_custom_target(programs ALL COMMAND sh "${script}" build "${CMAKE_CXX_COMPILER}" "${CMAKE_BINARY_DIR}/bin"
                   USES_TERMINAL VERBATIM)

@@ -2,12 +2,12 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# What by_hand.cmake asks of the start scripts' code. It installs nothing.
+# Lets by_hand.cmake call the shell functions of ./grade and ./test. It installs nothing.
 #
 #   by_hand.sh compiler [CXX]     prints the compiler if it is not the default; fails if packages are missing
 #   by_hand.sh build CXX FOLDER   builds the grader and `patina`, and links them into the folder
 #   by_hand.sh stages             prints the quick stages
-#   by_hand.sh test CXX STAGE     runs one
+#   by_hand.sh test CXX STAGE     runs one stage
 set -eu
 [ "$(uname -s)" = Linux ]
 PATINA_ROOT=$(readlink -f -- "$(dirname -- "$0")/../..")

@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# Before project(), in a build folder that is configured without a mode: takes the compiler that ./grade would take,
-# or says what is missing. by_hand.cmake has the targets.
+# Included before project() when a build folder is configured without PATINA_MODE. It selects the compiler that ./grade
+# would use, or reports the missing packages. The targets are in by_hand.cmake.
 execute_process(COMMAND sh "${CMAKE_CURRENT_LIST_DIR}/by_hand.sh" compiler "${CMAKE_CXX_COMPILER}"
                 OUTPUT_VARIABLE compiler OUTPUT_STRIP_TRAILING_WHITESPACE RESULT_VARIABLE status)
 if(NOT status EQUAL 0)

@@ -5,11 +5,11 @@
 #
 #   catch2                 link this
 #   PATINA_CATCH2_MAJOR    2 or 3: which runner a test program gets
-#   PATINA_CATCH2_LIBRARY  the file with what is compiled of Catch2, if there is one
+#   PATINA_CATCH2_LIBRARY  the library with Catch2's compiled code, if there is one
 #
-# Looked for anew each time, since a system's upgrade replaces 2 by 3.
-# Debian's package of 2.13 also has all of Catch2 compiled, together with a main function. With that function renamed,
-# the runner takes it from there, and compiles in a seventh of the time.
+# The search results are not cached, because a system upgrade may replace Catch2 2 with Catch2 3.
+# Debian's package of 2.13 also ships a compiled library of all of Catch2, which includes a main function. We rename
+# that function and link the test runner to the library. The runner then compiles in a seventh of the time.
 add_library(catch2 INTERFACE)
 find_path(PATINA_CATCH2_HEADER catch2/catch.hpp NO_CACHE)
 if(PATINA_CATCH2_HEADER)
@@ -21,7 +21,7 @@ if(PATINA_CATCH2_HEADER)
     execute_process(COMMAND "${CMAKE_OBJCOPY}" -D --redefine-sym main=catch2_main
                     "${PATINA_CATCH2_COMPILED}" "${PATINA_CATCH2_LIBRARY}.new" RESULT_VARIABLE status ERROR_QUIET)
     if(status EQUAL 0)
-      # Otherwise each configuration would link all test programs again.
+      # Copy only if different. Otherwise every run of CMake would relink all test programs.
       file(COPY_FILE "${PATINA_CATCH2_LIBRARY}.new" "${PATINA_CATCH2_LIBRARY}" ONLY_IF_DIFFERENT)
       target_compile_definitions(catch2 INTERFACE PATINA_CATCH2_IS_COMPILED)
       target_link_libraries(catch2 INTERFACE "${PATINA_CATCH2_LIBRARY}")

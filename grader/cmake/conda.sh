@@ -5,11 +5,11 @@
 #
 # Interface:
 #   patina_use_conda     puts the environment first in PATH and sets CXX; false if there is none
-#   patina_offer_conda   asks whether to create it, or says how; true if it is in use afterwards
-#   patina_make_conda    creates it and uses it (exit 75 if it cannot). REQUIRES: patina_lock
+#   patina_offer_conda   asks whether to create the environment, or prints how to; true if it is in use afterwards
+#   patina_make_conda    creates the environment and uses it (exit 75 on failure). REQUIRES: patina_lock
 #
-# Invariant: the file .complete holds the path at which the environment was completed. One that was interrupted,
-# moved or copied is not used, because its programs have that path built in.
+# Invariant: the file .complete holds the path at which the environment was fully created. An environment whose creation
+# was interrupted is not used. Neither is one that was moved or copied, because its programs have the old path built in.
 
 patina_conda=$PATINA_ROOT/build/.conda
 
@@ -20,7 +20,8 @@ patina_use_conda() {
   export PATH CXX
 }
 
-# Their installers define shell functions, and export the program's path for scripts.
+# The installers of mamba and conda define shell functions, which a script cannot call. They export the program's path
+# in MAMBA_EXE or CONDA_EXE, so those variables are tried too.
 patina_find_conda() {
   for patina_name in "${MAMBA_EXE:-}" micromamba mamba "${CONDA_EXE:-}" conda; do
     ! patina_finds_command "$patina_name" || { command -v "$patina_name"; return; }
@@ -43,17 +44,17 @@ patina_offer_conda() {
 patina_make_conda() {
   manager=$(patina_find_conda) ||
     patina_fail 75 "There is no micromamba, mamba or conda here. Install one (docs/install.md), then start again."
-  case $patina_conda in *[[:space:]:%]*)  # they would end the path in PATH, or in the compiler's specs file
+  case $patina_conda in *[[:space:]:%]*)  # these characters are special in PATH or in the compiler's specs file
     patina_fail 75 "conda's compiler does not work in a folder with a space, : or % in its path: $PATINA_ROOT" \
                    "Move or rename the course's folder, then start again." ;;
   esac
   patina_say "Creating the environment in build/.conda with ${manager##*/}."
   rm -rf "$patina_conda"
-  # `env create` has different options in each of the three, and `create` the same.
+  # Use `create`, whose options are the same in micromamba, mamba and conda. The options of `env create` differ.
   sed -n '/^dependencies:/,$s/^ *- //p' "$PATINA_ROOT/environment.yml" | tr -d ' \r' |
     xargs "$manager" create --yes --prefix "$patina_conda" --override-channels --channel conda-forge >&2 9>&- ||
     patina_fail 75 "" "The environment could not be created. Fix what ${manager##*/} says above, then start again."
-  rm -rf "$PATINA_ROOT"/build/*/ "$patina_built" "$patina_installed"  # another compiler has built these
+  rm -rf "$PATINA_ROOT"/build/*/ "$patina_built" "$patina_installed"  # built by another compiler
   printf '%s\n' "$patina_conda" >"$patina_conda/.complete"
   patina_say "./grade uses this environment from now on. You need not activate it."
   patina_use_conda

@@ -6,13 +6,13 @@
 #
 #   sh grader/cmake/container.sh [ARGUMENT...]     the arguments of ./grade
 #
-# POSIX sh and no GNU tools. Only the grader writes to stdout.
+# This script uses only POSIX sh, and no GNU tools. It leaves stdout to the grader.
 set -euf
 unset CDPATH
 root=$(cd -- "$(dirname -- "$0")/../.." && pwd -P)
 newline='
 '
-IFS=$newline  # lists have one item a line, because paths have blanks
+IFS=$newline  # lists have one item per line, because paths may contain spaces
 options=
 takes_volume=yes
 
@@ -24,7 +24,7 @@ fail() { code=$1; shift; say "$@"; exit "$code"; }
 has() { command -v "$1" >/dev/null; }
 native_path() { if has cygpath; then cygpath -m "$1"; else printf '%s\n' "$1"; fi; }
 
-add_options() {  # of the engine's `run`, each once
+add_options() {  # adds options for `podman run` or `docker run`, skipping duplicates
   for option; do
     case $newline$options in *"$newline$option$newline"*) ;; *) options=$options$option$newline ;; esac
   done
@@ -51,7 +51,8 @@ choose_engine() {
           "  - On Windows, install WSL (wsl --install), and clone the course there."
 }
 
-# A label says which recipe the image was built from. An older image beats none in a room without internet.
+# Builds the image, unless its label shows that it was built from the current Containerfile and packages.txt. If the
+# build fails, for example at a workshop without internet, an older image is used.
 prepare_image() {
   recipe=$(cat "$root/Containerfile" "$root/grader/cmake/packages.txt" | cksum | tr -cd 0-9)
   found=$("$engine" image inspect --format '{{.Config.Labels}}' patina 2>/dev/null) || found=absent
@@ -63,22 +64,23 @@ prepare_image() {
                                     "If Docker Hub is out of reach, docs/containers.md says how to use a mirror." \
                                     "Without internet, take it from the host's stick: ${engine} load -i patina.tar"
   say "The image could not be rebuilt. Going on with the older one."
-  case $found in *patina.volume:yes*) ;; *) takes_volume= ;; esac  # its user could not write to a new volume
+  case $found in *patina.volume:yes*) ;; *) takes_volume= ;; esac  # an old image's user can't write to a volume
 }
 
-# The name shows the course's folder in a list of volumes, and the checksum tells two folders of one name apart.
+# The volume's name includes the name of the course's folder, so that users recognise it in a list of volumes. The
+# checksum of the path distinguishes two folders with the same name.
 volume_name() {
   printf 'patina-%s-%s\n' "$(printf %s "${root##*/}" | LC_ALL=C tr -cd A-Za-z0-9_-)" \
          "$(printf %s "$root" | cksum | tr -cd 0-9)"
 }
 
-# The container's user has to own the course's files. Docker Desktop sees to that, but Docker on Linux does not.
+# The container's user has to own the course's files. Docker Desktop arranges that, but Docker on Linux does not.
 choose_user() {
   if [ "$engine" = podman ]; then
     add_options --userns=keep-id:uid=1000,gid=1000 --security-opt=label=disable
   elif [ "$(uname -s)" = Linux ]; then
     case $("$engine" info --format '{{.SecurityOptions}}' </dev/null) in
-      *rootless*) add_options --user=0:0 ;;  # the host's user is root in there
+      *rootless*) add_options --user=0:0 ;;  # rootless Docker maps the host's user to root
       *) add_options "--user=$(id -u):$(id -g)" --env=HOME=/tmp ;;
     esac
   fi
@@ -89,14 +91,14 @@ run_grade() {
   set -- --interactive $options patina sh /course/grade "$@"
   if [ ! -t 0 ] || [ ! -t 1 ] || [ ! -t 2 ]; then  # a container's terminal would mix stderr into stdout
     exec "$engine" run "$@"
-  elif has winpty; then  # Git Bash's terminal needs it. It rewrites paths in any case, so it gets none
+  elif has winpty; then  # Git Bash needs winpty. winpty always rewrites paths, so we pass it only an id
     container=$("$engine" create --tty "$@")
     exec winpty "$engine" start --attach --interactive "$container"
   fi
   exec "$engine" run --tty "$@"
 }
 
-export MSYS_NO_PATHCONV=1 MSYS2_ARG_CONV_EXCL='*'  # or Git Bash turns /course into a path of Windows
+export MSYS_NO_PATHCONV=1 MSYS2_ARG_CONV_EXCL='*'  # stops Git Bash from turning /course into a Windows path
 choose_engine
 [ "$(uname -s)" = Linux ] || say "Patina needs Linux, so it runs in a container (${engine})."
 add_options --rm --init "--volume=$(native_path "$root"):/course" "--volume=$(native_path "$root"):/laptop"
@@ -121,7 +123,8 @@ if [ -n "$takes_volume" ]; then
 fi
 [ "$verb" = join ] || [ -f "$root/.grader/guest/room" ] || run_grade "$@"
 
-# A guest's verdicts are sent in the background, and that process ends with its container. Another one takes over.
+# A background process sends a workshop guest's verdicts to the room, but that process dies when its container exits. So
+# after the command, a second, detached container finishes the delivery.
 status=0
 (run_grade "$@") || status=$?
 # shellcheck disable=SC2086

@@ -1,16 +1,18 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# What a command of ./grade needs from its container: files, ports and permissions. Part of container.sh.
+# Works out which files, ports and permissions a ./grade command needs in its container. Part of container.sh.
 #
 # Interface:
-#   take_word                notes what $word asks for, and rewrites it for the container; once for each argument
-#   add_options_of_command   after the last one
+#   take_word               call this for each argument, with the argument in $word. It records what the argument needs,
+#                           and rewrites $word for use in the container
+#   add_options_of_command  call this after the last argument. It adds the container options for the command
 
 : "${root:?}" "${engine:?}"
 verb='' operands=0 flag='' port='' listen=0.0.0.0 is_live='' is_stepping='' is_export='' have_options_ended=''
 
-# Prints the container's name for a path in the course. A volume hides the laptop's build/ at /course/build.
+# Converts a path in the course to the matching path in the container. The laptop's build/ is at /laptop/build there,
+# because a volume is mounted over /course/build.
 inside() {
   case $1/ in
     "$root"/build/*) printf '%s\n' "/laptop${1#"$root"}" ;;
@@ -33,7 +35,7 @@ allow_sandbox() {
   esac
 }
 
-# Sets `path` to the absolute form of $1, and `folder` to the last folder on it that exists.
+# Sets `path` to the absolute form of $1, and `folder` to the deepest folder of that path that exists.
 resolve() {
   folder=$1 rest=
   ! has cygpath || folder=$(cygpath -u -- "$1")
@@ -45,8 +47,9 @@ resolve() {
   path=${folder%/}$rest
 }
 
-# What lies outside the course is mounted under its own path, so that the grader's messages name it rightly.
-share() {  # "alone", or "with-folder" if the command writes beside $value
+# Makes the path in $value available in the container. A path outside the course is mounted at the same path as on the
+# laptop, so that the paths in the grader's messages are correct.
+share() {  # $1 is "alone", or "with-folder" if the command also writes next to $value
   [ -n "$value" ] || return 0
   case $value in - | /dev/*) return 0 ;; esac
   resolve "$value"
@@ -73,7 +76,7 @@ take_operand() {
     :*) verb=$value; return 0 ;;
     class:* | handout:*) share with-folder ;;
     demo:* | replay:* | take-home:* | update:*) [ ! -e "$value" ] || share alone ;;
-    play:0) ;;  # the lab; then come the program's name and its own words
+    play:0) ;;  # the lab's id; the program's name and arguments follow it
     play:1) case $value in live | step) is_live=yes ;; esac ;;
     play:* | reset:* | show:*) share_if_file ;;
   esac
@@ -124,7 +127,8 @@ take_word() {
   word=$prefix$value flag=
 }
 
-# On Windows, those with a default route: the columns of that table are the same in every language.
+# Prints the laptop's IPv4 addresses. On Windows, it prints the addresses that have a default route, because the columns
+# of the routing table are the same in every language.
 laptop_addresses() {
   if has cygpath; then
     route print -4 | awk '$1 == "0.0.0.0" && $2 == "0.0.0.0" && NF >= 5 { printf "%s ", $(NF - 1) }'
@@ -133,7 +137,7 @@ laptop_addresses() {
   fi 2>/dev/null
 }
 
-choose_port() {  # the default
+choose_port() {  # $1 is the default port
   port=${port:-$1}
   case $port in 0* | *[!0-9]*) fail 2 "In a container, --port needs a fixed number, such as $1." ;; esac
 }
@@ -148,7 +152,8 @@ publish_room() {
 
 add_options_of_command() {
   add_options "--workdir=$workdir"
-  # Tests run in folders that are named by process ids, and two containers have the same ids.
+  # Tests run in folders that are named after process ids, and two containers use the same ids. So each container gets
+  # its own tmpfs for these folders.
   mkdir -p "$root/.grader/run"
   [ "$verb" = clean ] || add_options --tmpfs=/course/.grader/run:rw,exec,mode=1777
   case $verb in

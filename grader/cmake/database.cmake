@@ -1,13 +1,13 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# patina::mvcc and patina::cluster (docs/library.md). They are installed as sources, and the project that links one
-# compiles it, so that nobody else waits for them or needs SQLite (docs/decisions/0062). Both library.cmake and the
-# installed package include this file, which finds labs/ and solutions/ two folders above itself.
+# Defines patina::mvcc and patina::cluster (docs/library.md). They are installed as sources, and are compiled only by a
+# project that links them. Other projects neither wait for that build nor need SQLite (docs/decisions/0062). Both
+# library.cmake and the installed package include this file. It expects labs/ and solutions/ two folders above itself.
 cmake_policy(VERSION 3.22)
 include("${CMAKE_CURRENT_LIST_DIR}/given.cmake")
 
-function(patina_database_library name lab)  # and the libraries that it needs
+function(patina_database_library name lab)  # further arguments are the libraries to link
   set(target patina_${name})
   patina_given_sources(sources ${lab})
   add_library(${target} STATIC EXCLUDE_FROM_ALL ${sources})
@@ -28,7 +28,7 @@ function(patina_database)
   get_filename_component(patina_SOURCE_DIR "${CMAKE_CURRENT_FUNCTION_LIST_DIR}/../.." ABSOLUTE)
   set(patina_BINARY_DIR "${CMAKE_CURRENT_BINARY_DIR}/patina-database")
 
-  # Not find_package, whose targets and variables could clash with the project's own.
+  # We avoid find_package, because its targets and variables could clash with those of the user's project.
   find_path(PATINA_SQLITE_HEADERS sqlite3.h)
   find_path(PATINA_ASIO_HEADERS asio/cancellation_signal.hpp)  # since asio 1.22
   find_path(PATINA_OPENSSL_HEADERS openssl/provider.h)         # since OpenSSL 3

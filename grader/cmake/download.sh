@@ -19,18 +19,19 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 cd "$work"
 
-# As if nothing were installed here: those machines may lack what this one has.
+# Runs an apt command as if no package were installed, because the target machines may lack what this machine has.
 on_bare_system() { "$@" -o Dir::State::status=/dev/null -o Dir::Cache="$work" -o APT::Sandbox::User=root; }
 
 patina_needs debian | sed -n -e '/ -$/d' -e '/^advised /d' -e 's/.* //p' >names
-[ "$(patina_release)" != jammy ] || echo g++-12 >>names  # as patina_choose_compiler asks there
+[ "$(patina_release)" != jammy ] || echo g++-12 >>names  # patina_choose_compiler needs it on Ubuntu 22.04
 on_bare_system xargs apt-get install --no-remove --simulate --no-install-recommends <names >plan ||
   patina_fail 75 "$(cat plan)" "apt cannot find the packages. Type sudo apt-get update, then start again."
 on_bare_system apt-cache dumpavail >available
 awk -f "$PATINA_ROOT/grader/cmake/stick_siblings.awk" plan available | sort >all
 on_bare_system xargs apt-get download <all >&2
 
-# A file has its package's name alone: FAT allows no colon, and a second run replaces the older version.
+# Each file is named after its package, without the version. A version may contain a colon, which FAT does not allow,
+# and this way a second run overwrites the older version.
 for file in *.deb; do
   target=pool/${file%%_*}.deb
   dpkg-deb --field "$file"

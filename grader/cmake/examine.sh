@@ -1,17 +1,17 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# What makes build/ unusable, and what to type then. Part of bootstrap.sh; asked at every start, so it
-# takes no time that anybody notices.
+# Detects problems that make build/ unusable, and tells the user how to fix them. Part of bootstrap.sh. The checks run
+# at every start, so they must be fast.
 #
 # Interface:
-#   patina_examine           ends (exit 75) where folders belong to somebody else or CXX is too old; in a container,
-#                            links the outputs in build/ to the laptop
-#   patina_examine_room      ends (exit 75) where the disk has no room for what a build notes
-#   patina_is_usable CACHE   can the build folder of this CMakeCache.txt be built in?
-#   patina_is_same_system    is this the release of the system that build/ was made on?
+#   patina_examine          exits with 75 if another user owns our folders, or if CXX is too old. In a container, it
+#                           also links the outputs in build/ to the laptop's folder
+#   patina_examine_room     exits with 75 if the disk has no space for the build's logs and records
+#   patina_is_usable CACHE  can the build folder with this CMakeCache.txt still be used?
+#   patina_is_same_system   was build/ created on the current release of the operating system?
 #
-# Ensures: CXX is the compiler of build/grader once that is there, so that all of build/ has one.
+# Ensures: once build/grader exists, CXX is the compiler that built it, so that all of build/ uses the same compiler.
 
 patina_examine() {
   patina_examine_owner
@@ -21,7 +21,7 @@ patina_examine() {
   patina_find_room_for_ccache
 }
 
-# What `sudo ./grade` makes belongs to root, and stops everyone else from then on.
+# Files that `sudo ./grade` creates belong to root, so later runs without sudo cannot write to them.
 patina_examine_owner() {
   [ "$(id -u)" -ne 0 ] || return 0
   foreign=$(cd "$PATINA_ROOT" &&
@@ -37,8 +37,9 @@ patina_examine_owner() {
                  "" "  sudo chown -R $(id -u):$(id -g)$folders"
 }
 
-# In our containers build/ is a volume, which the laptop cannot see. What a user takes out of build/, or puts into it,
-# is therefore a link to the same place in the laptop's folder. The Containerfile sets both variables.
+# In our containers, build/ is a volume that the laptop cannot see. So each file or folder in build/ that users need to
+# reach, such as submit/, is a symlink to the same place in the laptop's folder. The Containerfile sets PATINA_VOLUME
+# and PATINA_OUTPUTS.
 patina_link_outputs() {
   [ "${PATINA_VOLUME-}" = "$PATINA_ROOT/build" ] && [ -w "${PATINA_OUTPUTS-}" ] || return 0
   for output in submit/ packages/ game/ site/dist/ grader.log; do
@@ -48,7 +49,8 @@ patina_link_outputs() {
       */) mkdir -p "$PATINA_OUTPUTS/$output" "${link%/*}" ;;
       *) touch "$PATINA_OUTPUTS/$output" ;;
     esac
-    # It exists by now if it was a dangling link, if no volume is mounted, or if another terminal was faster.
+    # ln fails harmlessly if the path exists by now. That happens if it was a dangling link whose target we have just
+    # created, if no volume is mounted, or if ./grade in another terminal was faster.
     ln -sT "$PATINA_OUTPUTS/${output%/}" "$link" 2>/dev/null || [ -e "$link" ] ||
       patina_fail 75 "$link could not be made. Make room on the container's disk, then start again."
   done
@@ -58,7 +60,7 @@ patina_fail_full() {
   patina_fail 75 "The disk is full, or your share of it. Make room, then start again."
 }
 
-# A megabyte is enough to begin with. A build that needs more says so itself.
+# Checks that one megabyte can be written. If a build runs out of space later, patina_build reports that.
 patina_examine_room() {
   probe=$PATINA_ROOT/build/.probe
   said=$(export LC_ALL=C
@@ -67,9 +69,9 @@ patina_examine_room() {
   case $said in *'No space left on device'* | *'Disk quota exceeded'*) patina_fail_full ;; esac
 }
 
-patina_compiler_of() { sed -n 's/^CMAKE_CXX_COMPILER:[A-Z]*=//p' "$1" 2>/dev/null || :; }  # cache
+patina_compiler_of() { sed -n 's/^CMAKE_CXX_COMPILER:[A-Z]*=//p' "$1" 2>/dev/null || :; }  # $1 is a CMakeCache.txt
 
-# "g++ 12" or "clang 16", as the compiler itself says by its macros.
+# Prints the compiler's kind and major version, such as "g++ 12" or "clang 16", from its predefined macros.
 patina_kind_of() {  # compiler, perhaps with options
   # shellcheck disable=SC2086  # options are words
   printf '#ifdef __clang__\nPATINA clang __clang_major__\n#else\nPATINA g++ __GNUC__\n#endif\n' |
@@ -82,7 +84,7 @@ patina_is_new_enough() {  # compiler
   esac
 }
 
-# Where ccache stands in for the compilers, g++ and clang++ are links to the same program.
+# Compares the kind as well as the path, because with ccache's wrappers, g++ and clang++ are links to the same program.
 patina_is_same_compiler() {
   [ "$(readlink -f -- "$(command -v "$1")")" = "$(readlink -f -- "$2")" ] &&
     [ "$(patina_kind_of "$1")" = "$(patina_kind_of "$2")" ]
@@ -91,7 +93,7 @@ patina_is_same_compiler() {
 patina_examine_cxx() {
   cached=$(patina_compiler_of "$patina_build_folder/CMakeCache.txt")
   [ -x "$cached" ] || cached=
-  case $cached in */build/.conda/*) [ "$cached" = "${CXX:-}" ] || cached= ;; esac  # of the folder that was copied
+  case $cached in */build/.conda/*) [ "$cached" = "${CXX:-}" ] || cached= ;; esac  # ignore another copy's conda
   if [ -n "${CXX:-}" ] && [ -z "$cached" ] && ! patina_is_new_enough "$CXX"; then
     kind=$(patina_kind_of "$CXX")
     patina_fail 75 "CXX is $CXX, which is ${kind:-no C++ compiler}: Patina needs g++ 12 or clang 16, or newer." \
@@ -107,8 +109,8 @@ patina_examine_cxx() {
   export CXX
 }
 
-# A build folder knows its own path and compiler: after the course was moved or copied, or the compiler
-# was removed, it is made anew. One that was made here from other sources stays.
+# A build folder records its own path and its compiler. So it has to be recreated after the course was moved or copied,
+# or after the compiler was removed. A build folder that was created at this path for another source tree is kept.
 patina_is_usable() {
   if grep -qxF "CMAKE_HOME_DIRECTORY:INTERNAL=$PATINA_ROOT" "$1"; then
     [ -x "$(patina_compiler_of "$1")" ]
@@ -117,12 +119,13 @@ patina_is_usable() {
   fi
 }
 
-# An upgrade replaces the libraries that the builds were linked with, and Catch2 2 by 3.
+# A system upgrade invalidates the builds: it replaces the libraries that they link, and may replace Catch2 2 with 3.
 patina_is_same_system() {
   [ ! -f "$PATINA_ROOT/build/.release" ] || [ "$(cat "$PATINA_ROOT/build/.release")" = "$(patina_release)" ]
 }
 
-# ccache stops every build where it may not write to its folder in your home, or there is no home.
+# ccache fails every build if its cache folder in the user's home is not writable, or if there is no home folder. In
+# that case the cache goes into build/.
 patina_find_room_for_ccache() {
   [ -z "${CCACHE_DIR:-}" ] && command -v ccache >/dev/null || return 0
   room=$(ccache --get-config cache_dir 2>/dev/null) || :

@@ -1,17 +1,20 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# A lab's compiled given code: labs/NN/given/ROOM/*.cpp, which holds the bodies of labs/NN/include, and
-# labs/NN/server/ROOM/*.cpp. Most of it includes judged headers, so there is a library for each choice of them.
+# Builds a lab's given code: labs/NN/given/ROOM/*.cpp, which implements the headers in labs/NN/include, and
+# labs/NN/server/ROOM/*.cpp. A "room" is one such source folder. Most of this code includes headers that the learner
+# writes, so there is one library for each choice of those headers (the learner's or the reference's).
 #
 #   patina_given_sources(result name...)   the sources of these labs
-#   patina_given(target code name...)      a library of them, compiled against the target `code`. The reference's
-#                                          has a part `target`_core, which is all that a simulation needs
+#   patina_given(target code name...)      a library of those sources, compiled against the target `code`. For lab 05's
+#                                          reference, `target`_core is the part that a simulation needs (no sockets)
 #   patina_join_rooms(target)              compiles the target's sources of each folder as one unit
 #   patina_optimise_across_units(target)   link-time optimisation, in build/release
-#   patina_given_headers(target kind name) lets `target` find <server/...>, and moved headers by their released paths
+#   patina_given_headers(target kind name) lets `target` include <server/...>, and include headers that have moved by
+#                                          the paths that earlier releases used
 #
-# A room compiles as one unit, so that its templates are instantiated once: a name means one thing in a room.
+# Each room compiles as one translation unit (a unity build), so that its templates are instantiated only once. Two
+# files in one room therefore must not use the same name for different things.
 # A task's test programs do not link these libraries: the grader compiles the sources that each one needs.
 # The sources that need asio or OpenSSL are left out unless the caller has set PATINA_ASIO_HEADERS or OpenSSL_FOUND.
 # database.cmake uses this file in other projects too.
@@ -39,14 +42,16 @@ endfunction()
 
 function(patina_join_rooms target)
   set_target_properties(${target} PROPERTIES UNITY_BUILD ON UNITY_BUILD_MODE GROUP)
-  # GCC takes an included source for a header, where a coroutine's frame must hold no lambda and no local type.
+  # In a unity build, GCC treats each included .cpp file as a header. It then warns if a coroutine's frame holds a
+  # lambda or a file-local type.
   target_compile_options(${target} PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
   get_target_property(sources ${target} SOURCES)
   foreach(source ${sources})
     file(RELATIVE_PATH path "${patina_SOURCE_DIR}" "${source}")
     if(path MATCHES "^labs/(..)[^/]*/(.+)/[^/]+$")
       string(MAKE_C_IDENTIFIER "lab${CMAKE_MATCH_1}_${CMAKE_MATCH_2}" room)
-      # The rooms of lab 05 instantiate mostly the same templates. The graded tests link none of its edge.
+      # The rooms of lab 05 instantiate mostly the same templates, so they are merged into two units. The graded tests
+      # link nothing from the unit lab05_edge.
       if(PATINA_MODE STREQUAL "plain" AND room MATCHES "^lab05_server_(http|net|query|resp)$")
         set(room lab05_edge)
       elseif(PATINA_MODE STREQUAL "plain" AND room MATCHES "^lab05_(given|server)_")
@@ -57,7 +62,8 @@ function(patina_join_rooms target)
   endforeach()
 endfunction()
 
-# For benches and packages: given bodies are inlined across units, as they would be from a header.
+# Benchmarks and packages use link-time optimisation, so that given functions are inlined across translation units, as
+# they would be if they were defined in a header.
 function(patina_optimise_across_units target)
   if(NOT PATINA_MODE STREQUAL "release")
     return()
@@ -68,7 +74,8 @@ function(patina_optimise_across_units target)
     set(PATINA_HAS_LTO ${is_supported} CACHE INTERNAL "can the compiler and the linker optimise at link time?")
   endif()
   set_target_properties(${target} PROPERTIES INTERPROCEDURAL_OPTIMIZATION ${PATINA_HAS_LTO})
-  # GCC numbers the temporaries of a coroutine's frame anew in each unit, and then takes the frames for two types.
+  # GCC numbers the temporaries in a coroutine's frame differently in each unit. At link time it then mistakes the
+  # frames for two different types, and gives a false ODR warning.
   target_link_options(${target} PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-odr>)
 endfunction()
 
@@ -98,7 +105,8 @@ function(patina_given target code)
     patina_given_library(${target} ${code} ${sources})
     return()
   endif()
-  # No program of a plain ./test opens a socket, so it does not wait for asio and OpenSSL to compile.
+  # The sources that use sockets get a separate library. No program in a plain ./test opens a socket, so that run does
+  # not have to wait for asio and OpenSSL to compile.
   get_property(with_asio GLOBAL PROPERTY PATINA_ASIO_SOURCES)
   get_property(with_openssl GLOBAL PROPERTY PATINA_OPENSSL_SOURCES)
   set(with_sockets ${sources})

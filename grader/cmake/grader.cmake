@@ -5,17 +5,18 @@
 find_package(fmt REQUIRED)
 find_package(nlohmann_json REQUIRED)
 find_package(CLI11 REQUIRED)
-find_package(Iconv REQUIRED)  # a part of glibc, but a library of its own in a conda environment
+find_package(Iconv REQUIRED)  # iconv is in glibc, but is a separate library in a conda environment
 
 # ./grade builds only the program that a command needs: demo, everyday, learner or grader (decision 0039).
-# A file belongs to the first part that lists it, and otherwise to the everyday program. If the linker misses a function,
-# move its file to a smaller program, or give it a stand-in in cli/everyday.cpp.
+# The programs are linked from the parts below. A file belongs to the first part that lists it, and otherwise to the
+# everyday program. If the linker reports an undefined function, move the function's file to a part of a smaller
+# program, or add a stub for the function to cli/everyday.cpp.
 set(files_of_start  # builds and starts the demo; every program has it
     "cli/(arguments|choices|demo|progress|start)"
     "engine/build/(build|build_environment|build_inputs|machine_trouble|packages|stale_objects)"
     "engine/os/(cgroup|file_lock|foreground|interruption|os_linux|own_children|process_tree|toolchain)"
     "report/(printable|terminal/layout)")
-set(files_of_texts  # the same, for what is optimised
+set(files_of_texts  # also in every program, but compiled with optimisation
     "course/(catalogue|request|root|sha256|syntax/pattern|text|translation)")
 set(files_of_tools  # a learner's other commands
     "cli/(bench|debug|debugger|doctor|drill|lint|submit|update)"
@@ -28,19 +29,19 @@ set(files_of_work  # reads a learner's work, for submit, judge mode and update
 set(files_of_checks  # for teachers and authors: reads every line of the course
     "course/checks/.*"
     "engine/handout/leaks")
-set(files_of_staff  # their other code
+set(files_of_staff  # the other code for teachers and authors
     "cli/(class|course_check|handout|package|prove|starter)"
     "engine/(class|handout|package|prove|teacher)/.*")
 set(files_of_main "cli/main")
 
-# Code that takes no time to run is not optimised, because that takes time to compile.
-# It is linked last: of a template that several parts have made, the linker takes the first.
+# Parts whose speed does not matter are compiled without optimisation, which saves compile time. They are linked last:
+# when several parts instantiate the same template, the linker keeps the first copy, which should be an optimised one.
 set(parts_of_demo grader_texts grader_start)
 set(parts_of_everyday grader_reading grader_texts grader_everyday grader_start)
 set(parts_of_learner grader_reading grader_texts grader_work grader_tools grader_everyday grader_start)
 set(parts_of_grader grader_reading grader_texts grader_work grader_checks grader_staff grader_tools grader_everyday
     grader_start)
-# Ninja begins with the part and the room that are named first: they take longest.
+# Ninja starts with the parts and folders that are declared first, so the slowest to compile come first.
 foreach(part everyday reading start texts staff work checks tools main)
   add_library(grader_${part} OBJECT)
 endforeach()
@@ -62,9 +63,10 @@ function(patina_part_of name unit result)
   endif()
 endfunction()
 
-# Each room of a part compiles as one file, and so does all that makes the templates of JSON: the headers are read, and
-# templates made, once a unit and not once a file. So a name is used for one thing in a room. Who changes the grader
-# itself waits less without this: cmake build/grader -DPATINA_WHOLE_ROOMS=OFF
+# Within a part, each room (a top-level source folder) compiles as one translation unit, and the files that use
+# nlohmann::json share another. Headers are then parsed, and templates instantiated, once per unit instead of once per
+# file. Two files in one unit therefore must not use the same name for different things.
+# If you are editing the grader, rebuilds are faster without this: cmake build/grader -DPATINA_WHOLE_ROOMS=OFF
 option(PATINA_WHOLE_ROOMS "compile each room of the grader as one file" ON)
 foreach(room cli engine/* report/* report course/checks course/mutants course/starters course/syntax course gradebook)
   file(GLOB sources CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/grader/${room}/*.cpp")
@@ -72,20 +74,20 @@ foreach(room cli engine/* report/* report course/checks course/mutants course/st
     cmake_path(RELATIVE_PATH source BASE_DIRECTORY "${CMAKE_SOURCE_DIR}/grader" OUTPUT_VARIABLE name)
     if(name MATCHES "^(course|report)/[^/]*/(.*)")
       list(APPEND former_names "${CMAKE_MATCH_1}/${CMAKE_MATCH_2}")
-    elseif(name IN_LIST former_names)  # left by an older course, over which this one was unpacked
+    elseif(name IN_LIST former_names)  # a stale file from an older release, over which this one was unpacked
       continue()
     endif()
     string(REGEX REPLACE "/.*" "" unit "${name}")
     file(STRINGS "${source}" json REGEX "nlohmann::json")
     if(json)
       set(unit json)
-    elseif(name MATCHES "^engine/(build/includes|handout/leaks)\\.cpp$")  # they read hundreds of sources
+    elseif(name MATCHES "^engine/(build/includes|handout/leaks)\\.cpp$")  # optimised: they read hundreds of files
       set(unit course)
     endif()
     patina_part_of("${name}" ${unit} part)
     if(part MATCHES "start|texts")  # one unit each, so that two cores build the demo's program
       set(unit ${part})
-    elseif(unit STREQUAL "cli" AND part MATCHES "tools|staff")  # too little for a unit of its own
+    elseif(unit STREQUAL "cli" AND part MATCHES "tools|staff")  # too little code for a unit of its own
       set(unit engine)
     elseif(part STREQUAL "checks" AND json)
       set(part staff)
@@ -95,7 +97,7 @@ foreach(room cli engine/* report/* report course/checks course/mutants course/st
   endforeach()
 endforeach()
 
-# The pages that the grader writes carry their style sheets and script with them.
+# The grader's HTML pages embed their style sheets and script, so those files are compiled into the grader.
 file(GLOB sources CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/grader/report/pages/*")
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${sources})
 foreach(source ${sources})
@@ -131,7 +133,7 @@ foreach(program everyday learner grader)
   target_link_libraries(${program} PRIVATE ${parts_of_${program}} grader_main)
 endforeach()
 
-# What talks to a network: ./grade room, join and step. It is built when one of them is first typed.
+# The program for the commands that use the network: ./grade room, join and step. It is built on their first use.
 file(GLOB sources CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/grader/workshop/*.cpp")
 if(sources)
   list(APPEND sources "${CMAKE_SOURCE_DIR}/grader/cli/workshop/main.cpp" "${CMAKE_SOURCE_DIR}/grader/cli/workshop/step.cpp")
@@ -160,7 +162,7 @@ patina_join_tests(grader_tests grader_tests_late ${late})
 target_link_libraries(grader_tests PRIVATE ${parts_of_grader})
 target_compile_definitions(grader_tests PRIVATE PATINA_ROOT="${CMAKE_SOURCE_DIR}")
 
-# How fast the explorer is, and relacy on the same tests (grader/figures/measure.py).
+# Benchmarks of the explorer, and of the tool relacy on the same tests (grader/figures/measure.py).
 add_executable(explorer_bench EXCLUDE_FROM_ALL "${CMAKE_SOURCE_DIR}/grader/testkit/bench/explorer_bench.cpp")
 target_compile_options(explorer_bench PRIVATE -O2)
 target_link_libraries(explorer_bench PRIVATE testkit_explore patina_strict)

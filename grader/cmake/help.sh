@@ -1,22 +1,22 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# ./grade --help where there is no grader yet: its verbs, in the words that it would use. Part of
-# bootstrap.sh.
+# Prints ./grade --help before the grader is built. It reads the commands from cli/main.cpp and their descriptions from
+# the message catalogue. Part of bootstrap.sh.
 #
 # Interface:
-#   patina_help          prints what there is, on stdout
-#   patina_verbs         prints the verbs, one a line
-#   patina_name_first_page [TASK]   before the first build: says which page to read meanwhile
+#   patina_help                    prints the help text on stdout
+#   patina_verbs                   prints the commands, one per line
+#   patina_name_first_page [TASK]  before the first build, suggests a page to read while waiting
 
-patina_sentence() {  # id in the catalogue; its text may stand on the line below
+patina_sentence() {  # $1 is a message's id in the catalogue; the text may be on the line below the id
   sed -n "/^ *\"$1\":/{
     /\": *\$/N
     s/^ *\"$1\": *\n* *\"\(.*\)\",*\$/\1/p
   }" "$PATINA_ROOT"/grader/report/messages/en.*json
 }
 
-patina_groups_and_verbs() {  # a group is the id of its heading, which has a dot
+patina_groups_and_verbs() {  # a group of commands is printed as its heading's message id, which contains a dot
   sed -n -e 's/^  arguments.group(say("\(.*\)"));$/\1/p' -e 's/^  add_\([a-z_]*\)(arguments, context);$/\1/p' \
     "$PATINA_ROOT/grader/cli/main.cpp" | tr _ - | grep -vx verbs
 }
@@ -48,7 +48,8 @@ patina_help() {
   patina_help_text main.footer
 }
 
-# The page of the task that was named, or of the first task. Where a handout begins, only its README says.
+# Suggests the page of the given task, or of the first task. In a handout the default is README.md, because only that
+# file says which task comes first.
 patina_name_first_page() {
   [ ! -e "$PATINA_ROOT/build/grader" ] && [ ! -e "$PATINA_ROOT/.grader/progress.sqlite3" ] || return 0
   pages=$(cat "$PATINA_ROOT"/labs/*/lab.json 2>/dev/null | grep -o '"chapter": *"[^"]*"' | cut -d '"' -f 4) || :

@@ -1,29 +1,32 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# What the grader is built from, known by content: a newer course that is unpacked over this one brings
-# files with older times, which neither `find -newer` nor ninja would notice. Part of bootstrap.sh.
+# Decides from checksums whether the grader's sources have changed. Timestamps are not enough: a newer course that is
+# unpacked over this one brings files with older times, and neither `find -newer` nor ninja would notice them. Part of
+# bootstrap.sh.
 #
 # Interface:
-#   patina_is_fresh      is the wanted program built from the files that are here now, or a larger one,
-#                        which can do the same and more? Then patina_grader is its path
-#   patina_note_inputs PROGRAM   before a build: a file whose content has changed since the last one is
-#                        touched, so that the build system sees it
-#   patina_note_built    after a build that succeeded
+#   patina_is_fresh             is the wanted program, or a larger one that can replace it, built from the current
+#                               sources? If so, patina_grader is its path
+#   patina_note_inputs PROGRAM  call this before a build. It touches each file whose content has changed since the last
+#                               build, so that the build system notices the change
+#   patina_note_built           call this after a successful build
 #
-# Invariant: build/.inputs holds the checksums that the last build began with, and build/.built, which
-# is there only if that build succeeded, its program and the files' states before they were taken. Where no state has
-# changed no file is read: nobody can set the time back at which a file's inode changed.
+# Invariant: build/.inputs holds the checksums from the start of the last build. build/.built exists only if that build
+# succeeded. It holds the program's name, and each file's metadata (patina_states) from just before the checksums were
+# computed. If no metadata has changed, no file needs to be read. That is safe because the metadata includes the inode's
+# change time (ctime), which cannot be set back.
 
 patina_checksums=$PATINA_ROOT/build/.inputs
 patina_built=$PATINA_ROOT/build/.built
 
-# Arguments: further folders, and what find is to do with each file.
+# The arguments are more folders to search, followed by find's tests and actions.
 patina_find_inputs() {
   (cd "$PATINA_ROOT" && find CMakeLists.txt CMakePresets.json grader/cli grader/course grader/engine \
-      grader/report grader/gradebook grader/workshop grader/cmake "$@" 2>/dev/null) || :  # a room may be absent
+      grader/report grader/gradebook grader/workshop grader/cmake "$@" 2>/dev/null) || :  # a folder may be absent
 }
-# Name, size, both times and inode. Every start asks, so it leaves out what only the grader's tests are made of.
+# Prints each file's name, size, mtime, ctime and inode. This runs at every start, so it skips the files that only the
+# grader's tests are built from.
 patina_states() { patina_find_inputs grader/tests/stages/table -type f -printf '%p %s %T@ %C@ %i\n'; }
 patina_sums() {
   (cd "$PATINA_ROOT" && patina_find_inputs grader/testkit grader/tests -type f -print0 |
@@ -42,7 +45,7 @@ patina_is_fresh() {
   patina_now=$(echo "$patina_found"; patina_states)
   [ "$patina_now" != "$(cat "$patina_built")" ] || return 0
   patina_sums | cmp -s - "$patina_checksums" || return 1
-  printf '%s\n' "$patina_now" >"$patina_built"  # touched, or moved away and back
+  printf '%s\n' "$patina_now" >"$patina_built"  # only metadata changed, for example by touch
 }
 
 patina_note_inputs() {
@@ -53,9 +56,9 @@ patina_note_inputs() {
   mv "$patina_checksums.new" "$patina_checksums"
 }
 
-# Who may not touch the files builds from nothing.
+# If the user is not allowed to touch the files, the build folders are deleted, which forces a full rebuild.
 patina_touch_changed() {
-  [ -f "$patina_checksums" ] || : >"$patina_checksums"  # built before there were checksums
+  [ -f "$patina_checksums" ] || : >"$patina_checksums"  # the last build recorded no checksums
   LC_ALL=C comm -13 "$patina_checksums" "$patina_checksums.new" | cut -c 67- |
     (cd "$PATINA_ROOT" && xargs -r -d '\n' touch -c --) 2>/dev/null || rm -rf "$PATINA_ROOT"/build/*/
 }

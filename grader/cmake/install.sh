@@ -4,20 +4,22 @@
 # Installs what is missing, or says what to type. Part of bootstrap.sh.
 #
 # Interface:
-#   patina_install        by apt-get, which a user who is not root is asked about first, otherwise from conda-forge.
-#                         Chooses the compiler too: CXX is exported where it is not g++.
-#   patina_require_asio   the same for the asio of the demo and the room (exit 75 if there is none)
+#   patina_install       installs missing packages with apt-get, after asking if the user is not root. If that is not
+#                        possible, it offers conda-forge. It also chooses the compiler, and exports CXX if that is not
+#                        plain g++
+#   patina_require_asio  does the same for asio, which the demo and the workshop room need (exit 75 if it stays missing)
 #
-# Invariants: no package is ever removed. Only a need of the kind `needed` stops a run.
+# Invariants: no package is ever removed. A missing package stops a run only if packages.txt marks it as `needed`.
 
 patina_packages=$PATINA_ROOT/grader/cmake/packages.txt
 
-# "bookworm", also on a system that is derived from Ubuntu.
+# Prints the release's code name, such as "bookworm". On a system that is derived from Ubuntu, it prints Ubuntu's.
 patina_release() {
   sed -n 's/^UBUNTU_CODENAME=//p; s/^VERSION_CODENAME=//p' /etc/os-release 2>/dev/null | tail -n 1
 }
 
-# "kind probe package" of each need, for the column of this system.
+# Prints "kind probe package" for each dependency in packages.txt. $1 selects the column of package names: debian,
+# fedora, arch or opensuse.
 patina_needs() {
   release=$(patina_release)
   renamed=" "
@@ -38,7 +40,7 @@ patina_needs() {
   done <"$patina_packages"
 }
 
-# The compiler is asked for all headers at once, which takes no longer than for one.
+# Prints the missing headers. One compiler run checks all of them, which takes no longer than checking one.
 patina_absent_headers() {
   headers=$(patina_needs debian | sed -n 's/^[a-z]* header:\([^ ]*\) .*/\1/p')
   for header in $headers; do
@@ -47,8 +49,8 @@ patina_absent_headers() {
   done | "${CXX:-g++}" -std=c++20 -E -x c++ - | sed -n 's/^PATINA //p'
 }
 
-# The compiler answers with a path, or with the bare name where it finds nothing. Fedora's compiler has a linker script
-# for each sanitizer, which names a library of another package.
+# With -print-file-name, the compiler prints the library's path, or just its name if it finds nothing. On Fedora, a
+# sanitizer's library is a linker script that points to a file from another package, so that file must exist too.
 patina_finds_library() {
   for file in "lib$1.so" "lib$1.a"; do
     library=$("${CXX:-g++}" "-print-file-name=$file" </dev/null) || :
@@ -62,14 +64,14 @@ patina_finds_library() {
 patina_finds_command() { command -v "$1" >/dev/null; }
 patina_finds_package() { dpkg-query -s "$1" 2>/dev/null | grep -q '^Status: .* installed$'; }
 
-patina_finds_any() {  # one of the two above, "a|b"
+patina_finds_any() {  # $1 is one of the two functions above, and $2 lists alternatives as "a|b"
   for patina_name in $(echo "$2" | tr '|' ' '); do
     ! "$1" "$patina_name" || return 0
   done
   return 1
 }
 
-patina_missing() {  # column, kinds
+patina_missing() {  # $1 is a column of packages.txt, and $2 lists the kinds to check
   command -v "${CXX:-g++}" >/dev/null && absent=$(patina_absent_headers) || absent=all
   patina_needs "$1" | while read -r kind probe package; do
     [ "$probe" != command:ninja ] || patina_finds_command make || kind=needed  # CMake needs one of the two
@@ -85,7 +87,7 @@ patina_missing() {  # column, kinds
   done
 }
 
-# An asio that was installed by hand will do. It has this header since 1.22 (given.cmake).
+# Any asio from 1.22 on will do, even one that was installed by hand. This header first appeared in 1.22 (given.cmake).
 patina_finds_asio() {
   printf '#if !__has_include(<asio/cancellation_signal.hpp>)\n#error\n#endif\n' |
     "${CXX:-g++}" -E -x c++ - >/dev/null 2>&1
@@ -115,7 +117,8 @@ patina_install() {
     patina_fail 75 "Patina cannot be built without these packages. Install them, then start again."
 }
 
-# After an installation that failed or was not allowed. apt installs nothing if it lacks one package of a list.
+# Called after an installation failed or was declined. apt installs nothing if one package of a list is unavailable, so
+# this tries again with only the required packages.
 patina_do_without_optional() {
   all_missing=$missing
   missing=$(patina_missing debian needed)
@@ -125,7 +128,7 @@ patina_do_without_optional() {
   patina_say "Going on without the optional packages."
 }
 
-patina_get_root() {  # the command that needs it
+patina_get_root() {  # $1 is the command that needs root
   patina_as_root=
   [ "$(id -u)" -ne 0 ] || return 0
   patina_as_root=sudo
@@ -142,10 +145,10 @@ patina_install_by_apt() {
   patina_get_root "$command" || return 1
   patina_may_install=yes
   patina_say "Installing: ${missing% }"
-  # Where no list of packages was ever fetched, or an old one names what is gone, it is fetched.
+  # Run apt-get update if the package lists were never fetched, or are so old that they name files that are gone.
   # shellcheck disable=SC2086  # one package a word
   if ! apt-cache show $missing >/dev/null 2>&1 || ! patina_apt install --no-remove $missing; then
-    patina_apt update || :  # what it says about one source need not matter to the packages
+    patina_apt update || :  # an error for one source may not affect our packages
     patina_apt install --no-remove $missing || {
       patina_say "" "$(grep -v -e '^[a-z]*status:' -e '^patina-exit:' "$PATINA_ROOT/build/install.log" | tail -n 30)" \
                  "" "The packages could not be installed. Fix what apt-get says above, or type:" \
@@ -155,10 +158,11 @@ patina_install_by_apt() {
   fi
 }
 
-# install or update, with apt's own progress on one line. Its output goes to build/install.log.
-# Without a pseudo-terminal for dpkg, since a bare root may have no /dev/pts; and with a descriptor
-# of its own for the progress, since apt closes that one to dpkg and to what packages print; opened
-# behind sudo, which hands on none but the first three.
+# Runs apt-get install or update, and shows apt's progress on one line. The full output goes to build/install.log.
+#   - dpkg gets no pseudo-terminal, because a minimal root file system may have no /dev/pts.
+#   - The progress goes to its own file descriptor, 8. apt closes that descriptor for dpkg and the packages' scripts,
+#     so they could print nothing if it were stdout.
+#   - Descriptor 8 is opened inside sudo, because sudo passes on only descriptors 0 to 2.
 patina_apt() {
   verb=$1
   shift
@@ -200,7 +204,7 @@ patina_name_what_is_missing() {
   [ -z "$(patina_missing "$column" needed)" ] && patina_say "Going on without the optional packages."
 }
 
-# Ubuntu 22.04's g++ is 11: a newer one stands beside it under its own name.
+# On Ubuntu 22.04, g++ is version 11. A newer version is installed next to it, under a name such as g++-12.
 patina_choose_compiler() {
   [ -z "${CXX:-}" ] || return 0
   for compiler in g++ g++-16 g++-15 g++-14 g++-13 g++-12; do

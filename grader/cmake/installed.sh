@@ -1,17 +1,17 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# A grader that a package has installed is used by every clone of the same version, which then need not build
-# one. Part of bootstrap.sh.
+# If a package has installed a grader, every clone of the same version uses that grader instead of building its own.
+# Part of bootstrap.sh.
 #
 # Interface:
-#   patina_version           what the grader's sources are, as one checksum
-#   patina_finds_installed   is there one for this clone? Then patina_grader is its path, and the packages
-#                            that the labs need are there
+#   patina_version          prints one checksum of all the grader's sources
+#   patina_finds_installed  is a grader with this clone's checksum installed? If so, patina_grader is its path, and the
+#                           packages that the labs need are installed
 #
-# Packages put it at lib/patina/VERSION/grader, so that several versions stand side by side (packages.cmake).
-# Invariant: build/.installed holds this clone's path, the grader's, the compiler and the state of the files
-# that all this was found for. Where nothing has changed no file is read.
+# Packages install the grader at lib/patina/VERSION/grader, so that several versions can coexist (packages.cmake).
+# Invariant: build/.installed caches the result of the search: this clone's path, the grader's path, the compiler, and
+# the metadata that the source files had at the time. If none of these has changed, no source file is read.
 
 patina_installed=$PATINA_ROOT/build/.installed
 
@@ -39,7 +39,7 @@ patina_finds_installed() {
     version=${version:-$(patina_version)}
     patina_grader=$place/lib/patina/$version/grader
     [ -x "$patina_grader" ] || continue
-    (cd "$PATINA_ROOT" && "$patina_grader" --help >/dev/null 2>&1) || continue  # its libraries may not be here
+    (cd "$PATINA_ROOT" && "$patina_grader" --help >/dev/null 2>&1) || continue  # a library may be missing
     patina_lock
     patina_install
     patina_forget_unusable_builds

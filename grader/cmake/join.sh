@@ -5,16 +5,16 @@
 # join.sh UNIT FILE...: writes one translation unit that holds all these files, so that their headers are
 # parsed, and their templates instantiated, once. The paths are absolute.
 #
-# Each *_test.cpp gets a namespace of its own, so two tests may use one name. Its includes are repeated
-# before the first namespace, where they take effect. A file that opens a namespace itself, and any
-# other source, follows as it is.
+# Each *_test.cpp is wrapped in its own namespace, so that two test files may use the same name. Its #include lines are
+# repeated before the first namespace, so that the headers are read at global scope. A test file that opens a named
+# namespace itself is appended without a wrapper, and so is every other source file.
 set -eu
 unit=$1
 shift
 
 is_wrapped() { [ "${1%_test.cpp}" != "$1" ] && ! grep -q '^namespace [a-z_:]* {' "$1"; }
 
-# The includes before the first line of code: later ones may be the text of a program in a string.
+# Prints only the #include lines before the first line of code. A later one may be part of a program inside a string.
 includes_of() {
   sed -n -e '/^[^#/]/q' -e 's/^#include \([<"][^>"]*[>"]\).*/\1/p' "$1" | while read -r header; do
     name=${header#\"} name=${name%\"}
@@ -24,7 +24,7 @@ includes_of() {
 }
 
 {
-  # It configures Catch2, and so it comes before any other include of Catch2.
+  # testkit/catch.hpp configures Catch2, so it must come before any other include of Catch2.
   ! grep -q '^#include <testkit/catch.hpp>' "$@" || echo '#include <testkit/catch.hpp>'
   for file; do ! is_wrapped "$file" || includes_of "$file"; done
   number=0

@@ -9,23 +9,24 @@
 #   patina_01_<tree>_on_<tree>_play            the learner's scratch program, if there is one
 #   patina_03_<tree>_on_<base>_app_<name>      a program of the lab, from its apps/<name>
 #
-# tree and base are labs or solutions. Base `labs` takes earlier tasks from the learner, `solutions`
-# from the reference, and `auto` from wherever the grader's overlay points: a folder of one-line
-# forwarding headers that the grader writes before it builds. A lab's code rests on that of
-# every earlier lab, from the same tree and base. Labs are declared in their order.
+# `tree` says whose code is judged: `labs` (the learner's) or `solutions` (the reference). `base` says where the earlier
+# tasks come from: `labs` from the learner, `solutions` from the reference, and `auto` from wherever the overlay points.
+# The overlay is a folder of one-line forwarding headers that the grader writes before it builds. A lab's code depends
+# on the code of every earlier lab with the same tree and base, so labs must be declared in order.
 #
 # The grader compiles test programs itself, by the recipes of lab_tests.cmake.
 
 include(given)
 include(lab_tests)
 
-# asio has this header since 1.22. The build looks again each time, and so notices what was installed meanwhile.
+# This header first appeared in asio 1.22. Every build repeats the search, so it notices an asio that is installed
+# later.
 list(TRANSFORM CMAKE_CXX_IMPLICIT_INCLUDE_DIRECTORIES APPEND /asio/cancellation_signal.hpp OUTPUT_VARIABLE places)
 file(GLOB PATINA_ASIO_HEADERS CONFIGURE_DEPENDS ${places})
 find_package(OpenSSL 3 QUIET)
 
 function(lab name)
-  if(NOT EXISTS "${CMAKE_SOURCE_DIR}/labs/${name}/lab.json")  # a handout ends with an earlier lab
+  if(NOT EXISTS "${CMAKE_SOURCE_DIR}/labs/${name}/lab.json")  # a handout may lack the later labs
     return()
   endif()
   string(SUBSTRING ${name} 0 2 id)
@@ -40,7 +41,7 @@ function(lab name)
   set_property(GLOBAL APPEND PROPERTY PATINA_LAB_NAMES ${name})
 endfunction()
 
-# The code under judgement. A lab of headers alone is an interface; a .cpp makes it a library.
+# The target for the code that is judged: an INTERFACE library if the lab has only headers, and otherwise a static one.
 function(patina_lab_code name id tree base)
   set(target patina_${id}_${tree}_on_${base})
   set(folder "${CMAKE_SOURCE_DIR}/${tree}/${name}")
@@ -58,12 +59,13 @@ function(patina_lab_code name id tree base)
   else()
     target_link_libraries(${target} ${kind} patina_mode patina_lenient)
   endif()
-  # Only an overlay knows which tasks are done. Without one, the server needs none that has an adapter.
+  # Only a build with an overlay knows which tasks are done. In a build without one, the adapters let the server work
+  # without the tasks that they replace.
   if(tree STREQUAL "labs" AND EXISTS "${folder}/adapters")
     target_include_directories(${target} ${kind} "${folder}/adapters")
   endif()
   patina_given_headers(${target} ${kind} ${name})
-  # An engine that lab 04 gives keeps its rows in a file of SQLite's. Later labs inherit it.
+  # One of lab 04's given storage engines uses SQLite. Later labs inherit this dependency.
   if(EXISTS "${CMAKE_SOURCE_DIR}/labs/${name}/include/patina/storage/sqlite_engine.hpp")
     target_link_libraries(${target} ${kind} ${PATINA_SQLITE})
   endif()
@@ -71,7 +73,7 @@ function(patina_lab_code name id tree base)
   foreach(earlier ${earlier_labs})
     target_link_libraries(${target} ${kind} patina_${earlier}_${tree}_on_${base})
   endforeach()
-  # Two trees of one lab in one program is a configure error.
+  # These properties make CMake report an error if a program links two different versions of one lab's code.
   set_property(TARGET ${target} PROPERTY INTERFACE_PATINA_TREE_OF_${id} ${tree}_on_${base})
   set_property(TARGET ${target} APPEND PROPERTY COMPATIBLE_INTERFACE_STRING PATINA_TREE_OF_${id})
   if(NOT base STREQUAL "auto")
@@ -82,7 +84,7 @@ function(patina_lab_code name id tree base)
   endif()
 endfunction()
 
-# What `./grade play 01` has begun in .grader/play/01, and the learner goes on with.
+# The learner's scratch program, which `./grade play 01` creates in .grader/play/01 for the learner to edit.
 function(patina_lab_play id)
   file(GLOB units CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/.grader/play/${id}/*.cpp")
   if(NOT units)
@@ -97,9 +99,9 @@ function(patina_lab_play id)
   endforeach()
 endfunction()
 
-# What `./grade play 03 raft-demo` runs: a lab's own programs, a folder each. One that has a
-# subject.cpp drives the code as the tests do, by the testkit. SQLite and libedit are for those that
-# keep a file or have a prompt.
+# A lab's own programs, one per folder in apps/, which commands such as `./grade play 03 raft-demo` run. A program with
+# a subject.cpp drives the lab's code through the testkit, as the tests do. SQLite is linked for the programs that store
+# data, and libedit for those that have a prompt.
 function(patina_lab_apps name id)
   set(folder "${CMAKE_SOURCE_DIR}/labs/${name}/apps")
   if(NOT TARGET patina_prompt)
@@ -117,7 +119,7 @@ function(patina_lab_apps name id)
     foreach(code solutions_on_solutions labs_on_labs labs_on_auto)
       set(target patina_${id}_${code}_app_${app})
       set(given patina_${id}_${code}_given)
-      if(NOT TARGET ${given})  # on base auto: the programs of a lab have equal overlays, and share the first one's
+      if(NOT TARGET ${given})  # base auto: all programs of a lab have equal overlays, so use the first
         get_property(earlier GLOBAL PROPERTY PATINA_LAB_NAMES)
         patina_given(${given} patina_${id}_${code} ${earlier} ${name})
         get_target_property(type ${given} TYPE)
@@ -138,13 +140,13 @@ function(patina_lab_apps name id)
       if(code STREQUAL "labs_on_auto")
         target_include_directories(${target} BEFORE PRIVATE "${CMAKE_BINARY_DIR}/overlay/${name}/${app}")
       endif()
-      include("${folder}/${app}/app.cmake" OPTIONAL)  # what only this program needs, for `target`
+      include("${folder}/${app}/app.cmake" OPTIONAL)  # the program's own settings for `target`
     endforeach()
   endforeach()
 endfunction()
 
-# What `./grade bench 01` measures. Google Benchmark is for those who want it: without it there is no
-# such target, and the grader says what to install.
+# The program that `./grade bench 01` runs. Google Benchmark is optional: without it this target does not exist, and the
+# grader tells the user what to install.
 function(patina_lab_bench name id)
   if(NOT PATINA_MODE STREQUAL "release")
     return()
@@ -163,11 +165,11 @@ function(patina_lab_bench name id)
     if(type STREQUAL "STATIC_LIBRARY")
       patina_optimise_across_units(${target})
     endif()
-    # A loop of four instructions takes half as long again where it lies across two cache lines.
+    # Alignment keeps timings stable: a loop of four instructions takes 50 % longer if it crosses a cache line.
     target_compile_options(${target} PRIVATE -falign-functions=64 -falign-loops=64
                            $<$<CXX_COMPILER_ID:GNU>:-falign-jumps=64>)
     set_target_properties(${target} PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/bin")
-    # What only this lab's bench needs, for `target`.
+    # The lab may add its own settings for `target`.
     include("${CMAKE_SOURCE_DIR}/labs/${name}/bench/bench.cmake" OPTIONAL)
   endforeach()
 endfunction()

@@ -7,17 +7,19 @@
 #
 #   patina_01_<tree>_<flavour>           a target that is never built. compile_commands.json has its options, for the
 #                                        grader and for editors
-#   recipes/patina_01_<tree>_<flavour>   the rest, a word on each line (engine/build/recipe.hpp)
+#   recipes/patina_01_<tree>_<flavour>   a file with the other options, one per line (engine/build/recipe.hpp)
 #
-# A test's flavour is the folder its unit stands in: tests/2a/ plain, else tests/2a/FLAVOUR/. Real
-# threads are what ThreadSanitizer watches; explore means fibers under the explorer and
-# -DPATINA_EXPLORE. Of a compile test the twin is built.
+# A test's folder determines its flavour: tests in tests/2a/ are `plain`, and the others are in tests/2a/FLAVOUR/. The
+# flavour `threads` uses real threads, which ThreadSanitizer can check. `explore` runs on fibers under the schedule
+# explorer, with -DPATINA_EXPLORE. For a `compile` test, which must fail to compile, these options build its twin: the
+# variant with PATINA_TWIN defined, which must compile.
 #
-# A .cpp file directly under tests/ is part of each of the lab's programs. In lab 03 subject.cpp and surroundings.cpp
-# make what the testkit asks for out of the code under judgement. A plugin.cpp beside a task's tests becomes a shared
-# object, which they load (engine/build/attachments.cpp).
+# A .cpp file directly under tests/ is part of each of the lab's test programs. In lab 03, subject.cpp and
+# surroundings.cpp implement the testkit's factory functions with the code that is judged. A plugin.cpp next to a task's
+# tests becomes a shared object that those tests load (engine/build/attachments.cpp).
 
-# What comes before every unit, precompiled. A learner's file that forgets one of these compiles in all tasks alike.
+# These headers are precompiled and included before every translation unit. So if a learner's file forgets to include
+# one of them, the file behaves the same in the tests of every task.
 set(PATINA_PRELUDE testkit/catch.hpp algorithm array chrono coroutine cstring deque functional limits list map memory
     numeric optional set span sstream string tuple unordered_map utility variant vector)
 set(PATINA_PRELUDE_03 testkit/raft/cluster.hpp testkit/raft/ensemble.hpp testkit/raft/print.hpp)
@@ -47,7 +49,7 @@ function(patina_lab_tests name id)
       add_library(${target} OBJECT EXCLUDE_FROM_ALL "${PATINA_TESTKIT}/pch.cpp")
       if(tree STREQUAL "labs")
         target_sources(${target} PRIVATE ${units})
-      elseif(id STRGREATER_EQUAL "04" AND NOT flavour STREQUAL "sim")  # a whole lab links whole rooms of the testkit
+      elseif(id STRGREATER_EQUAL "04" AND NOT flavour STREQUAL "sim")  # needed by the testkit's unity builds
         list(PREPEND libraries testkit_isolation testkit_sim)
       endif()
       target_link_libraries(${target} PRIVATE patina_${id}_${tree}_on_${tree} ${libraries} Threads::Threads)
@@ -64,7 +66,7 @@ endfunction()
 function(patina_write_recipe target id libraries)
   set(prelude ${PATINA_PRELUDE} ${PATINA_PRELUDE_${id}})
   set(precompile "")
-  if(CMAKE_CXX_COMPILER_ID MATCHES "Clang")  # its key, and not a file's time, says whether a header is up to date
+  if(CMAKE_CXX_COMPILER_ID MATCHES "Clang")  # our cache key, not a timestamp, decides if a PCH is up to date
     set(precompile -fpch-instantiate-templates -Xclang -fno-pch-timestamp)
   endif()
   set(compile ${PATINA_FOLD_INLINES})
@@ -73,13 +75,14 @@ function(patina_write_recipe target id libraries)
   if(of_mode)
     list(APPEND link ${of_mode})
   endif()
-  # Task 3k loads a copy of its plugin for each node. GCC's unique symbols would be shared, and never unloaded.
+  # Task 3k loads a separate copy of its plugin for each node. GCC's unique symbols (STB_GNU_UNIQUE) would be shared
+  # between the copies, and would keep them from being unloaded.
   set(plugin -fPIC -fvisibility=hidden)
   if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
     list(APPEND plugin -fno-gnu-unique)
   endif()
   set(plugin-link ${link} -shared)
-  if(NOT of_mode)  # clang leaves a sanitizer's functions to the program
+  if(NOT of_mode)  # with a sanitizer, clang leaves the runtime's functions undefined in a shared object
     list(APPEND plugin-link -Wl,--no-undefined)
   endif()
   set(plugin-copy plugin-1.so plugin-2.so plugin-3.so plugin-4.so plugin-5.so)

@@ -1,10 +1,12 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# What ./grade says before there is a grader, in Chinese. Part of bootstrap.sh and container.sh.
+# Translates the messages that ./grade prints before the grader is built into Chinese. Part of bootstrap.sh and
+# container.sh.
 #
 # Interface:
-#   patina_translated TEXT   prints a line: the translation of a sentence with at most one placeholder, otherwise TEXT
+#   patina_translated TEXT  prints the translation of TEXT, or TEXT itself if there is none. A message may have at most
+#                           one placeholder
 
 patina_translated() (
   file=$PATINA_ROOT/grader/report/messages/zh/start.json

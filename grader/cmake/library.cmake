@@ -12,21 +12,21 @@
 #   patina::explorer      the schedule explorer; needs Boost.Context
 #   patina::instrumented  the same for any standard of C++ or C: only its C++11 headers
 #
-# They come from solutions/ and from what the labs give. Nothing here sets a flag, a policy or a cache of
-# the parent's. A handout has no solutions: it gives the testkit and the explorer alone.
+# The libraries are built from solutions/ and from the labs' given code. This file changes no flag, policy or cache
+# variable of the parent project. A handout has no solutions, so it provides only the testkit and the explorer.
 include(GNUInstallDirs)
 find_package(Threads REQUIRED)
 option(PATINA_INSTALL "define what cmake --install copies" ${PROJECT_IS_TOP_LEVEL})
 set(testkit "${PROJECT_SOURCE_DIR}/grader/testkit")
-set(headers "${CMAKE_INSTALL_INCLUDEDIR}/patina")  # a folder of our own: <testkit/...> may be anybody's
+set(headers "${CMAKE_INSTALL_INCLUDEDIR}/patina")  # a subfolder, as another package may have a testkit/ too
 set(database "${CMAKE_INSTALL_DATADIR}/patina")
 set(all "")
 if(NOT PROJECT_IS_TOP_LEVEL)
   set(all EXCLUDE_FROM_ALL)  # a parent compiles only what it links
 endif()
 
-# The warnings of policy.cmake, without GCC's false alarms in optimised code (modes.cmake). They are never errors here,
-# even if the parent's are: the stage `library` fails on any that it sees.
+# The warnings of policy.cmake, without those that GCC wrongly gives for optimised code (modes.cmake). They are never
+# errors here, even if the parent project uses -Werror. Instead, the stage `library` of ./test fails on any warning.
 set(warnings -Wall -Wextra -Wpedantic -Wshadow -Wnon-virtual-dtor -Woverloaded-virtual -Wno-error)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   list(APPEND warnings -Wno-subobject-linkage -Wno-restrict -Wno-array-bounds -Wno-stringop-overflow -Wno-use-after-free)
@@ -93,8 +93,8 @@ set_source_files_properties(${sim} PROPERTIES UNITY_GROUP sim)
 set_source_files_properties(${check} PROPERTIES UNITY_GROUP check)
 set_target_properties(patina_testkit PROPERTIES UNITY_BUILD_MODE GROUP)
 
-# Whoever links the explorer is compiled for ThreadSanitizer and linked without it: the explorer takes its
-# place, and sees each access to memory.
+# Code that links the explorer is compiled with -fsanitize=thread, but linked without ThreadSanitizer's runtime. The
+# explorer implements the runtime's hooks itself, and so it sees every memory access.
 find_library(PATINA_BOOST_CONTEXT boost_context)
 mark_as_advanced(PATINA_BOOST_CONTEXT)
 if(PATINA_BOOST_CONTEXT)
@@ -104,9 +104,12 @@ if(PATINA_BOOST_CONTEXT)
                        "$<BUILD_INTERFACE:${PATINA_BOOST_CONTEXT}>" $<INSTALL_INTERFACE:boost_context>)
   patina_library(instrumented FOLDERS grader/testkit/include NEEDS $<LINK_ONLY:patina_explorer>)
   target_compile_definitions(patina_explorer PUBLIC PATINA_EXPLORE)
-  target_compile_options(patina_explorer PRIVATE -U_FORTIFY_SOURCE -fno-lto)  # it renames its own calls
+  # The explorer renames its own calls of memcpy and others in assembly (explore/runtime/interpose.hpp).
+  # _FORTIFY_SOURCE and link-time optimisation would interfere with that.
+  target_compile_options(patina_explorer PRIVATE -U_FORTIFY_SOURCE -fno-lto)
 
-  # The calls of the program that go to explore/runtime/, and not those of shared libraries.
+  # The linker redirects the program's calls of these functions to explore/runtime/. Calls from shared libraries are not
+  # redirected.
   set(wrapped memcpy memmove memset memcmp strlen strcpy malloc calloc aligned_alloc posix_memalign munmap
       read recv poll epoll_wait __assert_fail __cxa_atexit __cxa_thread_atexit _ZSt21__glibcxx_assert_failPKciS0_S0_
       _ZSt29_Rb_tree_insert_and_rebalancebPSt18_Rb_tree_node_baseS0_RS_
@@ -115,8 +118,9 @@ if(PATINA_BOOST_CONTEXT)
   list(TRANSFORM wrapped PREPEND "LINKER:--wrap=")
   target_link_options(patina_explorer INTERFACE ${wrapped})
 
-  # GCC would expand memcpy and its kin after it has instrumented the code. With _GLIBCXX_ASSERTIONS, std::string
-  # is compiled with the test under every standard, and not taken from libstdc++.so.
+  # Without -fno-builtin, GCC would inline memcpy and similar functions after it has instrumented the code, and the
+  # explorer would miss those accesses. _GLIBCXX_ASSERTIONS makes every C++ standard compile std::string together with
+  # the test, instead of using the uninstrumented copy in libstdc++.so.
   set(frameworks testkit/explore/frameworks)
   foreach(target patina_explorer patina_instrumented)
     target_compile_options(${target} INTERFACE -fsanitize=thread -U_FORTIFY_SOURCE -fno-lto

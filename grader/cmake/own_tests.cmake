@@ -1,18 +1,19 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# The tests of the testkit, and of the given code. The latter are in a folder tests/ of their room, and run on the
-# reference. They are built beside the labs, whose libraries they share: cmake --build build/plain --target NAME
+# The tests of the testkit and of the given code. The given code's tests are in a tests/ subfolder next to that code,
+# and run against the reference. They share the labs' build folder and libraries: cmake --build build/plain --target
+# NAME
 #
 #   testkit_tests, sim_tests   grader/testkit/tests; for the explorer, see explorer_tests.cmake
-#   stores_tests    labs/03-raft/given/storage: it stands between itself and the kernel, so it is a program by itself
+#   stores_tests    labs/03-raft/given/storage; a separate program, because it intercepts its own system calls
 #   raft_tests      the rest of lab 03
 #   engines_tests   lab 04
 #   asio_tests      lab 02's adaptor for asio
 #   locks_tests     what the references of 2c and 2g do beyond their graded tests
-#   resp_net_tests  the edge of lab 05's server: RESP, TCP and TLS, HTTP, and what a node shows there
-#   campaign_tests  a simulated cluster under faults: the one test of the server that a plain ./test runs
-#   cluster_tests   that one, and the rest of lab 05
+#   resp_net_tests  the network side of lab 05's server: RESP, TCP and TLS, HTTP, and observability
+#   campaign_tests  a simulated cluster under faults: the only test of the server that a plain ./test runs
+#   cluster_tests   campaign_tests, and the rest of lab 05
 #   cluster_mutant  the same, with one mutated source of the server (grader/tests/cluster/test_mutants.py)
 #   given_tests     all of these that this machine can build
 if(NOT EXISTS "${CMAKE_SOURCE_DIR}/grader/tests/main" OR NOT EXISTS "${CMAKE_SOURCE_DIR}/solutions/05-cluster")
@@ -43,7 +44,7 @@ foreach(main catch_main testkit_runner)
   target_link_options(planted_${main} PRIVATE ${PATINA_FAST_LINK})
 endforeach()
 
-# The parts of the testkit that include judged code, compiled against the reference: a unit for each room.
+# The parts of the testkit that include judged code, compiled against the reference, as one unit per folder.
 function(patina_reference_testkit room)
   file(GLOB sources CONFIGURE_DEPENDS "${PATINA_TESTKIT}/${room}/*.cpp")
   if(NOT sources)
@@ -60,8 +61,8 @@ patina_reference_testkit(mvcc patina_04_solutions_on_solutions_given testkit_03_
                          testkit_generated)
 patina_reference_testkit(cluster patina_05_solutions_on_solutions_given_core reference_testkit_mvcc)
 
-# The reference's programs of a whole lab link the same libraries, so that ./test compiles them once
-# (engine/build/recipe.hpp).
+# Lets the test programs for a whole lab of the reference link these same libraries, so that ./test compiles the
+# libraries only once (engine/build/recipe.hpp).
 function(patina_share_given id)
   set(lines "")
   foreach(library ${ARGN})
@@ -87,13 +88,13 @@ macro(patina_take_tests pattern)
   list(FILTER untaken EXCLUDE REGEX "/labs/(${pattern})")
 endmacro()
 
-function(patina_given_tests target)  # of `tests`, with these libraries
+function(patina_given_tests target)  # builds the files in `tests`; further arguments are libraries
   patina_own_tests(${target} ${tests})
   target_link_libraries(${target} PRIVATE ${ARGN})
   add_dependencies(given_tests ${target})
 endfunction()
 
-# A file of the program `patina` that these tests call.
+# Adds a source file of the program `patina` to a test program that calls its functions.
 function(patina_tested_source target name)
   file(GLOB_RECURSE source CONFIGURE_DEPENDS "${labs}/05-cluster/apps/patina/${name}")
   cmake_path(GET source PARENT_PATH room)
@@ -159,7 +160,7 @@ target_precompile_headers(cluster_mutant PRIVATE <server/raftstore/replica_set.h
 target_link_options(cluster_mutant PRIVATE ${PATINA_FAST_LINK} LINKER:--allow-multiple-definition)
 set_target_properties(cluster_mutant PROPERTIES EXPORT_COMPILE_COMMANDS OFF)
 
-# The programs that were written for earlier releases.
+# Programs that were written against earlier releases, and that must still compile.
 file(GLOB programs CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/grader/tests/released/*.cpp")
 foreach(program ${programs})
   cmake_path(GET program STEM name)

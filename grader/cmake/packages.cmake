@@ -1,20 +1,20 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# What cpack makes packages of, .deb and .tar.gz (the stage `packages` installs them):
+# The .deb and .tar.gz packages that cpack builds. The stage `packages` of ./test installs them.
 #
 #   build/grader    patina-grader: lib/patina/VERSION/grader, for clones of this version (installed.sh)
 #   build/release   patina-cluster: bin/patina, the program of lab 05, built from the solutions
 #
-# A package installs what it builds first, so that it cannot be older than its sources.
+# The install step rebuilds the program first, so a package is never older than its sources.
 if(NOT EXISTS "${CMAKE_SOURCE_DIR}/LICENSE")
-  return()  # a copy in which somebody's code is judged
+  return()  # a temporary copy for judging a submission
 elseif(PATINA_MODE STREQUAL "release" AND NOT EXISTS "${CMAKE_SOURCE_DIR}/solutions/05-cluster")
   return()  # a handout
 elseif(NOT PATINA_MODE MATCHES "^(grader|release)$")
   return()
 endif()
-set(CMAKE_SKIP_INSTALL_ALL_DEPENDENCY ON)  # of `all`, which is every test of the grader
+set(CMAKE_SKIP_INSTALL_ALL_DEPENDENCY ON)  # building `all` would compile all of the grader's tests
 set(CPACK_PACKAGE_VENDOR "The Patina Authors")
 set(CPACK_PACKAGE_CONTACT "The Patina Authors <patina@localhost>")
 set(CPACK_RESOURCE_FILE_LICENSE "${CMAKE_SOURCE_DIR}/LICENSE")
@@ -26,14 +26,14 @@ set(CPACK_PACKAGING_INSTALL_PREFIX /usr)
 set(CPACK_PACKAGE_DIRECTORY "${CMAKE_SOURCE_DIR}/build/packages")
 set(CPACK_PROJECT_CONFIG_FILE "${CMAKE_CURRENT_LIST_DIR}/packages_tools.cmake")
 
-function(patina_ask command result)  # of what the start scripts know
+function(patina_ask command result)  # runs a shell command with the functions of bootstrap.sh
   execute_process(COMMAND sh -c "PATINA_ROOT=$PWD; . grader/cmake/bootstrap.sh; ${command}"
                   WORKING_DIRECTORY "${CMAKE_SOURCE_DIR}" OUTPUT_VARIABLE answer OUTPUT_STRIP_TRAILING_WHITESPACE)
   set(${result} "${answer}" PARENT_SCOPE)
 endfunction()
 
-# The folder of the installed program is given by `place`, relative to the prefix; it may use VERSION. `strip`
-# says what the program loses.
+# `place` is the folder to install into, relative to the prefix, and may use VERSION. `strip` is the option for the
+# strip command.
 function(patina_package target program place strip)
   cmake_host_system_information(RESULT cores QUERY NUMBER_OF_LOGICAL_CORES)
   install(CODE "
@@ -50,7 +50,7 @@ endfunction()
 if(PATINA_MODE STREQUAL "grader")
   set(CPACK_PACKAGE_NAME patina-grader)
   set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "The grader of the Patina course, built")
-  # What ./grade would install (packages.txt) comes with the package.
+  # The package depends on, or recommends, the packages that ./grade would install (packages.txt).
   patina_ask("patina_needs debian | sed -n 's/^needed .* //p' | paste -sd , -" CPACK_DEBIAN_PACKAGE_DEPENDS)
   patina_ask("patina_needs debian | sed -e '/^advised/d' -e '/^needed/d' -e '/ -$/d' -e 's/.* //' | paste -sd , -"
              CPACK_DEBIAN_PACKAGE_RECOMMENDS)
@@ -65,7 +65,7 @@ else()
     install(CODE "message(FATAL_ERROR \"Without OpenSSL the cluster would stay on one machine. Type this, then start again: \"
                           \"sudo apt-get install --no-remove libssl-dev && cmake build/release\")")
   endif()
-  # The names of functions stay: a node's flame graph shows them.
+  # Keep the function names, because a node's flame graph shows them.
   patina_package(patina_05_solutions_on_solutions_app_patina patina bin --strip-debug)
   install(FILES "${CMAKE_SOURCE_DIR}/labs/05-cluster/apps/patina/patina.1" DESTINATION share/man/man1)
   install(CODE "set(FOLDER \"${CMAKE_BINARY_DIR}/manual\")")

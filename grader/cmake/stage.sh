@@ -4,9 +4,9 @@
 
 # stage.sh NAME BUILD_FOLDER: runs one stage of ./test for ctest, and keeps its output (testing.sh).
 #
-# A command that exits with 77 has nothing to check here, because a tool is absent, and counts as skipped.
-# A script passes only if it reports a check, by a line that begins with "ok" or by Catch2's count of what
-# passed. One that ends with 0 and no such line has checked nothing, and so it counts as skipped.
+# A command exits with 77 if a tool that it needs is missing, and the stage then counts as skipped.
+# A script passes only if it reports at least one check, with a line that begins with "ok" or with Catch2's count of
+# passed tests. A script that exits with 0 without such a line has checked nothing, so it also counts as skipped.
 set -eu
 # shellcheck source=grader/cmake/testing.sh
 . "$PATINA_ROOT/grader/cmake/testing.sh"
@@ -21,7 +21,7 @@ eval "set -- $command"
 mkdir -p "$patina_records"
 rm -f "$record.passed"
 echo 1 >"$record.status"
-export PATINA_PROGRESS="$record.progress"  # the stage's tests say there how far they are
+export PATINA_PROGRESS="$record.progress"  # the stage's tests write their progress to this file
 : >"$PATINA_PROGRESS"
 : >"$record.log"
 date +%s >"$record.began"

@@ -1,9 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# Makes each stage of ./test (stage_table.sh) a test of ctest, which stage.sh runs.
+# Registers each stage of ./test (stage_table.sh) as a ctest test that runs stage.sh.
 #
-# A stage that runs alone starts after all that stand before it. The others wait only for the last such stage.
+# A stage that is marked `alone` waits for all earlier stages. Any other stage waits only for the last `alone` stage
+# before it.
 
 function(stage name runs is_alone)
   string(REPLACE " " ";" labels "${runs}")

@@ -19,7 +19,8 @@ $1 == "Source:" { source[name] = $2 }
     }
 }
 
-# Large and seldom installed: GCC's other languages and targets, debug symbols except libc's, and the rest of Boost.
+# These packages are left out because they are large and seldom installed: GCC's other languages and targets, debug
+# symbols except libc's, and the rest of Boost.
 function is_rare(package) {
   if (package ~ /-(dbg|dbgsym|debug|tests)$/) return package != "libc6-dbg"
   if (source[package] ~ /^(gcc-|binutils)/)

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# Runs the stages of ./test, and says meanwhile which are running, how far they are, and how long the rest may take.
+# Runs the stages of ./test, and shows which are running, their progress, and an estimate of the time left.
 #
 # Interface (after bootstrap.sh and testing.sh):
 #   patina_run_stages STAGE...   runs them and the stage `build` with ctest, and returns its exit code
@@ -11,7 +11,7 @@
 
 # shellcheck disable=SC2154  # patina_records and patina_build_folder are set by the other two scripts
 
-# What a stage's tests or its grader have last said, otherwise ninja's last count.
+# Prints the last progress line from a stage's tests or its grader. If there is none, prints ninja's last count.
 patina_stage_progress() {
   { sed -n 's|^\[\([1-9][0-9]*/[0-9]*\)\].*|Building \1|p' "$patina_records/$1.log"
     sed 's/\( \.\.\.\)\{0,1\} ([0-9]* s so far)$//' "$patina_records/$1.progress"
@@ -21,9 +21,10 @@ patina_stage_progress() {
 # Reads a line for each stage: its name, "ended", "running" or "waiting", and the seconds since it began.
 # Prints nothing unless each stage has a known duration.
 #
-# As in grader/report/time_left.hpp, the rest is expected to go at the pace of what is done. A stage's duration is what
-# it adds to a run, so two stages that run side by side each get half of every second. `build` is often done before
-# the run begins, and says nothing about the pace.
+# As in grader/report/time_left.hpp, the remaining work is assumed to go at the same pace as the finished work. A
+# stage's declared duration is the time that it adds to a whole run, so when two stages run side by side, each second
+# counts as half a second for each. The stage `build` is left out of the pace, because its work is often done before the
+# run begins.
 patina_time_left() {
   { patina_stage_table seconds alone; cat; } | awk -F '\t' '
     $2 !~ /^[a-z]/ { seconds[$1] = $2; lanes[$1] = $3 == "yes" ? 1 : 2; next }
@@ -67,7 +68,7 @@ patina_run_stages() {
     while IFS= read -r line; do
       case $line in
         patina-exit:*) patina_progress_end; exit "${line#patina-exit:}" ;;
-        *patina-beat)  # it may come in the middle of a line
+        *patina-beat)  # a heartbeat may arrive in the middle of one of ctest's lines
           begun=$begun${line%patina-beat}
           ! patina_is_progress_due || patina_progress "$(patina_stages_sentence "$@")" ;;
         *) patina_progress_end; printf '%s\n' "$begun$line"; begun= ;;

@@ -1,16 +1,18 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# What ./test needs besides bootstrap.sh, and what ctest runs each stage with (stage.sh).
+# Shell functions for ./test, in addition to those of bootstrap.sh. stage.sh uses them too.
 #
 # Interface:
-#   patina_stages LABELS        the stages with one of these labels, such as "default|ci", in their order; of "", all
-#   patina_field_of FIELD STAGE... a line for each of these stages, with that field of its declaration
-#   patina_install_for STAGE... installs their packages and those of the stage `build`, if it can
-#   patina_offer_linters STAGE... offers conda-forge's build of their linters, where the system has another version
-#   patina_fingerprint          the content of the course and the compiler, as one checksum
-#   patina_has_passed STAGE     on the files whose fingerprint is PATINA_FINGERPRINT?
-#   patina_tell_skips STAGE...  what these stages could not check when they last ran
+#   patina_stages LABELS            prints the stages that have one of these labels, such as "default|ci", in order.
+#                                   With "", it prints all stages
+#   patina_field_of FIELD STAGE...  prints that field of each stage's declaration, one line per stage
+#   patina_install_for STAGE...     installs the packages of these stages and of the stage `build`, if it can
+#   patina_offer_linters STAGE...   offers to install these stages' linters from conda-forge, if the system has another
+#                                   version
+#   patina_fingerprint              prints one checksum of the course's files and the compiler's version
+#   patina_has_passed STAGE         has the stage passed on the files whose fingerprint is PATINA_FINGERPRINT?
+#   patina_tell_skips STAGE...      prints the checks that these stages skipped when they last ran
 #
 # Invariant: build/stages/NAME.log is the last output of a stage, and build/stages/NAME.passed holds the
 # fingerprint of the course on which it passed.
@@ -64,7 +66,7 @@ patina_offer_linters() {
     patina_say "Going on without them: what needs them will be skipped."
 }
 
-# The arguments are what find is to do with each file and folder of the course.
+# Runs find on the course's files and folders. The arguments are find's tests and actions.
 patina_find_sources() (
   cd "$PATINA_ROOT" && find . -mindepth 1 \( -path ./build -o -path ./.grader -o -path ./.git \) -prune -o "$@"
 )

@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# What test programs are made of besides their units: the runner object and the testkit's
-# libraries. The runner holds Catch2's main and no judged code: it is compiled once,
-# without optimisation and without a sanitizer, because it takes longest of all.
+# The runner object and the testkit's libraries, which test programs link in addition to their own sources. The runner
+# holds Catch2's main and no judged code. It is the slowest part to compile, so it is compiled once, without
+# optimisation and without a sanitizer.
 set(PATINA_TESTKIT "${CMAKE_SOURCE_DIR}/grader/testkit")
 set(PATINA_BASE_INCLUDE "${CMAKE_SOURCE_DIR}/labs/01-ownership/include")
 include(catch2)
@@ -14,15 +14,16 @@ target_link_libraries(testkit_include INTERFACE catch2)
 
 add_library(testkit_runner OBJECT EXCLUDE_FROM_ALL "${PATINA_TESTKIT}/runner_catch2_v${PATINA_CATCH2_MAJOR}.cpp")
 target_link_libraries(testkit_runner PRIVATE testkit_include patina_strict)
-target_compile_options(testkit_runner PRIVATE -O0)  # a third less to compile; a test starts 2 ms later
+target_compile_options(testkit_runner PRIVATE -O0)  # compiles a third faster; a test starts 2 ms later
 
 file(GLOB PATINA_TESTKIT_SOURCES CONFIGURE_DEPENDS "${PATINA_TESTKIT}/*.cpp")
 list(FILTER PATINA_TESTKIT_SOURCES EXCLUDE REGEX "/runner_")
 add_library(testkit STATIC EXCLUDE_FROM_ALL ${PATINA_TESTKIT_SOURCES})
 target_link_libraries(testkit PUBLIC testkit_include PRIVATE patina_mode patina_strict)
-set_target_properties(testkit PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)  # in two fifths of the time
+set_target_properties(testkit PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)  # compiles in 40 % of the time
 
-# Generated sequences, and the counters of work and memory. Not joined: only a program that counts work links work.cpp.
+# Generated sequences of operations, and the counters of work and memory. This is not a unity build, so that only a
+# program that counts work links work.cpp.
 file(GLOB sources CONFIGURE_DEPENDS "${PATINA_TESTKIT}/generated/*.cpp")
 add_library(testkit_generated STATIC EXCLUDE_FROM_ALL ${sources})
 target_link_libraries(testkit_generated PUBLIC testkit PRIVATE patina_strict)
@@ -34,10 +35,10 @@ if(PATINA_CATCH2_LIBRARY)
 endif()
 file(GENERATE OUTPUT "${CMAKE_BINARY_DIR}/testkit.link" CONTENT "\"$<JOIN:${PATINA_TEST_LINK},\"\n\">\"\n")
 
-# The schedule explorer and its fibers. It is optimised in every mode and never sanitized: it is not
-# what is judged, and switches stacks behind a sanitizer's back (it tells ASan so by itself). A
-# program that links it has the explorer's flavour of patina/rt. Its files are compiled as one: that takes
-# a quarter of the time, and an execution a few percent less.
+# The schedule explorer and its fibers. It is optimised in every mode. It is never sanitized, because it is not judged
+# code and because its stack switches would confuse a sanitizer (it reports each switch to ASan itself). A program that
+# links it gets the explorer's version of patina/rt. A unity build compiles it in a quarter of the time, and makes each
+# explored execution a few percent faster.
 find_library(PATINA_BOOST_CONTEXT boost_context REQUIRED)
 file(GLOB PATINA_EXPLORE_SOURCES CONFIGURE_DEPENDS "${PATINA_TESTKIT}/explore/*.cpp")
 set(PATINA_RT_INCLUDE "${CMAKE_SOURCE_DIR}/labs/02-concurrency/include")
@@ -48,7 +49,8 @@ target_compile_options(testkit_explore PRIVATE -O2 -g1)
 target_link_libraries(testkit_explore PUBLIC testkit "${PATINA_BOOST_CONTEXT}" PRIVATE patina_strict)
 set_target_properties(testkit_explore PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)
 
-# What ./grade step asks of a test program is a second unit. It runs for moments, so it is not optimised.
+# The code that answers ./grade step inside a test program is a second unit. It runs only briefly, so it is not
+# optimised.
 file(GLOB sources CONFIGURE_DEPENDS "${PATINA_TESTKIT}/explore/view/*.cpp")
 add_library(testkit_view OBJECT EXCLUDE_FROM_ALL ${sources})
 target_link_libraries(testkit_view PRIVATE testkit_include patina_strict)
@@ -66,16 +68,17 @@ add_custom_command(OUTPUT scheduler_graphs.json COMMAND scheduler_levels record 
                    DEPENDS scheduler_levels)
 add_custom_target(scheduler_graphs DEPENDS scheduler_graphs.json)
 
-# The simulator and the checkers of histories, which know no lab, and what plays Raft's clients, faults
-# and referees in it, which knows lab 03's contracts. Optimised in every mode and never sanitized: neither
-# is judged, and a test runs a thousand worlds. They run no faster with -O2, and compile a quarter longer.
+# The simulator and the history checkers, which depend on no lab, and the simulated clients, faults and referees for
+# Raft, which depend on lab 03's contracts. They are optimised in every mode and never sanitized, because they are not
+# judged code and a test runs a thousand simulations. -O2 makes them no faster than -O1, and takes a quarter longer to
+# compile.
 #
 #   testkit_sim         the simulator and the checker of linearizability
 #   testkit_isolation   the checker of transactions; links testkit_sim
-#   testkit_03_nodes    what drives Raft's nodes and stores without the simulator
+#   testkit_03_nodes    drives Raft's nodes and stores without the simulator
 #   testkit_03          clusters in the simulator, and their referee; links testkit_03_nodes and testkit_sim
 #
-# To build one of them builds none of the others, so a first test waits only for those in its recipe.
+# Building one of these libraries does not build the others, so a first test waits only for those in its recipe.
 function(patina_testkit_part target)
   add_library(${target} STATIC EXCLUDE_FROM_ALL ${ARGN})
   target_include_directories(${target} PUBLIC "${CMAKE_SOURCE_DIR}/labs/03-raft/include")
@@ -101,7 +104,8 @@ patina_testkit_part(testkit_isolation ${isolation})
 patina_testkit_part(testkit_sim ${simulator})
 target_link_libraries(testkit_isolation PUBLIC testkit_sim)
 
-# The unit `solo` calls make_node, and `cluster` calls make_replica. A program without a subject links the others.
+# The unit `solo` calls make_node, and `cluster` calls make_replica. A program that does not define those functions (see
+# lab 03's subject.cpp and surroundings.cpp) links only the other two units.
 file(GLOB sources CONFIGURE_DEPENDS "${PATINA_TESTKIT}/raft/*.cpp")
 patina_take_unit(solo "digests|drive|ensemble|node_[a-z]*|noted_node|promises|run_[a-z]*|script|small_scope|solo|spoken")
 patina_take_unit(values "disk_change|file_records|noted_kv|payload|print|store_model|trial_disk")
@@ -111,17 +115,19 @@ patina_testkit_part(testkit_03_nodes ${solo} ${values})
 patina_testkit_part(testkit_03 ${cluster} ${referee})
 target_link_libraries(testkit_03 PUBLIC testkit_03_nodes testkit_sim)
 
-# What judges a script, for the programs `script` and `step`. The tests of 3j compile only what they need of it.
+# The code that judges an attack script, for the programs `script` and `step`. The tests of 3j compile only the files
+# that they need from this folder.
 file(GLOB sources CONFIGURE_DEPENDS "${PATINA_TESTKIT}/attack/*.cpp")
 patina_take_unit(attack "[^/]*")
 patina_testkit_part(testkit_03_attack ${attack})
 target_link_libraries(testkit_03_attack PUBLIC testkit_03_nodes)
 
-# What plays lab 04's scripts is headers alone: it encodes rows with the code under judgement.
+# Lab 04's script player is header-only, because it encodes rows with the code that is being judged.
 add_library(testkit_04 INTERFACE)
 target_link_libraries(testkit_04 INTERFACE testkit)
 
-# A copy of the course that a test makes (build/abuse, build/transcripts) compiles none of it again.
+# With this launcher, a copy of the course that a test makes (build/abuse, build/transcripts) gets these targets from
+# ccache instead of compiling them again.
 if(PATINA_CCACHE)
   set_target_properties(testkit_runner testkit testkit_explore testkit_isolation testkit_sim testkit_03_nodes
                         testkit_03 testkit_generated testkit_03_attack testkit_view

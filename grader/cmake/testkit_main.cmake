@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# Programs of the course's own tests: of the grader, the testkit and the given code.
+# Builds the programs for the course's own tests, which cover the grader, the testkit and the given code.
 #
 #   patina_own_tests(target file...)         a program of these tests, compiled as one unit (join.sh)
 #   patina_join_tests(target name file...)   one more such unit of that program
@@ -28,7 +28,7 @@ function(patina_own_tests target)
   add_executable(${target} EXCLUDE_FROM_ALL)
   patina_join_tests(${target} ${target} ${ARGN})
   target_link_libraries(${target} PRIVATE catch_main patina_mode patina_strict Threads::Threads)
-  # GCC takes an included source for a header, whose types must not be in an anonymous namespace.
+  # In a joined unit, GCC treats each included .cpp file as a header, and warns about types from anonymous namespaces.
   target_compile_options(${target} PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
   target_link_options(${target} PRIVATE ${PATINA_FAST_LINK})
   set_target_properties(${target} PROPERTIES PATINA_IS_SELDOM_RUN ON)

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# What differs between the toolchains of users' machines.
+# Handles the differences between the toolchains on users' machines.
 #
 #   PATINA_CONDA       the conda environment that the compiler belongs to, if any
 #   PATINA_FAST_LINK   the options that select mold, if it works with this compiler
@@ -25,9 +25,11 @@ if(EXISTS "${prefix}conda-meta")
   endforeach()
 endif()
 
-# mold links a test program in a fifth of the time, but not every mold works with every compiler, so it is tried.
-# Without RELRO: where a program's data begins exactly on a page, mold 1.10 lets that segment begin in the unmapped page
-# before it, and the program does not start. mold 2.40 cannot read the script by which GCC 16 adds libatomic.
+# mold links a test program in a fifth of the time, but not every version works with every compiler, so a small program
+# is linked as a test. Two bugs need workarounds:
+#   - If a program's data begins exactly on a page boundary, mold 1.10 starts the RELRO segment in the unmapped page
+#     before it, and the program does not start. So RELRO is turned off.
+#   - mold 2.40 cannot read the linker script with which GCC 16 adds libatomic. So -fno-link-libatomic is tried too.
 find_program(PATINA_MOLD mold)
 if(PATINA_MOLD)
   set(probe "${CMAKE_BINARY_DIR}/CMakeFiles/mold_probe")
