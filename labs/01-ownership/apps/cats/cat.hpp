@@ -18,8 +18,8 @@ class Cat {
   [[nodiscard]] bool is_asleep() const { return is_asleep_; }
 
  private:
-  // glibc keeps its own data in the first 16 bytes of a freed block. With the name behind them, a
-  // program with a bug can still print which cat it has met.
+  // glibc overwrites the first 16 bytes of a freed block with its own data. This padding puts the
+  // name after those bytes, so a program that uses a freed Cat can still print the cat's name.
   [[maybe_unused]] std::array<char, 16> unused_{};
   const char* name_;
   bool is_asleep_ = true;

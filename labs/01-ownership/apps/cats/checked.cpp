@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The two bugs that a Box lets through, with references that check themselves at run time.
+// The two bugs that a Box does not prevent, caught here by references that are checked at run time.
 #include "cat.hpp"
 #include "programs.hpp"
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// ./grade play 01 cats NAME: runs a program from the slides of the evening on ownership
-// (docs/workshop-ownership.md). Without a name, it lists them.
+// ./grade play 01 cats NAME: runs a program from the slides of the ownership workshop
+// (docs/workshop-ownership.md). Without a name, it lists the programs.
 #include "programs.hpp"
 
 #include <patina/base/hooks.hpp>

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Programs in plain C++. Where one has undefined behaviour, the slides show what glibc makes of it.
+// Programs in plain C++. Where a program has undefined behaviour, the slides show what happens with
+// glibc.
 #include "cat.hpp"
 #include "programs.hpp"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The programs on the slides of the evening on ownership. Most have a bug on purpose.
+// The programs on the slides of the ownership workshop. Most have a bug on purpose.
 #pragma once
 
 namespace plain {  // plain.cpp: C++ and its standard library

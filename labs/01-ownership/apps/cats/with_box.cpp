@@ -13,7 +13,7 @@ namespace with_box {
 
 using patina::Box;
 
-// Takes the Box over, and lets it go out of scope.
+// Takes ownership of the Box, and lets it go out of scope.
 void drop(Box<Cat> /*box*/) {}
 
 void leak() {
