@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// live: five of the tree's nodes in the simulator, on a page.
+// live: runs five Raft nodes in the simulator, and shows them on a web page. The nodes run the code
+// of the selected source tree (labs/ or solutions/).
 //
-//   ./grade play 03 live [TASK]      with the rules up to TASK; without it, of all tasks that run
+//   ./grade play 03 live [TASK]      uses the Raft features up to TASK. By default, those of all
+//                                    tasks that are implemented
 //   ./grade play 03 live -- --help   the other options
 //
-// The grader serves the page (grader/workshop/live.cpp), and starts this program again as
-// `live --pipe SEED TASK`. It then answers each action on descriptor 0 with a view there.
+// The grader serves the page (grader/workshop/live.cpp), and starts this program again as `live
+// --pipe SEED TASK`. In that mode the program reads actions from descriptor 0, and answers each by
+// writing the cluster's state (a view) to the same descriptor.
 #include "stage.hpp"
 
 #include <patina/base/hooks.hpp>
@@ -30,7 +33,7 @@ bool answer_with_view() {
   return ::write(STDIN_FILENO, line.data(), line.size()) >= 0;
 }
 
-// The process ends right after this, so the last view leaves from here.
+// The process ends after a failed assertion, so this hook has to send the final view itself.
 void on_assertion(std::string_view sentence, const std::source_location& where) {
   shown->note_broken("", "an assertion has failed in " +
                              std::filesystem::path(where.file_name()).filename().string() + ":" +
@@ -39,7 +42,8 @@ void on_assertion(std::string_view sentence, const std::source_location& where) 
   std::_Exit(1);
 }
 
-// Each trial has a process of its own: a task that is written but wrong may crash, and counts.
+// Returns the last task whose trial run hits no stub. Each trial runs in a child process, because a
+// wrong implementation may crash. A task that crashes still counts as implemented.
 char last_task_that_runs() {
   constexpr int met_stub = 3;
   char last = 'a';

@@ -87,7 +87,8 @@ void Stage::carry_out(const std::string& action) {
     cluster_.emplace(static_cast<sim::Run&>(*this), options);
   } else if (verb == "advance") {
     cluster_->run_for(std::chrono::milliseconds(first));
-  } else if (verb == "step") {  // to the next message that arrives, or change of a role
+  } else if (verb == "step") {
+    // Runs until the next message arrives, or a node changes its role.
     world_.run_until([this, before = deliveries_] { return deliveries_ != before; }, 2s);
   } else if (verb == "kill" || verb == "restart") {
     set_killed(first, verb == "kill");

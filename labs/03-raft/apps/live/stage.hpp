@@ -1,18 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Stage: five of the tree's nodes in the simulator, under the referee of the tests, and what a
-// spectator can do to them.
+// Stage: five Raft nodes in the simulator, checked by the same referee as in the tests, and the
+// actions that a user of the page can apply to them.
 //
 // Interface:
-//   Stage stage(seed, 'b')     with the rules up to that task
+//   Stage stage(seed, 'b')     enables the Raft features up to that task, here 3b
 //   stage.act("kill 2")        the actions are listed in grader/workshop/live.cpp
 //   stage.view()               one line of JSON, for grader/workshop/pages/cluster.js
-//   meets_stub('b')            does a short run with these rules reach an undone task?
+//   meets_stub('b')            does a short run with these features hit an unimplemented stub?
 //
-// Before 3c a node has no disk, and would forget its vote in a crash through no fault of its own.
-// So until then a node that is killed keeps its memory.
-// Invariant: after a broken rule nothing happens any more. Thread rule: one thread.
+// Before task 3c a node has no disk, so even a correct node would forget its vote in a crash. Until
+// that task, a killed node is therefore only paused, and keeps its memory.
+// Invariant: once the referee has found a broken rule, all further actions are ignored.
+// Thread rule: one thread.
 #pragma once
 
 #include <testkit/raft/cluster.hpp>
@@ -81,11 +82,11 @@ class Stage final : private sim::Run, private sim::Observer {
   char task_;
   sim::World world_;
   std::optional<testkit::raft::Cluster> cluster_;
-  std::map<std::uint64_t, Flight> flights_;  // by the simulator's number of the message
+  std::map<std::uint64_t, Flight> flights_;  // the key is the simulator's message number
   std::set<sim::ActorId> killed_;
   std::set<std::pair<sim::ActorId, sim::ActorId>> cuts_;
-  std::map<sim::ActorId, std::string> told_;  // what the story last said of each node
-  std::deque<std::string> story_;             // its latest lines
+  std::map<sim::ActorId, std::string> told_;  // the last line logged about each node
+  std::deque<std::string> story_;             // the latest lines of the page's event log
   std::uint64_t deliveries_ = 0;
   std::optional<Broken> broken_;
   bool has_met_stub_ = false;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The nodes are made as in the tests.
+// Creates the Raft nodes with the same code as the tests use, and reads their election timers.
 #include "../../tests/subject.cpp"
 #include "../../tests/surroundings.cpp"
 

@@ -1,18 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// room-node: the shell around one node of the finale (./grade join --node), with the features of
-// 3a.
+// room-node: runs one Raft node, with the features of task 3a, in the finale of a workshop (./grade
+// join --node).
 //
-//   room-node FILE     answers each line on descriptor 0, a socket, with one line of JSON there
+//   room-node FILE     reads commands from descriptor 0, which is a socket, and answers each
+//                      there with one line of JSON
 //   room-node --where  prints its own path
 //
-//   start ID NODES SEED            comes up with the term and the vote in FILE
-//   tick
-//   step TYPE FROM TERM GRANTED    a message; TYPE is a MessageType's number
+// The commands are:
+//   start ID NODES SEED            starts the node with the term and the vote stored in FILE
+//   tick                           advances the node's clock by one tick
+//   step TYPE FROM TERM GRANTED    delivers a message; TYPE is the number of a MessageType
 //
-// The answer has the node's state after the input, and then its messages.
-// Invariant: term and vote are on disk before an answer leaves (paper, Figure 2).
+// The answer contains the node's state after the command, and the messages that the node sends.
+// Invariant: term and vote are on disk before an answer is sent (paper, Figure 2).
 #include <patina/base/hooks.hpp>
 #include <patina/raft/raft.hpp>
 

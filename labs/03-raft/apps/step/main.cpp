@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// step: the page of Break Raft, on the tree's nodes (docs/game.md).
+// step: runs the Raft nodes for the web page of the game Break Raft (docs/game.md).
 //
 // The grader serves the page (grader/workshop/step.cpp). For each click it starts this program
-// again as `step --pipe`, which answers a request on descriptor 0 with a view there.
+// again as `step --pipe`. In that mode the program reads a request from descriptor 0, and writes
+// the cluster's state (a view) to the same descriptor.
 #include <patina/base/hooks.hpp>
 #include <testkit/attack/attack_file.hpp>
 #include <testkit/attack/script_program.hpp>
@@ -85,7 +86,8 @@ Opening open_script(Lines words) {
     words.pop_back();
   }
   if (words.empty() || words.size() > 2 || until == 0) throw std::invalid_argument(usage);
-  if (words.size() == 1 && words[0].size() == 2) words.emplace(words.begin());  // a task alone
+  // The only argument is a task, such as "3b", so the script is empty.
+  if (words.size() == 1 && words[0].size() == 2) words.emplace(words.begin());
   const GivenScript given = take_script(words[0], words.size() == 2 ? words[1] : "");
   Lines commands = commands_in(given.transcript);
   commands.resize(std::min(until, commands.size()));

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The nodes are made as in the tests.
+// Creates the Raft nodes with the same code as the tests use.
 #include "../../tests/subject.cpp"

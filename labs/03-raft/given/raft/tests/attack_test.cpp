@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The judge of task 3j, on the reference: which scripts it accepts, and what it calls harm.
+// Tests the checker of task 3j against the reference solution: which attack scripts it accepts, and
+// which outcomes it counts as harm.
 #include <catch2/catch.hpp>
 #include <patina/base/random.hpp>
 #include <testkit/attack/attack_run.hpp>

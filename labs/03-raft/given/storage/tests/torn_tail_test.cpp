@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The search for a `synced` record behind a torn one: its result, and its cost in basic blocks.
+// Tests the search for a `synced` record after a torn (partly written) record: its result, and its
+// cost, measured in executed basic blocks.
 #include <catch2/catch.hpp>
 
 #include <patina/raft/record.hpp>
@@ -12,7 +13,8 @@
 
 namespace {
 
-// Many places of this tail look like the head of a long record of this kind, with its own offset.
+// Builds a log tail in which `heads` places look like the header of a long record of this kind,
+// each with its correct offset. Returns what the search costs per header.
 std::uint64_t search_work_per_head(int heads, patina::raft::RecordKind kind) {
   std::string tail;
   for (int i = 0; i < heads; ++i) {

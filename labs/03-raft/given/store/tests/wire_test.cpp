@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The encoding and the journal that task 3k gives.
+// Tests the message encoding and the journal that are provided for task 3k.
 #include <catch2/catch.hpp>
 #include <patina/store/journal.hpp>
 #include <patina/store/wire.hpp>

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// TextLines: the lines of a text as editors save it. It may have CRLF, and may begin with the byte
-// order mark of UTF-8 or UTF-16. The lines come without both, and UTF-16 comes as UTF-8.
+// TextLines: reads the lines of a text file, however an editor has saved it. The file may have CRLF
+// line ends, and may begin with a UTF-8 or UTF-16 byte order mark. The reader removes the CRs and
+// the mark, and converts UTF-16 to UTF-8.
 //
 // Interface:
-//   TextLines lines(stream)   the stream outlives it
-//   lines.read(line)          as std::getline: returns false at the end
+//   TextLines lines(stream)   the stream must outlive `lines`
+//   lines.read(line)          like std::getline; returns false at the end
 // Thread rule: one thread.
 #pragma once
 

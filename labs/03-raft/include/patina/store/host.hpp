@@ -3,8 +3,8 @@
 
 // Task 3k: the interface between your Server and the machine that runs it, its Host.
 //
-// A crash destroys the Server, its timers, and all global and static variables. One that comes in
-// the middle of a write or a sync leaves that call as an exception: let it pass.
+// A crash destroys the Server, its timers, and all global and static variables. If the crash
+// happens during a write or a sync, that call throws an exception. Let the exception propagate.
 // Thread rule: one thread. The Host calls one function of the Server at a time.
 #pragma once
 
@@ -25,7 +25,7 @@ enum class Operation : std::uint8_t { get, put, cas };
 
 struct Request {
   std::uint64_t client = 0;
-  std::uint64_t id = 0;  // above 0, and above that of the client's previous request
+  std::uint64_t id = 0;  // positive, and greater than the id of the client's previous request
   Operation operation = Operation::get;
   std::string key;
   std::string value;     // what a put or a cas writes
@@ -33,8 +33,8 @@ struct Request {
 };
 
 struct Reply {
-  std::string value = {};   // of a get
-  bool is_swapped = false;  // of a cas: did it write?
+  std::string value = {};   // the value that a get has read
+  bool is_swapped = false;  // true if a cas has written its value
 };
 
 class Host {
@@ -44,22 +44,23 @@ class Host {
   virtual NodeId id() const = 0;
   virtual std::uint64_t nodes() const = 0;
 
-  // What a node sends to itself arrives once and in order, unless the node crashes.
-  virtual void send(NodeId to, std::string bytes) = 0;  // reports show them as text
+  // A node's messages to itself arrive once and in order, unless the node crashes.
+  virtual void send(NodeId to, std::string bytes) = 0;  // reports show the bytes as text
 
   // Any node may reply. A client ignores all but the first reply to its current request.
   virtual void reply(const Request& request, Reply reply) = 0;
-  // For the node that got the request: the client sends it again, to node `to`.
+  // Tells the client to send the request again, to node `to`. Call it on the node that received the
+  // request.
   virtual void redirect(const Request& request, NodeId to) = 0;
 
   // Calls on_timer(tag) once. A timer cannot be cancelled. It may be early or late by any amount,
-  // and so overtake another one: rely on timers for progress, but never for safety.
+  // so timers may fire out of order. Rely on them for progress, but never for safety.
   virtual void set_timer(std::chrono::microseconds after, std::uint64_t tag) = 0;
 
   // This node's disk. It never fails or fills up. A sync blocks the node while it lasts.
   virtual storage::Directory& files() = 0;
   virtual base::Random& random() = 0;
-  virtual void note(std::string text) = 0;  // a line in the report of a run
+  virtual void note(std::string text) = 0;  // adds a line to the run's report
 };
 
 class Server {

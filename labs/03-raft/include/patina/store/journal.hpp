@@ -4,11 +4,12 @@
 // A write-ahead log for task 3k, so that you need not repeat task 3c. You may use your own instead.
 //
 //   Journal journal(host.files())
-//   journal.recovered()       the records of the node's earlier lives, oldest first
-//   journal.append(record)    any bytes
+//   journal.recovered()       the records written before this restart, oldest first
+//   journal.append(record)    a record may contain any bytes
 //   journal.sync()            makes all appended records durable; free if there are none
 //
-// A crash keeps all synced records, and perhaps the first few of the others. No record is torn.
+// A crash keeps all synced records, and perhaps the first few unsynced ones. Each record is
+// recovered whole or not at all.
 // Thread rule: one thread.
 #pragma once
 
@@ -53,14 +54,16 @@ class Journal {
     std::uint32_t checksum;
   };
 
-  // Inverted, so that a sector of zeros is not a row of empty records.
+  // The CRC is inverted, because the CRC of no bytes is 0: a sector of zeros would otherwise be
+  // read as a series of valid empty records.
   static std::uint32_t checksum_of(std::string_view record) { return ~storage::crc32c(record); }
 
   static void expect_ok(storage::Errno error) {
     PATINA_ASSERT(error == storage::Errno::none, "the disks of task 3k do not fail");
   }
 
-  // Returns how many bytes hold whole records.
+  // Fills recovered_, and returns the size of the prefix of `bytes` that consists of intact
+  // records.
   std::size_t recover(std::string_view bytes) {
     std::size_t offset = 0;
     for (Header header{}; offset + sizeof header <= bytes.size();) {

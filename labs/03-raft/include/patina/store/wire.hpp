@@ -6,8 +6,8 @@
 //   pack("vote", term, request)   "vote 3 2 17 put k v - ": unsigned numbers, texts and Requests
 //   Unpacker in(bytes)            in.text(), in.number() and in.request(), in the same order
 //
-// Packed strings can be concatenated, or packed again as texts. Unpack one field in a statement:
-// C++ evaluates the arguments of a call in any order.
+// Packed strings can be concatenated, or packed again as texts. Unpack only one field per
+// statement, because C++ may evaluate the arguments of a call in any order.
 // Thread rule: one thread.
 #pragma once
 
@@ -24,7 +24,8 @@ inline void pack_field(std::string& bytes, std::uint64_t number) {
   bytes.append(std::to_string(number)).push_back(' ');
 }
 
-// An empty text is "-". One that could be misread follows its size: "#3 a b".
+// An empty text is written as "-". A text that could be misread is prefixed with its size: for
+// example, "a b" becomes "#3 a b".
 inline void pack_field(std::string& bytes, std::string_view text) {
   if (text == "-" || text.starts_with('#') || text.find(' ') != std::string_view::npos)
     pack_field(bytes += '#', text.size());
@@ -50,7 +51,7 @@ std::string pack(const Fields&... fields) {
 class Unpacker {
  public:
   explicit Unpacker(std::string_view bytes) : rest_(bytes) {}
-  explicit Unpacker(std::string&&) = delete;  // it does not copy the bytes
+  explicit Unpacker(std::string&&) = delete;  // the view would dangle: no bytes are copied
 
   bool is_done() const { return rest_.empty(); }
   std::uint64_t number() { return to_number(take(rest_.find(' '))); }
@@ -61,7 +62,7 @@ class Unpacker {
     return std::string(word.starts_with('#') ? take(to_number(word.substr(1))) : word);
   }
 
-  // Braces, unlike a call, evaluate from left to right.
+  // The elements of a braced list, unlike a call's arguments, are evaluated from left to right.
   Request request() { return {number(), number(), operation(), text(), text(), text()}; }
 
  private:
