@@ -12,7 +12,8 @@ constexpr std::uint8_t secondaries_field = 128;
 Lock decode_async(std::string_view bytes) {
   std::optional<Lock> lock = decode_lock(bytes);
   PATINA_ASSERT(lock.has_value(), "a row of the family `lock` holds a lock");
-  // Equal locks have equal bytes: so this is where the fields begin that came later.
+  // The encoding is deterministic, so encoding the lock again gives the size of its basic fields.
+  // The fields that were added to the format later, such as the secondaries, follow them.
   storage::ByteReader added(bytes.substr(encode(*lock).size()));
   while (!added.is_at_end()) {
     const std::uint8_t name = added.byte();

@@ -9,7 +9,7 @@ DirectStore::DirectStore(storage::Engine& engine, TimeOfDay& time)
     : engine_(engine),
       recovered_(recover(engine)),
       timestamps_(time, recovered_.newest),
-      newest_read_(timestamps_.highest()),  // clients may have outlived an earlier run
+      newest_read_(timestamps_.highest()),  // clients may have read before a restart
       safepoint_(recovered_.safepoint) {}
 
 Task<Result<Timestamp, Unreachable>> DirectStore::timestamp() {
@@ -25,7 +25,8 @@ Result<Answer, Unreachable> DirectStore::execute_now(const Request& request) {
   if (recovered_.failure) return unexpected(Unreachable{recovered_.failure->what});
   safepoint_ = std::max(safepoint_, safepoint_of(request));
   if (auto why = refusal(request, safepoint_)) return unexpected(Unreachable{*why, true});
-  // Before the view: whoever is committed in one phase from now on comes after this read.
+  // Update newest_read_ before taking the view, so that every later one-phase commit gets a
+  // timestamp after this read's.
   newest_read_ = std::max(newest_read_, timestamp_of(request));
   const std::unique_ptr<storage::View> view = engine_.view();
   Done done = execute(*view, request, newest_read_);

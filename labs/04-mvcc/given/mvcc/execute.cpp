@@ -89,7 +89,8 @@ std::vector<std::string> keys_of(const Request& request) {
     List operator()(const CheckSecondaries& asked) const { return asked.keys; }
     List operator()(const Hold& asked) const { return {asked.key}; }
     List operator()(const Release& asked) const { return asked.keys; }
-    // Whatever else is written meanwhile is newer than the safepoint, and Collect leaves it alone.
+    // Collect needs no latches: concurrent writes are newer than the safepoint, and Collect does
+    // not touch such versions.
     List operator()(const Collect&) const { return {}; }
   };
   return std::visit(Keys{}, request);
@@ -99,10 +100,11 @@ Timestamp timestamp_of(const Request& request) {
   Timestamp at;
   if (const Get* const get = std::get_if<Get>(&request)) at = get->at;
   if (const Scan* const scan = std::get_if<Scan>(&request)) at = scan->at;
-  // It may be told that it can pass a lock, held ones too (4g).
+  // A CheckStatus counts as a read, because its answer may allow the reader to ignore a lock, even
+  // a pessimistic one (4g).
   if (const CheckStatus* const asked = std::get_if<CheckStatus>(&request)) at = asked->reader;
-  // A read at `newest` asks for what is committed now, and not for a moment that must stay as it
-  // is. If it counted, no commit could ever come after it.
+  // A read at `newest` asks for the latest committed value, and needs no stable snapshot. It must
+  // not count, because no commit could get a timestamp after `newest`.
   return at == newest ? Timestamp{} : at;
 }
 
@@ -113,7 +115,8 @@ Timestamp safepoint_of(const Request& request) {
 
 std::optional<std::string> refusal(const Request& request, Timestamp safepoint) {
   if (safepoint == Timestamp{}) return std::nullopt;
-  // A collected erase leaves no record, so a scan for changes would miss it.
+  // Garbage collection removes the records of old deletions, so a scan for the changes since a time
+  // before the safepoint could miss a deletion.
   const Scan* const scan = std::get_if<Scan>(&request);
   const bool misses_changes = scan != nullptr && scan->since && *scan->since < safepoint;
   if (!misses_changes && !compiled::is_too_late(request, safepoint)) return std::nullopt;

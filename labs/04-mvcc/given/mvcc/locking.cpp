@@ -33,7 +33,7 @@ Task<Result<LockingTransaction::Value, NotHeld>> LockingTransaction::get_for_upd
     co_return std::move(*own);
   }
   if (refused_) co_return unexpected(NotHeld{*refused_ + " was not locked: roll back", {}});
-  refused_ = key;  // until it is locked
+  refused_ = key;  // cleared below, once the key is locked
   for (Patience waiting(lock_wait_);;) {
     Patience patience(options_.patience);
     const auto now = co_await insist(patience, [&] { return service_->timestamp(); });
@@ -59,7 +59,8 @@ Task<Result<LockingTransaction::Value, NotHeld>> LockingTransaction::get_for_upd
         co_await insist(patience, [&] { return settle(*service_, blockers, Timestamp()); });
     if (!settled.has_value()) co_return unexpected(NotHeld{settled.error().why, {}, true});
     if (!settled->live) continue;
-    // A service that has no line to wait in is polled. One that has let it wait needs no backoff.
+    // A service without a wait queue answers at once, so poll it with backoff. If the request has
+    // already waited in the service's queue, the shortest pause is enough.
     const bool has_waited = answered - asked >= std::chrono::milliseconds(50);
     const bool is_patient =
         co_await waiting.pause(has_waited ? Patience::pause_min : settled->wait);
@@ -117,7 +118,8 @@ Task<Result<Hold::Answer, NotHeld>> LockingTransaction::ask_for(std::string key,
   co_return std::move(**answer);
 }
 
-// All keys at once, and not for long: a key that gets no answer must not cost the other locks.
+// Sends heartbeats that extend the locks' time to live. They go to all keys in parallel, with a
+// timeout, so that one unanswered heartbeat does not let the other locks expire.
 Task<> LockingTransaction::prolong() {
   for (;;) {
     co_await sleep_for(options_.ttl / 3);
@@ -142,11 +144,11 @@ Task<> LockingTransaction::let_go() {
 
 namespace {
 
-// How a LockingTransaction ended without a decision. insist() asks `is_final`.
+// Why a LockingTransaction ended without an outcome. insist() retries unless `is_final` is set.
 struct LockingSetback {
   bool is_final = false;
   std::string contested_key;
-  Unreachable cause;  // if it is final
+  Unreachable cause;  // set only if is_final
 };
 
 using LockingAttempt = Result<TransactionOutcome, LockingSetback>;

@@ -17,7 +17,7 @@ struct Store::State final : HoldRoom {
         writes(engine_, offload_),
         recovered(recover(engine_)),
         timestamps(time, recovered.newest),
-        newest_read(timestamps.highest()),  // clients may have outlived an earlier run
+        newest_read(timestamps.highest()),  // clients may have read before a restart
         safepoint(recovered.safepoint) {}
 
   Timestamp now() override { return timestamps.next(); }
@@ -40,8 +40,8 @@ struct Store::State final : HoldRoom {
     return Store::run(this, std::move(request), std::move(keys));
   }
 
-  // Of a read: its keys that commit at a computed moment, at or before its own, and whose batch
-  // is not to be seen yet.
+  // Returns the keys for which a read has to wait: those in its range whose commit timestamp (see
+  // `committing`) is at or before the read's, and whose batch is not yet visible.
   std::vector<std::string> keys_committed_before(const Request& request) const {
     std::vector<std::string> keys;
     const auto add = [&](const auto& row, Timestamp at) {
@@ -68,7 +68,8 @@ struct Store::State final : HoldRoom {
   LocalTimestamps timestamps;
   Timestamp newest_read;
   Timestamp safepoint;
-  // At moments that were computed here: the earliest, until the batch is written.
+  // The keys of one-phase and async commits whose batch is still being written. Each maps to the
+  // earliest timestamp at which it can commit, which this store has computed.
   std::map<std::string, Timestamp> committing;
 };
 
@@ -86,7 +87,8 @@ Task<Result<Answer, Unreachable>> Store::call(Request request) {
     co_return unexpected(Unreachable{failure->what});
   std::vector<std::string> keys = keys_of(request);
   const Collect* const collect = std::get_if<Collect>(&request);
-  // It reads the stored safepoint and writes it: two at once could move it back.
+  // This step reads the stored safepoint and then writes it. Latch that row, because two concurrent
+  // steps could otherwise move the safepoint backwards.
   if (collect != nullptr && collect->step == Collect::Step::close) keys.emplace_back(safepoint_row);
   if (keys.empty() && collect == nullptr) {
     state_->newest_read = std::max(state_->newest_read, timestamp_of(request));
@@ -116,7 +118,9 @@ Task<> Store::serve(std::shared_ptr<State> state, Request request, std::vector<s
 
 Task<Store::Served> Store::run(State* state, Request request, std::vector<std::string> keys) {
   const Latched latched = co_await state->latches.acquire(keys);
-  state->offload.look();  // many requests may run before the executor comes to the end of a write
+  // Complete the writes that have finished. Otherwise many requests could run before the executor
+  // gets around to them.
+  state->offload.look();
   Executed executed = state->execute_now(request);
   if (executed.has_value() && !executed->batch.is_empty()) {
     const std::optional<Timestamp> computed = computed_by(executed->answer);

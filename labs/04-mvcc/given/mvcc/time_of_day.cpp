@@ -11,7 +11,8 @@ std::uint64_t DriverTimeOfDay::milliseconds() {
 }
 
 Timestamp newest_in(const storage::View& view) {
-  // Who began before the safepoint is refused (4j): so no timestamp may be given there again.
+  // A transaction that starts before the safepoint is refused (4j), so new timestamps must come
+  // after the safepoint.
   Timestamp newest_seen = safepoint_in(view);
   const std::unique_ptr<storage::Cursor> records = view.cursor(storage::Family::write);
   for (records->seek(""); records->is_valid(); records->next())

@@ -41,7 +41,7 @@ std::size_t character_size(std::string_view text) {
     code = code << 6 | (byte & 0x3fu);
   }
   constexpr std::uint32_t smallest[] = {0xa0, 0x800, 0x10000};  // below 0xa0: control characters
-  const bool is_half = code >= 0xd800 && code < 0xe000;         // of a pair in UTF-16
+  const bool is_half = code >= 0xd800 && code < 0xe000;         // a UTF-16 surrogate
   return code >= smallest[size - 2] && !is_half && code <= 0x10ffff ? size : 0;
 }
 

@@ -10,7 +10,8 @@
 
 namespace patina::storage {
 
-// The database file or its WAL. The file of the VFS below follows it in SQLite's allocation.
+// Wraps the database file or its WAL. The underlying VFS's file object lies directly after this
+// object, in the same block of memory, which SQLite allocates.
 class ChecksumVfs::ShimFile final : public sqlite3_file {
  public:
   ShimFile(ChecksumVfs& vfs, bool is_wal) : sqlite3_file{&methods}, vfs_(vfs), is_wal_(is_wal) {}
@@ -26,7 +27,7 @@ class ChecksumVfs::ShimFile final : public sqlite3_file {
   static constexpr int salts_offset = 16;
   static constexpr std::size_t pending_bytes_max = 120'000;  // the unix VFS writes under 128 KiB
 
-  // The number of the WAL frame that begins at `offset`, from 1; 0: none begins there.
+  // Returns the number (from 1) of the WAL frame that begins at `offset`, or 0 if none does.
   static std::uint32_t frame_at(Offset offset) {
     constexpr Offset first = wal_header_bytes;
     constexpr Offset size = frame_bytes;
@@ -41,11 +42,11 @@ class ChecksumVfs::ShimFile final : public sqlite3_file {
   int read_below(void* to, int size, Offset offset) {
     if (const int code = write_pending(); code != SQLITE_OK) return code;
     const int code = below()->pMethods->xRead(below(), to, size, offset);
-    // SQLite would report EIO as a corrupt file. The next read may succeed, so it is no damage.
+    // SQLite would report EIO as a corrupt file. Report a read error, since a retry may succeed.
     return code == SQLITE_IOERR_CORRUPTFS ? SQLITE_IOERR_READ : code;
   }
-  // SQLite makes two system calls a frame. Nobody else reads a frame before its transaction's last
-  // one is written, so those before it are written together.
+  // SQLite makes two system calls per frame. No other connection reads a frame before the last
+  // frame of its transaction is written, so the earlier frames are buffered and written together.
   int write_below(const void* from, int size, Offset offset) {
     const bool follows = offset == pending_at_ + std::ssize(pending_);
     if (!may_wait_ || !follows || pending_.size() >= pending_bytes_max)
@@ -63,7 +64,8 @@ class ChecksumVfs::ShimFile final : public sqlite3_file {
     return code;
   }
 
-  // Checksums never go off again: a damaged header must not disable them.
+  // Turns checksums on if the file's header reserves room for stamps. It never turns them off,
+  // because a damaged header must not disable them.
   void notice_header(const void* bytes, int size, Offset offset) {
     if (offset != 0 || size < file_header_size) return;
     if (static_cast<const char*>(bytes)[reserved_bytes_offset] == sizeof(PageStamp))
@@ -101,8 +103,9 @@ class ChecksumVfs::ShimFile final : public sqlite3_file {
     return code == SQLITE_IOERR_SHORT_READ ? SQLITE_OK : code;
   }
 
-  // SQLite's own checksum cannot see a stamp, so recovery would keep a frame of which a crash has
-  // torn off only that. Such a frame is handed over with a wrong checksum, and ends the WAL.
+  // SQLite's own checksum does not depend on the stamp, so recovery would keep a frame in which a
+  // crash has torn only the stamp. This function corrupts the checksum of such a frame as it is
+  // read, so that recovery treats the frame as the end of the WAL.
   int read_for_recovery(char* to, Offset offset) {
     constexpr int frame_salts_offset = 8;
     constexpr int checksum_offset = 16;
@@ -178,16 +181,19 @@ class ChecksumVfs::ShimFile final : public sqlite3_file {
     if (code == SQLITE_OK) of(file).synced_frames_ = of(file).committed_frames_;
     return code;
   }
-  // SQLite's default. Without it, a commit splits the write of a frame at a sector's end.
+  // Always reports POWERSAFE_OVERWRITE, which is SQLite's default. Without that flag, a commit
+  // splits the write of a frame at a sector boundary.
   static int characteristics(sqlite3_file* file) {
-    // SQLITE_IOCAP_SUBPAGE_READ, which older headers lack. Such a read could skip its checksum.
+    // This is SQLITE_IOCAP_SUBPAGE_READ, which older headers lack. The flag is cleared, because a
+    // read of a part of a page could bypass the checksum.
     constexpr int subpage_read = 0x8000;
     const int below = pass<&sqlite3_io_methods::xDeviceCharacteristics, int>(file);
     return (below & ~subpage_read) | SQLITE_IOCAP_POWERSAFE_OVERWRITE;
   }
   static int close(sqlite3_file* file) {
     const int code = pass<&sqlite3_io_methods::xClose, int>(file);
-    std::string().swap(of(file).pending_);  // not committed; SQLite runs no destructor
+    // Free the buffer, because SQLite runs no destructor. The frames in it were never committed.
+    std::string().swap(of(file).pending_);
     return code;
   }
   template <auto method, class... Arguments>
@@ -206,11 +212,11 @@ class ChecksumVfs::ShimFile final : public sqlite3_file {
   ChecksumVfs& vfs_;
   const bool is_wal_;
   std::optional<std::uint32_t> salt_;
-  std::uint32_t announced_frame_ = 0;  // whose header was written last
+  std::uint32_t announced_frame_ = 0;  // the frame whose header was written last
   std::uint32_t announced_page_ = 0;
   std::uint32_t committed_frames_ = 0;
   std::uint32_t synced_frames_ = 0;
-  bool may_wait_ = false;  // the frame that is being written does not commit
+  bool may_wait_ = false;  // the current frame is no commit frame, so it may be buffered
   Offset pending_at_ = 0;
   std::string pending_;
   std::array<char, frame_bytes> frame_{};

@@ -5,7 +5,8 @@
 
 namespace patina::storage {
 
-// A node of the map (72 bytes), one of the list (56), and malloc's share of four blocks.
+// The memory that a row needs besides its key and value: a map node (72 bytes), a list node (56),
+// and malloc's overhead for four blocks.
 constexpr std::size_t layer_row_overhead_bytes = 192;
 constexpr std::size_t layer_small_row_bytes_max = 1024;
 
@@ -23,7 +24,8 @@ Layer::Versions& Layer::versions_of(const Change& change) {
   return hint.row->second;
 }
 
-// The lock and its erasure still count as much as they take in the log, which bytes() bounds too.
+// Removes a lock's row, if the engine below has no lock on that key. The lock and its erasure still
+// count in bytes() with their size in the log, because bytes() also limits the log's size.
 bool Layer::drop_lock(const std::string& key, const LockTest& is_absent_below) {
   constexpr std::size_t logged_overhead_bytes = 48;
   Rows& locks = rows_[index(Family::lock)];

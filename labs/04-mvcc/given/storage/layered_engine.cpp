@@ -5,7 +5,8 @@
 
 namespace patina::storage {
 
-// The View of the engine below, with a list of its locks.
+// Wraps a View of the engine below. It caches the keys of that View's locks, so that most lookups
+// of a missing lock need not read the engine.
 class LayeredEngine::SharedView final : public View {
  public:
   explicit SharedView(std::unique_ptr<View> view) : view_(std::move(view)) {}
@@ -75,7 +76,7 @@ class LayeredEngine::LayeredView final : public View {
 
  private:
   const LayeredEngine& engine_;
-  const std::uint64_t at_;  // the last write that it shows
+  const std::uint64_t at_;  // the number of the last write that this View shows
   const std::shared_ptr<const Layer> layers_[2];
   const std::shared_ptr<const View> below_;
 };

@@ -43,7 +43,8 @@ class MemoryEngine::MemoryCursor final : public Cursor {
 class MemoryEngine::MemoryView final : public View {
  public:
   MemoryView(std::mutex& mutex, Maps maps) : mutex_(mutex), maps_(std::move(maps)) {}
-  // Under the mutex, so that a write() which finds nobody else at a map comes after all reads.
+  // Releases the maps under the mutex. write() changes a map in place if no View shares it, and the
+  // mutex orders that change after all of this View's reads.
   ~MemoryView() override {
     const std::lock_guard lock(mutex_);
     maps_ = {};

@@ -25,7 +25,7 @@ void MergedCursor::seek_last() {
 
 void MergedCursor::next() {
   PATINA_ASSERT(is_valid(), "next() needs a cursor that stands on a row");
-  if (!is_forward_) return seek(std::string(key()) + '\0');  // no key is between the two
+  if (!is_forward_) return seek(std::string(key()) + '\0');  // the smallest key after key()
   leave();
   settle();
 }

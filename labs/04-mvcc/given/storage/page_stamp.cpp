@@ -19,7 +19,8 @@ constexpr std::size_t change_counter_offset = 24;
 constexpr std::size_t valid_for_offset = 92;
 
 #ifdef __x86_64__
-// It runs for every page that is read or written, so it avoids the sanitizers' check of each load.
+// This function runs for every page that is read or written, so sanitizers are turned off for it:
+// they would check each load.
 __attribute__((target("sse4.2"), no_sanitize("address", "thread", "undefined"))) std::uint32_t
 page_crc_by_cpu(const char* page) {
   static_assert(checked_bytes % 8 == 4);
@@ -73,7 +74,8 @@ bool is_edited_by_other(PageBytes first_page) {
   const std::uint32_t counter = big_endian_at(&first_page[change_counter_offset]);
   if (counter != big_endian_at(&first_page[valid_for_offset])) return false;
   if (stamp == PageStamp{}) return true;  // VACUUM builds new pages
-  // Damage to the stamp's own copy of the counter is no edit.
+  // If the page is intact once the stamp's copy of the counter is repaired, then that copy was
+  // damaged, and no other program has edited the page.
   std::array<char, page_bytes> repaired{};
   std::memcpy(repaired.data(), first_page.data(), page_bytes);
   std::memcpy(&repaired[stamp_offset + offsetof(PageStamp, change_counter)], &counter, 4);

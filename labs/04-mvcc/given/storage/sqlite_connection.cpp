@@ -8,16 +8,18 @@
 namespace patina::storage {
 
 bool SqliteConnection::open(int cache_kib) {
-  // NOMUTEX: the thread rule is kept by whoever holds the connection.
+  // NOMUTEX: SQLite need not lock, because the owner uses the connection on one thread at a time.
   constexpr int flags = SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE | SQLITE_OPEN_NOMUTEX;
   if (!is_ok(checksums_.open(path_, flags, vfs_name(), &database_), "open")) return false;
-  // Another program may look into the file and lock it for a moment. Simulated time stands still.
+  // Wait for up to 5 s if another program has briefly locked the file. With a simulated VFS there
+  // is no point in waiting, because simulated time would not advance.
   if (vfs_ == nullptr) sqlite3_busy_timeout(database_, 5000);
   return run("PRAGMA cache_size=-" + std::to_string(cache_kib), "open");
 }
 
 void SqliteConnection::close() {
-  // The last connection would checkpoint and remove the WAL, and the evidence of damage with it.
+  // Closing the last connection normally checkpoints and deletes the WAL. Prevent that for a
+  // damaged file, because the WAL is evidence of the damage.
   if (database_ != nullptr && failure_ && failure_->is_damaged)
     sqlite3_db_config(database_, SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 1, nullptr);
   sqlite3_close(std::exchange(database_, nullptr));
@@ -72,7 +74,7 @@ void SqliteConnection::fail_as_damaged(const std::string& what, const std::strin
 }
 
 std::string SqliteConnection::reason_of(int code) const {
-  switch (code & 255) {  // the rest says more than a user needs
+  switch (code & 255) {  // the primary code; the extended bits are more than a user needs
     case SQLITE_FULL:
       return "the disk is full";
     case SQLITE_NOTADB:
@@ -84,7 +86,7 @@ std::string SqliteConnection::reason_of(int code) const {
     case SQLITE_READONLY:
       return "the file may only be read; check its permissions";
     default:
-      // A call of the VFS leaves no message with the connection.
+      // If the code comes from a direct call of the VFS, the connection has no message for it.
       const bool is_own = (sqlite3_errcode(database_) & 255) == (code & 255);
       const bool is_system = (code & 255) == SQLITE_IOERR || (code & 255) == SQLITE_CANTOPEN;
       // SQLite keeps the errno of only some failures, and not that of a failed COMMIT.

@@ -15,7 +15,7 @@ using OpenedEngine = Result<std::unique_ptr<SqliteEngine>, EngineError>;
 OpenedEngine SqliteEngine::open(const std::string& path, const SqliteOptions& options) {
   std::unique_ptr<SqliteEngine> engine(new SqliteEngine(path, options));
   if (!engine->start()) return unexpected(*engine->writer_.failure());
-  const auto reader = engine->readers_.take();  // so that what is wrong with it is said now
+  const auto reader = engine->readers_.take();  // so that a reader's errors are reported now
   if (reader->connection().failure()) return unexpected(*reader->connection().failure());
   return engine;
 }

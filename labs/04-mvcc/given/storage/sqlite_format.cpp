@@ -28,7 +28,8 @@ bool make_tables(SqliteConnection& connection) {
   sql += "CREATE TABLE meta(name TEXT PRIMARY KEY, value NOT NULL) WITHOUT ROWID;";
   sql += "INSERT INTO meta VALUES('format', '" + std::string(sqlite_format_name) + "');";
   for (const auto& [name, view] : sql_of_views()) sql += view + ";";
-  // NOT NULL would cost each REPLACE in an ordinary table a statement journal.
+  // `v` is not declared NOT NULL here: in an ordinary (rowid) table, that constraint would make
+  // each REPLACE use a statement journal.
   sql += "CREATE TABLE " + table_of(Family::data) + "(k BLOB PRIMARY KEY, v BLOB);";
   for (const Family family : {Family::lock, Family::write})
     sql +=

@@ -8,14 +8,16 @@ namespace patina::storage {
 bool SqliteReader::open(int cache_kib) {
   connection_.checksums().enforce();
   if (!connection_.open(cache_kib)) return false;
-  pin_ = connection_.prepare("SELECT 1 FROM sqlite_master");  // on the first page
+  pin_ = connection_.prepare("SELECT 1 FROM sqlite_master");  // reads only page 1
   for (const Family family : families)
     gets_[index(family)] =
         connection_.prepare("SELECT v FROM " + table_of(family) + " WHERE k = ?1");
   return !connection_.failure();
 }
 
-// The writer may have added cf_young. SQLite prepares a statement again if the schema has changed.
+// Starts a read transaction, and checks whether the writer has added the table cf_young. SQLite
+// prepares a statement again after a schema change, so the check is needed only if pin_ has been
+// prepared again.
 void SqliteReader::begin() {
   if (!connection_.step(pin_.get(), "read") || has_young_) return;
   const int schemas = sqlite3_stmt_status(pin_.get(), SQLITE_STMTSTATUS_REPREPARE, 0);
@@ -66,17 +68,18 @@ void SqliteReader::give_back(Statement statement, Family family, Way way) {
 SqliteReader::Statement SqliteReader::prepare(Family family, Way way) {
   const std::string range = way == up ? " WHERE k >= ?1" : way == down ? " WHERE k < ?1" : "";
   const std::string order = way == up ? " ORDER BY k" : " ORDER BY k DESC";
-  if (has_two_tables(family))  // SQLite merges the two, and sorts nothing
+  if (has_two_tables(family))  // SQLite merges the two ordered tables, without a sort
     return connection_.prepare("SELECT k, v, 0 FROM cf_young" + range +
                                " UNION ALL SELECT k, v, 1 FROM cf_write" + range + order + ", 3");
-  // Long values stay on the disk until somebody asks for one: the index has the keys.
+  // The family `data` has the long values. Select only its keys, which are in the index, so that a
+  // value is read from disk only when the caller asks for it.
   const char* const select = family == Family::data ? "SELECT k FROM " : "SELECT k, v FROM ";
   return connection_.prepare(select + table_of(family) + range + order);
 }
 
 void SqliteReaders::GiveBack::operator()(SqliteReader* reader) const {
   std::unique_ptr<SqliteReader> back(reader);
-  constexpr std::size_t idle_max = 4;  // each one keeps its page cache
+  constexpr std::size_t idle_max = 4;  // each idle reader keeps its page cache
   if (!back->connection().failure() && readers->idle_.size() < idle_max)
     readers->idle_.push_back(std::move(back));
 }

@@ -25,7 +25,8 @@ int sync_folder_of(const std::string& full_path) {
   return opened.get() >= 0 && ::fsync(opened.get()) == 0 ? SQLITE_OK : SQLITE_IOERR_DIR_FSYNC;
 }
 
-// The first sync makes sure that no crash brings the old file's WAL or journal back beside the new.
+// Renames `from` to `to` durably. The sync before the rename ensures that a crash cannot bring back
+// the old file's deleted WAL or journal next to the new file.
 int replace_file(SqliteVfs* vfs, const std::string& from, const std::string& to) {
   if (vfs != nullptr) return vfs->replace(from, to);
   if (const int code = sync_folder_of(to); code != SQLITE_OK) return code;
@@ -92,7 +93,7 @@ void write_copy(SqliteConnection& source, const std::string& path, const std::st
 }
 
 bool rebuild(SqliteConnection& source, int cache_kib) {
-  const std::string path = sqlite3_db_filename(source.get(), "main");  // behind symbolic links
+  const std::string path = sqlite3_db_filename(source.get(), "main");  // symbolic links resolved
   const std::string copy = path + "-upgrade";
   // Leaving WAL mode moves the WAL into the file, and fails while another program has it open.
   source.run("PRAGMA synchronous=FULL; PRAGMA journal_mode=DELETE; BEGIN EXCLUSIVE", upgrading);
@@ -102,7 +103,8 @@ bool rebuild(SqliteConnection& source, int cache_kib) {
   return source.is_ok(replace_file(source.vfs(), copy, path), upgrading);
 }
 
-// A later format may checksum its pages in another way. Its number is a small integer.
+// Is this a format of a future version? Such a format has a one-digit number, and may checksum its
+// pages in another way.
 bool is_later_format(const std::string& format) {
   return format.size() == 1 && format[0] >= '2' && format[0] <= '9';
 }
@@ -123,7 +125,8 @@ std::string inspect(SqliteConnection& connection, int cache_kib) {
     connection.fail("open", refusal);
   else if (checksums.has_mismatch() && !is_edited)
     connection.fail_as_damaged("open", "a page's checksum does not match");
-  // Without checksums, today's format is a shell's work, or its header is damaged.
+  // A file of the current format lacks checksums only if another program, such as the sqlite3
+  // shell, has edited it, or if its header is damaged. SQLite's own check tells which.
   if (is_current && !checksums.is_on() && read_value(connection, "PRAGMA quick_check(1)") != "ok" &&
       !connection.failure())
     connection.fail_as_damaged("open", "it has no valid checksums and fails SQLite's own check");
@@ -143,7 +146,7 @@ bool open_and_upgrade(SqliteConnection& connection, int cache_kib) {
   // A crash can leave a first page without tables, and SQLite reserves bytes only in a new file.
   if (!is_new && format.empty() && !make_tables(connection)) return false;
   if (!is_new && !rebuild(connection, cache_kib)) return false;
-  connection.close();  // it remembers the header that it has read, even a torn one
+  connection.close();  // the connection caches the file's header, even a torn one
   connection.checksums().enforce();
   return connection.open(cache_kib) && (!is_new || reserve_stamps(connection));
 }

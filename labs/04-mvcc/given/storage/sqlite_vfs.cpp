@@ -25,7 +25,7 @@ SqliteVfs::SqliteVfs(Directory& directory, SqliteVfsOptions options)
 
 SqliteVfs::~SqliteVfs() {
   sqlite3_vfs_unregister(&vfs_);
-  sqlite3_randomness(0, nullptr);  // whoever is the default now is asked next
+  sqlite3_randomness(0, nullptr);  // SQLite reseeds itself from the new default VFS
 }
 
 int SqliteVfs::replace(const std::string& from, const std::string& to) {
@@ -46,7 +46,7 @@ void SqliteVfs::seed_sqlite() {
 int SqliteVfs::open(sqlite3_vfs* vfs, const char* name, sqlite3_file* place, int flags,
                     int* given) {
   SqliteVfs& self = of(vfs);
-  place->pMethods = nullptr;  // nothing to close, until there is
+  place->pMethods = nullptr;  // tells SQLite not to call xClose if the open fails
   return self.disk_.attempt(SQLITE_CANTOPEN, [&] {
     const std::string file = name != nullptr ? name : self.name_temporary();
     if (given != nullptr) *given = flags;

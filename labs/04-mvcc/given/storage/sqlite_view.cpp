@@ -8,7 +8,7 @@ namespace patina::storage {
 void SqliteCursor::next() {
   PATINA_ASSERT(is_valid_, "next() needs a cursor that stands on a row");
   if (way_ == SqliteReader::up) return leave_key();
-  start(SqliteReader::up, std::string(key_) + '\0');  // no key is between the two
+  start(SqliteReader::up, std::string(key_) + '\0');  // the smallest key after key_
 }
 
 void SqliteCursor::previous() {
@@ -25,7 +25,8 @@ std::string_view SqliteCursor::key() const {
 std::string_view SqliteCursor::value() const {
   PATINA_ASSERT(is_valid_, "value() needs a cursor that stands on a row");
   if (family_ != Family::data) return column_bytes(statement_.get(), 1);
-  if (!long_value_) long_value_ = reader_.get(family_, key_).value_or("");  // or the View fails
+  // The row exists, so get() finds nothing only after an error, which the View reports.
+  if (!long_value_) long_value_ = reader_.get(family_, key_).value_or("");
   return *long_value_;
 }
 

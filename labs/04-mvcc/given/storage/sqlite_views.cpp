@@ -7,28 +7,28 @@ namespace patina::storage {
 
 namespace detail {
 
-// The value of a hexadecimal digit, plus 1.
+// Returns SQL for the value of a hexadecimal digit, plus 1.
 std::string sql_digit(const std::string& digit) {
   return "instr('0123456789ABCDEF'," + digit + ")";
 }
 
-// Of an encoded key: groups of 8 bytes and a marker, whose last digit says how many bytes of the
-// last group are filling.
+// Returns SQL that decodes a key. An encoded key consists of groups of 8 bytes, each followed by a
+// marker byte. The last marker's last hex digit tells how much of the last group is padding.
 std::string sql_key(const std::string& bytes) {
   return "(WITH RECURSIVE g(i,t) AS (SELECT 0,x'' UNION ALL SELECT i+1,CAST(t||substr(" + bytes +
          ",9*i+1,8) AS BLOB) FROM g WHERE 9*i<length(" + bytes + ")) SELECT substr(t,1,8*i-16+" +
          sql_digit("substr(hex(" + bytes + "),-1)") + ") FROM g WHERE 9*i=length(" + bytes + "))";
 }
 
-// Of 8 bytes that are the opposite of a timestamp's.
+// Returns SQL that decodes a timestamp, which is stored as 8 bytes with all bits inverted.
 std::string sql_timestamp(const std::string& bytes) {
   return "(WITH RECURSIVE g(i,n) AS (SELECT 1,0 UNION ALL SELECT i+1,n<<4|16-" +
          sql_digit("substr(hex(" + bytes + "),i,1)") +
          " FROM g WHERE i<17) SELECT n FROM g WHERE i=17)";
 }
 
-// The numbers that ByteWriter wrote one after the other, as JSON: a [number, bytes up to its end]
-// each.
+// Returns SQL that decodes consecutive numbers, as ByteWriter writes them, into a JSON array. Each
+// element is a pair: the number, and the offset in bytes at which the number ends.
 std::string sql_numbers(const std::string& hex) {
   return "(WITH RECURSIVE g(i,n,s) AS (SELECT 1,0,0 UNION ALL SELECT i+2,n*(s>0)|(((" +
          sql_digit("substr(" + hex + ",i,1)") + "-1&7)*16+" +
@@ -39,8 +39,8 @@ std::string sql_numbers(const std::string& hex) {
 std::string sql_number(int nth) { return "json_extract(f,'$[" + std::to_string(nth) + "][0]')"; }
 std::string sql_end_of(int nth) { return "json_extract(f,'$[" + std::to_string(nth) + "][1]')"; }
 
-// Of a put. The number `nth` says whether the value stands in `v`, after its size; otherwise it
-// has a row of its own.
+// Returns SQL for the value of a put. Field number `nth` says whether the value is stored inline in
+// `v`, after its size. Otherwise the value has a row of its own in cf_default.
 std::string sql_value(int nth) {
   return "CAST(CASE WHEN kind<>'put' THEN NULL WHEN " + sql_number(nth) + " THEN substr(v," +
          sql_end_of(nth + 1) + "+1," + sql_number(nth + 1) +
@@ -49,7 +49,7 @@ std::string sql_value(int nth) {
          "hex(substr(d.k,-8))=printf('%016X',~start)) END AS TEXT)";
 }
 
-// A record is: kind, start, is there a short value, its size, itself.
+// A record's fields are: kind, start, a flag for an inline value, the value's size, and the value.
 std::string sql_of_versions(bool has_young_table) {
   const std::string rows = has_young_table
                                ? "(SELECT * FROM cf_young UNION ALL SELECT * FROM cf_write "
@@ -64,8 +64,8 @@ std::string sql_of_versions(bool has_young_table) {
          sql_numbers("h") + " AS f FROM (SELECT *,hex(substr(v,1,14)) AS h FROM " + rows + ")))";
 }
 
-// A lock is: kind, size of the primary key, itself, start, time to live, min_commit, is there a
-// short value, its size, itself.
+// A lock's fields are: kind, the primary key's size, the primary key, start, time to live,
+// min_commit, a flag for an inline value, the value's size, and the value.
 std::string sql_of_locks() {
   return "CREATE VIEW locks AS SELECT CAST(key AS TEXT) AS key,kind," + sql_value(3) +
          " AS value,CAST(primary_key AS TEXT) AS primary_key,start,ttl_ms,min_commit,"

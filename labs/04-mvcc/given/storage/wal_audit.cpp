@@ -10,7 +10,8 @@ namespace patina::storage {
 
 namespace {
 
-// The field mxFrame of the WAL's index (sqlite.org/walformat.html, 2.1).
+// Returns how many frames SQLite's recovery has kept. That is the field mxFrame of the WAL's index
+// (sqlite.org/walformat.html, 2.1).
 std::uint32_t kept_frames(SqliteConnection& connection) {
   constexpr int block_bytes = 32768;
   sqlite3_file* database = nullptr;
@@ -43,11 +44,13 @@ class WalAudit {
     const std::uint32_t kept = kept_frames(connection_);
     const std::optional<std::uint32_t> salt = salt_in_header();
     const std::vector<Frame> dropped = intact_frames_after(kept, salt);
-    // Two, because the damage may have hit the last one.
+    // Has a checkpoint already copied the last dropped frames into the database file? Check the
+    // last two, because the damage may have affected the very last one.
     const auto last = dropped.end() - std::min<std::ptrdiff_t>(2, std::ssize(dropped));
     if (std::any_of(last, dropped.end(), [&](const Frame& frame) { return is_in_file(frame); }))
       return kept > 0;
-    // SQLite syncs a header before it writes a frame, so no crash leaves new frames without one.
+    // SQLite syncs the WAL's header before it writes a frame. So intact frames without a valid
+    // header prove damage: a crash cannot cause that.
     return std::any_of(dropped.begin(), dropped.end(), [&](const Frame& frame) {
       return !salt || frame.stamp.origin.synced_frames > kept;
     });
@@ -67,7 +70,7 @@ class WalAudit {
            code == SQLITE_OK;
   }
 
-  // Nothing, if the header is not valid.
+  // Returns std::nullopt if the WAL's header is not valid.
   std::optional<std::uint32_t> salt_in_header() {
     std::array<char, wal_header_bytes> header{};
     if (!read(wal_, header.data(), header.size(), 0) || big_endian_at(header.data()) == 0)

@@ -16,7 +16,8 @@ YoungTable::YoungTable(SqliteConnection& writer)
       put_old_(writer.prepare("REPLACE INTO cf_write VALUES(?1, ?2)")),
       erase_range_(writer.prepare("DELETE FROM cf_young WHERE k >= ?1 AND k <= ?2")) {}
 
-// The table levels off at the rows of four flushes. A small flush moves little, and so stays short.
+// Moves a quarter of the table to cf_write, so its size levels off at the rows of about four
+// flushes. At most 2 * `rows` rows move, so that a small flush stays fast.
 void YoungTable::make_room(std::size_t rows) {
   if (rows == 0 || !writer_.step(count_.get(), "read")) return;
   const auto count = static_cast<std::size_t>(sqlite3_column_int64(count_.get(), 0));
@@ -28,7 +29,7 @@ void YoungTable::make_room(std::size_t rows) {
   move_range(wanted - moved);
 }
 
-// Row by row, since INSERT ... SELECT would need a statement journal.
+// Copies the rows one at a time, because INSERT ... SELECT would need a statement journal.
 std::size_t YoungTable::move_range(std::size_t rows_max) {
   std::size_t moved = 0;
   std::string last;

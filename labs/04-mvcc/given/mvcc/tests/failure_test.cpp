@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Requests over a view whose reads fail, and collectors that run at the same time.
+// Tests requests on a view whose reads fail, and garbage collectors that run concurrently.
 #include <testkit/catch.hpp>
 
 #include <patina/mvcc/store.hpp>
@@ -17,7 +17,7 @@ namespace {
 using namespace patina;
 using storage::Family;
 
-// From the nth read on it finds nothing, as a view of SQLite does after an error.
+// A View that finds nothing from its nth read on, like an SQLite view after an error.
 class FailingView final : public storage::View {
  public:
   FailingView(const storage::Engine& engine, int nth) : view_(engine.view()), left_(nth) {}

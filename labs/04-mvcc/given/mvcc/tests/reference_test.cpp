@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Promises of the reference that carry no points, because earlier releases did not keep them.
+// Tests guarantees of the reference solution. They give no points, because earlier releases did not
+// have these guarantees.
 #include <patina/mvcc/collect_garbage.hpp>
 #include <testkit/mvcc/mvcc_world.hpp>
 #include <testkit/mvcc/subject.hpp>

@@ -28,7 +28,7 @@ struct Process {
       failure = opened.error();
   }
 
-  // Incomplete, if `failure` is set afterwards.
+  // Reads all rows. If a read fails, this sets `failure`, and the result is incomplete.
   Maps rows() {
     Maps maps;
     if (engine == nullptr) return maps;
@@ -58,7 +58,8 @@ Maps rows_after(int batches) {
   return maps;
 }
 
-// The last transaction holds no rows: damage to it would look like a crash.
+// Writes three batches, and then a transaction without rows. Damage to the last transaction looks
+// like a crash and loses it silently, so it must hold no rows that the tests expect.
 void fill(TrialDisk& disk, bool keeps_wal) {
   const Process process(disk);
   REQUIRE(process.error().empty());
@@ -67,7 +68,8 @@ void fill(TrialDisk& disk, bool keeps_wal) {
   if (keeps_wal) disk.kill();
 }
 
-// Flips a bit in each byte of the headers, and in a sample of the rest. Returns the refusals.
+// Flips one bit per run: in each byte of the headers, and in a sample of the other bytes. Returns
+// the number of runs in which the engine reported the damage.
 int flip_everywhere(const std::string& name, bool keeps_wal) {
   TrialDisk sample;
   fill(sample, keeps_wal);
@@ -112,7 +114,7 @@ TEST_CASE("Repeated power cuts are never reported as damage", "[engine]") {
   }
 }
 
-// As format 1 left a file after a crash, with its rows in the WAL.
+// Creates a file of format 1 as a crash would leave it, with its rows still in the WAL.
 void fill_format_1(TrialDisk& disk) {
   SqliteVfs vfs(disk.start());
   SqliteConnection old("db", &vfs);

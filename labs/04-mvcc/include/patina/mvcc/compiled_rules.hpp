@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The rules from task 4d on, as execute() calls them. The tests of these tasks run a whole store,
-// and an edit of one task's rules should not compile the others again.
+// Non-inline wrappers through which execute() calls the rules (request handlers) of task 4d and
+// later tasks. The tests of these tasks run a whole store. With the wrappers, editing one task's
+// rules does not recompile the rules of the other tasks.
 //
 // Interface: each function calls the rule of the same name in patina::mvcc, and does nothing else.
 // Invariants: this header includes no header of a task of this lab. Each task has one source in

@@ -1,31 +1,34 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// All requests through one function: what a node does with a Request that it has received.
+// execute() dispatches each Request that a node receives to its rule, the function that handles it.
 //
 // Interface:
-//   execute(view, request, newest_read)   what to write, and what to answer once that is durable
-//   keys_of(request)                      the keys that nobody else may change between the view
-//                                         and the write; none for a read, and for a Collect
-//   timestamp_of(request)                 the timestamp at which it reads; 0: it doesn't
-//   safepoint_of(request)                 of a Collect: nobody reads before it afterwards; 0
-//   refusal(request, safepoint)           why a node with this safepoint does not serve it
-//   computed_by(answer)                   the timestamp that a Prewrite has computed, if it has
+//   execute(view, request, newest_read)   the batch to write, and the answer to send once the batch
+//                                         is durable
+//   keys_of(request)                      the keys to latch from taking the view until the write is
+//                                         done; none for a read or a Collect
+//   timestamp_of(request)                 the timestamp at which the request reads, or 0
+//   safepoint_of(request)                 a Collect's safepoint, before which no later request may
+//                                         read; 0 for other requests
+//   refusal(request, safepoint)           why a node with this safepoint refuses the request
+//   computed_by(answer)                   the commit timestamp that a Prewrite has computed, if any
 //
-// A node does this, in this order:
-//   0. safepoint = max(safepoint, safepoint_of(request)), and it says refusal(request, safepoint);
-//   1. newest_read = max(newest_read, timestamp_of(request)), before it takes the view;
-//   2. it keeps others off keys_of(request), and takes a view;
-//   3. it executes, asks the view for its failure(), writes the batch, and answers.
-// A Prewrite may be committed in one phase, at a timestamp after newest_read, or promise to commit
-// at such a timestamp or later (4h). computed_by(answer) returns it. No read at or after it may
-// take its view before the batch can be seen in views: it would read the past without this commit,
-// and then with it.
+// A node takes these steps, in this order:
+//   0. It sets safepoint = max(safepoint, safepoint_of(request)). If refusal(request, safepoint)
+//      gives a reason, the node refuses the request.
+//   1. It sets newest_read = max(newest_read, timestamp_of(request)), before it takes the view.
+//   2. It latches keys_of(request), so that no other request changes them, and takes a view.
+//   3. It calls execute(), checks the view's failure(), writes the batch, and answers.
+// A Prewrite may commit in one phase, at a timestamp after newest_read, or may promise to commit at
+// such a timestamp or later (async commit, 4h). computed_by(answer) returns that timestamp. A read
+// at or after that timestamp must not take its view until the batch is visible. Otherwise the read
+// would miss the commit, while a repeated read at the same timestamp would see it.
 //
-// A read that fails ends the rule at once (strict_view.hpp), so no rule meets half of its rows.
-// execute() then returns an empty batch and a blank answer, and the view's failure() says why.
+// A failed read aborts the rule at once (strict_view.hpp), so a rule never works on incomplete
+// data. execute() then returns an empty batch and a blank answer, and view.failure() says why.
 //
-// It includes no header of a task of this lab; commands.hpp includes those of all rules.
+// This header includes no header of this lab's tasks. commands.hpp includes those of all rules.
 // Thread rule: pure functions.
 #pragma once
 
@@ -48,9 +51,10 @@ Done done(Step<A> step) {
   return {std::move(step.batch), std::move(step.answer)};
 }
 
-// A held lock (4g) is its own primary. Whoever has met one asks its key what became of the
-// transaction. By now the key may have been prewritten, and another one is the primary: so this key
-// says nothing, and the caller looks again at what is in its way.
+// A pessimistic lock (4g) names its own key as the primary, so a client that runs into one sends
+// its CheckStatus to that key. Meanwhile the key may have been prewritten with a different primary,
+// and then it cannot tell the transaction's outcome. In that case this function answers `live`, so
+// that the client retries and finds the new lock. Otherwise it returns std::nullopt.
 std::optional<CheckStatus::Answer> is_no_primary(const storage::View& view,
                                                  const CheckStatus& asked);
 
@@ -64,7 +68,8 @@ Timestamp safepoint_of(const Request& request);
 
 std::optional<std::string> refusal(const Request& request, Timestamp safepoint);
 
-// The timestamp, after all reads, at which a Prewrite has committed its keys, or from which it may.
+// Returns the timestamp at which a Prewrite has committed in one phase, or the earliest at which it
+// may commit asynchronously. Either is later than all reads so far.
 std::optional<Timestamp> computed_by(const Answer& answer);
 
 }  // namespace patina::mvcc

@@ -6,16 +6,17 @@
 //
 // Interface:
 //   vfs.open(path, flags, below, &database)   sqlite3_open_v2 through the VFS named `below`
-//   vfs.is_on()          does the file have checksums? Its header says so by its reserved bytes
-//   vfs.tolerate()       a bad page is only noted, so that a file's format can be read
-//   vfs.enforce()        the file has checksums, and reading a bad page is SQLITE_IOERR_DATA
+//   vfs.is_on()          does the file have checksums? The header's count of reserved bytes tells
+//   vfs.tolerate()       only records a bad page, so that the caller can read the file's format
+//   vfs.enforce()        turns checksums on; reading a bad page then fails with SQLITE_IOERR_DATA
 //   vfs.has_mismatch()   was a bad page read? SQLite hides the errors of automatic checkpoints
-//   vfs.is_edited()      while tolerant: another program has written page 1. Checksums are off
+//   vfs.is_edited()      after tolerate(): has another program written page 1? If so, checksums
+//                        are off
 //
-// Invariants: SQLite's list of VFSs holds the shim only during open(), so it never becomes the
-// default that seeds SQLite's random numbers. It outlives its connection.
+// Invariants: the shim is registered with SQLite only during open(), so it never becomes the
+// default VFS, which seeds SQLite's random numbers. The shim outlives its connection.
 // See also: SQLite's cksumvfs, whose checksum does not cover the page's number.
-// Thread rule: the connection's.
+// Thread rule: use it only on the thread that uses the connection.
 #pragma once
 
 #include <patina/storage/page_stamp.hpp>
@@ -48,7 +49,7 @@ class ChecksumVfs : private sqlite3_vfs {
   static int open_file(sqlite3_vfs* vfs, const char* name, sqlite3_file* place, int flags,
                        int* given);
 
-  // Returns what SQLite hears about the bad page.
+  // Records a bad page, and returns the result code that SQLite gets for the read.
   int report_mismatch(PageBytes page, std::uint32_t number);
 
   sqlite3_vfs* below_ = nullptr;

@@ -6,15 +6,15 @@
 //
 // Interface:
 //   stamp_page(page, number, origin)   writes the stamp
-//   is_intact(page, number)            is this what was stamped as page `number`?
-//   stamp_of(page)                     the stamp's words, unchecked
+//   is_intact(page, number)            does the checksum match, for page `number`?
+//   stamp_of(page)                     the page's stamp, not verified
 //   is_edited_by_other(first_page)     has SQLite written this page without stamping it?
 //   add_to_wal_sum(sum, bytes)         SQLite's checksum of WAL frames (fileformat2.html, 4.2)
 //
-// Invariant: stamping does not change a page's WAL checksum. SQLite computes that checksum before
-// a VFS sees the page, and recovery would drop a frame that no longer matched it. The checksum is
-// linear, so the stamp's last two words can cancel out the other four.
-// Words are in the machine's byte order, as those of the WAL checksum are.
+// Invariant: stamping does not change a page's WAL checksum. SQLite computes that checksum before a
+// VFS sees the page, and recovery would drop a frame that no longer matched it. The checksum is
+// linear, so the stamp's last two 32-bit words (`balance`) are chosen to cancel the effect of its
+// other four. All words are in the machine's byte order, like those of the WAL checksum.
 // Thread rule: pure functions.
 #pragma once
 
@@ -34,7 +34,8 @@ inline constexpr std::size_t frame_bytes = frame_header_bytes + page_bytes;
 using WalSum = std::array<std::uint32_t, 2>;
 using PageBytes = std::span<const char, page_bytes>;
 
-// The WAL frame in which a page was written. A checkpoint copies it into the database file.
+// Identifies the WAL frame in which a page was written. A checkpoint copies this, with the page,
+// into the database file.
 struct PageOrigin {
   std::uint32_t position = 0;       // the frame's number, from 1, plus the WAL's salt_at()
   std::uint32_t synced_frames = 0;  // how many frames were committed and durable by then
@@ -43,7 +44,7 @@ struct PageOrigin {
 
 struct PageStamp {
   PageOrigin origin;
-  std::uint32_t change_counter = 0;  // page 1 only: a copy of the one in the file's header
+  std::uint32_t change_counter = 0;  // page 1 only: a copy of the file header's change counter
   std::uint32_t checksum = 0;        // CRC-32C of all bytes before it, plus the page's number
   WalSum balance{};
   friend bool operator==(const PageStamp&, const PageStamp&) = default;
@@ -59,11 +60,12 @@ bool is_edited_by_other(PageBytes first_page);
 // REQUIRES: the size of `bytes` is a multiple of 8.
 WalSum add_to_wal_sum(WalSum sum, std::string_view bytes);
 
-// The two salts of a header in the WAL, as one word. The first counts the WAL's restarts, so the
-// word changes even where a simulated process draws the same second salt after each crash.
+// Combines the two salts of a WAL header or frame header into one word. The first salt counts the
+// WAL's restarts, so the word changes even if a simulated process draws the same random second salt
+// after each crash.
 std::uint32_t salt_at(const char* bytes);
 
-// Four bytes as SQLite's headers hold them.
+// Reads a 32-bit big-endian number, the form in which SQLite's headers store numbers.
 std::uint32_t big_endian_at(const char* bytes);
 
 }  // namespace patina::storage

@@ -5,15 +5,15 @@
 // a file of format 1, or one whose schema another program has changed.
 //
 // Interface:
-//   open_and_upgrade(connection, cache_kib)   afterwards the file is empty or of today's format,
-//                                             and the connection enforces checksums
+//   open_and_upgrade(connection, cache_kib)   leaves the file empty or in the current format,
+//                                             and makes the connection enforce checksums
 //
-// The rows are copied to PATH-upgrade, which then replaces the file by a rename. The copy needs
-// free space for the rows once more, and memory for two page caches. Tables and views that a user
-// has added are copied too.
+// The rows are copied to PATH-upgrade, which is then renamed over the file. This needs enough free
+// disk space for a second copy of the rows, and memory for two page caches. Tables and views that a
+// user has added are copied too.
 // Invariant: after a crash or an error at any point, PATH is the whole old file or the whole new
 // one. The next attempt removes what is left of the copy.
-// Thread rule: the connection's.
+// Thread rule: call it only on the thread that uses the connection.
 #pragma once
 
 #include <patina/storage/sqlite_connection.hpp>

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// StrictView: a View that throws StrictView::Failed from the read during which the View below it
-// fails. Code that runs on it sees whole rows or is unwound, and never takes an error for the end
-// of the rows.
+// StrictView: wraps a View, and throws StrictView::Failed as soon as a read of that View fails.
+// Code that uses it either sees complete data or is aborted by the exception, so it cannot mistake
+// an error for the end of the rows.
 //
 // Interface:
 //   const StrictView strict(view);    REQUIRES: `view` outlives it
 //   strict.get(), cursor()            as engine.hpp says
 // REQUIRES: the caller catches Failed, and no function in between is noexcept.
-// Thread rule: that of the View below.
+// Thread rule: the same as for the wrapped View.
 #pragma once
 
 #include <patina/storage/engine.hpp>
@@ -23,7 +23,7 @@ namespace patina::storage {
 
 class StrictView final : public View {
  public:
-  struct Failed {};  // no std::exception, so that a handler for those lets it pass
+  struct Failed {};  // not a std::exception, so that handlers for those do not catch it
 
   explicit StrictView(const View& view) : view_(view) {}
 

@@ -1,21 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Tells a damaged WAL from one that a crash has torn. SQLite's recovery treats both alike: it keeps
-// the transactions before the first bad frame and silently drops the rest.
+// Distinguishes a damaged WAL from one that a crash has left partly written. SQLite's recovery
+// treats both alike: it keeps the transactions before the first bad frame, and silently drops the
+// rest.
 //
 // Interface:
-//   audit_wal(connection)   fails the connection as damaged if recovery has dropped too much. It
-//                           writes nothing
-//   trim_wal(connection)    cuts off the dropped frames, so that no later audit meets them. Call it
+//   audit_wal(connection)   marks the connection as failed, with a damaged file, if recovery has
+//                           dropped more than a crash can explain. It writes nothing
+//   trim_wal(connection)    cuts off the dropped frames, so that no later audit sees them. Call it
 //                           before the first write
 //
-// The dropped frames are the evidence (page_stamp.hpp). The WAL is damaged if one of them was
-// written after a sync of more frames than recovery kept, or if the database file holds the last of
-// them already, so that the kept frames would cover newer pages with older ones. Damage to the last
-// synced transaction, before any checkpoint of it, looks like a crash and loses that transaction.
+// The audit reads the stamps of the dropped frames (page_stamp.hpp). The WAL is damaged if:
+//   - a stamp shows that more frames had been synced than recovery has kept; or
+//   - a checkpoint has already copied the last dropped frames into the database file. The kept
+//     frames would then hide newer pages with older ones.
+// One case goes undetected: damage to the last synced transaction, before it is checkpointed, looks
+// like a crash, and that transaction is lost.
 // REQUIRES: the connection has read from the file, and has not written.
-// Thread rule: the connection's.
+// Thread rule: call these only on the thread that uses the connection.
 #pragma once
 
 #include <patina/storage/sqlite_connection.hpp>

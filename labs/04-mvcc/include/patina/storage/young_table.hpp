@@ -3,14 +3,15 @@
 
 // YoungTable: the table cf_young, in which a large file collects new rows of the family `write`.
 //
-// Random keys would touch a page of cf_write each. cf_young stays small, so they share its pages.
-// Each flush then moves one range of keys on to cf_write, where they share pages again.
+// If rows with random keys went straight into the large table cf_write, each would dirty a page of
+// its own. cf_young stays small, so many new rows share a page there. Each flush then moves one
+// contiguous range of keys to cf_write, where these neighbouring keys share pages too.
 //
 // Interface:
 //   YoungTable young(writer)    REQUIRES: the file has the table (sqlite_format.hpp)
-//   young.make_room(rows)       moves rows to cf_write, before so many new ones are put
+//   young.make_room(rows)       moves rows to cf_write, before `rows` new rows are put
 //   young.put(key, value), erase(key)
-// REQUIRES: the writer is in a transaction. Errors are the writer's failure().
+// REQUIRES: the writer is in a transaction. Errors are reported by writer.failure().
 //
 // Invariants: a key's row in cf_young hides its row in cf_write. An erased key is in neither table.
 // Thread rule: the writer's thread.
@@ -37,7 +38,7 @@ class YoungTable {
 
   SqliteConnection& writer_;
   SqliteConnection::Statement put_, erase_, count_, select_, put_old_, erase_range_;
-  std::string next_;  // where the next range begins; a restart may forget it
+  std::string next_;  // the first key of the next range to move; it need not survive a restart
 };
 
 }  // namespace patina::storage
