@@ -15,8 +15,8 @@ using patina::Channel;
 using patina::Receiver;
 using patina::Sender;
 
-// An unbounded channel whose receiver sleeps at once. The flavour behind unbounded() may spin
-// first, which wastes a core on a thread that gets one message for each sync.
+// Returns an unbounded channel whose receiver blocks without spinning. The implementation that
+// unbounded() uses may spin first, which wastes a core if a thread gets only one message per sync.
 template <class T>
 Channel<T> locked_channel() {
   return ChannelAccess<T>::over(std::make_unique<LockedFlavour<T>>());

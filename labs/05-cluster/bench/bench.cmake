@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# The bench starts nodes of the lab's own program, as its demo does. grader/cmake/lab.cmake gives
-# `target`, the bench, and `code`, whose code it measures.
+# Like the demo, the benchmark starts nodes of the program `patina`. grader/cmake/lab.cmake sets `target` to the
+# benchmark's CMake target, and `code` to the source trees whose code it measures.
 set(patina_program patina_05_${code}_app_patina)
 add_dependencies(${target} ${patina_program})
 target_sources(${target} PRIVATE "${CMAKE_SOURCE_DIR}/labs/05-cluster/apps/patina/demo/processes.cpp")

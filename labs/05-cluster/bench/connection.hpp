@@ -4,10 +4,10 @@
 // Connection: a client's socket to a server on loopback that speaks RESP. It only counts replies.
 //
 // Interface:
-//   Connection connection(port)     is_open() says whether somebody listens there
-//   connection.send(bytes)          false: the server has gone
-//   connection.receive(replies)     reads once, and adds the replies that are complete
-//   append_command(bytes, words)
+//   Connection connection(port)     is_open() says whether the connection succeeded
+//   connection.send(bytes)          returns false if the server has gone
+//   connection.receive(replies)     reads once, and counts the complete replies in `replies`
+//   append_command(bytes, words)    appends a command, encoded as RESP
 // It knows the replies to the bench's commands: statuses, errors, integers and bulk strings.
 // Thread rule: one thread.
 #pragma once
@@ -82,7 +82,8 @@ class Connection {
   }
 
  private:
-  // Beyond the end of what has arrived, if the reply is not complete.
+  // Returns the offset just after the reply that begins at `at`. If the reply is incomplete, the
+  // result is greater than unread_.size().
   [[nodiscard]] std::size_t end_of_reply(std::size_t at) const {
     const std::size_t line = unread_.find("\r\n", at);
     if (line == std::string::npos) return line;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The row "growth": a store grows to 2 million keys under pipelines, and is then read.
+// The benchmark row "growth": fills a store with 2 million keys by pipelined SETs, then reads it.
 //
 // Interface: add_growth(name, program) registers it, for three nodes of that program.
 // The row's time is the CPU time of a GET. rows.json explains the counters.
@@ -15,7 +15,7 @@
 
 namespace patina::bench {
 
-// The number after `name` in a file of /proc, for the node where it is largest.
+// Reads the number after `name` in /proc/PID/`file` for each node, and returns the largest.
 inline double largest_of_nodes(const Cluster& cluster, const char* file, std::string_view name) {
   double largest = 0;
   for (int node = 1; node <= Cluster::size; ++node) {
@@ -31,7 +31,8 @@ struct CommandCost {
   double written_bytes = 0;
 };
 
-// Goes on until the tally has so many replies.
+// Runs the load until the tally has counted `replies` replies. Returns the average cost of a
+// command.
 inline CommandCost run_to(std::int64_t replies, const Cluster& cluster, Load& load, Tally& tally) {
   const std::int64_t done_before = tally.done;
   const auto cpu_before = cluster.cpu_time();

@@ -5,10 +5,11 @@
 //
 // Interface:
 //   add_row<Server>(row, side)    registers `row/side` with Google Benchmark
-//   Server                        starts when it is made, and has wait_until_ready(), ports() and
-//                                 cpu_time()
-// Each measurement has a new server, and its time is the CPU time of all processes: the server's
-// and this one, the client. Another program that runs makes answers late, but hardly adds to it.
+//   Server                        a type whose constructor starts the server, and that has
+//                                 wait_until_ready(), ports() and cpu_time()
+// Each measurement starts a new server. The reported time is the CPU time of the server's processes
+// plus that of this process, the client. Other programs on the machine delay the replies, but
+// hardly change the CPU time.
 // Thread rule: one thread.
 #pragma once
 
@@ -56,7 +57,7 @@ void measure(benchmark::State& state, const Row& row) {
   bool is_whole = load.run(warm_up, warming);
   const auto start = Clock::now();
   const auto cpu_before = server.cpu_time();
-  std::array<std::int64_t, 3> done_by{};  // the end of each third
+  std::array<std::int64_t, 3> done_by{};  // commands done by the end of each third of the run
   for (std::int64_t& done : done_by) {
     is_whole = is_whole && load.run(row.measured / 3, tally);
     done = tally.done;

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What a measurement needs of the processes that take part in it.
+// Helpers for the processes in a measurement: their CPU time, and a clean exit on a signal.
 //
 // Interface:
-//   cpu_time_of(pid)               what it has used so far, in all its threads
-//   mind_signals(), is_ending()    after Ctrl-C the measurement ends early, in good order
+//   cpu_time_of(pid)               the CPU time that all threads of the process have used so far
+//   mind_signals(), is_ending()    after Ctrl-C the measurement ends early, and cleans up
 // Thread rule: any thread.
 #pragma once
 

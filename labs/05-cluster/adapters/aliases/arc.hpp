@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What the server needs of task 2a, over std::shared_ptr.
+// The part of Arc (task 2a) that the server uses, implemented with std::shared_ptr.
 #pragma once
 
 #include <patina/send.hpp>

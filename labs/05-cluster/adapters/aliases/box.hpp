@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What the server needs of task 1a, over std::unique_ptr.
+// The part of Box (task 1a) that the server uses, implemented with std::unique_ptr.
 #pragma once
 
 #include <patina/send.hpp>

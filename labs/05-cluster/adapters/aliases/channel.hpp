@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What the server needs of task 2c: a std::deque with one sender and one receiver.
+// The part of the channel (task 2c) that the server uses, implemented as a std::deque with one
+// sender and one receiver.
 // REQUIRES: the receiver outlives the sender.
 #pragma once
 
@@ -20,7 +21,7 @@ template <class T>
 struct MessageQueue {
   std::mutex mutex;
   std::condition_variable has_message;
-  std::deque<std::optional<T>> messages;  // an empty one is the last
+  std::deque<std::optional<T>> messages;  // std::nullopt marks the end: the sender is gone
 
   void push(std::optional<T> message) {
     const std::lock_guard lock(mutex);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What the server needs of task 2b, over std::mutex. It knows no poisoning.
+// The part of Mutex (task 2b) that the server uses, implemented with std::mutex, without poisoning.
 #pragma once
 
 #include <patina/send.hpp>

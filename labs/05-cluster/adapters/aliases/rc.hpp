@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What the server needs of task 1b, over std::shared_ptr.
+// The part of Rc (task 1b) that the server uses, implemented with std::shared_ptr.
 #pragma once
 
 #include <memory>

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What the server needs of task 1c: a mutable member. It checks no borrow.
+// The part of RefCell (task 1c) that the server uses, implemented as a mutable member. It does not
+// check borrows.
 #pragma once
 
 #include <source_location>

@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# `./grade play 05 chaos` breaks nodes of the lab's own program. grader/cmake/lab.cmake gives `target`,
-# the program, and `code`, whose code it runs.
+# `./grade play 05 chaos` injects faults into nodes of the program `patina`. grader/cmake/lab.cmake sets `target` to
+# this program's CMake target, and `code` to the source trees that it is built from.
 set(patina_program patina_05_${code}_app_patina)
 add_dependencies(${target} ${patina_program})
 target_sources(${target} PRIVATE "${CMAKE_SOURCE_DIR}/labs/05-cluster/apps/patina/demo/processes.cpp")
@@ -11,7 +11,7 @@ target_link_libraries(${target} PRIVATE testkit_isolation)
 patina_join_rooms(${target})
 target_compile_definitions(${target} PRIVATE PATINA_PROGRAM="$<TARGET_FILE:${patina_program}>")
 
-# preload/ is no part of the program. It is a library that the nodes load, without a sanitizer of its own.
+# preload/ is not linked into this program. It is a library that the nodes load, and is built without sanitizers.
 set(preload "${CMAKE_CURRENT_LIST_DIR}/preload/preload.cpp")
 get_target_property(sources ${target} SOURCES)
 list(REMOVE_ITEM sources "${preload}")

@@ -53,7 +53,7 @@ class Campaign {
     make_trouble();
     if (!cluster_.is_over()) large_.end();
     if (!cluster_.is_over()) check_recovery();
-    if (cluster_.is_over()) cluster_.kill_all();  // their data stays as it is now
+    if (cluster_.is_over()) cluster_.kill_all();  // preserves the nodes' data for inspection
     large_.end();
     tell();
   }
@@ -131,7 +131,8 @@ class Campaign {
     for (const int node : cluster_.members()) audit(node);
   }
 
-  // Each node looks through its own rows and regions. The suspect may find its damage only now.
+  // Has the node check its own rows and regions. A node in which a bit was flipped (the suspect)
+  // gets two tries, because it may discover the damage only during this audit.
   void audit(int node) {
     std::optional<std::string> page;
     for (int tries = node == faults_.suspect() ? 2 : 1; tries > 0; --tries) {
@@ -166,7 +167,7 @@ class Campaign {
   Load load_;
   LargeLoad large_;
   Faults faults_;
-  std::optional<ModeLoad> modes_;  // of the current page
+  std::optional<ModeLoad> modes_;  // the clients of the current round (page)
   std::map<std::string, int> mode_counts_;
   int mode_pages_ = 0;
   int histories_ = 0;

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// run_campaign(cluster, plan): clients work while faults happen, and all that they are told is
-// judged.
+// run_campaign(cluster, plan): runs clients while it injects faults, and checks every reply that
+// the clients get.
 //
-// After the last fault every node must catch up, transactions must commit, every acknowledged write
-// must be there, and each node must pass its own audit. It prints the counts; what was found wrong
-// is in cluster.findings().
+// After the last fault, every node must catch up, transactions must commit, every acknowledged
+// write must be readable, and each node must pass its own audit. The function prints statistics,
+// and records the violations that it finds in cluster.findings().
 // Thread rule: one thread.
 #pragma once
 
@@ -21,7 +21,7 @@ namespace patina::chaos {
 struct Plan {
   Kinds kinds;
   std::chrono::seconds time{60};
-  bool needs_each_fault = false;  // goes on until each has happened once
+  bool needs_each_fault = false;  // keep running until each kind of fault has happened
   int clients = 8;
   std::uint64_t seed = 1;
 };

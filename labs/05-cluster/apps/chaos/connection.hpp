@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// How the clients of chaos find a node, while nodes join and leave.
+// How the clients of the chaos test find a node, while nodes join and leave.
 //
 // Interface:
-//   ports.set(all), ports.get()       the members' ports for Redis' clients
+//   ports.set(all), ports.get()       the ports on which the members serve Redis clients
 //   Connection connection(ports, first, patience)
-//   connection.client()               connected, or not open if no node answers just now
-//   is_transient(reply)               no reply, or an error that a fault may cause
-// Thread rule: ClientPorts any thread, a Connection one thread.
+//   connection.client()               a connected client; it is closed if no node answers now
+//   is_transient(reply)               true for no reply, or an error that a fault may cause
+// Thread rule: any thread may use ClientPorts. A Connection belongs to one thread.
 #pragma once
 
 #include "demo/any_node.hpp"

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The faults of a disk that lies, and what a node has to do about each of them.
+// Disk faults (lost, stale or corrupted data, stalls, read errors), and the checks that a node
+// reacts correctly to each.
 #include "faults.hpp"
 
 #include "cli/options.hpp"
@@ -29,7 +30,8 @@ namespace {
 
 namespace fs = std::filesystem;
 
-// Flips one of the file's first `bytes` bytes' bits. Returns which; nothing: there is none.
+// Flips a random bit in the first `bytes` bytes of the file. Returns a description of that bit, or
+// std::nullopt if no bit could be flipped.
 std::optional<std::string> flip_bit(const fs::path& path, std::uint64_t bytes,
                                     base::Random& random) {
   if (bytes == 0) return std::nullopt;
@@ -43,7 +45,8 @@ std::optional<std::string> flip_bit(const fs::path& path, std::uint64_t bytes,
          path.string();
 }
 
-// Returns when all its threads have stopped, or it has ended. Its status stays to be collected.
+// Pauses the process, and returns once all its threads have stopped or it has exited. The process
+// is not reaped, so its exit status can still be collected.
 void pause_process(pid_t pid) {
   PATINA_ASSERT(pid > 0, "a healthy cluster's nodes run");
   siginfo_t ignored{};
@@ -51,7 +54,8 @@ void pause_process(pid_t pid) {
   ::waitid(P_PID, static_cast<id_t>(pid), &ignored, WSTOPPED | WEXITED | WNOWAIT);
 }
 
-// The segments of a log, each with the number of bytes that its marks show as synced.
+// Returns the log's segment files, each with the number of bytes that its sync marks show as
+// synced.
 std::vector<std::pair<fs::path, std::uint64_t>> synced_segments(const fs::path& data) {
   std::vector<std::pair<fs::path, std::uint64_t>> segments;
   std::error_code ignored;
@@ -66,8 +70,8 @@ std::vector<std::pair<fs::path, std::uint64_t>> synced_segments(const fs::path& 
   return segments;
 }
 
-// Writes more entries than a group keeps, and more rows than wait for a flush: a node that is down
-// meanwhile needs a snapshot afterwards.
+// Writes more entries than a Raft group keeps in its log, and enough rows to force a flush. A node
+// that is down meanwhile can then catch up only from a snapshot.
 void outrun_log(const ClientPorts& ports) {
   Connection node(ports, 0, 5s);
   resp::Words command = {"MSET"};
@@ -80,7 +84,8 @@ void outrun_log(const ClientPorts& ports) {
 
 }  // namespace
 
-// The node must not serve under its old id. It exits, and its message says how to replace it.
+// Starts a node whose data is lost or damaged (`data` says how). The node must not serve under its
+// old id: it must exit, with a message that says how to replace it.
 void Faults::await_refusal(int node, const std::string& data) {
   cluster_.start(node);
   cluster_.expect_exit(node);
@@ -108,7 +113,8 @@ bool Faults::wipe() {
   return true;
 }
 
-// The node catches up after the copy is made, so the others have witnessed its later state.
+// Replaces a node's data folder with an older copy. The node runs and catches up after the copy is
+// made, so the other nodes have seen a later state, and can detect the rollback.
 bool Faults::roll_back(bool is_live) {
   if (!cluster_.await_health()) return false;
   const int node = any_disk();
@@ -132,13 +138,14 @@ bool Faults::roll_back(bool is_live) {
   return true;
 }
 
-// The restart empties SQLite's cache, and the audit reads the rows. The bit may still be in a page
-// that nobody reads, so the node is the suspect until it is replaced.
+// Flips a bit in an SQLite file. The restart empties SQLite's cache, so the audit reads the rows
+// from disk. The bit may be in a page that is never read, so the node is marked as possibly damaged
+// (the suspect) until it is replaced.
 bool Faults::flip_in_sqlite(const std::string& name) {
   if (!cluster_.await_health()) return false;
   const int node = any_disk();
   const bool is_running = random_.chance(1, 2);
-  // A node that stops in good order leaves all its rows in rows.db, and no rows.db-wal.
+  // A clean shutdown leaves all rows in rows.db, and removes rows.db-wal. A kill keeps both files.
   if (!is_running) name == "rows.db" ? cluster_.stop(node) : cluster_.kill(node);
   const fs::path path = fs::path(cluster_.nodes().data_of(node)) / name;
   std::error_code no_file;
@@ -177,7 +184,8 @@ bool Faults::flip_in_log() {
   return true;
 }
 
-// On a node that has fallen behind, the stall is meant for the install of a snapshot.
+// Makes one sync take over 10 s. With `is_behind`, the node first falls behind, so that the stall
+// hits it while it installs a snapshot.
 bool Faults::stall_sync(bool is_behind) {
   if (!cluster_.await_health()) return false;
   const int node = any_node();
@@ -186,7 +194,7 @@ bool Faults::stall_sync(bool is_behind) {
   const auto has_begun = [&] { return disk.stall_s == 0; };
   disk.stalls_only_rows = is_behind;
   if (is_behind) {
-    cluster_.stop(node);  // with a flush, so that its start has nothing to sync
+    cluster_.stop(node);  // a clean stop flushes, so the restart has nothing to sync
     outrun_log(cluster_.ports());
   }
   disk.stall_s = stall.count();

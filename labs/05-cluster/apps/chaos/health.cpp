@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// When is a cluster healthy? When every member has applied what any of them knew to be committed a
-// moment ago, in every region, and none of them is repairing.
+// WatchedCluster::await_health(). It first asks all members for their commit indexes. The cluster
+// is healthy once every member has applied each region's log up to the highest of those indexes,
+// and no member is repairing.
 #include "watched_cluster.hpp"
 
 #include <server/http/client.hpp>
@@ -19,8 +20,9 @@ namespace {
 
 using Indices = std::map<std::uint64_t, std::uint64_t>;  // by region
 
-// A field of each region on the page /regions. No key is mistaken for a field's name, because the
-// quotes in a key are escaped. Nothing: the node does not answer.
+// Reads one numeric field of each region from the node's page /regions. Returns std::nullopt if the
+// node does not answer. The search cannot mistake a stored key for a field's name, because the
+// quotes in a key are escaped.
 std::optional<Indices> indices_of(std::uint16_t port, const std::string& field) {
   const std::optional<std::string> page = http::get(port, "/regions", 5s);
   if (!page) return std::nullopt;
@@ -36,7 +38,7 @@ std::optional<Indices> indices_of(std::uint16_t port, const std::string& field) 
   return indices;
 }
 
-// Why this node has not caught up; empty: it has.
+// Returns why this node has not caught up, or an empty string if it has.
 std::string lag_of(const WatchedCluster& cluster, int node, const Indices& committed) {
   const auto applied = indices_of(cluster.nodes().http_port(node), "applied");
   const auto status = cluster.ask(node, {"STATUS"});

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The kinds of trouble that chaos makes, by the names that --only and --without take.
+// The kinds of faults and workloads in a chaos run, under the names that --only and --without take.
 // Thread rule: constants and a value type.
 #pragma once
 

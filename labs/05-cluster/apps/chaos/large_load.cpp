@@ -84,14 +84,14 @@ std::string LargeLoad::finding() const {
   return finding_;
 }
 
-// On a connection of its own, whose end rolls back what the step has left open.
+// Runs the step on a new connection. Closing it rolls back any transaction that the step left open.
 bool LargeLoad::take(const Step& step) {
   Connection node(ports_, taken_++, 30s);
   client_ = &node.client();
   step_ = step.name;
   const bool is_taken = (this->*step.take)();
   if (is_taken) ++counts_[step.name];
-  if (!is_taken) is_calm_ = false;  // its locks may be in the way of the next step
+  if (!is_taken) is_calm_ = false;  // a failed step's locks may block the next step
   client_ = nullptr;
   return is_taken;
 }
@@ -182,7 +182,8 @@ bool LargeLoad::write_past_limit() {
   return is_refused(transact(writes));
 }
 
-// Some kilobytes from the client, and 8 MiB of locks: each of them repeats the primary key.
+// The client sends only some kilobytes, but the locks take 8 MiB, because each lock repeats the
+// long primary key.
 bool LargeLoad::write_many_keys() {
   Writes writes = {{longest_key("large/many/"), 8}};
   for (std::size_t number = 1; number < small_keys; ++number)
@@ -195,7 +196,7 @@ bool LargeLoad::write_oversized() {
          is_refused(run({"SET", large_key(0), value_of(++version_, resp::value_bytes_max + 1)}));
 }
 
-// As many values as one reply may hold.
+// Reads as many of the large values as fit into one reply.
 bool LargeLoad::range() {
   return check_range("large/value/", "large/value0",
                      resp::reply_bytes_max / resp::value_bytes_max - 1);

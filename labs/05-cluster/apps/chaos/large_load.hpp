@@ -5,14 +5,14 @@
 // them.
 //
 // Interface:
-//   large.check_all()     while there is no fault: each step once. All must succeed, or be refused
-//                         with a final error if past a limit, and none may hear CONFLICT
-//   large.interrupt()     from any thread: check_all() takes no further step
-//   large.begin(), end()  between them a thread takes a step every few seconds; faults may fail it
-//   large.finding()       what was found wrong; empty: nothing
-//   large.counts()        how often each step went to its end
+//   large.check_all()     runs each step once; call it while there are no faults. Each step must
+//                         succeed, or get a final error if past a limit. None may get CONFLICT
+//   large.interrupt()     makes check_all() start no further step; any thread may call it
+//   large.begin(), end()  in between, a thread runs a step every few seconds, which may fail
+//   large.finding()       describes the violation that was found; empty if there is none
+//   large.counts()        how often each step has completed
 // Invariants: nobody else writes these keys. Every value that is read is compared with the ledger.
-// Thread rule: one thread; check_all() and counts() not between begin() and end().
+// Thread rule: one thread. Do not call check_all() or counts() between begin() and end().
 #pragma once
 
 #include "connection.hpp"
@@ -47,9 +47,9 @@ class LargeLoad {
  private:
   struct Step {
     const char* name;
-    bool (LargeLoad::*take)();  // returns true iff it went to its end
+    bool (LargeLoad::*take)();  // returns true iff the step has completed
   };
-  using Writes = std::vector<std::pair<std::string, std::size_t>>;  // keys, and their values' bytes
+  using Writes = std::vector<std::pair<std::string, std::size_t>>;  // (key, value size) pairs
   enum class Answer { done, refused, interrupted };
   static const std::vector<Step> steps;
 
@@ -74,14 +74,14 @@ class LargeLoad {
   const std::uint64_t seed_;
   std::uint64_t version_ = 0;
   std::size_t taken_ = 0;
-  resp::Client* client_ = nullptr;  // during a step
+  resp::Client* client_ = nullptr;  // set only during a step
   const char* step_ = "";
-  resp::Reply reply_;  // the latest
+  resp::Reply reply_;  // the latest reply
   bool has_faults_ = false;
   bool is_calm_ = false;  // no faults, and no step was interrupted
   Ledger ledger_;
   std::map<std::string, int> counts_;
-  mutable std::mutex mutex_;  // of finding_
+  mutable std::mutex mutex_;  // guards finding_
   std::string finding_;
   std::atomic<bool> is_interrupted_{false};
   std::atomic<bool> is_over_{false};

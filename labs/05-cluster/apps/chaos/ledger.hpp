@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Ledger: what each key of a single writer may hold, without keeping the values themselves.
+// Ledger: tracks which values each key may hold, for keys that have a single writer. It stores only
+// a value's version and size, from which value_of() can recreate the value.
 //
 // Interface:
-//   value_of(version, bytes)          a value that names its version, and has no two equal parts
-//   ledger.acknowledge(key, written)  the key holds this now
-//   ledger.allow(key, written)        a write without an answer: it may take effect at any time
-//   ledger.objection(key, value)      why the key can't hold this value (or none); empty: it can
+//   value_of(version, bytes)          a value: its version, followed by pseudo-random bytes
+//   ledger.acknowledge(key, written)  records an acknowledged write: the key holds this value now
+//   ledger.allow(key, written)        records an unanswered write, which may take effect later
+//   ledger.objection(key, value)      why a read of `value` (std::nullopt: not found) is wrong;
+//                                     empty if the read is valid
 //   ledger.keys(begin, end)           the keys in this range that certainly have a value
 // Thread rule: one thread.
 #pragma once

@@ -18,7 +18,7 @@ using testkit::isolation::ModeWorkload;
 constexpr std::chrono::seconds mode_patience(5);
 constexpr std::uint32_t mode_clients = 5;
 
-// divide_lists() has put these into three regions.
+// Returns three key prefixes, which divide_lists() has placed in three different regions.
 ModeWorkload::Prefixes prefixes_of(int page) {
   return {list_name(page, 1) + "/", list_name(page, 4) + "/", list_name(page, 10) + "/"};
 }
@@ -32,7 +32,7 @@ void add_to_workload_reply(const resp::Reply& reply, ModeWorkload::Reply& told) 
   for (const resp::Reply& each : reply.list) add_to_workload_reply(each, told);
 }
 
-// "OK", or the first error.
+// Runs the commands in order. Returns the first error, or "OK" if there is none.
 std::string run_until_error(resp::Client& client, const std::vector<resp::Words>& commands) {
   for (const resp::Words& words : commands) {
     const std::optional<resp::Reply> reply = client.run(words);

@@ -5,11 +5,12 @@
 // all modes of transactions, pipelines and counters.
 //
 // Interface:
-//   ModeLoad load(ports, page, seed)   begins at once, on keys that no other page has
-//   load.finish()                      ends it. What its replies prove wrong; empty: nothing
-//   load.counts()                      after finish()
-//   check_deadlock(ports)              three clients wait for each other's locks, in three regions.
-//                                      One has to be told, and two to commit. Empty: so it was
+//   ModeLoad load(ports, page, seed)   starts the clients. Each `page` (round) has its own keys
+//   load.finish()                      stops the clients. Returns the violation that their replies
+//                                      prove, or an empty string
+//   load.counts()                      statistics; call it after finish()
+//   check_deadlock(ports)              makes three clients deadlock across three regions. One must
+//                                      get DEADLOCK, and two must commit. Returns "" if they do
 // Thread rule: one thread. Each client has a thread of its own.
 #pragma once
 
@@ -48,7 +49,7 @@ class ModeLoad {
 
   const ClientPorts& ports_;
   std::atomic<bool> is_over_{false};
-  std::mutex mutex_;  // of the workload
+  std::mutex mutex_;  // guards workload_
   Workload workload_;
   std::vector<std::thread> threads_;
 };

@@ -20,7 +20,8 @@ namespace {
 
 constexpr std::uint64_t mebibyte = 1 << 20;
 constexpr std::uint64_t written_bytes_min = 256 * mebibyte;
-// The versions that wait for the collector are in proportion to the rate.
+// The write rate is capped, because the amount of old versions that await garbage collection is
+// proportional to the rate.
 constexpr std::uint64_t bytes_per_ms_max = 8 * mebibyte / 1000;
 
 struct Footprint {  // the largest of any node, in MiB
@@ -40,7 +41,8 @@ void measure(const WatchedCluster& cluster, Footprint& peak) {
   }
 }
 
-// One MSET: 100 small values, or fewer large ones, each to one of ten times as many keys.
+// Returns an MSET of 100 small values, or of fewer large ones. The commands cycle through ten sets
+// of keys.
 resp::Words next_overwrite(std::uint64_t version, std::size_t value_bytes) {
   const std::size_t count = std::clamp<std::size_t>(mebibyte / value_bytes, 1, 100);
   resp::Words command = {"MSET"};

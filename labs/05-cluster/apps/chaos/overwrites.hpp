@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// overwrite(cluster, value_bytes, time): do memory and disk level off while the same keys are
-// overwritten? There are no faults. It prints a line for each tenth of the run.
+// overwrite(cluster, value_bytes, time): checks that memory and disk usage level off while the same
+// keys are overwritten. It injects no faults, and prints a line for each tenth of the run.
 //
-// The run lasts for `time`, and until 256 MiB are written. It is a finding if a node's peak of disk
-// or of memory in the second half passes that of the first by more than a quarter of what was
-// written meanwhile. A node that kept every version would grow by all of it.
+// The run lasts at least `time`, and writes at least 256 MiB. It compares the peak disk and memory
+// usage of the run's two halves. The check fails if either has grown by more than a quarter of the
+// bytes written in the second half. A node that kept every version would grow by all those bytes.
 // Thread rule: one thread.
 #pragma once
 

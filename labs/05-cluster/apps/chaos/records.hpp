@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Single steps of a transaction over RESP, and how they are written down for the checker.
+// Runs single steps of a transaction over RESP, and records them for the isolation checker.
 //
 // Interface:
-//   read_key(client, key, kind, record)   a list (Kind::read) or a register (Kind::get); returns
-//                                         its text; nothing: no answer, or none that helps
-//   begin_and(client, body)               true iff all went well up to COMMIT
-//   outcome_of(reply)                     of the reply to COMMIT
-//   history_of(records)
+//   read_key(client, key, kind, record)   reads a list (Kind::read) or a register (Kind::get).
+//                                         Returns its text; std::nullopt after an error or no reply
+//   begin_and(client, body)               sends BEGIN and runs `body`. Returns true if both work,
+//                                         and the caller can commit. Otherwise it rolls back
+//   outcome_of(reply)                     the transaction's outcome, given the reply to COMMIT
+//   history_of(records)                   turns the records into a history for the checker
 // Thread rule: plain functions.
 #pragma once
 

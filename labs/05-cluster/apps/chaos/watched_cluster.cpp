@@ -34,7 +34,8 @@ std::string text_of_file(const std::string& path, std::uintmax_t from = 0) {
   return text.str();
 }
 
-// A field of /proc/PID/status. Between fork and exec it would tell of chaos itself.
+// Reads a memory field of /proc/PID/status. Returns 0 unless the process is a node: between fork
+// and exec, the file would show the memory of chaos itself.
 std::uint64_t memory_mib(pid_t pid, const std::string& field) {
   if (pid == 0) return 0;
   const std::string folder = "/proc/" + std::to_string(pid);
@@ -124,8 +125,8 @@ void WatchedCluster::stop(int node) {
   if (code != app::exit_done) fail(node, "exited with " + std::to_string(code) + " on SIGTERM.");
 }
 
-// The others learn a new node's address from its own entry in --peers, so they share one link to
-// it.
+// Adds a node. All other nodes learn its address from its own entry in --peers, so they all connect
+// to it through the same link.
 int WatchedCluster::join() {
   const int node = nodes_.add_node(members_);
   nodes_.lead(node, node, links_.open(Links::anyone, node, nodes_.port(node)));

@@ -1,22 +1,26 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// WatchedCluster: the nodes of a run of chaos, their links, and all that was found wrong with them.
+// WatchedCluster: the nodes of a chaos run, the links between them, and the violations (findings)
+// that the run has found.
 //
 // Interface:
 //   members(), ports()            the nodes that belong to the cluster now; their ports for clients
-//   start, kill, stop             as of Processes
-//   join(), remove(node)          a new node under a new id; retires one, and waits for that
-//   switches(node)                of its disk and its clock (preload/switches.hpp)
+//   start, kill, stop             like the functions of the same names in Processes
+//   join()                        adds a node with a new id
+//   remove(node)                  removes a node from the cluster, and waits until that is done
+//   switches(node)                controls the node's disk and clock faults (preload/switches.hpp)
 //   rest(time), wait_for(...)     let time pass, and watch the nodes meanwhile
-//   expect_exit(node)             it may exit until its next start; await_exit(node) gives the code
-//   await_health()                until every member answers, has its replicas and has caught up
+//   expect_exit(node)             allows the node to exit, until it is next started
+//   await_exit(node, time)        waits for the node to exit, and returns its exit code
+//   await_health()                waits until all members answer, have their replicas and catch up
 //   note(text)                    adds a line to faults.log, with the time as in the nodes' logs
-//   fail(text), findings()        what was found wrong
+//   fail(text), findings()        record a finding; return all findings
 //
-// Invariants: it is a finding if a node dies of a signal that chaos did not send, if it exits
-// unexpectedly, or if its resident memory passes the budget. After a finding or Ctrl-C, is_over()
-// is true and every wait ends at once. Thread rule: one thread.
+// Invariants: a finding is recorded if a node dies of a signal that chaos did not send, exits
+// unexpectedly, or exceeds its budget of resident memory. After a finding or Ctrl-C, is_over() is
+// true and every wait ends at once.
+// Thread rule: one thread.
 #pragma once
 
 #include "connection.hpp"
@@ -39,7 +43,7 @@ struct ClusterShape {
   std::string program;
   int nodes = 3;
   int port_offset = 0;
-  std::uint64_t memory_budget_mib = 256;  // 0: none
+  std::uint64_t memory_budget_mib = 256;  // 0 means no limit
   bool collects_garbage = true;
 };
 
@@ -70,12 +74,12 @@ class WatchedCluster {
 
   std::optional<resp::Reply> ask(int node, const resp::Words& words) const;
   std::string log_since_start(int node) const;
-  std::uint64_t resident_mib(int node) const;  // now; 0 while it is down
+  std::uint64_t resident_mib(int node) const;  // current usage; 0 while the node is down
   std::map<int, std::uint64_t> peak_resident_mib() const;
 
   void note(const std::string& text);
   void fail(const std::string& text);
-  void fail(int node, const std::string& text);  // "Node 2 " + text, and the end of its log
+  void fail(int node, const std::string& text);  // adds "Node N" and the end of the node's log
   const std::string& findings() const { return findings_; }
   bool is_over() const;
 
@@ -98,7 +102,7 @@ class WatchedCluster {
   Links links_;
   app::Processes nodes_;
   std::vector<int> members_;
-  std::map<int, Watched> watched_;  // every node that there ever was
+  std::map<int, Watched> watched_;  // all nodes, including removed ones
   ClientPorts ports_;
   std::string findings_;
 };

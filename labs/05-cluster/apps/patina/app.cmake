@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# The program `patina`. grader/cmake/lab.cmake gives `target`, the program, `units`, the sources of its rooms, and
-# `code`, whose code it runs.
+# The program `patina`. grader/cmake/lab.cmake sets `target` to its CMake target, `units` to its source files, and
+# `code` to the source trees that it is built from, such as labs_on_labs.
 #
 #   cli/      flags, addresses, and the commands that send one request
 #   backup/   `patina backup` and `patina restore`, and their file
@@ -16,7 +16,7 @@ set(here "${CMAKE_CURRENT_LIST_DIR}")
 file(GLOB prompt CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/labs/04-mvcc/apps/kv/*.cpp")
 list(FILTER prompt EXCLUDE REGEX "/main\\.cpp$")
 
-# The page is a part of the program, so that a node needs no file beside it.
+# The status page is embedded in the program, so that a node needs no extra files.
 foreach(part html css js)
   file(READ "${here}/status/page.${part}" page_${part})
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${here}/status/page.${part}")
@@ -35,18 +35,20 @@ if(NOT TARGET patina_app_needs)
   add_library(patina_app_needs INTERFACE)
   target_include_directories(patina_app_needs INTERFACE "${here}" "${CMAKE_SOURCE_DIR}/labs/04-mvcc/apps")
   target_compile_definitions(patina_app_needs INTERFACE PATINA_VERSION="${PROJECT_VERSION}")
-  # The profiler asks which function of a library an address is in.
+  # The profiler needs libdl to find out which library function contains an address.
   target_link_libraries(patina_app_needs INTERFACE patina_prompt ${CMAKE_DL_LIBS})
 
-  # TLS is for nodes beyond one machine: where OpenSSL is absent, the program says so.
+  # TLS is needed only for nodes on different machines, so OpenSSL is optional. Without it, the program reports that it
+  # has no TLS.
   if(OpenSSL_FOUND)
     target_link_libraries(patina_app_needs INTERFACE OpenSSL::SSL)
     target_compile_definitions(patina_app_needs INTERFACE PATINA_HAS_OPENSSL)
   endif()
 
-  # jemalloc takes less of a processor than glibc's malloc: a node allocates on one thread, and frees on others.
-  # A sanitizer brings its own. An archive is preferred, so that an installed program needs nothing more.
-  # conda-forge's jemalloc lacks aligned_alloc, so its free would get memory from glibc.
+  # jemalloc uses less CPU time than glibc's malloc, because a node allocates on one thread and frees on others.
+  # Sanitizer builds have their own allocator. The static library is preferred, so that the installed program has no
+  # extra dependency. conda-forge's jemalloc is not used: it lacks aligned_alloc, so its free() would be called on
+  # memory that glibc has allocated.
   if(PATINA_MODE STREQUAL "release" AND NOT PATINA_CONDA)
     find_library(PATINA_JEMALLOC NAMES libjemalloc_pic.a libjemalloc.a jemalloc)
     if(PATINA_JEMALLOC)

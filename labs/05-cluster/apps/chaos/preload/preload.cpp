@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The library that chaos loads into its nodes with LD_PRELOAD. It stands in for the C library's
-// clock, syncs and positioned reads, and makes them wrong, slow or failing as switches.hpp says.
+// The library that chaos loads into its nodes with LD_PRELOAD. It replaces the C library's
+// clock_gettime, fsync, fdatasync and pread, and makes them wrong, slow or failing, as the switches
+// in switches.hpp request.
 //
-// Each stand-in gets its symbol by an asm label, so that it does not clash with the declarations
-// (and the fortified inline versions) in the system's headers.
+// Each replacement gets its symbol name from an asm label, so that it does not clash with the
+// declarations (and the fortified inline versions) in the system's headers.
 // Thread rule: any thread. The two pointers are set before main() begins.
 #include "switches.hpp"
 

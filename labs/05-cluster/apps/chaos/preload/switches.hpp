@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Switches: how chaos tells the library that is preloaded into a node what the node's disk and
-// clock are to do.
+// Switches: flags in shared memory, by which chaos tells the library that is preloaded into a node
+// which disk and clock faults to inject.
 //
 // Interface:
 //   switches_variable        the environment variable that names a node's file of switches
-//   map_switches(path)       maps that file, which both processes share; null: it can't be done
+//   map_switches(path)       maps that file, which both processes share; returns null on failure
 // Invariants: a new file is all zeros, which means no fault. The switches outlive a node's restart.
 // Thread rule: any thread of any process; all fields are lock-free atomics.
 #pragma once
@@ -24,8 +24,8 @@ inline constexpr const char* switches_variable = "PATINA_CHAOS_SWITCHES";
 
 struct Switches {
   std::atomic<std::int64_t> clock_offset_s;  // added to the time of day
-  std::atomic<std::int64_t> stall_s;         // the next sync takes so long, and resets this
-  std::atomic<bool> stalls_only_rows;        // the next sync of SQLite's files, that is
+  std::atomic<std::int64_t> stall_s;         // the next sync takes this long, and resets this
+  std::atomic<bool> stalls_only_rows;        // only a sync of SQLite's files may stall
   std::atomic<bool> fails_reads;             // pread() fails with EIO
   std::atomic<bool> has_failed_read;
 };

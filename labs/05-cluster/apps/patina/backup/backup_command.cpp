@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// `patina backup`: copies all keys of one moment to a file or pipe, while clients go on writing.
+// `patina backup`: copies a consistent snapshot of all keys to a file or pipe, while clients go on
+// writing.
 #include "backup_target.hpp"
 #include "cli/addresses.hpp"
 #include "cli/stubs.hpp"
@@ -22,8 +23,9 @@ namespace patina::app {
 
 namespace {
 
-// A node forgets its lease when it restarts, so each given node gets one. A thread for each keeps
-// them alive while another node, or the backup's own disk, stalls.
+// Renews the lease that protects the snapshot from garbage collection. A node forgets its lease
+// when it restarts, so every node in --server gets a lease. Each has its own thread, so that the
+// renewals go on while another node, or the backup's own disk, stalls.
 void renew_lease(const std::stop_token& stop, const ClientOptions& node,
                  const access::Guards& guards, const std::string& timestamp) {
   std::mutex mutex;
@@ -72,7 +74,7 @@ BackupStep back_up(const BackupOptions& options, const access::Guards& guards) {
     read.back() = page.list.front().text;
   }
   PATINA_TRY(file.finish());
-  const auto positions = nodes.run({"SNAPSHOT", "POSITIONS"});  // a backup can do without them
+  const auto positions = nodes.run({"SNAPSHOT", "POSITIONS"});  // optional, so an error is ignored
   PATINA_TRY(
       target.finish({origin, progress.keys() > 0, positions.has_value() ? positions->text : ""}));
   std::ostream& summary = target.is_streamed() ? std::cerr : std::cout;

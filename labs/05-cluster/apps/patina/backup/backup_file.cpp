@@ -19,7 +19,7 @@ namespace {
 constexpr std::string_view backup_magic = "patina backup ";
 constexpr std::string_view backup_version = "2\n", backup_version_without_id = "1\n";
 constexpr std::size_t block_head_bytes = 12;
-// A restore writes each block in one transaction. A block ends with the row that reaches these.
+// A restore writes each block in one transaction. A block ends as soon as it reaches either limit.
 constexpr std::size_t block_bytes = 512 << 10;
 constexpr std::size_t block_rows = 2000;
 constexpr std::size_t block_bytes_max = 2 * block_bytes + resp::value_bytes_max;

@@ -3,13 +3,15 @@
 
 // The format of `patina backup`, written and read one block at a time.
 //
-// Format 2 is the line "patina backup 2" and then blocks. Each has three little-endian numbers of
-// 32 bits, and then its payload: the payload's size, its CRC-32C, and a CRC-32C of these two and
-// the head of the block before. So no block can be lost, repeated or moved unnoticed.
+// Format 2 is the line "patina backup 2", followed by blocks. A block is a head and a payload. The
+// head has three little-endian 32-bit numbers: the payload's size, the payload's CRC-32C, and a
+// CRC-32C of those two numbers and the previous block's head. The heads thus form a chain, so a
+// lost, repeated or moved block is detected. The payloads are:
 //   first block   the snapshot's timestamp, a space and the cluster's id, in decimal digits
-//   further ones  keys and values in turn, ascending by key, each after its size (LEB128)
+//   further ones  alternating keys and values, sorted by key, each prefixed with its size (LEB128)
 //   last block    empty
-// Format 1, of version 0.4.0, differs in its line, and has only the timestamp in its first block.
+// Format 1, which version 0.4.0 wrote, begins with "patina backup 1", and has only the timestamp in
+// its first block.
 //
 // Interface:
 //   BackupWriter writer(descriptor, name); begin(origin), add(key, value)..., finish()
@@ -60,10 +62,10 @@ class BackupReader {
   BackupStep open(const std::string& path);
   BackupStep open_for_two_passes(const std::string& path);
   BackupStep rewind();
-  Result<std::vector<std::string>, CommandFailure> next();  // keys and values in turn
+  Result<std::vector<std::string>, CommandFailure> next();  // alternating keys and values
 
   const std::string& name() const { return name_; }
-  bool looks_like_backup() const { return looks_like_backup_; }  // by its first line alone
+  bool looks_like_backup() const { return looks_like_backup_; }  // judged by the first line only
   const BackupOrigin& origin() const { return origin_; }
   std::uint32_t checksum() const;  // of all blocks so far
 

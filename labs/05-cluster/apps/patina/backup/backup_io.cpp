@@ -15,7 +15,8 @@ namespace patina::app {
 
 namespace {
 
-// Returns true iff the call that has just failed is worth repeating.
+// Call this after a failed read or write. Returns true iff that call should be repeated. After
+// EAGAIN, it first waits until the descriptor is ready.
 bool await_descriptor(int file, short event) {
   if (errno == EINTR) return true;
   if (errno != EAGAIN) return false;
@@ -24,7 +25,7 @@ bool await_descriptor(int file, short event) {
   return true;
 }
 
-// A blocking open() would wait for the other end of a named pipe for ever.
+// How long to wait for the other end of a named pipe. A blocking open() would wait forever.
 constexpr std::chrono::milliseconds other_end_wait_max{10'000};
 
 int open_pipe_to_write(const std::string& path) {
@@ -36,7 +37,7 @@ int open_pipe_to_write(const std::string& path) {
   }
 }
 
-// tee() consumes nothing, and gives 0 only if the pipe is empty and has no writer.
+// tee() consumes nothing, and returns 0 only if the pipe is empty and has no writer.
 bool lacks_writer(int file) {
   std::array<int, 2> ends{};
   if (::pipe2(ends.data(), O_CLOEXEC) != 0) return false;
@@ -44,7 +45,8 @@ bool lacks_writer(int file) {
   return ::tee(file, writing.get(), 1, SPLICE_F_NONBLOCK) == 0;
 }
 
-// Until a writer has come, read() reports the end of the file, whereas poll() waits.
+// Waits for a writer with poll(), because read() would report the end of the file until a writer
+// has opened the pipe.
 int open_pipe_to_read(const std::string& path) {
   const int file = ::open(path.c_str(), O_RDONLY | O_NONBLOCK | O_CLOEXEC);
   if (file < 0) return file;

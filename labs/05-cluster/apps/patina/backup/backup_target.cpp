@@ -12,7 +12,8 @@ namespace patina::app {
 
 namespace {
 
-// Also to a file that does not exist yet. A loop ends at one of its links.
+// Follows symbolic links, even to a file that does not exist yet. If the links form a cycle, the
+// result is one of those links.
 std::filesystem::path follow_links(const std::string& name) {
   constexpr int links_max = 40;
   std::error_code error;
@@ -45,7 +46,8 @@ BackupStep BackupTarget::finish(const Later& later) {
   record_positions(partial_.descriptor(), later.positions);
   PATINA_TRY(partial_.seal());
   PATINA_TRY(const std::optional<Earlier> earlier, earlier_backup());
-  // Somebody who means `restore` and types `backup` would find their data gone from its place.
+  // Guards against typing `backup` in place of `restore`: a backup of the empty cluster would
+  // replace the file that holds the user's data.
   const bool loses_keys = earlier && earlier->has_keys && !later.has_keys;
   if (loses_keys && !is_forced_)
     return unexpected(CommandFailure{
@@ -59,7 +61,8 @@ BackupStep BackupTarget::finish(const Later& later) {
   return partial_.rename();
 }
 
-// None: there is nothing to keep.
+// Describes the backup that is at the target path now. Returns std::nullopt if there is nothing to
+// keep.
 Result<std::optional<BackupTarget::Earlier>, CommandFailure> BackupTarget::earlier_backup() const {
   const std::optional<Earlier> none;
   struct stat status {};
@@ -81,7 +84,8 @@ Result<std::optional<BackupTarget::Earlier>, CommandFailure> BackupTarget::earli
       exit_failed, why + ". It is unchanged: name another file, or add --force to replace it"});
 }
 
-// The cluster has the same id after its folders were put back, or most of its keys were deleted.
+// Might the earlier backup hold data that the new one lacks? A matching cluster id does not rule
+// that out: the id stays the same if old data folders are put back, or most keys are deleted.
 bool BackupTarget::may_lose_data(const Earlier& earlier, const Later& later) const {
   struct stat before {};
   struct stat after {};

@@ -1,17 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// BackupTarget: where a backup goes, and what becomes of the file that is there (decision 79).
+// BackupTarget: the file or pipe to which a backup is written. It also decides what happens to an
+// existing file at that path (decision 79).
 //
 // Interface:
 //   BackupTarget target(path, is_forced)     "-" is standard output
-//   target.open()                            refuses early what finish() would refuse
+//   target.open()                            fails early for a file that finish() would refuse
 //   target.descriptor()                      for a BackupWriter
-//   target.finish(later)                     the backup is durable, and has its name
+//   target.finish(later)                     syncs the backup, and gives it its final name
 //
-// Invariant: unless it is forced, it destroys only an empty file, or an earlier backup of the same
-// cluster that seems to hold no lost data. Any other backup is kept under a dated name
-// (kept_backups.hpp), and any other file is refused.
+// Invariant: without --force, only two kinds of file are overwritten: an empty file, and an earlier
+// backup of the same cluster, if the cluster does not seem to have lost data since. Any other
+// backup is kept under a dated name (kept_backups.hpp), and any other file is refused.
 // Thread rule: one thread.
 #pragma once
 
@@ -51,7 +52,7 @@ class BackupTarget {
 
   std::string given_;
   bool is_forced_;
-  std::filesystem::path path_;  // behind all links
+  std::filesystem::path path_;  // given_, with symbolic links resolved
   std::optional<BackupDescriptor> stream_;
   PartialFile partial_;
 };

@@ -12,7 +12,7 @@
 
 namespace patina::app {
 
-// The failures that another try may cure are those with exit_unreachable.
+// Only failures with the code exit_unreachable are retried.
 BackupStep FailoverClient::retry(const std::function<BackupStep()>& work) {
   using Clock = std::chrono::steady_clock;
   if (options_.servers.empty() || !std::ranges::all_of(options_.servers, is_address))

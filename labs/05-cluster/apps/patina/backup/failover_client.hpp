@@ -4,13 +4,14 @@
 // FailoverClient: talks to one of the given nodes, and repeats its work on the next if that fails.
 //
 // Interface:
-//   nodes.retry(work)      until it succeeds, fails for good, or no node has served for a minute
-//   nodes.run(words)       within `work`: one command. An error reply is a failure
-//   nodes.insist(words)    both, for one command
-//   nodes.cluster_id()     once a node has served
+//   nodes.retry(work)      repeats `work` until it succeeds or fails permanently, or until no node
+//                          has served it for a minute
+//   nodes.run(words)       sends one command; call it within `work`. An error reply is a failure
+//   nodes.insist(words)    sends one command with retries: run() inside retry()
+//   nodes.cluster_id()     known once a node has answered
 // REQUIRES: `work` is idempotent. A retry has a new connection, and so no open transaction.
 // Invariant: all nodes that it uses have the same cluster id.
-// Lifetime: options and guards outlive it. Thread rule: one thread.
+// Lifetime: `options` and `guards` must outlive the client. Thread rule: one thread.
 #pragma once
 
 #include "backup_io.hpp"
@@ -40,7 +41,7 @@ class FailoverClient {
   std::optional<resp::Client> client_;
   std::size_t turn_ = 0;
   std::uint64_t cluster_id_ = 0;
-  bool is_worth_waiting_ = false;  // a node has served, or has said that it may later
+  bool is_worth_waiting_ = false;  // some node has answered, even if only with "try later"
 };
 
 }  // namespace patina::app

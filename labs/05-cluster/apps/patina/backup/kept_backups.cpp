@@ -18,7 +18,8 @@ namespace {
 
 constexpr const char* doubt_suffix = ".kept";
 
-// PATH.2026-12-23T182416Z, without the colons that some file systems and scp take amiss.
+// Returns a name such as PATH.2026-12-23T182416Z. It has no colons, because some file systems and
+// scp cannot handle them.
 std::string unused_dated_name(const std::filesystem::path& path, const BackupOrigin& origin,
                               const char* suffix) {
   struct stat status {};
@@ -33,7 +34,8 @@ std::string unused_dated_name(const std::filesystem::path& path, const BackupOri
   return name;
 }
 
-// With a hard link, the path names a whole backup at every moment. Not all file systems have them.
+// Prefers a hard link, so that `path` names a complete backup at every moment. Falls back to a
+// rename, because not all file systems have hard links.
 BackupStep keep_as(const std::filesystem::path& path, const std::string& name) {
   if (::link(path.c_str(), name.c_str()) != 0 && ::rename(path.c_str(), name.c_str()) != 0)
     return system_failure(exit_disk, "keep the earlier backup as", name.c_str());
@@ -55,7 +57,7 @@ bool is_named_as_kept(std::string_view name, const std::string& path) {
          name.find('Z', date.size()) == std::string_view::npos;
 }
 
-// By size, the smallest first.
+// Returns this cluster's .kept copies of `path`, as (size, name) pairs, the smallest first.
 std::set<std::pair<off_t, std::string>> kept_in_doubt(const std::filesystem::path& path,
                                                       std::uint64_t cluster_id) {
   std::set<std::pair<off_t, std::string>> kept;

@@ -4,9 +4,10 @@
 // The copies that `patina backup` keeps of a file before it replaces it (decision 79).
 //
 // Interface:
-//   keep_for_good(path, origin)    as PATH.2026-12-23T182416Z, which only its owner deletes
-//   keep_in_doubt(path, origin)    as PATH.2026-12-23T182416Z.kept. Of this cluster's earlier files
-//                                  with such a name, only the largest stays
+//   keep_for_good(path, origin)    keeps the file as PATH.2026-12-23T182416Z. Patina never deletes
+//                                  such a copy
+//   keep_in_doubt(path, origin)    keeps the file as PATH.2026-12-23T182416Z.kept, and deletes this
+//                                  cluster's earlier .kept copies, except the largest
 // Thread rule: one thread.
 #pragma once
 

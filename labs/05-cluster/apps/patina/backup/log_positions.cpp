@@ -28,7 +28,8 @@ std::map<std::uint64_t, std::uint64_t> commits_by_group(const std::string& posit
 
 }  // namespace
 
-// Some of the groups are enough for a proof.
+// A list that is too long is truncated. That is acceptable, because one group whose index has gone
+// back is enough to prove a rollback.
 void record_positions(int file, const std::string& positions) {
   const std::size_t size = positions.size() <= positions_bytes_max
                                ? positions.size()
@@ -37,7 +38,7 @@ void record_positions(int file, const std::string& positions) {
     ::fsetxattr(file, positions_attribute, positions.data(), size, 0);
 }
 
-// Regions never merge, so a group that is missing counts as well.
+// A recorded group that is missing now also proves a rollback, because regions never merge.
 bool has_gone_back(const std::filesystem::path& path, const std::string& positions) {
   std::string record(positions_bytes_max, '\0');
   const ssize_t size = ::getxattr(path.c_str(), positions_attribute, record.data(), record.size());

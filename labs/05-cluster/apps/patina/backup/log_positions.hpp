@@ -2,11 +2,12 @@
 // Copyright The Patina Authors
 
 // The commit indexes of a cluster's Raft groups at the time of a backup, as in "0:17 1:4031".
-// They never fall, unless the cluster's folders were replaced by older copies.
+// They never decrease, unless the cluster's folders were replaced by older copies.
 //
 // Interface:
-//   record_positions(file, positions)   in an extended attribute, if the file system has them
-//   has_gone_back(path, positions)      is one of these lower than in the record of that file?
+//   record_positions(file, positions)   stores them in an extended attribute of the file, if the
+//                                       file system supports that
+//   has_gone_back(path, positions)      is any index lower than the one stored with that file?
 // Thread rule: any thread.
 #pragma once
 

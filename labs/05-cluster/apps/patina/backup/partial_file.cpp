@@ -13,7 +13,8 @@ namespace patina::app {
 
 namespace {
 
-// If the source has none, the target loses the one that its folder has given it.
+// Copies the access control list (ACL). If the source has no ACL, this removes the ACL that the
+// target has inherited from its folder.
 bool copy_acl(const std::filesystem::path& source, int target) {
   constexpr const char* name = "system.posix_acl_access";
   const auto has_none = [] { return errno == ENODATA || errno == ENOTSUP; };
@@ -49,7 +50,8 @@ BackupStep PartialFile::create(const std::filesystem::path& path) {
   return {};
 }
 
-// Others may own a leftover, have it open, or have linked it to another file.
+// A leftover PATH.partial is deleted and not reused, because another user may own it, have it open,
+// or have linked it to another file.
 BackupStep PartialFile::remove_leftover() const {
   struct stat status {};
   if (::lstat(partial_.c_str(), &status) != 0) return {};
@@ -61,8 +63,10 @@ BackupStep PartialFile::remove_leftover() const {
   return {};
 }
 
-// Only root may give a file away, and some file systems have no modes. Neither fails a backup. But
-// the group's bits must not pass to another group, nor lose the ACL whose mask they are.
+// Errors of fchown and fchmod do not fail the backup: only root may change a file's owner, and some
+// file systems have no modes. But the group's permission bits are copied only if the group and the
+// ACL were copied too. Otherwise those bits, which are also the ACL's mask, could grant access to
+// the wrong users.
 BackupStep PartialFile::seal() {
   if (struct stat old{}; ::stat(path_.c_str(), &old) == 0) {
     const bool keeps_group = ::fchown(file_.get(), static_cast<uid_t>(-1), old.st_gid) == 0 &&

@@ -4,12 +4,12 @@
 // PartialFile: PATH.partial, which a backup fills, and which becomes PATH once it is complete.
 //
 // Interface:
-//   partial.create(path)      a new, private file. A leftover of that name is deleted, not reused
-//   partial.descriptor()
-//   partial.seal()            gives it the mode, ACL and owner of PATH, if that exists, and syncs
-//   it partial.rename()          durably
+//   partial.create(path)      creates a private file. It first deletes any leftover of that name
+//   partial.descriptor()      the descriptor to write to
+//   partial.seal()            copies the mode, ACL and owner of PATH, if PATH exists, and syncs
+//   partial.rename()          renames the file to PATH, durably
 // The destructor removes a file that was not renamed.
-// Invariant: its writer holds a lock on it, so two backups never write one PATH at the same time.
+// Invariant: the writer holds a lock on the file, so two backups never write one PATH at once.
 // Thread rule: one thread.
 #pragma once
 

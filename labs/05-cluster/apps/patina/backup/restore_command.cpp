@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// `patina restore`: checks a whole backup, marks an empty cluster, and writes block after block.
+// `patina restore`: verifies the whole backup, sets a marker key in the empty cluster
+// (restore_mark.hpp), and then writes the backup, one block per transaction.
 //
-// Each transaction first reads the mark. If a node that was given up for dead commits one late, it
-// conflicts with the retry, and so cannot overwrite what clients have written after the restore.
+// Each transaction first reads the marker. A node that seemed dead may still commit its transaction
+// late, after the block was retried on another node. That late commit conflicts with the retry, so
+// it cannot overwrite what clients have written after the restore.
 #include "backup_file.hpp"
 #include "cli/stubs.hpp"
 #include "copy_progress.hpp"
@@ -47,7 +49,7 @@ class Restore {
     return {};
   }
 
-  // After a failure.
+  // Returns what the user should do after a failure.
   const char* advice() const {
     if (is_overtaken_)
       return "Do not run it again, unless the keys were deleted with FLUSHALL meanwhile.";
@@ -59,7 +61,8 @@ class Restore {
     return unexpected(CommandFailure{exit_failed, std::move(why)});
   }
 
-  // Only FLUSHALL, or the end of another restore of the same backup, takes the mark away.
+  // Explains why the marker is gone. Only two things remove it: FLUSHALL, and the end of another
+  // restore of the same backup.
   BackupStep lost_mark() {
     PATINA_TRY(const resp::Reply first, nodes_.run({"RANGE", "", "", "1"}));
     is_overtaken_ = !first.list.empty();
@@ -67,7 +70,8 @@ class Restore {
                                 : "another client has flushed the cluster");
   }
 
-  // Once the restore has begun, it also writes them.
+  // Reads all blocks of the file. In the second pass (has_begun_), it also writes them to the
+  // cluster.
   BackupStep read_blocks(CopyProgress& progress) {
     for (;;) {
       PATINA_TRY(resp::Words words, file_.next());
@@ -78,7 +82,7 @@ class Restore {
     }
   }
 
-  // Returns true iff the cluster has this backup's mark.
+  // Returns true iff the cluster has this backup's marker key.
   Result<bool, CommandFailure> begin_transaction() {
     PATINA_TRY(nodes_.run({"BEGIN"}));
     PATINA_TRY(const resp::Reply mark, nodes_.run({"GET", restore_mark}));
@@ -120,7 +124,7 @@ class Restore {
   const std::string path_;
   FailoverClient nodes_;
   BackupReader file_;
-  std::string name_;  // the mark's value
+  std::string name_;  // the value of the marker key
   bool has_begun_ = false;
   bool may_have_cleared_ = false;
   bool is_overtaken_ = false;

@@ -3,7 +3,8 @@
 
 // The key that a cluster holds while a restore is unfinished. Its value names the backup.
 //
-// It is an ordinary key, so it is replicated like the rest, and FLUSHALL gives a restore up.
+// The marker is an ordinary key, so it is replicated like all others, and FLUSHALL abandons an
+// unfinished restore by deleting it.
 // Interface: co_await restore_status(service) is a line for `patina status`, or empty.
 // Thread rule: the executor's thread.
 #pragma once

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// `patina verify`: reads a whole backup as a restore first does, and needs no cluster.
+// `patina verify`: reads and checks a whole backup, like the first pass of a restore. It needs no
+// cluster.
 #include "backup_file.hpp"
 #include "cli/stubs.hpp"
 #include "copy_progress.hpp"

@@ -19,8 +19,8 @@
 namespace patina::app {
 namespace {
 
-// CLI11 sees no syntax in a word that begins with this byte. It comes off before a value is
-// checked.
+// Prefixing an argument with this byte stops CLI11 from interpreting it, as an option or a list for
+// example. The byte is removed again before the value is checked.
 constexpr char literal_mark = '\x01';
 
 std::string without_mark(std::string word) {
@@ -45,7 +45,7 @@ bool is_option_word(std::string_view word) {
   return word[1] == '-' || std::isdigit(static_cast<unsigned char>(name[digit])) == 0;
 }
 
-// CLI11 2.1 takes -1, and whatever is too large, for the largest number.
+// CLI11 2.1 silently converts -1, and any number that is too large, to the largest unsigned value.
 std::string check_unsigned(const std::string& value) {
   errno = 0;
   static_cast<void>(std::strtoull(value.c_str(), nullptr, 0));
@@ -64,7 +64,7 @@ class CommandLine {
       take_file();
       take_environment();
     }
-    std::ranges::reverse(prepared_);  // as CLI11 takes them
+    std::ranges::reverse(prepared_);  // CLI11 expects the arguments in reverse order
     try {
       app_.parse(prepared_);
     } catch (const CLI::ParseError& error) {
@@ -91,8 +91,8 @@ class CommandLine {
     }
   }
 
-  // Moves `word` on to the option's value, if that is a word of its own. CLI11 reports an unknown
-  // option and a missing value.
+  // take_option() advances `word` to the option's value, if the value is a separate argument. It
+  // leaves it to CLI11 to report an unknown option or a missing value.
   using Word = std::vector<std::string>::const_iterator;
   const CLI::Option* take_option(Word& word, Word end) {
     const std::size_t equals = word->find('=');
@@ -127,8 +127,8 @@ class CommandLine {
       if (option->get_positional()) sources_[option] = command_line_source;
   }
 
-  // Commands share their variables, and CLI11 2.1 also reads the environment for those that do not
-  // run.
+  // The subcommands store their options in shared variables, and CLI11 2.1 reads environment
+  // variables even for subcommands that do not run. So this function turns that off for them.
   void prepare_options() {
     for (CLI::App* const command : app_.get_subcommands([](CLI::App*) { return true; })) {
       for (CLI::Option* const option : command->get_options()) {
@@ -170,7 +170,8 @@ class CommandLine {
       throw CLI::ValidationError(option.get_name(), "the list is empty (from " + source + ")");
   }
 
-  // CLI11 names the flag, also if the user has not typed it.
+  // CLI11's error message names the flag, even if the value came from the config file or the
+  // environment. This adds the real source to the message.
   [[nodiscard]] std::string explained(std::string message) const {
     std::erase(message, literal_mark);
     for (const auto& [option, source] : sources_) {
@@ -183,12 +184,12 @@ class CommandLine {
   }
 
   CLI::App& app_;
-  CLI::App* command_;                  // `app_`, until a word names a command
-  std::vector<std::string> prepared_;  // the words for CLI11
+  CLI::App* command_;                  // `app_`, until an argument names a subcommand
+  std::vector<std::string> prepared_;  // the arguments to pass to CLI11
   std::optional<std::string> config_;
   std::vector<std::string> empty_flags_;
   SettingSources sources_;
-  bool asks_for_text_ = false;  // the help or the version
+  bool asks_for_text_ = false;  // --help or --version was given
 };
 
 }  // namespace

@@ -8,10 +8,10 @@
 //   add_config(app)                  adds the flag --config. REQUIRES: app has all its commands
 //   parse_command_line(app, words)   as app.parse(); returns warnings for the user. Call it once
 //
-// CLI11 still checks and converts the values, and writes the help. But what it makes of a word, and
-// of a variable, differs between its versions: it expands "[a,b]" and "{}", ends a command at "++",
-// and since 2.4 ignores an invalid variable. So this file decides what each word is, and reads the
-// other two sources itself.
+// CLI11 checks and converts the values, and writes the help. But its versions interpret arguments
+// and environment variables differently: it expands "[a,b]" and "{}", ends a command at "++", and
+// since 2.4 ignores an invalid variable. So this code classifies each argument itself, and also
+// reads the config file and the environment itself.
 // Invariants: operands, and the values of options that take one value, arrive as typed; "--" ends
 // the options. A flag overrides the file, which overrides the environment.
 // Thread rule: one thread.

@@ -39,7 +39,7 @@ class ConfigReader {
 
  private:
   struct Entry {
-    std::string key;  // as it is written
+    std::string key;  // as spelled in the file
     std::vector<std::string> values;
     std::size_t line = 0;
   };
@@ -88,13 +88,13 @@ class ConfigReader {
   }
 
   std::vector<FileSetting> settings() {
-    own_table_.merge(top_);  // takes only the keys that it lacks
+    own_table_.merge(top_);  // adds only the top-level keys that own_table_ lacks
     std::vector<FileSetting> settings;
     for (const auto& [name, entry] : own_table_) {
       line_number_ = entry.line;
       if (entry.values.size() != 1 && running_.get_option(name)->get_items_expected_max() <= 1)
         refuse(entry.key + " takes one value. Put quotes around one with spaces or commas");
-      // CLI11 would take it for a missing key, and fill it from the environment.
+      // CLI11 would treat an empty list as a missing key, and fill it from the environment.
       if (entry.values.empty())
         refuse(entry.key + " is an empty list. Fill it, or remove the line");
       settings.push_back({name, entry.values, entry.line});

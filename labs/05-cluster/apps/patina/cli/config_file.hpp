@@ -7,10 +7,11 @@
 //   read_config(app, command, file)   the settings for this command of the app. Throws
 //                                     CLI::ConfigError, which names the line and the key
 //
-// A key is a flag's name, with dashes or underscores. It belongs to the command of its [table], or
-// else to the one that is run. CLI11's own reader skips what it does not understand, and so a typo
-// could leave a node without its password.
-// Invariant: a key in the command's table replaces the same key at the top, also if it is a list.
+// A key is a flag's name, with dashes or underscores. A key in a [table] belongs to the command of
+// that name, and a key at the top belongs to the command that is being run. CLI11's own reader is
+// not used, because it skips what it does not understand: a typo could leave a node without its
+// password.
+// Invariant: a key in the command's table replaces the same key at the top, even if it is a list.
 // Thread rule: one thread.
 #pragma once
 

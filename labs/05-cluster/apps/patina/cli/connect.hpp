@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// How the program's commands reach a node: addresses, TLS and the password.
+// How the program's commands connect to a node: addresses, TLS and the password.
 //
 // Interface:
 //   connect_to_node(options, guards, timeout)   a client that has authenticated
-//   failure_of(reply)                           the exit code and sentence of an error reply
+//   failure_of(reply)                           the exit code and message for an error reply
 // Lifetime: the guards outlive the client. Thread rule: any thread.
 #pragma once
 

@@ -6,7 +6,7 @@
 namespace patina::app {
 namespace {
 
-// The settings that choose the cluster, and all that the environment has set.
+// Lists the settings that select the cluster, and all settings that come from the environment.
 std::string settings_in_use(const CLI::App& command, const SettingSources& sources) {
   std::string text;
   for (const CLI::Option* const option : command.get_options()) {

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The warnings about flags whose value is empty, as when a script's variable is not set. Such a
-// flag keeps its meaning, and still overrides the file and the environment. The warning says what
-// is used instead. Flags that refuse an empty value get none.
+// Warnings about flags whose value is empty, which happens when a script uses an unset variable.
+// The empty value still applies, and overrides the config file and the environment. The warning
+// explains its effect. Flags that reject an empty value need no warning.
 //
 // Interface:
 //   empty_flag_warnings(command, flags, sources)   REQUIRES: the command is parsed
@@ -18,7 +18,8 @@
 
 namespace patina::app {
 
-// Where each option that is set has its value from: the command line, a file's line or a variable.
+// The source of each option's value: the command line, a line of the config file, or an environment
+// variable. Options that are not set have no entry.
 using SettingSources = std::map<const CLI::Option*, std::string>;
 inline constexpr const char* command_line_source = "the command line";
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// `patina wait`: asks READY until the next node may be stopped. The node that it asks may be the
-// one that has just been started, so it also waits for that to open its port.
+// `patina wait`: polls the command READY until it is safe to stop the next node. The polled node
+// may itself have just been restarted, so this also waits for that node to open its port.
 #include "connect.hpp"
 #include "node/guards.hpp"
 #include "options.hpp"
@@ -65,8 +65,8 @@ std::chrono::milliseconds time_for_one(WaitClock::time_point end, std::size_t no
   return std::min(left, std::clamp(share, milliseconds(1500), milliseconds(10'000)));
 }
 
-// A node that checks the votes counts before one that does not. Of several failures, one that may
-// pass counts.
+// Tries the nodes in turn. It prefers the answer of a node that checks the quorum to that of an
+// older node that does not. If all nodes fail, it prefers a temporary failure (exit_unreachable).
 ReadyAnswer ask_any_ready(const WaitOptions& options, const access::Guards& guards,
                           WaitClock::time_point end) {
   ReadyAnswer best = unexpected(CommandFailure{exit_usage, "--server is HOST:PORT,HOST:PORT,..."});
@@ -93,14 +93,15 @@ int report_ready(const Readiness& told) {
 }  // namespace
 
 int run_wait(const WaitOptions& options) {
-  constexpr std::chrono::seconds last_answer_time{1};  // for a survey that the timeout interrupts
+  // Extra time after the timeout, so that a READY request in progress can still be answered.
+  constexpr std::chrono::seconds last_answer_time{1};
   const auto guards = read_guards(options.client.guards);
   if (!guards.has_value()) return complain(exit_usage, guards.error());
   WaitClock::time_point answered = WaitClock::now();
   const WaitClock::time_point deadline = options.timeout_s > 0
                                              ? answered + std::chrono::seconds(options.timeout_s)
                                              : WaitClock::time_point::max() - last_answer_time;
-  std::string obstacle;  // that a node has named in the round before
+  std::string obstacle;  // the obstacle that a node reported in the previous round
   for (std::string shown;; std::this_thread::sleep_for(std::chrono::milliseconds(250))) {
     const ReadyAnswer told = ask_any_ready(options, guards.value(), deadline + last_answer_time);
     if (told.has_value() && told->obstacle.empty()) return report_ready(told.value());

@@ -1,9 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# patina_05_<code>_demo, which `./grade demo` starts: the same program as the bench's and the package's, compiled
-# to be there soon. It is two units, one for each of two cores, so that templates are instantiated twice and not
-# once a room. The hot unit holds the code that a request passes, and only this one is optimised.
+# patina_05_<code>_demo, which `./grade demo` starts. It is the same program that the benchmark and the package use, but
+# built for a short compile time. It has two translation units, one for each of two cores, so that templates are
+# instantiated twice and not once per folder. The hot unit holds the code on a request's path, and only that unit is
+# optimised. The cold unit holds the rest.
 #
 # So two sources of one unit must not define the same name in the same namespace, even an anonymous one.
 set(demo patina_05_${code}_demo)
@@ -23,8 +24,8 @@ foreach(seldom_run
 endforeach()
 list(REMOVE_ITEM cold ${hot})
 
-# Of an inline function that both units have, a linker keeps the first copy. The cold unit is an archive, so that
-# it comes last.
+# If both units define an inline function, the linker keeps the first copy. The cold unit is a static library, so it is
+# linked last, and the optimised copy wins.
 add_library(${demo}_cold STATIC EXCLUDE_FROM_ALL ${cold})
 target_link_libraries(${demo}_cold PUBLIC patina_05_${code} patina_app_needs Threads::Threads)
 if(code STREQUAL "labs_on_auto")  # the grader has chosen, for each task, the learner's code or the reference
@@ -37,6 +38,6 @@ target_compile_options(${demo}_cold PUBLIC $<$<CXX_COMPILER_ID:GNU>:-Wno-subobje
 set_target_properties(${demo} ${demo}_cold PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)
 set_target_properties(${demo}_cold PROPERTIES PATINA_OPTIMISATION "-O0;-g0")
 set_target_properties(${demo} PROPERTIES PATINA_OPTIMISATION "-O1;-g0" RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/bin")
-if(code STREQUAL "labs_on_auto")  # as in the tests: a learner's Box that passes them need not compile with NDEBUG
+if(code STREQUAL "labs_on_auto")  # keep assertions: a Box that passes the tests need not compile with NDEBUG
   set_property(TARGET ${demo} ${demo}_cold APPEND PROPERTY PATINA_OPTIMISATION -UNDEBUG)
 endif()

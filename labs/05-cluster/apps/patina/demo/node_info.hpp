@@ -2,7 +2,8 @@
 // Copyright The Patina Authors
 
 // info_of(nodes, node): the fields of a node's INFO, by name. Empty if the node does not answer.
-// The demo waits for conditions in them, and so prints the same however slow the machine is.
+// The demo waits for conditions on these fields, so its output does not depend on the machine's
+// speed.
 // Thread rule: one thread.
 #pragma once
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The commands of the demo that read and write, alone or in the transaction of a terminal.
+// The demo's commands that read and write data, either on their own or in a terminal's transaction.
 #include "prompt.hpp"
 
 #include <patina/shell/words.hpp>
@@ -14,7 +14,7 @@ namespace patina::app {
 
 using resp::Reply;
 
-// To the node of before, if it answers, and otherwise to the next one.
+// Keeps the current connection if it is open. Otherwise it connects to the next node that is up.
 bool Prompt::connect() {
   static constexpr std::chrono::seconds patience{45};  // longer than a wait for a lock
   if (at_->client.is_open()) return true;
@@ -32,8 +32,9 @@ std::optional<Reply> Prompt::ask(const Words& words) {
   return at_->client.run(words);
 }
 
-// A transaction lives in the node on which it began, and goes with that node. What follows must not
-// be taken for a part of it, nor happen outside of it.
+// A transaction lives on the node where it began, and is lost if that node dies. The user's next
+// commands were meant for that transaction, so they must not run outside it. They are refused until
+// the user types begin or rollback.
 bool Prompt::has_lost_transaction(const std::string& verb) {
   if (at_->is_open && !at_->client.is_open()) {
     at_->is_open = false;

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The demo's terminals. Each is a connection with a transaction of its own, and starts at another
-// node. A command that waits for a lock gives the prompt back, and `wait` shows its reply.
+// The demo's terminals. Each is a connection with its own transaction, and each first connects to a
+// different node. If a command has to wait for a lock, the prompt returns at once, and `wait` shows
+// the reply later.
 #include "cli/addresses.hpp"
 #include "ending.hpp"
 #include "node_info.hpp"
@@ -20,14 +21,14 @@ bool has_come(const std::future<std::optional<resp::Reply>>& reply, int within_m
 
 }  // namespace
 
-// A command that still waits ends with its node.
+// Stopping the nodes also ends any command that is still waiting for a reply.
 Prompt::~Prompt() { nodes_.stop_all(); }
 
 void Prompt::enter(char name) {
   const auto [entry, is_new] = terminals_.try_emplace(name);
   at_ = &entry->second;
   if (is_new && name >= 'a')
-    at_->connected_to = (name - 'a') % nodes_.count();  // and then the next
+    at_->connected_to = (name - 'a') % nodes_.count();  // connect() tries the node after this one
 }
 
 void Prompt::send(const Words& words, Show show) {
@@ -43,8 +44,9 @@ void Prompt::send(const Words& words, Show show) {
   (this->*show)(at_->reply.get());
 }
 
-// A node counts only the waits that the deadlock detector knows. A person also gets the prompt back
-// from other waits, but what a script prints must not depend on time.
+// Is the command waiting for a lock? The node's blocked_clients counts only the waits that the
+// deadlock detector knows. In interactive use, any other wait counts too after 2 s. In a script it
+// does not, because a script's output must not depend on timing.
 bool Prompt::is_blocked(std::chrono::steady_clock::duration waited) {
   const int node = at_->connected_to;
   const int blocked = read_number<int>(info_of(nodes_, node)["blocked_clients"]).value_or(0);

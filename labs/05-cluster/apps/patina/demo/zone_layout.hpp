@@ -4,15 +4,15 @@
 // The demo's cluster with zones: six processes, two in each of north, south and west, with delays
 // between the zones. Clients are in the north, so that is where leaders belong.
 //
-// Nodes 1 to 3 found the cluster, as in the plain demo, and nodes 4 to 6 join it. So a plain demo
+// Nodes 1 to 3 create the cluster, as in the plain demo, and nodes 4 to 6 join it. So a plain demo
 // can move into zones at any time, and keeps its data.
 //
 // Interface:
 //   ZoneLayout::zone_of(node), nodes_in(zone), zoning()
 //   ZoneLayout::is_kept(nodes)     has an earlier demo left a cluster with zones in the folder?
 //   ZoneLayout::start(nodes)       restarts the three nodes in their zones, and adds the others
-//   ZoneLayout::keep(nodes)        call it once all six have joined
-//   led_groups(nodes)              the Raft groups, as their leaders see them; nothing while a
+//   ZoneLayout::keep(nodes)        records in the folder that all six nodes have joined
+//   led_groups(nodes)              the Raft groups, as their leaders see them; std::nullopt while a
 //                                  group has no leader, or two
 // Thread rule: one thread.
 #pragma once

@@ -5,7 +5,8 @@
 
 #include <malloc.h>
 
-// jemalloc reads this, where it is linked. It purges the arena of oversize blocks at once.
+// If jemalloc is linked, it reads its options from this variable. It then puts blocks of 256 KiB or
+// more into a separate arena, and returns them to the system as soon as they are freed.
 extern "C" {
 const char* malloc_conf = "oversize_threshold:262144";
 }

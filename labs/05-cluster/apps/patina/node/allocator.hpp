@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Makes malloc return large blocks to the system when they are freed. Both allocators would keep
-// them for a while, and under a load of large values that takes a node past its memory budget.
+// Makes malloc return large blocks to the system when they are freed. By default, both glibc and
+// jemalloc keep them for a while, which makes a node with large values exceed its memory budget.
 //
 // Interface: return_large_blocks(), once, before other threads start.
 #pragma once

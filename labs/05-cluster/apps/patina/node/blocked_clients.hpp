@@ -6,9 +6,10 @@
 //
 // Interface: blocked.count()
 //
-// A client counts from its second request for a lock. The first one has then waited for a whole
-// round at the region's leader, which has reported the wait to the deadlock detector.
-// Lifetime: it outlives the executor's tasks.
+// A client is counted from its second request for a lock on. By then its first request has timed
+// out in the queue of the region's leader, so the leader has reported the wait to the deadlock
+// detector.
+// Lifetime: this object must outlive the executor's tasks.
 // Thread rule: the executor's thread.
 #pragma once
 
@@ -39,7 +40,8 @@ class BlockedClients final : public mvcc::Service {
   }
 
  private:
-  // Transactions that gave up stay in refused_, until they are the oldest of too many.
+  // A transaction that gives up is never removed from refused_, so the set's size is limited. When
+  // it is full, the oldest entry is dropped.
   static constexpr std::size_t refused_max = 10'000;
 
   struct CountDown {
@@ -59,7 +61,7 @@ class BlockedClients final : public mvcc::Service {
   }
 
   mvcc::Service& service_;
-  std::set<mvcc::Timestamp> refused_;  // their last request for a lock was answered `blocked`
+  std::set<mvcc::Timestamp> refused_;  // transactions whose last Hold was answered `blocked`
   std::size_t count_ = 0;
 };
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// watch_disk(node, log): a task for as long as the node runs; both must outlive it. While slow
-// syncs keep elections from finishing, it logs this twice a minute.
+// watch_disk(node, log): a task that runs as long as the node does. While slow syncs keep elections
+// from finishing, it logs a warning twice a minute. `node` and `log` must outlive the task.
 // Thread rule: the executor's thread.
 #pragma once
 

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// DelayedTransport: holds back the frames to some nodes, as if they were far away. The demo puts
-// distances between its zones with it.
+// DelayedTransport: delays the frames that are sent to some nodes, as if those nodes were far away.
+// The demo uses it to simulate the latency between its zones.
 //
 // Interface:
-//   read_delays({"2=5", "3=15"})                     milliseconds by node; nothing: malformed
-//   DelayedTransport(transport, executor, delays)    a Transport; other nodes' frames go at once
+//   read_delays({"2=5", "3=15"})                     parses NODE=MS; std::nullopt if malformed
+//   DelayedTransport(transport, executor, delays)    frames to other nodes are sent at once
 // Lifetime: `transport` and this object outlive the executor's tasks.
 // Thread rule: the executor's thread.
 #pragma once

@@ -3,12 +3,13 @@
 
 // ExplainedDirectory: a real folder that remembers the errno of its latest failure.
 //
-// storage::Errno has one value for a failing disk, a missing permission and a lack of descriptors.
-// Learners' code visits that enum, so it cannot grow.
+// storage::Errno has the same value for a failing disk, a missing permission and a lack of
+// descriptors. No values can be added to that enum, because learners' code switches over it.
 //
 // Interface: as storage::Directory, and
-//   files.explained(error)    the error with its real cause, and with advice
-// Lifetime: it outlives its files. Thread rule: that of the directory and the files below it.
+//   files.explained(error)    the error with its real cause, and with a hint on how to fix it
+// Lifetime: the directory must outlive the files that it opens.
+// Thread rule: the same as for the wrapped directory and its files.
 #pragma once
 
 #include <patina/storage/file.hpp>

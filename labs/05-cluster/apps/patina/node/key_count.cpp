@@ -47,7 +47,7 @@ void KeyCount::count_page() {
   }
 }
 
-// The pauses leave most of the loop's time to the clients.
+// The pauses leave most of the event loop's time to the clients.
 Task<void> KeyCount::count_rest() {
   while (next_row_) {
     co_await sleep_for(std::chrono::milliseconds(20));

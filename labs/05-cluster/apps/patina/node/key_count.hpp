@@ -4,12 +4,14 @@
 // KeyCount: how many keys this node's replicas hold, for INFO. `redis-cli --stat` shows it.
 //
 // Interface:
-//   KeyCount keys(node, executor)   both must outlive it, and the executor's tasks must end first
-//   keys.latest()                   begins a new count unless one is running, and gives the result
+//   KeyCount keys(node, executor)   both must outlive `keys`. The executor's tasks must end before
+//                                   `keys` is destroyed
+//   keys.latest()                   starts a count unless one is running, and returns the result
 //                                   of the last one. A small store is counted within the call
 //
-// INFO has to answer at once, and without a quorum. So this reads the node's own rows, a page at a
-// time, and takes no timestamp. A large count is not of one moment.
+// INFO has to answer at once, and without a quorum. So KeyCount reads the node's own rows, a page
+// at a time, and takes no timestamp. The count of a large store is therefore approximate: keys may
+// change between two pages.
 // Thread rule: the executor's thread.
 #pragma once
 
@@ -34,8 +36,8 @@ class KeyCount {
 
   const cluster::Node& node_;
   Executor& executor_;
-  std::optional<std::string> next_row_;  // of the count that is running
-  std::uint64_t counted_ = 0;            // by that count, so far
+  std::optional<std::string> next_row_;  // where the running count continues, if there is one
+  std::uint64_t counted_ = 0;            // the keys that the running count has found so far
   std::uint64_t last_ = 0;
 };
 

@@ -18,8 +18,9 @@ namespace patina::app {
 
 namespace {
 
-// These are outside the queue, because close_log can neither create it nor take its lock.
-std::atomic<std::size_t> unwritten_bytes = 0;  // of the queue, and of the line being written
+// These are not members of LogQueue, because close_log() may run in a signal handler, where it must
+// neither create the queue nor take its lock.
+std::atomic<std::size_t> unwritten_bytes = 0;  // queued lines, plus the line being written
 std::atomic<bool> is_closed = false;
 
 bool write_to_stderr(std::string_view text) {
@@ -38,7 +39,7 @@ bool write_to_stderr(std::string_view text) {
 
 class LogQueue {
  public:
-  // It is never destroyed, because its thread may still be blocked when the process exits.
+  // The queue is never destroyed, because its thread may still be blocked when the process exits.
   static LogQueue& instance() {
     static auto* const queue = new LogQueue;
     return *queue;
@@ -46,7 +47,8 @@ class LogQueue {
 
   static bool is_full() { return unwritten_bytes >= bytes_max; }
   void push(std::string line) {
-    unwritten_bytes += line.size();  // first, so that close_log sees each line that gets through
+    // Count the line before checking is_closed, so that close_log() waits for every accepted line.
+    unwritten_bytes += line.size();
     if (is_closed) {
       unwritten_bytes -= line.size();
       return;
@@ -57,7 +59,7 @@ class LogQueue {
   }
 
   std::atomic<std::uint64_t> dropped = 0;
-  std::atomic<std::uint64_t> unreported = 0;  // of those that found the queue full
+  std::atomic<std::uint64_t> unreported = 0;  // dropped for a full queue, and not logged yet
 
  private:
   static constexpr std::size_t bytes_max = 1 << 20;

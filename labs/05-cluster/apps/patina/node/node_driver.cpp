@@ -9,7 +9,7 @@ Time NodeDriver::now() { return asio_.now(); }
 
 void NodeDriver::wait(std::optional<Time> deadline) {
   asio_.wait(deadline);
-  next_poll_ = {};  // a wait takes in only the first event
+  next_poll_ = {};  // wait() handles only one event, so the next look() must poll
 }
 
 void NodeDriver::look() {

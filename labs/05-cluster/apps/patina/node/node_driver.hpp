@@ -3,9 +3,10 @@
 
 // NodeDriver: an AsioDriver that does not poll the sockets in every round of the executor.
 //
-// A command passes through several tasks, a round each. Polling between them costs an epoll_wait
-// each time, and sends the frames of one batch in several packets. So this driver polls after each
-// wait, and then at an interval for as long as tasks keep running.
+// A client's command passes through several tasks, and each takes one round of the executor.
+// Polling between the rounds would cost an epoll_wait each time, and would send the frames of one
+// batch in several packets. So this driver polls once after each wait, and then only at a fixed
+// interval for as long as tasks keep running.
 // Thread rule: as Driver.
 #pragma once
 

@@ -23,7 +23,8 @@ namespace patina::app {
 
 namespace {
 
-// Safe in a signal handler. The alarm ends a write to a pipe that nobody reads.
+// Safe to call in a signal handler. The alarm ends the process if the write blocks, as it can on a
+// pipe that nobody reads.
 [[noreturn]] void exit_for_limit(std::string_view line) {
   close_log();
   ::alarm(2);
@@ -35,7 +36,8 @@ namespace {
   exit_for_limit("out of memory: raise the limit (ulimit -v, ulimit -d), or lower --memory\n");
 }
 
-// std::thread and asio throw when the system refuses them something. All else is a bug.
+// std::thread and asio throw when a resource limit is reached. This function exits with a clear
+// message in those cases. Any other uncaught exception is a bug.
 void exit_if_limit_was_thrown() {
   try {
     if (const std::exception_ptr thrown = std::current_exception()) std::rethrow_exception(thrown);
@@ -53,7 +55,7 @@ void exit_if_limit_was_thrown() {
   }
 }
 
-// The lines that still wait in the log's queue may tell what has led to the bug.
+// The lines that still wait in the log's queue may show what led to the bug.
 void flush_log_at_abort() {
   base::hooks.assertion = [](std::string_view, const std::source_location&) { close_log(); };
   std::signal(SIGABRT, [](int) {
@@ -66,7 +68,8 @@ void flush_log_at_abort() {
 }  // namespace
 
 void set_up_process() {
-  // If standard error were closed, a file of the node would take its number, and get the log.
+  // Open /dev/null for any standard stream that is closed. Otherwise a data file could get the
+  // descriptor of standard error, and the log would be written into that file.
   for (int stream = STDIN_FILENO; stream <= STDERR_FILENO; ++stream)
     if (::fcntl(stream, F_GETFD) < 0) ::open("/dev/null", O_RDWR);
   ::umask(S_IRWXG | S_IRWXO);

@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What a node's process arranges with the operating system.
+// Sets up a node's process: signal handlers, file permissions, and the handling of resource limits.
 //
 // Interface:
-//   set_up_process()           no closed pipe or full file kills it, and its new files are private.
-//                              If it runs out of memory, threads or CPU time, it says so last.
-//                              An abort first gives the log a second to be written
-//   hide_rows(folder)          makes an existing rows.db as private as the folder's identity
+//   set_up_process()           ignores SIGPIPE and SIGXFSZ, and makes new files private. If the
+//                              process runs out of memory, threads or CPU time, its last line of
+//                              output says so. An abort first waits up to a second for the log
+//   hide_rows(folder)          removes from an existing rows.db all group and other permissions
+//                              that the folder's file identity.0 does not have
 // Thread rule: call both before other threads begin.
 #pragma once
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// StopRequest: ready when the process is told to end, or when the node has failed.
+// StopRequest: lets a task wait until the process is asked to stop, or the node has failed.
 //
-// Interface: co_await stop.wait(). SIGTERM, SIGINT and SIGHUP ask for the end, and the log says
-// which one has. SIGHUP does not if the process was started to ignore it, as `nohup` does.
-// Lifetime: node and log outlive it. Thread rule: the executor's thread.
+// Interface: co_await stop.wait(). SIGTERM, SIGINT and SIGHUP request a stop, and the log names the
+// signal. SIGHUP stays ignored if the process was started that way, as `nohup` does.
+// Lifetime: `node` and `log` must outlive this object. Thread rule: the executor's thread.
 #pragma once
 
 #include "log.hpp"

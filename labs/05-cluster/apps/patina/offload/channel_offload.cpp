@@ -21,15 +21,16 @@ namespace patina::app {
 struct OffloadJob {
   std::function<void()> work, then;
 
-  // No compiler sees what a std::function has captured. The other thread only calls `work`, which
-  // by Offload's contract touches nothing that the loop touches meanwhile. The Box keeps that
-  // thread from moving or destroying a capture.
+  // The compiler cannot check what a std::function has captured, so Send is declared by hand. This
+  // is safe because the worker thread only calls `work`, which by Offload's contract shares no data
+  // with the event loop while it runs. The job is in a Box, so the worker never moves or destroys a
+  // captured object.
   PATINA_UNSAFE_SEND(OffloadJob, true);
 };
 
 struct OffloadState {
   std::vector<aliases::Box<OffloadJob>> finished;
-  Waker waker;  // of the task that calls their `then`
+  Waker waker;  // wakes the task that calls `then` of the finished jobs
   bool is_closing = false;
 
   PATINA_DERIVE_SEND(OffloadState, finished, waker, is_closing);
@@ -40,7 +41,7 @@ namespace {
 using BoxedJob = aliases::Box<OffloadJob>;
 using SharedState = aliases::Arc<aliases::Mutex<OffloadState>>;
 
-// The thread. It ends once the sender is gone and the channel is empty.
+// The worker thread's main function. It returns once the sender is gone and the channel is empty.
 void run_jobs(const aliases::Receiver<BoxedJob>& jobs, const SharedState& shared) {
   while (auto received = jobs.recv()) {
     BoxedJob& job = received.value();
@@ -61,7 +62,8 @@ void complete_jobs(const SharedState& shared) {
   for (const BoxedJob& job : take_finished(shared)) job->then();
 }
 
-// A future that is never ready. It stores its waker first, so that it misses no job.
+// A future that completes the finished jobs whenever it is polled, and is never ready. It stores
+// its waker before it looks for jobs, so that a job that finishes in between still wakes it.
 struct Completions {
   SharedState shared;
 

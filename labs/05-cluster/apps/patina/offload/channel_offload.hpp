@@ -8,7 +8,7 @@
 // A job travels to the thread in a Box (1a), through a channel (2c). It returns through a list in
 // an Arc (2a) of a Mutex (2b), since the executor must not block on a channel.
 // Invariant: every job is destroyed on the executor's thread, also one that never ran.
-// Thread rule: as Offload says.
+// Thread rule: the same as for Offload.
 #pragma once
 
 #include <patina/async/offload.hpp>

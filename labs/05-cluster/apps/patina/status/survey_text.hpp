@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What STATUS and READY say of the replicas that are behind or do not vote yet.
+// The messages of STATUS and READY about replicas that are behind or do not vote yet.
 //
 // Interface:
-//   slow_disk_text(node, sync_ms)     names a disk that keeps elections from finishing
-//   survey_warnings(survey, silent)   a sentence for each finding, except that nodes are silent
-//   unready_text(survey, silent)      all of them in one line. REQUIRES: !survey.is_ready()
-//   fragile_text(survey)              what a stop would do; empty if the cluster outlives it
+//   slow_disk_text(node, sync_ms)     says that a node's disk keeps elections from finishing
+//   survey_warnings(survey, silent)   one warning per problem. It does not report that the nodes in
+//                                     `silent` have not answered
+//   unready_text(survey, silent)      all problems in one line. REQUIRES: !survey.is_ready()
+//   fragile_text(survey)              warns that stopping a node would interrupt the service; empty
+//                                     if it would not
 //   positions_text(survey)            the commit indexes, for SNAPSHOT POSITIONS
 // Thread rule: pure functions.
 #pragma once

@@ -36,7 +36,7 @@ cluster::NodeStatus placed_status(const cluster::Node& node,
         std::ranges::find(status.groups, seen.region.group, &cluster::GroupStatus::group);
     if (here != status.groups.end()) {
       if (seen.members.has(status.id)) continue;
-      status.groups.erase(here);  // it was removed, and this node has yet to find out
+      status.groups.erase(here);  // this node's replica was removed, but does not know yet
     }
     status.elsewhere.push_back(std::move(seen));
   }
@@ -68,7 +68,7 @@ std::map<std::string, ZoneShare> shares_of(const cluster::Zoning& zones,
       ZoneShare& share = shares[zones.zone_of(node)];
       const auto votes = static_cast<std::size_t>(std::ranges::count(seen.members.voters, node));
       (is_pd ? share.pd_votes : share.replicas) += votes;
-      if (is_pd) share.nodes.push_back(node);  // every node is a member of that group
+      if (is_pd) share.nodes.push_back(node);  // every node is in the placement driver's group
       if (node == seen.leader && is_pd) share.leads_pd = true;
       if (node == seen.leader && !is_pd) ++share.leaders;
     }

@@ -4,14 +4,16 @@
 // Where the replicas and leaders of a cluster with zones are, for STATUS, the page and the demo.
 //
 // Interface:
-//   co_await cluster_status(node)    its status. With a planner, `elsewhere` has regions without a
-//                                    replica here, if the placement driver answers within a second
-//   co_await ask_placement(node), placed_status(node, regions)   the two halves of that
-//   co_await survey_cluster(node)    which replicas are behind, with that placement
-//   all_groups(status)               the leader and members of each group, here or elsewhere
-//   shares_of(zones, groups)         what each zone holds, by name
+//   co_await cluster_status(node)    the node's status. With a planner, its field `elsewhere` lists
+//                                    the regions that have no replica on this node, provided that
+//                                    the placement driver answers within a second
+//   co_await ask_placement(node)     the first step of that: gets all regions from the driver
+//   placed_status(node, regions)     the second step: merges them into the node's status
+//   co_await survey_cluster(node)    finds out which replicas of those regions are behind
+//   all_groups(status)               the leader and members of each group, on this node or not
+//   shares_of(zones, groups)         the nodes, replicas and leaders in each zone, by zone name
 //   members_text(members, zones)     "north:1,4 south:2 west:+3"; + marks a learner
-// Thread rule: those with a node on the executor's thread; the others are pure functions.
+// Thread rule: functions that take a node run on the executor's thread. The others are pure.
 #pragma once
 
 #include <server/common/node_config.hpp>
@@ -30,8 +32,8 @@ namespace patina::app {
 
 struct ZoneShare {
   std::vector<cluster::NodeId> nodes;
-  std::size_t replicas = 0;  // that vote, of regions
-  std::size_t leaders = 0;   // of regions
+  std::size_t replicas = 0;  // voting replicas of regions
+  std::size_t leaders = 0;   // leaders of regions
   std::size_t pd_votes = 0;
   bool leads_pd = false;
 };

@@ -1,15 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Transfers: a region's snapshot, held whole in memory, as version 0.1.0 sent it. It stays for
-// programs that use it. The server streams snapshots (server/raftstore/snapshot_sender.hpp), and
-// does not compile this file.
+// Transfers: sends a region's snapshot as version 0.1.0 did, holding all of it in memory. This
+// header remains for programs that still use it. The server does not: it streams snapshots
+// (server/raftstore/snapshot_sender.hpp).
 //
 // Interface:
-//   pages_out(view, region, ...)   the pages of a region, the last one with the message
-//   PagesIn::take(from, page)     collects pages; returns the whole transfer after the last one
-// Pages of a newer transfer replace those of an older one. A page out of order is refused, and then
-// the sender begins again. Thread rule: one thread.
+//   pages_out(view, region, ...)   splits a region into pages; the last carries the Raft message
+//   PagesIn::take(from, page)      collects pages; returns the whole transfer after the last one
+// Pages of a newer transfer replace those of an older one. A page that arrives out of order is
+// refused, and then the sender starts again.
+// Thread rule: one thread.
 #pragma once
 
 #include <patina/cluster/questions.hpp>
@@ -31,7 +32,8 @@ namespace patina::cluster {
 
 inline constexpr std::size_t page_bytes_max = 1 << 20;
 
-// `message` is Raft's install_snapshot, or one like it: it gets the index and term of the rows.
+// `message` is Raft's install_snapshot message, or a similar one. This function adds a snapshot to
+// it, with the index and term (`applied`) at which the rows were read.
 inline std::vector<TakePage> pages_out(const storage::View& view, const Region& region,
                                        Applied applied, raft::Message message,
                                        const raft::Configuration& members, std::uint64_t transfer) {
@@ -63,13 +65,13 @@ struct ArrivedRegion {
 
 class PagesIn {
  public:
-  // Sets `is_taken`: was this the page that was to come?
+  // Sets `is_taken` to whether the page was accepted: it must be valid, and the next one expected.
   std::optional<ArrivedRegion> take(NodeId from, TakePage page, bool& is_taken);
 
  private:
   struct Coming {
     std::uint64_t transfer = 0;
-    std::uint64_t next = 0;  // page
+    std::uint64_t next = 0;  // the number of the next expected page
     storage::Batch rows;
   };
   std::map<std::pair<NodeId, GroupId>, Coming> coming_;

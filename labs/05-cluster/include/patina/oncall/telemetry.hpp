@@ -3,7 +3,7 @@
 
 // The log and the metrics of one node in task 5k. Both survive its restarts.
 //
-// Use them freely: no test judges by them, and they do not change what happens in a run.
+// Use them freely: no test checks them, and they do not change what happens in a run.
 // Thread rule: the executor's thread.
 #pragma once
 
