@@ -9,13 +9,15 @@
 // Faults. Messages between nodes are lost, duplicated, delayed and reordered, but never changed.
 // Nodes pause. Any or all of them crash, and restart with what they have synced.
 //
-// Clients. Each has one request open, at any node. Its messages are lost or delayed, but never
-// duplicated. After 500 ms without a reply it turns to the next node. It abandons a get or a put,
-// which may still take effect, at most once. It repeats a cas with the same id until it gets a
-// reply: the cas takes effect once, and every reply tells that outcome.
+// Clients. Each client has one outstanding request, which it may send to any node. A client's
+// messages may be lost or delayed, but are never duplicated. After 500 ms without a reply, the
+// client moves on to the next node. If the request was a get or a put, the client abandons it; the
+// request may still take effect, at most once. If it was a cas, the client repeats it with the same
+// id until a reply arrives. The cas must take effect once, and every reply must report that
+// outcome.
 //
-// Progress. Once faults stop, a majority is up and connected, and messages take at most 10 ms,
-// every client completes five requests within 10 s.
+// Progress. Suppose that faults have stopped, a majority of the nodes is up and connected, and
+// messages take at most 10 ms. Then every client must complete five requests within 10 s.
 //
 // Budgets. Three nodes serve 16 busy clients without faults, on 16 keys. A message takes 1 to 2 ms,
 // and a sync 2 ms. After a warm-up, the whole cluster spends per completed request at most
@@ -82,7 +84,7 @@ class MultiPaxos final : public Server {
   }
 
  private:
-  using Ballot = std::uint64_t;  // its last digit is the node that owns it
+  using Ballot = std::uint64_t;  // the last decimal digit is the id of the node that owns it
   enum class Role { follower, candidate, leader };
   struct Slot {
     Ballot ballot = 0;
@@ -94,9 +96,9 @@ class MultiPaxos final : public Server {
   };
 
   static constexpr std::chrono::milliseconds tick{50};
-  static constexpr Ballot chosen = 1'000'000'000;  // no node owns it
+  static constexpr Ballot chosen = 1'000'000'000;  // marks a chosen slot; no node owns this ballot
 
-  // All durable state changes here, so a restart repeats exactly what happened.
+  // All durable state changes here, so replaying the journal after a restart restores that state.
   void replay(std::string_view change) {
     Unpacker in(change);
     const std::string type = in.text();
@@ -116,7 +118,7 @@ class MultiPaxos final : public Server {
     host_.send(to, bytes);
   }
 
-  // To this node last, so that all disks sync at the same time.
+  // Sends to this node last: its own sync blocks it, and the others should sync at the same time.
   void broadcast(const std::string& bytes) {
     for (NodeId i = 0; i < host_.nodes(); ++i) send((host_.id() + i) % host_.nodes() + 1, bytes);
   }
@@ -143,7 +145,7 @@ class MultiPaxos final : public Server {
     follow(0);
     role_ = Role::candidate;
     record(pack("promised", (promised_ / 10 + 1) * 10 + host_.id()));
-    journal_.sync();  // a ballot is never used twice
+    journal_.sync();  // so that a restart never reuses this ballot
     broadcast(pack("prepare", promised_, next_));
   }
 
@@ -182,7 +184,7 @@ class MultiPaxos final : public Server {
       for (const Request& request : std::exchange(waiting_, {})) host_.redirect(request, leader_);
     if (role_ != Role::leader || !proposal_.empty()) return;
     if (inherited_.contains(next_)) {
-      proposal_ = inherited_[next_].batch;  // an earlier leader may have had it chosen
+      proposal_ = inherited_[next_].batch;  // it may have been chosen under an earlier leader
     } else {
       for (const Request& request : std::exchange(waiting_, {})) proposal_ += pack(request);
     }
@@ -247,11 +249,11 @@ class MultiPaxos final : public Server {
   std::map<std::uint64_t, Session> sessions_;
 
   Role role_ = Role::follower;
-  NodeId leader_ = 0;  // another node, or none
+  NodeId leader_ = 0;  // the leader, if it is another node; otherwise 0
   std::uint64_t patience_ticks_ = 0;
   std::vector<Request> waiting_;
   std::map<std::uint64_t, Slot> inherited_;  // from the promises: the highest ballot of each slot
-  std::string proposal_;                     // in flight, for slot next_
+  std::string proposal_;                     // the batch in flight, for slot next_
   std::set<NodeId> votes_;
 };
 // END SOLUTION

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Task 5k: DiskRetry, a Directory whose files ride out the brief errors of network storage.
+// Task 5k: DiskRetry, a Directory whose files retry after the brief errors of network storage.
 //
 // A node stops at the first error of its disk. That costs a restart and elections, although the
 // volume is usually back a moment later. This layer repeats the operation instead, and reports an
@@ -61,7 +61,7 @@ class RetryingFile final : public storage::File {
       note_error("sync");
       // BEGIN SOLUTION(5k)
       // STUB: if (!is_intact()) break;
-      // The kernel now takes the pages for clean. Only a new write makes the next sync store them.
+      // After a failed sync the kernel marks the pages clean. Rewrite them, so that they sync.
       for (const Change& change : unsynced_)
         if (apply(change) != Errno::none) return error;
       // END SOLUTION
