@@ -9,13 +9,15 @@
 // Faults. Messages between nodes are lost, duplicated, delayed and reordered, but never changed.
 // Nodes pause. Any or all of them crash, and restart with what they have synced.
 //
-// Clients. Each has one request open, at any node. Its messages are lost or delayed, but never
-// duplicated. After 500 ms without a reply it turns to the next node. It abandons a get or a put,
-// which may still take effect, at most once. It repeats a cas with the same id until it gets a
-// reply: the cas takes effect once, and every reply tells that outcome.
+// Clients. Each client has one outstanding request, which it may send to any node. A client's
+// messages may be lost or delayed, but are never duplicated. After 500 ms without a reply, the
+// client moves on to the next node. If the request was a get or a put, the client abandons it; the
+// request may still take effect, at most once. If it was a cas, the client repeats it with the same
+// id until a reply arrives. The cas must take effect once, and every reply must report that
+// outcome.
 //
-// Progress. Once faults stop, a majority is up and connected, and messages take at most 10 ms,
-// every client completes five requests within 10 s.
+// Progress. Suppose that faults have stopped, a majority of the nodes is up and connected, and
+// messages take at most 10 ms. Then every client must complete five requests within 10 s.
 //
 // Budgets. Three nodes serve 16 busy clients without faults, on 16 keys. A message takes 1 to 2 ms,
 // and a sync 2 ms. After a warm-up, the whole cluster spends per completed request at most

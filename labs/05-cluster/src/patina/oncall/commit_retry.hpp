@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Task 5k: CommitRetry, a Service that spares clients the conflicts of blind writes.
+// Task 5k: CommitRetry, a Service that retries blind writes, so that clients see fewer conflicts.
 //
-// A transaction that has read nothing does not depend on its snapshot, and might as well have begun
-// later. If its Prewrite meets a conflict, this layer sends it again with a fresh start timestamp.
-// It does so only for transactions with one key, which commit in one phase and leave no lock.
+// A transaction that has read nothing (a blind write) does not depend on its snapshot, so it could
+// equally have begun later. If its Prewrite meets a conflict, this layer sends the Prewrite again
+// with a fresh start timestamp. It does so only for transactions with one key, which commit in one
+// phase and leave no lock.
 //
 // Gain: of the blind writes to one hot key, at most 3 % end in a conflict. The layer's memory stops
 // growing within 10,000 transactions.
@@ -63,8 +64,8 @@ class CommitRetry final : public mvcc::Service {
     return !readers_.contains(start);
   }
 
-  // A client that got no answer repeats its Prewrite, or rolls back. Both must reach the last
-  // retry, which may have committed.
+  // A client that got no answer repeats its Prewrite, or rolls back. Either request must use the
+  // start timestamp of the last retry, because that retry may have committed.
   mvcc::Timestamp current_start(mvcc::Timestamp start) const {
     const auto found = restarted_.find(start);
     return found == restarted_.end() ? start : found->second;
@@ -102,8 +103,8 @@ class CommitRetry final : public mvcc::Service {
 
   mvcc::Service& next_;
   Telemetry& telemetry_;
-  std::set<mvcc::Timestamp> readers_;  // transactions that have read, by their start
-  std::map<mvcc::Timestamp, mvcc::Timestamp> restarted_;  // the client's start, and the retry's
+  std::set<mvcc::Timestamp> readers_;  // start timestamps of transactions that have read
+  std::map<mvcc::Timestamp, mvcc::Timestamp> restarted_;  // original start -> last retry's start
 };
 
 }  // namespace patina::oncall

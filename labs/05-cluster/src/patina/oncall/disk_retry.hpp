@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Task 5k: DiskRetry, a Directory whose files ride out the brief errors of network storage.
+// Task 5k: DiskRetry, a Directory whose files retry after the brief errors of network storage.
 //
 // A node stops at the first error of its disk. That costs a restart and elections, although the
 // volume is usually back a moment later. This layer repeats the operation instead, and reports an

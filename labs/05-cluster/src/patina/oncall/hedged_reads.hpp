@@ -3,10 +3,10 @@
 
 // Task 5k: HedgedReads, a Service that cuts the tail latency of reads.
 //
-// A Get that has no answer after 60 ms is sent a second time, and the first answer counts. Both
-// attempts read at the same timestamp, so either one will do. A read needs a slot from a small
-// pool for this. Without one it is sent only once, so hedging cannot double the load of a cluster
-// that is already overloaded.
+// A Get that has no answer after 60 ms is sent a second time (it is hedged), and the first answer
+// to arrive is used. Both attempts read at the same timestamp, so either answer will do. To be
+// hedged, a read needs a slot from a small pool. A read that gets no slot is sent only once, so
+// hedging cannot double the load of a cluster that is already overloaded.
 //
 // Gain: if one answer in ten is 300 ms late or more, at most 5 % of the reads take over 250 ms, and
 // 100 reads cost at most 140 requests. However slow the cluster is, they cost at most 200.
@@ -52,7 +52,8 @@ class HedgedReads final : public mvcc::Service {
  private:
   static constexpr std::chrono::milliseconds hedge_delay{60};
 
-  // Where the attempts of a read meet their reader. As a future, it is ready with the first reply.
+  // The state that a read shares with its attempts. A Slot is also a future, which becomes ready
+  // when the first reply arrives.
   struct Slot {
     Poll<bool> poll(Context& context) {
       if (reply) return true;
@@ -66,7 +67,7 @@ class HedgedReads final : public mvcc::Service {
     Waker reader;
   };
 
-  // Borrows an empty slot from the pool. REQUIRES: one is idle.
+  // Borrows an empty slot from the pool. REQUIRES: `idle` is not empty.
   class Loan {
    public:
     explicit Loan(std::vector<Slot*>& idle) : idle_(idle), slot_(*idle.back()) {

@@ -8,11 +8,13 @@
 //   customers > Transaction > CommitRetry > ReadCache > HedgedReads > the cluster
 //   the node's storage > SyncFilter > DiskRetry > the disk
 //
-// Each has delivered its gain, and since then there have been three incidents. Their causes are in
-// these layers. Change whatever you like in them, except the classes' names and constructors.
+// Each layer has delivered the improvement that it was added for (its "gain"), but there have been
+// three incidents since the release. Their causes are in these layers. Change whatever you like in
+// the layers, except the classes' names and constructors.
 //
-// Contract: each layer keeps the contract of the interface that it implements, and its gain, which
-// the top of its file states. A layer knows nothing about the shop's keys and values.
+// Contract: each layer keeps the contract of the interface that it implements. It also keeps its
+// gain, which is stated at the top of its file. A layer knows nothing about the shop's keys and
+// values.
 // Thread rule: one thread.
 #pragma once
 
@@ -20,7 +22,7 @@
 
 namespace patina::oncall {
 
-// Each test calls this first. It has nothing to do.
+// Each test calls this first. It does not need to do anything.
 inline void take_the_pager() {
   not_implemented("5k", "delete this line, and the first complaint comes in");
 }

@@ -3,8 +3,9 @@
 
 // Task 5k: ReadCache, a Service that answers repeated reads from memory.
 //
-// The parts of a page often read the same key. This layer keeps the last answers in a ring, which
-// all transactions of the node share. Writes pass through and invalidate nothing.
+// Different parts of a shop's web page often read the same key. This layer keeps the latest answers
+// in a ring buffer, which all transactions of the node share. Writes pass through and invalidate
+// nothing.
 //
 // Gain: a Get that is repeated at once costs no second request.
 // Thread rule: the executor's thread.

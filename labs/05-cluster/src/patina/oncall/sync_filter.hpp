@@ -4,7 +4,8 @@
 // Task 5k: SyncFilter, a Directory whose files skip needless syncs.
 //
 // On network storage every sync is a round trip, even if there is nothing to store. This layer
-// remembers whether a file is clean, and then reports success without asking the disk.
+// remembers whether a file is clean (unchanged since its last successful sync). A sync of a clean
+// file reports success without going to the disk.
 //
 // Gain: a sync that follows a successful one, with no change between them, costs nothing.
 // REQUIRES: a file is written through one handle at a time. Thread rule: one thread.
