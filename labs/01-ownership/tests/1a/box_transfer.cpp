@@ -37,7 +37,7 @@ struct Vehicle {
   int wheels = 3;
   virtual ~Vehicle() = default;
 };
-struct Rickshaw : Horn, Vehicle {};  // its Vehicle does not begin at its own address
+struct Rickshaw : Horn, Vehicle {};  // the Vehicle base is at a nonzero offset in the object
 
 TEST_CASE("1a.20 Each use of a moved-from Box asserts, and blames the line of the move",
           "[1a.20]") {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 1a: random chains of all the ways to hand a value over, among three Boxes.
+// 1a: random sequences of all the ways to transfer a value among three Boxes.
 #include <testkit/blame.hpp>
 #include <testkit/catch.hpp>
 #include <testkit/growth.hpp>
@@ -23,17 +23,20 @@ using namespace testkit;
 
 struct Value {
   Value() = default;
-  // A Box that wrongly copies its value still compiles, and so gets a report with steps.
+  // The copy constructor exists so that a Box that wrongly copies its value still compiles. The
+  // learner then gets a test report with steps, and not a compiler error.
   Value(const Value& /*other*/) {}
   Value& operator=(const Value&) = delete;
   virtual ~Value() = default;
-  std::optional<Reentrant> life;  // empty while memory is measured, because the life log grows
+  // Empty while the test measures memory, because a Reentrant adds to the log of constructions and
+  // destructions.
+  std::optional<Reentrant> life;
   std::optional<patina::Box<Value>> next;
 };
 struct FirstBase {
   virtual ~FirstBase() = default;
 };
-struct Derived : FirstBase, Value {};  // its Value does not begin at its own address
+struct Derived : FirstBase, Value {};  // the Value base is at a nonzero offset in the object
 struct Unwinding {};
 
 struct BoxModel {
@@ -44,7 +47,9 @@ struct BoxModel {
     const Value* address = nullptr;
     State state = State::live;
     bool was_gone = false;
-    std::string blamed{};  // the line that a use blames once the Box is gone, or kAssertion
+    // The line that the assertion must name if the Box is used without a value, or kAssertion if
+    // any line is accepted.
+    std::string blamed{};
   };
 
   const bool is_logged;
@@ -197,11 +202,12 @@ constexpr Operation kOperations[] = {
     {"let an exception destroy it, and make a new Box", &BoxModel::unwind, false},
     {"assign a Box of a derived type", &BoxModel::assign_derived, false}};
 
-// Every pair is legal: on a Box that is gone, an operation that needs the value asserts.
+// Every operation is legal in every kind of state. If the Box has no value, an operation that needs
+// the value must assert.
 const Reach reach("1a", names_of(kOperations));
 
 // The contract: "Functions that take the value out of a Box note the line, and a later use of that
-// Box blames it." An assignment does not learn its line.
+// Box blames it." Move assignment is an exception, because operator= cannot know its caller's line.
 void BoxModel::use_gone_box(std::size_t index, std::size_t other) {
   Slot& slot = slots[index];
   for (const Operation& operation : kOperations) {
@@ -220,7 +226,7 @@ void BoxModel::call(Dice& dice) {
   const std::size_t other = (index + 1 + dice.below(2)) % 3;
   Slot& slot = slots[index];
   if (operation.needs_value && slot.state != State::live) {
-    // Each assertion takes a process, so a sequence tries them only once.
+    // Checking an assertion forks a process, so each sequence checks the assertions only once.
     if (is_logged && dice.one_in(3) && !std::exchange(has_used_gone_box, true))
       use_gone_box(index, other);
     return;

@@ -27,9 +27,9 @@ struct RcModel {
     Weak weak;
     Share owned;
     Share watched;
-    std::string blamed;  // the line that a use of the moved-from Rc blames, or kAssertion
+    std::string blamed;  // the line that a use of the moved-from Rc must blame, or kAssertion
   };
-  static constexpr std::size_t kCrowd = 256;  // a count of eight bits does not see these
+  static constexpr std::size_t kCrowd = 256;  // adding this many wraps an 8-bit count around
 
   SharedValues values;
   Slot slots[3];
@@ -39,7 +39,7 @@ struct RcModel {
   Share of_base, of_many_owners, of_many_weaks;
   const Slot* assigned = nullptr;
   Dice* dice_of_call = nullptr;
-  int deaths_left = 4;  // each takes a process
+  int deaths_left = 4;  // limits the death tests, each of which forks a process
 
   explicit RcModel(bool logs = true) : values(logs) {
     for (Slot& slot : slots) destroy(slot, slot);
@@ -142,7 +142,7 @@ struct RcModel {
     try {
       make_mut(slot, other);
     } catch (const SharedValues::Refusal&) {
-      // compare() finds what has changed.
+      // compare() checks that the failed call has changed nothing.
     }
     values.throws = false;
   }
@@ -246,7 +246,7 @@ constexpr Operation kOfWeaks[] = {{"upgrade it into owner #", &RcModel::upgrade}
                                   {"move it into a Weak that dies", &RcModel::drop_weak},
                                   {"assign it to itself", &RcModel::assign_weak_to_itself}};
 
-// Every pair is legal: on a moved-from Rc, an operation that needs the value asserts.
+// No operation is ruled out: on a moved-from Rc, an operation that needs the value must assert.
 const Reach owner_reach("1b Rc", names_of(kOfOwners));
 const Reach weak_reach("1b Weak", names_of(kOfWeaks));
 

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 1b: what the calls that move, write or end a value cost. 1b.35 measures those that count.
+// 1b: the cost of the calls that move, write or destroy a value. Test 1b.35 measures the calls that
+// change the reference counts.
 #include <testkit/catch.hpp>
 #include <testkit/work.hpp>
 

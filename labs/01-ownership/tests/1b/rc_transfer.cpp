@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 1b: every way in which an Rc gets its value, and hands it on.
+// 1b: every way to create an Rc, and to transfer its value to another Rc.
 #include <testkit/blame.hpp>
 #include <testkit/catch.hpp>
 #include <testkit/reentrant.hpp>
@@ -42,7 +42,7 @@ struct Vehicle {
   int wheels = 3;
   virtual ~Vehicle() = default;
 };
-struct Rickshaw : Horn, Vehicle {};  // its Vehicle does not begin at its own address
+struct Rickshaw : Horn, Vehicle {};  // the Vehicle base is at a nonzero offset in the object
 
 TEST_CASE("1b.22 Each use of a moved-from Rc asserts, and blames the line of the move", "[1b.22]") {
   auto rc = Rc<int>::make(7);
@@ -145,7 +145,8 @@ TEST_CASE("1b.26 Assignment puts the new value in place before the old one loses
   CHECK(head->value() == 3);
 }
 
-// Makes `count` objects with `make`, and never destroys them. For the child of a death test.
+// Creates `count` objects with `make`, and never destroys them. Call this only in the child process
+// of a death test, where a leak does no harm.
 template <class Make>
 static void leak_many(int count, const Make& make) {
   for (int i = 0; i < count; ++i) new auto(make());

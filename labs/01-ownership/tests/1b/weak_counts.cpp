@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 1b: what a copy, a move and an assignment of a Weak count, and what is freed in the end.
+// 1b: how copying, moving and assigning a Weak change the counts, and that all memory is freed.
 #include <testkit/catch.hpp>
 #include <testkit/heap_growth.hpp>
 
@@ -82,7 +82,8 @@ TEST_CASE("1b.31 If make_mut copies a shared value, the Weaks stay with the othe
   CHECK(tracked_reader->value() == 7);
 }
 
-// Its copy throws after `successes` copies of copies. So does its move, which is the copy.
+// A value that can be copied `successes` times in a chain (a copy of a copy, and so on); the next
+// copy throws. It has no move constructor, so a move copies too.
 struct Brittle {
   int successes;
   explicit Brittle(int own_successes = 0) : successes(own_successes) {}

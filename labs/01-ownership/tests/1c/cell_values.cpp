@@ -12,7 +12,7 @@
 using namespace testkit;
 using patina::Cell;
 
-// A move leaves its number as it is, and its default is not 0.
+// A type whose default value is not 0, and whose move leaves the source unchanged.
 struct Dial {
   int number = 5;
 };

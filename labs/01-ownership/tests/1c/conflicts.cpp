@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 1c: every function that borrows a RefCell: when it may, for how long, and which lines it names.
+// 1c: for every function that borrows a RefCell: when the borrow is allowed, how long it lasts, and
+// which source lines the message about a conflict names.
 #include <testkit/blame.hpp>
 #include <testkit/catch.hpp>
 
@@ -18,7 +19,8 @@ using namespace testkit;
 using patina::Ref;
 using patina::RefCell;
 
-// Who borrows the cell, as far as try_borrow and try_borrow_mut tell.
+// Finds out with try_borrow and try_borrow_mut whether readers, a writer or nobody borrows the
+// cell.
 static std::string borrowers_of(const RefCell<int>& cell) {
   if (cell.try_borrow_mut().has_value()) return "nobody";
   return cell.try_borrow().has_value() ? "readers" : "a writer";

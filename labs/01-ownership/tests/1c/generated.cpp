@@ -24,7 +24,7 @@ struct Unwinding {};
 
 struct Known : BorrowCounts {
   std::optional<patina::RefCell<Reentrant, std::int8_t>> cell;
-  std::optional<Reentrant> part;  // stands for a part on the heap, such as an element of a vector
+  std::optional<Reentrant> part;  // simulates a part on the heap, such as an element of a vector
   int number = 0;
 
   Kinds kinds() const {
@@ -39,11 +39,11 @@ struct Known : BorrowCounts {
   }
 };
 
-// A moved-from guard has nothing to hand over. 1c.29 checks that its other uses assert.
+// A moved-from guard can't be mapped, split or moved here. 1c.29 checks that using it asserts.
 const Reach guard_reach("1c guards", {"map", "split", "move", "assign to", "self", "destroy"},
                         {{"map", "moved from"}, {"split", "moved from"}, {"move", "moved from"}});
 
-// Two guards of one kind, and the borrows that they hold.
+// Two guards of the same type (Ref or RefMut), and the borrows that they hold.
 template <class Guard, int BorrowCounts::*kBorrows>
 struct Guards {
   struct Held {
@@ -146,7 +146,7 @@ struct BorrowModel {
     auto guard = known.cell->try_borrow_mut();
     if (guard) writers.keep(index, known, std::move(*guard), this_line(-1));
   }
-  // The function of with or with_mut makes further calls, and may throw.
+  // The body of the function passed to with or with_mut. It makes further calls, and may throw.
   void run_inside(Known& known, int& borrows, const std::string& line) {
     if (dice_of_call == nullptr) return;
     Dice& dice = *dice_of_call;
@@ -164,8 +164,8 @@ struct BorrowModel {
   void with_mut(Known& known, std::size_t) {
     known.cell->with_mut([&](Reentrant&) { run_inside(known, known.writers, this_line()); });
   }
-  // The contract: "while a Ref lives the value does not change". A Ref that a move gets between
-  // the old value and the new one could be kept, and the value would then change under it.
+  // The contract: "while a Ref lives the value does not change". If T's move constructor could get
+  // a Ref in the middle of replace, it could keep that Ref while the value changes.
   void replace(Known& known, std::size_t) {
     const int old_number = std::exchange(known.number, ++last_number);
     callbacks.on_move = [&] {
@@ -238,10 +238,10 @@ constexpr Operation kOfCells[] = {
     {"destroy it, and make a new cell", &BorrowModel::destroy, true},
     {"borrow into Ref #", &BorrowModel::borrow, false}};
 
-// Every pair is legal: a conflict asserts, and so does a reader that the count has no room for.
+// No operation is ruled out: a conflict must assert, and so must a reader that overflows the count.
 const Reach cell_reach("1c RefCell", names_of(kOfCells));
 
-// An assertion takes a process. So only a few states get a sweep, which tries every operation.
+// Checking an assertion forks a process, so only a few states get a sweep over every operation.
 void BorrowModel::call_cell(Dice& dice) {
   const std::size_t index = dice.below(2);
   const Known& known = cells[index];

@@ -13,7 +13,8 @@
 
 using namespace testkit;
 
-// Its destructor must not run inside a cell: whatever runs next would find no live value there.
+// A value that checks that it is never destroyed inside a Cell. Otherwise, code that its destructor
+// calls would find no live value in that Cell.
 struct Resident : Reentrant {
   static inline Callbacks callbacks;
   static inline const void* cells[2] = {};
@@ -24,8 +25,9 @@ struct Resident : Reentrant {
   ~Resident() { check(this != cells[0] && this != cells[1], "no value is destroyed in its Cell"); }
 };
 
-// Every pair is legal. The contract: "T's own code (a destructor, a move) may use this same cell at
-// any time, and always finds a live value in it." Such a type has no get().
+// Every operation is legal in every kind of state. The contract: "T's own code (a destructor, a
+// move) may use this same cell at any time, and always finds a live value in it." get() is not in
+// the list, because a Cell of such a type has no get().
 const Reach reach("1c Cell", {"set", "replace", "take", "swap", "swap with itself"});
 
 struct CellModel {
@@ -83,8 +85,9 @@ struct CellModel {
       cell.swap(cell);
     }
   }
-  // In the middle of a call, the contract does not say which values the cells hold. So a move puts
-  // back what it has found, and the outer call must end as if nothing had happened.
+  // Runs inside a move of the value, in the middle of a call on a Cell. The contract does not say
+  // which values the cells hold at that moment. So this function takes both values out, makes a
+  // call of its own, and puts them back. The outer call must end as if nothing had happened.
   void act_in_move() {
     if (!dice_of_call->one_in(2)) return;
     step("a move takes the values out of both Cells, and puts others in");

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 1c: a guard that is moved, assigned to or narrowed still stands for exactly one borrow.
+// 1c: a guard still holds exactly one borrow after a move, an assignment or a call of map.
 #include <testkit/blame.hpp>
 #include <testkit/catch.hpp>
 #include <testkit/rule.hpp>

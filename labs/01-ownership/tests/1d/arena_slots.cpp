@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 1d: an Arena keeps count of its values and slots, and takes all of it along when it moves.
+// 1d: an Arena counts its values and slots, and a move transfers its values, Handles and slots.
 #include <testkit/blame.hpp>
 #include <testkit/catch.hpp>
 #include <testkit/rule.hpp>

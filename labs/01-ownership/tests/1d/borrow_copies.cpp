@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 1d: a copy of a Borrow, however it is made, knows all that the original knows.
+// 1d: every kind of copy of a Borrow refers to the same value and blames the same line as the
+// original.
 #include <testkit/blame.hpp>
 #include <testkit/catch.hpp>
 #include <testkit/rule.hpp>
@@ -81,7 +82,8 @@ TEST_CASE(
   CHECK(*borrow == 5);
 }
 
-// Keeps only what `duplicate` makes of a Borrow, lets the value die, and makes new values.
+// Copies a Borrow with `duplicate` and destroys the original. Then destroys the value and creates a
+// new one, which the copy must not mistake for its own.
 template <class Duplicate>
 static void check_outlives_original(const Duplicate& duplicate) {
   auto owner = Owner<int>::make(1);

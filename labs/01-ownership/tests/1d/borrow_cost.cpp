@@ -14,7 +14,7 @@
 using namespace testkit;
 
 TEST_CASE("1d.39 borrow allocates nothing, not even for an Owner's first Borrow", "[1d.39]") {
-  constexpr std::size_t rounds = 3000;  // of check_no_growth
+  constexpr std::size_t rounds = 3000;  // the number of rounds that check_no_growth runs
   std::deque<patina::Owner<int>> owners;
   while (owners.size() < rounds) owners.push_back(patina::Owner<int>::make(7));
   std::vector<patina::Borrow<const int>> borrows;

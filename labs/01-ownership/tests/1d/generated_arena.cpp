@@ -14,7 +14,8 @@
 
 using namespace testkit;
 
-// Only a value that is there can be removed, and a Handle needs a slot. The function of for_each
+// The last argument lists the combinations of operation and state that cannot occur. "remove" needs
+// a value, and "remove again" needs an old Handle, and so a slot. The function passed to for_each
 // may insert and remove, but the contract does not let it move the Arena.
 const Reach reach("1d Arena",
                   {"insert", "emplace", "emplace that throws", "remove", "remove again", "look up",
@@ -28,7 +29,7 @@ const Reach reach("1d Arena",
                    {"assign to itself", "inside for_each"}});
 
 struct ArenaModel {
-  using Token = std::shared_ptr<int>;  // its use_count() tells how many values live
+  using Token = std::shared_ptr<int>;  // its use_count() shows how many values are alive
   struct Value {
     Value(Token given, bool throws) : token(std::move(given)) {
       if (throws) throw std::runtime_error("no value");
@@ -39,7 +40,7 @@ struct ArenaModel {
   struct Known {
     Arena::HandleType handle;
     const Value* address;  // null once removed
-    std::size_t new_slot;  // from 1, if its insertion made a slot; otherwise 0
+    std::size_t new_slot;  // the slot's number (from 1) if the insertion added a slot, otherwise 0
   };
   struct Side {
     Arena arena;
@@ -53,7 +54,7 @@ struct ArenaModel {
   Arena stranger;
   std::vector<Known> overwritten;  // Handles of the values that the last assignment destroyed
   bool is_inside_for_each = false;
-  int deaths_left = 2;  // each takes a process
+  int deaths_left = 2;  // limits the death tests, each of which forks a process
 
   Kinds kinds() const {
     const std::size_t slots = used.arena.slots();
@@ -78,7 +79,9 @@ struct ArenaModel {
     const std::size_t new_slot = used.arena.slots() == slots_before + 1 ? slots_before + 1 : 0;
     used.known.push_back({handle, &used.arena[handle], new_slot});
     used.size_max = std::max(used.size_max, ++used.size);
-    if (used.arena.slots() <= 8) count_with_for_each();  // few slots go through many generations
+    // Check after each insertion while there are few slots, because those go through many
+    // generations.
+    if (used.arena.slots() <= 8) count_with_for_each();
   }
   void fail_to_insert(Dice&) {
     step("emplace a value whose constructor throws");
@@ -102,7 +105,8 @@ struct ArenaModel {
     insert(dice);
     remove_value(used.known.size() - 1);
   }
-  // Brings a slot to about its last generation, or beyond it.
+  // Reuses a slot 254 to 257 times, which brings its 8-bit generation counter close to its limit,
+  // or past it.
   void wear_out(Dice& dice) {
     if (used.removals > 600 || !dice.one_in(4)) return;
     const std::size_t rounds = 254 + dice.below(4);

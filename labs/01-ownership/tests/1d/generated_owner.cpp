@@ -26,7 +26,7 @@ using namespace testkit;
 struct OwnerModel {
   using Owner = patina::Owner<Reentrant>;
   static constexpr int kNone = -1;
-  // An Owner and a Borrow, which may belong to different values. A value is known by its number.
+  // An Owner and a Borrow, which may belong to different values. Numbers identify the values.
   struct Slot {
     std::optional<Owner> owner;
     int owned = kNone;
@@ -46,7 +46,7 @@ struct OwnerModel {
   const Slot* assigned = nullptr;
   Dice* dice_of_call = nullptr;
   bool has_used_empty_owner = false;
-  int deaths_left = 3;  // each takes a process
+  int deaths_left = 3;  // limits the death tests, each of which forks a process
   Slot slots[3];
 
   OwnerModel() {
@@ -84,7 +84,7 @@ struct OwnerModel {
             {"last Borrow of a dead value", !is_alive && borrows_of(slot.borrowed) == 1}};
   }
 
-  // The model changes first, because the destructor of the old value looks at it.
+  // Updates the model before the real call, because the old value's destructor checks the model.
   void expect(Slot& slot, int value, const Reentrant* address) {
     dying = std::exchange(slot.owned, value);
     slot.address = address;
@@ -179,7 +179,7 @@ struct OwnerModel {
     for (std::size_t index = 0; index < 3; ++index)
       if (slots[index].borrowed == dying) call_borrow_of(index, *dice_of_call);
   }
-  // The contract: "The answer is no as soon as its destructor has begun."
+  // The contract of is_alive: "The answer is no as soon as its destructor has begun."
   void compare_borrows() const {
     for (const Slot& slot : slots)
       check(slot.borrow->is_alive() == (owner_of(slot.borrowed) != nullptr), "own.no-false-life",
@@ -199,7 +199,7 @@ struct OwnerModel {
   }
 };
 
-// What an operation does if there is no value.
+// What an operation must do if its Owner or Borrow has no value.
 enum class IfNone { works, asserts, unspecified };
 struct Operation {
   const char* name;
@@ -268,8 +268,9 @@ void OwnerModel::call_borrow_of(std::size_t index, Dice& dice) {
   const char* const subject = dying == kNone ? "Borrow" : "in the value's destructor, Borrow";
   step(call_text(subject, index, operation.name, other));
   if (!must_assert) return act();
-  // The contract: it "blames the line of the reset() that destroyed the value", otherwise "the line
-  // where this Borrow was taken". A solution that recycles its records knows only the last reset.
+  // The contract: the assertion "blames the line of the reset() that destroyed the value",
+  // otherwise "the line where this Borrow was taken". A solution that reuses its records knows only
+  // the last reset.
   const RuleScope rule("own.referent-outlived");
   if (slot.borrowed == dying || (slot.died_by_reset && slot.borrowed != last_reset)) {
     CHECK(ending_of(act) == kAssertion);

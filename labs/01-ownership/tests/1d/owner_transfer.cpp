@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 1d: every way in which an Owner gets its value, hands it on, or destroys it.
+// 1d: every way in which an Owner gets, transfers or destroys its value.
 #include <testkit/blame.hpp>
 #include <testkit/catch.hpp>
 #include <testkit/heap_growth.hpp>
@@ -115,7 +115,8 @@ TEST_CASE("1d.23 Assignment to an Owner puts the new value in place before it de
 
 TEST_CASE("1d.24 A value is dead for its Borrows as soon as its destructor begins", "[1d.24]") {
   std::string answers;
-  // The value holds the only Borrow of itself, which its destructor asks and then destroys.
+  // The value holds the only Borrow of itself. Its destructor calls is_alive() on that Borrow, and
+  // then destroys the Borrow.
   const auto make = [&] {
     auto owner = Owner<Farewell>::make(1);
     owner->on_destruction = [&answers, self = owner.borrow()] {

@@ -64,9 +64,10 @@ struct ResultModel {
   struct Slot {
     Either result{patina::unexpect, 1};
     Content known{false, 1};
-    bool has_failed = false;  // the last call on it has thrown
+    bool has_failed = false;  // the last call on this Result has thrown
   };
-  // A call on an rvalue must not copy, and may have moved the content out before it throws.
+  // An operation with `moves` is a call on an rvalue. It must not copy, and if it throws, it may
+  // already have moved the content out.
   struct Operation {
     const char* name;
     void (ResultModel::*action)(Slot& slot, Slot& other);
@@ -75,7 +76,7 @@ struct ResultModel {
 
   Slot slots[2];
   int last_number = 1;
-  int deaths_left = 1;  // each takes a process
+  int deaths_left = 1;  // limits the death tests, each of which forks a process
 
   static Kinds kinds(const Slot& slot, const Slot& other) {
     const bool is_moved_from = slot.known.number == kMovedFrom;
@@ -132,7 +133,8 @@ struct ResultModel {
     slot.result = itself;
     slot.result = std::move(itself);
   }
-  // The contract promises nothing if a move throws between two equal halves.
+  // The contract promises nothing if a move throws while two values or two errors are swapped, so
+  // no move throws in that case.
   void swap(Slot& slot, Slot& other) {
     if (slot.known.has_value == other.known.has_value) successes_left = kNever;
     slot.result.swap(other.result);
@@ -153,7 +155,8 @@ struct ResultModel {
     REQUIRE(ending_of(read) == kAssertion);
   }
 
-  // Each of these hands the content on, by a copy out of an lvalue and by a move out of an rvalue.
+  // The next functions pass the content on. They must copy it from an lvalue, and move it from an
+  // rvalue.
   template <class Self>
   void or_substitute(Slot& slot, Slot&) {
     int number = 0;
@@ -224,7 +227,8 @@ struct ResultModel {
       {"assign a new error", &M::assign_error}};
 
   void call(Dice& dice) {
-    // Every pair is legal: reading the other half asserts.
+    // Every operation is legal in every kind of state. Reading the value of a Result that holds an
+    // error, or the reverse, must assert.
     static const Reach reach(kIsVoid ? "1e void" : "1e", names_of(kOperations));
     const Operation& operation = kOperations[dice.below(std::size(kOperations))];
     const std::size_t index = dice.below(2);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 1e: a Result inside a Result, as later labs have it. Both levels have the same type of error.
+// 1e: a Result inside a Result, as later labs use it. Both levels have the same error type.
 #include <testkit/catch.hpp>
 
 #include <patina/result.hpp>
@@ -10,7 +10,8 @@
 using namespace testkit;
 using patina::Result;
 using patina::unexpect;
-using Inner = Result<bool, int>;  // a bool can be made from a Result, by accident too
+// A Result converts to bool, so a wrong solution may do that by accident.
+using Inner = Result<bool, int>;
 using Outer = Result<Inner, int>;
 
 static std::string shape_of(const Outer& outer) {

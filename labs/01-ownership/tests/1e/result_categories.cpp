@@ -24,7 +24,7 @@ using Outcome = Result<Tracked, Tracked>;
 static Outcome with_value(int number) { return Outcome(std::in_place, "value", number); }
 static Outcome with_error(int number) { return Outcome(unexpect, "error", number); }
 
-// "value 7" or "error 7", or "moved-from value" or "moved-from error".
+// Returns a text such as "value 7", "error 7", "moved-from value" or "moved-from error".
 static std::string content_of(const Outcome& result) {
   const std::string half = result.has_value() ? "value" : "error";
   const int number = result.has_value() ? result->value() : result.error().value();
@@ -141,7 +141,7 @@ TEST_CASE("1e.26 value_or and error_or move out of an rvalue, and leave an lvalu
   CHECK(substitute.value() == 9);
 }
 
-// These take their argument by value: they copy an lvalue, and move from an rvalue.
+// These functions take their argument by value, so they copy an lvalue and move from an rvalue.
 static Tracked same_half(Tracked half) { return half; }
 static Outcome as_value(Tracked half) { return Outcome(std::in_place, std::move(half)); }
 static Outcome as_error(Tracked half) { return Outcome(unexpect, std::move(half)); }

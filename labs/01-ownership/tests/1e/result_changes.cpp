@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 1e: assignment, swap and emplace between all pairs of halves, also when a constructor throws.
+// 1e: assignment, swap and emplace for every combination of value and error, including the cases in
+// which a constructor throws.
 #include <testkit/catch.hpp>
 #include <testkit/rule.hpp>
 
@@ -19,7 +20,7 @@ using patina::unexpected;
 
 // NOLINTBEGIN(bugprone-use-after-move): these tests are about what a move leaves behind.
 
-// "value 7" or "error 7".
+// Returns a text such as "value 7" or "error 7".
 template <class T, class E>
 static std::string held_by(const Result<T, E>& result) {
   return result.has_value() ? "value " + std::to_string(result->value())
@@ -52,7 +53,8 @@ struct Refusal {};  // an exception need not be a std::exception
 // This many calls of Risky's throwing constructors still succeed. All later ones throw.
 static int successes_left = 0;
 
-// Its move and its copy may throw, unless they are declared safe. Its assignments do not throw.
+// A value whose move and copy constructors may throw, unless the template arguments make them
+// noexcept. Its assignments do not throw.
 template <bool kMovesSafely, bool kCopiesSafely = false>
 struct Risky : Tracked {
   using Tracked::Tracked;
@@ -70,8 +72,9 @@ struct Risky : Tracked {
   }
 };
 
-// Assigns one half over the other. The first constructor that may throw does so, then the second,
-// and so on, until the assignment succeeds.
+// Assigns an error over a value, or a value over an error, repeatedly. In the first attempt, the
+// first constructor call that may throw does throw. In the next attempt the second call throws, and
+// so on, until the assignment succeeds.
 template <class Either>
 static void check_each_failure(bool over_value, bool moves, const std::string& kind) {
   for (int successes = 0; successes < 10; ++successes) {
@@ -116,7 +119,7 @@ TEST_CASE("1e.31 If assignment throws, a Result keeps its old half, whichever ha
   }
 }
 
-// Its move may throw, as far as the compiler knows, but never does.
+// A value whose move is not noexcept, but never throws.
 struct Cautious : Tracked {
   using Tracked::Tracked;
   Cautious(const Cautious&) = default;
@@ -173,7 +176,7 @@ TEST_CASE("1e.33 swap and assignment work between all halves, also if one move i
   check_exchanges<Result<Tracked, Cautious>>(", where E's move is not noexcept");
 }
 
-// Notes how many objects live when it is made, itself included.
+// A value that records how many objects are alive when it is constructed, itself included.
 struct Census : Tracked {
   Census() noexcept : Tracked("census") { set(lives().alive); }
 };

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 1f: each way to make a type from a part, with each kind of part, against the table in send.hpp.
+// 1f: checks the table in send.hpp. Each way to build a type from a type T, such as T* or
+// std::vector<T>, is combined with each kind of T.
 #include <testkit/catch.hpp>
 #include <testkit/operation_table.hpp>
 #include <testkit/reach.hpp>
@@ -35,7 +36,8 @@ struct Traits {
 template <class T>
 constexpr Traits kOf{Send<T>, Sync<T>};
 
-// The model: a row of the table says what a type is, given what its part is.
+// The model of one row of the table: given whether T is Send and Sync, it says whether the type
+// built from T is Send and Sync.
 struct Row {
   const char* rule;
   Traits (*of_whole)(Traits part);
@@ -162,7 +164,7 @@ static testkit::Kinds kinds(const Part& part) {
   return all;
 }
 
-// Every pair is legal.
+// Every way to build a type is legal with every kind of T.
 const testkit::Reach reach("1f", testkit::names_of(kWholes<Colour>));
 
 TEST_CASE("1f.36 Each row of the table holds for each kind of part", "[1f.36]") {
@@ -173,7 +175,7 @@ TEST_CASE("1f.36 Each row of the table holds for each kind of part", "[1f.36]") 
       // The contract: the table under "The rules. const and volatile change nothing."
       const std::string answer = whole.answer.text();
       const std::string expected = whole.row->of_whole(part.traits).text();
-      // Only the type with a wrong answer is a step, so that the report stays short.
+      // Log a step only for a type with a wrong result, so that the report stays short.
       if (answer != expected)
         testkit::step_about(whole.row->rule,
                             std::string("ask about ") + whole.name + ", where T is " + part.name);

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 1f: the table in send.hpp row by row, and each macro, with both answers for every type.
+// 1f: tests each row of the table in send.hpp and each macro. Every type is checked for both Send
+// and Sync.
 #include <testkit/catch.hpp>
 
 #include <patina/base/forward.hpp>
@@ -26,7 +27,7 @@
 using namespace patina;
 using testkit::step;
 
-// Which of Send and Sync a type is.
+// Returns "both", "Send only", "Sync only" or "neither" for the type T.
 template <class T>
 static std::string traits() {
   if (Send<T>) return Sync<T> ? "both" : "Send only";
@@ -63,7 +64,7 @@ TEST_CASE("1f.24 Pointers to functions and members are Send and Sync, and volati
   CHECK(traits<const Cell<int>>() == "Send only");
 }
 
-// Whole<Part> must be what its part is.
+// Whole<T> must be Send exactly if T is Send, and Sync exactly if T is Sync.
 template <template <class> class Whole>
 static void check_follows_part(const std::string& name) {
   step("ask about " + name + ", where T is an int, only Send, only Sync, and a pointer");

@@ -55,7 +55,7 @@ using EnterBrand = void (*)(std::size_t way, const Inside& inside);
 constexpr EnterBrand kEnterBrand[] = {enter_brand<Branded<0, void>>, enter_brand<Branded<1, int>>,
                                       enter_brand<Branded<2, int&>>};
 
-// Every pair is legal: with a brand that is in use, with_token asserts.
+// Every operation is legal in every kind of state. If the brand is in use, with_token must assert.
 const Reach brand_reach("1g brands", {std::begin(kWaysToPass), std::end(kWaysToPass)});
 
 struct BrandModel {
@@ -65,7 +65,7 @@ struct BrandModel {
     Ending last = Ending::none;
   };
   struct NoStdException {};
-  // Its destructor runs while an exception unwinds the stack.
+  // Calls `action` from its destructor. The test uses it to run code during stack unwinding.
   struct AtExit {
     Inside action;
     ~AtExit() { action(); }
@@ -73,7 +73,7 @@ struct BrandModel {
 
   Brand brands[3];
   int depth = 0;
-  int deaths_left = 4;  // each takes a process
+  int deaths_left = 4;  // limits the death tests, each of which forks a process
 
   Kinds kinds(const Brand& brand, bool is_in_thread) const {
     return {{"never used", !brand.is_in_use && brand.last == Ending::none},
@@ -141,7 +141,9 @@ struct BrandModel {
   }
 };
 
-// Tokens of different threads need not end in the reverse order of their making.
+// Calls `meanwhile` while another thread holds a token of brand 1 that was created during the life
+// of a token of brand 0, and has outlived it. Tokens of different threads need not be destroyed in
+// the reverse order of their creation.
 static void outlive_brand_0(const Inside& meanwhile) {
   std::mutex gate;
   std::unique_lock closed(gate);

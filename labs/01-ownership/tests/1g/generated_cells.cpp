@@ -20,13 +20,14 @@
 
 using namespace testkit;
 
-// All objects of this type have one brand, so cells can outlive the token that made them.
+// All objects of this type have the same brand, so a cell can be used with later tokens too.
 struct WithCells {
   std::function<void(patina::Token<WithCells>&)> body;
   void operator()(patina::Token<WithCells>& token) const { body(token); }
 };
 
-// Generic code may treat these differently: plain bytes, many bytes, and a type without copies.
+// The structs below describe kinds of value that generic code may treat differently: a small
+// trivial type, a large one, a move-only one, and one whose moves are not noexcept.
 struct PlainValues {
   using Value = int;
   static constexpr const char* kName = "an int";
@@ -43,7 +44,7 @@ struct LargeValues {
   }
   static int number_of(const Value& value) { return value == make(value[0]) ? value[0] : -1; }
 };
-// Like a short std::string, it points to itself, so a copy of its bytes is no move.
+// A value that points to itself, like a short std::string. Copying its bytes is not a valid move.
 struct Anchored {
   explicit Anchored(int first) : number(first) {}
   Anchored(Anchored&& other) noexcept : number(std::exchange(other.number, -1)) {}
@@ -71,7 +72,7 @@ struct AwkwardValues {
 constexpr const char* kOfCells[] = {"write # through borrow_mut", "replace its value with #",
                                     "swap it with cell #", "swap it with itself",
                                     "into_inner, and make a new cell of #"};
-// Every pair is legal.
+// Every operation is legal in every kind of state.
 const Reach cell_reach("1g cells", {std::begin(kOfCells), std::end(kOfCells)});
 
 template <class Values>

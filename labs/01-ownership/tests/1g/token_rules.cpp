@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 1g: one token of a brand in the whole program, and every function of a cell asks for it.
+// 1g: only one token of a brand exists at a time, and every function of a cell requires the token.
 #include <testkit/awkward.hpp>
 #include <testkit/blame.hpp>
 #include <testkit/catch.hpp>
@@ -23,7 +23,7 @@ using patina::GhostCell;
 using patina::Token;
 using patina::with_token;
 
-// All objects of this type have one brand.
+// All objects of this type have the same brand.
 struct Visit {
   std::function<void()> inside = [] {};
   void operator()(auto&) const { inside(); }
@@ -102,7 +102,7 @@ static void check_values_move(const std::string& kind) {
   });
 }
 
-// Its operator& does not give its address, as with the smart pointers of COM.
+// A type whose operator& does not return its address, like the smart pointers of Microsoft's COM.
 struct Opaque {
   int number = 0;
   Opaque* operator&() const { return nullptr; }

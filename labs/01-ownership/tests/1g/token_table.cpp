@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 1g: each function of a cell with each kind of argument in the token's place.
+// 1g: calls each function of a cell with each kind of argument in place of the token.
 #include <testkit/catch.hpp>
 #include <testkit/rule.hpp>
 #include <testkit/work.hpp>  // With it, this file shares a program with token_rules.cpp.
@@ -27,7 +27,7 @@ struct Lookalike {
 
 enum class Right { none, read, write };
 
-// Only the call with a wrong answer is a step, so that the report stays short.
+// Logs a step only for a call with a wrong result, so that the report stays short.
 void expect_call(const char* call, const char* key, bool compiles, bool is_allowed,
                  const char* rule = "own.token-asked-for") {
   if (compiles != is_allowed)

@@ -30,7 +30,8 @@ using Reader = patina::Ref<int, std::int8_t>;
 using Writer = patina::RefMut<int, std::int8_t>;
 struct Thrown {};
 
-// The function that is passed in. It has state, which a copy would not share.
+// The base of the function objects that are passed to filter_map and map_split. It counts its
+// calls, so the test notices if a copy was called instead.
 struct Chooser {
   const SmallCell* cell;
   int* first;
@@ -79,9 +80,9 @@ struct GuardModel {
 
   SmallCell cell{0};
   int* const whole = cell.with_mut([](int& value) { return &value; });
-  int heap_parts[8] = {};  // stand for parts outside the value, such as the elements of a vector
+  int heap_parts[8] = {};  // simulate parts outside the value, such as the elements of a vector
   Slot slots[3];
-  int deaths_left = 3;  // each takes a process
+  int deaths_left = 3;  // limits the death tests, each of which forks a process
 
   int borrows() const {
     int count = 0;
@@ -95,7 +96,8 @@ struct GuardModel {
             {"one of several", slot.part != nullptr && borrows() > 1},
             {"moved from", slot.part == nullptr}};
   }
-  // The guard's own part, or one that no guard reaches. It is never `taken`.
+  // Picks a random part: the guard's own part, or one that no guard refers to. Never returns
+  // `taken`.
   int* draw_part(const Slot& slot, const int* taken, Dice& dice) {
     if (slot.part != nullptr && slot.part != taken && dice.one_in(3)) return slot.part;
     for (std::size_t i = dice.below(8);; ++i) {

@@ -50,9 +50,9 @@ struct Truck {
   }
 };
 
-// What the model knows of an owner or a Weak.
+// What the model knows about an owner or a Weak.
 struct Holding {
-  int truck = 0;  // 0: none
+  int truck = 0;  // the truck's number, or 0 for none
   bool has_own_weak = false;
   const void* address = nullptr;
 };
@@ -70,10 +70,10 @@ struct Owning : Holding {
   }
 };
 
-// The contract: `part_of` "is called once". It may have state, which a copy would not share.
+// The contract: `part_of` "is called once". Counting the calls also shows if a copy was called.
 template <class Part>
 struct PartFinder {
-  const Part* part;  // null: it throws
+  const Part* part;  // if null, the call throws
   int calls = 0;
   const void* argument = nullptr;
 
@@ -164,7 +164,7 @@ struct PartModel {
       const Truck& truck = *rc;
       trucks[index].hold(std::move(rc), made, truck);
     } catch (const Refused&) {
-      // compare() finds what is left of the truck.
+      // compare() checks that the failed call has left no truck and no owner behind.
     }
     is_making = is_nested;
   }
@@ -201,7 +201,7 @@ struct PartModel {
                    text + (throws ? " by a function that throws" : " by a function"), dice);
       target.hold(patina::project(std::move(rc), finder), whole, part);
     } catch (const Refused&) {
-      // compare() finds an owner that is left over.
+      // compare() checks that the failed call has not leaked an owner.
     }
     check(finder.calls == 1 && finder.argument == whole.address, "own.called-once",
           "project calls the function itself, once, with the value itself");

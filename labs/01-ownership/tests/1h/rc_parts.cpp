@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 1h: what new_cyclic and project count, and what they free.
+// 1h: how new_cyclic and project change the reference counts, and that they leak no memory.
 #include <testkit/awkward.hpp>
 #include <testkit/catch.hpp>
 #include <testkit/heap_growth.hpp>
@@ -50,7 +50,7 @@ TEST_CASE("1h.13 new_cyclic calls its function once, and returns an owner like a
 TEST_CASE(
     "1h.14 No memory stays allocated after new_cyclic, whether its function returns or throws",
     "[1h.14]") {
-  const NotesPaused paused;  // notes would count as leaked memory
+  const NotesPaused paused;  // recorded notes for the report would count as leaked memory
   step("make a value with new_cyclic, and drop it");
   const auto seven = [](const Weak<int>&) { return 7; };
   CHECK(bytes_leaked_by([&] { static_cast<void>(new_cyclic<int>(seven)); }) == 0);
@@ -66,7 +66,7 @@ struct Spine {
 struct Cover {
   int colour = 5;
 };
-struct Book : Spine, Cover {  // its Cover does not begin at its own address
+struct Book : Spine, Cover {  // the Cover base is at a nonzero offset in the object
   Tracked life{"book"};
   int pages = 300;
 };

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 1h: objects of several sizes at every distance, and the types that the functions must accept.
+// 1h: overlap and map_split on objects of several sizes, at every distance from each other. Also,
+// new_cyclic and project on a plain struct.
 #include <testkit/blame.hpp>
 #include <testkit/catch.hpp>
 #include <testkit/rule.hpp>
@@ -23,13 +24,13 @@ template <std::size_t kSize>
 struct Block {
   char bytes[kSize];
 };
-// Its operator& does not give its address, as with the smart pointers of COM.
+// A type whose operator& does not return its address, like the smart pointers of Microsoft's COM.
 struct Masked {
   char bytes[6];
   const Masked* operator&() const { return nullptr; }
 };
 
-// Two objects in one buffer, as the members of a union can be.
+// The offsets and sizes of two objects in one buffer. They may overlap, like members of a union.
 struct Placement {
   std::size_t first, first_size, second, second_size;
 
@@ -50,7 +51,7 @@ T& object_at(std::size_t offset) {
   return *reinterpret_cast<T*>(shared_bytes + offset);
 }
 
-// Only the call with a wrong answer is a step, so that the report stays short.
+// Logs a step only for a call with a wrong result, so that the report stays short.
 void expect_overlap(const Placement& placement, bool overlaps, const char* remark) {
   if (overlaps != placement.shares_a_byte()) step("call overlap on " + placement.text() + remark);
   REQUIRE(overlaps == placement.shares_a_byte());

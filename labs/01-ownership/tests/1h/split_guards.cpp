@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 1h: what clone, filter_map and map_split count, and what becomes of the guard that they get.
+// 1h: how clone, filter_map and map_split change the borrow count, and what happens to the guard
+// that is passed to them.
 #include <testkit/blame.hpp>
 #include <testkit/catch.hpp>
 #include <testkit/noted_parts.hpp>
@@ -115,7 +116,7 @@ TEST_CASE("1h.18 Each half of a Ref, and each clone, is one reader of the whole 
   }
 }
 
-// `guard` must be gone after map_split and after a successful filter_map, and only then.
+// `guard` must lose its borrow in a successful map_split or filter_map, and keep it otherwise.
 template <class Borrow>
 static void check_guard_is_used_up(const RefCell<Range>& cell, const Borrow& borrow,
                                    const std::string& kind) {
@@ -140,14 +141,15 @@ static void check_guard_is_used_up(const RefCell<Range>& cell, const Borrow& bor
   REQUIRE(state_of(cell) == "free");
 }
 
-// Adds guards by recursion until the count is full, since its limit is up to task 1c.
-// Returns true iff it was full already.
+// Adds guards recursively until the borrow count is full; the exact limit depends on the solution
+// of task 1c. Then checks that map_split works when there is room for just one more guard. Returns
+// true iff the count was already full when this call began.
 template <class Guard>
 static bool check_at_full_count(Guard guard, const std::string& kind, int guards = 1) {
   const auto another = [&] { return patina::RefAccess::another(guard, *guard); };
   if (guards > 256) return false;  // the count has wrapped, which 1h.22 reports
   if (guards > 120 && death_of([&] { static_cast<void>(another()); }).asserted()) {
-    // If the map of task 1c needs room in the count, then this task is not to blame.
+    // If map from task 1c also asserts at a full count, skip the check: 1h is not at fault.
     const auto low = [](auto& range) -> auto& { return range.low; };
     return !death_of([&] { static_cast<void>(std::move(guard).map(low)); }).asserted();
   }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 1f: PATINA_DERIVE_SEND asks every member, and asks it for Send, not for Sync.
+// 1f: PATINA_DERIVE_SEND checks every member, and checks it for Send, not for Sync.
 // EXPECT: Job opts in to Send, but its member ticket is not Send
 #include <testkit/catch.hpp>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 1f: PATINA_DERIVE_SYNC asks every member, and asks it for Sync, not for Send.
+// 1f: PATINA_DERIVE_SYNC checks every member, and checks it for Sync, not for Send.
 // EXPECT: Board opts in to Sync, but its member ticket is not Sync
 #include <testkit/catch.hpp>
 
