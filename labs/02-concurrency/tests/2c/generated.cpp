@@ -16,7 +16,9 @@ using namespace std::chrono_literals;
 struct Parcel {
   std::unique_ptr<std::size_t> number;
   struct Token {
-    ~Token() = default;  // a move copies, so a moved-from message counts until it is destroyed
+    // Declaring the destructor turns a move into a copy, so a moved-from message is counted until
+    // it is destroyed.
+    ~Token() = default;
     std::shared_ptr<int> shared;
   } token;
   PATINA_UNSAFE_SEND(Parcel, true);

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 2c: what a channel owes to the select of task 2h. <patina/channel/flavour.hpp> says of watch():
-// "From now on the offer is notified whenever `end` may have become ready."
+// 2c: the notifications that a channel must give to the select of task 2h.
+// <patina/channel/flavour.hpp> says of watch(): "From now on the offer is notified whenever `end`
+// may have become ready."
 #include <testkit/catch.hpp>
 
 #include <patina/channel.hpp>
@@ -14,7 +15,7 @@ namespace channel_watchers {
 
 using Ends = patina::Channel<int>;
 
-// `event` must leave the watched end alive.
+// Checks that `event` notifies a watcher of `end`. REQUIRES: `event` does not drop that end.
 static void expect_news(const Ends& ends, patina::End end, const char* text,
                         const std::function<void()>& event) {
   step(text);

@@ -16,7 +16,9 @@ using namespace testkit;
 template <class Count>
 struct RingAndStack {
   struct Value {
-    ~Value() = default;  // a move copies, so a moved-from value counts until it is destroyed
+    // Declaring the destructor turns a move into a copy, so a moved-from value is counted until it
+    // is destroyed.
+    ~Value() = default;
     std::size_t number;
     std::shared_ptr<int> token;
   };
@@ -101,7 +103,8 @@ TEST_CASE("2e.30 A stack that is never empty does not grow with its use", "[2e.3
     for (int left = 8; left > 0; --left) stack.push(i);
     for (int left = 8; left > 0; --left) static_cast<void>(stack.pop());
   };
-  check_no_growth("push and pop eight values", round, 24);  // nodes may wait for their epoch
+  // Allow for popped nodes that epoch-based reclamation has not freed yet.
+  check_no_growth("push and pop eight values", round, 24);
   check_no_growth("destroy a stack and a ring that were in use", [](int i) {
     patina::TreiberStack<int> brief;
     for (Dice dice(i); !dice.one_in(8);) dice.one_in(2) ? brief.push(i) : void(brief.pop());

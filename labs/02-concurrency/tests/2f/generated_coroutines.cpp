@@ -29,7 +29,7 @@ struct Plan {
   bool yields = false;
   bool throws = false;
   std::optional<patina::Oneshot<int>> ends;
-  std::optional<int> answer;  // 0 if the sender was dropped
+  std::optional<int> answer;  // what its oneshot delivers; 0 if the sender was dropped
 };
 
 static int combine(int sum, int value) { return (3 * sum + value) % 1000; }
@@ -60,7 +60,7 @@ static Task<int> run(Plan& plan, std::weak_ptr<int> token) {
   co_return combine(sum, answer.value_or(0));
 }
 
-// The model: how far a tree gets with the answers so far.
+// The model: how far a tree of coroutines can run with the oneshots that are resolved so far.
 struct Progress {
   static constexpr int thrown = -1;
   std::optional<int> result;
@@ -138,7 +138,7 @@ class CoroutineCalls {
   }
 
   // "`pending` is a promise: the Waker of the *latest* poll will be woken when another poll can get
-  // further." So a Task that is not woken has got as far as it can.
+  // further." So a Task that has not been woken must have run as far as it can.
   void compare() const {
     check(has_begun_ || token_.use_count() == 1, "async.lazy", "a Task waits for its first poll");
     if (is_due()) return;
@@ -171,7 +171,7 @@ class CoroutineCalls {
     has_begun_ = false;
   }
 
-  // Returns the plan in words.
+  // Fills `plan` at random, and returns a description of it for the report.
   std::string draw(Plan& plan, Dice& dice, std::size_t depth) {
     std::string words = numbered("coroutine ", plans_.size());
     plans_.push_back(&plan);

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 2f: random sequences on an Executor. TaskModel is the contract, and TaskCalls draws the calls.
+// 2f: random sequences of calls on an Executor. TaskModel models the contract, and TaskCalls
+// chooses and makes the calls.
 #include <testkit/catch.hpp>
 #include <testkit/reach.hpp>
 #include <testkit/reentrant.hpp>
@@ -21,17 +22,18 @@ using patina::Waker;
 
 struct Thrown {};
 
-// A future that asks a function for its value.
+// A future whose poll calls the function `answer`.
 struct Probe {
   std::function<patina::Poll<int>(const Waker&)> answer;
-  std::shared_ptr<int> token{};  // its use_count() tells how many futures live
+  std::shared_ptr<int> token{};  // its use_count() shows how many futures are alive
   std::optional<Reentrant> variable{};
 
   patina::Poll<int> poll(patina::Context& context) const { return answer(context.waker()); }
 };
 
-// Each call is about one task. A task that was dropped or detached has no handle. Nobody polls a
-// handle whose executor is gone, and no task runs or destroys its own executor.
+// The combinations of call and task state that cannot occur. A task that was cancelled or detached
+// has no handle. Nobody polls a handle whose executor is gone, and no task runs or destroys its own
+// executor.
 static Reach::Pairs impossible_calls() {
   Reach::Pairs pairs = {{"poll the handle", "cancelled with its executor"}};
   for (const char* call : {"drop the handle", "detach", "poll the handle"}) {
@@ -42,7 +44,7 @@ static Reach::Pairs impossible_calls() {
     pairs.emplace_back(call, "being polled");
     pairs.emplace_back(call, "in the destructor of a future");
   }
-  // The contract does not say what these do in a destructor.
+  // The contract does not say what these two calls do in the destructor of a future.
   pairs.emplace_back("spawn", "in the destructor of a future");
   pairs.emplace_back("poll the handle", "in the destructor of a future");
   return pairs;
@@ -125,8 +127,8 @@ class TaskCalls {
   struct Spawned {
     Callbacks callbacks;
     std::optional<patina::JoinHandle<int>> handle;
-    Waker waker;                              // of its latest poll
-    std::optional<patina::FlagWaker> joiner;  // of the latest poll of its handle
+    Waker waker;                              // from the task's latest poll
+    std::optional<patina::FlagWaker> joiner;  // used in the latest poll of the handle
     bool has_returned = false;
     bool has_thrown = false;
     bool is_cancelled = false;
@@ -252,7 +254,7 @@ class TaskCalls {
   std::optional<patina::Executor> executor_{std::in_place, time_};
   std::deque<Spawned> tasks_;
   std::optional<std::size_t> polled_;
-  int destructors_ = 0;  // that are running
+  int destructors_ = 0;  // the number of destructors that are running
   bool is_running_ = false;
 };
 

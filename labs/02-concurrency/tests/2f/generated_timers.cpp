@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 2f: random sequences on a TimerQueue, and on the sleeps and timeouts that use it.
-// TimerModel is the contract, and TimerCalls draws the calls.
+// 2f: random sequences of calls on a TimerQueue, and on the sleeps and timeouts that use it.
+// TimerModel models the contract, and TimerCalls chooses and makes the calls.
 #include <testkit/catch.hpp>
 #include <testkit/reach.hpp>
 #include <testkit/sequences.hpp>
@@ -33,8 +33,8 @@ class TimerModel {
     return armed_.begin()->first;
   }
 
-  // Wakes all timers that are due, by deadline; those of one deadline in the order of their
-  // numbers.
+  // Removes and returns all timers that are due, ordered by deadline. Timers with the same deadline
+  // are ordered by their numbers.
   std::vector<std::size_t> fire(Time now) {
     std::vector<std::size_t> due;
     while (!armed_.empty() && armed_.begin()->first <= now) {
@@ -72,13 +72,13 @@ struct Gate {
   }
 };
 
-// A sleep or a timeout, and what the contract says about it.
+// A sleep or a timeout, with the state that the contract predicts for it.
 struct Sleeper {
   std::optional<patina::Sleep> sleep;
   Gate gate;
   std::optional<patina::Timeout<Gate&>> timeout;
   std::chrono::nanoseconds span{};
-  std::optional<Time> deadline;  // A span counts from the first poll.
+  std::optional<Time> deadline;  // For a duration, the first poll sets the deadline.
   bool is_armed = false;
   patina::FlagWaker latest;
   int wakes_before_poll = 0;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 2f: a spawned task and its handle, and what an executor owes to tasks beside a busy one.
+// 2f: a spawned task and its handle, and the executor's fairness while one task is always busy.
 #include <testkit/catch.hpp>
 
 #include <patina/async/driver.hpp>
@@ -92,7 +92,7 @@ TEST_CASE("2f.55 A task that drops its own handle is destroyed after this poll, 
   CHECK(lives().alive == 0);
 }
 
-// Time passes while tasks run: a millisecond whenever somebody reads the clock.
+// A clock that advances by a millisecond each time it is read, so time passes while tasks run.
 struct BusyTime final : patina::Driver {
   patina::Time time{};
   patina::Time now() override { return time += 1ms; }

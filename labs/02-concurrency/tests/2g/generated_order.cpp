@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 2g: random sequences of acquisitions in two LockOrders, compared with a table of arrows.
+// 2g: random sequences of lock acquisitions in two LockOrders, compared with a model of the
+// lock-order graph. An arrow is an edge of that graph, from a held lock to a wanted lock.
 #include <testkit/catch.hpp>
 #include <testkit/reach.hpp>
 #include <testkit/sequences.hpp>
@@ -16,7 +17,7 @@ namespace order_model {
 
 using Place = std::source_location;
 
-// The model tells places apart by their lines.
+// Five source locations. The model identifies each by its line, so each needs a line of its own.
 constexpr Place places[] = {
     Place::current(),  //
     Place::current(),  //
@@ -30,10 +31,10 @@ static const Reach reach("2g LockOrder", {"acquire", "acquired_by_trying", "rele
                          {{"acquired_by_trying", "it holds this lock"},
                           {"release", "it holds nothing"}});
 
-// One LockOrder, and the arrows that it must have drawn.
+// One LockOrder, and the arrows that its graph must contain.
 struct Graph {
   struct Arrow {
-    unsigned held_since = 0;  // 0: not drawn
+    unsigned held_since = 0;  // a line number; 0 if the arrow does not exist
     unsigned wanted_at = 0;
   };
 
@@ -98,14 +99,15 @@ class Model {
     graph().order.release(graph().ids[lock_]);
     holds_.since[order_][lock_] = 0;
   }
-  // Two locks at a time draw long chains without shortcuts.
+  // Holding only two locks at a time adds one arrow at a time, which builds long paths in the
+  // graph.
   void acquire_a_pair(Dice& dice) {
     step("release all locks");
     release_all();
     acquire(dice);
     acquire(dice);
   }
-  // The other thread shares the arrows, but not what this thread holds.
+  // All threads share the graph, but each thread has its own set of held locks.
   void acquire_in_another_thread(Dice& dice) {
     if (!dice.one_in(4)) return;
     step("go on in a new thread");
@@ -137,7 +139,7 @@ class Model {
 
  private:
   struct Holds {
-    unsigned since[2][locks_max]{};  // the line; 0: not held
+    unsigned since[2][locks_max]{};  // the line where each lock was taken; 0 if it is not held
   };
 
   Graph& graph() { return graphs_[order_]; }
@@ -157,7 +159,7 @@ class Model {
     return false;
   }
 
-  // If there are several circles, an Inversion may name any of them.
+  // If there are several cycles, an Inversion may name any of them.
   void expect_places(const patina::Inversion& inversion, Place where) {
     const auto& [now, before, text] = inversion;
     const std::size_t mine = graph().index_of(now.held);
@@ -185,8 +187,8 @@ class Model {
 
   std::size_t lock_count_;
   Graph graphs_[2];
-  Holds holds_;            // of the thread that runs
-  std::size_t order_ = 0;  // of the current call
+  Holds holds_;            // the locks that the running thread holds
+  std::size_t order_ = 0;  // the index of the LockOrder that the current call uses
   std::size_t lock_ = 0;
 };
 

@@ -55,7 +55,7 @@ class Model {
   }
   void compare() const {}
 
-  // These assume a ring that doubles when it is full.
+  // These kinds of state assume a ring buffer that doubles its capacity when it is full.
   Kinds kinds() const {
     const std::size_t capacity = std::max(first_capacity_, std::bit_ceil(length_max_));
     const bool wraps = steals_ % capacity + expected_.size() > capacity;

@@ -29,11 +29,13 @@ struct Pinned {
   explicit Pinned(Collector& collector) : guard(collector.pin()) {}
 
   Collector::Guard guard;
-  std::size_t first_held_back = SIZE_MAX;  // and all later calls
-  std::vector<std::size_t> unflushed;      // the calls that it has deferred since its last flush
+  // The first deferred call that this guard blocks; it blocks all later ones too.
+  std::size_t first_held_back = SIZE_MAX;
+  std::vector<std::size_t> unflushed;  // the calls that it has deferred since its last flush
 };
 
-// One collector with its guards. The extra slot is for the guard of a deferred call.
+// One collector with its guards. `guards_` has one extra slot, for the guard that a deferred call
+// pins.
 class Site {
  public:
   static constexpr std::size_t slots = 5;
@@ -88,7 +90,8 @@ class Site {
     guards_[slot]->guard.defer([this, call = calls_.size() - 1] { on_call(call); });
   }
 
-  // "flush() hands over this guard's calls, and makes due ones." It may make only a few at a time.
+  // "flush() hands over this guard's calls, and makes due ones." One flush may run only a few of
+  // the due calls, so this function flushes many times.
   void let_time_pass(bool keeps_guards) {
     step(name_ + (keeps_guards ? "again and again: repin all guards, and flush a new one"
                                : "drop all guards; again and again: flush a new one"));
@@ -121,7 +124,7 @@ class Site {
 
  private:
   struct Call {
-    std::size_t offspring;  // so many generations of calls follow from this one
+    std::size_t offspring;  // the length of the chain of further calls that this call defers
     bool is_handed_over = false;
     bool is_made = false;
   };
@@ -159,7 +162,7 @@ class Site {
   bool is_in_call_ = false;
   bool is_silent_ = false;
   std::optional<Collector> collector_{std::in_place};
-  Collector* address_ = &*collector_;  // also valid while the destructor makes calls
+  Collector* address_ = &*collector_;  // stays valid while the destructor runs deferred calls
   std::optional<Pinned> guards_[slots + 1];
 };
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 2j: the memory of a queue that lives long.
+// 2j: the memory use of a long-lived queue.
 #include <testkit/catch.hpp>
 #include <testkit/growth.hpp>
 
@@ -16,7 +16,8 @@ TEST_CASE("2j.17 A queue frees its nodes while it lives, and not only at its end
     for (int left = 16; left > 0; --left) queue.push(i);
     for (int left = 16; left > 0; --left) static_cast<void>(queue.pop());
   };
-  check_no_growth("push and pop 16 values", round, 100);  // 1000 nodes may wait for their epoch
+  // Allow for 1000 popped nodes that epoch-based reclamation has not freed yet.
+  check_no_growth("push and pop 16 values", round, 100);
   step("destroy a queue of 200,000 values, which is too long for a recursion");
   for (int i = 0; i < 200'000; ++i) queue.push(i);
 }

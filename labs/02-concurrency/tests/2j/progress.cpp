@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 2j: a call on the queue needs no help from a thread that has stopped, and walks no long way.
+// 2j: the queue is lock-free: a call completes even if another thread has stopped in the middle of
+// its own call. Also, no call gets slower as the queue grows.
 #include <testkit/catch.hpp>
 #include <testkit/sequences.hpp>
 #include <testkit/work.hpp>
@@ -17,13 +18,14 @@ using namespace testkit;
 
 namespace queue_progress {
 
-// Makes all calls at its end. It may be interrupted anywhere, and used from the interruption.
+// A replacement for the collector that runs all deferred calls in its destructor. It is safe to
+// interrupt at any point, and to use from the code that interrupts it.
 class LateEpochs {
  public:
   struct Guard {
     LateEpochs& epochs;
 
-    ~Guard() {}  // so that a guard which is never named again counts as used
+    ~Guard() {}  // avoids the compiler's warning about an unused guard
     template <class F>
     void defer(F f) {
       auto* const call = new Call{patina::Deferred(f)};
@@ -55,7 +57,8 @@ static void call(Queue& queue, std::string_view name) {
 
 constexpr int exit_of_waiting = 7;
 
-// A call that runs inside of another one is like a thread that runs while the other has stopped.
+// Interrupts the call `stopped` at each basic block in turn, and runs the call `overtaking` there.
+// This simulates a thread that runs while another thread is suspended.
 static void overtake_everywhere(int length, const char* stopped, const char* overtaking) {
   bool was_reached = true;
   for (std::uint64_t block = 1; std::exchange(was_reached, false); ++block) {

@@ -15,7 +15,8 @@ using namespace testkit;
 
 namespace {
 
-// A send needs a sender, which must outlive it, and the calls of a receiver need the receiver.
+// The combinations of call and state that cannot occur. A send needs a sender, and that sender must
+// outlive the send. The receiver's calls need the receiver.
 Reach::Pairs impossible_calls() {
   Reach::Pairs pairs = {{"drop the sender", "sends wait"},
                         {"drop the sender", "room is promised"},
@@ -88,7 +89,8 @@ class Model {
     if (!messages_.empty()) messages_.pop_front();
   }
 
-  // The ends go seldom, so that a channel has a history by then.
+  // Rarely closes the channel or drops one of its ends, so that many calls come before that. Opens
+  // a new channel some time after the old one has ended.
   void end_something(Dice& dice) {
     const std::size_t kind = dice.below(8);
     if (kind == 1 && receiver_) {
@@ -147,7 +149,7 @@ class Model {
   };
   using Place = std::list<Send>::iterator;
 
-  // The first sends in line have this room promised to them.
+  // The number of free places in the channel. They are reserved for the first sends in the queue.
   std::size_t room() const { return capacity_ - messages_.size(); }
   const char* rule() const { return is_closed_ ? "async.channel-close" : "async.back-pressure"; }
 
@@ -205,7 +207,7 @@ class Model {
   PolledTask receiving_;
   std::deque<int> messages_;
   std::list<Send> sends_;
-  std::vector<Send*> line_;  // in the order of their first polls
+  std::vector<Send*> line_;  // the waiting sends, in the order of their first polls
   int last_number_ = 0;
 };
 

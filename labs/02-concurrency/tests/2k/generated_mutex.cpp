@@ -24,7 +24,7 @@ class Model {
   Model(const Model&) = delete;
   Model& operator=(const Model&) = delete;
 
-  // A future gets its place with its first poll, and not when it is made.
+  // A future joins the wait queue at its first poll, and not when it is created.
   void lock(Dice& dice) {
     Waiter& waiter = waiters_.emplace_back(++last_number_, mutex_);
     announce("lock", waiter);
@@ -108,7 +108,7 @@ class Model {
   patina::AsyncMutex<int> mutex_;
   std::optional<patina::AsyncGuard<int>> guard_;
   std::list<Waiter> waiters_;
-  std::vector<Waiter*> line_;  // in the order of their first polls
+  std::vector<Waiter*> line_;  // the waiting futures, in the order of their first polls
   std::size_t last_number_ = 0;
 };
 

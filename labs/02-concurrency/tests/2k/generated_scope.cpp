@@ -18,7 +18,7 @@ const Reach reach("2k TaskScope",
                    "drop the scope"},
                   {{"end", "no child runs"}, {"fail", "no child runs"}});
 
-// No std::exception, since a child may throw anything.
+// This type does not derive from std::exception, because a child may throw anything.
 struct Failure {
   std::size_t of_child;
 };
@@ -52,7 +52,8 @@ class Model {
     }
   }
 
-  // The contract does not say what a join does after another one has thrown.
+  // The contract does not say what a join does after an earlier join has thrown, so the test then
+  // starts a new scope.
   void poll_join(Dice& dice) {
     const bool has_new_waker = dice.one_in(2);
     announce("poll join", waker_words(has_new_waker));
@@ -178,7 +179,7 @@ class Model {
 
   std::deque<Child> children_;
   int running_ = 0;
-  int obeying_ = 0;  // of the running children, those that end at a stop
+  int obeying_ = 0;  // how many running children end when a stop is requested
   std::optional<std::size_t> first_failure_;
   bool is_stopped_ = false;
   patina::VirtualTime time_;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 2l: ends and errors of descriptors, with both kinds of triggering.
+// 2l: end of file, hang-ups and errors on file descriptors, edge-triggered and level-triggered.
 #include <testkit/catch.hpp>
 #include <testkit/noted_call.hpp>
 
@@ -24,7 +24,7 @@ using patina::FlagWaker;
 using patina::IoSource;
 using patina::Trigger;
 
-// Polls a future, lets the reactor look, and polls again if that was necessary.
+// Polls a future. If it is pending, lets the reactor fetch its events, and polls once more.
 template <class Future>
 static auto poll_and_look(EpollReactor& reactor, Future future, const FlagWaker& flag,
                           std::source_location where = std::source_location::current()) {

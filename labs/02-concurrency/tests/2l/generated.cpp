@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 2l: random polls, transfers and events on three sockets. The model asks poll(2) what is ready.
+// 2l: random polls, reads, writes and events on three sockets. The model calls poll(2) to find out
+// what is really ready.
 #include <testkit/catch.hpp>
 #include <testkit/pauses.hpp>
 #include <testkit/polled_task.hpp>
@@ -27,18 +28,21 @@ constexpr const char* futures[] = {"readable", "writable", "hung_up"};
 
 struct Wait {
   PolledTask task;
-  bool may_seem_ready = false;  // it was ready since the source last had to forget that
-  bool is_reported = false;     // by an edge, and it has been ready ever since
+  // The socket was ready at some time since the source last had to clear its readiness, so the
+  // source may still report it as ready.
+  bool may_seem_ready = false;
+  // An edge-triggered event has reported readiness, and the socket has been ready ever since.
+  bool is_reported = false;
 };
 
 struct Connection {
-  patina::FdPair ends;  // the source's, and the peer's
+  patina::FdPair ends;  // `first` belongs to the source, and `second` to the peer
   std::optional<IoSource> source;
   bool is_edge = true;
   Wait waits[3];
-  std::size_t bytes_in = 0;  // that the peer has sent; a byte is its own position
+  std::size_t bytes_in = 0;  // bytes that the peer has sent; each byte's value is its position
   std::size_t bytes_read = 0;
-  std::size_t bytes_out = 0;  // that the source has written, and the peer not read
+  std::size_t bytes_out = 0;  // bytes that the source has written and the peer has not read
   bool has_hung_up = false;
 
   bool is_closed() const { return ends.second.get() < 0; }
@@ -149,7 +153,7 @@ class Model {
     }
   }
 
-  // One call may fetch only some of the events.
+  // One call of the reactor may fetch only some of the events, so this function makes four calls.
   void look(Dice& dice) {
     const bool interrupts = dice.one_in(8);
     const bool waits = dice.one_in(3);
@@ -197,7 +201,8 @@ class Model {
     reach.count(future, links_[index_]);
   }
 
-  // A new socket gets the number of the old one. Its small buffer is soon full.
+  // A new socket reuses the descriptor number of the old one. Its send buffer is small, so that it
+  // fills up quickly.
   void make_source(Dice& dice, bool has_new_socket) {
     Connection& link = links_[index_];
     link.is_edge = !dice.one_in(2);
@@ -223,7 +228,7 @@ class Model {
           "what an edge has reported stays ready, until a try says \"would block\"");
   }
 
-  // returns nothing if it is pending
+  // Polls a read or a write. Returns nothing if the future is pending.
   template <class Future>
   static std::optional<patina::IoResult> transfer(Connection& link, Direction direction,
                                                   Future& future, bool has_new_waker) {
@@ -252,7 +257,7 @@ class Model {
 
   patina::EpollReactor reactor_;
   std::size_t count_;
-  std::size_t index_ = 0;  // of the current operation's socket
+  std::size_t index_ = 0;  // the socket of the current operation
   Connection links_[3];
 };
 

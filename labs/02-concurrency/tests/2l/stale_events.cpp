@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 2l: events whose data or whose source is gone.
+// 2l: stale events, whose data was already read or whose source was destroyed.
 #include <testkit/catch.hpp>
 
 #include <patina/async/fd.hpp>
@@ -45,8 +45,8 @@ TEST_CASE("2l.16 A read that is woken in vain waits again, and is woken again", 
   }
 }
 
-// Destroys a source and its descriptor as soon as it is woken, and makes a new pair: the system
-// gives it the numbers that have just become free.
+// When woken, destroys a source and closes its socket pair. It then creates a new pair and a new
+// source, and the system reuses the descriptor numbers that have just become free.
 struct Replaces final : patina::Wakeable {
   EpollReactor* reactor;
   std::optional<IoSource>* source;
@@ -59,7 +59,8 @@ struct Replaces final : patina::Wakeable {
   }
 };
 
-// A task that ends when it is woken. The memory of its source is then used for something else.
+// A task that destroys its own source when it is woken. It then overwrites the source's memory, so
+// that the test can detect a later write to it.
 struct OwnsSource final : patina::Wakeable {
   static constexpr unsigned char reused = 0xA5;
 

@@ -15,19 +15,20 @@ using namespace testkit;
 
 constexpr std::size_t users_max = 3;
 constexpr int no_page = -1;
-constexpr int first_page = 0;  // Only this page is ever known to several threads.
+constexpr int first_page = 0;  // Only this page is ever shared between threads.
 
 struct CopyFailed {};
 
-// The model. A thread enters a page after it has got it, and leaves it before it may lose it.
+// The model: which page each thread owns, and which page its ArcWeak points to. A thread records a
+// page after it has acquired it, and clears the record before a call that may release it.
 struct Shelf {
   using PageOfEach = std::array<int, users_max>;
   PageOfEach owned{no_page, no_page, no_page};
   PageOfEach watched{no_page, no_page, no_page};
-  std::array<bool, users_max> next_copy_fails{};  // by thread
+  std::array<bool, users_max> next_copy_fails{};  // indexed by thread
   int made = 0;
   int alive = 0;
-  int calls = 0;  // in progress
+  int calls = 0;  // the number of calls in progress
   bool has_thrown = false;
   bool is_joined = false;
 
@@ -38,7 +39,8 @@ struct Shelf {
   }
   std::size_t owners(int page) const { return count(owned, page); }
   std::size_t weaks(int page) const { return count(watched, page); }
-  // Is every change to this page's counts in the model, and visible to the caller?
+  // Do the model's counts for this page have to equal the real ones? They do unless other threads
+  // may still be changing them.
   bool is_exact(int page) const { return is_joined || page != first_page; }
 
   int add_page() {
@@ -65,7 +67,7 @@ struct Page {
   patina::rt::cell<int> text{0};
 };
 
-// Without an owner, there is no Arc on which these could be called.
+// The operations that need an Arc, and so cannot occur in a thread that owns nothing.
 static Reach::Pairs calls_without_an_owner() {
   Reach::Pairs pairs;
   for (const char* operation : {"clone", "drop the Arc", "get_mut", "make_mut", "try_unwrap",
@@ -80,7 +82,7 @@ static const Reach reach("2a",
                           "copy the ArcWeak", "drop the ArcWeak", "make"},
                          calls_without_an_owner());
 
-// One thread's calls. It holds one ArcWeak, and at most one Arc.
+// Makes the random calls of one thread. The thread holds one ArcWeak, and at most one Arc.
 class PageUser {
  public:
   PageUser(Shelf& shelf, std::size_t index, Dice dice, std::size_t length)

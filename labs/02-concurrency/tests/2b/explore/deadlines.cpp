@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 2b under the explorer: a timed wait that is woken in vain, and the cost of a free lock.
+// 2b under the explorer: a timed wait that is woken too early, and the cost of an uncontended lock.
 #include <testkit/catch.hpp>
 #include <testkit/explore.hpp>
 #include <testkit/explore/timed_wait.hpp>

@@ -58,7 +58,8 @@ struct TicketOffice {
           "no thread sleeps on while there is a ticket for it");
   }
   void play(Dice dice, std::size_t length) {
-    const std::size_t starts = 1 + dice.below(6);  // of eight operations
+    // On average, this many of eight operations start a thread.
+    const std::size_t starts = 1 + dice.below(6);
     for (std::size_t i = 0; i < length; ++i) {
       if (dice.next() % 8 < starts)
         start(dice.one_in(3));
@@ -74,7 +75,8 @@ struct TicketOffice {
   }
 };
 
-// Short sequences come first, so the one that fails is short.
+// Plays random sequences, and calls `then` after each. Short sequences come first, so that a
+// failure is reported with a short one.
 static void after_each_sequence(std::size_t length_max, void (*then)(TicketOffice&)) {
   Dice dice(seed());
   for (std::size_t i = 0; i < 12 * length_max; ++i) {
@@ -95,8 +97,10 @@ TEST_CASE("2b.32 In any sequence of waits and timeouts, a thread sleeps until it
 
 TEST_CASE("2b.33 Once no thread waits any more, a notification makes no system call", "[2b.33]") {
   after_each_sequence(4, [](TicketOffice& office) {
-    office.give(0);  // may still clear a note about sleepers
-    // A Condvar may have a lock of its own, whose unlock may always call unpark.
+    // This first notification may still make a system call, to clear a "has waiters" flag.
+    office.give(0);
+    // A Condvar may contain a lock, and that lock may call unpark on every unlock. So measure the
+    // futex calls of one lock and unlock, and allow three times as many.
     const std::uint64_t before = explore::futex_calls();
     office.counts.with([](Counts&) {});
     const std::uint64_t allowed = before + 3 * (explore::futex_calls() - before);

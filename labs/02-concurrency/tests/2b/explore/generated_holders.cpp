@@ -16,7 +16,8 @@ namespace rt = patina::rt;
 using Guard = patina::MutexGuard<int>;
 struct Thrown {};
 
-// A Mutex around a number of tickets, and the model, which only the holder changes.
+// A Mutex that protects a number of tickets, and the model of it. Only the thread that holds the
+// lock changes the model.
 struct Counter {
   patina::Mutex<int> tickets{0};
   patina::Condvar changed;
@@ -43,7 +44,8 @@ struct Counter {
   }
 };
 
-// `with` asserts on a poisoned value. The other calls need the guard, which no other thread has.
+// `with` would assert on a poisoned value. The other excluded calls need the caller to hold the
+// lock.
 static const Reach reach("2b",
                          {"lock", "try_lock", "with", "move the guard", "wait", "wait_while",
                           "wait_until", "notify_one", "notify_all", "clear_poison", "throw",
@@ -56,7 +58,7 @@ static const Reach reach("2b",
                           {"throw", "held by another thread"},
                           {"unlock", "held by another thread"}});
 
-// One thread's calls. In each visit it takes the lock, does something, and leaves.
+// Makes the random calls of one thread. In each visit, it locks, does something, and unlocks.
 class Visitor {
  public:
   Visitor(Counter& counter, Dice dice, std::size_t visits)
@@ -181,7 +183,7 @@ class Visitor {
     added == 1 ? counter_.changed.notify_one() : counter_.changed.notify_all();
   }
 
-  // Without the lock, the model can follow this only if nobody poisons.
+  // If the caller does not hold the lock, the model stays right only as long as no thread throws.
   void clear_poison() {
     begin("clear_poison");
     counter_.tickets.clear_poison();
@@ -193,7 +195,7 @@ class Visitor {
     is_holder_ = true;
   }
 
-  // The guard's destructor runs next. Until the yield, the others see a lock that is held.
+  // The guard's destructor runs next. The yield lets other threads run while the lock is held.
   void leave() {
     rt::this_thread::yield();
     const bool throws = may_throw_ && dice_.one_in(2);
@@ -210,7 +212,7 @@ class Visitor {
   bool may_throw_;
   bool is_holder_ = false;
   bool is_unwinding_ = false;
-  int added_ = 0;  // tickets of which the waiting threads were not notified yet
+  int added_ = 0;  // new tickets about which the waiting threads were not notified yet
 };
 
 static const Reach reach_alone("2b alone", {"get_mut", "into_inner"});

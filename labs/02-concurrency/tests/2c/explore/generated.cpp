@@ -20,8 +20,9 @@ struct Message {
 using Sender = patina::Sender<Message>;
 using Receiver = patina::Receiver<Message>;
 
-// A call needs an end of its side, and nobody drops an end that other threads use. When unread
-// messages are destroyed, no receiver is left.
+// The combinations of call and state that cannot occur. A send needs a sender, and a receive needs
+// a receiver. No thread drops an end that it shares with other threads. Unread messages are
+// destroyed only when no receiver is left.
 static Reach::Pairs impossible_calls() {
   Reach::Pairs pairs = {{"drop the sender", "shared ends"}, {"drop the receiver", "shared ends"}};
   for (const char* call : {"send", "try_send", "send_for", "send_until", "drop the sender"})
@@ -39,16 +40,18 @@ static const Reach reach("2c",
                           "clone"},
                          impossible_calls());
 
-// One thread's calls, through a sender, a receiver, or both.
+// Makes the random calls of one thread, through a sender, a receiver, or both.
 struct ChannelUser {
   ChannelLedger& ledger;
   Callbacks& callbacks;
   std::size_t index;
   Dice dice;
-  bool shares_ends;  // Then the first thread drops them, after it has joined their users.
+  // If true, all threads use the same Sender and Receiver objects. The main thread drops them after
+  // it has joined those threads.
+  bool shares_ends;
   std::shared_ptr<Sender> sender{};
   std::shared_ptr<Receiver> receiver{};
-  int dropping_thread = -1;  // while the receiver is being dropped
+  int dropping_thread = -1;  // the id of the thread that is dropping the receiver, or -1
   bool is_called_back = false;
   bool has_ended = false;
 
@@ -169,7 +172,8 @@ struct ChannelUser {
   }
 };
 
-// The first user can send, and the second can receive. Some messages have passed, or are there.
+// Creates the channel and distributes its ends: the first user always gets a sender, and the second
+// a receiver. Then sends some messages, and receives some of them.
 static void hand_out_ends(std::vector<ChannelUser>& users, std::size_t capacity, Dice& dice) {
   auto ends = capacity == 0 ? patina::unbounded<Message>() : patina::bounded<Message>(capacity);
   const auto sender = std::make_shared<Sender>(std::move(ends.sender));
@@ -195,7 +199,8 @@ static void hand_out_ends(std::vector<ChannelUser>& users, std::size_t capacity,
   }
 }
 
-// Whenever the others sleep, the first thread drops the ends of one that has ended.
+// Runs each user in a thread. Each time all those threads are blocked or done, the main thread
+// joins one that is done, and drops its ends.
 static void run_users(std::vector<ChannelUser>& users, std::size_t length) {
   std::vector<rt::thread> threads;
   for (ChannelUser& user : users) threads.emplace_back([&user, length] { user.run(length); });

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 2c under the explorer: what a thread sees that only asks for the length.
+// 2c under the explorer: what len() may return while another thread sends and receives.
 #include <testkit/catch.hpp>
 #include <testkit/explore.hpp>
 

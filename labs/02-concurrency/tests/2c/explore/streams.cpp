@@ -24,7 +24,7 @@ TEST_CASE("2c.38 A message is received before its memory is used for another one
       for (int i = 0; i < burst; ++i)
         check(channel.receiver.recv().value_or(-1) == i, "the messages arrive in order");
     });
-    explore::await_sleep_of_others();  // unlike a join, this orders no memory
+    explore::await_sleep_of_others();  // unlike a join, this creates no happens-before edge
     send_burst();
     receiver.join();
   });

@@ -15,7 +15,8 @@
 using namespace testkit;
 using patina::call;
 
-static std::size_t leaves_left = 0;  // the explorer runs one thread at a time
+// Needs no lock, because the explorer runs one thread at a time.
+static std::size_t leaves_left = 0;
 static std::size_t leaves_at_gate = 0;
 static patina::rt::mutex* leaf_gate = nullptr;  // while it is locked, half of the leaves wait
 
@@ -70,27 +71,28 @@ struct Thrown {
   std::size_t node;
 };
 
-// A node of a tree of calls. It hands its children to join, to a pool or to a scope.
+// A node of a tree of calls. It runs its children through join, a pool or a scope.
 struct Node {
   Node(Dice its_dice, std::size_t its_size, patina::Pool* its_pool, bool it_throws)
       : dice(its_dice), size(its_size), pool(its_pool), throws(it_throws) {}
 
   Dice dice;
-  std::size_t size;    // of its tree
-  patina::Pool* pool;  // on which it must run; null: on no worker
+  std::size_t size;    // the number of nodes to make in its subtree
+  patina::Pool* pool;  // the pool on which it must run; null if it runs on no worker
   bool throws;
-  const patina::Scope* scope = nullptr;  // if it is the body or a thread of one
-  bool is_left_side = false;             // of a join
-  patina::rt::cell<int> runs{0};         // The explorer checks that its accesses are ordered.
+  const patina::Scope* scope = nullptr;  // the scope whose body or thread this node is, or null
+  bool is_left_side = false;             // true for the first function of a join
+  patina::rt::cell<int> runs{0};         // The explorer checks this for data races.
   bool has_ended = false;
   int thread = -1;
 };
 
-// Only the first pool waits for the second, so that two workers never wait for each other.
+// The state of one execution. Jobs of the first pool may wait for the second pool, but never the
+// reverse, so two workers never deadlock.
 struct Forest {
   std::optional<patina::Pool> second;
   std::optional<patina::Pool> first;
-  patina::Pool* first_pool = nullptr;  // also while it is being destroyed
+  patina::Pool* first_pool = nullptr;  // stays valid while `first` is being destroyed
   std::array<std::optional<Node>, 16> nodes;
   std::size_t count = 0;
   int running = 0;
@@ -98,8 +100,9 @@ struct Forest {
 };
 static Forest* forest = nullptr;
 
-// Workers open no scope here, since its threads may wait for them. Other threads do not join, since
-// Pool::shared() outlives an execution; 2d.39 has that case.
+// Workers open no scope here, because the scope's threads might wait for those workers. Threads
+// outside a pool do not call join, because join would use Pool::shared(), which outlives one
+// execution of the explorer. Test 2d.39 covers that case.
 static const Reach pool_reach("2d on a worker", {"join", "install", "spawn"});
 static const Reach caller_reach("2d outside", {"install", "spawn", "scope", "Scope::spawn"});
 

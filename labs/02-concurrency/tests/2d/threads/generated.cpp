@@ -36,12 +36,12 @@ constexpr std::array<std::string_view, 3> loop_names = {"parallel_for", "reduce"
 static const Reach reach("2d loops", {loop_names.begin(), loop_names.end()});
 
 struct Loop {
-  std::size_t way = 0;  // in loop_names
+  std::size_t way = 0;  // an index into loop_names
   std::size_t first = 0;
   std::size_t items = 0;
   std::size_t kept_of_1024 = 700;
   std::optional<std::size_t> thrower{};
-  bool is_reversed = false;  // Its `last` is before its `first`.
+  bool is_reversed = false;  // The range's `last` is before its `first`.
   bool is_outside = false;
   PATINA_UNSAFE_SEND(Loop, true);
 
@@ -57,11 +57,12 @@ struct Loop {
   }
 };
 
-static Loop loop;                                       // It does not change while its items run.
-static patina::rt::atomic<unsigned>* visits = nullptr;  // of each item
+static Loop loop;                                       // constant while a loop runs
+static patina::rt::atomic<unsigned>* visits = nullptr;  // a visit counter for each item
 
-// An item becomes the function x -> 3 x + item. Composing these is associative, and not
-// commutative.
+// Each item is mapped to the function x -> 3 x + item, and reduce composes these functions.
+// Composition is associative but not commutative, so a wrong order gives a wrong result. A function
+// a x + b is stored with a in the high 32 bits and b in the low 32 bits.
 constexpr std::uint64_t identity = std::uint64_t{1} << 32;
 static std::uint64_t compose(std::uint64_t left, std::uint64_t right) {
   const std::uint64_t factor = (left >> 32) * (right >> 32);
@@ -78,7 +79,7 @@ static std::uint64_t visit_item(std::size_t index) {
   return function_of(item);
 }
 
-// Returns true iff the result is that of a plain loop.
+// Returns true iff the parallel loop gives the same result as a sequential loop.
 static bool gives_plain_result() {
   const std::size_t last = loop.is_reversed ? loop.first - 1 : loop.first + loop.items;
   if (loop.way == 0) {
@@ -162,5 +163,5 @@ TEST_CASE("2d.39 With any number of workers, jobs and items, each job runs once"
   patina::Pool pool(1);
   const auto job = [] { patina::Pool::current().spawn(count_job); };
   const auto round = [&](int) { pool.install([] { patina::join(decltype(job)(), count_job); }); };
-  check_no_growth("install, join and spawn", round, 3);  // the worker's malloc has a cache
+  check_no_growth("install, join and spawn", round, 3);  // allow for the worker's malloc cache
 }

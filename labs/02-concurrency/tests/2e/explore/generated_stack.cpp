@@ -13,7 +13,7 @@
 
 using namespace testkit;
 
-// What a stack is to be, if one call comes after the other.
+// The sequential specification: how a stack behaves if its calls do not overlap.
 struct Pile {
   std::vector<std::int64_t> items{};
 
@@ -32,15 +32,16 @@ struct Pile {
 
 static const Reach reach("2e TreiberStack", {"push", "pop", "is_empty"});
 
-// A stack whose calls are written down. A value is the number of a letter.
+// A stack whose calls are recorded in a history. Each value is an index into `is_unread`, which the
+// pushing thread writes and the popping thread reads. That checks the memory ordering.
 struct RecordedStack {
   patina::TreiberStack<std::int64_t> stack;
   History<Pile> history;
   std::array<patina::rt::cell<bool>, 24> is_unread;
   bool is_sequential = true;
-  int pushed = 0;  // with the pushes in progress
+  int pushed = 0;  // includes the pushes in progress
   int popped = 0;
-  int pushes = 0;  // in progress
+  int pushes = 0;  // the number of pushes in progress
   int pops = 0;
   int changes_begun = 0;
 
@@ -110,7 +111,8 @@ struct StackUser {
 };
 
 // "There is one order of all calls in which each pop takes the value that was pushed last, or finds
-// nothing." With weak memory, this order need not be that of the clock.
+// nothing." With weak memory, this order need not match real time, so the history is checked only
+// with sequentially consistent memory.
 template <bool is_sequential>
 static void use_stack(Dice dice, std::size_t length) {
   RecordedStack stack;

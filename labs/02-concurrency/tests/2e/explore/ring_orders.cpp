@@ -11,7 +11,7 @@
 using namespace testkit;
 using patina::Ring;
 
-// Each thread changes one ring, and then asks about the other one.
+// Each of two threads changes one ring, and then calls `has_value` on the other ring.
 static void change_and_ask(bool (*has_value)(const Ring<int>&)) {
   for (const bool pushes : {true, false}) {
     explore::explore({.executions_max = 1000}, [&] {

@@ -17,7 +17,7 @@ using patina::FlagWaker;
 using patina::oneshot;
 using patina::rt::thread;
 
-// An end that is gone makes no calls.
+// The last argument lists the calls that cannot occur, because their end was used up or dropped.
 static const Reach reach("2f oneshot",
                          {"send", "is_closed", "drop the sender", "poll", "poll with a new Waker",
                           "try_recv", "close", "drop the receiver"},
@@ -38,7 +38,7 @@ class OneshotCalls {
   explicit OneshotCalls(patina::Oneshot<int> ends)
       : sender_(std::move(ends.sender)), receiver_(std::move(ends.receiver)) {}
 
-  // The sender's thread sees a close that came before it.
+  // A close that happened before the sender's thread started must be visible to that thread.
   void before_the_sender_starts() { is_closed_for_sure_ = is_closing_; }
 
   void use_sender(Dice dice) {
@@ -76,7 +76,7 @@ class OneshotCalls {
     end();
   }
 
-  // The sender's thread was joined.
+  // REQUIRES: the sender's thread has been joined.
   void finish() {
     // "The Waker of the *latest* poll will be woken when another poll can get further."
     if (is_waiting_ && !has_answer_ && !is_closing_)
@@ -139,7 +139,7 @@ class OneshotCalls {
   patina::rt::cell<int> letter_{0};
   FlagWaker latest_;
   int wakes_before_poll_ = 0;
-  int calls_ = 0;  // in progress
+  int calls_ = 0;  // the number of calls in progress
   bool is_waiting_ = false;
   bool has_answer_ = false;
   bool has_value_ = false;

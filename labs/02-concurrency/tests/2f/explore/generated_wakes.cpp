@@ -21,16 +21,17 @@ using patina::Waker;
 
 namespace rt = patina::rt;
 
-// Each event comes with a wake. The task ends when it has seen `goal` of them.
+// What the test knows about one task. Another thread adds to `events` and then wakes the task. The
+// task ends when it has seen `goal` events.
 struct Listener {
   rt::atomic<int> events{0};
   int planned = 0;
   int goal = 0;
   int seen = 0;
   int polls = 0;
-  int wakes = 0;  // that have begun
+  int wakes = 0;  // the number of calls of wake that have begun
   int wakes_polled = 0;
-  int waking = 0;  // calls in progress
+  int waking = 0;  // the number of calls of wake in progress
   bool yields = false;
   bool is_polled = false;
   bool is_alive = true;
@@ -48,8 +49,9 @@ struct Listener {
   }
 };
 
-// During a poll, the executor's thread makes no other call. Nobody waits for a cancelled task, and
-// it has no handle or no executor.
+// The last argument lists what cannot occur. During a poll, the executor's thread makes no other
+// call. A cancelled task has lost its handle or its executor, so nobody can wait for it or cancel
+// it again.
 static const Reach reach("2f wakes",
                          {"wake", "run_until_stalled", "block_on", "cancel",
                           "destroy the executor"},
@@ -95,7 +97,7 @@ class Listens {
 
 class ExecutorCalls {
  public:
-  // Returns the tasks that each of two threads is to wake.
+  // Spawns the tasks. Returns, for each of two threads, the list of tasks that it must wake.
   std::array<std::vector<Listener*>, 2> spawn_tasks(Dice& dice, std::size_t length) {
     std::array<std::vector<Listener*>, 2> plans;
     for (std::vector<Listener*>& plan : plans)
@@ -179,7 +181,7 @@ static void use_executor(Dice dice, std::size_t length) {
       for (std::size_t i = 0; i < plan.size(); ++i) ExecutorCalls::wake(*plan[i], wakers[i]);
     });
   }
-  // From now on, another thread may hold the last reference to a task.
+  // Drop the test's own Wakers, so that another thread may hold the last reference to a task.
   for (const std::vector<Listener*>& plan : plans)
     for (Listener* task : plan) task->first_waker = {};
   for (std::size_t i = 0; i < length; ++i) calls.call_one(dice);
@@ -187,7 +189,8 @@ static void use_executor(Dice dice, std::size_t length) {
   calls.finish();
 }
 
-// Ready when both flags are up. Its first poll hands out its Waker.
+// A future that is ready when both flags are set. Its first poll starts two threads, each of which
+// sets one flag and wakes the task.
 struct BothUp {
   rt::atomic<int>* flags;
   std::optional<rt::thread>* threads;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 2g under the explorer: timed waits that are woken in vain while time passes.
+// 2g under the explorer: a timed wait keeps its deadline when it is woken and has to wait again.
 #include <testkit/catch.hpp>
 #include <testkit/explore.hpp>
 #include <testkit/explore/timed_wait.hpp>

@@ -116,7 +116,7 @@ class Calls {
     check(value.value() > 0 && value.value() == first_seen_, "all threads see the same value");
   }
 
-  // returns false if no function runs
+  // Lets the running initializer return. Returns false if none is waiting at its gate.
   bool end_function() {
     if (running_ == nullptr || running_->is_open()) return false;
     step("let the running function end");
@@ -124,7 +124,8 @@ class Calls {
     return true;
   }
 
-  // The contract lets a waiting caller spin, so this does not wait until the others sleep.
+  // The contract lets a waiting caller spin, so the other threads may never sleep. This function
+  // therefore only yields a few times.
   static void let_others_run() {
     for (int i = 0; i < 6; ++i) rt::this_thread::yield();
   }
@@ -133,7 +134,7 @@ class Calls {
   rt::cell<int> attempts_{0};  // a data race unless one function ends before the next begins
   std::deque<Gate> gates_;
   std::vector<rt::thread> threads_;
-  Gate* running_ = nullptr;  // of the function that runs
+  Gate* running_ = nullptr;  // the gate of the initializer that is running, or null
   int callers_ = 0;
   int failures_ = 0;
   int first_seen_ = 0;

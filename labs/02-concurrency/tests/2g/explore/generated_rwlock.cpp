@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 2g under the explorer: threads come to a RawRwLock, wait, give up and leave, in a random order.
+// 2g under the explorer: threads lock a RawRwLock, wait, time out and unlock, in a random order.
 #include <testkit/catch.hpp>
 #include <testkit/drawn_programs.hpp>
 #include <testkit/explore/gate.hpp>
@@ -30,7 +30,7 @@ static const Reach reach("2g RawRwLock",
                           {"downgrade", "one reader is inside"},
                           {"downgrade", "readers are inside"}});
 
-// One thread: it asks for the lock once, and stays inside until the test lets it go.
+// One thread. It requests the lock once, and holds it until the test opens its gate.
 struct Visit {
   enum class State { calling, inside, gone };
 
@@ -47,9 +47,9 @@ struct Visit {
 };
 
 enum class Mode {
-  exact,     // in a sequential memory, where the state of the lock decides each answer
-  weak,      // in a weak memory, where a try may see an old state
-  spinning,  // also in a weak memory, and the test never waits until the other threads sleep
+  exact,     // sequentially consistent memory, so the lock's state decides each result
+  weak,      // weak memory, where a try_lock may see an old state
+  spinning,  // weak memory, and the test never waits until the other threads sleep
 };
 
 class Visits {
@@ -71,7 +71,8 @@ class Visits {
   }
 
   void play(Dice& dice, std::size_t length) {
-    const std::size_t writers = 1 + dice.next() % 3;  // of four new threads
+    // On average, this many of four new threads are writers.
+    const std::size_t writers = 1 + dice.next() % 3;
     for (std::size_t i = 0; i < length; ++i) {
       const std::uint64_t kind = dice.next() % 8;
       if (kind == 0)
@@ -113,8 +114,8 @@ class Visits {
       if (writes && seconds == 0) ++writer_changes_;
     }
     announce(call, text);
-    // "A waiting writer keeps new readers out." Once another writer has come in or given up, the
-    // order of those who wait is not defined.
+    // "A waiting writer keeps new readers out." Once another writer has got the lock or timed out,
+    // the order of the waiting threads is not defined.
     const bool is_behind_writer = !writes && writer_first_at_ == writer_changes_;
     Visit& visit = visits_.emplace_back();
     visit.call = call;
@@ -129,7 +130,7 @@ class Visits {
     if (call.starts_with("try") && is_exact_ && operations_since_settled_ == 1) judge_try(visit);
   }
 
-  // No other thread runs, so the state of the lock decides the answer.
+  // Checks the result of a try_lock. No other thread runs, so the state of the lock decides it.
   void judge_try(const Visit& visit) {
     const bool writes = visit.writes;
     const bool must_get_it = writes ? was_free_ : was_open_to_readers_;
@@ -176,7 +177,7 @@ class Visits {
     lock_.unlock_read();
   }
 
-  // returns false if no thread is inside
+  // Lets one holder of the lock unlock or downgrade. Returns false if no thread holds the lock.
   bool let_one_go(Dice& dice) {
     const std::size_t first = dice.next() % 16;
     const bool downgrades = dice.one_in(2);
@@ -202,7 +203,8 @@ class Visits {
   }
 
   void let_a_second_pass() {
-    settle();  // A new time wakes all threads, which would hide a lost wakeup.
+    // Settle first: advancing the clock wakes all threads, which would hide a lost wakeup.
+    settle();
     announce("let a second pass", "let a second pass");
     ++writer_changes_;
     if (may_spin_) return rt::this_thread::sleep_for(1s);
@@ -247,9 +249,10 @@ class Visits {
   rt::cell<int> value_{0};
   std::deque<Visit> visits_;
   int operations_since_settled_ = 0;
-  int writer_changes_ = 0;    // goes up whenever a writer comes in, or may give up
-  int writer_first_at_ = -1;  // its value when a writer was last seen to wait only for readers
-  // As of the last time that all threads slept:
+  int writer_changes_ = 0;  // goes up whenever a writer gets the lock, or may time out
+  // The value of writer_changes_ when a writer was last seen waiting only for readers, or -1.
+  int writer_first_at_ = -1;
+  // The state of the lock the last time that all threads slept:
   bool was_free_ = true;
   bool was_open_to_readers_ = true;
 };
@@ -273,8 +276,9 @@ TEST_CASE("2g.36 In any order of arrivals, timeouts and unlocks, a thread waits 
   if (explore_programs(exact, play<Mode::exact>) && explore_programs(weak, play<Mode::weak>))
     return;
   if (broken_rules() > 0) return;
-  // A waiting thread did not fall asleep, which the contract allows. So the test can't tell when
-  // the lock is at rest. It still checks who is inside together, and that every call returns.
+  // The runs above ended because a waiting thread kept spinning, which the contract allows. With
+  // such a lock, the test can't wait until all threads sleep. It still checks which threads hold
+  // the lock together, and that every call returns.
   explore_programs({.count = 150,
                     .length_max = 8,
                     .executions_each = 4,

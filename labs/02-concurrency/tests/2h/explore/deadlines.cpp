@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 2h under the explorer: timed waits that are woken in vain while time passes.
+// 2h under the explorer: a timed wait keeps its deadline when it is woken and has to wait again.
 #include <testkit/catch.hpp>
 #include <testkit/explore.hpp>
 #include <testkit/explore/timed_wait.hpp>
@@ -25,7 +25,7 @@ static void explore_wait(const char* text, bool (*times_out)(std::chrono::millis
 using Ticks = patina::Receiver<patina::Tick>;
 using Deadline = patina::rt::clock::time_point;
 
-// Both threads wake up for the tick, so one of them has to go back to sleep.
+// Both threads wake up for the tick, but only one gets it. The other has to go back to sleep.
 static void explore_shared_tick(bool (*receives)(const Ticks&, Deadline)) {
   using namespace std::chrono_literals;
   using patina::rt::clock;

@@ -14,11 +14,12 @@ namespace testkit::drawn_selects {
 static const Reach reach("2h", {"send", "try_send", "send_until", "recv", "try_recv", "recv_until",
                                 "select", "select_biased", "try_select", "select_until"});
 
-// Each new thread makes one call. Whenever all of them sleep, the test checks that none could go
-// on.
+// Each new thread makes one call. Whenever all threads sleep, the test checks that none of their
+// calls could complete.
 class Program {
  public:
-  // With spurious wakeups or a weak memory, a try may miss its partner, so it is not judged.
+  // `is_exact` is false with spurious wakeups or weak memory. A call that does not wait may then
+  // miss its partner, so the test does not require it to succeed.
   Program(Dice& dice, bool is_exact) : dice_(dice), is_exact_(is_exact) {
     explore::hold_clock_at(0s);
     for (std::size_t i = 0; i < 2; ++i)
@@ -67,7 +68,8 @@ class Program {
   }
 
  private:
-  // In a crowd, calls of one side gather and fall asleep, and then their partners come at once.
+  // With the theme `crowd`, many senders (or many receivers) block first, and then their partners
+  // all arrive at once.
   enum class Theme { mixed, crowd, clocks };
 
   Case draw_case() {
@@ -127,7 +129,8 @@ class Program {
   }
 
   void let_time_pass() {
-    settle();  // A new time wakes all threads, which would hide a lost wakeup.
+    // Settle first: advancing the clock wakes all threads, which would hide a lost wakeup.
+    settle();
     const auto time = rt::clock::now().time_since_epoch() + 1s;
     step(numbered("let the time pass until second ", static_cast<std::uint64_t>(time / 1s)));
     is_settled_ = false;
@@ -148,7 +151,8 @@ class Program {
     }
   }
 
-  // returns false if no call waits
+  // Unblocks one waiting call, by acting as its partner or by advancing the clock. Returns false if
+  // no call is waiting.
   bool end_one_wait() {
     for (const Call& call : calls_) {
       if (call.has_ended) continue;
@@ -173,7 +177,7 @@ class Program {
   bool is_exact_;
   Theme theme_ = static_cast<Theme>(dice_.next() % 3);
   bool does_crowd_send_ = dice_.one_in(2);
-  bool sends_ = does_crowd_send_;  // the side of new calls, unless the theme is mixed
+  bool sends_ = does_crowd_send_;  // whether new calls send; unused in the theme `mixed`
   Shared shared_;
   std::deque<Call> calls_;
   std::vector<rt::thread> threads_;

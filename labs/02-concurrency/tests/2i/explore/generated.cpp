@@ -25,7 +25,7 @@ struct Shared {
   Item items[16]{};
   ItemLedger ledger{"deque.once"};
   std::vector<std::size_t> unpopped{};  // oldest first; thieves may have taken some of them
-  int calls = 0;                        // that have begun and not ended
+  int calls = 0;                        // the number of calls in progress
 };
 
 struct User {
@@ -67,7 +67,7 @@ struct User {
   void pop() {
     const int began = shared.ledger.now();
     const Item* const item = shared.deque.pop();
-    if (item == nullptr) return shared.unpopped.clear();  // so the thieves must get all of them
+    if (item == nullptr) return shared.unpopped.clear();  // thieves must have taken all items
     const std::size_t number = item->number.get();
     shared.ledger.took(number, began);
     check(!shared.unpopped.empty() && shared.unpopped.back() == number, "deque.ends",

@@ -22,17 +22,19 @@ constexpr std::string_view shapes[] = {
 
 const Reach reach("2i sort", {std::begin(shapes), std::end(shapes)});
 
-// An item is key * items_max + its first index. Only keys are compared, so equal items differ.
+// An item is key * items_max + its original index. Only keys are compared, so the test can tell
+// items with equal keys apart.
 constexpr int items_max = 1 << 14;
 
 struct Thrown {};
 
-// A comparison captures nothing, so it finds its state here.
+// The state of one sort. The comparison function captures nothing, so it reads this state through
+// the global pointer `current`.
 struct Sort {
   std::vector<int> items;
   bool is_boxed = false;
   bool is_descending = false;
-  long throws_at = 0;  // the number of the comparison; 0: none throws
+  long throws_at = 0;  // the number of the comparison that throws; 0 if none does
   std::atomic<long> comparisons{0};
   std::atomic<bool> has_compared_a_hole{false};
 };
@@ -62,7 +64,7 @@ bool throws(Items& items, Less less) {
   }
 }
 
-// returns true iff the sort throws
+// Runs the sort, and returns true iff it throws.
 bool run_sort() {
   std::vector<int>& items = current->items;
   if (!current->is_boxed) return throws(items, compare);
@@ -126,7 +128,7 @@ void sort_one(Dice& dice, std::size_t size, std::string_view shape) {
   expect_same_items(before, sort.items, has_thrown ? "deque.sort-throws" : "deque.sorts");
   check(has_thrown || std::is_sorted(sort.items.begin(), sort.items.end(), is_before),
         "the items are in the order of the given comparison");
-  // A quadratic sort of a few hundred items is fine.
+  // The extra 40,000 comparisons allow a quadratic sort of a few hundred items.
   check(std::cmp_less(sort.comparisons.load(), 8 * n_log_n + 40'000), "deque.never-quadratic",
         "the sort makes fewer than 8 n log n + 40,000 comparisons");
 }
@@ -142,7 +144,8 @@ TEST_CASE("2i.19 Items of any number and in any order are sorted by the given co
   // A large sort takes long, so each shape gets exactly one.
   for (std::size_t i = 0; i < std::size(shapes) && broken_rules() == 0; ++i) {
     check_cases(1, [i](Dice& dice) {
-      // Each check_cases begins with the same dice, and the shapes should get different draws.
+      // Every check_cases starts from the same seed. Skip i random numbers, so that each shape gets
+      // different ones.
       for (std::size_t skipped = 0; skipped < i; ++skipped) dice.next();
       sort_one(dice, 4097 + dice.below(2000), shapes[i]);
     });

@@ -23,12 +23,13 @@ TEST_CASE("2i.15 A deque grows with the items that it holds, and not with its us
     deque.push(&item);
     while (deque.steal().is_retry()) continue;
   });
-  // 3,000 items need a ring of 4,096 pointers, and the old rings as much again: 22 bytes an item.
+  // 3,000 items need a ring buffer of 4,096 pointers, and the old, smaller buffers need as much
+  // again. That is 22 bytes for each item, well below the limit of 128.
   const auto push = [&](int) { deque.push(&item); };
   check_no_growth("push", push, 128);
 }
 
-// Only the one worker uses these while it sorts.
+// These counters need no lock, because the pool has only one worker.
 static std::size_t comparisons = 0;
 static std::size_t heap_bytes_max = 0;
 
@@ -48,5 +49,5 @@ TEST_CASE("2i.16 A sort needs no buffer for its items", "[2i.16]") {
   step("sort 400 kB on one worker, and watch the heap during the comparisons");
   patina::Pool pool(1);
   const std::size_t bytes = pool.install([] { return bytes_for_sort(50'000); });
-  check(bytes < 40'000, "the sort works in place");  // the worker's queue may grow
+  check(bytes < 40'000, "the sort works in place");  // allow for the worker's queue to grow
 }

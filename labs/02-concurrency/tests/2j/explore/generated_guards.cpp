@@ -27,12 +27,13 @@ struct Shared {
   patina::Collector collector{};
 };
 
-// The explorer reports a page that is freed too early, twice or never.
+// Makes the random calls of one thread. The explorer reports a page that is freed too early, twice
+// or never.
 struct User {
   Shared& shared;
   Dice dice;
   std::size_t length;
-  Page* page = nullptr;  // read under the current guard
+  Page* page = nullptr;  // the page that was loaded under the current guard, or null
 
   Kinds kinds() const {
     return {{"keeps no page", page == nullptr},
@@ -49,7 +50,7 @@ struct User {
     }
   }
 
-  // returns false if the guard is to be dropped
+  // Makes one random call. Returns false if the caller must now drop the guard.
   bool call_one(patina::Collector::Guard& guard) {
     constexpr std::string_view names[] = {"read",  "read",  "replace",      "replace", "flush",
                                           "flush", "repin", "drop and pin", "nest"};

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 2j under the explorer: memory orders that only a repin or a third thread needs.
+// 2j under the explorer: memory orderings whose absence shows only with a repin or a third thread.
 #include <testkit/catch.hpp>
 #include <testkit/explore.hpp>
 
@@ -18,7 +18,7 @@ using patina::rt::thread;
 
 static const explore::Options some_orders{.executions_max = 4000};
 
-// The deferred write stands for a destructor: it must happen after each read under an older guard.
+// The deferred write simulates a destructor. It must happen after each read under an older guard.
 struct Retired {
   patina::rt::cell<int> value{1};
   patina::Collector collector;
@@ -71,7 +71,9 @@ TEST_CASE("2j.18 Reads under a guard happen before a deferred call, whoever make
   });
 }
 
-// Frees nothing before its end, and orders no memory. The explorer runs one thread at a time.
+// A replacement for the collector. It runs the deferred calls only in its destructor, and adds no
+// memory ordering that could hide a bug in the queue. It needs no lock, because the explorer runs
+// one thread at a time.
 struct LateEpochs {
   struct Guard {
     template <class F>
@@ -80,7 +82,7 @@ struct LateEpochs {
     }
     void flush() {}
     void repin() {}
-    ~Guard() {}  // so that a guard does not count as unused
+    ~Guard() {}  // avoids the compiler's warning about an unused guard
 
     LateEpochs& epochs;
   };

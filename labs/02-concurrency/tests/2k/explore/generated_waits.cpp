@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 2k under the explorer: threads wait for an async lock or channel, and drop their waits, at
-// random. A lost wake is a deadlock here, and the explorer finds a turn that is used after its
-// future.
+// 2k under the explorer: threads wait for an async lock or channel, and cancel their waits, at
+// random. A lost wakeup shows as a deadlock. The explorer also detects if a waiter's entry in the
+// wait queue is used after its future was destroyed.
 #include <testkit/catch.hpp>
 #include <testkit/drawn_programs.hpp>
 #include <testkit/item_ledger.hpp>
@@ -87,7 +87,8 @@ struct Traffic {
   bool is_drained = false;
 };
 
-// One end of the channel. A sender may begin with a send that is in line already.
+// A thread that uses one end of the channel. A sender may begin with a send that is already
+// waiting.
 struct EndUser {
   Traffic& shared;
   Dice dice;
@@ -95,7 +96,7 @@ struct EndUser {
   std::optional<patina::AsyncReceiver<int>> receiver{};
   std::unique_ptr<patina::AsyncSender<int>> sender{};
   std::optional<patina::AsyncSending<int>> sending{};
-  std::size_t item = 0;  // of the current send
+  std::size_t item = 0;  // the item of the current send
 
   Kinds kinds() const {
     return {{"empty", shared.ledger.length() == 0},

@@ -22,17 +22,17 @@ const Reach reach("2k MultiExecutor", {"wake", "release", "cancel", "join", "end
                    {"cancel", "cancelled"},
                    {"join", "cancelled"}});
 
-// What the test knows of a task. Its polls are pending until the last one.
+// What the test knows about a task. Each poll of the task returns Pending, except the last one.
 struct Task {
   std::size_t polls_left = 0;
-  std::size_t blocks_at = 0;  // the poll with so many left waits at the gate
-  bool wakes_itself = false;  // in its first poll
-  Task* heir = nullptr;       // its destructor wakes this task
+  std::size_t blocks_at = 0;  // a poll blocks at `gate` if polls_left equals this
+  bool wakes_itself = false;  // whether it wakes itself in its first poll
+  Task* heir = nullptr;       // the task that this task's destructor wakes
   Gate gate;
-  patina::Waker waker;  // from its first poll on
+  patina::Waker waker;  // set by its first poll
   std::optional<patina::MultiHandle<int>> handle;
-  rt::cell<int> state{0};  // a data race unless each poll sees the one before
-  bool is_woken = false;   // or spawned, and no poll has begun since
+  rt::cell<int> state{0};  // a data race unless each poll happens before the next
+  bool is_woken = false;   // woken or spawned, and no poll has begun since
   bool is_polled = false;
   bool is_blocked = false;
   bool is_cancelled = false;
@@ -90,7 +90,7 @@ class Future {
   PATINA_UNSAFE_SEND(Future, true);
 
  private:
-  Task* task_;  // null: moved from
+  Task* task_;  // null after a move
   const bool& is_ending_;
 };
 

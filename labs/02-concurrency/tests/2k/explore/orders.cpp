@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 2k under the explorer: what a poll sees, who frees a channel, and idle workers.
+// 2k under the explorer: which writes a poll must see, which thread frees a channel, and that idle
+// workers sleep.
 #include <testkit/catch.hpp>
 #include <testkit/explore.hpp>
 #include <testkit/rule.hpp>
@@ -23,7 +24,7 @@ using patina::MultiExecutor;
 
 static const explore::Options some_orders{.plan = explore::Plan::pct, .executions_max = 1500};
 
-// Only the executor orders the accesses to these.
+// Only the executor's own synchronization orders the accesses to `is_up` and `polls`.
 struct Signal {
   rt::atomic<bool> is_up{false};
   rt::cell<int> polls{0};
@@ -31,7 +32,7 @@ struct Signal {
   bool wakes_early = false;  // also wakes the task before the signal is up
 };
 
-// Its first poll starts a thread that raises the signal and wakes it.
+// A future whose first poll starts a thread. That thread raises the signal and wakes the task.
 struct AwaitsSignal {
   Signal* signal;
 
@@ -93,7 +94,7 @@ TEST_CASE("2k.31 A poll sees the poll before it, and all that came before its wa
   });
 }
 
-// Its poll lasts until the bell has rung.
+// A future whose poll blocks the worker until the bell rings.
 struct BlocksWorker {
   patina::Bell* bell;
 
