@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 3a: elections of a node whose id is at any place among voters, old voters and learners.
+// 3a: elections in random configurations of voters, old voters and learners. The candidate's id may
+// be at any position among the ids of the members.
 #include <testkit/catch.hpp>
 #include <testkit/raft/drawn_cluster.hpp>
 #include <testkit/raft/print.hpp>

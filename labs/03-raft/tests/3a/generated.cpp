@@ -17,7 +17,8 @@ static const Reach election_reach(
     "3a",
     {"tick", "start_election", "step down", "request_vote", "vote_response", "append_entries",
      "install_snapshot", "another response"},
-    // start_election REQUIRES that the node does not lead. Only a leader steps down in its term.
+    // These combinations cannot occur. start_election REQUIRES that the node is not the leader, and
+    // only a leader steps down without a new term.
     {{"start_election", "leader"},
      {"step down", "follower without a leader"},
      {"step down", "follower of a leader"},
@@ -28,7 +29,9 @@ static const Reach election_reach(
      {"step down", "an empty log in term 0"}});
 
 struct ElectionModel {
-  std::uint64_t stride;  // ids a stride apart are equal in a narrow integer
+  // Ids and terms differ by multiples of this stride, so they collide if a solution stores them in
+  // too narrow an integer.
+  std::uint64_t stride;
   Config config;
   Configuration& members = config.configuration;
   Restored stored;
@@ -113,14 +116,15 @@ struct ElectionModel {
   }
 
   // "For every other node the election times out (election_timed_out) at the last tick of its
-  // wait." If the node does not vote, that door only forgets the leader.
+  // wait." If the node is not a voter, election_timed_out only makes it forget the leader.
   void expect_wait_of_non_voter() {
     const bool has_timed_out = node.glance().leader == NodeId{};
     if (waited >= (has_timed_out ? config.election_ticks_min : config.election_ticks_max))
       known.leader = {};
   }
 
-  // A pre-election (3e), a transfer (3i) and a removal (3f) begin elections without the timer.
+  // Starts an election by a direct call. Pre-vote (3e), leadership transfer (3i) and the removal of
+  // a member (3f) also start elections without the election timer.
   void stand(Dice& dice) {
     if (known.role == Role::leader) return step_down();
     if (dice.one_in(3)) {
@@ -217,7 +221,7 @@ struct ElectionModel {
     const LastEntry own = known.last;
     if (std::pair(request.log_term, request.log_index) < std::pair(own.term, own.index))
       return check(!is_granted, "raft.up-to-date", "a candidate with an older log is refused");
-    // A node that refuses although its vote is free has compared the logs wrongly.
+    // A node that has not voted yet and still refuses must have compared the logs wrongly.
     check(is_granted || node.glance().vote != NodeId{}, "raft.up-to-date",
           "a free vote goes to a candidate whose log is at least as up to date");
     check(is_granted, "raft.one-vote", "the term's first candidate gets the vote, also again");

@@ -47,7 +47,8 @@ void refuse_heartbeat(State& state, std::uint64_t needed) {
   patina::raft::on_append_response(state, refuse(2, 2, 6, {needed, 0}));
 }
 
-// send_snapshot belongs to task 3d. While it is a stub, reaching that stub counts as the call.
+// Returns true iff `act` calls send_snapshot. That function belongs to task 3d, so it may still be
+// a stub. Calling the stub counts too.
 bool calls_send_snapshot(State& state, const std::function<void()>& act) {
   static bool has_reached_stub = false;
   static patina::base::Hooks usual;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 3b: majorities of every shape, heartbeats of a busy leader, and the size of messages.
+// 3b: majorities in many configurations, heartbeats of a busy leader, and the size of messages.
 #include <testkit/catch.hpp>
 #include <testkit/raft/flowing.hpp>
 #include <testkit/raft/print.hpp>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 3b: a short message with a higher commit, and what replication costs.
+// 3b: a message whose commit index is beyond its last entry, and the cost of replication.
 #include <testkit/catch.hpp>
 #include <testkit/raft/counted_node.hpp>
 #include <testkit/raft/print.hpp>

@@ -12,12 +12,13 @@
 using namespace testkit;
 using namespace testkit::raft;
 
-// on_append_entries is the only operation, so its kinds of messages are counted apart.
+// The only operation is on_append_entries, so the coverage table lists kinds of message instead.
 static const Reach follower_reach(
     "3b follower",
     {"a heartbeat", "known entries", "new entries", "a conflict", "a gap", "another previous term",
      "a message from before the base"},
-    // A conflict and a wrong term need an entry, and nothing precedes index 0.
+    // These combinations cannot occur. A conflict or a wrong previous term needs an entry in the
+    // log, and without a snapshot the base is index 0, which no message can precede.
     {{"a conflict", "a snapshot and no entries"},
      {"another previous term", "a snapshot and no entries"},
      {"a message from before the base", "a log without a snapshot"}});
@@ -26,13 +27,14 @@ struct FollowerModel {
   using Terms = std::vector<std::uint64_t>;
 
   DrivenNode node;
-  Terms leading = {0};  // both logs, by index
+  // The terms of the leader's log, by index. `own` holds those of the follower's log.
+  Terms leading = {0};
   Terms own = {0};
   std::uint64_t term = 1;
   std::uint64_t leader_commit = 0;
   std::uint64_t commit = 0;
   std::uint64_t base = 0;
-  bool has_restarted = false;  // and has agreed to no message since
+  bool has_restarted = false;  // true from a restart until the follower accepts a message
 
   explicit FollowerModel(Dice& dice)
       : node({.id = NodeId{1},
@@ -45,7 +47,8 @@ struct FollowerModel {
     return all_kinds({node.log_kinds(), node.member_kinds(), {{"just restarted", has_restarted}}});
   }
 
-  // Index and term decide an entry, so equal positions have equal entries in all logs.
+  // An entry's content depends only on its index and term, so entries with the same index and term
+  // are equal in all logs.
   static std::vector<Entry> entries_of(const Terms& terms, std::size_t after, std::size_t last) {
     std::vector<Entry> entries = log(after + 1, Terms(&terms[after] + 1, &terms[last] + 1));
     for (Entry& each : entries) {

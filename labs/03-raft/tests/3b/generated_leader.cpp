@@ -12,19 +12,21 @@
 using namespace testkit;
 using namespace testkit::raft;
 
-// Two states need the rules of later tasks, whose tests reach them: a leader whose own entries are
-// not durable (3c.70), and a follower that needs compacted entries (3d.63; 3b.73 checks 3b's part).
+// This test leaves out two states that need the rules of later tasks. Test 3c.70 covers a leader
+// whose own entries are not durable yet. Test 3d.63 covers a follower that needs compacted entries,
+// and 3b.73 checks the part of that case that belongs to 3b.
 static const Reach leader_reach("3b leader", {"begin_leadership", "append_commands", "a heartbeat",
                                               "an agreement", "a refusal",
                                               "advance_commit after a change of members"});
 
-using LogTerms = std::vector<std::uint64_t>;  // by index
+using LogTerms = std::vector<std::uint64_t>;  // the terms of a log's entries, by index
 
-// A right follower. It has all entries up to the leader's base, and knows them to be committed.
+// A correct follower that the test simulates. It has all entries up to the leader's base (the end
+// of the leader's snapshot), and knows that they are committed.
 struct PlayedFollower {
   LogTerms terms;
   bool hints_terms = true;
-  Index confirmed = {};  // by an answer that has reached the leader
+  Index confirmed = {};  // the highest index in an acknowledgement that the leader has received
 
   Message answer(const Message& it, std::uint64_t base) {
     const std::uint64_t id = it.to.value();
@@ -47,10 +49,11 @@ struct PlayedFollower {
 
 struct LeaderModel {
   DrivenNode node;
-  LogTerms terms = {0};  // even ones, which leaves the odd ones to other leaders
+  // The terms of the leader's log. They are even, so odd terms can belong to other leaders.
+  LogTerms terms = {0};
   std::map<NodeId, PlayedFollower> followers;
   std::deque<Message> network;
-  std::vector<Message> refusals;  // that have arrived
+  std::vector<Message> refusals;  // the rejections that the leader has received
   Configuration members = node.members();
   Index commit;
 
@@ -81,7 +84,8 @@ struct LeaderModel {
 
   std::uint64_t base() const { return node.glance().base.index.value(); }
 
-  // A new follower has a first part of the leader's log, and then perhaps entries that were lost.
+  // Creates a follower for each new member. Its log is a prefix of the leader's log, perhaps
+  // followed by uncommitted entries that the leader does not have.
   void meet_followers(Dice& dice) {
     std::erase_if(followers, [&](const auto& each) { return !members.has(each.first); });
     std::erase_if(network, [&](const Message& it) {
@@ -218,7 +222,7 @@ struct LeaderModel {
     node.rules().use_configuration(members);
   }
 
-  // It keeps what a follower may lack, because only 3d can send a snapshot.
+  // Compacts only entries that all followers have, because sending a snapshot needs task 3d.
   void compact(Dice& dice) {
     Index index = node.glance().applied;
     for (const auto& [id, follower] : followers) index = std::min(index, follower.confirmed);
@@ -236,8 +240,8 @@ struct LeaderModel {
           "raft.few-messages", "a message keeps its limits");
   }
 
-  // "Moves commit_index up to that index, if its entry is of current_term." The leader counts only
-  // in the lists that name it: "more than half of `voters`".
+  // "Moves commit_index up to that index, if its entry is of current_term." A majority is "more
+  // than half of `voters`", so the leader counts itself only in the voter lists that contain it.
   void compare() {
     node.pump();
     for (Message& it : node.sent()) {

@@ -25,7 +25,8 @@ Solo new_leader() {
   return node;
 }
 
-// Node 2 refuses the message after entry `refused`. Returns the entry after which the probe begins.
+// Node 2 rejects the message whose previous entry is `refused`. The leader must send one probe.
+// Returns the index of the probe's previous entry.
 Index probe_after(Solo& node, std::uint64_t refused, At hint) {
   node.sent();
   node.receive(refuse(2, 5, refused, hint));

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 3c: the files that a crash leaves behind, and a leader's disk in majorities of every shape.
+// 3c: the files that a crash leaves behind, and how a leader's own disk write counts towards the
+// majority in many configurations.
 #include <testkit/catch.hpp>
 #include <testkit/raft/print.hpp>
 #include <testkit/raft/quorums.hpp>
@@ -14,7 +15,9 @@ using namespace testkit::raft;
 
 namespace {
 
-// Returns true iff the first snapshot was complete before operation `stop`.
+// Crashes at disk operation `stop` while a snapshot is saved, reopens the store, and checks that a
+// second snapshot frees the old segments. Returns true iff the first snapshot was complete before
+// operation `stop`.
 bool check_size_after_crash(std::uint64_t stop, Keep keep, bool keeps_log) {
   StoreTrial trial([](patina::storage::Directory& files) {
     return std::make_unique<patina::raft::SegmentStore>(files, 400);

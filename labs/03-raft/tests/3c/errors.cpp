@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 3c: what a store says about an error, and which files it leaves.
+// 3c: how a store reports errors, and which files it leaves on disk.
 #include <testkit/catch.hpp>
 #include <testkit/raft/print.hpp>
 #include <testkit/raft/store_trial.hpp>
@@ -28,14 +28,14 @@ StoreTrial::Make segments_of(std::uint64_t bytes) {
   };
 }
 
-// Entries 1 to 12, a vote and a sync after every third one.
+// Writes entries 1 to 12. After every third entry, it writes a vote and syncs.
 void fill(StoreTrial& trial) {
   for (std::uint64_t first = 1; first <= 12; first += 3)
     trial.play({StoreCall::append(log(first, {1, 1, 1})), StoreCall::state(1, 2, first),
                 StoreCall::sync()});
 }
 
-// Does `text` have a number from `low` to `high`?
+// Does `text` contain a number in the range from `low` to `high`?
 bool names_number(const std::string& text, std::uint64_t low, std::uint64_t high) {
   std::uint64_t number = 0;
   for (const char c : text + " ") {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 3c: long random lives of a store, with large numbers, and what a store costs.
+// 3c: long random sequences of calls on a store, with large indexes and terms, and their cost.
 #include <testkit/catch.hpp>
 #include <testkit/growth.hpp>
 #include <testkit/raft/print.hpp>
@@ -23,7 +23,7 @@ struct LongLife {
   StoreTrial trial{
       [this](auto& files) { return std::make_unique<SegmentStore>(files, segment_bytes); }};
   std::uint64_t term = 1, base = 0;
-  std::vector<std::uint64_t> terms;  // of the entries after `base`
+  std::vector<std::uint64_t> terms;  // the terms of the entries after `base`
   bool has_written = false;
 
   explicit LongLife(Dice& dice) : segment_bytes(100 + dice.size(100'000)) {
@@ -77,7 +77,7 @@ struct LongLife {
     REQUIRE((trial.hard_state(++term, 0, base) && trial.sync()));
     const std::string name = trial.disk.names()[dice.below(trial.disk.names().size())];
     const std::size_t size = trial.disk.bytes(name).size();
-    if (size <= 100) return;  // damage at the very end may look like a crash
+    if (size <= 100) return;  // damage at the end of a file may look like a torn write
     const std::size_t byte = dice.below(size - 100);
     step_about("raft.damage-is-reported", numbered("flip byte ", byte) + " of " + name);
     trial.disk.flip(name, byte, 0);

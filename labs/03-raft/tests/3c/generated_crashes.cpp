@@ -22,7 +22,8 @@ const Reach store_reach("3c store",
                         // To replace or compact entries, the store must have some.
                         {{"replace", "no entries"}, {"compact", "no entries"}});
 
-// Calls that a node could make. StoreTrial checks what each load() returns.
+// Makes random calls of the kind that a Raft node could make. StoreTrial checks what each load()
+// returns.
 struct CrashModel {
   static constexpr std::uint64_t entries_max = 30;
   std::uint64_t segment_bytes;

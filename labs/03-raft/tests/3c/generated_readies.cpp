@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 3c: random changes of a node's State, between any two calls of the rules about Readies.
+// 3c: random changes to a node's State, interleaved with calls of the functions that produce and
+// confirm a Ready.
 #include <testkit/catch.hpp>
 #include <testkit/raft/cluster_model.hpp>
 #include <testkit/raft/drawn_state.hpp>
@@ -57,7 +58,7 @@ struct ReadyModel : DrawnState {
     step("it stands for election");
     start_election(*state);
     if (state->role != Role::candidate || dice.one_in(3)) return;
-    write_all();  // nobody could vote for it before
+    write_all();  // it can't win before its own vote is on disk
     step("it is elected");
     become_leader(*state);
   }
@@ -155,7 +156,8 @@ struct ReadyModel : DrawnState {
       ready_reach.count("has_work", *this);
       REQUIRE(noted_readies::has_work(*state) == has_work());
     }
-    // "Up to here the current log is on disk." The contract leaves open what a snapshot counts for.
+    // "Up to here the current log is on disk." The contract does not say whether entries that a
+    // snapshot covers count as durable, so indexes below the base are not compared.
     ready_reach.count("durable_index", *this);
     const Index base = state->log.base().index;
     const RuleScope scope("raft.durable-index");

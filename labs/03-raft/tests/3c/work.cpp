@@ -39,13 +39,13 @@ State started() {
   return state;
 }
 
-// These entries replace all that the log has from `first` on.
+// Truncates the log from index `first` on, and appends entries with the given terms.
 void replace(State& state, std::uint64_t first, const std::vector<std::uint64_t>& terms) {
   state.log.truncate_from(Index{first});
   for (const Entry& each : log(first, terms)) state.log.append(each);
 }
 
-// Takes the work out and reports it as written.
+// Takes a Ready, reports it as persisted, and returns it.
 Ready write_all(State& state) {
   REQUIRE(has_work(state));
   Ready ready = take_ready(state);

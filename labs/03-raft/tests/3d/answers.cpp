@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 3d: commands that fail, odd keys and values, and questions that are no get.
+// 3d: commands that fail, unusual keys and values, and queries other than a get.
 #include <testkit/catch.hpp>
 #include <testkit/raft/kv_words.hpp>
 

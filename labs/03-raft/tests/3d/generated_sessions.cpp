@@ -30,11 +30,11 @@ static const Reach machine_reach("3d KvMachine",
 struct SessionModel {
   std::uint32_t sessions_max;
   std::unique_ptr<KvMachine> machine = std::make_unique<KvMachine>(sessions_max);
-  KvMachine twin{sessions_max};  // gets only the commands, and is never restored
+  KvMachine twin{sessions_max};  // gets the same commands, but is never restored
   std::uint64_t index = 0;
   std::map<std::string, std::string> values;
-  std::vector<std::pair<Command, Answer>> last;  // of each client
-  std::vector<ClientId> by_use;                  // the open sessions
+  std::vector<std::pair<Command, Answer>> last;  // each client's last command and its answer
+  std::vector<ClientId> by_use;                  // open sessions, least recently used first
   Bytes older_snapshot = twin.snapshot();
   std::optional<std::uint64_t> restored_at;
 

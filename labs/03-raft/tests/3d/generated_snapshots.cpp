@@ -17,29 +17,31 @@ static const Reach snapshot_reach(
     "3d snapshots",
     {"compact_log", "compact_log at an old index", "send_snapshot", "an old snapshot arrives",
      "a snapshot of its log arrives", "a snapshot of another log arrives"},
-    {// Only a leader with a snapshot sends one, and its Readies up to its election are on disk.
-     {"send_snapshot", "follower"},
+    // These can't occur: only a leader with a snapshot sends one, and its earlier Readies are on
+    // disk.
+    {{"send_snapshot", "follower"},
      {"send_snapshot", "a log without a snapshot"},
      {"send_snapshot", "an install is not handed out"},
      {"send_snapshot", "just restarted"},
-     // These need an entry after the base, which in the first case is applied.
+     // These operations need an entry after the base. For compact_log, it must also be applied.
      {"compact_log", "an install is not handed out"},
      {"compact_log", "a snapshot and no entries"},
      {"compact_log", "just restarted"},
      {"a snapshot of its log arrives", "a snapshot and no entries"}});
 
 struct SnapshotModel {
-  using Entries = std::vector<Entry>;  // by index, also those that are compacted
+  using Entries = std::vector<Entry>;  // by index, including compacted entries
 
   DrivenNode node;
   Entries leading = {Entry{}};
   Entries own = {Entry{}};
   std::uint64_t term = 1;
   std::uint64_t leader_commit = 0;
-  std::deque<std::pair<Index, Index>> answers_due;  // the bounds of each one's log_index
+  // For each expected response, the lowest and highest log_index that it may have.
+  std::deque<std::pair<Index, Index>> answers_due;
   std::optional<Ready> writing;
   bool is_install_due = false;
-  bool has_restarted = false;  // and has had no input since
+  bool has_restarted = false;  // true from a restart until the next input
 
   explicit SnapshotModel(Dice& dice)
       : node({.id = NodeId{1},
@@ -121,7 +123,8 @@ struct SnapshotModel {
     if (!tells_commit && dice.one_in(2)) install(dice);
   }
 
-  // The three cases are those of the contract, in its order.
+  // Covers the three cases of the contract, in its order: the snapshot is old, or it matches the
+  // log, or it replaces the log.
   void install(Dice& dice) {
     if (leader_commit == 0) return;
     hear_of_newer_term();
@@ -230,7 +233,7 @@ struct SnapshotModel {
   }
 
   void commit_without(NodeId absent) {
-    if (Term{term} > node.term()) return;  // a newer leader may lack its entries
+    if (Term{term} > node.term()) return;  // a newer leader may lack this node's entries
     step("all except node " + to_string(absent) + " confirm the log, and it is compacted");
     for (const auto& peer : node.status().peers)
       if (peer.id != absent) receive(accept(peer.id.value(), node.term().value(), own.size() - 1));
@@ -239,7 +242,8 @@ struct SnapshotModel {
     node->compact(Index{leader_commit}, Bytes(numbered("after ", leader_commit)));
   }
 
-  // "Sends the newest one. From then on the leader assumes that the peer has it."
+  // The contract of send_snapshot: "Sends the newest one. From then on the leader assumes that the
+  // peer has it."
   void lead(Dice& dice) {
     if (node.role() != Role::leader) return win_election();
     const std::vector<NodeId> everyone = node.members().everyone();

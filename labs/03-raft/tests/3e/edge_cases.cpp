@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 3e: majorities of every shape, inputs during a wait, and a host that is late.
+// 3e: majorities in many configurations, inputs that arrive while a timer runs, and a host that
+// takes its Ready late.
 #include <testkit/catch.hpp>
 #include <testkit/raft/print.hpp>
 #include <testkit/raft/quorums.hpp>

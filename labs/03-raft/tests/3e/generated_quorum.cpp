@@ -22,8 +22,10 @@ struct QuorumModel {
   Configuration members;
   DrivenNode node;
   std::uint64_t now = 0;
-  std::map<NodeId, std::uint64_t> heard_at;  // from the leader, or by a leader from its peers
-  std::map<NodeId, bool> first_answers;      // in this pre-election
+  // The tick at which each node was last heard. A follower tracks its leader, and a leader tracks
+  // its peers.
+  std::map<NodeId, std::uint64_t> heard_at;
+  std::map<NodeId, bool> first_answers;  // each node's first answer in this pre-vote
   std::set<NodeId> supporters;
 
   static Config draw_config(Dice& dice, const Configuration& first) {
@@ -51,7 +53,7 @@ struct QuorumModel {
     return peer == NodeId{1} || now - heard_at.at(peer) < ticks;
   }
 
-  // A leader counts itself only in the lists that name it.
+  // In a joint configuration, the leader counts itself only in the voter lists that contain it.
   bool has_heard_majority(std::uint64_t ticks) const {
     return members.agrees([&](NodeId peer) { return was_heard(peer, ticks); });
   }
@@ -91,7 +93,7 @@ struct QuorumModel {
   }
 
   // "With a majority (in a joint configuration, of both lists) it stands for election." The
-  // contract leaves open whether a yes counts after a no of the same node.
+  // contract does not say whether a yes counts if the same node has said no before.
   void expect_standing_iff_supported(const Glance& before) {
     const auto said_yes_first = [&](NodeId id) {
       return first_answers.contains(id) && first_answers[id];
@@ -151,7 +153,8 @@ struct QuorumModel {
       tick(dice);
       compare();
       if (!is_leader_silent() || !dice.one_in(2)) continue;
-      // This state lasts only until the timer fires, so other inputs would seldom meet it.
+      // The leader is silent now. That state lasts only until the election timer fires, so random
+      // inputs would rarely hit it. Send one here.
       const std::array inputs = {&QuorumModel::get_answer, &QuorumModel::ask, &QuorumModel::stand};
       const auto input = inputs[dice.below(inputs.size())];
       (this->*input)(dice);
@@ -176,7 +179,8 @@ struct QuorumModel {
     tick(dice);
   }
 
-  // A removed node has a timer only with the rules of 3f, so the test calls the rule for it.
+  // Calls start_pre_election directly, because a removed node has an election timer only once task
+  // 3f is solved.
   void stand(Dice& dice) {
     if (node.role() == Role::leader) return;
     if (dice.one_in(3)) {
@@ -196,7 +200,7 @@ struct QuorumModel {
     const Glance before = node.glance();
     const bool is_yes = !dice.one_in(4);
     const NodeId from = draw_peer(dice);
-    // A yes may be for an earlier question, and a no may come from a newer term.
+    // With `has_odd_term`, a yes answers an earlier pre-vote, and a no comes from a newer term.
     const bool has_odd_term = dice.one_in(4);
     const std::uint64_t term = before.term.value() + (is_yes == has_odd_term ? 0 : 1);
     Message it = answer(MessageType::pre_vote_response, from.value(), term, is_yes);
@@ -205,7 +209,8 @@ struct QuorumModel {
     quorum_reach.count(is_yes ? "a yes" : "a no", *this);
     node.receive(it);
     if (!is_yes && has_odd_term) {
-      // The contract speaks only of the node that has asked; any other may ignore the late answer.
+      // The contract covers only a pre-candidate. In any other role, the node may ignore this late
+      // response.
       if (before.role != Role::pre_candidate && node.glance() == before) return;
       check(node.role() == Role::follower && node.term() == it.term &&
                 node.glance().leader == NodeId{},

@@ -14,7 +14,9 @@ using namespace testkit::raft;
 
 static const Reach read_reach(
     "3e reads", {"request_read", "an echo", "entries are applied", "refuse_reads"},
-    // Only a leader hears echoes and stops leading. An entry stays until it is applied.
+    // These combinations cannot occur. An echo is a response that repeats the number of a heartbeat
+    // round. Only a leader receives echoes, and only a leader refuses its waiting reads when it
+    // steps down. An entry stays in the log until it is applied.
     {{"an echo", "it does not lead"},
      {"refuse_reads", "it does not lead"},
      {"entries are applied", "a snapshot and no entries"}});
@@ -29,11 +31,11 @@ struct ReadModel {
   Configuration members;
   DrivenNode node{{.id = NodeId{1}, .configuration = members, .features = reading()}};
   std::deque<Read> waiting;
-  std::vector<Message> sent;  // in this leadership
+  std::vector<Message> sent;  // the messages sent since the node became leader
   std::map<NodeId, std::uint64_t> echoed;
-  std::uint64_t round = 0;  // the newest one that was sent
+  std::uint64_t round = 0;  // the newest heartbeat round that was sent
   Index no_op;
-  Index handed;  // to a state machine, which may be slow
+  Index handed;  // the last entry handed to the state machine, which may be slow to apply it
   bool is_machine_slow = false;
 
   explicit ReadModel(Dice& dice) : members(draw_members(dice, 8)) {
@@ -123,7 +125,8 @@ struct ReadModel {
     is_machine_slow = false;
     const std::set<NodeId> peers = bare_majority();
     for (int i = 0; i < 3; ++i) {
-      // The only voter hears no echo, and may look at its reads only when it applies an entry.
+      // A single voter receives no responses, and may check its waiting reads only when it applies
+      // an entry. So give it an entry.
       if (peers.empty()) propose(dice);
       for (const NodeId peer : peers) echo(peer, round, node.glance().last.index);
       compare();
@@ -187,7 +190,7 @@ struct ReadModel {
     }
   }
 
-  // Does the work of the Readies, but leaves their committed entries to compare().
+  // Processes all Readies, but does not apply their committed entries: compare() does that.
   void serve() {
     while (node->has_ready()) {
       Ready ready = node.ready();
@@ -217,7 +220,8 @@ struct ReadModel {
   }
 
   // A read "waits for the echo of a majority (in a joint configuration, of both lists)". The leader
-  // counts only in the lists that name it. A change of members takes no confirmation back.
+  // counts itself only in the voter lists that contain it. A confirmed read stays confirmed when
+  // the members change.
   void note_confirmations() {
     for (Read& read : waiting) {
       const auto has_echoed = [&](NodeId peer) { return echoed[peer] > read.round_before; };

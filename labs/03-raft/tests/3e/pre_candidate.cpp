@@ -18,7 +18,8 @@ namespace {
 
 const std::vector<Message> no_messages;
 
-// Node 1 of five in term 4, with a vote for node 5 and one entry. Its waits take ten ticks.
+// Node 1 of five in term 4, with a vote for node 5 and one entry. Its election timeout is always
+// ten ticks.
 Solo punctual() {
   Config config = Solo(1, 5, pre_voting()).config();
   config.election_ticks_min = config.election_ticks_max = 10;

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 3e: who counts for a read, a pre-vote and check-quorum (paper, section 6).
+// 3e: which nodes count towards the majority for a read, a pre-vote and check-quorum (paper,
+// section 6).
 #include <testkit/catch.hpp>
 #include <testkit/raft/changing.hpp>
 #include <testkit/raft/print.hpp>

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 3f: changes of a single voter and of silent peers, and their cost.
+// 3f: membership changes with a single voter and with silent peers, and the cost of tracking the
+// configuration.
 #include <testkit/catch.hpp>
 #include <testkit/raft/counted_node.hpp>
 #include <testkit/raft/print.hpp>

@@ -31,7 +31,8 @@ Configuration drawn_members(Dice& dice) {
   return members;
 }
 
-// A joint configuration is followed by its end, and any other by the first entry of a change.
+// Returns the configuration of the next entry. After a joint configuration, that is its new voters
+// alone. Otherwise it is the first step towards `wanted`, which is joint if the voters differ.
 Configuration next_members(const Configuration& current, Configuration wanted) {
   if (current.is_joint()) return {current.voters, {}, current.learners};
   if (wanted.voters != current.voters) wanted.old_voters = current.voters;
@@ -42,7 +43,8 @@ std::string quoted_members(const Configuration& members) {
   return " '" + std::string(members.encode().view()) + "'";
 }
 
-// The node follows node 2 between two operations.
+// The model of one node's log and members. Between any two operations, the node is a follower of
+// node 2.
 struct MemberModel {
   struct Position {
     std::uint64_t term = 0;
@@ -51,7 +53,7 @@ struct MemberModel {
   NodeId self;
   std::vector<Position> history;  // by index
   std::uint64_t term = 1;
-  std::uint64_t commit = 0;   // as far as the node knows
+  std::uint64_t commit = 0;   // the commit index that the node knows
   std::uint64_t settled = 0;  // no leader replaces the entries up to here
   Solo node;
 
@@ -65,7 +67,7 @@ struct MemberModel {
 
   std::uint64_t last() const { return history.size() - 1; }
   Configuration members() const { return history.back().members; }
-  // The index of the last configuration, or `commit` if that is committed.
+  // The index of the last configuration entry, or `commit` if that entry is committed.
   std::uint64_t last_change() const {
     std::uint64_t index = last();
     while (index > commit && history[index - 1].members == members()) --index;
@@ -179,7 +181,8 @@ struct MemberModel {
 
   void time_out(Dice& dice) {
     const bool stands = members().is_voter(self) || is_being_removed();
-    // A later configuration proves that a removal is committed, but a node need not conclude that.
+    // The node's removal is not known to be committed, but a later configuration entry implies that
+    // it is. A solution need not draw that conclusion, so skip this case.
     const auto is_voter = [&](const Position& each) { return each.members.is_voter(self); };
     if (!stands && std::any_of(&history[commit], &history.back(), is_voter)) return;
     if (stands && !members().is_voter(self) && last_change() <= settled) return;

@@ -19,14 +19,14 @@ namespace {
 
 constexpr std::uint64_t nodes = 5;
 
-// Only a change removes a node, and a change needs a committed entry of the leader's term.
+// A late response needs a removed node, which needs a committed entry of the leader's term.
 const Reach change_reach("3f leader",
                          {"a valid change", "an invalid change", "a command", "an acknowledgement",
                           "an answer of an earlier session", "a heartbeat", "compact", "depose"},
                          {{"an answer of an earlier session",
                            "no entry of its term is committed"}});
 
-// Without check-quorum, so that peers may stay silent.
+// Check-quorum is off, so that peers may stay silent.
 Features only_membership() {
   Features features = patina::raft::features_up_to('d');
   features.membership = true;
@@ -36,13 +36,13 @@ Features only_membership() {
 struct ChangeModel {
   struct Member {
     Index match;
-    std::optional<std::uint64_t> session;  // of its first message
+    std::optional<std::uint64_t> session;  // from the first message to this peer
     bool is_owed_entry = false;            // it must get the new configuration at once
   };
   Solo node;
   NodeId self = node.config().id;
   Configuration members = node.config().configuration;
-  Index changed_at;  // the entry of `members`
+  Index changed_at;  // the index of the entry that holds `members`
   Index no_op;
   Index last;
   Index commit;
@@ -67,7 +67,7 @@ struct ChangeModel {
             {"a removed node is back", std::ranges::any_of(old_sessions, is_back)}};
   }
 
-  // "If the voters differ, this entry is joint"; after it comes the same without old_voters.
+  // "If the voters differ, this entry is joint". The entry after a joint one drops old_voters.
   Configuration next_towards(Configuration wanted) const {
     if (members.is_joint()) return {members.voters, {}, members.learners};
     if (wanted.voters != members.voters) wanted.old_voters = members.voters;
@@ -100,7 +100,7 @@ struct ChangeModel {
     compare();
   }
 
-  // The other leader may go on with a change, and makes a removed node a voter again.
+  // Another node leads meanwhile. It may continue a change, and re-adds this node if removed.
   void lead_again(Dice& dice) {
     const bool is_removed = !members.is_voter(self) && changed_at <= commit;
     const Configuration wanted =
@@ -136,7 +136,7 @@ struct ChangeModel {
     change_reach.count("a valid change", *this);
     step_about("raft.one-change-at-a-time", "ask for '" + text_of(wanted) + "'");
     const Proposed result = ask(node, wanted);
-    // To ask for the end of the running change may count as asking for nothing.
+    // A request for the running change's target may be refused as one that changes nothing.
     if (members.is_joint() && wanted == next_towards({}) && !result.is_taken()) return;
     REQUIRE(result.refusal == (is_busy() ? Refusal::busy : Refusal::none));
     if (is_busy()) return;
@@ -145,7 +145,7 @@ struct ChangeModel {
           "the result is {index, index, current_term} of the entry " + to_string(last));
   }
 
-  // The contract does not say which refusal wins if both apply.
+  // The contract does not say whether a busy leader refuses an invalid change as busy or invalid.
   void change_invalidly(Dice& dice) {
     const Configuration wanted = draw_invalid_change(dice, nodes, members);
     change_reach.count("an invalid change", *this);
@@ -182,7 +182,7 @@ struct ChangeModel {
     if (!leads) lead_again(dice);
   }
 
-  // Several changes in a row, so that nodes often leave and come back in one leadership.
+  // Several changes in a row, so that nodes often leave and rejoin under the same leader.
   void change_often(Dice& dice) {
     if (!dice.one_in(4)) return;
     for (std::size_t left = dice.below(8); left > 0; --left) {

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 3g: the window's cost, a window that stays full, and majorities of every shape.
+// 3g: the cost of the window of in-flight messages, a window that stays full, and majorities in
+// many configurations.
 #include <testkit/catch.hpp>
 #include <testkit/raft/flowing.hpp>
 #include <testkit/raft/print.hpp>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 3g: a leader's flow to each of its peers, over a network that loses, repeats and reorders.
+// 3g: a leader's flow control for each peer, over a network that loses, duplicates and reorders.
 #include <testkit/catch.hpp>
 #include <testkit/raft/drawn_cluster.hpp>
 #include <testkit/raft/flowing.hpp>
@@ -109,7 +109,7 @@ struct FlowModel {
   void arrive(PeerFlow& peer, const Message& it) {
     if (it.type == MessageType::append_response) {
       if (it.is_granted) peer.take_agreement(node, it);
-      // After a refusal 3b may try the place with a message without entries.
+      // After a rejection, the code of task 3b may probe with a message that has no entries.
       post_all(!it.is_granted && peer.take_refusal(node, it));
       return;
     }
@@ -138,7 +138,7 @@ struct FlowModel {
     arrive(peer, it);
   }
 
-  // The newest message arrives, then its answer, and so on.
+  // Delivers the newest message, then the response to it, and so on.
   void converse(Dice& dice) {
     PeerFlow& peer = draw_peer(dice);
     for (std::size_t left = 2 + dice.below(5); left > 0 && !peer.network.empty(); --left) {

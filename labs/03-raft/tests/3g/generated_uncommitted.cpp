@@ -23,10 +23,10 @@ Config draw_limit(Dice& dice) {
   return config;
 }
 
-// The node's own log and commit_index say what is uncommitted.
+// The model computes the uncommitted bytes from the node's own log and commit_index.
 struct RoomModel {
   Solo node;
-  Index inherited;  // the last entry before the election
+  Index inherited;  // the last entry that the leader inherited from earlier terms
   std::uint64_t uncommitted_bytes = 0;
 
   explicit RoomModel(Dice& dice) : node(draw_limit(dice)) { win_next_election(node); }
@@ -43,7 +43,7 @@ struct RoomModel {
             {"the log is compacted", now.base.index > Index{}}};
   }
 
-  // Often the commands fill the room exactly, or are one byte too large.
+  // Often the commands reach the limit exactly, or exceed it by one byte.
   void propose(Dice& dice) {
     const std::uint64_t room = limit() - std::min(limit(), uncommitted_bytes);
     const std::uint64_t bytes = dice.one_in(2) ? room + dice.below(2) : dice.size(limit() + 5);
@@ -61,7 +61,8 @@ struct RoomModel {
     const Glance before = node.glance();
     const Refusal refusal = node->propose(commands).refusal;
     // "If nothing is uncommitted, commands of any size are accepted, and commands without data
-    // always are." Uncommitted entries without any data may count as nothing, or not.
+    // always are." If all uncommitted entries are empty, a solution may or may not treat that as
+    // "nothing is uncommitted", so the test accepts both results.
     const bool has_room = bytes <= room || before.commit == before.last.index;
     if (has_room || uncommitted_bytes > 0)
       REQUIRE(refusal == (has_room ? Refusal::none : Refusal::overloaded));

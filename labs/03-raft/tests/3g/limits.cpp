@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 3g: a window at its limits.
+// 3g: the window of in-flight messages at its limits.
 #include <testkit/catch.hpp>
 #include <testkit/raft/flowing.hpp>
 #include <testkit/raft/print.hpp>

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 3h: majorities of every shape, inputs during a wait, a late host, and memory.
+// 3h: majorities in many configurations, inputs that arrive while a timer runs, a host that takes
+// its Ready late, and memory use.
 #include <testkit/catch.hpp>
 #include <testkit/growth.hpp>
 #include <testkit/raft/pieces.hpp>
@@ -61,7 +62,7 @@ TEST_CASE("3h.50 Pieces that come again before a snapshot is written start no ne
   CHECK(node.sent(MessageType::append_response).size() == 3);
 }
 
-// The test makes the Readies, because the memory of take_ready belongs to task 3c.
+// The test builds the Readies itself, because take_ready and its memory use belong to task 3c.
 TEST_CASE("3h.51 Written Readies and the pieces of complete snapshots keep no memory", "[3h.51]") {
   patina::raft::State state(
       {.id = NodeId{1}, .configuration = voters_up_to(3), .features = asynchronous()});

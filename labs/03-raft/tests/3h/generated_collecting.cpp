@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 3h: a follower that gets pieces of several snapshots from several leaders, and entries too.
+// 3h: a follower that receives entries, and pieces (chunks) of several snapshots from several
+// leaders.
 #include <testkit/catch.hpp>
 #include <testkit/raft/drawn_cluster.hpp>
 #include <testkit/raft/pieces.hpp>
@@ -14,7 +15,8 @@ using patina::raft::SnapshotPtr;
 
 namespace {
 
-// The first three need a snapshot that is being collected in this term, and is still needed.
+// The first three operations can occur only while the follower is collecting a snapshot of this
+// term that it still needs.
 const Reach collecting_reach("3h collecting",
                              {"a piece that continues", "a piece at another offset",
                               "a piece of an older snapshot", "a piece of a newer snapshot",
@@ -30,7 +32,8 @@ const Reach collecting_reach("3h collecting",
                               {"a piece at another offset", "the pieces are no longer needed"},
                               {"a piece of an older snapshot", "the pieces are no longer needed"}});
 
-// In the log of all leaders. The follower may begin with more entries of term 1.
+// The term of the entry at `index`, which is the same in every leader's log. The follower may start
+// with more entries of term 1, which conflict.
 std::uint64_t term_at(std::uint64_t index) { return index == 0 ? 0 : index <= 2 ? 1 : 2; }
 
 Solo draw_follower(Dice& dice) {
@@ -46,14 +49,14 @@ struct CollectingModel {
   std::uint64_t collected_term = 0;  // 0: nothing is collected
   std::uint64_t collected_index = 0;
   std::uint64_t collected_bytes = 0;
-  std::uint64_t highest_index = 0;  // of all snapshots of this term
+  std::uint64_t highest_index = 0;  // the highest index of any snapshot sent in this term
   SnapshotPtr installed;
 
   explicit CollectingModel(Dice& dice) : node(draw_follower(dice)) {}
 
   std::uint64_t leader() const { return term % 2 == 1 ? 1 : 3; }
 
-  // Two leaders may write the same state as different bytes.
+  // The data depends on the term, because two leaders may serialize the same state differently.
   SnapshotPtr snapshot_at(std::uint64_t index) const {
     std::string data((index * 5 + term * 3) % 14, '\0');
     for (std::size_t i = 0; i < data.size(); ++i) data[i] = static_cast<char>(i * (index + term));
@@ -105,7 +108,8 @@ struct CollectingModel {
     if (has_entry(index)) {
       count("a piece that needs no data");
       const std::vector<Message> replies = node.receive(it);
-      // If it is of an older snapshot too, the contract does not say which rule wins.
+      // If the piece is also of an older snapshot, the contract does not say whether the follower
+      // acknowledges it or ignores it.
       if (index == highest_index || !replies.empty()) check_agreement(replies, index);
     } else if (is_older) {
       count("a piece of an older snapshot");
@@ -162,7 +166,7 @@ struct CollectingModel {
     node.receive(append(leader(), term, {after, term_at(after)}, log(after + 1, terms), commit));
   }
 
-  // The same node may lead again.
+  // Starts a new term. Its leader may be the same node as before.
   void change_leader(Dice& dice) {
     count("a new leader");
     term += 1 + dice.below(2);

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 3h: a leader's transfers to a voter and a learner, with answers that are late, repeated or odd.
+// 3h: a leader sends snapshots to a voter and a learner, whose responses may be late, duplicated or
+// implausible.
 #include <testkit/catch.hpp>
 #include <testkit/raft/drawn_cluster.hpp>
 #include <testkit/raft/pieces.hpp>
@@ -15,7 +16,8 @@ using patina::raft::Ticks;
 
 namespace {
 
-// Without a transfer there is no current piece, so each answer is an old one.
+// These combinations cannot occur. Without a transfer there is no current piece, so every response
+// is an old one. During the first piece, a peer can't have fewer bytes than before.
 const Reach sending_reach("3h sending",
                           {"tick", "a refusal", "an answer with progress", "an answer with less",
                            "an answer without progress", "an old answer", "an agreement", "compact",
@@ -25,8 +27,9 @@ const Reach sending_reach("3h sending",
                            {"an answer without progress", "no transfer"},
                            {"an answer with less", "the first piece is out"}});
 
-// One of the nodes 1 to 4 leads. The next one acknowledges everything, and the two after it, of
-// which the second is a learner, get snapshots.
+// Returns the id that comes `places` after `id` in the cycle 1, 2, 3, 4. The node one place after
+// the leader acknowledges everything. The nodes two and three places after it get snapshots, and
+// the last of them is a learner.
 NodeId after(NodeId id, std::uint64_t places) { return NodeId{1 + (id.value() + places - 1) % 4}; }
 
 Config draw_sender(Dice& dice) {
@@ -44,12 +47,13 @@ Config draw_sender(Dice& dice) {
 }
 
 struct Transfer {
-  SnapshotPtr whole;  // null: none is running
+  SnapshotPtr whole;  // the snapshot being sent; null if no transfer is running
   std::uint64_t offset = 0;
   Ticks sent_at = 0;
-  std::vector<Message> sent;   // all pieces of this leadership
-  std::size_t first_copy = 0;  // from here on, they are copies of the current piece
-  // A leader may go back at once to where a restarted peer is, or with the next repeated piece.
+  std::vector<Message> sent;   // all pieces sent since the node became leader
+  std::size_t first_copy = 0;  // from this index on, `sent` holds copies of the current piece
+  // The offsets at which a repeated piece may begin. If a restarted peer has lost bytes, the leader
+  // may go back to the peer's offset at once, or when it next repeats a piece.
   std::set<std::uint64_t> repeat_offsets;
 
   void begin_piece(std::uint64_t at) {
@@ -137,7 +141,7 @@ struct SendingModel {
           "a refusal begins a transfer, or repeats a piece that was sent two heartbeats ago");
   }
 
-  // Returns the pieces that leave on it.
+  // Delivers a response to `piece`, and returns the pieces that the leader sends as a result.
   std::vector<Message> receive_answer(const Message& piece, std::uint64_t bytes) {
     step(numbered("node ", piece.to.value()) + numbered(" has ", bytes) + " bytes, in answer to " +
          describe(piece) + numbered(" of round ", piece.round));
@@ -150,7 +154,7 @@ struct SendingModel {
     const NodeId peer = draw_peer(dice);
     Transfer& it = transfers[peer];
     if (it.whole == nullptr) return;
-    if (dice.one_in(4)) {  // it is so slow that the piece is repeated
+    if (dice.one_in(4)) {  // the peer is so slow that the piece is repeated
       for (Ticks left = 2 * node.config().heartbeat_ticks; left > 0; --left) {
         tick(dice);
         compare();
@@ -190,7 +194,8 @@ struct SendingModel {
     const Message piece = it.sent[old - 1 - dice.size(old - 1)];
     const std::uint64_t bytes = piece.offset + (dice.one_in(3) ? 0 : piece.chunk.size());
     const bool is_of_last_transfer = piece.snapshot->index == it.sent.back().snapshot->index;
-    // Rounds are optional, and without them this answer looks like progress.
+    // A solution need not use round numbers. Without them, this response looks like progress, so
+    // skip it.
     if (is_of_last_transfer && bytes > it.offset) return;
     if (is_of_last_transfer) it.repeat_offsets.insert(bytes);
     count("an old answer", peer);
@@ -227,7 +232,7 @@ struct SendingModel {
     it.sent_at = now;
   }
 
-  // Any piece that no answer has asked for is the first of a transfer, or a repeated one.
+  // A piece that was not triggered by a response must start a transfer, or be a retransmission.
   void compare() {
     node.pump();
     for (const Message& sent : pieces(node.sent())) {

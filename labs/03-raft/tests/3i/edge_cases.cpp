@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 3i: inputs during a wait, a late host, and memory.
+// 3i: inputs that arrive during a leadership transfer, a host that takes its Ready late, and memory
+// use.
 #include <testkit/catch.hpp>
 #include <testkit/growth.hpp>
 #include <testkit/raft/leasing.hpp>

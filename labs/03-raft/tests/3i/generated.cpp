@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 3i: a leader's lease and transfers, with majorities of every shape and answers in any order.
+// 3i: a leader's lease and leadership transfers, in many configurations and with responses in any
+// order.
 #include <testkit/catch.hpp>
 #include <testkit/raft/drawn_cluster.hpp>
 #include <testkit/raft/leasing.hpp>
@@ -20,7 +21,8 @@ namespace {
 
 constexpr std::uint64_t nodes = 5;
 
-// For the only voter, 3e answers as soon as the entries are applied, so no test can tell who did.
+// "read before applying" is excluded for a single voter. There, the ReadIndex code of task 3e
+// answers as soon as the entries are applied, so a test can't tell whether the lease was used.
 const Reach lease_reach("3i leader",
                         {"tick", "an echo", "an echo in a refusal", "read", "read before applying",
                          "propose", "hand over", "depose"},
@@ -38,12 +40,12 @@ Config draw_lease_config(Dice& dice) {
   return config;
 }
 
-// Ticks count from the beginning of the leadership.
+// The model counts ticks from the moment at which the node becomes leader.
 struct LeaseModel {
   struct Leadership {
     Ticks now = 0;
     Index no_op;
-    std::map<std::uint64_t, Ticks> sent_at;  // by round
+    std::map<std::uint64_t, Ticks> sent_at;  // the tick at which each round was sent
     std::map<NodeId, Ticks> bound_since;
     std::map<NodeId, Index> match;
     NodeId successor;
@@ -92,12 +94,13 @@ struct LeaseModel {
     win_next_election(node);
     known = {};
     known.no_op = last();
-    std::uint64_t first_heartbeat = 0;  // 3b may have sent the no-op in a round before it
+    // The round of the first heartbeat. The code of 3b may have sent the no-op in an earlier round.
+    std::uint64_t first_heartbeat = 0;
     for (const Message& each : node.sent()) first_heartbeat = each.round;
     known.sent_at[first_heartbeat] = 0;
   }
 
-  // Returns true iff the read is answered before any peer has said anything more.
+  // Returns true iff the latest read is answered without any further message from a peer.
   bool is_answered() {
     node.pump();
     const auto found = std::ranges::find(node.reads, context, &patina::raft::ReadState::context);
@@ -131,7 +134,8 @@ struct LeaseModel {
     if (node.role() != Role::leader) lead_again();
   }
 
-  // A peer that refuses entries has heard the leader too. The host takes no Ready here.
+  // `peer` responds to a heartbeat round. A rejection counts too, because the peer has still heard
+  // the leader. The host takes no Ready here.
   void echo_round(Dice& dice, NodeId peer, std::size_t age) {
     const auto [round, sent_at] =
         *std::next(known.sent_at.rbegin(), static_cast<std::ptrdiff_t>(age));
@@ -159,7 +163,7 @@ struct LeaseModel {
     for (const NodeId peer : others_of(members(), self)) echo_round(dice, peer, age);
   }
 
-  // Time passes, and the leader stays, because its peers answer.
+  // Time passes, and the node stays leader because its peers respond.
   void go_on(Dice& dice) {
     if (!dice.one_in(3)) return;
     for (std::size_t left = dice.size(node.config().election_ticks_min); left > 0; --left) {
@@ -170,7 +174,8 @@ struct LeaseModel {
     }
   }
 
-  // All peers echo an old round after a silence, and reads then find where that lease ends.
+  // After a silence, all peers respond to an old round. A read at every tick then checks when the
+  // resulting lease ends.
   void hear_late(Dice& dice) {
     if (!dice.one_in(4)) return;
     const Ticks timeout = node.config().election_ticks_min;
@@ -228,7 +233,8 @@ struct LeaseModel {
             (known.successor == no_node ? Refusal::none : Refusal::transferring));
   }
 
-  // The contract does not say which refusal wins if both apply.
+  // The contract does not say which refusal wins if the target is invalid and another transfer is
+  // running.
   void hand_over(Dice& dice) {
     if (!dice.one_in(2)) return;
     const NodeId to{dice.below(nodes + 2)};

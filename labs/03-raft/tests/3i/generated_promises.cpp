@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 3i: a node's promise not to vote, and timeout_now, in every role and at every tick.
+// 3i: a node's promise not to vote, on which leases rely, and timeout_now. Both are tested in every
+// role and at every tick.
 #include <testkit/catch.hpp>
 #include <testkit/raft/drawn_cluster.hpp>
 #include <testkit/raft/leasing.hpp>
@@ -14,13 +15,13 @@ using patina::raft::Ticks;
 
 namespace {
 
-// A leader ignores candidates because of 3e, whatever it has promised.
+// Vote requests to a leader are excluded: the rules of 3e already make it ignore them.
 const Reach promise_reach("3i promise",
                           {"tick", "hear a leader", "learn a newer term", "restart", "support",
                            "request_vote", "pre_vote", "request_vote of a transfer", "timeout_now"},
                           {{"request_vote", "leader"}, {"pre_vote", "leader"}});
 
-// Node 6 always votes, so that this node never wins alone.
+// Node 6 is always a voter, so that this node never wins an election alone.
 Config draw_member(Dice& dice) {
   Config config{.id = NodeId{1 + dice.below(5)},
                 .configuration = draw_configuration(dice, 5),
@@ -37,7 +38,7 @@ Config draw_member(Dice& dice) {
 
 struct PromiseModel {
   Solo node;
-  Ticks silent_ticks = 0;  // since it has heard a leader, or has started
+  Ticks silent_ticks = 0;  // ticks since the node last heard a leader, or since it started
   bool has_heard_leader = false;
 
   explicit PromiseModel(Dice& dice) : node(draw_member(dice), {{Term{1}, {}, {}}, {}, {}}) {}

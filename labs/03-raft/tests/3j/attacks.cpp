@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 3j: each test plays one script of src/attacks.txt, on a Raft with a bug and on one without it.
+// 3j: each test runs one script of src/attacks.txt on a Raft with a bug, and on a correct Raft.
 #include <testkit/attack/expect_harm.hpp>
 #include <testkit/catch.hpp>
 

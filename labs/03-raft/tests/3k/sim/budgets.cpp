@@ -14,7 +14,8 @@ namespace {
 
 constexpr Costs budget{.messages = 1.8, .bytes = 1200, .syncs = 1.3, .p99_ms = 33};
 
-// Power fails after each measurement, because a store that loses data is cheap.
+// Each measurement ends with power failures. Otherwise a store could meet the budgets by not
+// persisting its data.
 Costs worst_costs() {
   Costs worst;
   const Workload load{.has_cas = true, .clients = 16, .keys = 16, .nodes = 3};

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 3k: your design as a shared object. Each node loads a fresh copy of it whenever it starts.
+// 3k: the entry point that makes your store a shared library. Each simulated node loads a fresh
+// copy of the library whenever it starts.
 #include <patina/store/design.hpp>
 #include <testkit/store/plugin_entry.hpp>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 3k: safety must not depend on time. Here any message, timer or crash may come next.
+// 3k: safety must not depend on timing. In these tests, any message, timer or crash may come next.
 #include <testkit/catch.hpp>
 #include <testkit/store/search.hpp>
 
