@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 4a: random keys, locks and records of every kind that later tasks store, whole and damaged.
+// 4a: encoding and decoding of random keys, locks and records, of every kind that later tasks
+// store. The bytes may be intact or damaged.
 #include <patina/mvcc/key.hpp>
 #include <patina/mvcc/record.hpp>
 #include <patina/storage/bytes_io.hpp>
@@ -15,7 +16,8 @@ using namespace patina::mvcc;
 using testkit::mvcc::in_full;
 using testkit::mvcc::printable;
 
-// A run of one byte, and up to three more. The bytes are those that encodings use as markers.
+// Returns one byte repeated many times, followed by up to three random bytes. Most of the byte
+// values are ones that encodings tend to use as markers.
 static std::string draw_bytes(Dice& dice, std::size_t run_max) {
   static constexpr char bytes[] = {'k', '\0', '\1', '\x7f', '\x80', '\xf7', '\xfe', '\xff'};
   const std::size_t run = dice.size(run_max);
@@ -24,7 +26,7 @@ static std::string draw_bytes(Dice& dice, std::size_t run_max) {
   return text;
 }
 
-// Often 0, the highest number, or next to a power of two.
+// Returns a random number that is often near 0, near UINT64_MAX, or near a power of two.
 static std::uint64_t draw_number(Dice& dice) {
   const std::size_t shape = dice.below(4);
   const std::size_t bits = dice.below(64);
@@ -36,7 +38,8 @@ static std::uint64_t draw_number(Dice& dice) {
 
 static const Reach key_reach("4a keys",
                              {"encode_key", "decode_key", "encode_version", "decode_version"},
-                             // Only bytes can be damaged, and a key alone has no timestamp.
+                             // These combinations cannot occur: only a decoder gets damaged bytes,
+                             // and a key without a version has no timestamp.
                              {{"encode_key", "damaged bytes"},
                               {"encode_version", "damaged bytes"},
                               {"encode_key", "timestamp 0"},
@@ -90,8 +93,8 @@ static void check_order(const DrawnVersion& left, const DrawnVersion& right) {
         "the newer version of a key sorts first");
 }
 
-// A decoder gives "none if encode_key never writes these bytes". It gets a view, and the bytes
-// after that view are none of its business.
+// A decoder gives "none if encode_key never writes these bytes". It gets a string_view, and must
+// not read past the end of that view.
 static void check_decoding(const DrawnVersion& drawn, Dice& dice) {
   step_about("mvcc.key-back", "decode the encodings of " + drawn.show());
   std::string bytes = encode_version(drawn.key, drawn.at);
@@ -127,8 +130,9 @@ static void check_keys(Dice& dice) {
   check_decoding(first, dice);
 }
 
-// Encoding writes no later fields. Only a record is a rollback, and only a
-// lock has a primary key, or is pessimistic or of an async commit.
+// These combinations cannot occur. The encoder writes no later fields. Only a record can be a
+// rollback. Only a lock has a primary key, and only a lock can be pessimistic or belong to an async
+// commit.
 static const Reach value_reach("4a values",
                                {"encode a lock", "decode_lock", "encode a record", "decode_record"},
                                {{"encode a lock", "later fields"},
@@ -144,7 +148,7 @@ static const Reach value_reach("4a values",
                                 {"encode a record", "async-commit lock"},
                                 {"decode_record", "async-commit lock"}});
 
-// The bytes of a lock or a record, and the fields that a later version appends to them.
+// A random lock or record, and the encoded fields that a later version of the format appends.
 struct DrawnValue {
   std::optional<Lock> lock;
   patina::mvcc::Record record;

@@ -64,7 +64,7 @@ static bool blocks_reader(const DrawnTable& rows, const DrawnTable::Key& key, co
   return key.fate == DrawnTable::locked && scan.at > rows.start && !is_passed;
 }
 
-// Empty: the key has no value.
+// Returns the value that a reader at `at` must see, or an empty string if the key has none.
 static std::string visible_value(const DrawnTable& rows, const DrawnTable::Key& key, Timestamp at) {
   if (key.fate == DrawnTable::overwritten && at >= rows.at(3)) return "";
   if (key.fate == DrawnTable::committed && at >= rows.at(2))
@@ -72,7 +72,7 @@ static std::string visible_value(const DrawnTable& rows, const DrawnTable::Key& 
   return key.name == rows.odd.name && at >= rows.at(-2) ? "old" : "";
 }
 
-// Returns the keys that have a value or a blocker.
+// Checks a Get of each key. Returns the keys that have a value or a blocking lock.
 static std::vector<Scan::Row> check_gets(const DrawnTable& rows, const Scan& scan) {
   step("get each key at " + DrawnTable::show(scan.at));
   const auto view = rows.table.view();
@@ -111,19 +111,20 @@ static void check_scan(const Scan& scan, const Scan::Answer& answer,
 static const Reach reach("4b",
                          {"get", "scan", "scan backwards", "lock_on", "is_in_the_way",
                           "seek_version", "versions_since", "value_of"},
-                         // These two take a lock or a record, and the first of them takes no view.
+                         // is_in_the_way needs a lock and value_of needs a record, so both need
+                         // rows. is_in_the_way takes no view, so no view can fail in it.
                          {{"is_in_the_way", "no rows"},
                           {"value_of", "no rows"},
                           {"is_in_the_way", "failed view"}});
 
-// One reader, who calls each function on the same rows. Its disk may fail during a call, and
+// One reader that calls each function on the same rows. The disk may fail during a call, and
 // read.hpp says that "any answer will do then".
 struct Reading {
   const DrawnHistory& rows;
   Dice& dice;
   Timestamp at = {};
   std::vector<Timestamp> passes = {};
-  int good_moves = 1'000'000;  // of each call
+  int good_moves = 1'000'000;  // cursor moves that succeed in each call before the disk fails
 
   void draw_reader() {
     at = rows.draw_moment(dice);
@@ -142,7 +143,8 @@ struct Reading {
     step(text);
   }
 
-  // Returns true iff the call's answer counts.
+  // Records the call for coverage. Returns true iff the disk did not fail, so that the call's
+  // result must be checked.
   bool count(const char* call, const DrawnHistory::Named& named,
              const patina::storage::View& view) const {
     reach.count(call, rows.select(named));
@@ -157,7 +159,8 @@ struct Reading {
     return std::find(passes.begin(), passes.end(), key.lock->start) == passes.end();
   }
 
-  // Whether a pessimistic lock blocks more than a Get at `newest` is left open.
+  // Is the result unspecified for this key? The contract does not say whether a pessimistic lock
+  // blocks any read other than a Get at `newest`.
   bool is_open(const KeyHistory& key) const { return is_blocked(key) && is_held(*key.lock); }
 
   void get(std::size_t index) {
@@ -187,7 +190,7 @@ struct Reading {
     REQUIRE(is_in_the_way(*key.lock, at, passes) == is_blocked(key));
   }
 
-  // The cursor begins wherever the seek for another key has left it.
+  // Seeks two keys with one cursor, so the second seek starts wherever the first one ended.
   void seek(std::size_t index) {
     const std::size_t before = dice.below(3);
     if (!DrawnHistory::is_needed(dice)) return;

@@ -47,7 +47,7 @@ TEST_CASE("4c.34 A large request handles all keys, and takes no more work for ea
   });
 }
 
-// The table in prewrite.hpp, for the one key that may be in the way.
+// The answer that the table in prewrite.hpp requires. Only one key, `rows.odd`, can be an obstacle.
 static Prewrite::Answer expected_prewrite(const DrawnTable& rows) {
   const std::string& key = rows.odd.name;
   Prewrite::Answer answer;
@@ -132,7 +132,8 @@ static void check_commit(DrawnTable& rows) {
 
 // drawn_history.cpp lists the kinds of state.
 static const Reach reach("4c", {"prewrite", "prewrite in one phase", "commit"},
-                         // A transaction that holds keys sets `for_update`, and 4g answers it.
+                         // Excluded: a transaction with pessimistic locks sets `for_update`, which
+                         // task 4g handles.
                          {{"prewrite", "own pessimistic lock"},
                           {"prewrite in one phase", "own pessimistic lock"}});
 
@@ -181,7 +182,8 @@ static void prewrite_on(const DrawnHistory& rows, Dice& dice, bool is_whole) {
   rows.expect(result.batch, after);
 }
 
-// The table in commit.hpp. "The first key that is not committed decides the answer."
+// The answer that the table in commit.hpp requires. "The first key that is not committed decides
+// the answer."
 static Commit::Answer expected_commit(const DrawnHistory& rows, const DrawnHistory::Named& named,
                                       Timestamp at) {
   for (const std::size_t index : named) {
@@ -198,7 +200,8 @@ static void commit_on(const DrawnHistory& rows, Dice& dice) {
   const DrawnHistory::Named named = DrawnHistory::draw_named(dice);
   const bool is_early = dice.one_in(3);
   if (!DrawnHistory::is_needed(dice)) return;
-  // A committed transaction has one timestamp. Another may try just before a raised min_commit.
+  // A transaction that is already committed must use the same commit timestamp again. Any other
+  // transaction may try to commit just before a min_commit that a reader has raised.
   Timestamp at = rows.commit;
   for (const KeyHistory& key : rows.keys) {
     if (!is_early || rows.keys[rows.primary].commit_of(rows.start) != nullptr) break;

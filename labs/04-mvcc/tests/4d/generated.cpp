@@ -113,7 +113,8 @@ static const Reach reach("4d",
                          {{"is_expired", "no rows"},
                           {"resolve as committed", "own pessimistic lock"}});
 
-// At the lock's start or before it, in its last millisecond, or in the first one after that.
+// Picks a time: at or before the lock's start, in the last millisecond of its time to live, or in
+// the first millisecond after that.
 static Timestamp draw_now(Dice& dice, Timestamp start, std::uint64_t ttl_ms) {
   const std::uint64_t end_ms = milliseconds_of(start) + std::min<std::uint64_t>(ttl_ms, 1ULL << 40);
   return std::array{start, make_timestamp(end_ms + 1), make_timestamp(end_ms + 1) - 2,
@@ -142,7 +143,7 @@ static void look_at_key(const DrawnHistory& rows, Dice& dice, std::size_t index)
   REQUIRE(is_expired(*key.lock, now) == has_expired(*key.lock, now));
 }
 
-// The table in rollback.hpp.
+// Checks a rollback against the table in rollback.hpp.
 static void roll_back_on(const DrawnHistory& rows, Dice& dice) {
   DrawnHistory::Named named = DrawnHistory::draw_named(dice);
   if (dice.one_in(4)) named.push_back(named.front());
@@ -161,7 +162,8 @@ static void roll_back_on(const DrawnHistory& rows, Dice& dice) {
   rows.expect(result.batch, committed ? rows.keys : after);
 }
 
-// The table in status.hpp. Rolls the key back where that says so.
+// Returns the state that the table in status.hpp requires. Also rolls back the model's key if the
+// table says so.
 static CheckStatus::State decide_status(KeyHistory& key, const CheckStatus& asked) {
   using enum CheckStatus::State;
   if (key.commit_of(asked.start) != nullptr) return committed;
@@ -179,7 +181,7 @@ static void check_status_on(const DrawnHistory& rows, Dice& dice) {
   CheckStatus asked{key.name, rows.start, {}, draw_now(dice, rows.start, rows.ttl_ms)};
   asked.reader = std::array{Timestamp(), moment, newest, moment}[dice.below(4)];
   asked.is_overdue = dice.one_in(2);
-  asked.is_two_phase = key.is_async;  // otherwise task 4h answers
+  asked.is_two_phase = key.is_async;  // otherwise the code of task 4h would decide
   if (!DrawnHistory::is_needed(dice)) return;
   step("on these rows, a reader at " + DrawnHistory::show_time(asked.reader) +
        " checks the status at " + DrawnHistory::show_time(asked.now) +

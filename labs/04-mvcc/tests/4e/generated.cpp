@@ -18,13 +18,14 @@ struct SnapshotModel : MvccWorld {
     subject::Transaction transaction;
     Rows seen;
     Rows written = {};
-    Rows by_others = {};  // committed since its start
+    Rows by_others = {};  // writes that others have committed since this transaction began
   };
   Rows committed;
   Open own{begin(), {}}, other{begin(), {}};
   std::size_t values = 0, scanned_at = 0;
 
-  // Until it has read, a commit in one phase may still get a timestamp before its start.
+  // Begins a transaction and reads once. Until a transaction has read, another transaction's
+  // one-phase commit may still get a timestamp before its start, which the model can't predict.
   subject::Transaction begin() {
     auto transaction = run(subject::Transaction::begin(wire)).value();
     REQUIRE(run(transaction.get("k")).has_value());

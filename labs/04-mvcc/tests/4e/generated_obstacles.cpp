@@ -43,12 +43,13 @@ TEST_CASE("4e.61 A reader asks once about each of many transactions", "[4e.61]")
   }
 }
 
-// ContendedWorld::kinds() lists the kinds of state, and ClientModel::count() adds the client's own.
-// 4e.43 draws the calls of settle().
+// ContendedWorld::kinds() lists the kinds of state, and ClientModel::count() adds those of the
+// client. Random calls of settle() are in test 4e.43.
 static const Reach reach("4e",
                          {"put or erase", "rollback", "get", "scan", "scan backwards", "commit",
                           "drop a commit", "transact"},
-                         // These two send no request.
+                         // These two operations send no request, so the state of the network does
+                         // not apply.
                          {{"put or erase", "lossy network"},
                           {"put or erase", "silent network"},
                           {"rollback", "lossy network"},
@@ -79,7 +80,8 @@ struct ClientModel : ContendedWorld {
                             {"background", options.background != nullptr}});
   }
 
-  // "As it was at the start, or as this transaction has written it."
+  // What a read of `key` must return: "As it was at the start, or as this transaction has written
+  // it."
   std::optional<std::string> seen(const std::string& key) {
     return written.contains(key) ? written[key] : snapshot[key];
   }
@@ -228,7 +230,8 @@ TEST_CASE("4e.62 A client stays alive and tries again for as long as it has pati
         is_lost = meets("lost Prewrite");
       } else if (const auto* commit = std::get_if<Commit>(&request)) {
         const CheckStatus asked{"k", commit->start, meets("reader") ? now : Timestamp{}, now};
-        REQUIRE(world.store.execute_now(asked).has_value());  // which ends an expired lock
+        // Checking the status rolls the transaction back if its lock has expired.
+        REQUIRE(world.store.execute_now(asked).has_value());
         is_lost = meets("lost Commit");
       }
       return is_lost ? Wire::lose_request : Wire::arrives;
@@ -243,7 +246,8 @@ TEST_CASE("4e.62 A client stays alive and tries again for as long as it has pati
     const auto outcome = world.run(subject::transact(world.wire, body, {600ms, 1h}));
     REQUIRE(outcome.has_value());
     REQUIRE(outcome->kind == TransactionOutcome::committed);
-    // A Prewrite that is sent again may keep its time to live, and so arrive expired.
+    // A resent Prewrite may keep its old time to live, so its lock may be expired on arrival. The
+    // body then runs again.
     if (obstacle != "writer" && obstacle != "lost Prewrite") REQUIRE(runs == 1);
   }
   if (broken_rules() > 0) return;

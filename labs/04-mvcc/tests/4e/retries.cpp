@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 4e: a client that has to ask many times, while time passes and other clients go on.
+// 4e: a client that has to retry many times, while time passes and other clients keep working.
 #include <testkit/catch.hpp>
 #include <testkit/mvcc/checks.hpp>
 #include <testkit/mvcc/mvcc_world.hpp>
@@ -20,7 +20,7 @@ namespace {
 struct RetryWorld : TracedWorld {
   subject::Transaction begin() { return run(subject::Transaction::begin(wire)).value(); }
 
-  // Its primary key, which it locks too, is "z" and the key.
+  // Another transaction locks `key`, and its own primary key, which is "z" followed by `key`.
   Timestamp lock_by_other(const std::string& key) {
     step("another transaction locks " + key + " and its primary key, for 1 s");
     Prewrite request{store.timestamp_now(), "z" + key, {}, 1000, false};

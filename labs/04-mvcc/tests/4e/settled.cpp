@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 4e: what settle() asks, and what it tells its caller. The time is 5000 ms.
+// 4e: which requests settle() sends, and what it returns. The clock always shows 5000 ms.
 #include <testkit/catch.hpp>
 #include <testkit/mvcc/checks.hpp>
 #include <testkit/mvcc/spoken.hpp>
@@ -26,13 +26,13 @@ namespace {
 
 using State = CheckStatus::State;
 
-// The lock of a transaction that began at `start_ms`. All have the primary key p.
+// A lock of a transaction that began at `start_ms`. The primary key is always p.
 Blocker lock_of(std::string key, std::uint64_t start_ms, std::uint64_t ttl_ms) {
   const Timestamp start = make_timestamp(start_ms);
   return {std::move(key), {LockKind::put, "p", start, ttl_ms, start + 1, "x"}};
 }
 
-// Answers what the test has set, and notes what it was asked.
+// A Service that gives the answers that the test has set, and records the requests.
 struct ScriptedService final : Service {
   template <class T>
   using Served = patina::Result<T, Unreachable>;
@@ -68,8 +68,8 @@ struct ScriptedService final : Service {
     return executor.block_on(settle(*this, std::move(blockers), reader));
   }
 
-  std::map<std::uint64_t, CheckStatus::Answer> statuses;  // by the milliseconds of the start
-  std::string silent;                                     // what gets no answer
+  std::map<std::uint64_t, CheckStatus::Answer> statuses;  // keyed by the start time in ms
+  std::string silent;                                     // the kind of request that gets no answer
   std::vector<CheckStatus> questions;
   std::map<std::string, std::string> resolved;  // by key
   const Unreachable silence{"no answer came"};
@@ -78,13 +78,13 @@ struct ScriptedService final : Service {
 };
 
 const testkit::Reach reach("4e settle", {"settle for a reader", "settle for a writer"},
-                           // A writer has no timestamp to read at.
+                           // Excluded, because a writer has no read timestamp.
                            {{"settle for a writer", "live, after the reader"}});
 
-// A transaction whose two locks are in the way, and what its primary key says.
+// A transaction whose two locks block the caller, and the status that its primary key reports.
 struct Met {
   std::uint64_t start_ms;
-  std::uint64_t ttl_ms;  // of the locks that were met
+  std::uint64_t ttl_ms;  // the time to live in the two locks that the caller has met
   CheckStatus::Answer status;
   bool is_in_the_way = true;
 
@@ -151,8 +151,8 @@ void check_wait(const std::vector<Met>& all, const Settled& settled, Timestamp r
   testkit::check(is_some_time_left, "client.alive", "`wait` is the time left of one in the way");
 }
 
-// Notes which locks are no longer in the way. "A lock is removed only after its primary key has
-// told the fate of the transaction."
+// Checks how settle() has handled one transaction, and records whether its locks still block the
+// caller. "A lock is removed only after its primary key has told the fate of the transaction."
 void check_fate(Met& met, const ScriptedService& service, const Settled& settled,
                 Timestamp reader) {
   const testkit::RuleScope scope("client.atomic");
@@ -177,7 +177,7 @@ void check_fate(Met& met, const ScriptedService& service, const Settled& settled
   }
 }
 
-// "One call may deal with the oldest transaction alone", so the caller asks again.
+// "One call may deal with the oldest transaction alone", so the test calls settle() repeatedly.
 void check_drawn_locks(testkit::Dice& dice) {
   const Timestamp reader = dice.one_in(2) ? make_timestamp(4000) : Timestamp();
   const char* const call = reader == Timestamp() ? "settle for a writer" : "settle for a reader";
@@ -197,7 +197,7 @@ void check_drawn_locks(testkit::Dice& dice) {
           blockers.insert(blockers.begin(), lock_of(met.key(letter), met.start_ms, met.ttl_ms));
     }
     if (blockers.empty()) break;
-    // The contract asks for no order of the blockers.
+    // The contract does not require the blockers to be sorted, so shuffle them.
     for (std::size_t i = 1; i < blockers.size(); ++i)
       std::swap(blockers[i], blockers[i - dice.below(i + 1)]);
     step(std::string(call) + " at " + testkit::mvcc::in_full(reader));

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 4f: random sequences of batches, of writes that end or fail, and of closing.
+// 4f: random sequences of calls on a GroupCommit: batches are added, disk writes finish or fail,
+// and the GroupCommit is destroyed.
 #include <testkit/catch.hpp>
 #include <testkit/mvcc/write_world.hpp>
 #include <testkit/reach.hpp>
@@ -13,7 +14,8 @@ namespace storage = patina::storage;
 
 static const Reach reach("4f group commit",
                          {"write", "write an empty batch", "drop a task", "end a write", "close"},
-                         // Nothing calls a destroyed GroupCommit, and an idle one has no task.
+                         // These combinations cannot occur: a destroyed GroupCommit can't be
+                         // called, and an idle one has no task and no write.
                          {{"write", "closed"},
                           {"write an empty batch", "closed"},
                           {"close", "closed"},
@@ -26,11 +28,12 @@ struct CommitModel : LastWriteWorld {
     Rows rows;
     std::vector<Handle> tasks;
   };
-  std::deque<Group> groups;  // the one that is being written, and the next
-  // After an error, "the engine is good for nothing" (engine.hpp). So a later batch need not reach
-  // it, but its task gets an error, as do those that wait when the GroupCommit is destroyed.
+  std::deque<Group> groups;  // the group that is being written, and the next one
+  // The tasks that must get an error. After a failed write, "the engine is good for nothing"
+  // (engine.hpp), so later batches need not be passed to the engine, but their tasks get an error.
+  // So do tasks that are waiting when the GroupCommit is destroyed.
   std::vector<Handle> refused;
-  std::vector<Handle> empty_ones;  // these may be answered with a write or without
+  std::vector<Handle> empty_ones;  // tasks with empty batches; they may finish without a write
   bool has_failed = false;
 
   Kinds kinds() const {
@@ -44,7 +47,8 @@ struct CommitModel : LastWriteWorld {
             {"closed", !commit}};
   }
 
-  // Returns false as long as the write of a destroyed GroupCommit is under way.
+  // Creates a new GroupCommit if the old one was destroyed. Returns false if that has to wait,
+  // because the old one's write is still in progress.
   bool open() {
     if (commit || !disk.jobs.empty()) return commit.has_value();
     step("open a new GroupCommit, on an engine that works");
@@ -79,7 +83,8 @@ struct CommitModel : LastWriteWorld {
     if (!is_dropped) groups.back().tasks.push_back(std::move(task));
   }
 
-  // Whether a group of empty batches alone is written is left open, so the model never has one.
+  // The contract does not say whether a group that has only empty batches is written, so the model
+  // never leaves such a group waiting.
   void add_empty(Dice& dice) {
     if (!open()) return;
     step("write an empty batch");

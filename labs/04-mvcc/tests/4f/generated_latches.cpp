@@ -15,7 +15,7 @@ using patina::mvcc::Latched;
 // A task that calls acquire() when it is made, and may be polled much later.
 struct Asker {
   std::optional<Latched> held;
-  patina::Waker waker;  // of its last poll
+  patina::Waker waker;  // from the task's last poll
   bool is_polled = false;
   patina::Task<Latched> acquiring;
   std::optional<patina::JoinHandle<void>> handle;
@@ -33,7 +33,7 @@ struct Asker {
 static const Reach reach("4f latches",
                          {"acquire", "acquire and poll later", "release", "drop a waiting task",
                           "drop before the first poll", "wake spuriously"},
-                         // These need a task that has asked for keys.
+                         // These operations need a task that has requested keys.
                          {{"release", "no task"},
                           {"drop a waiting task", "no task"},
                           {"wake spuriously", "no task"}});
@@ -85,13 +85,16 @@ struct LatchModel : LatchWorld {
       bits |= 1U << key;
       text += numbered(" ", key);
     }
-    const bool is_wide = bits == 31;  // it meets all others anyway, so hashing changes nothing
+    // A task with all five keys conflicts with every other task that has a key. So it can take 70
+    // more keys without a hash collision changing the result.
+    const bool is_wide = bits == 31;
     for (std::size_t i = 0; is_wide && i < 70; ++i) keys.push_back(numbered("a", i));
     step(text + (is_wide ? " }, and 70 others" : " }"));
     return {started++, bits, std::make_unique<Asker>(latches.acquire(std::move(keys)))};
   }
 
-  // Without a run in between, a new task is polled before one that the next operation wakes.
+  // Usually runs the executor. If it does not, a new task is polled before a task that the next
+  // operation wakes.
   void run_mostly(Dice& dice) {
     has_run = !dice.one_in(3);
     if (!has_run) return;
@@ -151,7 +154,7 @@ struct LatchModel : LatchWorld {
     if (!has_run) return;
     unsigned held = 0;
     unsigned asked_alone = 0;
-    std::array<bool, 32> is_awaited{};  // by the set of keys
+    std::array<bool, 32> is_awaited{};  // indexed by the bit mask of a waiting task's keys
     for (const auto& [number, keys, task] : tasks) {
       if (task->held) {
         check((held & keys) == 0, "no two tasks hold the same key");

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 4g: the rules of held locks on random rows. The model is in testkit/mvcc/hold_model.cpp.
+// 4g: the rules of pessimistic locks on random rows. The model is in testkit/mvcc/hold_model.cpp.
 #include <testkit/catch.hpp>
 #include <testkit/mvcc/hold_model.hpp>
 

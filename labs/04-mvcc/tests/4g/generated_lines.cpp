@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 4g: random sequences of places that enter a line, wait, are called, and leave at any point.
+// 4g: random sequences on a WaitQueue. A place is one waiter in the line (queue) for a key. Places
+// enter a line, wait, are woken by call(), and leave at any point.
 #include <patina/executor.hpp>
 #include <patina/mvcc/wait_queue.hpp>
 #include <testkit/catch.hpp>
@@ -20,12 +21,13 @@ using namespace patina::mvcc;
 namespace {
 
 const Reach lines_reach("4g lines", {"enter", "call", "turn", "drop a turn", "leave"},
-                        // These need a place.
+                        // These operations need a place in the line.
                         {{"turn", "empty line"},
                          {"drop a turn", "empty line"},
                          {"leave", "empty line"}});
 
-// Two lines, in which a transaction may have several places. Tasks do not run after each operation.
+// The model of two lines. A transaction may have several places in a line. The tasks do not run
+// after every operation, so wakeups can pile up.
 struct LinesModel {
   enum class Kept { no_call, perhaps_a_call, a_call };
   struct Place {
@@ -63,8 +65,8 @@ struct LinesModel {
     Kinds kinds() const { return kinds_of(line); }
   };
 
-  // "A call for a place that is not waiting just now is kept until it asks for its turn." A second
-  // call for a woken place may count for this turn, or for the next.
+  // "A call for a place that is not waiting just now is kept until it asks for its turn." If a
+  // place is already woken, a second call may count either for this turn() or for the next.
   static void call_first(Line& line) {
     if (line.empty()) return;
     Place& first = line.front();

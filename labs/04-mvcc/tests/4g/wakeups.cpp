@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 4g: places that are polled although nobody has called them.
+// 4g: waiters in a WaitQueue that are polled spuriously, before call() has woken them.
 #include <patina/executor.hpp>
 #include <patina/mvcc/wait_queue.hpp>
 #include <testkit/catch.hpp>

@@ -28,7 +28,8 @@ struct RecoveryWorld : TracedWorld {
   const Timestamp start = store.timestamp_now();
   Keys secondaries = {"b", "c"};
 
-  // Locks for 1000 ms. Returns the lock's min_commit, which is later than that of all before it.
+  // Locks `key` for 1000 ms. Returns the lock's min_commit, which is later than that of every
+  // earlier lock.
   Timestamp lock(const std::string& key, bool is_async = true) {
     step("the transaction locks " + key + (is_async ? "" : " with an ordinary lock"));
     static_cast<void>(store.execute_now(Get{key, store.timestamp_now(), {}}));
@@ -45,7 +46,7 @@ struct RecoveryWorld : TracedWorld {
     return run(ask(client, question(reader, is_overdue))).value();
   }
 
-  // As the rows of the primary key say.
+  // The transaction's status as stored in the primary key's rows, bypassing AsyncCommits.
   CheckStatus::Answer stored() { return run(ask(store, question())).value(); }
 
   Prewrite::Answer prewrite(bool is_whole) {
@@ -116,7 +117,8 @@ namespace {
 
 enum class LastKey { locked, committed, missing, ordinary, rolled_back };
 
-// Returns the commit timestamp that the keys decide on; none: the transaction is rolled back.
+// Locks a and b, and leaves c in the state `last`. Returns the commit timestamp that follows from
+// the three keys, or nothing if the transaction must be rolled back.
 std::optional<Timestamp> leave_locks(RecoveryWorld& world, LastKey last) {
   step("a new transaction begins in an empty store");
   world.lock("a");

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 4i: a transaction that reads a range twice, or has to ask about it many times.
+// 4i: a transaction that reads a range twice, or needs many requests to validate that range.
 #include <testkit/catch.hpp>
 #include <testkit/mvcc/checks.hpp>
 #include <testkit/mvcc/mvcc_world.hpp>
@@ -25,7 +25,7 @@ struct RereadWorld : TracedWorld {
     REQUIRE(run(ask(service, Scan{"a", end, start, 100, false, {}})).has_value());
   }
 
-  // Its primary key is outside of the range.
+  // A Prewrite of `key` by another transaction, whose primary key is outside the scanned range.
   Prewrite write_of_other(const std::string& key, bool is_whole) {
     const std::string primary = "z" + key;
     return {store.timestamp_now(),

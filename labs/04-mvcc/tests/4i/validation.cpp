@@ -49,7 +49,8 @@ struct ValidationWorld : TracedWorld {
         store.execute_now(Prewrite{other, key, {{LockKind::put, key, to_string(other)}}, 0, true}));
   }
 
-  // Its primary key is p, and has no lock yet: so nobody can make it commit later.
+  // Another transaction locks a. Its primary key p has no lock yet, so no reader can raise its
+  // min_commit and skip its lock.
   void lock_a(Timestamp other) {
     step(std::string(other < start ? "an older" : "a younger") +
          " transaction locks a for 2000 ms, but not yet its primary key p");
@@ -67,7 +68,8 @@ TEST_CASE("4i.19 A read of a missing key counts as a read of this key, and of no
     world.wire.is_divided = false;
     for (const char* const key : {"0", "a", "z"}) world.get(key);
     world.change(changed);
-    REQUIRE_ABOUT("serial.no-skew", world.prewrite(true) == Prewrite::Answer{});  // two phases
+    // An empty answer means that the Prewrite was not committed in one phase.
+    REQUIRE_ABOUT("serial.no-skew", world.prewrite(true) == Prewrite::Answer{});
     return world.commit();
   };
   for (const char* const key : {"0", "a", "z"}) CHECK(outcome(key) == Outcome::rolled_back);
@@ -129,7 +131,8 @@ TEST_CASE("4i.22 If a lock stays in the way, the older transaction waits, and th
   }
 }
 
-// A pass holds for one timestamp: the other transaction may still commit before a later one.
+// Permission to skip a lock is valid only for one read timestamp. The lock's transaction may still
+// commit before a later timestamp, such as this transaction's commit timestamp.
 static void check_passed_lock(const std::string& passed_by) {
   step("in an empty store, an older transaction locks p and a");
   ValidationWorld world;
@@ -182,7 +185,8 @@ TEST_CASE("4i.24 A repeated Commit of a committed transaction is never answered 
   CHECK(world.run(ask(world.service, request)).value().outcome == Outcome::committed);
 }
 
-// Only the second of three reads has changed, and its lock must be resolved to find that out.
+// Loses request number `lost` during the commit. Only the second of three keys that were read has
+// changed, and the commit must resolve that key's lock to find out.
 static void check_one_lost_request(int lost) {
   step("begin again, with an empty store");
   ValidationWorld world;

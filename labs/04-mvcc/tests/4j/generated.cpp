@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 4j: random rows, large tables and random collections. The models are in testkit/mvcc:
+// 4j: random rows, large tables and random garbage collections. The models are in testkit/mvcc:
 // collect_model.cpp, collect_work.cpp and collector_model.cpp.
 #include <testkit/catch.hpp>
 #include <testkit/mvcc/collect_model.hpp>
