@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 5a: the node that asks, frame by frame.
+// 5a: the client side of an RPC, frame by frame. A question is the frame of an RPC request.
 #include <testkit/catch.hpp>
 #include <testkit/cluster/endpoint.hpp>
 
@@ -19,7 +19,7 @@ using testkit::cluster::Endpoint;
 
 namespace {
 
-// The id of the one question that the node has just sent.
+// Returns the id of the single request that the node has just sent.
 std::uint64_t id_of_question(Endpoint& end) {
   REQUIRE(end.frames.size() == 1);
   const std::uint64_t id = end.frames.front().id;

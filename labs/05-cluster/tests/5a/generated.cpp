@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 5a: random inputs for a node that asks and serves. calls_model.hpp says what must follow,
-// and calls_reach.hpp lists the inputs and the kinds of state.
+// 5a: random inputs for a node that makes and serves RPCs. calls_model.hpp has the expected
+// behaviour, and calls_reach.hpp lists the inputs and the kinds of state.
 #include <testkit/cluster/calls_model.hpp>
 #include <testkit/cluster/calls_reach.hpp>
 #include <testkit/cluster/drawn.hpp>
@@ -20,7 +20,8 @@ struct CallsGenerator {
 
   testkit::cluster::CallsModel model;
   DrawnIds ids;
-  std::vector<Key> known = {{NodeId{1}, 0}};  // of calls and questions, also of ended ones
+  // The (node, id) of all outgoing and incoming RPCs so far, including finished ones.
+  std::vector<Key> known = {{NodeId{1}, 0}};
   bool may_close;  // a closed node stays closed, so only some sequences close early
 
   explicit CallsGenerator(Dice& dice)
@@ -38,11 +39,13 @@ struct CallsGenerator {
   Work draw_work(Dice& dice) {
     const Time now = model.time.now();
     Work work{now + draw_wait(dice), now + draw_wait(dice), draw_text(dice)};
-    if (work.finish == work.deadline) work.finish += 1us;  // a tie may end either way
+    // If they were equal, either outcome would be valid.
+    if (work.finish == work.deadline) work.finish += 1us;
     return work;
   }
 
-  // Mostly a recent one. It may be the id of another node, or differ from one in a high bit.
+  // Picks the key of a known RPC, usually a recent one. Sometimes it changes the node, or flips a
+  // high bit of the id.
   Key draw_known(Dice& dice) {
     Key key = known[known.size() - 1 - dice.size(known.size() - 1)];
     if (!model.asked.empty() && dice.one_in(4)) key = model.asked.rbegin()->first;
@@ -51,7 +54,7 @@ struct CallsGenerator {
     return key;
   }
 
-  // Most calls are polled at once, and the others by poll().
+  // Makes a call. Most calls are polled at once, and the rest later by poll().
   void ask(Dice& dice) {
     const NodeId to{ids[dice.one_in(4) ? dice.below(4) : 0]};
     Time::duration duration =
@@ -79,7 +82,8 @@ struct CallsGenerator {
     }
   }
 
-  // The contract does not say what such a reply does.
+  // Does a reply have the id of an open call, but come from another node? The contract does not say
+  // what such a reply does.
   bool is_from_wrong_node(Key key) const {
     const auto has_its_id = [&](const auto& call) { return call.first.second == key.second; };
     return !model.asked.contains(key) && std::ranges::any_of(model.asked, has_its_id);
@@ -129,8 +133,8 @@ struct CallsGenerator {
     return known.back();
   }
 
-  // Several inputs about one id come before any task runs. Its questions all have the same
-  // deadline, and none of them ends at once or exactly then.
+  // Delivers several frames with the same id before any task runs. All requests among them have the
+  // same deadline, and no handler finishes immediately or exactly at that deadline.
   void burst(Dice& dice) {
     if (dice.one_in(2)) set_handler(dice);
     const Key key = dice.one_in(2) ? ask_anew() : draw_known(dice);
@@ -188,7 +192,8 @@ struct CallsGenerator {
       model.message_arrives(peer, draw_text(dice));
   }
 
-  // The contract protects only calls over other connections, so no call waits for the sender.
+  // A malformed frame may affect calls on its own connection, so the test sends it from a node for
+  // which no call is waiting.
   void garbage(Dice& dice) {
     auto [from, id] = draw_known(dice);
     for (const auto& [key, call] : model.asked)
@@ -233,7 +238,8 @@ TEST_CASE("5a.32 In any sequence, each call and each question ends once, and in 
   std::vector operations = {&Draw::ask,     &Draw::question, &Draw::poll,        &Draw::reply,
                             &Draw::drop,    &Draw::cancel,   &Draw::burst,       &Draw::message,
                             &Draw::garbage, &Draw::wait,     &Draw::set_handler, &Draw::close};
-  // Long sequences begin with many calls, and then with many questions.
+  // Long sequences begin by repeating the first operation. The swap makes that an outgoing call in
+  // the first round, and an incoming request in the second.
   for (int round = 0; round < 2; ++round) {
     check_sequences(operations, 6000, Shrink::numbers);
     if (broken_rules() > 0) return;

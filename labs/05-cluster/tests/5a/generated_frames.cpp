@@ -16,7 +16,7 @@ static const Reach reach("5a frames",
                           "decode an unknown kind", "decode too much time",
                           "decode too large a size", "decode a number without an end"});
 
-// The grammar in frame.hpp, with any numbers.
+// The fields of a frame, as in the grammar in frame.hpp. They may hold invalid values.
 struct FrameParts {
   std::uint8_t kind;
   std::uint64_t id;
@@ -70,7 +70,8 @@ static void check_damaged(const FrameParts& parts, Dice& dice) {
   damaged.kind = static_cast<std::uint8_t>(6 + dice.below(251));
   check_refused("decode an unknown kind", damaged.bytes(), "an unknown kind is refused");
 
-  // The sum with the bytes before the payload may overflow, and the lower bits may be right.
+  // These sizes catch a decoder that overflows when it adds the header's length, or that compares
+  // only the low bits of the size.
   damaged = parts;
   damaged.size = dice.one_in(2) ? ~dice.below(32) : parts.size + (1ULL << dice.below(64));
   check_refused("decode too large a size", damaged.bytes(),

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 5a: what a node keeps of calls and questions.
+// 5a: a node must free the memory of finished RPCs, both outgoing and incoming.
 #include <testkit/catch.hpp>
 #include <testkit/cluster/wired_node.hpp>
 #include <testkit/growth.hpp>

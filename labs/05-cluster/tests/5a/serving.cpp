@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 5a: the node that is asked, frame by frame. Its handler echoes a question after one second.
+// 5a: the server side of an RPC, frame by frame. The handler echoes a request after one second.
 #include <testkit/catch.hpp>
 #include <testkit/cluster/endpoint.hpp>
 

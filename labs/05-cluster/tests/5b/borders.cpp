@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 5b: keys of any bytes at the borders of regions, and all that an entry does.
+// 5b: keys with arbitrary bytes at the boundaries of regions, and the effects of applying a
+// command.
 #include <patina/cluster/regions.hpp>
 #include <testkit/catch.hpp>
 #include <testkit/cluster/noted_regions.hpp>

@@ -9,7 +9,7 @@
 using namespace patina::cluster;
 using namespace testkit;
 
-// A region, and the epoch and the key that an operation brings to it.
+// A region, together with the epoch and the key of an operation on it.
 struct Situation {
   const Region& region;
   std::optional<Epoch> epoch;
@@ -33,7 +33,7 @@ struct Situation {
   }
 };
 
-// divide() takes no epoch, and a write names no key of the range.
+// Excluded combinations: divide() takes no epoch, and the test gives no key for a write.
 static const Reach reach("5b",
                          {"divide", "apply a split", "apply a write", "request no key",
                           "request one key", "request a range", "request without an end"},

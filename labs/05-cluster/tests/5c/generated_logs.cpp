@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 5c: random logs. group_log_model.hpp has the contracts in recovery.hpp and log_use.hpp as a
-// model. First come the checks against it, and then the generator of the records.
+// 5c: random logs. group_log_model.hpp models the contracts in recovery.hpp and log_use.hpp. This
+// file first has the checks against that model, and then the generator of the records.
 #include <patina/cluster/log_use.hpp>
 #include <patina/cluster/recovery.hpp>
 #include <testkit/by_field.hpp>
@@ -17,7 +17,7 @@ struct LogModel {
   std::map<GroupId, GroupModel> groups;
   std::vector<std::pair<LogRecord, std::uint64_t>> log;  // each record with its segment
   LogUse use;
-  // "first_needed() never falls", not even from what it is before the first record.
+  // "first_needed() never falls", not even below its value for an empty log.
   std::uint64_t first_needed_before = use.first_needed();
 
   void write(const LogRecord& record, std::uint64_t segment) {
@@ -84,7 +84,7 @@ struct LogModel {
   }
 };
 
-// What the log has of the group of an operation.
+// The state of one group in the log, for measuring which states the operations cover.
 struct GroupInLog {
   const LogModel& model;
   GroupId id;
@@ -110,7 +110,7 @@ struct GroupInLog {
   }
 };
 
-// Only a group with entries can replace some, or take a snapshot below its last one.
+// Only a group that has entries can replace entries, or take a snapshot before its last entry.
 static Reach::Pairs pairs_that_need_entries() {
   Reach::Pairs pairs;
   for (const char* const operation :
@@ -130,10 +130,10 @@ static const Reach reach("5c logs",
 struct LogGenerator {
   std::optional<LogModel> model{std::in_place};  // a restart makes a new one
   std::size_t groups_max;
-  std::size_t lossy;  // this group may leave entries out
+  std::size_t lossy;  // the index of the group whose entries may have gaps
   std::uint64_t segment;
   DrawnIds ids;
-  std::size_t next_recovery = 0;  // when the log is this long
+  std::size_t next_recovery = 0;  // check recovery again when the log has this many records
   bool was_cut = false;
 
   explicit LogGenerator(Dice& dice)
@@ -148,7 +148,7 @@ struct LogGenerator {
     reach.count(operation, GroupInLog{*model, id, was_cut});
   }
 
-  // The log may move on to a later segment, too.
+  // Picks a random group. It may also advance the log to a later segment.
   GroupId draw_group(Dice& dice) {
     const GroupId id{ids[dice.below(groups_max)] - 1};
     segment += dice.below(3);
@@ -208,8 +208,9 @@ struct LogGenerator {
     model->write({id, whole}, segment);
   }
 
-  // The node removes segments that nobody needs, and then reads the others after a crash. So "a
-  // group's first entries may be missing", and a new LogUse notes many records before any query.
+  // The node removes the segments that no group needs, crashes, and reads the remaining segments.
+  // So "a group's first entries may be missing", and a new LogUse notes many records before any
+  // query.
   void restart(Dice& dice) {
     if (model->log.empty()) return;
     const std::uint64_t removable = model->first_to_keep() - model->log.front().second;
@@ -224,7 +225,7 @@ struct LogGenerator {
     next_recovery = 0;
   }
 
-  // A query is about every group, also about one that has no record yet.
+  // Records a query for coverage. A query concerns every group, including one without records.
   void count_query(const char* query) const {
     for (std::size_t n = 0; n < std::min<std::size_t>(groups_max, 3); ++n)
       count(query, GroupId{ids[n] - 1});

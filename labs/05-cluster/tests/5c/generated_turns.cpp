@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 5c: random Readys, turns and syncs. First comes the contract in turn.hpp as a model, and then the
-// generator of its inputs.
+// 5c: random Readys, turns and syncs. This file first has a model of the contract in turn.hpp, and
+// then the generator of the inputs.
 #include <testkit/by_field.hpp>
 #include <testkit/cluster/drawn_readys.hpp>
 #include <testkit/reach.hpp>
@@ -16,8 +16,8 @@ struct TurnContents {
   std::vector<std::string> apply;
   std::vector<std::pair<GroupId, ReadState>> reads;
 
-  // The log gets the snapshot, the entries and the hard state, in this order. Only the leader's
-  // snapshot is installed, and only the group's own one keeps the log.
+  // The log gets the snapshot, the entries and the hard state, in this order. A snapshot from the
+  // leader is installed and replaces the log. A snapshot that the group took itself keeps the log.
   void add(GroupNode from, const Ready& ready) {
     if (ready.snapshot)
       write.push_back(encode_record({from.group, KeptSnapshot{ready.snapshot, !ready.is_install}}));
@@ -53,15 +53,15 @@ struct TurnContents {
 struct TurnModel {
   struct Known {
     Ready ready;
-    std::uint64_t earliest = 0;  // the sync of this turn may release it; 0: it needs none
-    std::uint64_t latest = 0;    // the sync of this turn must release it
+    std::uint64_t earliest = 0;  // the first turn whose sync may release the Ready; 0 if none
+    std::uint64_t latest = 0;    // the turn whose sync must release it at the latest
   };
   struct Group {
     ScriptedNode node;
     std::vector<Known> readys;
     std::size_t taken = 0;
     std::size_t released = 0;
-    std::uint64_t needs_turn = 0;  // that took its last Ready with must_sync
+    std::uint64_t needs_turn = 0;  // the turn that took the group's last Ready with must_sync
 
     bool has_ready() const {
       return taken < readys.size() && (!node.is_one_at_a_time || taken <= node.on_disk().size());
@@ -73,8 +73,8 @@ struct TurnModel {
   std::map<GroupId, Group> groups;
   std::uint64_t last_turn = 0;
   std::uint64_t turn_on_disk = 0;
-  std::vector<std::uint64_t> syncs = {0};  // the turns that have asked for one
-  std::multiset<std::string> due;          // messages
+  std::vector<std::uint64_t> syncs = {0};  // the turns that have requested a sync
+  std::multiset<std::string> due;          // the messages that must be sent now
 
   void take(const std::vector<GroupNode>& given) {
     step(numbered("take turn ", ++last_turn) + numbered(", groups: ", given.size()));
@@ -143,7 +143,7 @@ struct TurnModel {
   }
 };
 
-// One group, when a call of take() or synced() begins.
+// The state of one group at the start of a call of take() or synced().
 struct GroupState {
   const TurnModel& model;
   const TurnModel::Group& group;
@@ -167,7 +167,8 @@ struct GroupState {
   }
 };
 
-// The operations from "must_sync" on are a take() that finds this field in the group's next Ready.
+// The operations from "must_sync" to "nothing" each mean a call of take() that finds the named
+// field in the group's next Ready.
 static const Reach reach("5c turns", {"synced", "synced for an earlier turn", "synced again",
                                       "take without the group", "take with the group", "must_sync",
                                       "snapshot", "is_install", "append", "hard_state", "committed",
@@ -205,8 +206,8 @@ struct TurnGenerator {
     group.readys.push_back({ready});
   }
 
-  // A replica leaves and comes back. "Nothing stays of a Ready that was released", so the new node
-  // gets the calls of persisted(), and its Readys count from 1.
+  // A replica is removed and recreated. "Nothing stays of a Ready that was released", so the new
+  // node must get the calls of persisted(), and its Readys are numbered from 1 again.
   void replace_node(GroupId id) {
     const auto found = model.groups.find(id);
     if (found == model.groups.end() || found->second.is_waiting()) return;
@@ -232,7 +233,8 @@ struct TurnGenerator {
     model.take(given);
   }
 
-  // Mostly a recent one. Syncs may be reported twice, and out of order.
+  // Reports the sync of a turn, usually a recent one. Syncs may be reported twice, and out of
+  // order.
   void sync(Dice& dice) {
     const std::size_t last = model.syncs.size() - 1;
     const std::uint64_t turn = model.syncs[last - dice.size(last)];

@@ -30,7 +30,8 @@ std::string routes_of(const std::vector<Outgoing>& messages) {
   return text.empty() ? "nothing" : text;
 }
 
-// "group 1: snapshot 5, entry 6, read 9", in the order in which the host would do it.
+// Returns a text such as "group 1: snapshot 5, entry 6, read 9", in the order in which the host
+// would do the work.
 std::string work_of(const Turn& turn) {
   std::string text;
   GroupId last{99};

@@ -34,7 +34,8 @@ LogRecord rewritten(SnapshotPtr snapshot, std::vector<Entry> entries) {
   return {GroupId{1}, Restored{{}, std::move(snapshot), std::move(entries)}};
 }
 
-// "group 1: term 2 vote 3 commit 0 snapshot 5 entries 6 7", without the parts that are empty.
+// Recovers `log`, and returns a text such as "group 1: term 2 vote 3 commit 0 snapshot 5 entries 6
+// 7". Empty parts are left out.
 std::string restored_from(const std::vector<LogRecord>& log) {
   NotedRecovery recovery;
   for (const LogRecord& record : log) recovery.take(record);

@@ -10,7 +10,7 @@
 using namespace patina::cluster;
 using namespace testkit;
 
-// The map, and what it has at the key of an operation.
+// The state of the map at the key of an operation, for measuring coverage.
 struct AtKey {
   const std::vector<Route>& routes;
   const std::set<std::string>& forgotten;
@@ -79,8 +79,8 @@ struct MapModel {
 
   RegionMap map;
   std::vector<Route> routes;
-  std::set<std::string> forgotten;  // the first keys of these regions
-  std::string key;                  // is looked up after each operation
+  std::set<std::string> forgotten;  // the first keys of forgotten regions
+  std::string key;                  // the key that is looked up after each operation
   Epoch epoch;
   std::vector<std::string> borders;
   DrawnIds ids;
@@ -94,7 +94,8 @@ struct MapModel {
     return {keys.begin(), keys.end()};
   }
 
-  // Often the border at which a region of the map begins, or the next one.
+  // Picks the index of a boundary key: often the one at which a region of the map begins, or the
+  // one after that.
   std::size_t draw_border(Dice& dice) const {
     if (routes.empty() || !dice.one_in(2)) return dice.below(borders.size());
     const std::string& begin = routes[dice.below(routes.size())].region.keys.begin;
@@ -134,7 +135,8 @@ struct MapModel {
     bool is_news = true;
     for (const Route& old : routes) {
       if (old.region.epoch > region.epoch && is_rival(old)) is_news = false;
-      // The leader of the group's earlier range may stay, too.
+      // A report without a leader keeps the known leader of the same region. If the group's range
+      // has changed, the map may keep the old leader or drop it.
       if (old.region.group == region.group && named == NodeId{} &&
           (old.region == region || (found != nullptr && found->leader == old.leader)))
         route.leader = old.leader;

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 5d: random sequences on a timestamp window, which begins as a follower's.
+// 5d: random sequences of calls on a TimestampWindow that starts on a follower. The window's end is
+// the high-water mark that the timestamp oracle persists.
 #include <patina/cluster/timestamp_window.hpp>
 #include <testkit/cluster/drawn.hpp>
 #include <testkit/reach.hpp>
@@ -10,7 +11,7 @@ using namespace patina::cluster;
 using namespace testkit;
 using patina::mvcc::make_timestamp;
 
-// Only a leader gives timestamps and moves the end.
+// Only a leader hands out timestamps and proposes a new end.
 static const Reach reach("5d window", {"lead", "applied", "take", "next_end", "end"},
                          {{"take", "has never led"}, {"next_end", "has never led"}});
 
@@ -19,11 +20,11 @@ struct WindowModel {
 
   TimestampWindow window;
   Timestamp end;
-  Timestamp unused;  // this leader has given no timestamp from here on
+  Timestamp unused;  // the lowest timestamp that this leader may still hand out
   std::uint64_t now_ms;
   int times_led = 0;
-  bool has_given = false;    // since lead()
-  bool was_refused = false;  // the last take()
+  bool has_given = false;    // take() has succeeded since lead()
+  bool was_refused = false;  // the last take() was refused
 
   explicit WindowModel(Dice& dice) : now_ms(draw_number(dice) % (1ULL << 42)) {}
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 5d: a map with gaps and neighbours, and what a report leaves alone.
+// 5d: lookups in a region map with gaps and adjacent regions, and which entries a report changes.
 #include <testkit/catch.hpp>
 #include <testkit/cluster/noted_map.hpp>
 
@@ -23,7 +23,7 @@ std::string group_in(const Route* route) {
   return route == nullptr ? "unknown" : "group " + to_string(route->region.group);
 }
 
-// "1[c,g) led by 2; 2[g,)"
+// Returns the map as a text such as "1[c,g) led by 2; 2[g,)".
 std::string listed(const NotedRegionMap& map) {
   std::string text;
   for (const Route& each : map.routes()) {
@@ -34,7 +34,7 @@ std::string listed(const NotedRegionMap& map) {
   return text;
 }
 
-// Groups 1 to 3 in epoch 5; nobody has the keys before c, from k to m, and from t on.
+// A map with groups 1 to 3 in epoch 5. It has gaps before c, from k to m, and from t on.
 NotedRegionMap with_gaps() {
   NotedRegionMap map;
   map.report(reported(1, {"c", "g"}, 5));

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 5d: how much room a leader has below its end, and where its timestamps go on.
+// 5d: how many timestamps a leader has left below its end (the persisted high-water mark), and
+// which timestamp it hands out next.
 #include <testkit/catch.hpp>
 #include <testkit/cluster/noted_window.hpp>
 
@@ -18,7 +19,7 @@ namespace {
 
 constexpr std::uint64_t per_ms = 1 << 17;  // timestamps in a millisecond
 
-// Has led since millisecond 10000, and its end is at 13000.
+// The window of a node that became leader at 10000 ms. Its end is at 13000 ms.
 NotedWindow fresh_leader() {
   NotedWindow window;
   window.applied(make_timestamp(10'000));
@@ -27,14 +28,14 @@ NotedWindow fresh_leader() {
   return window;
 }
 
-// "10000 ms + 4"
+// Formats a timestamp as a text such as "10000 ms + 4".
 std::string moment(std::optional<Timestamp> timestamp) {
   if (!timestamp) return "nothing";
   const std::uint64_t ms = patina::mvcc::milliseconds_of(*timestamp);
   return std::to_string(ms) + " ms + " + std::to_string(*timestamp - make_timestamp(ms));
 }
 
-// The millisecond of the end that the leader proposes; 0: none.
+// The new end that the leader proposes, in milliseconds, or 0 if it proposes none.
 std::uint64_t next_end_ms(const NotedWindow& window, std::uint64_t now_ms) {
   return patina::mvcc::milliseconds_of(window.next_end(now_ms).value_or(Timestamp{}));
 }

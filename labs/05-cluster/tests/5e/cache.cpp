@@ -23,7 +23,8 @@ Region part(std::uint64_t group, KeyRange keys, std::uint64_t epoch) {
   return {GroupId{group}, std::move(keys), Epoch{epoch}};
 }
 
-// A client that has asked node 1 about group 1, when it had the keys up to t, in epoch 2.
+// A client that has sent a request for group 1 to node 1. The request's route says that the region
+// has the keys up to t, in epoch 2.
 struct Client {
   explicit Client(const std::vector<Region>& known) {
     for (const Region& region : known) map.report({region, NodeId{1}});
@@ -38,7 +39,7 @@ struct Client {
     return hears(Trouble::Kind::epoch_changed, 0, std::move(now));
   }
 
-  // "1[,t) at 1; 2[t,) at 0": groups, their keys and their leaders.
+  // Lists each group with its key range and its leader, as in "1[,t) at 1; 2[t,) at 0".
   [[nodiscard]] std::string routes() const {
     std::string text;
     for (const Route& each : map.routes())

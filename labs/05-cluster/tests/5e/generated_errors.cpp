@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 5e: random region errors, at a client whose map is partly out of date. First comes the contract
-// in region_errors.hpp as a model, and then the generator of its inputs.
+// 5e: random region errors, at a client whose region cache is partly out of date. This file first
+// has a model of the contract in region_errors.hpp, and then the generator of the inputs.
 #include <patina/cluster/region_errors.hpp>
 #include <testkit/cluster/drawn_map.hpp>
 #include <testkit/reach.hpp>
@@ -10,7 +10,7 @@
 using namespace patina::cluster;
 using namespace testkit;
 
-// One call of react().
+// Makes one call of react(), and checks its result and its changes to the map.
 struct ReactionModel {
   using Kind = Trouble::Kind;
 
@@ -18,7 +18,7 @@ struct ReactionModel {
   const Route& asked;
   RegionMap& map;
   const std::vector<Route> before = map.routes();
-  std::vector<Route> told = {};  // by the trouble
+  std::vector<Route> told = {};  // the routes that the region error reports
 
   void check_reaction() {
     const Next next = react(trouble, asked, map);
@@ -40,7 +40,8 @@ struct ReactionModel {
     check_other_routes();
   }
 
-  // The route gets the named leader, or loses its own. After a late answer, either Next will do.
+  // The route must get the leader that the error names, or lose its leader if none is named. If the
+  // map already has a newer epoch, the error is stale, and either retrying or pausing is accepted.
   void check_not_leader(Next next) {
     told = {{asked.region, trouble.leader}};
     const Epoch known = newest_in(before, asked);
@@ -51,8 +52,9 @@ struct ReactionModel {
     check((next == Next::ask_again) == has_name, "it asks again just if a leader is named");
   }
 
-  // A region is news if it is newer than the map and the request. If it is newer than only one of
-  // them, and the map has nothing newer, it may count as news.
+  // A region in the error is new information if its epoch is newer than both the map's and the
+  // request's. If it is newer than only one of them, and the map has nothing newer, a solution may
+  // treat it as new or as old.
   void check_epoch_changed(Next next) {
     for (const Region& region : trouble.regions) told.push_back({region, leader_after(region)});
     bool may_be_news = false;
@@ -69,8 +71,9 @@ struct ReactionModel {
     check(may_be_news || next != Next::ask_again, "it pauses after old news");
   }
 
-  // The node that was asked. If the request's route named none, 5d leaves open whether the group's
-  // leader outlasts a new epoch.
+  // The leader that `region` must have in the map afterwards: the node that got the request. If the
+  // request's route had no leader, task 5d does not say whether the group's old leader is kept in a
+  // new epoch, so both results are accepted.
   NodeId leader_after(const Region& region) const {
     const Route* const now = map.find(region.keys.begin);
     if (asked.leader != NodeId{} || now == nullptr || now->region != region) return asked.leader;
@@ -80,7 +83,7 @@ struct ReactionModel {
     return is_kept ? now->leader : asked.leader;
   }
 
-  // Routes of other regions stay as they are, and none is made up.
+  // Checks that the routes of other regions are unchanged, and that no route was invented.
   void check_other_routes() const {
     std::set<GroupId> explained;
     for (const Route& route : told)
@@ -92,8 +95,8 @@ struct ReactionModel {
         explained.insert(old.region.group);
         continue;
       }
-      // "Only of an unknown_region may the newest route go": a region that the node merely names
-      // again may get another leader, but it stays.
+      // "Only of an unknown_region may the newest route go". So if the error merely names a known
+      // region again, that region may get another leader, but it stays in the map.
       const Epoch newest = newest_in(told, old);
       const bool is_replaced =
           newest > old.region.epoch || (newest == old.region.epoch && has_region(old));
@@ -117,7 +120,7 @@ struct ReactionModel {
     return found != nullptr && *found == route;
   }
 
-  // Of the routes that overlap `place`; 0 if there is none.
+  // The newest epoch among the routes that overlap `place`, or 0 if none does.
   static Epoch newest_in(const std::vector<Route>& routes, const Route& place) {
     Epoch epoch{0};
     for (const auto& [region, leader] : routes)
@@ -126,7 +129,7 @@ struct ReactionModel {
   }
 };
 
-// What the map has in the range of the route by which the request went.
+// The state of the map within the key range of the request's route, for measuring coverage.
 struct AskedRange {
   const RegionMap& map;
   const Route& asked;
@@ -148,7 +151,7 @@ struct AskedRange {
   }
 };
 
-// The first seven are the names of the kinds of Trouble.
+// The first seven operations are the names of the values of Trouble::Kind.
 static const Reach reach("5e troubles",
                          {"not leader", "epoch changed", "unknown region", "not ready",
                           "overloaded", "lost", "failed", "not leader, without a name",
@@ -171,14 +174,15 @@ struct TroubleGenerator : DrawnMap {
     return name_of(trouble.kind);
   }
 
-  // A route that the map has now, or one that the client may have had at another time.
+  // Picks the request's route: one that the map has now, or one that it may have had earlier.
   Route draw_asked(Dice& dice) const {
     const Route drawn{draw_recent_region(dice), draw_node(dice)};
     const Route* const known = map.find(drawn.region.keys.begin);
     return dice.one_in(5) && known != nullptr ? *known : drawn;
   }
 
-  // The asked region itself, what has become of a part of it, or any other region.
+  // Picks a region for the error to name: the requested region, a region that was split from it, or
+  // any other region.
   Region draw_named(const Region& asked, Dice& dice) const {
     if (!dice.one_in(2)) return draw_recent_region(dice);
     std::vector<const Region*> parts;
@@ -205,7 +209,7 @@ struct TroubleGenerator : DrawnMap {
 
 TEST_CASE("5e.36 After any region error, a client has the news and its other routes", "[5e.36]") {
   using Draw = TroubleGenerator;
-  // Troubles have the most cases, so they get half of the calls.
+  // `hear` is listed four times, because region errors have the most cases.
   check_sequences<Draw>({&Draw::split_partly_heard, &Draw::forget, &Draw::look_up, &Draw::hear,
                          &Draw::hear, &Draw::hear, &Draw::hear},
                         10'000, Shrink::numbers);

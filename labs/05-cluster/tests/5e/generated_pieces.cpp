@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 5e: random requests and answers. First comes the contract of divide() as a model, and then the
-// generator of the inputs. join_model.hpp has the contract of join().
+// 5e: random requests and answers. This file has a model of the contract of divide(), and then the
+// generator of the inputs. join_model.hpp models the contract of join().
 #include <patina/cluster/route_request.hpp>
 #include <testkit/cluster/drawn_fields.hpp>
 #include <testkit/cluster/drawn_map.hpp>
@@ -14,7 +14,7 @@ using namespace patina::cluster;
 using namespace testkit;
 namespace mvcc = patina::mvcc;
 
-// `member` is the key of the request, or its list of keys or mutations.
+// `member` points to the request's field that holds its key, its keys or its mutations.
 template <class Asked, auto member>
 struct DivisionModel {
   const Asked& asked;
@@ -23,7 +23,7 @@ struct DivisionModel {
   std::vector<std::pair<Route, Asked>> pieces;
   std::set<std::string> unknown;
 
-  // Each key goes to its region, in order. A divided Prewrite is not whole.
+  // Each key goes to its region's piece, in order. A Prewrite in several pieces loses is_whole.
   DivisionModel(const Asked& request, const RegionMap& routes) : asked(request), map(routes) {
     without_keys.*member = {};
     if constexpr (std::is_same_v<Asked, mvcc::Prewrite>) {
@@ -38,7 +38,8 @@ struct DivisionModel {
     }
   }
 
-  // The first key of a region begins its piece. Null: the map has no region for this key.
+  // Returns the piece for the region of `key`, and creates it on first use. Returns null if the map
+  // has no region for this key.
   Asked* piece_for(const std::string& key) {
     const Route* const route = map.find(key);
     if (route == nullptr) {
@@ -68,14 +69,14 @@ struct DivisionModel {
   }
 };
 
-// The keys of a request, and where the map has them.
+// The keys of a request, and how they fall into the map's regions, for measuring coverage.
 struct KeysInMap {
   const RegionMap& map;
   std::vector<std::string> keys;
 
   Kinds kinds() const {
     const std::vector<Route> routes = map.routes();
-    std::vector<const Route*> visits;  // neighbours in the request share a visit to their region
+    std::vector<const Route*> visits;  // the keys' regions, without consecutive duplicates
     bool is_at_border = false;
     bool lacks_leader = false;
     for (const std::string& key : keys) {
@@ -134,8 +135,8 @@ struct PieceAnswers {
   }
 };
 
-// The answer of a Resolve has no fields. The other requests are never divided, and request() joins
-// their single answers.
+// The answer of a Resolve has no fields, so it never objects. Get, CheckStatus and Heartbeat are
+// not listed: they are never divided, and request() tests join on their single answers.
 static const Reach join_reach("5e join", {"Prewrite", "Commit", "Rollback", "Resolve"},
                               {{"Resolve", "only the first objects"},
                                {"Resolve", "only an inner one objects"},
@@ -154,14 +155,14 @@ struct RequestGenerator : DrawnMap {
     return text;
   }
 
-  // Often where a region begins, or just after that.
+  // Picks a random key, which is often a region's first key or the key just after it.
   std::string draw_key_of_request(Dice& dice) const {
     if (!dice.one_in(3)) return draw_key(dice);
     const std::string& begin = current[dice.below(current.size())].keys.begin;
     return dice.one_in(2) ? begin + '\0' : begin;
   }
 
-  // Some requests have only keys that the map knows, and some have them in order.
+  // Picks a request's keys. Sometimes they avoid the map's gaps, and sometimes they are sorted.
   std::vector<std::string> draw_keys(Dice& dice) const {
     const std::size_t count = dice.one_in(6) ? 20 + dice.size(280) : 1 + dice.size(3);
     const bool avoids_gaps = dice.one_in(2);
@@ -174,8 +175,8 @@ struct RequestGenerator : DrawnMap {
     return keys;
   }
 
-  // Each key comes once. Usually one of them is the primary key, and the others are the
-  // secondaries of an async commit.
+  // Removes duplicate keys, and makes a mutation of each. Usually one of the keys becomes the
+  // primary key, and the others the secondaries of an async commit.
   static void set_keys(mvcc::Prewrite& asked, std::vector<std::string>& keys, Dice& dice) {
     std::set<std::string> seen;
     std::erase_if(keys, [&](const std::string& key) { return !seen.insert(key).second; });
@@ -225,7 +226,7 @@ struct RequestGenerator : DrawnMap {
   void answers(Dice& dice) {
     using Outcome = mvcc::Commit::Outcome;
     const std::size_t count = 2 + dice.size(dice.one_in(8) ? 300 : 3);
-    const std::size_t rarity = 1 + dice.below(count);  // of a piece that does not just succeed
+    const std::size_t rarity = 1 + dice.below(count);  // one in this many pieces objects
     const mvcc::Timestamp committed{draw_number(dice)};
     std::vector<mvcc::Prewrite::Answer> prewrites(count);
     std::vector<mvcc::Commit::Answer> commits(count);

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 5e: requests of each kind, field by field, and answers in each order.
+// 5e: how each kind of request is divided by region, field by field, and how the answers are joined
+// in any order.
 #include <patina/cluster/route_request.hpp>
 #include <testkit/catch.hpp>
 #include <testkit/cluster/noted_routes.hpp>
@@ -31,7 +32,7 @@ RegionMap from_c_on() {
   return map;
 }
 
-// "group 1 at node 4: d e; group 2 at node 5: m"
+// Divides `request`, and returns a text such as "group 1 at node 4: d e; group 2 at node 5: m".
 std::string pieces_for(const mvcc::Request& request) {
   const Division division = divide(request, from_c_on());
   std::string text = division.unknown ? "unknown key " + *division.unknown : "";

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 5f: each comparison and measure at its limits, and what run and merge give before finish.
+// 5f: edge cases of each comparison and each measure (aggregate function), and the partial results
+// of run and merge before finish.
 #include <patina/cluster/run_plan.hpp>
 #include <testkit/catch.hpp>
 #include <testkit/cluster/noted_plans.hpp>
@@ -27,7 +28,7 @@ using testkit::noted_plans::run;
 
 constexpr std::int64_t int_max = std::numeric_limits<std::int64_t>::max();
 
-// One row for each cell, which is in column 1. The keys are a, b, c, ...
+// Makes one row for each cell. Column 0 holds the key (a, b, c, ...), and column 1 the cell.
 std::vector<Row> column_of(const std::vector<Cell>& cells) {
   std::vector<Row> rows;
   rows.reserve(cells.size());

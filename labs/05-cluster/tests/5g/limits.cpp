@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 5g: each number of the contract at its limit, and nodes that differ from each other.
+// 5g: each threshold of the contract at its exact boundary, and nodes that differ from each other.
 #include <patina/cluster/slow_node.hpp>
 #include <testkit/catch.hpp>
 #include <testkit/cluster/check_answers.hpp>
@@ -43,12 +43,12 @@ WatchedNode scraped(const std::string& before, const std::string& after) {
           {}};
 }
 
-// How many syncs of a node took how long.
+// The syncs of one node, as pairs of a count and a duration.
 using Syncs = std::vector<std::pair<int, std::chrono::microseconds>>;
 
 Syncs all_take(std::chrono::microseconds took) { return {{200, took}}; }
 
-// The nodes have the ids 11, 12, ...
+// Returns what find_slow reports for nodes with these syncs. The nodes have the ids 11, 12, ...
 std::string blamed(const std::vector<Syncs>& disks) {
   std::vector<WatchedNode> nodes;
   for (const Syncs& disk : disks) {
@@ -59,7 +59,8 @@ std::string blamed(const std::vector<Syncs>& disks) {
   return text_of(find_slow(nodes));
 }
 
-// 100 samples, `times` over. The rest of them are in `idle`.
+// A profile in which `sort` and `parse` have the given percentages of the samples, and `idle` has
+// the rest. It has 100 * `times` samples.
 Profile shares(std::uint64_t sort, std::uint64_t parse, std::uint64_t times = 1) {
   Profile profile;
   if (sort > 0) profile[{"main", "sort"}] = sort * times;

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 5h: rules 4 to 6, and which rule comes first. Regions with leader 0 only fill their nodes.
+// 5h: rules 4 to 6, and the priority among the rules. A region with leader 0 has no known leader,
+// and serves only to add replicas to its nodes.
 #include <patina/cluster/placement.hpp>
 #include <testkit/catch.hpp>
 #include <testkit/cluster/placement_cases.hpp>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 5h: rules 1 to 3, one sentence at a time.
+// 5h: rules 1 to 3, with a check for each sentence of their contract.
 #include <patina/cluster/placement.hpp>
 #include <testkit/catch.hpp>
 #include <testkit/cluster/scene.hpp>

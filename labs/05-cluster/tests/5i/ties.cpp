@@ -105,7 +105,8 @@ TEST_CASE("5i.19 goes_first takes a silent voter for a living one, and never a d
   step("node 4, the leader, is dead");
   nine.set(4, Health::dead);
   CHECK(nine.goes_first({1, 2, 4, 7}, 4) == 1);
-  // The contract asks nothing of goes_first if the leader is the only voter.
+  // The contract does not specify goes_first if the leader is the only voter. So this test uses
+  // draw_zone_case, which never generates that case.
   check_answers(4000, draw_zone_case, &ZoneCase::goes_first, [](const ZoneCase& drawn) {
     return drawn.judged_removal(noted::goes_first(drawn.members.voters, drawn.leader, drawn.sites));
   });

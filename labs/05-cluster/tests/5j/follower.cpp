@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 5j: what a follower and its leader tell each other, and what changes while they wait.
+// 5j: the messages between a follower and its leader in a follower read, and state that changes
+// while they wait.
 #include <patina/cluster/replica_reads.hpp>
 #include <testkit/catch.hpp>
 #include <testkit/cluster/follower_cases.hpp>
@@ -31,7 +32,8 @@ std::string reply_of(ScriptedLeader& leader) {
 
 patina::mvcc::Get get_at_100() { return {"key", Timestamp{100}, {}}; }
 
-// The leader answers with this Trouble, or the replica has it after the wait.
+// Checks that read_here returns `trouble` unchanged. If `is_leaders`, the error comes from the
+// leader; otherwise the replica's own refusal() reports it after the wait.
 void check_passed_on(const Trouble& trouble, const patina::mvcc::Request& request,
                      bool is_leaders) {
   step(std::string(is_leaders ? "the leader" : "after the wait, refusal()") + " says `" +

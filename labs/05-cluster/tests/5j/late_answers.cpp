@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 5j: answers that come out of order, and a hand-over that is announced twice.
+// 5j: responses that arrive out of order, and a leadership transfer that is announced twice.
 #include <patina/cluster/leader_lease.hpp>
 #include <testkit/catch.hpp>
 #include <testkit/cluster/noted_reads.hpp>

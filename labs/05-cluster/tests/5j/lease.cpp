@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 5j: when a lease ends, and rounds that overlap with each other or with a change of terms.
+// 5j: when a lease ends, and heartbeat rounds that overlap each other or a change of term.
 #include <patina/cluster/leader_lease.hpp>
 #include <testkit/catch.hpp>
 #include <testkit/cluster/lease_sequences.hpp>
@@ -23,7 +23,7 @@ class Reader {
   Reader() = default;
   Reader(const Reader&) = delete;
   Reader& operator=(const Reader&) = delete;
-  ~Reader() { stage.pass(1s); }  // until all rounds have ended
+  ~Reader() { stage.pass(1s); }  // waits until all rounds have ended
 
   // Begins a read, and does not wait for its end.
   std::string read() {

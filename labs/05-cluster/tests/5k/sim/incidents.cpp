@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 5k: three incidents in a shop on the whole cluster. All layers run in each of them.
+// 5k: three incidents in a shop that runs on the whole cluster. All five layers of layers() are
+// active in each incident.
 #include <patina/oncall/commit_retry.hpp>
 #include <patina/oncall/disk_retry.hpp>
 #include <patina/oncall/hedged_reads.hpp>
