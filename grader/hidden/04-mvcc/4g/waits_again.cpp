@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 4g, hidden: wait-for graphs and wait queues out of a seed.
+// 4g, hidden: wait-for graphs and wait queues that are generated from a random seed.
 #include <testkit/catch.hpp>
 
 #include <patina/base/random.hpp>
@@ -21,7 +21,7 @@ using Wait = Hold::Wait;
 
 namespace {
 
-// Can `to` be reached from `from`, if each waiter leads to its holder?
+// Does the wait-for graph have a path from `from` to `to`? An edge goes from a waiter to a holder.
 bool leads(const std::vector<Wait>& waits, Timestamp from, Timestamp to) {
   std::set<Timestamp> reached = {from};
   for (std::size_t i = 0; i < waits.size(); ++i)
