@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""Fixtures of the end-to-end tests, and their summary in the form that a stage of ./test has."""
+"""Fixtures of the end-to-end tests, and hooks that print their results in the format that ./test reads."""
 
 import fcntl
 import os
@@ -13,11 +13,12 @@ from pathlib import Path
 import pytest
 from course_files import LABS, ROOT, without_progress
 
-# Three files of the stage that runs these tests (stage.sh). A stage that a test starts has its own.
+# stage.sh passes the names of three files. They are removed from the environment, so that a stage that one of these
+# tests starts does not write to the same files.
 PROGRESS = Path(os.environ.pop("PATINA_PROGRESS", os.devnull))
 PASSED_TESTS = Path(os.environ.pop("PATINA_PASSED", os.devnull))
 FAILURES = Path(os.environ.pop("PATINA_FAILURES", os.devnull))
-OUTCOMES = {}  # of the setup, the call and the teardown, by the test's id
+OUTCOMES = {}  # for each test's id, the outcomes of its setup, call and teardown
 
 
 def excerpt(output):
@@ -32,7 +33,9 @@ def pytest_addoption(parser):
 
 @pytest.hookimpl(trylast=True)
 def pytest_collection_modifyitems(config, items):
-    """Leaves out what has already passed on the same files. One test stays, so that the stage reports a check."""
+    """Deselects the tests that have already passed on the same source files. If that would leave no test, one is kept,
+    because a stage passes only if it reports a check.
+    """
     passed = {line.split("; ")[0] for line in PASSED_TESTS.read_text().splitlines()}
     left = [item for item in items if item.nodeid not in passed] or items[:1]
     config.hook.pytest_deselected(items=[item for item in items if item not in left])
@@ -48,7 +51,7 @@ def pytest_runtest_setup(item):
 
 
 def pytest_runtest_logreport(report):
-    """Notes each result at once, so that a stage that is stopped later can resume, and loses no failure's report."""
+    """Saves each result at once, so that an interrupted stage can resume, and keeps the reports of its failures."""
     outcomes = OUTCOMES.setdefault(report.nodeid, [])
     outcomes.append(report.outcome)
     if outcomes == ["passed", "passed", "passed"]:
@@ -92,7 +95,7 @@ def run():
 
 @pytest.fixture(scope="session")
 def copy_course(root):
-    """Copies the course's sources into a folder. What was built there stays, so that a second run is faster.
+    """Copies the course's sources into a folder. Earlier builds in that folder are kept, so a second run is faster.
 
     Stages run side by side, so the folder is locked until this run of pytest ends.
     """
@@ -140,7 +143,7 @@ def linter(run):
 
 @pytest.fixture(scope="session")
 def grade(root, run):
-    """Runs the built grader as `run` does: on this course, or on the one in the folder `course`."""
+    """Runs the built grader, with the options of the fixture `run`, on this course or on the copy named by `course`."""
 
     def run_grader(*words, course=root, env=None, **options):
         options.setdefault("cwd", course)
@@ -151,7 +154,7 @@ def grade(root, run):
 
 @pytest.fixture(scope="session")
 def grade_at_length(grade):
-    """As `grade`, for a command that takes minutes: ./test shows its progress."""
+    """Like `grade`, but for a command that takes minutes: ./test shows the command's progress while it runs."""
 
     def run_grader(*words, **options):
         if not PROGRESS.is_file():
@@ -186,10 +189,11 @@ def labs():
 
 @pytest.fixture(scope="session")
 def scratch(root):
-    """Returns an empty folder of this name under build/, which stays for a look after a failure."""
+    """Returns a function that makes an empty folder under build/. The folder is kept, for inspection after a failure.
+    """
 
     def empty_folder(name):
-        folder = (root / "build" / name).resolve()  # in the dev container, an output's folder is a link
+        folder = (root / "build" / name).resolve()  # in the dev container, this folder may be a symbolic link
         shutil.rmtree(folder, ignore_errors=True)
         folder.mkdir(parents=True)
         return root / "build" / name

@@ -26,7 +26,8 @@ $row
 END
 }
 
-# Prints the path of the linter $1. If it has none in the pinned version, `found` is the version that it has.
+# Prints the path of the linter $1 in its pinned version. If there is none, fails and sets `found` to the version that
+# is installed.
 find_pinned() {
   read_row "$1"
   found=none

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""Every hostile submission gets its verdict in judge mode, whether root judges or an ordinary user."""
+"""Every hostile submission gets its expected verdict in judge mode, whether the grader runs as root or not."""
 
 import os
 import pwd
@@ -28,7 +28,7 @@ def test_as_this_user(root, run):
 def test_as_nobody(root, run, copy_course):
     user = pwd.getpwnam("nobody")
     with tempfile.TemporaryDirectory(dir=os.environ.get("TMPDIR", "/var/tmp")) as name:
-        copy = copy_course(Path(name))  # only root may be able to read this course's folder
+        copy = copy_course(Path(name))  # The original course folder may be readable only by root.
         tests = shutil.copy(root / "build/grader/grader_tests", copy)
         cache = "build/judge/build/ccache"
         if (root / cache).exists():

@@ -13,7 +13,7 @@ LABS = sorted(path.parts[-3][:2] for path in ROOT.glob("labs/*/bench/rows.json")
 
 
 def measure(grade, report, *words):
-    """Returns all objects of the report, at any depth."""
+    """Runs `bench`, and returns every JSON object in its report, however deeply it is nested."""
     done = grade("bench", *words, "--format", "json", "--out", report, status=None, merged=True)
     if done.returncode == 75:
         pytest.skip(done.stdout.strip())

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// `bench waits`, with a shell script in the place of the grader that is timed. The script writes
-// down what it is asked and what it finds. No test asserts how long anything took.
+// Tests of `bench waits`. A shell script replaces the grader that is timed, and records its
+// arguments and the state of the learner's files. No test asserts how long anything took.
 #include <grader/course/catalogue.hpp>
 #include <grader/engine/bench/waits_report.hpp>
 #include <grader/tests/support/course_fixture.hpp>
@@ -78,7 +78,8 @@ struct TwoTasks : CourseFixture {
 
 Wait wait_of(const std::string& command, double wall_s) { return {command, wall_s, 1.5, 0, ""}; }
 
-// A task for each pair: the seconds of its one test, and of the whole task.
+// Makes a result with one task for each pair. A pair holds the seconds that the task's slowest test
+// takes, and the seconds that the whole task takes.
 WaitsResult result_of(const std::vector<std::pair<double, double>>& seconds) {
   load_catalogue(PATINA_ROOT);
   WaitsResult result;
@@ -100,7 +101,7 @@ TEST_CASE("bench waits runs a task, one public test of each flavour, and the tas
         Lines{"run 1a", "run 1a.01", "run 1a", "run 1b", "run 1b.01", "run 1b.04", "run 1b"});
   REQUIRE(result.tasks.size() == 2);
   CHECK(result.tasks[0].error.empty());
-  CHECK(result.tasks[1].error.empty());  // 1b.03 is for asan alone, and needs no verdict
+  CHECK(result.tasks[1].error.empty());  // 1b.03 runs only under asan, so it needs no verdict
   CHECK(result.tasks[1].tests.size() == 2);
 }
 

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Which sources are connected by the files that a learner edits.
+// Tests of how sources are grouped: two sources belong together if they include the same file that
+// a learner edits, or if a chain of such files connects them.
 #include <grader/engine/build/includes.hpp>
 #include <grader/tests/support/temp_folder.hpp>
 

@@ -18,7 +18,8 @@ using std::chrono::minutes;
 
 namespace {
 
-// A sparse file, of which two exceed the budget of objects and programs.
+// Adds a program to the store, as a sparse file. Two such programs exceed the store's size limit
+// for objects and programs.
 fs::path add_program(const TempFolder& build, const std::string& mode, const std::string& name,
                      fs::file_time_type used) {
   const std::string entry = mode + "/store/programs/" + name + "/program";
@@ -28,7 +29,7 @@ fs::path add_program(const TempFolder& build, const std::string& mode, const std
   return build / entry;
 }
 
-// Likewise, two exceed the budget of precompiled headers.
+// Adds a precompiled header. Two of them exceed the store's size limit for precompiled headers.
 fs::path add_precompiled(const TempFolder& build, const std::string& mode,
                          fs::file_time_type used) {
   const std::string entry = mode + "/store/preludes/key.hpp.gch";

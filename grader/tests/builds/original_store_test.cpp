@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// A copy of the course that a test has made shares compiled given code with its clone.
+// Tests make copies of the course. Such a copy shares the object files of given code with the clone
+// from which it was copied.
 #include <grader/course/original_course.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/build/object_store.hpp>
@@ -18,7 +19,7 @@ namespace fs = std::filesystem;
 
 constexpr const char* given_file = "labs/01-a/given/room/name.cpp";
 
-// A course with one given source, which holds its own path.
+// A course with one given source file. Its object file contains the source's path (__FILE__).
 class GivenCourse {
  public:
   explicit GivenCourse(const fs::path& root, const std::string& more = "")

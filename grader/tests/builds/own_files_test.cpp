@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What passes at home passes when it is judged: added files, helpers in earlier tasks, and the
-// package that ./grade submit makes. The tests that compile belong to the stage `abuse-judge`.
+// Work that passes on the learner's machine also passes in judge mode. This covers files that the
+// learner adds, helpers in earlier tasks' files, and the package that ./grade submit makes. The
+// tests that compile code belong to the stage `abuse-judge`.
 #include <grader/course/catalogue.hpp>
 #include <grader/course/starters/added_files.hpp>
 #include <grader/course/text.hpp>
@@ -118,7 +119,7 @@ TEST_CASE("own files: a helper in an earlier task's file serves a later task", "
   CHECK(run.exit == 0);
   CHECK(last_task(run).own_base == std::vector<std::string>{"1b", "1c"});
   files["rc.hpp"] += "inline void leave() { _exit(0); }\n";
-  CHECK(judged({"1h.01"}, files).exit == 3);  // a refused file helps nobody
+  CHECK(judged({"1h.01"}, files).exit == 3);  // a later task cannot use a refused file
 }
 
 TEST_CASE("own files: a .cpp file is linked if needed, and harmless if not", "[.][abuse-judge]") {

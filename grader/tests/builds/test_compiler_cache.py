@@ -8,7 +8,8 @@ import re
 
 from course_files import write_script
 
-# Its user saves the header twice: after ccache has had it preprocessed, and before the real compilation.
+# A compiler that imitates a user who saves the header twice: once after ccache has preprocessed the source, and again
+# just before the real compilation.
 COMPILER = """
 save() { [ ! -e "$1" ] || mv "$1" answer.hpp; }
 case " $* " in *" -E "*) ;; *) save third.hpp ;; esac
@@ -32,7 +33,7 @@ def test_no_object_is_kept_under_a_text_that_it_was_not_made_of(root, run, need,
     for answer, name in enumerate(["answer.hpp", "second.hpp", "third.hpp"], start=1):
         put(answer, name)
     compile_cached()
-    put(2, "answer.hpp")  # what ccache saw when it noted the object's sources
+    put(2, "answer.hpp")  # the text that the header had when ccache recorded the object's sources
     compile_cached()
     run("g++", "main.o", "-o", "main", cwd=tmp_path)
     run(tmp_path / "main", status=2)

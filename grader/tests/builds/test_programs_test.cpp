@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What the grader compiles for a test, and what it leaves alone. A little course stands for ours:
-// each test returns a number, and a program exits with the sum of its tests.
+// What the grader compiles for a test, and what it reuses. These tests use a tiny course, in which
+// each test returns a number, and a program's exit code is the sum of its tests' numbers.
 #include <grader/course/catalogue.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/build/test_programs.hpp>
@@ -81,7 +81,7 @@ class LittleCourse {
                      " T\", \"[" + id + "]\") { return " + number + "; }\n");
   }
 
-  // What the program of the first test exits with.
+  // Builds these tests, and returns the exit code of the program that contains the first one.
   int run(const std::vector<std::string>& ids, const fs::path& variant = {}) {
     std::vector<WantedTest> wanted;
     wanted.reserve(ids.size());
@@ -105,7 +105,7 @@ class LittleCourse {
   TempFolder folder;
   Code code = Code::labs_on_labs;
   BuildResult result;
-  std::size_t compiled = 0;  // by the last run
+  std::size_t compiled = 0;  // how many objects the last run() compiled
 
  private:
   std::size_t objects() const { return files_under(folder / "build/plain/store/objects").size(); }
@@ -120,11 +120,11 @@ TEST_CASE("One test compiles its own file, and an edit compiles only what includ
   CHECK(course.run({"1a.01"}) == 1);
   CHECK(course.compiled == 2);  // with the given source that no edit will touch
   CHECK(course.run({"1a.01", "1a.02", "1a.03"}) == 13);
-  CHECK(course.compiled == 2);  // the other two tests; the other given source
+  CHECK(course.compiled == 2);  // the other two tests joined, and the other given source
   course.folder.write(learners_file, value_header("2"));
   CHECK(course.run({"1a.01", "1a.02", "1a.03"}) == 16);
   CHECK(course.compiled == 2);
-  CHECK(course.run({"1a.03"}) == 16);  // the whole task's program is there
+  CHECK(course.run({"1a.03"}) == 16);  // it reuses the program of the whole task
   CHECK(course.compiled == 0);
 }
 
@@ -180,7 +180,7 @@ TEST_CASE("An error in a header fails only the tests that would fail by themselv
   course.folder.write(learners_file, value_header("Needed::one"));
   course.folder.write("labs/01-a/include/patina/needed.hpp",
                       "struct Needed { enum { one = 1 }; };\n");
-  // The headers of public tests are in the prelude of all.
+  // The test is hidden, because the headers of public tests are precompiled for all tests.
   course.add_test("1a.h01", "needed", "value()", "#include <patina/value.hpp>\n");
   course.add_test("1a.05", "value", "value()");
   CHECK(course.run({"1a.h01", "1a.01", "1a.05"}) == 1);
@@ -242,11 +242,11 @@ TEST_CASE("A test that needs the global namespace gets it, and errors name no ot
 TEST_CASE("A learner's function that lacks inline is found in its own task") {
   LittleCourse course;
   course.folder.write(learners_file, "#pragma once\nint value() { return 1; }\n");
-  for (const std::string id : {"1a.01", "1a.02"}) {  // seen by the test; by given code alone
+  for (const std::string id : {"1a.01", "1a.02"}) {  // included by the test, or by given code
     CHECK(course.run({id}) == not_built);
     CHECK(has(course.result.programs.at(id).output, "multiple definition of"));
   }
-  CHECK(course.run({"1a.03", "1a.01", "1a.02"}) == 10);  // it includes no such header
+  CHECK(course.run({"1a.03", "1a.01", "1a.02"}) == 10);  // 1a.03 does not include the header
 }
 
 TEST_CASE("A learner's variable that lacks inline is found where only given code includes it") {
@@ -262,7 +262,7 @@ TEST_CASE("A learner's own source sees the same earlier tasks as the tests do") 
   course.folder.write("build/plain/overlay/01-a/1a/patina/earlier.hpp",
                       "inline int earlier() { return 9; }\n");
   course.folder.write("labs/01-a/src/patina/earlier.hpp", "int earlier();\n");
-  course.folder.write("labs/01-a/src/patina/earlier.cpp",  // fits the learner's header alone
+  course.folder.write("labs/01-a/src/patina/earlier.cpp",  // fits only the learner's header
                       "#include <patina/earlier.hpp>\nint earlier() { return 5; }\n");
   course.folder.write(learners_file, "#pragma once\nint value();\n");
   course.folder.write("labs/01-a/src/patina/value.cpp",

@@ -10,12 +10,15 @@ import threading
 
 from real_nodes import ReplyError
 
-ACCOUNTS = [f"{letter}/account".encode() for letter in "acegimoqsy"]  # spread over a backup's keys and time
+# The names are spread over the key space, so that a backup reads the accounts at different times.
+ACCOUNTS = [f"{letter}/account".encode() for letter in "acegimoqsy"]
 TOTAL = 100 * len(ACCOUNTS)
 
 
 def transfer_until(stopped, nodes, node):
-    """Each transfer also counts itself, so that a lost or repeated one shows. Returns the acknowledged ones."""
+    """Moves money until `stopped` is set, and returns the number of acknowledged transfers. Each transfer also
+    increments a counter, which reveals a transfer that was lost or applied twice.
+    """
     chance, acknowledged, sent = random.Random(node), 0, 0
     while not stopped.wait(0.01):
         with contextlib.suppress(OSError, ReplyError):

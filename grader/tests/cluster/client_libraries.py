@@ -27,7 +27,7 @@ def conda_forges_python(run, need):
 
 
 def npm_modules(run, need):
-    """The folder that holds ioredis, and node-redis under its name in npm, redis. Its version 4 is redis-4."""
+    """Returns the folder with the npm packages ioredis, redis (node-redis 6) and redis-4 (node-redis 4)."""
     if int(run(need("node"), "-p", "parseInt(process.versions.node)").stdout) < 20:
         pytest.skip("npm's redis and ioredis need Node.js 20")
     if run(need("npm"), "install", "--prefix", CLIENTS, "--ignore-scripts", "--no-audit", "--prefer-offline",

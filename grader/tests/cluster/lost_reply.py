@@ -26,7 +26,9 @@ class Forwarder(socketserver.BaseRequestHandler):
 
 @contextlib.contextmanager
 def losing_reply_to(command, port):
-    """Yields the proxy's port. It closes the connection in place of the first reply to this command."""
+    """Yields the proxy's port. The first time that the node replies to `command`, the proxy drops the reply and closes
+    the connection.
+    """
     with socketserver.ThreadingTCPServer(("127.0.0.1", 0), Forwarder) as proxy:
         proxy.daemon_threads, proxy.target, proxy.command = True, ("127.0.0.1", port), command.encode()
         threading.Thread(target=proxy.serve_forever, args=[0.02]).start()

@@ -117,7 +117,7 @@ class Nodes:
             return int(link.makefile().readline().split()[1])
 
     def ask(self, node, line):
-        """The text of a reply that is no list, or None if the node is down."""
+        """Sends a command whose reply is not a list. Returns the reply's text, or None if the node is down."""
         with contextlib.suppress(ConnectionError), \
                 socket.create_connection(("127.0.0.1", self.ports["redis", node]), 60) as link:
             link.sendall(line.encode() + b"\r\n")

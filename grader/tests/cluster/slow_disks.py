@@ -1,11 +1,11 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""Real nodes whose syncs take as long as a test says, by a library that is preloaded into them."""
+"""Simulates slow disks: a library that is preloaded into real nodes delays each sync for as long as a test says."""
 
 import os
 
-# It reads the delay again and again, so that a shorter one also ends a sync that hangs.
+# The library rereads the delay every 50 ms, so a test can end a hanging sync by setting a shorter delay.
 LIBRARY = r"""
 #define _GNU_SOURCE
 #include <dlfcn.h>

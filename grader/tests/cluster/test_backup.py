@@ -70,7 +70,7 @@ def test_any_cut_or_flipped_byte_is_refused_before_a_write(patina, run, cluster,
     run(patina, "backup", file, nodes.servers())
     nodes.ask(1, "FLUSHALL")
     whole = file.read_bytes()
-    spoilt = [whole + b"\n", whole.replace(b"\n", b"\r\n"), whole[:-32] + whole[-12:]]  # the last lacks a block
+    spoilt = [whole + b"\n", whole.replace(b"\n", b"\r\n"), whole[:-32] + whole[-12:]]  # the third lacks a block
     spoilt.append(whole.replace(b"backup 2", b"backup 1"))
     for place, byte in enumerate(whole):
         spoilt += [whole[:place], whole[:place] + bytes([byte ^ 4]) + whole[place + 1:]]
@@ -147,7 +147,7 @@ def test_a_backup_inherits_from_the_last_one_and_not_from_a_leftover(patina, run
         run(patina, "backup", file, nodes.servers())
         assert file.stat().st_mode & 0o777 == 0o600 and other.read_text() == "another file"
     owner = (12345, 54321) if os.geteuid() == 0 else (os.geteuid(), os.getegid())
-    with contextlib.suppress(OSError):  # the root of a user namespace may have no other ids
+    with contextlib.suppress(OSError):  # in a user namespace, these ids may not exist
         os.chown(file, *owner)
     file.chmod(0o640)
     before = file.stat()
@@ -213,7 +213,9 @@ def test_a_restore_that_has_lost_its_mark_says_why(patina, run, cluster, tmp_pat
 
 
 def run_while_nodes_die(command, nodes, flags):
-    """Kills the node that the command uses first, and then leaders. Returns the time, the memory and the kills."""
+    """Runs the command while nodes are killed and restarted: first the node that it connects to, then each leader.
+    Returns a text with the command's time, its peak memory and the number of kills.
+    """
     began, peak_kib, kills = time.monotonic(), 0, 0
     with subprocess.Popen([*command, nodes.servers()]) as process:
         for tick in itertools.count():

@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""Does the reference keep its promises while real processes are killed, cut off and frozen?
+"""Does the reference keep its guarantees while real processes are killed, partitioned and frozen?
 
-And does chaos find a cluster that does not keep them?
+And does the program `chaos` detect a cluster that breaks these guarantees?
 """
 
 import re
@@ -11,7 +11,7 @@ import shutil
 
 import pytest
 
-KINDS = "crashes,freezes,links,full-disk,splits"  # test_chaos_faults.py has the others
+KINDS = "crashes,freezes,links,full-disk,splits"  # test_chaos_faults.py has the other kinds of faults
 
 
 @pytest.mark.parametrize("minutes", [0.25, pytest.param(1, marks=pytest.mark.full)])

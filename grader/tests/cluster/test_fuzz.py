@@ -1,9 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""Does a node survive any bytes that others send? Each grammar has a fuzzer, which runs for a minute.
+"""Does a node survive arbitrary input from the network? Each input format has a fuzzer, which runs for a minute.
 
-PATINA_FUZZ_SECONDS sets another time. What was found is in build/fuzz, and build/fuzz/NAME FILE replays it.
+PATINA_FUZZ_SECONDS changes that time. An input that fails is saved in build/fuzz, and `build/fuzz/NAME FILE` replays
+it.
 """
 
 import os

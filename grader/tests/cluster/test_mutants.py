@@ -3,12 +3,13 @@
 
 """Does each of the server's safety rules have a test that fails without it?
 
-A mutant is a patch of one source of the server. Its first lines name the test, and quote what that has to print:
+A mutant is a patch of one source file of the server. Its first two lines name the test that has to fail, and quote the
+text that this test has to print:
 
     # fails: A wiped node and a stale peer elect no leader
     # because: the failed check, or the sentence of the broken rule
 
-A timeout, a crash or any other failure is no kill. To try one mutant, add -k NAME.
+A timeout, a crash or any other failure does not count as killing the mutant. To try one mutant, add -k NAME.
 """
 
 import functools

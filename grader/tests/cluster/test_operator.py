@@ -93,7 +93,7 @@ def test_a_node_confirms_its_removal_to_a_request_that_is_still_in_flight(patina
 
 
 def test_every_node_shows_a_replica_that_is_behind_and_wait_outlasts_it(patina, run, tmp_path):
-    """The delay makes the copy take some seconds on any machine."""
+    """The option --delay slows node 3 down, so that it needs some seconds to catch up on any machine."""
     with Nodes(patina, tmp_path) as nodes:
         nodes.start_all("--delay=3=100")
         run(patina, "wait", nodes.servers(), timeout=60)
@@ -104,7 +104,7 @@ def test_every_node_shows_a_replica_that_is_behind_and_wait_outlasts_it(patina, 
         assert nodes.metric(1, "patina_under_replicated_regions") == 1
         for number in range(24):
             nodes.client(1)("SET", f"k{number:02}", b"v" * (1 << 20))
-        nodes.client(1)("SPLIT", "k11-")  # no row has this key, so no automatic split has chosen it
+        nodes.client(1)("SPLIT", "k11-")  # no row has this key, so no automatic split can have happened here
         missed = nodes.metric(1, 'patina_region_applied{region="1"}')
         with subprocess.Popen([patina, "wait", third, "--timeout=120"]) as waiting:
             nodes.launch(3, nodes.command(3))
@@ -169,7 +169,8 @@ def test_a_small_cluster_warns_and_a_grown_one_outlives_the_stop_that_wait_allow
         assert (nodes.ask(2, "HEALTH"), nodes.health_status(2), nodes.metric(2, "patina_ready")) == ("OK", 200, 0)
         nodes.running[3].send_signal(signal.SIGSTOP)
         assert nodes.ask(2, "HEALTH").startswith("UNREACHABLE") and nodes.health_status(2) == 503
-        frozen = "--server=" + ",".join([nodes.address("redis", 3)] * 9)  # ten seconds for each would be too long
+        # `wait` must not wait ten seconds for each of them
+        frozen = "--server=" + ",".join([nodes.address("redis", 3)] * 9)
         assert "has not answered" in run(patina, "wait", frozen, "--timeout=1", status=6, timeout=60).stderr
 
 

@@ -35,7 +35,7 @@ def nodes(patina, tmp_path_factory):
 
 @pytest.fixture(scope="module", params=["redis-py 4", "redis-py 7", "ioredis 6", "node-redis 6"])
 def library(request, run, need, tmp_path_factory):
-    """`title` is its row in the table of retries. Node.js finds the packages from `folder`."""
+    """A client library. `title` names its row in the table of retries. Node.js looks for packages in `folder`."""
     title, name, folder = request.param, request.param.split()[0], tmp_path_factory.mktemp("recipe")
     if name == "redis-py":
         program = (debians_python if title == "redis-py 4" else conda_forges_python)(run, need)
@@ -49,7 +49,9 @@ def library(request, run, need, tmp_path_factory):
 
 @pytest.fixture
 def start_caller(library, nodes):
-    """Returns a function that gives the new program a line, and returns its answer. See recipe_caller.py."""
+    """Yields a function that starts a client program (see recipe_caller.py). That function returns another one, which
+    sends the program a line and returns its answer.
+    """
     started = []
 
     def start(port=nodes.ports["redis", 1], settings=()):
@@ -72,7 +74,9 @@ def start_caller(library, nodes):
 
 
 def open_accounts(nodes, suffix=""):
-    """Returns the commands of a transfer between two accounts in different regions, and what reads the balances."""
+    """Opens two accounts in different regions. Returns the commands of a transfer between them, and a function that
+    reads both balances.
+    """
     source, target = f"alice{suffix}", f"zoe{suffix}"
     wait_until(lambda: nodes.ask(2, f"MSET {source} 100 {target} 100") == "OK")
     return [f"DECRBY {source} 30", f"INCRBY {target} 30"], lambda: [number(nodes, source), number(nodes, target)]
@@ -122,7 +126,9 @@ def test_a_recipe_refuses_what_would_defeat_it(run, nodes, library):
 @pytest.mark.parametrize("stop", [signal.SIGTERM, pytest.param(signal.SIGKILL, marks=pytest.mark.full)],
                          ids=lambda stop: stop.name)
 def test_a_restart_at_any_step_leaves_nothing_of_a_transfer(nodes, start_caller, stop):
-    """One restart meets a program before each step. Another program has no recipe, and shows the danger."""
+    """When the node restarts, three programs are in a transaction, after none, one and both steps of a transfer. A
+    fourth program does not use the recipe, and shows the danger: only half of its transfer is applied.
+    """
     programs = [(done, start_caller(), *open_accounts(nodes, done)) for done in range(3)]
     for done, tell, steps, _ in programs:
         assert tell("enter") == "OK"
@@ -136,7 +142,7 @@ def test_a_restart_at_any_step_leaves_nothing_of_a_transfer(nodes, start_caller,
     wait_until(lambda: nodes.ask(1, "SET is-back 1") == "OK")
 
     for done, tell, steps, balances in programs:
-        for step in steps[done:] * 2:  # The second attempt comes after the library has seen the loss.
+        for step in steps[done:] * 2:  # By the second attempt, the library knows of the lost connection.
             assert tell(f"tx {step}").startswith("error:")
         assert tell("leave").startswith("error:")
         assert balances() == ABSENT

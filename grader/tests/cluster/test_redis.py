@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""Can programs take `patina` for Redis?
+"""Can client programs use `patina` in place of Redis?
 
 Generated commands go to both, and the replies may differ only as docs/redis.md says. Then a first program runs with
 redis-py, and with npm's redis and ioredis, all with their default settings. PATINA_PROGRAM=FILE tests that program

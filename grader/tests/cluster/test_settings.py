@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""How `patina` takes its words, and its settings from flags, a file and the environment.
+"""How `patina` parses its arguments, and reads its settings from flags, a file and the environment.
 
-CLI11's versions differ here. PATINA_PROGRAM=FILE tests a program that was built with another one.
+The versions of CLI11 differ in this. PATINA_PROGRAM=FILE tests a program that was built with another version.
 """
 
 import contextlib
@@ -54,7 +54,7 @@ def test_keys_and_values_arrive_as_typed(patina, run, lone):
 
 
 def test_a_single_value_arrives_as_typed_from_each_source(patina, run, lone, tmp_path):
-    """The complaint about a missing file shows its name."""
+    """The error message about a missing file contains the file's name, and so shows which value has arrived."""
     def complaint(*words, env=None):
         return run(patina, *words, env=env, cwd=tmp_path, status=2).stderr
 
@@ -173,7 +173,7 @@ def commands_and_settings(patina, run):
 
 
 def test_a_flag_beats_the_file_which_beats_the_environment(patina, run, tmp_path):
-    """Each source gives a wrong value, and the complaint shows which of them was used."""
+    """Each source gives a different invalid value, and the error message shows which value was used."""
     arguments = {"get": "k", "put": "k v", "del": "k", "query": "x", "split": "k", "remove": "3", "backup": "b",
                  "restore": "old"}
     archive = Path(__file__).parent / "old_backups/0.4.0.backup.xz"

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""What a real node meets around it: its log's reader, the system's limits, TLS clients, copies and signals."""
+"""A real node and its environment: the reader of its log, resource limits, TLS clients, copied folders and signals."""
 
 import contextlib
 import os
@@ -96,7 +96,7 @@ def test_no_port_takes_the_descriptors_of_the_log(lone):
         assert client("SET", "k", "v") == "OK"
         assert len(os.listdir(f"/proc/{lone.running[1].pid}/fd")) < 240
     port = f":{lone.ports['redis', 1]:04X} 0100007F:{client.link.getsockname()[1]:04X} "
-    wait_until(lambda: any(port in row and " 02:" in row  # the timer of keepalive
+    wait_until(lambda: any(port in row and " 02:" in row  # 02 means that the keepalive timer is running
                            for row in Path("/proc/net/tcp").read_text().splitlines()))
 
 
@@ -228,7 +228,7 @@ def test_a_copy_on_other_ports_leaves_no_trace(patina, tmp_path):
             live.launch(1, live.command(1))
             assert live.ask(1, "GET k") == "v"
             live.stop(3)
-            for count in range(1, 80):  # longer than the period of greetings
+            for count in range(1, 80):  # longer than the interval at which nodes greet their peers
                 assert live.ask(2, "INCR n") == str(count)
                 time.sleep(0.1)
 

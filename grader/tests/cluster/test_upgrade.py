@@ -3,7 +3,7 @@
 
 """Nodes of an earlier release and of this tree in one cluster.
 
-PATINA_OLD_PROGRAM=FILE with -k VERSION saves the build of that release.
+To avoid building an old release, set PATINA_OLD_PROGRAM=FILE to its program, and select it with -k VERSION.
 """
 
 import contextlib
@@ -87,7 +87,7 @@ def test_an_upgraded_node_knows_what_it_lacks_among_old_ones(patina, old_patina,
         nodes.stop(3)
         for number in range(40):
             nodes.client(1)("SET", f"k{number:02}", b"v" * (1 << 20))
-        # One split, because in these releases several new regions can crowd out their parent's snapshot.
+        # Split only once: in these releases, the snapshots of several new regions can delay their parent's snapshot.
         with contextlib.suppress(ReplyError):  # the cluster may have split there by itself
             nodes.client(1)("SPLIT", "k30")
         regions = nodes.ask(1, "STATUS").count(" 1 2 3\n")

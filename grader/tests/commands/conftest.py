@@ -15,7 +15,7 @@ def learners_copy(root, copy_course):
 
 @pytest.fixture
 def course(root, learners_copy):
-    """It has starters, no tests of the learner's own and no progress."""
+    """The copy of the course, reset to its starters, without progress and without tests that the learner wrote."""
     for folder in [learners_copy / ".grader", *learners_copy.glob("labs/*/my_tests")]:
         shutil.rmtree(folder, ignore_errors=True)
     for source in root.glob("labs/*/src"):

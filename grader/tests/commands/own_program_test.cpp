@@ -13,7 +13,8 @@ namespace {
 using namespace grader;
 namespace fs = std::filesystem;
 
-// Two labs. Their program includes 2a and 2b, the reference's 2a includes 1a, and nothing 1b.
+// A course with two labs. Its program includes the files of tasks 2a and 2b, and the reference of
+// 2a includes the file of 1a. Nothing includes the file of 1b.
 struct SmallCourse {
   SmallCourse() {
     course.root = fs::temp_directory_path() / ("patina-own-" + std::to_string(::getpid()));
@@ -45,7 +46,8 @@ struct SmallCourse {
     return has(read_text(header(task)), file(tree, task).string());
   }
 
-  // Own, undone, failing and stubbed tasks, with bars between them.
+  // Chooses the program's sources. Returns four lists of tasks, each followed by "|": those that
+  // run the learner's code, and those that are undone, failing and stubbed.
   std::string choose() {
     judged.clear();
     const ProgramSources sources = choose_sources(course, course.labs[1], [&](const Task& task) {

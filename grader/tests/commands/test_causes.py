@@ -1,7 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""A report finds the learner's line: of undefined behaviour, after the verdict (decision 0065), and of a throw."""
+"""A report names the learner's line that threw an exception or that has undefined behaviour. The grader searches for
+undefined behaviour only after it has given the verdict (decision 0065).
+"""
 
 import json
 import re
@@ -44,7 +46,7 @@ def test_run_names_the_line_below_its_unchanged_report(course, grade, rechecks):
 
 
 def test_run_finds_the_memory_error_behind_a_crash(course, grade, rechecks):
-    """A copy of a Borrow does not count itself. The plain build crashes later, outside the learner's code."""
+    """A copied Borrow does not increment the count. The plain build crashes later, outside the learner's code."""
     slip(course, "1d", "owner.hpp", r"\+\+shared_->holders;  // 64.*", "")
     done = grade("run", "1d", course=course, status=1)
     print(done.stdout, done.stderr)
@@ -140,7 +142,7 @@ def test_idle_watch_goes_on_with_the_sanitizer_and_a_save_ends_it(course, rechec
     pytest.param("2a", "explore", "arc.hpp", r"return Arc\(new", marks=full),
     pytest.param("3a", "sim", "election.hpp", r"(?<=inline void become_leader\(State& state\) \{)", marks=full)])
 def test_an_exception_names_the_line_that_threw_it(course, grade, task, flavour, file, pattern):
-    """The standard library throws, and another exception comes and goes while the stack unwinds."""
+    """The standard library throws. While the stack unwinds, a destructor throws and catches a second exception."""
     code = "struct Late { ~Late() { try { throw 1; } catch (int) {} } } late; (void)std::string().substr(1);"
     place = slip(course, task, file, pattern, rf"{code} \g<0>")
     test = next(test["id"] for test in TESTS if (test["task"], test["flavour"]) == (task, flavour))

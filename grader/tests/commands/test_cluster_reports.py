@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""The report of an ordinary slip in 5f to 5j shows the learner's call, and the state that explains it."""
+"""The report of a typical mistake in 5f to 5j shows the learner's call, and the state that explains the failure."""
 
 from collections.abc import Callable
 from pathlib import Path

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""The compiler errors that learners meet in the stretch tasks get a sentence on what to do, and the learner's line."""
+"""For typical compiler errors in the stretch tasks, the report says what to do, and names the learner's line."""
 
 import re
 
@@ -27,7 +27,7 @@ def test_the_error_says_what_to_do(course, grade, test, file, pattern, replaceme
 
 
 def test_an_error_that_stops_only_some_tests_says_what_to_do(course, grade):
-    """With `auto` for `auto&` a half is a copy. That compiles unless the half is const."""
+    """With `auto` in place of `auto&`, one half of the split is copied. That compiles unless this half is const."""
     slip(course, "1h", "ref_split.hpp", r"auto& second = ", "auto second = ")
     done = grade("run", "1h.07", "1h.17", course=course, status=None)
     print(done.stdout, done.stderr)

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""After an ordinary slip in a stretch task of lab 02, the report shows the call or the step that went wrong."""
+"""After a typical mistake in a stretch task of lab 02, the report shows the call or the step that went wrong."""
 
 import pytest
 from course_files import slip

@@ -38,7 +38,7 @@ def mutants_of(task):
 
 
 def caught_in(printed, task):
-    """Also checks that each mutant is either tried or left out."""
+    """Returns how many mutants the drill reports as caught. Checks that each mutant was either tried or left out."""
     caught, known = map(int, re.search(rf"{task}: your tests catch (\d+) of (\d+) known bugs", printed).groups())
     left_out = re.search(r"Left out: (\d+)", printed)
     assert known + int(left_out[1] if left_out else 0) == len(mutants_of(task))

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""A test ends soon after its first failed check, but not before the next lines have had their say."""
+"""A test ends soon after its first failed check, but late enough to report an assertion in its next step."""
 
 import pytest
 from course_files import TASKS
@@ -19,7 +19,7 @@ SEQUELS = [*ENDLESS.values(), 'testkit::step("one more"); PATINA_ASSERT(false, "
 
 @pytest.fixture
 def run_sequel(course, grade):
-    """Runs a test whose first check fails, and which then goes on with one of the sequels."""
+    """Returns a function that runs a test whose first check fails, and which then executes one of SEQUELS."""
     file = course / "labs" / TASKS["1a"]["lab"] / "my_tests/1a/sequels.cpp"
     file.parent.mkdir(parents=True, exist_ok=True)
     file.write_text(INCLUDES + "".join(f'TEST_CASE("{number}", "[1a.my{number}]") {{ CHECK(1 == 2); {sequel} }}\n'

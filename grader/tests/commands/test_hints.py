@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""./grade hint is about one step of a task, and counts the rungs of each step."""
+"""./grade hint gives hints for one step of a task, and counts for each step how many hints it has shown."""
 
 import re
 import sqlite3
@@ -15,7 +15,7 @@ HINTS = "labs/02-concurrency/hints.md"
 
 @pytest.fixture
 def hint(grade, course):
-    """Returns the text in one line."""
+    """Returns a function that runs ./grade hint, and joins its output into one line."""
     return lambda *words: " ".join(grade("hint", *words, course=course).stdout.split())
 
 

@@ -11,8 +11,8 @@ from course_files import BOX, ROOT, TASKS, TESTS, append, edit, results_of, slip
 from watching import PREVIEW, Watching, until
 
 COMPARED = ["1a", "1b", "2b", "2c", "3b", "4c", "4e", "5c"]
-SPLIT = ["3b", "4c", "4d"]  # like 3a, their first header has only functions
-# GCC takes minutes to evaluate it.
+SPLIT = ["3b", "4c", "4d"]  # as in 3a, the first header of these tasks contains only functions
+# GCC takes minutes to compile this code.
 SLOW_TO_COMPILE = """
 constexpr long count_up(long to) { long sum = 0; for (long i = 0; i < to; ++i) sum += i; return sum; }
 template <long N> struct Slow { static_assert(count_up(200'000 + N) > 0); };
@@ -36,7 +36,7 @@ def verdict_on(screen):
 
 
 def versions_of(task, run, course, mutants):
-    """Leaves the starter, the reference and some mutants in the learner's files, one after the other."""
+    """Puts the starter, the reference and some mutants into the learner's files in turn, and yields each one's name."""
     yield "the starter"
     solve(course, task)
     yield "the reference"
@@ -68,7 +68,7 @@ def test_a_preview_has_the_verdict_of_the_whole_run(course, grade, run, task, is
 
 @pytest.mark.parametrize("task", ["3a", *(pytest.param(task, marks=pytest.mark.full) for task in SPLIT)])
 def test_an_edit_of_a_body_compiles_only_its_own_header(course, task):
-    """The starter is red, so no further task is built ahead."""
+    """The starter fails its tests, so `watch` does not build the next task in the background."""
     test = next(test["id"] for test in TESTS if test["task"] == task)
     header = course / "labs" / TASKS[task]["lab"] / TASKS[task]["files"][0]
     with Watching(course, task) as watch:
@@ -82,7 +82,7 @@ def test_an_edit_of_a_body_compiles_only_its_own_header(course, task):
 
 @pytest.mark.full
 def test_an_edit_compiles_no_given_code_that_the_test_on_screen_does_not_call(course):
-    """Other tests of 4f call the store, which includes the learner's latches."""
+    """Test 4f.01 does not use the store. Other tests of 4f do, and the store includes the learner's latches.hpp."""
     with Watching(course, "4f.01") as watch:
         watch.screen()
         before = len(compiled_units(course))
@@ -124,7 +124,7 @@ def test_the_start_goes_on_to_the_first_failure_too(course):
 
 
 def test_h_shows_the_rule_that_broke(course, run):
-    """The test is about another rule, which holds."""
+    """The manifest gives test 1a.27 another rule, which this mutant does not break."""
     solve(course, "1a")
     run("patch", "-p2", "--no-backup-if-mismatch", "--input",
         ROOT / "grader/mutants/01-ownership/1a-self-move-forgets-line.diff", cwd=course / "labs")

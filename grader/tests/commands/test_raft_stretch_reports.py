@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""The reports of tasks 3f to 3i show the state that an ordinary slip has spoilt."""
+"""The reports of tasks 3f to 3i show the state that a typical mistake has corrupted."""
 
 import pytest
 from course_files import slip

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""A learner's ordinary slips, and the report that each gets."""
+"""Typical mistakes of a learner, and the report that each mistake gets."""
 
 import re
 import sqlite3

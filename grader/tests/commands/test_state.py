@@ -1,4 +1,4 @@
-"""A wrong answer in labs 03 to 05 shows the state that it is about (decision 0088)."""
+"""In labs 03 to 05, the report of a wrong answer shows the state that the failed check examined (decision 0088)."""
 
 import re
 

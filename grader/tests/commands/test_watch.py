@@ -16,7 +16,7 @@ pytestmark = pytest.mark.full
 
 @pytest.fixture
 def tmux(run, need, course, tmp_path):
-    """Runs a command of tmux, and returns the screen once it shows the pattern and the keys."""
+    """Yields a function that runs a tmux command, and returns the screen once it shows `shows` and the list of keys."""
     server = [need("tmux"), "-S", tmp_path / "socket", "-f", "/dev/null"]
 
     def screen_after(*words, shows):

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""What a newcomer types works, or names the command that does. Nothing here compiles."""
+"""A command that a newcomer guesses either works, or its error names the right command. No test here compiles code."""
 
 import re
 

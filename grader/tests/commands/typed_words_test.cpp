@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Operands and values arrive as they were typed, whatever CLI11 would make of them.
+// Operands and option values reach the grader exactly as they were typed, even those that the
+// argument parser CLI11 would treat specially, such as "[a,b]".
 #include <grader/cli/arguments.hpp>
 #include <grader/course/catalogue.hpp>
 #include <grader/course/manifest.hpp>

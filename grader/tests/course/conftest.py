@@ -13,7 +13,7 @@ from stepper import WORK, reference_attacks
 
 @pytest.fixture(scope="session")
 def game_build(root, run):
-    """The finished process that has installed emscripten, where it can be had, and built the game."""
+    """Runs game.py, which installs emscripten if it can and builds the game. Returns the finished process."""
     return run(root / "grader/site/game.py", "--install", status=None, merged=True)
 
 

@@ -63,14 +63,15 @@ MergedSource merge(const std::string& mine, const std::vector<std::string>& olde
   return merged;
 }
 
-// The course's change of the starter comes out as the same change of the learner's file.
+// The course replaces `old` by `instead` in the starter. Checks that the merge makes the same
+// replacement in the learner's file `mine`.
 void check_follows(const std::string& mine, const std::string& old, const std::string& instead) {
   const MergedSource merged = merge(mine, {old_starter}, with(old_starter, old, instead));
   CHECK(merged.text == with(mine, old, instead));
   CHECK(merged.is_complete);
 }
 
-// Each comment gets a word more, except the reference's own.
+// Appends a word to each comment line outside the BEGIN SOLUTION and END SOLUTION markers.
 std::string reworded(const std::string& solution) {
   std::string text;
   bool is_inside = false;

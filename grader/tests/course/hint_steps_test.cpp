@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The steps in hints.md: which passages a test gets, and what course-check says of wrong marks.
+// Tests of the steps in hints.md: which passages of a hint are shown for a test, and how
+// course-check reports a wrong marker.
 #include <grader/course/checks/check.hpp>
 #include <grader/course/hint_steps.hpp>
 #include <grader/course/text.hpp>

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// course-check holds the grader's includes to the table "May know" of docs/architecture.md.
+// course-check verifies that the grader's includes obey the column "May know" of the table in
+// docs/architecture.md. A "room" is a module: one row of that table.
 #include <grader/course/checks/check.hpp>
 #include <grader/tests/support/course_fixture.hpp>
 
@@ -15,7 +16,8 @@ namespace {
 
 const std::string rooms_page = "docs/architecture.md";
 
-// Four rooms, in lines 5 to 8 of the page, whose includes keep to the table.
+// A course with four modules, whose includes obey the table. Their rows are lines 5 to 8 of the
+// page.
 struct Rooms : CourseFixture {
   Rooms() {
     folder.write(rooms_page,

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""A task's estimate fits the size of its solution, and its page gives the same one."""
+"""A task's time estimate fits the size of its solution, and the task's page gives the same estimate as lab.json."""
 
 import re
 

@@ -5,7 +5,7 @@
 
 An example is a block of C++ that follows <!-- example -->. The examples of a page are joined into one program, after
 all standard headers. Each may include the course's headers and have its own `int main()`.
-No given source is linked, so only code that no `main` reaches may call into one.
+The given .cpp files are not linked. An example may therefore call their functions only in code that no `main` calls.
 """
 
 import os
@@ -20,7 +20,9 @@ FOLDERS = [*ROOT.glob("solutions/*/src"), *ROOT.glob("labs/*/include"), ROOT / "
 
 
 def program_of(page):
-    """Errors and failed assertions name the page's lines. With `auto`, a renamed main still needs no `return`."""
+    """Joins a page's examples into one program. `#line` makes errors and failed assertions name the page's lines. Each
+    `main` is renamed and returns `auto`, so that it still needs no `return` statement.
+    """
     text = page.read_text()
     program, calls = "", ""
     for block in EXAMPLE.finditer(text):
@@ -47,7 +49,7 @@ def check(run, need, tmp_path_factory):
         run(folder / "page", cwd=folder, timeout=60)
 
     yield build_and_run
-    os.remove(f"{standard}.gch")  # it is large, and pytest keeps its folders
+    os.remove(f"{standard}.gch")  # the file is large, and pytest does not delete its temporary folders
 
 
 @pytest.mark.parametrize("page", PAGES, ids=lambda page: str(page.relative_to(ROOT)))

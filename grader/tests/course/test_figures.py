@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""The page of benchmarks has every row of every bench, and its tables show where we lose.
+"""The page of benchmarks has every row of every bench, and its tables mark the rows in which our code is slower.
 
-Each core task has a picture, and the pictures are what their source draws.
+Each core task has a picture, and the committed pictures equal those that draw_book.py draws.
 """
 
 import importlib

@@ -1,7 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""Break Raft in browsers: on the site, where it is WebAssembly, and at home. The scripts of game/ play it."""
+"""The game Break Raft in browsers, both on the site (as WebAssembly) and served locally by ./grade. The scripts in
+game/ play it.
+"""
 
 import gzip
 import json
@@ -39,7 +41,7 @@ def program(build, run):
 
 @pytest.fixture
 def course(copy_course):
-    """The site has built its failing runs there."""
+    """A copy of the course. It reuses the folder in which the site's build has already compiled its failing runs."""
     return copy_course(ROOT / "build/site/course")
 
 

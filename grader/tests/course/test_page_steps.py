@@ -34,6 +34,7 @@ def test_the_promised_tests_pass_and_no_other_waits_out_its_limit(grade, copy_co
     results = results_of(grade("run", task, "--base", "solutions", "--format", "json", course=course, status=None))
     verdicts = {test["id"]: test["verdict"] for test in results}
     assert {test: verdicts[test] for test in promised} == dict.fromkeys(promised, "PASS")
-    # The explorer's verdict on a livelock is TIMEOUT too, but it comes long before the limit, with another message.
+    # Search for the message and not for the verdict: the explorer also gives TIMEOUT for a livelock, but it does so
+    # long before the time limit, and with another message.
     at_limit = json.loads((ROOT / "grader/report/messages/en.json").read_text())["judge.timeout"]
     assert [test["id"] for test in results if at_limit in test["message"]] == []

@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""The READMEs of the grader and of the server name all their folders, and lead only to what exists."""
+"""The READMEs of the grader and of the server name all their folders, and refer only to files and anchors that exist.
+"""
 
 import re
 

@@ -49,14 +49,16 @@ PROGRAMS = [program for page in FILES if page.suffix == ".md" for program in pro
 
 
 def codes_without_a_program(files: list[Path]) -> dict[str, Path]:
-    """Each such code, with a file that cites it."""
+    """Returns each error code that these files cite and no program shows, with one file that cites the code."""
     shown = {code for program in PROGRAMS for code, _ in ERROR.findall(program.shown)}
     cited = {code.decode(): file for file in files for code in re.findall(rb"\bE0\d{3}\b", file.read_bytes())}
     return {code: file for code, file in cited.items() if code not in shown}
 
 
 def check_run(executable: Path, shown: str) -> None:
-    """A program that should hang gets all the time that it needs for its output, and then half a second more."""
+    """Runs the program and compares its output. If it should hang, it has to print all of the expected output and still
+    be running half a second later.
+    """
     expected = MESSAGE_LINE.sub("", shown)
     with subprocess.Popen(["timeout", "60", executable], stdout=subprocess.PIPE, stderr=subprocess.PIPE,
                           text=True) as process:
@@ -103,13 +105,13 @@ def test_every_cited_error_code_has_a_program() -> None:
 
 
 def test_a_cited_code_without_a_program_is_found(tmp_path: Path) -> None:
-    code = f"E{999:04}"  # spelled out, this file would cite it
+    code = f"E{999:04}"  # computed, because a literal code here would count as a citation
     (tmp_path / "lab.json").write_text(f'"source": "rustc E0382 and {code}"')
     assert codes_without_a_program([tmp_path / "lab.json"]) == {code: tmp_path / "lab.json"}
 
 
 def edited(task: str, old: str, new: str) -> Program:
-    """The program of a task's page in which, or in whose output, `old` has become `new`."""
+    """Finds the program on the task's page whose code or output contains `old`, and replaces `old` by `new`."""
     page, = ROOT.glob(f"docs/book/*/{task}-*.md")
     program, = (program for program in programs_of(page) if old in program.code + program.shown)
     return Program(program.place, program.code.replace(old, new), program.shown.replace(old, new))

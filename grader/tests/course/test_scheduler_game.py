@@ -30,7 +30,8 @@ def graphs(exported):
 
 @pytest.fixture
 def win(browse, graphs):
-    """The first failing schedule of each level, and the first schedule of its fixed code."""
+    """Returns a function that plays each level's first failing schedule, and then the first schedule of its fixed code.
+    """
     wins = [next(moves for moves, end in schedules_of(graph) if end != "passed") for graph, *_ in graphs]
     fixed = [schedules_of(level[-1])[0][0] for level in graphs]
     return lambda url, browser, **more: browse("scheduler_win.mjs", url, browser, wins=wins, fixed=fixed, **more)
@@ -48,9 +49,9 @@ def test_clicks_win_every_level_on_the_site(built_site, win, browser, tmp_path):
 
 
 @pytest.mark.parametrize("browser", BROWSERS)
-@pytest.mark.usefixtures("exported")  # It builds the program.
+@pytest.mark.usefixtures("exported")  # The export also builds the program that this test needs.
 def test_clicks_win_every_level_from_a_room(win, browser, tmp_path):
-    """The room has a folder of its own, because this clone may hold the room of a real evening."""
+    """The room runs in a temporary folder, because this clone may hold the saved state of a real workshop."""
     for name in ("labs", "grader"):
         (tmp_path / name).symlink_to(ROOT / name)
     (tmp_path / "grade").write_text(f'unset PATINA_ROOT && cd {shlex.quote(str(ROOT))} && exec ./grade "$@"')
@@ -76,7 +77,9 @@ def test_clicks_win_every_level_of_an_export_in_firefox(exported, win):
 
 
 def positions_of(graph):
-    """A script for each move of each state. The story of a setback depends on the past, so small levels get all."""
+    """Returns scripts that together make every move from every state. The explanation of a setback depends on the
+    earlier moves too, so a level with at most 100 schedules gets every prefix of every schedule.
+    """
     schedules = schedules_of(graph)
     scripts = {}
     for moves, _ in schedules:
@@ -100,7 +103,9 @@ def test_a_reload_follows_the_command_to_another_test(exported, browse):
 
 
 def random_request(graphs, seed):
-    """A part of a schedule. In every fourth, one move is replaced, which often makes it impossible."""
+    """A random prefix of a schedule. For every fourth seed one move is replaced, which often makes the schedule
+    invalid.
+    """
     chance = random.Random(seed)
     level = seed % len(graphs)
     variant = chance.randrange(len(graphs[level]))

@@ -28,7 +28,7 @@ class Page(html.parser.HTMLParser):
 
 @pytest.fixture(scope="module")
 def site(built_site):
-    """Each file by its address."""
+    """Maps the URL path of each file of the site to its parsed page."""
     files = {f"/book/{path.relative_to(built_site)}": Page(path.read_text() if path.suffix == ".html" else "")
              for path in built_site.rglob("*") if path.is_file()}
     return {**files, "/book/": files["/book/index.html"]}

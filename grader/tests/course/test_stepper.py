@@ -1,7 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""./grade step on a learner's code: the reference with a mutant's mistake, and tests of their own."""
+"""./grade step on a learner's code. The code is the reference with one mutant applied, or a test that the learner
+wrote.
+"""
 
 import json
 import re
@@ -15,7 +17,8 @@ from stepper import stepper
 
 SOURCES = "labs/02-concurrency/src/patina"
 
-# Between them: weak memory, a spurious wake-up, a timeout, unfair scheduling, a later explore(), and long schedules.
+# Together these mutants cover weak memory, a spurious wake-up, a timeout, unfair scheduling, a failure in a later call
+# of explore(), and long schedules.
 MUTANTS = {
     "2a-drop-is-relaxed": "2a.14",
     "2a-looks-again": "2a.01",
@@ -66,7 +69,7 @@ TEST_CASE("2a.my2 A loop and an exit", "[2a.my2]") {
 
 @pytest.fixture
 def course(copy_course, run):
-    """The site has built its failing runs there."""
+    """A copy of the course. It reuses the folder in which the site's build has already compiled its failing runs."""
     run("cmake", "--build", ROOT / "build/grader", "--target", "workshop")
     return copy_course(ROOT / "build/site/course")
 

@@ -27,7 +27,7 @@ def errors(run, need):
         assert files
         found = []
         for file in files:
-            # Without --check-lines it also tries refactorings at each token.
+            # Without --check-lines, clangd would also try its refactorings at each token.
             done = run(need("clangd-16", "clangd-19"), f"--check={course / file}", "--check-lines=1",
                        env={"XDG_CONFIG_HOME": course}, status=None)
             assert f"compilation database from {course}/grader/editors" in done.stderr
@@ -40,7 +40,9 @@ def errors(run, need):
 
 @pytest.fixture
 def clone(scratch):
-    """With a solution that must not be read, and a compilation database that names it, as CMake's does."""
+    """A copy of the course with a solution that clangd must not read. Its compile_commands.json puts that solution on
+    the include path, as the one that CMake writes does.
+    """
     course = scratch("clangd/clone")
     copy_into(course, ".clangd", ".clang-tidy", "labs", "grader/editors", "grader/testkit")
     (course / "solutions/patina").mkdir(parents=True)

@@ -15,7 +15,7 @@ import pytest
 from course_files import ROOT, copy_into, write_script
 
 COPY = ROOT / "build/editors/my course"
-# What is typed behind ./grade before Tab, and what stands there afterwards.
+# Each pair is the text after ./grade before Tab is pressed, and the same text after completion.
 COMPLETIONS = [
     ("cour", "course-check"),
     ("run --sani", "run --sanitize"),
@@ -29,7 +29,7 @@ COMPLETIONS = [
     ("play 03 raft-d", "play 03 raft-demo"),
     ("replay my-caps", "replay my-capsule"),
 ]
-# A shell, and the line that makes it print `<WORD WORD>` for each command.
+# For each shell: how to start it, and a function `show` that prints its arguments after the first as `<WORD WORD >`.
 SHELLS = {
     "bash": (["bash", "--norc", "-i"], "show() { shift; printf '<%s >\\n' \"$*\"; }"),
     "zsh": (["zsh", "-f", "-i"], "show() { shift; printf '<%s >\\n' \"$*\"; }"),
@@ -62,7 +62,7 @@ def test_include_paths():
 
 
 def test_problem_matchers():
-    """On the reports of chapter zero, which the stage transcripts compares with the grader's."""
+    """Tries the matchers on the sample reports in chapter zero. The stage `transcripts` keeps those samples current."""
     lines = Path("docs/00-before-you-start.md").read_text().splitlines()
     for matcher in read_json(".vscode/tasks.json")["tasks"][0]["problemMatcher"]:
         patterns = [pattern["regexp"] for pattern in matcher["pattern"]]

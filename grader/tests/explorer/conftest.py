@@ -1,7 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""patina::explorer in another project, on code that knows nothing of it. CXX names the default compiler."""
+"""Builds a separate project that runs patina::explorer on code that was not written for it. The variable CXX names the
+default compiler.
+"""
 
 import os
 import shutil

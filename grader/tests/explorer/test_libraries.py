@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""Debian's concurrency libraries pass under the explorer as they are, and fail once a copy is weakened."""
+"""Debian's concurrency libraries pass under the explorer unchanged, and fail once their synchronization is weakened."""
 
 import re
 import shutil
@@ -15,8 +15,8 @@ MOODYCAMEL = "concurrentqueue/moodycamel/concurrentqueue.h"
 if not (INCLUDE / MOODYCAMEL).exists():
     MOODYCAMEL = "concurrentqueue/concurrentqueue.h"  # Debian 12
 
-# By the macro of libraries.cpp: a header, the sed expression that weakens it, a pattern that the report then shows,
-# and the texts of the lines that it marks.
+# The key is the macro that selects the library in libraries.cpp. Each value holds a header, the sed expression that
+# weakens a copy of it, a pattern that the report must then match, and parts of the source lines that the report marks.
 LIBRARIES = {
     "CONCURRENT_QUEUE": (MOODYCAMEL, "/tailIndex.store(newTailIndex/s/release/relaxed/",
                          "^data race", ["T(std::forward<U>(element))", "element = std::move(el)"]),
@@ -61,6 +61,6 @@ def test_a_library_passes_until_it_is_weakened(run, explore, scratch, name):
 
 
 def test_the_deliberate_race_in_boosts_queue_is_found_and_can_be_accepted(explore):
-    """The queue reads nodes that may be in use again, and discards what it has read."""
+    """Boost's queue may read a node that another thread is already reusing. It then discards the value that it read."""
     assert re.search("^>> .*/usr/include/boost/lockfree/", explore("BOOST_QUEUE", "boost/lockfree/queue.hpp", 1), re.M)
     explore("BOOST_QUEUE_ACCEPTED", "boost/lockfree/queue.hpp", 0)

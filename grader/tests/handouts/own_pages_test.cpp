@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The pages of this course, as a handout has them.
+// Tests of how this course's real pages look in a handout.
 #include <grader/course/checks/snippets.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/handout/handout.hpp>
@@ -12,7 +12,7 @@
 
 using namespace grader;
 
-// A page that moves without its template would be handed out as the full course has it.
+// If a page were moved and its template were not, the handout would get the full course's page.
 TEST_CASE("Each template of a handout replaces a page of the course") {
   const std::filesystem::path root = PATINA_ROOT;
   const auto templates = files_under(root / handout_templates);

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""A newer course or handout reaches a learner, whose work stays. The pages' commands are typed as they stand."""
+"""A learner can update to a newer course or handout without losing work. The tests run the pages' commands verbatim."""
 
 import re
 import shutil

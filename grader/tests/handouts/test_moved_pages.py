@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""Pages move without a loss: old anchors stay, and an update from version 0.3.0 to HEAD keeps everybody's edits."""
+"""Moving pages loses nothing: old anchors still exist, and an update from 0.3.0 to HEAD keeps the learner's edits."""
 
 import re
 import shutil
@@ -16,7 +16,7 @@ MESSAGES = "grader/report/messages"
 
 @pytest.fixture
 def old(git, scratch):
-    """A clone of the release, whose origin has moved on."""
+    """A clone that is at release 0.3.0, and whose remote `origin` is at today's HEAD."""
     home = scratch("moved-pages")
     git(home, "clone", "-q", "--bare", "--shared", ROOT, "course.git")
     git(home / "course.git", "update-ref", "refs/heads/today", git(ROOT, "rev-parse", "HEAD").strip())
@@ -28,7 +28,9 @@ def old(git, scratch):
 
 @pytest.fixture(params=["today", pytest.param("released", marks=pytest.mark.full)])
 def old_grade(request, old, git, grade, run):
-    """A learner updates with the release's own grader, which takes minutes to build."""
+    """The grader that runs in the old clone. A real learner has the release's own grader, but that takes minutes to
+    build, so the short run uses today's.
+    """
     if request.param == "released":
         return lambda *words, course: run(course / "grade", *words, cwd=course, env={"PATINA_ROOT": course})
     shutil.copytree(ROOT / MESSAGES, old / MESSAGES, dirs_exist_ok=True)
@@ -37,7 +39,9 @@ def old_grade(request, old, git, grade, run):
 
 
 def begin_work(course):
-    """Replaces the first stub of every file, among them stubs that are given code today. Returns those files."""
+    """Replaces the first stub in every file, including stubs that have since become given code. Returns the edited
+    files.
+    """
     begun = [file for file in course.glob("labs/*/src/**/*.hpp") if '  not_implemented("' in file.read_text()]
     assert course / "labs" / BOX in begun
     for file in begun:

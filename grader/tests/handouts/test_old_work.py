@@ -3,7 +3,7 @@
 
 """Work that was finished on a released version survives an update, and still passes that version's tests.
 
-Its solutions stand for the work. An update brings HEAD, without what is not committed.
+The release's reference solutions serve as the learner's work. An update brings HEAD, without uncommitted changes.
 Each version of a solution, an alternate or a file of tests is judged once, with the last release that had it.
 """
 
@@ -18,7 +18,8 @@ from sampling import pick
 
 SEND = "labs/01-ownership/src/patina/send.hpp"
 SHORT_TASKS = ["1a", "1b", "1c", "2a", "3a", "4a", "4b", "5b"]
-# Their tests only call a judge in the testkit, so they go with today's testkit.
+# The tests of these projects only call checking code in the testkit. The testkit is always today's, so they use today's
+# tests too.
 PROJECTS = ["3k", "5k"]
 # Version 0.2.0 added these tests for bugs of the reference. No other test may cost a released reference a point.
 KNOWN_BUGS = {"0.1.0": {"2h.23", "2i.13", "5h.24", "5h.27"}}
@@ -37,7 +38,8 @@ def code_of(text):
 
 @pytest.fixture
 def replaced(git, release):
-    """Returns the release's files in these folders whose code the next release has changed or removed."""
+    """Returns a function that lists the release's files in some folders whose code the next release changed or removed.
+    """
 
     def replaced_in(*folders):
         following = FOLLOWING[release]
@@ -57,7 +59,7 @@ def tasks_with(files, tree):
 
 
 def renew_project(course, task):
-    """Gives a project today's tests and the files that an update adds, if the release had it."""
+    """If the release had this project, gives the project today's tests and the files that an update would add."""
     lab = TASKS[task]["lab"]
     tests = f"labs/{lab}/tests/{task}"
     if not (course / tests).exists():
@@ -107,7 +109,7 @@ def test_old_solutions_pass_on_todays_given_code(grade, old_solutions):
 @pytest.mark.full
 def test_old_solutions_in_another_style_pass_on_todays_given_code(grade_at_length, old_solutions, replaced,
                                                                   record_property):
-    """An alternate that is a patch changes with the solution of its task."""
+    """An alternate that is stored as a patch also counts as changed if the solution of its task has changed."""
     names = {file.split("/")[3] for file in replaced("grader/alternates") if not file.endswith((".json", ".md"))}
     for task in tasks_with(replaced("solutions"), "solutions"):
         names |= {patch.parent.name for patch in old_solutions.glob(f"grader/alternates/*/{task}-*/patch.diff")}
@@ -138,14 +140,17 @@ def comments_of(text):
 
 
 def corrected_lines(old, new, mine):
-    """The starter's own lines that the course has replaced, if all of their replacement is in the learner's file."""
+    """Returns the starter's lines that the course has replaced, but only if the learner's file has all the new lines.
+    """
     before, after = set(code_of(old)), set(code_of(new))
     added = after - before
     return before - after if added and added <= set(code_of(mine)) else set()
 
 
 class OldClone:
-    """Its learner has committed some labs, indented a third of the files, and saved another third with CRLF."""
+    """A clone of a release with all tasks solved. Its learner has committed three labs, indented a third of the files
+    differently, and saved another third with CRLF.
+    """
 
     def __init__(self, git, release, home):
         self.git, self.folder = git, home / "clone"
@@ -174,7 +179,7 @@ class OldClone:
         return tasks_with(merged, "labs")
 
     def tests_in(self, file):
-        """A file that names no test, such as a shared header, stands for its whole task."""
+        """The ids of the tests in a file. For a file without a test, such as a shared header, the id of its task."""
         task = re.search(r"/(\d[a-z])/", file)[1]
         return [] if task in PROJECTS else re.findall(rf"\[({task}\.h?\d+)\]", self.read(file)) or [task]
 
@@ -189,10 +194,10 @@ class OldClone:
                 continue  # the course has changed code too, and the update asks the learner to compare
             today = comments_of(self.solution(file))
             contract = comments_of(new) & today
-            if file == SEND:  # its other comments explain given code, which this learner had to write
+            if file == SEND:  # its newer comments explain code that is given today, but that this learner had to write
                 contract &= comments_of(self.git(ROOT, "show", f"{commit_of('0.3.0')}:{file}"))
             assert contract <= comments_of(mine), f"{file} lacks a part of today's contract"
-            placeholders = comments_of(new) & comments_of(self.work[file])  # that the learner has not replaced yet
+            placeholders = comments_of(new) & comments_of(self.work[file])  # stubs' comments that the learner still has
             outdated = comments_of(old) - today - placeholders
             assert not outdated & comments_of(mine), f"{file} keeps a part of the old contract"
 
@@ -203,7 +208,9 @@ def clone(git, release, scratch):
 
 
 def test_an_old_clone_by_the_commands_of_the_guide(clone, run):
-    """Into a send.hpp with few changes, git alone would merge given rows without the trait that they need."""
+    """The learner has barely changed send.hpp. A plain git merge would add the newly given lines to that file, but not
+    the trait that they need.
+    """
     begun = re.sub(r"//.*\nPATINA_TODO.*\n", "", clone.starters[SEND])
     clone.work[SEND] = re.sub(r"(?m)^((?:concept|#define) .*)true", r"\1mine", begun)
     (clone.folder / SEND).write_text(clone.work[SEND])
@@ -215,7 +222,7 @@ def test_an_old_clone_by_the_commands_of_the_guide(clone, run):
 @pytest.mark.parametrize("extent", ["files", pytest.param("tests", marks=pytest.mark.full),
                                     pytest.param("whole", marks=pytest.mark.full)])
 def test_an_old_clone_by_update_alone(clone, release, grade, grade_at_length, restore, replaced, extent):
-    messages = "grader/report/messages"  # today's grader needs its sentences
+    messages = "grader/report/messages"  # today's grader needs today's messages
     shutil.copytree(ROOT / messages, clone.folder / messages, dirs_exist_ok=True)
     said = grade("update", course=clone.folder, merged=True).stdout
     clone.check(said)

@@ -47,7 +47,8 @@ struct Desk {
   void work() const { folder.write("mine/" + task_file, "// The old contract.\n" + my_body); }
   Update update(const std::string& from = "") const { return update_clone(folder / "mine", from); }
 
-  // What the update says when it stops, having changed no file and no commit.
+  // Runs an update that has to be refused, and returns its error message. Checks that the update
+  // has changed no file and no commit.
   std::string refusal(const std::string& from = "") const {
     const std::string state = "git rev-parse HEAD; git status --short; git diff HEAD";
     const std::string before = in_mine(state);

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// A beginner's slips in a small course, built by the real compiler and linker.
+// Tests of the reports on a beginner's build errors. The real compiler and linker build a small
+// course with one mistake.
 #include <grader/course/starters/edited_file.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/judge/blame.hpp>
@@ -31,7 +32,7 @@ struct Box {
 }  // end
 )";
 
-// Its learner has replaced `right` in the starter by `wrong`.
+// A course whose learner has replaced the text `right` in the starter by `wrong`.
 struct SlippedCourse : CourseFixture {
   SlippedCourse(const std::string& right, const std::string& wrong) {
     folder.write("solutions/01-ownership/src/box.hpp", slipped_starter);

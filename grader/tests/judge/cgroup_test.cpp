@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// How many compilers run in a container: the grader and the start scripts have to agree.
+// The grader and the start scripts each compute from a container's cgroup limits how many compilers
+// may run at once. Both have to get the same number.
 #include <grader/engine/os/cgroup.hpp>
 #include <grader/engine/os/os.hpp>
 #include <grader/tests/support/temp_folder.hpp>
@@ -14,7 +15,8 @@ using namespace grader;
 
 namespace {
 
-// On a machine with 64 processors and plenty of memory; `files` are below sys/fs/cgroup.
+// Expects `jobs` compilers on a machine with 64 processors and plenty of memory. `own` is the text
+// of /proc/self/cgroup, and the paths in `files` are relative to /sys/fs/cgroup.
 void check_jobs(int jobs, const std::string& own, const std::map<std::string, std::string>& files) {
   const TempFolder root;
   root.write("proc/self/cgroup", own);

@@ -13,7 +13,8 @@
 namespace grader::miscompiles_test {
 namespace {
 
-// For example "b2 t3": in braces at line 2, and a temporary at line 3.
+// Lists the miscompiled constructs in a coroutine with this body. For example, "b2t3" means a
+// co_await inside braces at line 2, and a temporary in an awaited call at line 3.
 std::string traps_in(const std::string& body) {
   std::string words;
   for (const AwaitTrap& trap : await_traps("Task<> work() {\n" + body + "\n}\n"))

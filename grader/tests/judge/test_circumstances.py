@@ -1,7 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""A verdict is about the learner's file, whatever the machine is like. The course's path has blanks and brackets."""
+"""A verdict depends only on the learner's file, and not on the state of the machine. These tests use a course whose
+path contains spaces and parentheses.
+"""
 
 import os
 import re

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Where a program was at its time limit.
+// Tests of how a report names the function that was running when a program reached its time limit.
 #include <grader/report/diagnostics/stack_frames.hpp>
 #include <grader/tests/support/golden.hpp>
 

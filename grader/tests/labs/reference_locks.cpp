@@ -25,7 +25,7 @@ std::string failure_of(void (*body)()) {
   return result.has_failed() ? result.failure.text : "no failure";
 }
 
-// Sleeps in lock_write when its constructor returns.
+// A thread that wants to write. When the constructor returns, the thread is blocked in lock_write.
 class SecondWriter {
  public:
   explicit SecondWriter(RawRwLock& lock) : lock_(lock), thread_([this] { write(); }) {
@@ -108,7 +108,7 @@ TEST_CASE("Writers that have waited, and then downgrade or give up, leave no not
   CHECK(failure_of(body) == "no failure");
 }
 
-// A search that follows every path does not end.
+// These locks are joined by about 2^62 paths, so a search that follows every path would never end.
 TEST_CASE("The search for a cycle ends although 64 locks are held together") {
   patina::LockOrder order;
   const LockId table = order.add("table");

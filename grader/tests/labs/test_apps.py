@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""For each script labs/NN/apps/NAME/x.txt, the reference prints x.out. --rewrite writes these files anew.
+"""For each script labs/NN/apps/NAME/x.txt, the reference prints x.out. --rewrite regenerates the .out files.
 
 A script waits for conditions, never for time. An exit code other than 0 is the output's last line.
 """
@@ -21,7 +21,9 @@ assert OUTPUTS
 
 
 def with_default_ports(printed):
-    """The demo falls back to an ephemeral port where another cluster on this machine holds a node's default."""
+    """Replaces ephemeral ports in the output by the default ones. The demo uses an ephemeral port if another cluster on
+    this machine occupies a node's default port.
+    """
     printed = re.sub(r"(node (\d): redis-cli -p )\d{5}", r"\g<1>638\2", printed)
     return re.sub(r"(node (\d): redis-cli .*:)\d{5}", r"\g<1>818\2", printed)
 
@@ -53,9 +55,9 @@ def test_a_prompt_leaves_the_suspend_key_as_it_finds_it(root, run, key):
     run("stty", "susp", "undef" if key == b"\0" else "^Z", stdin=terminal)
     command = [root / "build/grader/grader", "play", "04", "kv", "--tree", "solutions"]
     process = subprocess.Popen(command, cwd=root, stdin=terminal, stdout=terminal, stderr=terminal,
-                               preexec_fn=os.setpgrp)  # libedit would stop its whole process group
+                               preexec_fn=os.setpgrp)  # on Ctrl-Z, libedit stops the whole process group
     try:
-        read_until(rb"what there is to type.*> ", 600)  # it may have to be built
+        read_until(rb"what there is to type.*> ", 600)  # the program may have to be built first
         for _ in range(2):
             os.write(screen, b"\x1ahelp" if key == b"\0" else b"help")
             read_until(rb"help")

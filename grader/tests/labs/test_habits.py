@@ -1,7 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""Harmless habits cost no point: the reference is full as a learner's work with those of support/habits.py."""
+"""Harmless coding habits cost no points: the reference, rewritten with the habits of support/habits.py, passes all
+tests.
+"""
 
 import pytest
 from bare_root import BareRoot

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""--seeds means what it says, and the reference passes on many seeds. PATINA_WORLDS sets their number."""
+"""--seeds runs as many seeds as it is given, and the reference passes on many seeds. PATINA_WORLDS sets how many."""
 
 import os
 

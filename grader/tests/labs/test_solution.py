@@ -1,7 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""The reference passes every test, in joined units. Generators reach all they should, and checks can be printed."""
+"""The reference passes every test when sources are joined into larger translation units. The generators of random tests
+reach every case that they should, and every value in a check can be printed.
+"""
 
 import re
 import shutil
@@ -17,7 +19,9 @@ TABLES = {line for line in LISTED if " needs none: " not in line}
 
 @pytest.mark.parametrize("kind", KINDS)
 def test_the_reference_passes_in_joined_units(root, grade_at_length, kind):
-    """Units that do not join are compiled file by file: each verdict is right, and everybody waits much longer."""
+    """If joined sources fail to compile, the grader falls back to compiling them one by one. The verdicts are still
+    right, but every run is much slower, so this test fails.
+    """
     unjoined = root / "build/plain/unjoined"
     shutil.rmtree(unjoined, ignore_errors=True)
     reach = root / f"build/reach-{kind}.txt"
@@ -30,7 +34,7 @@ def test_the_reference_passes_in_joined_units(root, grade_at_length, kind):
 
 @pytest.mark.parametrize("kind", KINDS)
 def test_the_generators_reach_each_legal_pair_of_operation_and_state(root, kind):
-    """It reads what the run above has measured, on the graded seed."""
+    """Reads the coverage that the test above has recorded, with the seed that is used for grading."""
     measured = read_reach(root / f"build/reach-{kind}.txt")
     print(*counts_of(measured), sep="\n")
     assert faults_of(measured) == []
@@ -58,7 +62,9 @@ def test_the_locks_of_the_reference_beyond_their_points(run, build):
 @pytest.mark.parametrize("lab", [folder[:2] for folder in LABS])
 @pytest.mark.parametrize("kind", KINDS)
 def test_every_value_in_a_check_can_be_printed(root, run, kind, lab):
-    """Only the compiler knows the types in a check. It leaves a function for each type that has no printer."""
+    """Only the compiler knows the types in a check. For each type without a printer it instantiates the function
+    `cannot_print`, so this test searches the programs for that symbol.
+    """
     links = [link for task in TASKS if TASKS[task]["kind"] == kind
              for link in root.glob(f"build/plain/bin/patina_{lab}_solutions_on_solutions_{task}_*")]
     programs = {link.resolve() for link in links if re.search("_(public|hidden)_", link.name) and link.exists()}

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""On an untouched starter every test is NOT_IMPLEMENTED, whichever base it stands on."""
+"""On an untouched starter every test is NOT_IMPLEMENTED, with any value of --base."""
 
 import pytest
 from course_files import LABS, ROOT, TASKS, results_of
@@ -12,7 +12,9 @@ pytestmark = pytest.mark.skipif(bool(git_lines("diff", "--name-only", "HEAD", "-
 
 
 def check_undone(grade, *words):
-    """Leaves the progress as it was. Otherwise ./grade would offer this task next to whoever has typed ./test."""
+    """Checks that all these tests are NOT_IMPLEMENTED. Restores the progress file afterwards, because otherwise ./grade
+    would suggest this task next to the person who ran ./test.
+    """
     progress = ROOT / ".grader/progress.sqlite3"
     before = progress.read_bytes() if progress.exists() else None
     try:
@@ -41,7 +43,8 @@ def test_a_whole_lab(grade_at_length, base, lab):
 
 @pytest.mark.parametrize("task", [task for task in TASKS if not TASKS[task]["uses"]])
 def test_a_task_that_uses_none_includes_no_earlier_one(root, task):
-    """It is built from labs/ alone, where a blank earlier task would make a right answer fail."""
+    """Such a task is built only from labs/. If it included an earlier task that is unsolved, a right answer would fail.
+    """
     text = "".join((root / "solutions" / TASKS[task]["lab"] / file).read_text() for file in TASKS[task]["files"])
     earlier = [file.removeprefix("src/") for other in TASKS if other < task for file in TASKS[other]["files"]]
     assert [file for file in earlier if f"#include <{file}>" in text] == []

@@ -1,6 +1,6 @@
-"""The public tests of labs 03 to 05 note the state that they are about (decision 0088).
+"""The public tests of labs 03 to 05 write notes that describe the state that they check (decision 0088).
 
-A green test that is traced sends its notes at its end, so the reference shows which tests have any.
+With tracing on, a passing test sends its notes too. A run of the reference therefore shows which tests have notes.
 """
 
 import json
@@ -14,11 +14,12 @@ from sampling import pick
 
 SOURCES = {test: path for path in sorted(ROOT.glob("labs/0[345]*/tests/??/*.cpp"))
            for test in re.findall(r'"\[(\d\w\.\d+)\]"', path.read_text())}
-# These search in child processes, or measure with the notes paused. Their steps tell the case that fails.
+# Tests that call these functions have no notes: they search in child processes, or pause the notes while they measure.
+# Their steps describe the failing case instead.
 GENERATED = re.compile(r"\b(check_sequences|check_cases|check_answers|check_work|check_no_growth|every_run"
                        r"|check_page_work|check_plan_pages|check_plan_functions|check_read_points"
                        r"|check_follower_reads)\b")
-# These call a rule by hand, on a few values that their checks and steps show.
+# These tests need no notes. They call one function directly, with a few values that their checks and steps show.
 WITHOUT_NOTES = {"3d.55", "3f.37", "3f.38", "3f.43", "3i.30", "4g.27", "4g.31", "4j.09", "4j.10"}
 
 
@@ -51,7 +52,7 @@ def notes_of(test):
 
 @pytest.mark.parametrize("kind", ["core", "stretch"])
 def test_a_sample_has_notes_that_repeat(kind):
-    """It runs the programs that test_solution.py has built."""
+    """Runs the programs that test_solution.py has built."""
     for test in pick(6, (test for test in WITH_NOTES if TASKS[test[:2]]["kind"] == kind)):
         notes = notes_of(test)
         assert 0 < notes.count("\n") <= 36 and notes == notes_of(test), test

@@ -47,7 +47,9 @@ def tool(run, work):
 
 @pytest.fixture(scope="module")
 def installation(work, tool):
-    """The output of the page's own commands. The prefix is moved afterwards, so it has to be relocatable."""
+    """Runs the page's install commands, and returns their output. Then moves the prefix, to test that it is
+    relocatable.
+    """
     commands = commands_of("docs/library.md", "install")
     commands = commands.replace("build/library", f"'{work}/library'").replace("~/.local", f"'{work}/staged'")
     output = tool("sh", "-ec", commands, cwd=ROOT).stdout
@@ -57,7 +59,7 @@ def installation(work, tool):
 
 @pytest.fixture(scope="module")
 def repository(run, need, copy_course, work):
-    """Holds what is here, committed or not."""
+    """Makes a git repository with the current files of the course, including uncommitted changes."""
     folder = copy_course(work / "patina.git")
     for command in ("init -q -b main", "add -A", "-c user.name=x -c user.email=x@example.org commit -qm course"):
         run(need("git"), *command.split(), cwd=folder)
@@ -65,7 +67,7 @@ def repository(run, need, copy_course, work):
 
 @pytest.fixture
 def project(request, way, work, tool):
-    """The page's project, configured. Each sketch begins with the name of its file."""
+    """Writes and configures the page's example project. Each block marked `sketch` begins with the name of its file."""
     request.getfixturevalue("installation" if way == "installed" else "repository")
     folder = work / way
     if not folder.exists():
@@ -94,7 +96,8 @@ def execute(run, tool, project):
 def compare(execute, name):
     output = execute(name.split(",")[0], EXIT_CODES.get(name, 0))
     output = re.sub(r"^((Running main|\[[-=]|\[  [PF]|.*FAILED TEST).*)?\n", "", output, flags=re.M)
-    # A place is what the compiler wrote down, or ccache: relative, or that of an earlier run.
+    # Remove the folders from source paths. A path may be relative, or, if ccache supplied the object, belong to an
+    # earlier run.
     output = re.sub(r"/\S*/(installed|fetched)/|(build/)?\.\./", "", output)
     assert [output] == blocks(f"prints: {name}", "text"), f"{name} printed:\n{output}"
 
@@ -120,7 +123,7 @@ def test_a_project_may_ask_for_any_release(installation, tool, tmp_path):
 def test_all_headers_compile_together(installation, work, tool, tmp_path, libraries, step, record_property):
     if not all(Path("/usr/include", name).exists() for name in ("asio/cancellation_signal.hpp", "openssl/provider.h")):
         pytest.skip("some headers need asio 1.22 and OpenSSL 3 (Debian: libasio-dev, libssl-dev)")
-    # The headers in frameworks/ are found in place of a framework's own, never by their path.
+    # The headers in frameworks/ shadow a test framework's own headers, and are never included by their full path.
     left_out = "testkit/explore/frameworks/" if "explorer" in libraries else "testkit/explore"
     headers = [path for path in sorted((work / "prefix").rglob("*.hpp")) if left_out not in str(path)]
     assert {"channel.hpp", "transaction.hpp", "batcher.hpp", "sim.hpp"} <= {path.name for path in headers}

@@ -12,13 +12,13 @@ import pytest
 TRIPLET = "aarch64-linux-gnu"
 LIBRARIES = ["catch2", "libcatch2-dev", "libboost-context*", "libsqlite3-0", "libsqlite3-dev"]
 
-# The beginning of an arm64 program, and the bits of it that matter.
+# For binfmt_misc: the first bytes of an arm64 executable, and a mask of the bits that have to match.
 MAGIC = r"\x7fELF\x02\x01\x01" + r"\x00" * 9 + r"\x02\x00\xb7\x00"
 MASK = r"\xff" * 7 + r"\x00" + r"\xff" * 8 + r"\xfe\xff\xff\xff"
 
 
 def emulation(run, folder):
-    """Returns the words to put before a command of the grader, or skips the test."""
+    """Returns a command prefix under which the grader builds and runs for arm64, or skips the test."""
     if platform.machine() != "x86_64":
         pytest.skip("this machine is not x86-64")
     for command in (f"{TRIPLET}-g++", "qemu-aarch64", "apt-get", "unshare"):
@@ -42,7 +42,9 @@ def write_if_changed(path, text, mode=0o644):
 
 
 def private_binfmt(folder, sysroot):
-    """A new user namespace has its own table of interpreters, which ends with it."""
+    """Returns a command prefix that registers qemu for arm64 programs. It does so in a new user namespace, so the
+    registration disappears when the command ends.
+    """
     qemu = write_if_changed(folder / "qemu", f"""#!/bin/sh
 exec {shutil.which("qemu-aarch64")} -L /usr/{TRIPLET} -E "LD_LIBRARY_PATH={sysroot}/usr/lib/{TRIPLET}" "$@"
 """, 0o755)

@@ -52,7 +52,7 @@ def is_block(node):
 
 
 def statements(nodes):
-    """Cuts after each semicolon, block and condition."""
+    """Splits the nodes into statements, which end after a semicolon, a block, or the condition of if, for or while."""
     start = 0
     for at, node in enumerate(nodes):
         if node.text == ";" or is_block(node) or node.text == "(" and nodes[at - 1].text in ("if", "for", "while"):
@@ -92,7 +92,7 @@ class Source:
         self.learn(set())
 
     def learn(self, helpers):
-        """Takes the names of functions in other files that draw, and finds their callers in this one."""
+        """Adds `helpers`, the functions of other files that draw. Then adds every function of this file that draws."""
         self.helpers |= helpers
         while found := self.own_helpers() - self.helpers:
             self.helpers |= found
@@ -101,7 +101,8 @@ class Source:
         return {name for name, body in self.definitions if any(self.is_draw(*call) for call in body)}
 
     def is_draw(self, receiver, name, arguments):
-        if receiver is not None and name in ("begin", "end", "size"):  # a container's, even if a helper has the name
+        # a container's method, even if a helper has this name
+        if receiver is not None and name in ("begin", "end", "size"):
             return False
         return (receiver in self.generators or name in self.generators or name in self.helpers
                 or receiver is not None and name in ("below", "between", "chance")

@@ -1,7 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""Our containers without an engine: the Containerfile's steps in a bare Debian, and the mounts of devcontainer.json."""
+"""Imitates our containers without Docker or Podman: runs the Containerfile's steps in a minimal Debian root folder, and
+makes the mounts of devcontainer.json.
+"""
 
 import json
 import re
@@ -18,7 +20,7 @@ LOCAL_AUTHORITIES = Path("/usr/local/share/ca-certificates")
 
 
 def steps_up_to(target):
-    """Each stage of the Containerfile continues the one before it."""
+    """Returns all steps up to the end of stage `target`, because each stage builds on the stage before it."""
     text = re.sub(r"\\\n *", "", re.sub(r"(?m)^(#.*)?\n", "", (ROOT / "Containerfile").read_text()))
     steps = re.match(rf"(?s).*?FROM \S+ AS {target}\n.*?(?=FROM |\Z)", text)[0]
     return [step.split(" ", 1) for step in steps.splitlines()]
@@ -70,12 +72,12 @@ class Image:
         target = self.folder / words[-1][1:]
         if words[0] == ".":
             shutil.copytree(ROOT / "grader/cmake", target, dirs_exist_ok=True)
-        else:  # no image can be pulled without an engine, so this machine's program stands in
+        else:  # no image can be pulled without Docker or Podman, so copy this machine's micromamba instead
             assert re.fullmatch(r"--from=\S+/micromamba:\S+", words[0])
             shutil.copy(shutil.which("micromamba") or pytest.skip("there is no micromamba here"), target)
 
     def mount(self, course, volume):
-        """As in both engines, a new volume takes the owner and the mode of the image's folder."""
+        """Adds the mounts. As in Docker and Podman, a new volume gets the owner and the mode of the image's folder."""
         self.run("sh", "-c", DEV_CONTAINER["initializeCommand"], cwd=course)
         self.run("chown", "-R", self.user, course)
         for text in [DEV_CONTAINER["workspaceMount"], *DEV_CONTAINER["mounts"]]:

@@ -13,7 +13,8 @@ import pytest
 
 import arm64
 
-# A mutant, tests that it fails, and tests that it passes. Those of 2a are explored; those of 3a and 5a are simulated.
+# For each mutant: tests that it fails, and tests that it passes. The tests of 2a run under the explorer, and those of
+# 3a and 5a in the simulator.
 SAMPLES = {
     "1a-assign-leaks": (["1a.09"], ["1a.07", "1a.08"]),
     "2a-drop-is-relaxed": (["2a.17", "2a.19"], ["2a.27"]),
@@ -64,7 +65,7 @@ def courses(root, run, copy_course):
 
 @pytest.fixture(params=SAMPLES)
 def mutant(request, courses):
-    """One at a time, since a task builds on earlier ones. The grader caches objects by their content."""
+    """Applies one mutant at a time, since a task builds on earlier ones. The grader caches objects by their content."""
     for course in courses.values():
         course.apply(request.param)
     yield request.param

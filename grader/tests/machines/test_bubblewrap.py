@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""Judge mode takes a bubblewrap that works, as where Ubuntu's AppArmor refuses conda's and allows the system's."""
+"""Judge mode picks a bubblewrap that works. For example, Ubuntu's AppArmor blocks conda's and allows the system's."""
 
 import os
 

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""The second compiler builds the grader and the reference. Each file is compiled alone, so it includes what it uses."""
+"""Clang builds the grader and the reference. Each file is compiled separately, which reveals missing includes."""
 
 import os
 import re
@@ -42,5 +42,5 @@ def test_the_only_forgotten_lock_is_that_of_test_2b_25(build_by_clang):
 
 def test_the_reference_passes(root, run, clang, build_by_clang, copy_course):
     build_by_clang("grader", "--target", "grader")
-    course = copy_course(root / "build/clang-course")  # a course has one compiler
+    course = copy_course(root / "build/clang-course")  # a course folder can be built with only one compiler
     run(root / "build/clang-grader/grader", "run", "--tree", "solutions", cwd=course, env={"CXX": clang})

@@ -10,7 +10,7 @@ import signal
 import pytest
 from course_files import ROOT
 
-# What Ubuntu's and Gentoo's GCC turn on by themselves.
+# Hardening options that the GCC of Ubuntu or Gentoo turns on by default.
 HARDENING = "-D_FORTIFY_SOURCE=3 -D_GLIBCXX_ASSERTIONS -fstack-protector-strong -fstack-clash-protection"
 
 PROJECT = f"""
@@ -23,7 +23,7 @@ add_executable(judged judged.cpp)
 target_link_libraries(judged PRIVATE patina_mode patina_strict)
 """
 
-# Each of these slips does no harm with Debian's GCC 12.
+# Small mistakes that have no visible effect with Debian's GCC 12.
 SLIPS = """
 #include <unistd.h>
 #include <vector>
@@ -45,7 +45,9 @@ int main(int count, char**) {
 
 @pytest.fixture
 def compile_in(tmp_path, run):
-    """Returns a function that runs the compiler as for judged code, with more words."""
+    """Returns a function that configures a build mode. Its result runs the compiler with the flags of judged code, plus
+    any further arguments.
+    """
     def configure(mode, source):
         (tmp_path / "CMakeLists.txt").write_text(PROJECT)
         (tmp_path / "judged.cpp").write_text(source)

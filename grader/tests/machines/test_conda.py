@@ -15,7 +15,7 @@ USER = 12345
 
 @pytest.fixture(scope="module")
 def home(root, request):
-    """Stays after a failure, so that the next run goes on with its builds."""
+    """The user's home folder. It is kept after a failure, so that the next run can reuse its builds."""
     folder = root / "build/conda-user"
     yield folder
     if request.session.testsfailed == 0:

@@ -14,7 +14,7 @@ import pytest
 from course_files import copy_into, write_script
 from laptop import ENGINE, check_only_paths_are_translated, new_mac
 
-WORKSHOP_VERBS = {"room", "join", "leave", "help-me", "take-home"}  # workshop/test_hosting.py has their program
+WORKSHOP_VERBS = {"room", "join", "leave", "help-me", "take-home"}  # workshop/test_hosting.py tests these
 
 
 @pytest.fixture(params=["sh", "bash"])  # a Mac's sh is a bash
@@ -206,7 +206,8 @@ def test_a_learners_containers_get_no_linters_of_contributors(root):
 @pytest.mark.parametrize("leader, can_stop", [("", False), ("docker-init", False), ("podman-init", False),
                                               ("tini", False), ("dash", True)])
 def test_ctrl_z_works_only_where_a_shell_can_resume_the_command(tmp_path, leader, can_stop):
-    """A shell under another name stands in for an init process, and the script ends where it would start the grader."""
+    """A renamed shell imitates an init process. The script ./grade exits at the point where it would start the grader.
+    """
     copy_into(tmp_path, "grade")
     write_script(tmp_path / "grader/cmake/bootstrap.sh", "exit 0")
     command = ["sh", "./grade", "watch"]

@@ -22,7 +22,7 @@ def trixie(root, run, copy_course):
 
 @pytest.mark.parametrize("command", ["./grade demo", "./grade", pytest.param("./test", marks=pytest.mark.full)])
 def test_on_trixie_root_types_the_readme(trixie, command):
-    """The demo comes first, since only then is its smaller program built."""
+    """The demo comes first, because its smaller program is built only while no larger program of the grader exists."""
     readme.type_command(lambda line, **options: trixie.type(f"cd /course && {line}", **options), command)
     assert re.findall(r".*warning:.*", (trixie.folder / "course/build/grader.log").read_text()) == []
 

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""One seed is one run, with every compiler and processor.
+"""The same seed gives the same run with every compiler and processor.
 
 C++ does not order the arguments of a call, nor the operands of most operators. GCC evaluates arguments from right to
 left on x86-64, and from left to right on arm64, so two random draws in one such expression would swap their values.

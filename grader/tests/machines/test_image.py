@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""What a user can do in the container of ./grade and in the dev container. image.py takes their steps."""
+"""What a user can do in the container of ./grade and in the dev container. image.py builds both containers."""
 
 import json
 import re
@@ -14,7 +14,9 @@ from image import DEV_CONTAINER, Image
 
 @pytest.fixture(scope="module")
 def laptop(scratch, copy_course):
-    """It holds the course and the volume. Both images have the same compiler, so they can share a build."""
+    """The host's folder, with the course and the build volume. Both images have the same compiler, so they share a
+    build.
+    """
     folder = scratch("container-laptop")
     copy_course(folder / "course")
     return folder
@@ -34,7 +36,7 @@ def dev_container(run, scratch, laptop):
 
 @pytest.fixture(scope="module")
 def with_linters(dev_container):
-    """As after a contributor has accepted the offer of ./test."""
+    """The dev container after a contributor has accepted the offer of ./test to install the linters."""
     dev_container.type("sh grader/tests/linters.sh install")
     return dev_container
 
@@ -46,7 +48,7 @@ def test_a_user_judges_offline(container):
 
 
 def test_lint_needs_nothing_more(container):
-    """The exit code 1 is a finding, and a missing package gives 75."""
+    """The exit code 1 only means that the linter found something. A missing package would give 75."""
     done = container.type("./grade lint 01 --tree solutions", network=False, status=None, merged=True)
     assert done.returncode in (0, 1), done.stdout
 

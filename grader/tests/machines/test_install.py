@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""What ./grade installs, offers and does without. The compiler and all package managers are stand-ins."""
+"""Which packages ./grade installs, offers or does without. The compiler and all package managers are fake scripts."""
 
 import os
 import pty
@@ -106,7 +106,7 @@ def test_needed_packages_come_although_apt_lacks_an_optional_one(machine):
 
 
 def test_fedora_is_told_of_the_sanitizers_libraries(machine):
-    """Its compiler has a linker script for each, whether the library is installed or not."""
+    """Fedora's compiler has a linker script for each sanitizer's library, even if the library is not installed."""
     machine.remove("apt-get")
     machine.add("dnf", "")
     machine.add("g++", COMPILER.replace("-print-file-name=*)", '*san.a) echo "${1#*=}" ;;\n  -print-file-name=*)'))

@@ -17,8 +17,10 @@ SIBLINGS = "systemd systemd-sysv locales sqlite3 openssl" + (" libc6-i386" if pl
 
 
 def age(status):
-    """Makes dpkg's record of glibc and SQLite older, locks included. A mirror keeps no versions from before its last
-    point release, so the suite without its updates may be behind only in packages that the install never touches."""
+    """Makes glibc and SQLite look outdated in dpkg's status file, including in dependencies on their exact versions. An
+    old Debian alone is not enough: a mirror keeps no versions from before its last point release, so such a system may
+    be outdated only in packages that the install never touches.
+    """
     text = status.read_text()
     for name in ("libc6", "libsqlite3-0"):
         version = re.search(rf"^Package: {name}\n(?:.+\n)*?Version: (.+)", text, re.M)[1]

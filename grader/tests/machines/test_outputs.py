@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""In a container, build/ is a volume, and the outputs in it are links to the laptop."""
+"""In a container, build/ is a volume. The output folders in it are symbolic links to a folder of the host."""
 
 import re
 import shutil
@@ -9,7 +9,8 @@ import shutil
 import pytest
 from course_files import ROOT, copy_into
 
-# The pages name these too. They are caches, or programs and logs that are used inside the container.
+# The pages also name these entries of build/, which need no link to the host. They are caches, or programs and logs
+# that are used only inside the container.
 CACHES = {".built", ".conda", ".emscripten", ".foreground", ".inputs", "MODE", "asan", "bin", "grader", "library",
           "plain", "release", "run", "stages", "tsan", "waits"}
 

@@ -11,7 +11,7 @@ import shutil
 import pytest
 from bare_root import BareRoot
 
-# Its ports are not those that people use.
+# The node avoids the default ports, which a real node on this machine may be using.
 SINGLE_NODE = """
 export PATINA_SERVER=127.0.0.1:16381
 cd "$(mktemp -d -p ~)"
@@ -38,7 +38,8 @@ def packages(root, run, grade, need, scratch):
 
 @pytest.fixture(scope="module", params=["archives", "deb"])
 def machine(request, root, run, scratch, packages):
-    """Its home folder, and a function that types a line there."""
+    """Installs the packages. Returns the machine's home folder, and a function that runs a shell line on the machine.
+    """
     if request.param == "archives":
         home = scratch("packages-home")
         (home / ".local").mkdir()

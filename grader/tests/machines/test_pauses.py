@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""Right code keeps its points when the grader, or the whole machine, stands still for longer than a test's limit."""
+"""Correct code keeps its points when the grader, or the whole machine, is paused for longer than a test's time limit.
+"""
 
 import contextlib
 import json
@@ -45,7 +46,7 @@ def send(pids, number):
 
 
 def run_with_pause(words, folder, is_whole_machine, delay_s=0):
-    """Stops the command while a test runs. Returns its exit code, or None if it ended before that."""
+    """Pauses the command while a test runs. Returns the command's exit code, or None if it ended before the pause."""
     with subprocess.Popen(words, cwd=folder, start_new_session=True, stdin=subprocess.DEVNULL,
                           stdout=subprocess.DEVNULL) as grader:
         while not any(map(is_test_program, descendants(grader.pid))):
@@ -54,7 +55,7 @@ def run_with_pause(words, folder, is_whole_machine, delay_s=0):
                 return None
             time.sleep(0.003)
         time.sleep(delay_s)
-        # Ctrl-Z stops the process group, which a test has left.
+        # Ctrl-Z stops only the grader's process group. The tests are not in that group, so they keep running.
         stopped = [-grader.pid] + (descendants(grader.pid) if is_whole_machine else [])
         send(stopped, signal.SIGSTOP)
         time.sleep(PAUSE_S)

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""What ./test offers where the system lacks a linter's pinned version. Linters and micromamba are stand-ins."""
+"""What ./test offers if the system lacks a linter's pinned version. The linters and micromamba are fake scripts."""
 
 import os
 import pty
@@ -22,7 +22,9 @@ mkdir -p "$5/bin" && printf '#!/bin/sh\necho version %s.0.1\n' "${9#*=}" >"$5/bi
 
 @pytest.fixture
 def linters(tmp_path, run):
-    """The system has the linter `one` in a version that only begins like the pinned one, and lacks `two`."""
+    """Returns a function that runs linters.sh. The system lacks the linter `two`. It has `one` in version 2.01, which
+    must not be mistaken for the pinned 2.0.
+    """
     copy_into(tmp_path, "grader/cmake", "grader/tests/linters.sh")
     (tmp_path / "grader/tests/linters.txt").write_text(PINS)
     (tmp_path / "log").touch()

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""What a C++ programmer types first builds the grader and `patina`, and runs the quick tests."""
+"""The usual cmake and ctest commands build the grader and `patina`, and run the quick tests."""
 
 import shutil
 

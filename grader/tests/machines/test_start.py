@@ -1,10 +1,11 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""What ./grade does on a machine that is not as it should be.
+"""What ./grade does on a machine that is misconfigured or lacks something.
 
-The tests use a small course, whose "grader" prints what its one source said when it was built. Their cmake rebuilds
-only what is newer, as ninja does, and their programs hand over `lint` and `prove`, as the real ones do.
+The tests use a small course, whose fake grader prints the text that its only source file had when it was built. A fake
+cmake rebuilds a program only if that source is newer, as ninja does. Like the real programs, the smaller fake programs
+pass the commands `lint` and `prove` on to a larger one.
 """
 
 import os
@@ -58,7 +59,7 @@ class SmallCourse:
         return self.run("sh", "-euc", line, cwd=self.folder, env=env, status=None, merged=True).stdout
 
     def unpack(self, text):
-        """A newer course whose files have older times."""
+        """Imitates unpacking a newer course: the source file gets a new text, but an old modification time."""
         newer = self.home / "newer"
         newer.write_text(f"{text}\n")
         os.utime(newer, (10**9, 10**9))
@@ -98,7 +99,7 @@ def test_a_release_with_an_old_asio_has_all_but_the_demo(course):
 
 def test_the_grader_is_rebuilt_when_its_content_or_the_system_changes(course):
     assert "as it was" in course.type("./grade")
-    for text in ("a newer course", "a third course"):  # of one length
+    for text in ("a newer course", "a third course"):  # both texts have the same length
         course.unpack(text)
         assert text in course.type("./grade")
     edit(course.folder / "build/grader/everyday", "third", "marked")

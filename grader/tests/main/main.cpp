@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The main function of the course's own tests. It is Catch2's, except that nothing passes without
-// being checked, and that the testkit's checks count like Catch2's. The exit code is 1 if a test
-// breaks a rule, a test has no assertion or no test matches the arguments, and 77 if every test was
-// skipped.
+// The main function of the course's own tests. It differs from Catch2's in two ways: a test that
+// checks nothing fails, and the testkit's checks count like Catch2's assertions. The exit code is 1
+// if a test fails, breaks a rule or has no assertion, or if no test matches the arguments. It is 77
+// if every test was skipped.
 #ifdef PATINA_CATCH2_IS_COMPILED  // by the distribution, and with a main function (catch2.cmake)
 #define CATCH_CONFIG_EXTERNAL_INTERFACES
 extern "C" int catch2_main(int count, char** arguments);
@@ -67,7 +67,8 @@ class Auditor : public ListenerBase {
     }
   }
 
-  // Where Catch2's summary would count a test as passed that was not, the program ends before it.
+  // Catch2's summary counts skipped tests and those that the audit failed as passed. In these
+  // cases, and if no test ran, this function prints its own summary and exits before Catch2 prints.
   void testRunEnded(const Catch::TestRunStats& /*stats*/) override {
     if (skipped_ + failed_by_audit_ == 0 && passed_ + failed_ != 0) return;
     std::printf("Test cases: %d passed, %d failed, %d skipped\n", passed_,
@@ -95,5 +96,5 @@ int main(int count, char** arguments) {
 #else
   const int failures = Catch::Session().run(count, arguments);
 #endif
-  return failures == 0 ? EXIT_SUCCESS : EXIT_FAILURE;  // 77 failures are no skip
+  return failures == 0 ? EXIT_SUCCESS : EXIT_FAILURE;  // 77 failures must not look like a skip
 }

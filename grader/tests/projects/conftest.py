@@ -15,7 +15,7 @@ def course(root, copy_course):
 
 @pytest.fixture
 def judge(grade, course):
-    """Returns the result of each test, by its id."""
+    """Returns a function that runs ./grade run, and maps each test's id to its result."""
 
     def results(*words, folder=course):
         report = json.loads(grade("run", *words, "--format", "json", course=folder, status=None).stdout)

@@ -117,7 +117,8 @@ def test_judge_mode_takes_both_projects_as_loose_files(judge, course, need, tmp_
 
 def test_judge_mode_accepts_a_script_that_wins_on_the_learners_passing_raft(judge, course, need, tmp_path):
     need("bwrap")
-    # The proposal is the first message only if the leader has not told its commit index before.
+    # The script needs the proposal to be the first message from node 2 to node 3. That holds only for a Raft whose
+    # leader does not announce its new commit index in a separate message first.
     (tmp_path / "attacks.txt").write_text("""raft_4() {
         campaign 1; stabilize; away 1
         campaign 2; deliver 2 3; deliver 3 2; deliver 2 3; deliver 3 2

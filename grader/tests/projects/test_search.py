@@ -72,7 +72,9 @@ def test_a_walk_that_an_older_search_found_still_replays(grade, course):
 
 
 def seeds_that_end_in(verdict, judge):
-    """Each seed starts a whole campaign, as the graded one does."""
+    """Returns the seeds on which test 3k.14 gets this verdict. Each seed starts a whole search, as the graded seed
+    does.
+    """
     return [seed for seed in SEEDS if verdicts(judge("3k.14", "--seed", seed)) == [verdict]]
 
 

@@ -19,14 +19,15 @@ constexpr const char* hidden_file = "grader/hidden/01-ownership/1a/more.cpp";
 constexpr const char* compile_file = "labs/01-ownership/tests/1a/compile/copy.cpp";
 constexpr const char* patch_file = "grader/mutants/01-ownership/1a-one/patch.diff";
 
-// It has three mutants, whose rows are current: they fail 1a.01 and 1a.02.
+// A course with three mutants. Their rows in the kill matrix are up to date, and say that each
+// mutant fails 1a.01 and 1a.02.
 struct MeasuredCourse : CourseFixture {
   MeasuredCourse() {
     folder.write(patch_file, "@@ -3 +3 @@\n-free();  // once\n");
     for (const Mutant& mutant : mutants) renew(mutant, {"1a.01", "1a.02"});
   }
 
-  // Runs what `prove --stale` would, on a mutant that fails these tests.
+  // Updates the mutant's row as `prove --stale` would if the mutant failed the tests in `failing`.
   void renew(const Mutant& mutant, const std::set<std::string>& failing) const {
     ProveRequest request;
     request.is_full = true;
@@ -44,7 +45,7 @@ struct MeasuredCourse : CourseFixture {
     write_row(course, proof);
   }
 
-  // For example "1a-one: 1a.01; 1a-two: 1a.01; ".
+  // Lists the outdated tests of each mutant, for example "1a-one: 1a.01; 1a-two: 1a.01; ".
   std::string outdated() const {
     std::string words;
     for (const auto& [mutant, tests] : outdated_tests(course, mutants)) {

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// A mutant is one file with its note at the head. The fixture's own mutants are folders (format 1).
+// Tests of mutants that are a single file, in which a note of fields precedes the patch. The
+// mutants of CourseFixture are folders, which is the older format 1.
 #include <grader/course/checks/check.hpp>
 #include <grader/course/git.hpp>
 #include <grader/course/mutants/proofs.hpp>

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Many mutants in one build: which patches fit, and that a process runs the one that is selected.
+// Tests of mutant schemata, which compile many mutants into one program: which patches can share
+// such a build, and that a process runs only the selected mutant.
 #include <grader/engine/os/os.hpp>
 #include <grader/engine/prove/schema.hpp>
 #include <grader/tests/support/temp_folder.hpp>

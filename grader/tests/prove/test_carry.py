@@ -35,7 +35,7 @@ def carry(course, run):
 
 
 def variants_in(course):
-    """The note of each patch of box.hpp, and the code that it makes."""
+    """For each patch of box.hpp: its note, and the text of the file after the patch is applied."""
     patches = {path.relative_to(course): path.read_text() for path in course.glob("grader/[am]*/**/*.diff")}
     box = {SOLUTION: (course / SOLUTION).read_text()}
     return {path: (note_of(text), applied(text, box)) for path, text in patches.items() if f"a/{SOLUTION}" in text}

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""Each weaker memory order in lab 02's reference fails a test, or has a reason in surviving_orders.txt."""
+"""Weakening any memory order in lab 02's reference fails a test, unless surviving_orders.txt explains why not."""
 
 import sys
 

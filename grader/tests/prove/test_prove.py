@@ -47,7 +47,9 @@ def test_the_check_of_the_matrix_is_also_json(grade, copy_course, tmp_path):
 
 
 def test_three_mutants_of_each_lab(grade, record_property):
-    """They have one task and need no sanitizer, so they share a build. An edited task comes first."""
+    """A lab's three mutants belong to one task and need no sanitizer, so they share a build. Edited tasks are
+    preferred.
+    """
     outdated = set(re.findall(r"^(\S+)  tests to run", grade("prove", "--check", status=None).stdout, re.M))
     edited = outdated | set(touched())
     sample = pick(1, (name for name in ALTERNATES if name[0] in "12"))

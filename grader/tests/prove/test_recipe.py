@@ -19,7 +19,7 @@ def course(copy_course, git, scratch):
         pytest.skip("this course has followed an example")
     folder = copy_course(scratch("recipe"))
     write_script(folder / "grade", f'exec "{ROOT}/build/grader/grader" "$@"')
-    write_script(folder / "test", "")  # its build of the grader would take minutes
+    write_script(folder / "test", "")  # the real ./test would take minutes to build the grader
     git(folder, "init", "-q")
     git(folder, "add", "-A")
     git(folder, "commit", "-qm", "Base")
@@ -28,7 +28,9 @@ def course(copy_course, git, scratch):
 
 @pytest.fixture
 def follow(course, grade, run):
-    """Types the commands of a section, and returns the lines that course-check did not print before."""
+    """Returns a function that runs the commands in a section of CONTRIBUTING.md, and returns the lines that
+    course-check prints afterwards but did not print before.
+    """
     def findings():
         printed = grade("course-check", "--quick", course=course, status=None).stdout
         return set(re.sub(r"\b\d+\b", "N", printed).splitlines())

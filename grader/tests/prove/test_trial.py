@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""`prove --trial` says of each patch without a note whether it loses a point."""
+"""`prove --trial` takes plain patches, which have no mutant's note, and says for each whether a test catches it."""
 
 import difflib
 import json
@@ -13,7 +13,7 @@ BOX = "solutions/01-ownership/src/patina/box.hpp"
 
 
 def patch_with(condition):
-    """Replaces the check for self-assignment."""
+    """Returns a patch that replaces Box's check for self-assignment by `condition`."""
     before = (ROOT / BOX).read_text()
     after = before.replace("this == &other", condition)
     return "".join(difflib.unified_diff(before.splitlines(True), after.splitlines(True), f"a/{BOX}", f"b/{BOX}"))

@@ -33,7 +33,7 @@ SELECTOR = '#include <cstdlib>\ninline const int weakened = std::atoi(std::geten
 
 @dataclass
 class Weakening:
-    name: str  # "ring.hpp len seq_cst>acquire 2": the second of its kind in that function
+    name: str  # For example, "ring.hpp len seq_cst>acquire 2" is the second such weakening in the function len.
     task: str
     file: Path
     span: tuple[int, int]
@@ -41,7 +41,7 @@ class Weakening:
 
 
 def weaker_orders(order: str, text_before: str) -> list[str]:
-    """Only one step weaker: a test that finds this finds every larger step too."""
+    """Returns the orders that are one step weaker. A test that detects such a step also detects any weaker order."""
     if order == "seq_cst":
         operation = re.findall(r"(load|store|exchange|fetch|fence)\w*\(", text_before)[-1]
         return [{"load": "acquire", "store": "release"}.get(operation, "acq_rel")]
@@ -65,7 +65,8 @@ def weakenings() -> list[Weakening]:
 
 
 def listed_survivors() -> dict[str, str]:
-    """A paragraph of the list has names, and then their reason in indented lines."""
+    """Maps each name in surviving_orders.txt to its reason. In each paragraph, the indented reason follows the names.
+    """
     reasons = {}
     for paragraph in SURVIVORS.read_text().split("\n\n"):
         names = re.findall(r"^\w.*", paragraph, re.M)
@@ -118,7 +119,7 @@ def build(task: str, of_task: list[Weakening]) -> Path:
 
 
 def passes(folder: Path, number: int) -> bool:
-    """Number 0 weakens nothing."""
+    """Do the tests pass with the weakening of this number? Number 0 weakens nothing."""
     passed, failed = folder / f"{number}.passed", folder / f"{number}.failed"
     if not passed.exists() and not failed.exists():
         done = subprocess.run([folder / "tests"], env={**os.environ, "PATINA_WEAKENED": str(number)},
@@ -157,7 +158,7 @@ def main() -> int:
     grader = ROOT / "build/grader/grader"
     if not grader.exists():
         parser.error("build the grader first: ./grade run 2a.01")
-    # This builds the libraries of the recipe.
+    # This run builds the libraries that build() links.
     subprocess.run([grader, "run", "2a.01", "--tree", "solutions"], cwd=ROOT, check=True)
     surprises = sum(count_surprises(task, by_task[task]) for task in tasks)
     print(f"Differences from {SURVIVORS.name}: {surprises}")

@@ -4,7 +4,7 @@
 """interface.py UNIT FLAG...: prints the public interface of the headers that UNIT includes, as libclang reads it.
 
 The interface is a set of facts, such as a field's type or an argument's default. A compatible change only adds facts.
-Public is all in the namespaces patina and testkit that is neither private nor in a namespace `detail`.
+Everything in the namespaces patina and testkit is public, unless it is private or in a namespace `detail`.
 The JSON names headers as an #include does, and has:
 
   facts      for each header, those that it states
@@ -52,7 +52,9 @@ def default_of(cursor: Cursor) -> str:
 
 
 def function_facts(cursor: Cursor, name: str) -> Iterator[str]:
-    """A fact for each number of arguments with which it can be called. The last one has all of them."""
+    """Yields facts for each number of arguments with which the function can be called. The last fact has all
+    parameters.
+    """
     parameters = [child for child in cursor.get_children() if kind_of(child) == "PARM_DECL"]
     types = [spell(parameter.type) for parameter in parameters]
     qualifiers = " static" * cursor.is_static_method() + " const" * cursor.is_const_method()
@@ -72,7 +74,7 @@ def class_facts(cursor: Cursor, name: str) -> Iterator[str]:
     members = list(cursor.get_children())
     yield f"{name} is a class with the pure methods {sorted(m.spelling for m in members if m.is_pure_virtual_method())}"
     fields = [member for member in members if kind_of(member) == "FIELD_DECL"]
-    if all(field.access_specifier == AccessSpecifier.PUBLIC for field in fields):  # initialised by position
+    if all(field.access_specifier == AccessSpecifier.PUBLIC for field in fields):  # users may rely on their order
         yield from (f"{name}::{field.spelling} is field {at}" for at, field in enumerate(fields))
 
 

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""A header still brings in all that it did in a release: users' programs and tests may rely on that."""
+"""A header still includes, at least indirectly, all that it included in a release. Users' code may rely on that."""
 
 import re
 
@@ -14,7 +14,8 @@ HEADERS = ["labs/*/include/*.hpp", "grader/testkit/include/*.hpp", "solutions/*/
 
 
 def includes_of(git, *commit):
-    """Each header's direct includes, by the name under which it is included. Without a commit, of the working tree."""
+    """Maps each header, named as in an #include, to its direct includes. Reads the commit, or the working tree if none.
+    """
     includes = {}
     lines = git(ROOT, "grep", "^#include <", *commit, "--", *HEADERS)
     for header, included in re.findall(r"/(?:include|src)/(\S+):#include <(.+?)>", lines):

@@ -1,7 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""Labs 02 and 04 have each released a patina::Patience. Does the name keep its meaning, and do they fit in one file?"""
+"""Labs 02 and 04 have each released a class named patina::Patience. Code that includes only one of them still gets that
+class under this name, and both classes can be used in one file.
+"""
 
 import os
 

@@ -18,8 +18,9 @@ import pytest
 from releases import LATEST, RELEASES, WITH_OWN_TESTS, commit_of, parameters_of
 
 HERE = Path(__file__).parent
-WHOLE_SERVER = ("0.1.0", "0.2.0")  # later releases promise only those headers of it that their library.md names
-PYTHON = "/usr/bin/python3"  # the one that sees the distribution's bindings
+# These releases keep all of the server's headers stable. Later ones keep only those that their library.md names.
+WHOLE_SERVER = ("0.1.0", "0.2.0")
+PYTHON = "/usr/bin/python3"  # this Python finds the distribution's bindings for libclang
 LIBRARIES = [f"patina_{lab}_solutions_on_solutions_given" for lab in ("04", "05")]
 LIBRARIES.append("patina_05_solutions_on_solutions_given_core")
 FOLDERS = ["labs/*/include", "solutions/*/src", "labs/05-cluster", "grader/testkit/include", "build/plain/moved"]
@@ -36,7 +37,7 @@ PARTS = {
 }
 LIBRARY = ("foundations", "database", "testkit")
 FIXTURES = ("fixtures", *CLASHING)
-# The first three need PATINA_EXPLORE.
+# The first three headers need PATINA_EXPLORE, and each clashing header is compiled as a separate part.
 LEFT_OUT = {"fixtures": ("testkit/explore", "testkit/model.hpp", "testkit/drawn_selects.hpp", *CLASHING)}
 
 Interface = collections.namedtuple("Interface", "headers facts includes symbols")
@@ -81,7 +82,7 @@ def reached_from(header, includes):
 
 
 def lost_facts(old, new):
-    """What a header of `old` stated, and a program that includes it in `new` does not get."""
+    """The facts that a program got by including a header of `old`, and no longer gets from that header in `new`."""
     lost = {f"{header} exists" for header in old.headers - new.headers}
     for header, facts in old.facts.items():
         lost |= facts.difference(*(new.facts.get(each, ()) for each in reached_from(header, new.includes)))
@@ -101,7 +102,7 @@ def with_indirect_bases(interface):
 
 
 def waived_facts(accepted, old, latest):
-    """Only what the latest release had lost already can be waived."""
+    """The lost facts that `accepted` excuses. It can excuse only facts that the latest release had already lost."""
     return {fact for fact in lost_facts(old, latest) if any(text in fact for text in accepted)}
 
 
@@ -130,7 +131,7 @@ def read(root, run, need, tmp_path_factory):
         pytest.skip("some released headers need asio 1.22 and OpenSSL 3 (Debian: libasio-dev, libssl-dev)")
 
     def read_part(tree, part):
-        """The result is kept in build/released, by the content of all that it depends on."""
+        """Caches the result in build/released, under a hash of all the files that it depends on."""
         text = "".join(f"#include <{header}>\n" for header in headers_of(tree, part))
         inputs = [HERE / "interface.py", *found(tree, [f"{folder}/**/*.hpp" for folder in FOLDERS])]
         key = hashlib.sha256(text.encode() + b"".join(path.read_bytes() for path in inputs)).hexdigest()
@@ -142,7 +143,8 @@ def read(root, run, need, tmp_path_factory):
             flags += ["-DSKIP_BODIES"] * (part in FIXTURES)
             kept.parent.mkdir(parents=True, exist_ok=True)
             kept.write_text(run(PYTHON, HERE / "interface.py", unit, *flags).stdout)
-        # libclang spells a class by one name only. test_patience.py checks that these two are the same.
+        # libclang reports a class under only one of its names. test_patience.py checks that these two names mean the
+        # same class.
         return json.loads(kept.read_text().replace("patina::mvcc::Patience", "patina::Patience"))
 
     @functools.cache
@@ -205,7 +207,7 @@ def test_a_new_break_cannot_be_waived():
 
 def test_declared_functions_link(root, run, read, built, record_property):
     defined = set(run("nm", "--defined-only", *(built / f"lib{name}.a" for name in LIBRARIES)).stdout.split())
-    # libclang takes a defaulted friend for one without a definition.
+    # libclang mistakes a defaulted friend operator== for a function without a definition.
     symbols = {fact: symbol for fact, symbol in read(root).symbols.items() if "::operator==(" not in fact}
     assert symbols
     missing = [fact for fact, symbol in symbols.items() if symbol not in defined]
@@ -248,7 +250,7 @@ def test_the_comparison_notices_a_change(read, tmp_path, old, new, is_compatible
 
 
 @pytest.mark.full
-@pytest.mark.usefixtures("read")  # for its skip without asio or OpenSSL
+@pytest.mark.usefixtures("read")  # this fixture skips the test if asio or OpenSSL is missing
 def test_each_released_header_compiles_alone(run, tree_of, tmp_path, record_property):
     headers = {header for version in RELEASES for part in ("foundations", "database")
                for header in set(headers_of(tree_of(version), part)) - internal_headers(tree_of(version), version)}

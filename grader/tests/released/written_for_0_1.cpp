@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// A program for version 0.1.0, by its paths and types: a Redis command goes through the parser and
-// a transaction to lab 04's store.
+// A program that uses the include paths and types of version 0.1.0. It parses a Redis command, and
+// runs it in a transaction on lab 04's store.
 #include <patina/base/assert.hpp>
 #include <patina/cluster/fleet.hpp>
 #include <patina/cluster/groups.hpp>

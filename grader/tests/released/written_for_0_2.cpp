@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// A program for version 0.2.0, by its paths and types. It calls Raft nodes without raft.hpp.
+// A program that uses the include paths and types of version 0.2.0. It calls methods of Raft nodes
+// without including raft.hpp.
 #include <patina/base/assert.hpp>
 #include <server/node/node_config.hpp>
 #include <server/pd/fleet.hpp>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The marks on the difference of two long values.
+// Tests of how a report marks the place in which two long values differ.
 #include <grader/report/terminal/difference.hpp>
 
 #include <catch2/catch.hpp>
@@ -43,7 +43,7 @@ TEST_CASE("The marks cut no character in two, wherever the values differ") {
   std::string text;
   for (int i = 0; i < 40; ++i) text += "事";
   for (std::size_t at = 0; at < text.size(); at += 3) {
-    for (const char* const other : {"二", "下", ""}) {  // with the same first, and last, byte
+    for (const char* const other : {"二", "下", ""}) {  // same first byte; same last byte; deleted
       const auto marked = difference_of(text, std::string(text).replace(at, 3, other));
       const MarkedDifference excerpts = marked.value_or(MarkedDifference());
       CHECK_NOTHROW(nlohmann::json(excerpts.expected + excerpts.actual).dump());

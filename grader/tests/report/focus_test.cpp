@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Which failure a report shows, and what a small screen keeps of it.
+// Which failure a report shows, and which parts of the report remain on a small screen.
 #include <grader/course/text.hpp>
 #include <grader/report/terminal/focus.hpp>
 #include <grader/report/terminal/screen.hpp>

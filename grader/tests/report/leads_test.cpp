@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// A report leads to the cause: what it says first, what it offers, and what it folds.
+// A report guides the learner to the cause of a failure. These tests cover its first sentence, the
+// commands that it suggests, and the irrelevant steps that it hides.
 #include <grader/course/catalogue.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/run/records.hpp>

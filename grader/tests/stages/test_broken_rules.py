@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""A broken rule fails its own test and no other: in our own test programs, and in a lab's that is run by hand."""
+"""A broken rule fails only the test that broke it, both in our own test programs and in a lab's program run by hand."""
 
 import re
 

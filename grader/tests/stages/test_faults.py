@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""Every stage can fail: it declares a fault, and the stage `planted-faults` sees that fault turn it red.
+"""Every stage can fail: each stage declares a fault, and the stage `planted-faults` checks that this fault fails it.
 
 The fault is planted in this course and then taken out, so run nothing else meanwhile.
 For one stage: sh grader/tests/pytest.sh 'stages/test_faults.py::test_it_turns_red[apps]'

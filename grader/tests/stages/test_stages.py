@@ -1,7 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""./test tells the truth about its stages. The real ./test and ctest run a small course, with a line of sh a stage."""
+"""./test reports its stages correctly. The real ./test and ctest run a small course whose stages are one line of sh
+each.
+"""
 
 import os
 import re
@@ -29,7 +31,7 @@ include(grader/cmake/stages.cmake)
 
 @pytest.fixture
 def course(scratch):
-    """Its apt-get only notes what it is asked for."""
+    """A small course. Its fake apt-get only records its arguments."""
     folder = scratch("stages-course")
     copy_into(folder, "test", ".ci", "CMakePresets.json", "grader/cmake", "grader/tests/packages.txt")
     (folder / TABLE).parent.mkdir(parents=True)
@@ -166,7 +168,7 @@ def test_a_stage_resumes_after_its_tests_that_have_passed(course, type_line):
     assert tests_run_by("./test --release") == red
     assert tests_run_by("./test --stage proof") == ["test_green", *red]
     assert tests_run_by("./test --release --restart") == ["test_green", *red]
-    (course / "CMakeLists.txt").touch()  # It may have had another text while the stage ran.
+    (course / "CMakeLists.txt").touch()  # A touched file may have had other content while the stage ran.
     assert tests_run_by("./test --release") == ["test_green", *red]
     (course / "build/fixed").touch()
     assert tests_run_by("./test --release", passes=True) == red
@@ -198,7 +200,7 @@ def test_the_report_of_a_failure_outlasts_a_stop_and_a_green_second_attempt(cour
 
 
 def test_the_progress_line(course, run):
-    """The clock is a function here, which a beat moves on by ten seconds."""
+    """A shell function replaces `date`, and advances the clock by ten seconds for each call of patina_progress."""
     records = course / "build/stages"
     records.mkdir()
     for stage, seconds in {"build": 30, "checks": 200, "late": 60}.items():

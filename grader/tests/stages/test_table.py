@@ -41,7 +41,9 @@ def selects(selection, file):
 
 
 def test_every_test_belongs_to_a_stage(run):
-    """pytest is asked only about the files of which each stage takes a part, by a mark or by a name."""
+    """A file that some stage runs whole is covered. pytest lists only the tests of the other files, from which stages
+    select by a mark or by a name.
+    """
     def collected(*words):
         listed = run("sh", ROOT / "grader/tests/pytest.sh", "--collect-only", *words).stdout
         return set(re.findall(r"^\S+::.*", listed, re.M))

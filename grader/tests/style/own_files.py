@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""The course's own files, and which of them are older than their checks."""
+"""Lists the course's own files, and those that are exempt from the style checks because they predate these checks."""
 
 import re
 
@@ -14,7 +14,7 @@ FILES = sorted(str(path.relative_to(ROOT)) for folder in (".ci", "docs", "grader
 
 
 def sources(pattern):
-    """Without the texts that tests compare with."""
+    """The files that match the pattern, except the test data in grader/tests/data."""
     return [file for file in FILES if re.search(pattern, file) and not file.startswith("grader/tests/data/")]
 
 
@@ -22,6 +22,6 @@ def new_scripts(pattern):
     return [file for file in sources(pattern) if file not in EXEMPT_SCRIPTS]
 
 
-# Starters are derived, and exercises are faulty on purpose.
+# Starters are left out because they are generated, and practice exercises because they are faulty on purpose.
 CPP = [file for file in sources(r"\.[ch]pp$") if not re.match(r"labs/[^/]*/src/|grader/course/practice/", file)]
 NEW_CPP = sorted(set(CPP) - set(EXEMPT))

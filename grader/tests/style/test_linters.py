@@ -27,7 +27,7 @@ SAMPLES = {
 def test_it_tells_right_from_wrong(name, linter, run, scratch, record_property):
     options, file, right, wrong, finding = SAMPLES[name]
     command = [linter(name), *options.format(file).split()]
-    folder = scratch("linter-samples")  # the course's settings hold there
+    folder = scratch("linter-samples")  # inside the course, so the course's linter settings apply
     (folder / file).write_text(right)
     run(*command, cwd=folder)
     (folder / file).write_text(wrong)

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""ESLint on JavaScript that is not exempt, and the type checkers on such scripts outside tests.
+"""Runs ESLint on all JavaScript that is not exempt, and tsc and mypy on the scripts that are neither exempt nor tests.
 
 Each tool first has to refuse a faulty sample, so that a wrong setting cannot pass everything.
 """
@@ -18,7 +18,7 @@ WORK = ROOT / "build/linters"
 
 @pytest.fixture(scope="module")
 def node_tools(run, need):
-    """They come from npm: Debian's ESLint cannot parse `a?.b`."""
+    """Installs ESLint and tsc from npm, because Debian's ESLint cannot parse `a?.b`."""
     WORK.mkdir(parents=True, exist_ok=True)
     for name in ("package.json", "eslint.config.mjs"):
         shutil.copy(HERE / name, WORK)

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""What every file of the course has in common, besides what course-check asks of it."""
+"""Style rules for every file of the course, in addition to those that course-check enforces."""
 
 import re
 
@@ -33,7 +33,7 @@ def test_no_file_has(what):
 
 
 def test_no_two_types_of_the_grader_share_a_name():
-    """They would be one type to the linker, and what it then joins corrupts memory."""
+    """The linker would treat them as one type and merge their inline functions, which corrupts memory."""
     seen = {}
     for file in sources(r"^grader/(cli|course|engine|gradebook|report)/.*(?<!doctor_programs)\.hpp$"):
         for name in re.findall(r"^(?:struct|class|enum class) ([A-Z][A-Za-z]*) [:{]", read(file), re.M):
@@ -41,7 +41,9 @@ def test_no_two_types_of_the_grader_share_a_name():
 
 
 def test_a_given_source_first_includes_a_header_of_its_own_room():
-    """The grader links the source, and all that it needs, into every test program that reaches that header."""
+    """The grader links a given source, with all that it needs, into every test program that includes the source's first
+    header. A first header from another module would pull the source into unrelated programs.
+    """
     files = sources(r"^(labs/[^/]+/(given|server)/(?!tests/)[^/]+|grader/testkit/(mvcc|cluster))/[^/]+\.cpp$")
     assert files
     for file in files:

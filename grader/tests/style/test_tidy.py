@@ -6,8 +6,8 @@
 CI checks the folders whose code differs from the last release, uncommitted edits included. Without git's history, and
 in ./test --release, all folders are checked.
 
-A folder is one unit, since nearly all time goes to its headers. A unit is skipped if the tool, its options and every
-file that it read are the same as when it last passed, in any clone.
+The files of a folder are joined into one translation unit, since nearly all the time is spent on headers. A unit is
+skipped if the tool, its options and every file that it read are the same as when it last passed, in any clone.
 """
 
 import functools
@@ -94,7 +94,7 @@ class Tidy:
 
 
 def code_of(text):
-    """Its lines without comments, except those that speak to clang-tidy."""
+    """The lines of the text without comments. NOLINT comments are kept, because they change what clang-tidy reports."""
     code = re.sub(STRING_OR_COMMENT, lambda found: found[0] if found[1] or "NOLINT" in found[0] else "", text)
     return [line.strip() for line in code.splitlines() if line.strip()]
 
@@ -104,7 +104,9 @@ def pinned_version(pins):
 
 
 def folders_changed_since(release, course=ROOT):
-    """None stands for all: the release is not in the history, or the checks themselves have changed."""
+    """Returns None if all folders need a check: the release is not in the history, or the checks themselves have
+    changed.
+    """
     if not git_lines("cat-file", "-t", release, course=course):
         return None
     listed = git_lines("diff", "--name-only", "--no-renames", "--relative", release, course=course)

@@ -28,14 +28,18 @@ class BareRoot:
         self.compiler_cache = ""
 
     def share_compiler_cache(self):
-        """Root's ccache in there uses this machine's folder, which outlives a clone."""
+        """Makes the user root inside this Debian use the host's ccache folder, which survives when the clone is
+        deleted.
+        """
         if shutil.which("ccache"):
             self.compiler_cache = self.run("ccache", "--get-config", "cache_dir").stdout.strip()
             os.makedirs(self.compiler_cache, exist_ok=True)
         return self
 
     def make(self, release):
-        """Keeps a root that exists, with what was installed in it. Skips the test where none can be made."""
+        """Makes the root folder, or reuses an existing one with all that was installed in it. Skips the test if it
+        cannot.
+        """
         if os.geteuid() != 0 or self.run("unshare", "--mount", "true", status=None).returncode != 0:
             pytest.skip("a bare root of Debian needs root, and the right to mount")
         if not (self.folder / "complete").exists():

@@ -44,7 +44,9 @@ def edit(path, pattern, replacement):
 
 
 def slip(course, task, name, pattern, replacement):
-    """Solves the task but for one edit, and returns the edit's place as a report names it."""
+    """Copies the task's solution into the course, and makes one edit in the file `name`. Returns the edit's
+    "file:line".
+    """
     solve(course, task)
     file = next((course / "labs" / TASKS[task]["lab"]).glob(f"src/**/{name}"))
     line = re.split(pattern, file.read_text())[0].count("\n") + 1

@@ -20,14 +20,16 @@ NAMESPACES = ["patina", "patina::raft", "patina::mvcc", "patina::cluster"]
 
 
 def names_in(*patterns):
-    """Of the functions, variables and namespaces that these files declare outside of any class."""
+    """The names of the functions, variables and namespaces that these files declare outside of any class."""
     declaration = re.compile(r"^[\w\[](?:[^=(){\n]*[ &*>])?\b([a-z]\w*)(?:\(| = |\[| ?\{)", re.M)
     return {name for pattern in patterns for file in ROOT.glob(pattern)
             for name in declaration.findall(file.read_text())}
 
 
 def helper_names():
-    """Every name of the tests and the testkit, unless a contract, the C library or the language has taken it."""
+    """The names in the tests and the testkit that a learner may use too: all but those of contracts, libc and C++
+    itself.
+    """
     ours = names_in("labs/*/tests/**/*.cpp", "grader/hidden/**/*.cpp", "grader/testkit/include/**/*.hpp")
     taken = names_in("labs/*/include/**/*.hpp", "labs/*/server/*/*.hpp", "solutions/*/src/**/*.hpp")
     taken |= {"chrono", "cluster", "kv", "mvcc", "raft", "rt", "storage", "store", "testkit", "this_thread"}

@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""A Mac with a stand-in for the engine. PATH holds only stand-ins and POSIX tools, so no real engine is reached."""
+"""Imitates a Mac with a fake container engine. PATH holds only fakes and POSIX tools, so no real engine can be started.
+"""
 
 import re
 import shutil
@@ -42,7 +43,7 @@ class Laptop:
         return [word.split("=", 1)[1] for word in self.calls(verb)[-1] if word.startswith(f"--{name}=")]
 
     def shared_folders(self, verb="run"):
-        """The course comes first, and then what the command names."""
+        """The mounted folders: first the course, and then the paths that the command names."""
         return [one for one in self.options("volume", verb) if not one.endswith((":/laptop", ":/course/build"))]
 
     def build_volumes(self):
@@ -70,11 +71,13 @@ def new_mac(home, run, shell="sh"):
 
 
 def check_only_paths_are_translated(mac, command, help_text):
-    """Types each option and operand of the help outside the course. Each value is also the name of a file there."""
+    """Passes each option and operand that the help lists, from a folder outside the course. Every value is "8000",
+    which is also the name of a file in that folder. Checks that only the values that are paths are translated.
+    """
     (term := mac.home / "term").mkdir(exist_ok=True)
     (term / "8000").touch()
     path = f"{term}/8000"
-    words = [(word, word) for word in command]  # as typed, and as the grader is to get it
+    words = [(word, word) for word in command]  # pairs of the typed argument, and what the grader must receive
     options = re.findall(r"(?m)^ {2,}(?:(-\w), *)?(--[\w-]+)(?: (\S+))?", help_text)
     assert "--help" in [name for _, name, _ in options]
     for short, name, kind in options:

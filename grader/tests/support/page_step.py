@@ -7,7 +7,9 @@ from typing import NamedTuple
 
 
 class Step(NamedTuple):
-    """`writes` has a text from each region that the step begins. `lacks` replaces what only the next step adds."""
+    """`writes` identifies the solution regions that this step fills in, by one piece of text from each region. `lacks`
+    maps regular expressions to replacements, which remove the code that only the next step adds.
+    """
 
     writes: list[str]
     lacks: dict[str, str] = {}

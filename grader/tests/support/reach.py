@@ -1,7 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""Reads what testkit/reach.hpp has measured. As a program, it prints the counts and the faults of one file."""
+"""Reads the coverage of the random test generators that testkit/reach.hpp has recorded. Run as a program, it prints the
+counts and the faults in one such file.
+"""
 
 import sys
 from collections import defaultdict
@@ -12,7 +14,8 @@ Measured = dict[str, dict[str, Pairs]]
 
 
 def read_reach(file: Path) -> Measured:
-    """For each generator, its pairs of operation and kind that are "legal", "illegal" and "reached"."""
+    """For each generator, the pairs of an operation and a kind of state, in the sets "legal", "illegal" and "reached".
+    """
     measured: Measured = defaultdict(lambda: defaultdict(set))
     for line in set(file.read_text().splitlines()):
         name, operation, kind, standing = line.split("\t")

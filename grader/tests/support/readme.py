@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""The README's first commands, which the stages for other systems type unchanged, and what each has to show."""
+"""The README's first commands, and the output that each must show. The stages for other systems run them verbatim."""
 
 import re
 

@@ -13,12 +13,12 @@ WITH_OWN_TESTS = list(RELEASES)[2:]  # Since 0.3.0, users can write tests on the
 
 
 def parameters_of(versions, in_ci):
-    """The other versions are left to ./test --release."""
+    """A pytest parameter for each version. CI runs those in `in_ci`, and ./test --release also runs the others."""
     return [pytest.param(version, marks=() if version in in_ci else pytest.mark.full) for version in versions]
 
 
 def commit_of(version):
-    """Skips the test in a shallow clone or a zip."""
+    """Returns the release's commit. Skips the test if the history lacks it, as in a shallow clone or a zip."""
     if not git_lines("cat-file", "-t", RELEASES[version]):
         pytest.skip(f"this copy has no git history with version {version} (git fetch --unshallow)")
     return RELEASES[version]

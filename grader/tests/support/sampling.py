@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""Samples that the commit chooses: each commit checks another one, and every machine the same."""
+"""Random samples that are seeded by the commit's hash: each commit tests another sample, the same on every machine."""
 
 import hashlib
 import shutil
@@ -11,7 +11,7 @@ from course_files import ROOT
 
 
 def git_lines(*words, course=ROOT):
-    """Empty without git or its history."""
+    """The lines that a git command prints. The list is empty if git is missing or the command fails."""
     if not shutil.which("git"):
         return []
     done = subprocess.run(["git", *words], cwd=course, capture_output=True, text=True)

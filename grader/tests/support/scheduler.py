@@ -7,7 +7,7 @@ import json
 
 from course_files import ROOT
 
-# ./grade step starts this. Called directly, it serves a copy of the course without building that copy's grader.
+# The program that ./grade step starts. Tests call it directly, so that a copy of the course needs no grader of its own.
 STEP = [ROOT / "build/grader/bin/workshop", "scheduler"]
 BUGS = ["failed check", "failed check", "failed check", "double free", "data race", "deadlock", "lost wakeup",
         "use after free", "failed check", "failed check", "failed check", "failed check"]
@@ -15,7 +15,7 @@ PUZZLES = [9, 10, 11]
 
 
 def schedules_of(graph, state=-1):
-    """Every way to an end: its moves, and that end."""
+    """Every complete schedule from this state, as a pair of its moves and its outcome."""
     now = graph["states"][state]
     if not now["offers"]:
         return [([], now["end"])]
@@ -24,6 +24,6 @@ def schedules_of(graph, state=-1):
 
 
 def view_of(page, script=None):
-    """The view of a test after a script such as "1:weak:ab"; by default, the one that the page opens with."""
+    """The page's view after a script such as "1:weak:ab". Without a script, the view with which the page opens."""
     call, memory, moves = (script or json.loads(page.send("/setup.json"))["script"]).split(":")
     return json.loads(page.view(f"{call} {memory.replace('-', ' ')}; {moves}"))

@@ -21,7 +21,7 @@ BROWSERS = ["chromium", "firefox-esr"]
 
 
 def reference_attacks():
-    """The commands of each, by its level."""
+    """Maps each level of Break Raft to the commands of the reference's attack."""
     text = re.sub(r"//.*", "", (ROOT / "solutions/03-raft/src/attacks.txt").read_text())
     return {level: [command.strip() for command in re.split(r"[;\n]", body) if command.strip()]
             for level, body in re.findall(r"raft_(\d)\(\) \{(.*?)\}", text, re.S)}

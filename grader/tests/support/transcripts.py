@@ -16,7 +16,7 @@ NUMBER = r"(\d+(?:\.\d+)?)"
 
 
 def transcripts_under(root):
-    """The place, setup and text of each."""
+    """Yields the place, the setup and the text of each transcript."""
     for pattern in ("*.md", "docs/**/*.md", "labs/**/*.md", "solutions/**/*.md"):
         for page in sorted(root.glob(pattern)):
             text = page.read_text()
@@ -42,7 +42,8 @@ def without_counts(line):
 
 
 def normal(text):
-    """The compiler's quotes depend on the locale."""
+    """The text's lines without times and counts, and with plain quotes, since a compiler's quotes depend on the locale.
+    """
     text = re.sub(r"\d+(\.\d*)? (ms|s)\b", r"N \2", re.sub("[‘’]", "'", text))
     return [without_counts(line.rstrip()) for line in text.rstrip().splitlines()]
 

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""./grade watch in a terminal of its own, screen by screen."""
+"""Runs ./grade watch in a pseudo-terminal, and reads its output one screen at a time."""
 
 import fcntl
 import os
@@ -56,7 +56,7 @@ class Watching:
         os.write(self.terminal, keys.encode())
 
     def screen(self):
-        """The next screen that ends in the line of keys."""
+        """The next complete screen. A screen ends with the line that lists the keys."""
         while KEYS.encode() not in self.unread:
             if not select.select([self.terminal], [], [], PATIENCE_S)[0]:
                 pytest.fail(f"no further screen after:\n{self.unread.decode()}")
@@ -70,11 +70,11 @@ class Watching:
         return screen
 
     def whole_screen(self):
-        """The next screen that is no preview."""
+        """The next screen that is not a preview."""
         return self.screen_with(rf"(?s)\A(?!.*{PREVIEW})")
 
     def processes(self):
-        """The names of all processes in its session, by their ids."""
+        """Maps the id of each process in the session of `watch` to its name."""
         found = {}
         for file in Path("/proc").glob("[0-9]*/stat"):
             try:
@@ -90,7 +90,7 @@ class Watching:
         return {process for process, name in self.processes().items() if name.startswith(("cc1plus", "clang"))}
 
     def await_idle(self):
-        """Returns when it has started no process for two seconds."""
+        """Returns once `watch` has had no child process for two seconds."""
         busy_at = time.monotonic()
         while time.monotonic() < busy_at + 2:
             if len(self.processes()) > 1:

@@ -17,12 +17,12 @@ from course_files import ROOT
 
 BOX = "01-ownership/src/patina/box.hpp"
 
-# With the three tests of conftest.py, these get 15, 10, 10 and no points.
+# With the three tests of conftest.py, these four versions of box.hpp get 15, 10, 10 and no points.
 GOOD = (ROOT / "solutions" / BOX).read_text()
 TAKES_NULL = GOOD.replace("if (raw == nullptr)", "if (false)")
 LEAKS = GOOD.replace("delete pointer_;", "")
 BROKEN = GOOD + "#error unfinished\n"
-# It gets 10 points, and stays the same when the reference changes.
+# A learner's own box.hpp, which gets 10 points. Unlike the versions above, it does not change with the reference.
 OWN_BOX = """#pragma once
 #include <memory>
 namespace patina {
@@ -57,7 +57,9 @@ def replace(path, old, new):
 
 
 def zip_of(files, code_page=None):
-    """Python writes only UTF-8 names, so a name in a code page replaces a placeholder of its length."""
+    """Returns a zip archive. Python writes names only in UTF-8, so with `code_page` each name is first written as a
+    placeholder of the same length, which is then replaced by the encoded name.
+    """
     buffer, names = io.BytesIO(), {}
     with zipfile.ZipFile(buffer, "w", zipfile.ZIP_DEFLATED) as archive:
         for number, (name, data) in enumerate(files.items()):
@@ -73,7 +75,7 @@ def zip_of(files, code_page=None):
 
 
 def rar_of(files, version):
-    """Stored files, in format 4 or 5 (https://www.rarlab.com/technote.htm)."""
+    """Returns an uncompressed RAR archive in format 4 or 5 (https://www.rarlab.com/technote.htm)."""
 
     def header4(kind, flags, fields=b""):
         rest = struct.pack("<BHH", kind, flags, 7 + len(fields)) + fields
@@ -139,7 +141,7 @@ class Results:
         return next(card for card in cards if f"({who})</h2>" in card)
 
     def linked(self, who):
-        """The bytes of each file that this card shows or links to."""
+        """The bytes of each file that this learner's part of answers.html shows or links to."""
         return {(self.folder / path).read_bytes() for path in re.findall(r'"(records/.*?)"', self.card(who))}
 
     def decide(self, who, **cells):
@@ -155,7 +157,9 @@ class Results:
                         for row in self.table(name) if row[key]}
 
     def feedback(self):
-        """The reports by the id that Canvas and Moodle would deliver them to: the first number between underscores."""
+        """The reports in feedback.zip, by learner. Like Canvas and Moodle, this takes the first number between
+        underscores in a file's name as the learner's id.
+        """
         found = {}
         with zipfile.ZipFile(self.folder / "feedback.zip") as archive:
             for name in archive.namelist():

@@ -41,7 +41,7 @@ def sandbox(grade, tmp_path_factory):
 
 @pytest.fixture(scope="session")
 def small_course(root, copy_course, sandbox):
-    """A teacher's course, whose task 1a has three tests of 5 points. It judges quickly."""
+    """A teacher's course whose task 1a has only three tests, of 5 points each, so that judging is quick."""
     course = copy_course(root / "build/class/course")
     shutil.rmtree(course / "teacher", ignore_errors=True)
     lab = course / "labs/01-ownership"
@@ -57,13 +57,13 @@ def small_course(root, copy_course, sandbox):
 
 @pytest.fixture
 def lab(small_course):
-    """The lab's folder, without the corrections of an earlier test."""
+    """The lab's folder. Its files are rewritten, which undoes the edits of an earlier test."""
     return write(small_course / "labs/01-ownership", LAB)
 
 
 @pytest.fixture
 def teacher(small_course, lab):
-    """The teacher's own folder, for one test."""
+    """The course's folder teacher/, which is deleted after each test."""
     yield small_course / "teacher"
     shutil.rmtree(small_course / "teacher", ignore_errors=True)
 
@@ -100,7 +100,7 @@ def essay(teacher):
 
 @pytest.fixture(scope="session")
 def mutant(root, run, need, tmp_path_factory):
-    """Returns the reference of task 1a with the mistake of this name."""
+    """Returns a function that gives the text of box.hpp with the named mutant of task 1a applied."""
 
     def text_of(name):
         file = write(tmp_path_factory.mktemp("mutant") / "box.hpp", GOOD)

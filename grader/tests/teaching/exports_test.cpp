@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What the course platforms export is read as one submission a student, and their gradebooks get
-// only scores that are settled. test_class_platforms.py judges whole exports.
+// The export of a course platform is read as one submission per student, and the platform's
+// gradebook gets only final scores. test_class_platforms.py judges whole exports.
 #include <grader/course/catalogue.hpp>
 #include <grader/engine/class/csv.hpp>
 #include <grader/engine/class/grade_import.hpp>
@@ -17,7 +17,8 @@ namespace {
 
 using ExportLines = std::vector<std::string>;
 
-// "name|id|late|file,file" for each submission. An entry is "name", or "name=text".
+// Writes the entries into a folder and reads it as an export. An entry is a file's "name" or
+// "name=text". Returns "name|id|late|file,file," for each submission.
 ExportLines read_export(const ExportLines& entries, bool is_plain = false) {
   const TempFolder folder;
   for (const std::string& entry : entries)
@@ -43,7 +44,7 @@ ClassRow graded_row(const std::string& platform, const std::string& name, const 
   return row;
 }
 
-// One ordinary score, an ordinary zero, and three rows that no gradebook is to get.
+// A class with one ordinary score, an ordinary zero, and three rows that no gradebook may receive.
 ClassRows graded_class(const std::string& platform) {
   load_catalogue(PATINA_ROOT);
   ClassRows rows = {{"a", graded_row(platform, "=A, \"a\"", "1", "66.67")},

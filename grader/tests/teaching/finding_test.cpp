@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Submissions as learners make them and as platforms export them: is the work found, and is each
-// doubt named? Nothing is compiled here.
+// Tests with submissions as learners make them and as platforms export them. The grader has to find
+// the work in each, and to report every ambiguity. Nothing is compiled here.
 #include <grader/course/catalogue.hpp>
 #include <grader/course/starters/starter_files.hpp>
 #include <grader/course/text.hpp>

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Random terms of a class, played against term_model.hpp. A failure is shrunk to a few steps.
+// Generates random school terms, which are sequences of uploads, grading decisions and runs of
+// `class`, and checks each against term_model.hpp. A failure is shrunk to a few steps.
 //
-// PATINA_TERM_SEED names the first seed. With PATINA_TERM_SECONDS, it plays for that long.
+// PATINA_TERM_SEED sets the first seed. With PATINA_TERM_SECONDS, the test runs for that long.
 #include <grader/course/catalogue.hpp>
 #include <grader/tests/teaching/term_model.hpp>
 
@@ -63,7 +64,7 @@ class TermGenerator {
             [=](Term& term, TermModel&) { term.uploads[learner] = work; }};
   }
 
-  // The same step a second time undoes the change.
+  // The teacher changes a maximum or the tests. Playing the same step again undoes the change.
   TermStep correction() {
     const std::size_t what = below(4);
     if (what < 2)
@@ -116,7 +117,8 @@ class TermGenerator {
   std::mt19937 dice_;
 };
 
-// Every term begins with a run, and with a copy for each assistant.
+// Plays the steps, and returns the first broken rule, if any. Every term begins with a run of
+// `class`, after which each assistant gets a copy of decisions.csv.
 std::optional<TermFault> fault_in(const Course& course, const TermSteps& steps) {
   RecordedClass room(course);
   TermModel model(room);
@@ -132,7 +134,8 @@ std::optional<TermFault> fault_in(const Course& course, const TermSteps& steps) 
   return std::nullopt;
 }
 
-// Leaves out runs of steps, and then single ones, as long as the same rule is broken.
+// Shrinks a failure, and describes the steps that remain. Removes blocks of steps, and then single
+// steps, as long as the same rule is still broken.
 std::string shrunk_story(const Course& course, TermSteps steps, TermFault fault) {
   for (const std::ptrdiff_t size : {16, 8, 4, 2, 1, 1}) {
     for (std::ptrdiff_t at = std::ssize(steps) - size; at >= 0; at -= size) {
@@ -149,7 +152,8 @@ std::string shrunk_story(const Course& course, TermSteps steps, TermFault fault)
   return story + "Broken: " + fault.rule + ": " + fault.details;
 }
 
-// Each run syncs its files, which takes most of the time on a disk.
+// Points TMPDIR at /dev/shm. Each run of `class` syncs its files, and on a real disk these syncs
+// would take most of the test's time.
 class TemporaryFilesInMemory {
  public:
   TemporaryFilesInMemory() : before_(std::filesystem::temp_directory_path()) {

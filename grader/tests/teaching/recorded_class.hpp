@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// A class whose verdicts are recorded, so that a run of `class` compiles nothing.
+// A class of learners with made-up verdicts, so that a run of `class` compiles nothing.
 //
 // Interface:
 //   RecordedClass room;  room.term      the uploads, points and tests, for a test to change
 //   room.run(options)                   one run; returns what it has printed and published
 //   room.read(file), room.write(file)   decisions.csv or a copy of it, as a person edits it
 //
-// The assignment has one task and two written parts. Code 0 does not build.
+// The assignment has one task and two written parts. An upload's code is represented by a number,
+// and the code with number 0 does not build.
 // Thread rule: one owner.
 #pragma once
 
@@ -80,7 +81,9 @@ class RecordedClass {
   Term term;
 
  private:
-  // After `keep`, the submission names the stored code, whose folder is its fingerprint.
+  // Makes up the verdicts of a submission. After the decision `keep`, the submission points to the
+  // stored earlier code. That folder is named after the code's fingerprint, which here is its
+  // number.
   [[nodiscard]] JudgedHandedIn verdicts_of(const HandedIn& one) const {
     Work work = *term.uploads.at(std::stoul(one.id));
     if (!one.uploads.empty()) work.code = std::stoi(one.uploads.front().path.filename().string());

@@ -9,7 +9,7 @@
 //   model.copy(person), model.overwrite(person)   a copy leaves, or is saved over decisions.csv
 //   model.run(options, person)   runs `class` twice, with --merge of that assistant's copy
 //
-// run() throws a TermFault if the grader has broken the rule.
+// run() throws a TermFault if the grader has broken one of the model's rules.
 // Thread rule: one owner.
 #pragma once
 
@@ -41,7 +41,7 @@ struct Seen {
 struct Value {
   std::string text;
   Seen seen;
-  std::string text_at_first;  // when the file was last written by the grader
+  std::string text_at_first;  // the text when the grader last wrote the file
   Seen seen_at_first;
 };
 
@@ -52,7 +52,8 @@ struct Line {
 
 using Sheet = std::map<std::size_t, Line>;  // by learner
 
-// The table of the manual.
+// This function and is_outdated() model the table in docs/grading.md, "Held decisions". This one
+// asks: was the value entered for other code or another answer than the current one?
 inline bool has_other_work(std::size_t column, const Value& value, const Seen& now) {
   if (value.text.empty() || value.text == "keep" || column == remark) return false;
   return value.seen.answer != now.answer || (column < remark && value.seen.code != now.code);
@@ -156,8 +157,9 @@ class TermModel {
     return {published.code, published.answer, now.max, now.written_points};
   }
 
-  // A value that the file had in the last run is still about the same. One that is entered beside
-  // `keep` is about the kept upload.
+  // Returns a cell's value together with the work that it refers to. A value that decisions.csv had
+  // in the last run still refers to the same work. A value that is entered together with `keep`
+  // refers to the kept upload.
   Value arrival(std::size_t learner, const Line& from, std::size_t column) {
     Value value = from.values[column];
     const Line& last = last_[learner];

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""A written answer is known by its content, and the teacher sees every file that was handed in."""
+"""A written answer is identified by its content, and the teacher sees every file that was handed in."""
 
 import html
 import random
@@ -103,7 +103,8 @@ def test_the_questions_are_dimmed_and_markdown_is_rendered(graded, essay, tmp_pa
 
 
 def test_a_learners_text_stays_text(graded, essay, tmp_path):
-    """Whatever is typed, each word reaches the page, and only our own tags and addresses do."""
+    """Whatever a learner types, every word appears on the page, and the page has no tags or URLs but the grader's own.
+    """
     pieces = ["<script>", "<img src=x onerror=y>", '"', "&amp;", "`", "```", "*", "**", "_", "![", "](", ")", "|", "#",
               "\\", "> ", "- ", "1. ", "\n", "\n\n", "    ", " ", "![a](//host.example/p.png)", '!["><b>](p.svg)']
     dice = random.Random(7)

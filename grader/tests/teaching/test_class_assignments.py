@@ -32,7 +32,7 @@ def test_a_named_task_counts_whatever_its_kind(judge, grade, small_course, lab, 
     assert "Points 15/15" in report("github")
     assert json.loads(report("json"))["labs"][0]["bonus"] == 15
 
-    # Stored verdicts get today's kind.
+    # Whether a task is core or stretch is read from the current manifest, even if its verdicts are stored.
     words = ("class", write(tmp_path / "none", {"a/notes.md": ""}), "--lab", "01")
     for top in ("85", "100"):
         results = Results(tmp_path / "none-01", grade(*words, course=small_course).stdout)
@@ -80,7 +80,7 @@ def test_written_points_survive_regrades(graded, teacher, tmp_path):
 
 @pytest.mark.full
 def test_an_assignment_gains_and_loses_tasks_of_several_labs(graded, teacher, tmp_path):
-    """With two versions of its file, 3j is refused, and so takes no time."""
+    """The submission has two versions of attacks.txt, so task 3j is refused, and takes no time to judge."""
     source = write(tmp_path / "in/a", {"box.hpp": GOOD, "x/attacks.txt": "one", "y/attacks.txt": "two"}).parent
     write(teacher / "assignments.ini", "[one]\n3j = 5\n1a = 30\n")
     results = graded(source, "--reviewed", "a")

@@ -24,7 +24,9 @@ OWN = {"exam-key.md": "42\n", "docs/office.md": "Room 7\n", "plan.csv": "Week,To
 
 @pytest.fixture(scope="module")
 def clone(copy_course, run, need, tmp_path_factory):
-    """The teacher has typed the guide's first commands, and then `git add -A` among a class's files."""
+    """A teacher's clone. The teacher has run the guide's first commands, and has then committed the class's files by
+    accident with `git add -A`.
+    """
     course = copy_course(tmp_path_factory.mktemp("home") / "course")
     write_script(course / "grade", f'exec "{ROOT}/build/grader/grader" "$@"')
     git = (need("git"), "-C", course, "-c", "user.name=A", "-c", "user.email=a@b.example", "-c", "commit.gpgsign=false")
@@ -39,7 +41,7 @@ def clone(copy_course, run, need, tmp_path_factory):
 
 @pytest.mark.full
 def test_the_page_for_a_first_class_leads_to_its_grade(copy_course, git, run, sandbox, tmp_path):
-    """Each ./grade would build a grader of its own, so this one stands in."""
+    """The page's ./grade is replaced by the built grader, because ./grade would build a new grader in each folder."""
     course = copy_course(tmp_path / "course")
     git(course, "init", "-q")
     git(course, "add", "-A")

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""What a handout has withheld or given away counts when the class is graded."""
+"""Grading a class takes into account which hints a handout has withheld, and which solutions it has given out."""
 
 import json
 import re
@@ -14,7 +14,7 @@ from classroom import BOX, GOOD, OWN_BOX, TAKES_NULL, write
 
 @pytest.fixture
 def hand_out(git, grade, copy_course, small_course, tmp_path):
-    """Makes a handout of the whole course, and lets the small course remember it."""
+    """Yields a function that makes a handout of the real course, and copies the record of it into the small course."""
 
     def make_handout(*words):
         course = copy_course(tmp_path / "course")

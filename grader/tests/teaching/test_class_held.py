@@ -1,7 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""A decision is held if what it was about has changed. generated_term_test.cpp tries the rule at random."""
+"""A teacher's decision is held back if the work or the maximum that it refers to has changed. generated_term_test.cpp
+tests the same rule with random sequences.
+"""
 
 import shutil
 
@@ -13,13 +15,15 @@ TWO_PARTS = {"assignments.ini": "[one]\nwritten = why.md, 10\nwritten = draw.md,
              "why.md": QUESTIONS, "draw.md": "Draw the heap.\n"}
 ANSWERS = {f"a_{who}_5{who}_why.md": "So." for who in (101, 102, 103, 104)}
 
-# Version 0.6.0 has graded ANSWERS, with `--for canvas`. Its teacher gave 101 and 102 points, and 102 also the score 0.
-# They made the copy from-assistant.csv, and withdrew the score. Then 104 replaced their answer.
+# This folder holds the results of grading ANSWERS with version 0.6.0 and `--for canvas`. The teacher gave learners 101
+# and 102 points, and 102 also the score 0. The teacher then made the copy from-assistant.csv, and withdrew the score.
+# Finally, learner 104 replaced their answer.
 OLDER = ROOT / "grader/tests/data/class-0.6.0"
 
 
 def filled_copy(results, file, **cells):
-    """`cells` has a dictionary for each learner, as in of_101={"score": "3"}."""
+    """Writes a copy of decisions.csv with some cells filled in. For example, of_101={"score": "3"} is for learner 101.
+    """
     return write(file, csv_of([{**row, **cells.get("of_" + row["id"], {})} for row in results.table("decisions.csv")]))
 
 

@@ -18,7 +18,7 @@ HANDED_OUT = re.sub(r"(?m)^ *// (BEGIN SOLUTION|END SOLUTION|STUB).*\n", "", GOO
 
 @pytest.fixture
 def own_box(small_course):
-    """The learner's file in the small course, whose progress is forgotten afterwards."""
+    """The learner's box.hpp in the small course. After the test, the file is restored and the progress is deleted."""
     file = small_course / "labs" / BOX
     before = file.read_bytes()
     yield file
@@ -40,7 +40,7 @@ def test_a_handed_out_reference_needs_review(graded, teacher, tmp_path):
     source = write(tmp_path / "in", {"a_101_5001_box.hpp": HANDED_OUT, "b_102_5002_Box (1).hpp": signed,
                                      "c_103_5003_box.hpp": OWN_BOX})
     grades = {"101": "30", "102": "30", "103": "20"}
-    assert graded(source, "--for", "canvas").gradebook() == grades  # nobody searches for cheats
+    assert graded(source, "--for", "canvas").gradebook() == grades  # the grader does not check for copying
     replace(plan, "1c", "given = 1a\n1c")
     assert graded(source, status=1).gradebook() == grades
     results = graded(source, "--publish")

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""What the page of answers cannot show of a learner's text leaves a mark."""
+"""If the page of answers cannot show a part of a learner's text or its formatting, it shows a marker in that place."""
 
 import base64
 import html

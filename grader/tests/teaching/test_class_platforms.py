@@ -15,7 +15,9 @@ def attempt(user, name, day, files, word="attempt"):
 
 
 def entries_of(platform, number, text):
-    """Even learners upload an archive, odd ones loose files. 106 has an older upload too, and 120 only a text."""
+    """One learner's files in an export. Learners with an even number upload an archive, and the others loose files.
+    Learner 106 also has an older upload, and learner 120 has only typed a text.
+    """
     name, short = {101: ("Étudiant, Zoë", "étudiantzoë"), 102: ("=学生 (B)", "学生_b"), 103: ("Twin", "twin"),
                    104: ("Twin", "twin")}.get(number, (f"Student {number}", f"student{number}"))
     files = {"box-1.hpp": text, "rc.hpp": "#pragma once"} if number % 2 else {"lab1-1.zip": zip_of({"a/box.hpp": text})}

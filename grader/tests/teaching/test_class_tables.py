@@ -18,7 +18,8 @@ SHEET = ("Identifier,Full name,Status,Grade,Maximum grade,Grade can be changed,L
 
 
 def untidy(text):
-    """With a title, two rows of headings, capitals, blanks, semicolons, and ids as decimal numbers."""
+    """Rewrites a CSV text with a title, two rows of headings, capitals, extra spaces, semicolons, and ids like 48101.0.
+    """
     head, *rows = csv.reader(io.StringIO(re.sub(r"\b(4810\d)\b", r"\1.0", text)))
     rows = [["Systems, spring"], [], ["Who", "", "What"], [cell.upper() for cell in head], *rows]
     return "".join("; ".join(f'"{cell}\u00a0"' for cell in row) + "\r\n" for row in rows)

@@ -1,7 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""No grade is wrong, stale, lost or somebody else's without a word. `judge` checks the outputs after each step."""
+"""The grader never silently gives a wrong or stale grade, loses a grade, or gives it to another learner. The fixture
+`judge` checks after each step that all outputs agree.
+"""
 
 import os
 import shutil
@@ -37,14 +39,14 @@ def test_a_term(judge, lab, tmp_path):
     assert step(first, changes={"103": "12.5"}).judged == []
     assert 'Only <one> "line", ça va' in results.feedback()["103"]
 
-    # Edit the wrong files.
+    # Edit generated files, in place of decisions.csv.
     replace(results.folder / "results.csv", '"b",10', '"b",11')
     write(results.folder / "reports/b_102.txt", "Well done")
     assert "reports/b_102.txt, results.csv" in step(first).said
     assert Results(results.folder / "edited/1").scores["102"] == "11"
     assert Results(results.folder / "edited/1").report("102") == "Well done"
 
-    # Correct a test: with a typo, with a wrong check, and at last rightly.
+    # Edit a test three times: with a typo, with a wrong check, and finally correctly.
     for old, new in (("== 7)", "== sevn)"), ("== sevn)", "== 8)")):
         replace(lab / "tests/1a/three.cpp", old, new)
         said = step(first, "--publish", status=70).said

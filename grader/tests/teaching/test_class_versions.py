@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""A newer course changes no grade without a word."""
+"""A newer version of the course never changes a grade silently."""
 
 import io
 import shutil
@@ -11,8 +11,8 @@ import pytest
 
 from classroom import BOX, GOOD, OWN_BOX, QUESTIONS, ROOT, TAKES_NULL, Results, replace, write, zip_of
 
-# Version 0.5.0 has graded these, with `--for canvas`, in data/class-0.5.0. Its teacher gave 102 the score 0 and a
-# remark, made the copy from-assistant.csv, and withdrew both.
+# This folder holds the results of grading OLDER_UPLOADS with version 0.5.0 and `--for canvas`. The teacher gave learner
+# 102 the score 0 and a remark, made the copy from-assistant.csv, and then withdrew the score and the remark.
 OLDER = ROOT / "grader/tests/data/class-0.5.0"
 OLDER_TERM = {"assignments.ini": "[one]\n1a = 30\nwritten = why.md, 10\nwritten = draw.md, 10\n",
               "why.md": QUESTIONS, "draw.md": "Draw the heap.\n"}
@@ -30,7 +30,7 @@ def stamps():
 
 @pytest.fixture
 def packed(grade, small_course, lab, stamps):
-    """Returns what `submit` packs of this box.hpp, with the tests as they are at first."""
+    """Returns a function that packs a box.hpp as `submit` would, with the stamp of the tests before any edit."""
     if not stamps:
         package = small_course / "build/stamped.zip"
         grade("submit", "1a", "-o", package, course=small_course, status=None)
@@ -46,7 +46,7 @@ def test_work_that_loses_points_on_other_tests_is_held(judge, lab, packed, tmp_p
     assert results.said.count("unknown version") == 1 and "unknown version of Patina: 1." in results.said
     assert "They are from: c (103)\n" in results.said
 
-    # A published grade needs no review while the tests make it no worse.
+    # A published grade needs no review as long as the changed tests do not lower it.
     replace(lab / "tests/1a/three.cpp", *NEWER_CHECK)
     assert judge(source).scores == {"101": "15", "102": "10", "103": "10"}
 

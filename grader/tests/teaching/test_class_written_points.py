@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""No points for a written answer change or get lost without a word."""
+"""The points for a written answer never change or get lost silently."""
 
 import itertools
 import shutil
@@ -10,7 +10,7 @@ import pytest
 
 from classroom import OWN_BOX, QUESTIONS, ROOT, Results, csv_of, replace, write, zip_of
 
-# Version 0.4.0 has graded these, with `--for canvas --drop 1a.03`, in data/class-0.4.0.
+# data/class-0.4.0 holds the results of grading these files with version 0.4.0 and `--for canvas --drop 1a.03`.
 OLDER_TERM = {"assignments.ini": "[one]\n1a = 30\nwritten = why.md, 10\n", "why.md": QUESTIONS}
 OLDER_UPLOADS = {
     **{f"{who}_box.hpp": OWN_BOX for who in ("a_101_5001", "b_102_5002", "c_103_5003", "d_104_5004", "e_105_5005")},
@@ -27,7 +27,7 @@ def blank(graded, essay, tmp_path):
 
 @pytest.fixture
 def results(graded, blank, tmp_path):
-    """Of three learners. The last one has no points yet."""
+    """The results of three learners. The last one has no points yet."""
     source, first = tmp_path / "in", Results(tmp_path / "in-one")
     first.decide("101", written="10")
     first.decide("102", written="2.5", remark="Short")
@@ -114,7 +114,9 @@ def test_a_score_that_is_entered_anew_waits_and_is_not_scaled(again, results, es
 
 
 def test_points_stay_with_their_questions(graded, teacher, tmp_path):
-    """Parts are removed, brought back and sorted in every way. Each sum of points names its parts."""
+    """Parts are removed, restored and reordered in every way. They have 1, 2 and 4 points, so a sum identifies its
+    parts.
+    """
     points = {"a": 1, "b": 2, "c": 4}
 
     def ask(parts):
@@ -132,7 +134,7 @@ def test_points_stay_with_their_questions(graded, teacher, tmp_path):
         before = graded(source, "--publish").scores
         assert before == now
 
-    # The first file goes, and the others are renumbered. Then a question is corrected.
+    # Question a is removed, and questions b and c move to the files a.md and b.md. Then a question is corrected.
     write(teacher, {"a.md": "Question b?\n", "b.md": "Question c?\n"})
     ask("ab")
     results = graded(source, "--publish")

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""Each package is used as its platform's documentation says. Task 1a stands for the rest."""
+"""Each package is used as its platform's documentation says. Only task 1a is tested, as an example."""
 
 import json
 import re
@@ -21,7 +21,9 @@ def machine(tmp_path):
 
 @pytest.fixture
 def on_platform(root, run, need, machine, tmp_path):
-    """Runs a line of sh with this machine's system and none of its files. The grader is installed, to save a build."""
+    """Returns a function that runs a shell line in a sandbox, which has this machine's system folders but no user
+    files. The grader is installed in the sandbox, so that it need not be built.
+    """
     if run(need("bwrap"), "--ro-bind", "/", "/", "true", status=None).returncode != 0:
         pytest.skip("bubblewrap does not start here")
     cache = root / "build/platforms/ccache"
@@ -32,7 +34,7 @@ def on_platform(root, run, need, machine, tmp_path):
         --setenv HOME /root --setenv PATH /usr/sbin:/usr/bin:/sbin:/bin --setenv CI true --setenv CCACHE_DIR /ccache"""
 
     def run_line(folder, line, has_sandbox=False, status=0):
-        # With a /proc of its own, as in a container, the machine cannot make a sandbox.
+        # With its own /proc, as in a container, the imitated machine cannot start the grader's sandbox.
         proc = "--bind /proc /proc" if has_sandbox else "--unshare-pid --proc /proc"
         return run("bwrap", "--bind", machine, "/", "--ro-bind", "/usr", "/usr", "--bind", tmp_path / "local",
                    "/usr/local", "--bind", cache, "/ccache", *system.split(), *proc.split(), "--chdir", folder,
@@ -120,7 +122,7 @@ def test_github_classroom(run, machine, on_platform, unpack, check_points, tmp_p
     def hand_in(text):
         write(clone / "labs" / BOX, text)
         step = found_in(clone / ".github/workflows/classroom.yml", "- run: (.*)")
-        log = on_platform("/home/learner", step, status=None)  # a red run is an answer, too
+        log = on_platform("/home/learner", step, status=None)  # a run with failing tests reports points too
         points = re.search(r"^::notice title=Autograding complete::Points ([\d.]+)/([\d.]+)", log, re.M)
         assert points, log
         return float(points[1]) / float(points[2])  # the maximum lacks the hidden tests

@@ -1,7 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""--out keeps links and pipes, and what cannot be made again is on the disk before it replaces anything."""
+"""--out writes through symbolic links and into pipes, without replacing them. A file that cannot be regenerated is
+synced to disk before it replaces another file.
+"""
 
 import io
 import os
@@ -12,7 +14,7 @@ import zipfile
 import pytest
 from classroom import BOX, replace, write
 
-COMMANDS = ["run 1a.01", "submit 1a", "package gradescope --lab 01"]  # bench and prove write as run does
+COMMANDS = ["run 1a.01", "submit 1a", "package gradescope --lab 01"]  # bench and prove use the same code as run
 
 
 @pytest.fixture
@@ -66,7 +68,9 @@ def test_an_out_that_cannot_be_written_is_bad_input(grade, small_course, lab, tm
 
 @pytest.fixture
 def synced_by(root, run, need, tmp_path):
-    """Runs a command, and returns the files that were synced, renamed, and then had their folder synced, in order."""
+    """Returns a function that runs a command under strace, and lists in order the files that it replaced durably: it
+    synced the file, renamed it, and then synced its folder.
+    """
     strace = [need("strace"), "-y", "-o", tmp_path / "calls", "-e", "signal=none", "-e", "trace=fsync,/^rename"]
     if run(*strace, "true", status=None).returncode != 0:
         pytest.skip("strace may not trace here")

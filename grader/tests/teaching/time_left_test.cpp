@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// A teacher learns early how long a class will take, and is not told after every submission.
+// `class` estimates early how long the judging will take, but does not repeat its estimate after
+// every submission.
 #include <grader/course/catalogue.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/class/time_left.hpp>

@@ -24,7 +24,9 @@ def chromium(need):
 
 @pytest.fixture(scope="session")
 def mutant_trees(run, need, scratch):
-    """Each is the reference of 3a with one mistake, and the starters of the later tasks."""
+    """Writes two source trees. Each has the reference of 3a with one mutant applied, and the starters of the later
+    tasks.
+    """
     for name, mutant in (("mutant", "3a-votes-whenever-asked"), ("miscount", "3a-counts-refusals")):
         tree = scratch(f"{WORK.name}/{name}-tree")
         shutil.copytree(ROOT / "labs" / RAFT, tree / "solutions" / RAFT)

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Break Raft's story, on the views of the real nodes. The argument is the program labs/03-raft/apps/step.
+// Tests the narration of the game Break Raft with the states of real Raft nodes. The argument is the path of the
+// program labs/03-raft/apps/step.
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { readFileSync } from "node:fs";
@@ -11,7 +12,8 @@ import { clueOf, storyOf } from "../../workshop/game/narration.js";
 import { firstMissing, viewFrom } from "../../workshop/game/view.js";
 
 const sentences = JSON.parse(readFileSync(new URL("../../workshop/game/en.json", import.meta.url)));
-// The program answers on descriptor 0, and only a descriptor above 2 is open in both directions here.
+// The program reads and writes on descriptor 0, but Node.js makes only pipes above descriptor 2 bidirectional. So sh
+// redirects descriptor 3 to 0.
 const program = spawn("sh", ["-c", 'exec "$0" --pipe <&3', process.argv[2]], { stdio: ["ignore", 1, 2, "pipe"] });
 const answers = createInterface({ input: program.stdio[3] })[Symbol.asyncIterator]();
 

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""An evening on a bad network, or none: compression, caching, QR codes, the join line and the static export."""
+"""A workshop with a bad network or none: compression, caching, QR codes, the join command and the static export."""
 
 import gzip
 import http.client

@@ -181,7 +181,9 @@ def test_show_and_class(audit, grade, need, tmp_path):
 
 
 class RecordedNode(http.server.BaseHTTPRequestHandler):
-    """Replays a real node's answers from /?NUMBER on: three while all is well, then one and two nodes are killed."""
+    """Replays the recorded responses of a real node. The URL /?NUMBER chooses the first response. Three were recorded
+    in a healthy cluster, and the later ones after one node and then two nodes were killed.
+    """
 
     def do_GET(self):
         path, _, first = self.path.partition("?")

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""The evenings in Chinese. What programs read stays English."""
+"""The workshops in Chinese. Output that is meant for programs stays in English."""
 
 import json
 import os
@@ -88,7 +88,7 @@ def test_a_project_is_called_one(grade):
 
 @pytest.fixture(scope="module")
 def guest(grade, scratch):
-    """A guest whose nodes take old terms, and vote twice."""
+    """The folder of a guest whose Raft nodes accept messages from old terms, and vote twice in a term."""
     folder = scratch(f"{WORK.name}/chinese")
     grade("handout", folder, "--through", "03", "--workshop", "03", "--lang", "zh")
     first = grade("next", "--lang", "zh", course=folder, status=1).stdout

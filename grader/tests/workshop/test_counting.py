@@ -1,7 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""Lab 02's evening in its handout: a first draft of the counting, its races, the lock, and the way home."""
+"""Lab 02's workshop in its handout: a first draft of Arc's reference counting, the races in that draft, the lock, and
+the command take-home.
+"""
 
 import html
 import re
@@ -42,7 +44,8 @@ SLEEPING_LOCK = SPIN_LOCK | {
     "unlock": "word_.store(free); rt::unpark_one(word_);",
 }
 
-# The explorer joins these sentences from parts, so labs/02-concurrency/zh.json has this file as their source.
+# The explorer builds these sentences from parts, so none of its sources contains them whole. For that reason
+# labs/02-concurrency/zh.json names this file as the source of their English text.
 SENTENCES = [
     ({"try_add_owner": "if (strong.load() == 0) return false; strong.fetch_add(1); return true;"}, "2a.15",
      ["thread {0} uses a cell that was destroyed"]),
@@ -83,7 +86,9 @@ def type_with(evening, grade):
 
 
 def english_in(report):
-    """Without commands, paths, names in code, and the sources of rules."""
+    """Returns the lines of a Chinese report that contain English. Ignores commands, paths, code, and the sources of
+    rules.
+    """
     prose = re.sub(r"\./grade .*?  |\./grade .*|\S+/\S+|\b(?:arc|lock|sync)\.\S+.*|`.*?`", "", report)
     return re.findall(r".*\b(?:the|and|of|that|with|for|thread|atomic|expected)\b.*", prose)
 

@@ -1,10 +1,12 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""Code that passes the path of lab 01, 02, 04 or 05 survives that path's ending. test_wrong_guests.py has lab 03.
+"""Code that passes a workshop's path (its list of tests) also works in the workshop's final activity. This file covers
+labs 01, 02, 04 and 05, and test_wrong_guests.py covers lab 03.
 
-A wrong guest is a mutant of the guests' functions, or the reference with one statement of them left out. All are
-compiled into one handout. Tests get no environment, so a file chooses among them at run time.
+A "wrong guest" is a faulty version of the functions that guests write: a mutant, or the reference with one statement
+left out. All versions are compiled into one handout. The grader passes no environment variables to tests, so a file
+selects the version at run time.
 """
 
 import json
@@ -18,7 +20,7 @@ from scheduler import STEP, view_of
 from stepper import stepper
 from test_paths import REGION
 
-# Without a declaration or its last return, a function would not compile.
+# Matches the statements that may be left out. Declarations and a function's last return stay, or it would not compile.
 STATEMENT = re.compile(r"^ +(?:(?:if \(|return |break|delete |[\w.>-]+(?:\(| \|?= )).*;)(?: *//.*)?\n", re.M)
 CHOICE = """#pragma once
 #include <cstdio>
@@ -50,7 +52,9 @@ def end_of_a_walk(page, seed):
 
 
 class Guests:
-    """A handout that holds every wrong guest, except the mutants that its path kills by the kill matrix."""
+    """A handout that holds every wrong guest, except the mutants that, according to the kill matrix, fail a test of the
+    path.
+    """
 
     def __init__(self, lab, manifest, folder):
         self.lab, self.path, self.folder = lab, manifest["workshop"], folder
@@ -61,14 +65,15 @@ class Guests:
         self.wrong = []  # each one's name and bodies
 
     def split(self, course):
-        """The guests' bodies by their stubs, and all other code of these files."""
+        """Returns the function bodies that guests write, keyed by their stubs, and all the other code of these files.
+        """
         text = "".join((course / "solutions" / self.lab / file).read_text() for file in self.files)
         bodies = {}
         for region in REGION.finditer(text):
             if "not_implemented" in region[1] and stub_of(region) in "".join(self.starters.values()):
                 bodies[stub_of(region)] = region[2]
                 text = text.replace(region[0], "")
-        # A helper inside a region has no stub in the reference, so the handout writes one.
+        # A helper function inside a solution region has no stub in the reference. The handout generates a stub for it.
         for stub, name in re.findall(r'^(.*"write the function (\w+)".*\n)', "".join(self.starters.values()), re.M):
             if helper := re.search(rf"^( *)\S.* {name}\(\) .*{{\n((?:.*\n)*?)\1}}", text, re.M):
                 bodies[stub] = helper[2]
@@ -114,7 +119,9 @@ class Guests:
         return done.returncode == 0
 
     def survives(self, grade):
-        """Types what the evening's last message says. In the demo, it also writes and reads on both sides of m."""
+        """Runs the command in the workshop's last message, and returns whether it works. In the demo, it also writes
+        and reads keys on both sides of the split at "m".
+        """
         messages = json.loads((ROOT / "grader/report/messages/en.workshop.json").read_text())
         words = messages[f"evening.finale-{self.lab[:2]}"].split("    ./grade ")[-1].splitlines()[0].split()
         if words[0] == "show":

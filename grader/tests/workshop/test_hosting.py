@@ -1,7 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""The host's controls in the finale, which elect a leader in any order, and the evening's commands in a container."""
+"""The finale elects a leader in whatever order the host uses its controls. Also tests the workshop's commands in a
+container.
+"""
 
 import random
 import re
@@ -76,7 +78,7 @@ class Hosting(FinaleTest):
                 self.assertTrue(quorum_of(cluster), cluster)
 
     def hold_ten_finales(self, seed):
-        """A latecomer arrives during each, and is dealt into the next."""
+        """During each finale one more guest joins, and becomes a node of a cluster in the next finale."""
         draw, nodes = random.Random(seed), []
         self.open_room("--program", REFERENCE)
         for finale in range(10):

@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""Lab 01's evening in its handout: the first draft, each mistake of the host's page, the finale and the bonus."""
+"""Lab 01's workshop in its handout: the first draft, each mistake that the host's page lists, the finale and the bonus.
+"""
 
 import html
 import re
@@ -16,7 +17,7 @@ SOURCES = "01-ownership/src/patina"
 SLIDES = (ROOT / "grader/workshop/talks/01/slides.html").read_text()
 STUB, FIRST_LINE = map(html.unescape, re.findall(r"<(?:del|ins) [^>]*><code>([^<]*)", SLIDES))
 
-# The bodies, by a part of their stubs' sentences.
+# Each stub is identified by a part of its not_implemented message. BOX and RC map these parts to correct bodies.
 STAR, CONST_STAR = "give access to the value", "give const access to the value"
 ARROW, CONST_ARROW = "give access to a member", "give const access to a member"
 MOVE, UPCAST, DESTROY = "out of `other`", "derived type", '"destroy the value'

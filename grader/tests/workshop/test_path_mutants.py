@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""No path praises code that has its task's central mistake, by the kill matrix.
+"""Code with its task's central mistake does not pass a workshop's path (its list of tests), according to the kill
+matrix.
 
 Each mutant of a function that guests write fails a test of the path, or path_survivors.txt says why it may pass.
 """

@@ -12,7 +12,8 @@ from course_files import LABS, ROOT
 MUTANTS = ROOT / "grader/mutants/03-raft"
 PATH = LABS["03-raft"]["workshop"]
 
-# A test is about a mistake if the mutant's note names it. These titles state the mistake too.
+# A test is about a mutant's mistake if the mutant's field killed_by names the test. The tests below count too, because
+# their titles describe the mistake.
 ALSO_ABOUT = {
     "3a-equal-waits": "3a.08",  # "Each wait of a candidate is drawn anew"
     "3a-half-is-enough": "3a.22",  # "more than half of the voters"
@@ -21,7 +22,7 @@ ALSO_ABOUT = {
 
 
 def misleading_tests(path):
-    """By the kill matrix: each mutant whose first failing test is about something else, with that test."""
+    """Reads the kill matrix. Returns each mutant whose first failing test is about another mistake, with that test."""
     misleading = {}
     for mutant, row in json.loads((MUTANTS / "matrix.json").read_text())["mutants"].items():
         if first := next((test for test in path if test in row.get("none", [])), None):

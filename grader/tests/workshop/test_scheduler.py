@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""./grade step, without a browser. course/ has the browsers (test_scheduler_game.py) and the mutants."""
+"""./grade step, without a browser. In course/, test_scheduler_game.py uses browsers, and test_stepper.py uses mutants.
+"""
 
 import gzip
 import json
@@ -36,13 +37,16 @@ def test_each_level_has_its_bug_and_needs_a_choice(graphs):
     for (graph, *_), bug in zip(graphs, BUGS, strict=True):
         ends = {"".join(moves): end for moves, end in schedules_of(graph)}
         assert set(ends.values()) == {"passed", bug}
-        # These two run one thread for as long as it can, and read the newest values.
+        # The first and the last of these schedules run each thread for as long as possible, and read only the newest
+        # values. Neither may expose the bug.
         plain = sorted(moves for moves in ends if moves.isalpha())
         assert ends[plain[0]] == ends[plain[-1]] == "passed"
 
 
 def chance_to_win(graph, weight_of, state=-1):
-    """Of a player who draws each move with a chance in proportion to weight_of(offer, all offers)."""
+    """The probability of finding the bug for a player who picks each move at random, weighted by weight_of(offer,
+    offers).
+    """
     offers = graph["states"][state]["offers"]
     if not offers:
         return float(graph["states"][state]["end"] != "passed")

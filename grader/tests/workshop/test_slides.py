@@ -37,7 +37,7 @@ int main() {
 
 
 def record(name, printed):
-    """The function's code, and the steps of the run that its lines took."""
+    """Parses the explorer's report on one bug. Returns the function's code, the steps at its lines, and the verdict."""
     source = (HERE / "five_bugs/main.cpp").read_text().splitlines()
     first = source.index(f"void {name}() {{") + 1
     code = [line[2:] for line in source[first:source.index("}", first)]]

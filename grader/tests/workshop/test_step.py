@@ -14,7 +14,7 @@ from stepper import TARGET, reference_attacks, stepper
 HERE = ROOT / "grader/tests/workshop"
 GAME = ROOT / "grader/workshop/game"
 TRANSCRIPTS = ROOT / "labs/03-raft/tests/transcripts"
-# No Raft can reach this start: the logs agree at index 2, and differ before it.
+# No correct Raft can reach this initial state: the logs agree at index 2, and differ before it.
 UNSAFE = "nodes 2 task=3b; start 1 term=3 log=1,3; start 2 term=3\n   log=2,3; campaign\n   1"
 
 

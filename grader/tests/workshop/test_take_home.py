@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""From the evening's handout, by the closing screen, into a clone of the course."""
+"""A guest follows the workshop's closing screen, and moves their work from the handout into a clone of the course."""
 
 import html
 import re
@@ -14,7 +14,8 @@ from test_typed import PARTS
 
 RAFT = "labs/03-raft/src/patina/raft"
 TONIGHT = {f"{RAFT}/{name}.hpp" for name in ("election", "terms", "timer", "votes")}
-# ./grade without its first build, which takes minutes in each folder.
+# A shell function that replaces ./grade. It runs the programs that are already built, since a first build takes
+# minutes.
 BUILT_GRADE = f"""./grade() {{
   export PATINA_ROOT=$PWD
   if [ "$1" = take-home ]; then "{PROGRAM}" "$@"; else "{ROOT}/build/grader/grader" "$@"; fi
@@ -27,7 +28,9 @@ def files_of(folder):
 
 @pytest.fixture(scope="module")
 def evening(grade, scratch):
-    """A guest has typed the slides' worked function, and written the other nine with a slip that the path allows."""
+    """The handout of a guest who has copied one function from the slides, and written the other nine. One function has
+    a mistake that the workshop's tests do not catch.
+    """
     folder = scratch(f"{WORK.name}/take-home") / "the evening"
     grade("handout", folder, "--through", "03", "--workshop", "03")
     slides = (ROOT / "grader/workshop/talks/03/slides.html").read_text()
@@ -43,7 +46,7 @@ def evening(grade, scratch):
 
 @pytest.fixture
 def clone(tmp_path):
-    """As much of a clone as take-home looks at."""
+    """A partial clone, with only the files that take-home reads."""
     for part in ("labs/03-raft/src", "solutions/03-raft/src"):
         shutil.copytree(ROOT / part, tmp_path / part)
     shutil.copy(ROOT / "labs/03-raft/lab.json", tmp_path / "labs/03-raft")

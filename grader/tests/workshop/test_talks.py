@@ -1,7 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""Each lab's room: its own talk and no other, the scheduler's game, the bonus, and folders of release 0.4.0."""
+"""Each lab's room serves only its own talk. Also tests the scheduler game, the bonus tests, and folders of release
+0.4.0.
+"""
 
 import html
 import http.client
@@ -97,7 +99,9 @@ class Talks(RoomTest):
         return folder
 
     def verdicts_after_a_run(self, guest, tests):
-        """The guest has passed these tests, and failed the last. A run reports only what the outbox began with."""
+        """Reports a run in which the guest passes all these tests but the last, and returns the verdicts on the board.
+        A run reports only the tests that `join` has listed in the outbox.
+        """
         outbox = self.join(guest, "pair") / ".grader/guest/outbox"
         self.assertEqual(re.findall(r"^\S+", outbox.read_text(), re.M), tests)
         outbox.write_text("".join(f"{test} PASS\n" for test in tests[:-1]) + f"{tests[-1]} WRONG\n")

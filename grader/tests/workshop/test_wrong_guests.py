@@ -1,10 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""Code that passes lab 03's path survives the finale.
+"""Code that passes the path of lab 03's workshop (its list of tests) also works in the finale.
 
-A wrong guest is a mutant of the guests' functions, or the reference with one statement of them left out. All are
-compiled into one handout, and the variable GUEST chooses among them at run time.
+A "wrong guest" is a faulty version of the functions that guests write: a mutant, or the reference with one statement
+left out. All versions are compiled into one handout, and the variable GUEST selects one at run time.
 """
 
 import os
@@ -18,18 +18,18 @@ from test_paths import REGION
 
 RAFT = "03-raft/src/patina/raft"
 FILES = ("election.hpp", "terms.hpp", "timer.hpp", "votes.hpp")
-# Without a declaration or its last return, a function would not compile.
+# Matches the statements that may be left out. Declarations and a function's last return stay, or it would not compile.
 STATEMENT = re.compile(r"^(?!  return|.*voters.empty) +(?!const |Message |PATINA_)[\w+](?:.*\+\n)?.*;.*\n", re.M)
 
 
 def bodies_in(course):
-    """Each solution's body, by its stub."""
+    """Maps each stub to the reference's code that replaces it."""
     text = "".join((course / "solutions" / RAFT / file).read_text() for file in FILES)
     return {region[1].replace("// STUB: ", ""): region[2] for region in REGION.finditer(text)}
 
 
 def wrong_guests(stubs, run, scratch):
-    """Yields each one's name, and the bodies that it changes."""
+    """Yields the name of each wrong guest, and the function bodies that it changes."""
     right = bodies_in(ROOT)
     for stub in stubs:
         for found in STATEMENT.finditer(body := right[stub]):
@@ -59,7 +59,9 @@ def write_guests(folder, run, scratch):
 
 
 def survives(program):
-    """Five such nodes replace a leader that is cut off or stopped, ten times, and the referee ejects none."""
+    """Runs five nodes of this program. Returns whether they replace a partitioned or stopped leader ten times, without
+    the referee ejecting a node.
+    """
     room = FinaleTest()
     try:
         room.open_room("--program", program, "--tick", 2)

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// On a small phone, what a player must see is on the first screen: in the lesson, and after each move of each level.
+// Checks that on a small phone a player sees every essential part of the game without scrolling: in the lesson, and
+// after each move of each level.
 import assert from "node:assert/strict";
 import { browser, given, has, move, open, page, press } from "./player.mjs";
 

@@ -20,14 +20,14 @@ export const browser = await puppeteer.launch(isFirefox ? {
 });
 export const page = await browser.newPage();
 page.on("pageerror", assert.ifError);
-// Chromium stands for a phone, and Firefox for a laptop.
+// Chromium gets the screen of a phone, and Firefox the screen of a laptop.
 await page.setViewport(isFirefox ? { width: 1366, height: 768 } : { width: 390, height: 664, hasTouch: true });
 
 export const settled = () => page.waitForFunction(() => document.querySelector("#game[aria-busy=false]") !== null);
 export const textOf = (selector) => page.evaluate((wanted) => document.querySelector(wanted).textContent, selector);
 export const has = (selector) => page.evaluate((wanted) => document.querySelector(wanted) !== null, selector);
 
-/** As a new player, who has no stored wins or positions. */
+/** Opens the game as a new player, who has no stored wins or positions. */
 export async function open(fragment = "") {
   if (page.url() !== "about:blank") await page.evaluate(() => localStorage.clear());
   await page.goto("about:blank");
@@ -47,7 +47,7 @@ export async function press(selector) {
   await settled();
 }
 
-/** Makes the move on the stage, without the list of messages below it. */
+/** Makes the move with the controls of the playing area, and not with the list of messages below that area. */
 export async function move(command) {
   const [verb, node, receiver] = command.split(" ");
   const control = `#play [data-do=move]${verb === "propose" ? `[data-with^="propose ${node}"]` : `[data-with="${command}"]`}`;

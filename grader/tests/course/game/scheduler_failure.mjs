@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Opens the stepper at a failure. Prints the verdict, the line of each thread, and whether Undo leads before the failure.
+// Opens the stepper at a failure. Prints the verdict, the current line of each thread, and whether Undo goes back to
+// the state before the failure.
 import assert from "node:assert/strict";
 import axe from "axe-core";
 import { browser, has, open, page, press, textOf } from "./player.mjs";

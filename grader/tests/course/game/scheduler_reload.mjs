@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Reloads the stepper at an address that it wrote for another test, and then opens such an address as a link.
+// Gives the stepper a URL that belongs to another test. After a reload, the stepper has to show the test that it serves
+// now. If the same URL is opened as a link, it has to show an error.
 import assert from "node:assert/strict";
 import { browser, has, open, page, settled, textOf } from "./player.mjs";
 

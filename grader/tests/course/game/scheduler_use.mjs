@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Uses You Are the Scheduler in the other ways: on a small screen, by keyboard, by its address, and under axe-core.
+// Tests the game You Are the Scheduler on a small screen, with the keyboard, through its URL, and with the
+// accessibility checker axe-core.
 import assert from "node:assert/strict";
 import axe from "axe-core";
 import { browser, given, has, open, page, press, settled, textOf } from "./player.mjs";
@@ -28,7 +29,8 @@ async function faultsOf(fragments) {
   return faults;
 }
 
-/** Every position that a player can reach has its code, its values with their types and its sentence on the first screen. */
+/** In every reachable position, the code, the values with their types, and the explanation are visible without
+ * scrolling. */
 async function fitsOnPhone() {
   const positions = new Set();
   given.positions.forEach((variants, level) => variants.forEach((scripts, isFixed) => {

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Prints the views that the page finds in the graphs, without the numbers of their states.
+// Looks up each requested position in the exported state graphs, as the page does. Prints the resulting views, without
+// the state numbers ("to").
 import { readFileSync } from "node:fs";
 import { viewIn } from "../../../workshop/scheduler/graph.js";
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Reads the site. Prints the serious violations that axe-core finds on `given.pages`, the first results of a search for
-// each of `given.queries`, and the diagrams that are wider than a phone.
+// Browses the site. Prints the serious accessibility violations that axe-core finds on `given.pages`, the first results
+// of a search for each of `given.queries`, and the pages on which a diagram is too wide.
 import axe from "axe-core";
 import { browser, given, page } from "./player.mjs";
 

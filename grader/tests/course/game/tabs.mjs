@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What the game remembers: wins in two tabs, a typed win, and each level's position. And what it shares from a room.
+// Tests what the game remembers: wins from two tabs, a win by a typed script, and the position in each level. Also
+// tests that the text for sharing a win contains no local address.
 import assert from "node:assert/strict";
 import { browser, given, has, move, open, page, press, settled, textOf } from "./player.mjs";
 

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Uses the page in the other ways: by keyboard, by its address, with motion, and under axe-core.
+// Tests the game Break Raft with the keyboard, through its URL, with animations, and with the accessibility checker
+// axe-core.
 import assert from "node:assert/strict";
 import axe from "axe-core";
 import { browser, given, has, move, open, page, press, settled, textOf } from "./player.mjs";

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Follows the lesson, wins each level by its buttons, and prints what it copied and how long the clicks took.
+// Follows the lesson and wins each level by clicking. Prints the winning scripts, which it copies from the page, and
+// how long the clicks took.
 import assert from "node:assert/strict";
 import { browser, given, has, move, page, press, settled, textOf } from "./player.mjs";
 

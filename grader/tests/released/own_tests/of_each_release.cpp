@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Uses of the fixtures that a comparison of names and types cannot vouch for. They only have to
-// compile (test_released.py).
+// Ways in which learners' tests used the fixtures of each release. Comparing names and types cannot
+// show that these uses still work, so test_released.py compiles this file. It is never run.
 #include <testkit/catch.hpp>
 #include <testkit/mvcc/drawn_rows.hpp>
 #include <testkit/mvcc/hold_world.hpp>

@@ -24,7 +24,7 @@ async function findings(visible) {
 for (const { name, url, click, taps = [], text = "Patina", visible, once } of JSON.parse(readFileSync(0))) {
   for (const screen of once ? ["projector"] : Object.keys(screens)) {
     await page.setViewport(screens[screen]);
-    if (taps.length > 0) await page.goto("about:blank");  // they start from a fresh page on each screen
+    if (taps.length > 0) await page.goto("about:blank");  // the taps need a fresh page on each screen
     await page.goto(url);
     if (click && screen === "projector") await page.locator(click).click();
     for (const target of taps) await page.locator(target).click();
@@ -35,7 +35,8 @@ for (const { name, url, click, taps = [], text = "Patina", visible, once } of JS
       await page.screenshot({ path: `${name}-${screen}-${value}.png`, optimizeForSpeed: true });
       for (const finding of await page.evaluate(findings, visible)) console.log(name, screen, value, finding);
     }
-    if (taps.length > 0) await page.evaluate(() => localStorage.clear());  // or a game would resume where they ended
+    // Otherwise, on the next screen, a game would resume where the taps ended.
+    if (taps.length > 0) await page.evaluate(() => localStorage.clear());
   }
 }
 await browser.close();

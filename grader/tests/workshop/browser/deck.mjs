@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Gives a talk with the space bar on a small projector, and then reads it on a phone. Prints a line for each finding,
-// and leaves a screenshot of each slide with its answer.
+// Steps through a talk's slides with the space bar on a small projector, and then views them on a phone. Prints a line
+// for each finding, and saves a screenshot of each slide with its answer revealed.
 // Usage: node deck.mjs CHROMIUM NAME URL [TEXT]. Every slide must show TEXT.
 import { browser } from "./launch.mjs";
 

@@ -17,7 +17,7 @@ async function secondsUntilPlayable(page) {
   return (performance.now() - start) / 1000;
 }
 
-/** Loses one request. Returns what the page says then, once its button has brought the game back. */
+/** Drops the request for one file. Returns the page's error message, if its button then restores the game. */
 async function recoverFromLossOf(file) {
   const page = await freshPage();
   let isLost = false;
