@@ -12,7 +12,7 @@
 // course's page.
 //
 // A lab's README and introduction gain a note on how much of the lab the handout contains. A
-// workshop's README, in English and in Chinese, is made from the template evening.md, where
+// workshop's README, in English and in Chinese, is made from a template, in which
 // @STEPS@, @PARTS@ and @FINALE@ describe the exercises. Any other page only goes through
 // open_page().
 // Thread rule: reads only.
