@@ -64,6 +64,7 @@ TEST_CASE("miscompiles: a temporary in an awaited call is found, and no named va
 
 TEST_CASE("miscompiles: only GCC 12 is blamed, before the failure of a test that has run") {
   const std::string report = report_with("GNU", "12.2.0", Verdict::crash);
+  REQUIRE(has(report, "It crashed."));
   CHECK(report.find("GCC 12") < report.find("It crashed."));
   CHECK(has(report, "labs/01-ownership/src/box.hpp:2"));
   CHECK_FALSE(has(report_with("GNU", "13.1.0", Verdict::crash), "GCC 12"));

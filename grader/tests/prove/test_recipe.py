@@ -32,8 +32,9 @@ def follow(course, grade, run):
     course-check prints afterwards but did not print before.
     """
     def findings():
-        printed = grade("course-check", "--quick", course=course, status=None).stdout
-        return set(re.sub(r"\b\d+\b", "N", printed).splitlines())
+        done = grade("course-check", "--quick", course=course, status=None)
+        assert done.returncode in (0, 1) and done.stdout, done.stderr
+        return set(re.sub(r"\b\d+\b", "N", done.stdout).splitlines())
 
     def type_section(title):
         recipe = (ROOT / "CONTRIBUTING.md").read_text().split(f"\n## {title}\n")[1].split("\n## ")[0]

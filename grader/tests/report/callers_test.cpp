@@ -54,6 +54,16 @@ int main(int, char** words) {
     name_callers(story, program(), folder_.path());
   }
 
+  // An event of the explorer in `file`, with these callers, after name_callers has seen it.
+  ThreadEvent named_event(const std::string& file, const std::string& callers) const {
+    Story explored;
+    explored.threads.emplace_back();
+    explored.threads[0].file = file;
+    explored.threads[0].callers = callers;
+    name_callers(explored, program(), folder_.path());
+    return explored.threads[0];
+  }
+
   os::Ended ended;
   Story story;
 
@@ -87,10 +97,11 @@ TEST_CASE("callers: a loop that takes more memory than it may names its line") {
 }
 
 TEST_CASE("callers: what the explorer tells of a given file moves to the learner's call") {
-  Story story;
-  story.threads.emplace_back();
-  story.threads[0].file = "solutions/02-concurrency/src/patina/mutex.hpp";
-  story.threads[0].callers = "10 20";
-  name_callers(story, "/no/program", "/c");  // nobody knows these addresses
-  CHECK(story.threads[0].file == "solutions/02-concurrency/src/patina/mutex.hpp");
+  const Dying program("int box(int) {\n  return *static_cast<volatile int*>(nullptr);\n}\n");
+  REQUIRE(program.story.stacks.size() == 1);
+  const std::string given = "solutions/02-concurrency/src/patina/mutex.hpp";
+  const ThreadEvent moved = program.named_event(given, program.story.stacks[0]);
+  CHECK(moved.file == box);
+  CHECK(moved.line == 3);
+  CHECK(program.named_event(given, "10 20").file == given);  // no line has these addresses
 }

@@ -56,6 +56,7 @@ TEST_CASE("overview: a capsule keeps the timeline, and an older one shows its ev
 
 TEST_CASE("overview: the page opens with it, and has it in words too") {
   const std::string page = show_page(run_with_timeline(), Course());
+  REQUIRE(has(page, "<table"));
   CHECK(page.find("class=\"overview\"") < page.find("<table"));
   CHECK(has(page, "<li>n1: leader, term 1, from 0.010 ms to 0.030 ms</li>"));
 }

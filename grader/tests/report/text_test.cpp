@@ -290,6 +290,8 @@ TEST_CASE("A build that could not be set up shows the tool's own reason") {
 TEST_CASE("text: the title of a failure fits any width") {
   for (int columns = 45; columns <= 80; ++columns) {
     const std::string text = tell(failing_run(), terminal(columns));
-    CHECK(text.find('\n') <= static_cast<std::size_t>(columns));
+    const std::size_t title = text.rfind("\nFAIL 1a.02");
+    REQUIRE(title != std::string::npos);
+    CHECK(text.find('\n', title + 1) - (title + 1) <= static_cast<std::size_t>(columns));
   }
 }

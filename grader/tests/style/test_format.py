@@ -8,7 +8,7 @@ import re
 from own_files import EXEMPT, EXEMPT_SCRIPTS, FILES, NEW_CPP
 from sampling import git_lines
 
-EXEMPT_MAX = 1628
+EXEMPT_MAX = 1624
 EXEMPT_SCRIPTS_MAX = 16
 
 
@@ -23,7 +23,8 @@ def new_name(file):
 
 
 def test_no_new_file_is_exempt():
-    assert len(EXEMPT) <= EXEMPT_MAX and len(EXEMPT_SCRIPTS) <= EXEMPT_SCRIPTS_MAX
+    advice = "The lists may only shrink. If one has, lower its maximum in this file."
+    assert (len(EXEMPT), len(EXEMPT_SCRIPTS)) == (EXEMPT_MAX, EXEMPT_SCRIPTS_MAX), advice
 
 
 def test_the_exempt_files_exist(root, pytestconfig):

@@ -203,6 +203,7 @@ TEST_CASE("a row that needs review comes first, has no score, and holds back no 
   CHECK(has(lines[1], ",does-not-build,0"));
   CHECK(lines[2].starts_with("\"ada\",0,100,0,0,"));
   const std::string page = room.published("index.html");
+  REQUIRE(has(page, ">ada<"));
   CHECK(page.find("does not build") < page.find(">ada<"));
   room.hand_in("zed", all);
   room.judge();

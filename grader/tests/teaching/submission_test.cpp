@@ -58,13 +58,19 @@ TEST_CASE("A file of the lab is taken from a folder, from an archive or as it is
 
 TEST_CASE("An archive that was cut off anywhere is refused, or read as far as it goes") {
   const std::string whole = tar_of({{box, "int x;\n"}, {src + "more.hpp", "int y;\n"}});
+  const auto all = entries_of_tar(whole, [](auto) { return true; });
+  REQUIRE(all.size() == 2);
+  int refusals = 0;
   for (std::size_t size = 0; size < whole.size(); size += 7) {
     try {
       const auto entries = entries_of_tar(whole.substr(0, size), [](auto) { return true; });
-      CHECK(entries.size() <= 2);
+      REQUIRE(entries.size() <= all.size());
+      for (std::size_t i = 0; i < entries.size(); ++i) CHECK(entries[i].text == all[i].text);
     } catch (const RefusedError&) {
+      ++refusals;
     }
   }
+  CHECK(refusals > 0);
 }
 
 TEST_CASE("Files that a learner may not edit are left out") {

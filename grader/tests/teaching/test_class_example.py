@@ -108,7 +108,8 @@ def test_the_last_handout_has_no_hints_and_keeps_an_answer(clone, grade, tmp_pat
     everything = b"".join(file.read_bytes() for file in (tmp_path / "last").rglob("*.*") if file.is_file())
     assert b"# Rubric for" not in everything
     for hints in clone.glob("labs/*/hints.md"):
-        assert [line for line in re.findall(rb"### 1.*\n\n(.{80})", hints.read_bytes()) if line in everything] == []
+        first_lines = re.findall(rb"### 1.*\n\s*(?:<!--.*-->\s*)?([^<\n].{60,})", hints.read_bytes())
+        assert first_lines and [line for line in first_lines if line in everything] == [], hints
 
 
 @pytest.mark.full

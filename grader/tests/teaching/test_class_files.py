@@ -42,7 +42,7 @@ def test_a_class_from_chinese_windows(judge, tmp_path):
     results = judge(source, "--roster", write(tmp_path / "roster.csv", "姓名\n张三\n张\n"))
     assert results.scores == {name: row[1] for name, row in expected.items()}
     for name, note in results.column("note").items():
-        assert expected[name][2] in note
+        assert expected[name][2] in note and bool(note) == bool(expected[name][2]), name
     assert "nothing: 1\n  张\n" in results.said
 
 

@@ -123,6 +123,7 @@ def test_next_prints_each_contract_when_its_function_is_due(type_with):
     written = {}
     while len(written) < len(DRAFT):
         due = re.search(r"not_implemented in .*\n\n  (\w+)\n    \w", type_with(written, "next"))[1]
+        assert due not in written
         written[due] = DRAFT[due]
 
 
