@@ -128,11 +128,16 @@ static void run_drawn_loop(patina::Pool& pool, Dice& dice) {
   pool.install(call(run_loop, drawn));
 }
 
+// A wait that fails takes seconds, so no item waits once a check has failed.
+static bool is_waiting_over() {
+  return jobs_run >= patina::Pool::current().size() || broken_rules() > 0;
+}
+
 static void use_pool(std::size_t items) {
   patina::Pool& pool = patina::Pool::current();
   patina::parallel_for(0, pool.size(), [](std::size_t) {
     count_job();
-    check(eventually([] { return jobs_run >= patina::Pool::current().size(); }), "pool.overlap",
+    check(eventually(is_waiting_over), "pool.overlap",
           "as many items as workers run at the same time");
   });
   for (std::size_t way = 0; way < loop_names.size(); ++way) run_loop({.way = way, .items = items});

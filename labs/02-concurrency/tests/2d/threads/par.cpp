@@ -162,6 +162,7 @@ TEST_CASE("2d.35 parallel_for and reduce share two items between two workers", "
   pool.install([] {
     parallel_for(0, 2, [](std::size_t i) { check(meet(i), "both calls run at the same time"); });
   });
+  if (testkit::broken_rules() > 0) return;  // a second wait that fails would take seconds too
   step("do the same in a pipeline that ends with reduce, and count the calls that met");
   here = 0;
   const int met = pool.install([] {
