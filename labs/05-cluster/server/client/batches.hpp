@@ -4,13 +4,14 @@
 // Batches: splits a request that is too large for one Raft entry into several smaller requests.
 //
 // Interface:
-//   cut_into_batches(request, limits)   moves its keys into batches; none if it is small enough
+//   cut_into_batches(request, limits)   moves the request's keys into smaller requests, and returns
+//                                       those. Returns none if the request is small enough
 //   lets_continue(answer)               may the next batch follow this answer?
 //
 // Invariants:
 //   - the first batch of a Prewrite holds the primary key. Heartbeats extend only the primary lock,
 //     and a reader rolls back an old transaction whose primary key has no lock;
-//   - a Prewrite in batches commits in two phases.
+//   - a Prewrite that is split into batches never uses one-phase commit or async commit.
 // Thread rule: pure functions.
 #pragma once
 

@@ -62,9 +62,9 @@ Task<Result<mvcc::Answer, ClusterService::Lost>> ClusterService::send(mvcc::Requ
   std::vector<mvcc::Request> batches = cut_into_batches(request, limits_);
   Result<mvcc::Timestamp, Lost> fresh = mvcc::Timestamp{};
   if (prewrite != nullptr && (prewrite->is_whole || prewrite->secondaries)) {
-    // A one-phase or async commit lets the leader compute the commit timestamp. Without a fresh
-    // timestamp as a lower bound, the result could lie before the start of a transaction that is
-    // already open.
+    // In a one-phase or async commit, the leader computes the commit timestamp. It needs a fresh
+    // timestamp as a lower bound. Otherwise this transaction could commit before the start
+    // timestamp of another transaction that is already open.
     const OpenTransaction* const entry = open_.find(start);
     if (entry != nullptr && entry->is_explicit) fresh = co_await timestamp();
   }

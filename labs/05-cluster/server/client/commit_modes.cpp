@@ -38,9 +38,10 @@ Task<CommitModes::Served> CommitModes::call(mvcc::Request request) {
   return async_->call(std::move(request));
 }
 
-// Task 4h decides a rollback with a CheckStatus, which mistakes a garbage-collected commit record
-// for "never committed". So a plain Rollback follows. The leader refuses it if the history was
-// collected (4j), and the transaction's outcome is then undetermined.
+// Task 4h decides a rollback with a CheckStatus request. If garbage collection has removed the
+// commit record, CheckStatus wrongly answers "never committed". So this function then also sends a
+// plain Rollback. The leader refuses that Rollback if the key's history was collected (4j), and the
+// transaction's outcome is then undetermined.
 Task<CommitModes::Served> CommitModes::roll_back(mvcc::Request request) {
   Served served = co_await async_->call(request);
   if (!served.has_value() || std::get<mvcc::Rollback::Answer>(served.value()).committed)
@@ -81,8 +82,8 @@ Task<CommitModes::Served> CommitModes::check_status(mvcc::Request request) {
   if (!served.has_value()) co_return served;
   auto& status = std::get<mvcc::CheckStatus::Answer>(served.value());
   status.ttl_ms += grace_ms;
-  // If there is no primary lock, the caller computes the expiry by itself, without the grace
-  // period. It would then retry at once, in a busy loop.
+  // If there is no primary lock, the caller decides by itself whether the lock has expired, and
+  // knows nothing of the grace period. It would retry at once, in a busy loop, so sleep first.
   const bool is_spared = was_overdue && status.state == mvcc::CheckStatus::State::unknown;
   if (is_spared) co_await sleep_for(grace_backoff);
   co_return served;
@@ -106,7 +107,8 @@ Task<CommitModes::Served> CommitModes::prewrite(mvcc::Request request) {
   });
   if (held == answer.blockers.end() || answer.conflict || answer.committed) co_return served;
 
-  // A conflict is final, so roll back first: a delayed duplicate of the prewrite must not commit.
+  // A transaction that gets a conflict counts as aborted. So roll it back before reporting the
+  // conflict; otherwise a delayed duplicate of the prewrite could still commit it.
   mvcc::Request rollback = mvcc::Rollback{start, {std::move(primary)}};
   const auto undone = co_await roll_back(std::move(rollback));
   if (!undone.has_value()) co_return unexpected(undone.error());

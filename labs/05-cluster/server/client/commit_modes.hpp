@@ -6,7 +6,8 @@
 //
 // Interface:
 //   CommitModes modes(direct, executor)   `direct` sends each request as it is
-//   co_await modes.call(request)          as mvcc::Service says
+//   co_await modes.call(request)          serves the request as mvcc::Service::call does, with the
+//                                         rules below
 //
 // It adds these rules:
 //   - a transaction over several regions commits in one round (AsyncCommits, 4h), unless it has
@@ -16,7 +17,7 @@
 //   - a Rollback succeeds only if garbage collection has not removed the primary key's history;
 //   - timestamps jump ahead when the placement driver changes its leader (5d). Such a jump does not
 //     expire a lock whose client sends heartbeats.
-// Lifetime: it outlives the executor's tasks. Thread rule: the executor's thread.
+// Lifetime: a CommitModes outlives the executor's tasks. Thread rule: the executor's thread.
 #pragma once
 
 #include <patina/executor.hpp>

@@ -43,7 +43,8 @@ class GetBatcher {
   Task<void> read_region(GroupId group);
 
   ClusterService& service_;
-  // For each entry, a read_region() task is spawned and has not started yet.
+  // The waiting reads of each region. For each entry, a read_region() task has been spawned but has
+  // not started yet.
   std::map<GroupId, std::vector<Read>> waiting_;
 };
 

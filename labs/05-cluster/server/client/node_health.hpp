@@ -4,11 +4,15 @@
 // NodeHealth: the failure detector. It says which other nodes are not worth waiting for.
 //
 // Interface:
-//   health.tick(peers, timeout)   until the first tick, no node is down
+//   health.tick(peers, timeout)   advances the detector by one tick. Until the first tick, no node
+//                                 counts as down
 //   health.on_heard(node), on_boot(node, id), on_goodbye(node)   news from that node
 //   health.is_down(node)          it is stopping, or has been silent for `timeout` ticks
-//   health.restarts(node)         when this changes, the calls that were under way are lost
-//   health.on_outage(now), last_outage()   a Raft group waits for voters that cannot be reached
+//   health.restarts(node)         how often the node has restarted. When this number changes, the
+//                                 RPCs in flight to that node are lost
+//   health.on_outage(now), last_outage()
+//                                 record and return the last time at which a Raft group waited for
+//                                 unreachable voters
 //
 // It counts ticks, not time, so that a node that was paused does not consider the others dead.
 // Invariants: its answers affect only speed, never safety. Thread rule: the executor's thread.

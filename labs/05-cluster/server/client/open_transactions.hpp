@@ -8,10 +8,12 @@
 //
 // Interface:
 //   OpenTransaction entry(open)   construct it before Transaction::begin
-//   entry.begun(start)            after each begin, so also after a retry; resets the results
+//   entry.begun(start)            call it after each begin, including retries. It sets the entry's
+//                                 start timestamp, and resets its counters and errors
 //   entry.is_too_old()            it has been open for transaction_age_max
 //   open.find(start)              the entry of a request's transaction; null if it has none
-//   open.oldest()                 no transaction that is open here starts before it
+//   open.oldest()                 a timestamp at or before the start of every open transaction that
+//                                 is not too old, and of every lease
 //   open.lease(at)                holds back garbage collection at `at` for snapshot_lease, as an
 //                                 open transaction does. False: there are too many leases
 //   open.stop()                   the node is stopping, so idle sessions release their locks
@@ -43,7 +45,8 @@ class OpenTransactions {
  public:
   explicit OpenTransactions(Driver& driver) : driver_(driver) {}
 
-  void on_timestamp(mvcc::Timestamp given);  // later transactions start after it
+  // Records a timestamp from the placement driver. Transactions that begin later start after it.
+  void on_timestamp(mvcc::Timestamp given);
   [[nodiscard]] OpenTransaction* find(mvcc::Timestamp start) const;
   [[nodiscard]] std::optional<mvcc::Timestamp> oldest() const;
   [[nodiscard]] bool lease(mvcc::Timestamp at);
@@ -79,11 +82,12 @@ class OpenTransaction {
   [[nodiscard]] bool is_too_old() const;
 
   // The session sets these.
-  bool is_explicit = false;    // a client saw it begin, so it commits in real-time order
+  bool is_explicit = false;    // a client sent BEGIN, so it must commit in real-time order
   bool is_keys_only = false;   // its scans return empty values
-  std::size_t scan_bytes = 0;  // returned so far; the session resets it for each command
+  std::size_t scan_bytes = 0;  // bytes that its scans have returned; reset for each command
 
-  // The ClusterService sets these. A commit can end as a conflict only because an RPC failed.
+  // The ClusterService sets these. A Transaction also reports a failed RPC as a conflict, so the
+  // session needs them to tell the client the real cause.
   bool has_met_other = false;  // a prewrite met another transaction's lock or commit
   std::string error;           // why the transaction's latest failed RPC failed
   bool is_error_final = false;

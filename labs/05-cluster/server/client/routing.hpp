@@ -27,7 +27,7 @@ class RegionMap;
 struct RegionRequest {
   Route route;
   mvcc::Request request;
-  bool is_keys_only = false;  // as in AskRegion
+  bool is_keys_only = false;  // for a Scan: return the keys without their values
   mvcc::Timestamp fresh{};
 };
 

@@ -4,9 +4,11 @@
 // The limits in bytes on a transaction, and on the RPCs that it is cut into.
 //
 // Interface:
-//   write_cost(key, value, primary)   what one write counts toward these limits
-//   transaction_bytes_max             of all writes of a transaction; a session refuses more
-//   RpcLimits                         one RPC, one Raft entry, one page. Tests make them small
+//   write_cost(key, value, primary)   the bytes that one write counts toward these limits
+//   transaction_bytes_max             the limit for all writes of one transaction; a session
+//                                     refuses writes beyond it
+//   RpcLimits                         the limits for one RPC, Raft entry or page. Tests make them
+//                                     small
 // Thread rule: value types.
 #pragma once
 
@@ -16,7 +18,8 @@ namespace patina::cluster {
 
 inline constexpr std::size_t transaction_bytes_max = std::size_t{24} << 20;
 
-// Each lock repeats the primary key, and each row has its own overhead.
+// A write also counts the primary key, because its lock stores a copy of that key, and a fixed
+// overhead for its row.
 constexpr std::size_t write_cost(std::size_t key_bytes, std::size_t value_bytes,
                                  std::size_t primary_bytes) {
   return key_bytes + value_bytes + primary_bytes + 48;
