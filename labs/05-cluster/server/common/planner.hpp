@@ -4,11 +4,14 @@
 // Planner: the scheduling policy of the placement driver.
 //
 // Interface:
-//   planner.plan(picture, limits)                         what to change now
+//   planner.plan(picture, limits)                         returns the changes to make now, given
+//                                                         the state of the cluster (`picture`)
 //   planner.members_after(instruction, epoch, members)    a region's members after the instruction;
 //                                                         nothing if the instruction is stale
-//   planner.plan_in_zones(picture, limits, zones)         instead of plan, once a node has a zone
-//   planner.plan_pd(pd, picture, limits, zones)           and then for the placement driver's group
+//   planner.plan_in_zones(picture, limits, zones)         replaces plan() once any node has a zone
+//   planner.plan_pd(pd, picture, limits, zones)           with zones: chooses the voters and the
+//                                                         leader of the placement driver's own
+//                                                         group
 //
 // replica_planner.hpp builds a Planner from the functions of task 5h, and zone_aware_planner.hpp
 // adds those of 5i. Without a planner, every replica stays where it is.

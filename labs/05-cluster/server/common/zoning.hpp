@@ -2,15 +2,18 @@
 // Copyright The Patina Authors
 
 // Zoning: the zone of each node, as the nodes have declared them. It is part of the placement
-// driver's replicated state, so every node has a copy, also of the zones of nodes that are down.
+// driver's replicated state. So every node knows the zones of all nodes, even of those that are
+// down.
 //
 // Interface:
-//   zoning.declare(label)     replaces the node's label; one without a zone removes it
-//   zoning.label_of(node)     as declared, or one without a zone
+//   zoning.declare(label)     replaces the node's label. A label with an empty zone removes the
+//                             node's label
+//   zoning.label_of(node)     the node's label. Its zone is empty if the node has declared none
 //   zoning.zone_of(node)      its zone's name. All nodes without one share `no_zone`, because
 //                             nothing says that they fail independently
-//   zoning.preferred()        where leaders belong; empty: anywhere. If nodes disagree, the one
-//                             with the lowest id decides, so that leaders never go back and forth
+//   zoning.preferred()        the zone in which leaders should be; empty: any zone. If nodes
+//                             disagree, the one with the lowest id decides, so that leaders never
+//                             move back and forth
 //   is_zone_name(text)        1 to 63 letters, digits, dots, dashes and underscores
 //
 // Invariants: the labels are ascending by node, and each has a zone.
