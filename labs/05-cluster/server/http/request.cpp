@@ -42,7 +42,7 @@ void RequestReader::take_line(std::string_view line) {
   }
 }
 
-// "GET /metrics HTTP/1.1"
+// Parses the request line, such as "GET /metrics HTTP/1.1".
 void RequestReader::begin(std::string_view line) {
   is_begun_ = true;
   const std::size_t first = line.find(' ');
@@ -61,7 +61,7 @@ void RequestReader::begin(std::string_view line) {
   asked_ = {method == "HEAD", std::move(target->path), std::move(target->query)};
 }
 
-// "Host: 127.0.0.1:8181"
+// Parses one header field, such as "Host: 127.0.0.1:8181".
 void RequestReader::take_field(std::string_view line) {
   const std::size_t colon = line.find(':');
   std::string name(line.substr(0, colon));
