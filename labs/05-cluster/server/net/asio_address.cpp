@@ -12,7 +12,8 @@
 namespace patina::access {
 namespace {
 
-// RFC 1123, section 2.1, plus the underscore, which the names of containers may have.
+// Checks the syntax of RFC 1123, section 2.1. It also allows underscores, because the names of
+// containers may have them.
 bool is_host_name(std::string_view name) {
   if (name.ends_with('.')) name.remove_suffix(1);
   if (name.size() > 253) return false;

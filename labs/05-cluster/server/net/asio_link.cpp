@@ -170,7 +170,7 @@ std::size_t AsioLink::next_frame_size() const {
   return size;
 }
 
-// returns false iff the connection has ended meanwhile.
+// Delivers the complete frames in the buffer. Returns false iff the connection has ended meanwhile.
 bool AsioLink::take_frames() {
   while (is_open_ && !is_ending_ && end_ - begin_ >= 4) {
     const std::size_t size = next_frame_size();

@@ -23,8 +23,8 @@ struct ThreadResolver::Shared : std::enable_shared_from_this<Shared> {
   }
 
   std::mutex mutex;
-  asio::io_context* io = nullptr;  // null once the resolver has ended
-  // Only for the io_context's thread:
+  asio::io_context* io = nullptr;  // null once the resolver has been destroyed
+  // Only the io_context's thread uses the members below.
   std::map<std::uint64_t, std::function<void(Resolved)>> waiting;
   std::uint64_t lookups = 0;
 };

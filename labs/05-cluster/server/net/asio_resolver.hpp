@@ -6,8 +6,10 @@
 // asio's resolver runs all lookups on one thread, and joins that thread on shutdown. A name server
 // that does not answer would therefore delay all other lookups, and the node's shutdown.
 //
-// Interface: resolver.resolve(address, done) calls `done` later, unless the resolver has ended.
-// Lifetime: it ends before the io_context does. Thread rule: the thread that runs the io_context.
+// Interface: resolver.resolve(address, done) calls `done` later, unless the resolver has been
+// destroyed by then.
+// Lifetime: destroy the resolver before the io_context.
+// Thread rule: the thread that runs the io_context.
 #pragma once
 
 #include <server/net/asio_address.hpp>

@@ -140,8 +140,8 @@ void AsioTransport::dial(const Link& link, access::Resolved found) {
         access::objection(access::Port::nodes, at, {credentials_ != nullptr, false});
     if (!why.empty()) return link->close(why);
   }
-  // An address that never answers uses up the whole attempt, so each retry starts with the next
-  // one.
+  // An address that never answers uses up the whole attempt's time. So each retry starts with the
+  // next address in the list.
   Peer& peer = peers_.at(link->peer);
   const auto first = static_cast<std::ptrdiff_t>(peer.failures % endpoints.size());
   std::rotate(endpoints.begin(), endpoints.begin() + first, endpoints.end());
@@ -241,9 +241,9 @@ void AsioTransport::hear_hello(AsioLink& link, const std::string& frame) {
   link.peer = hello->caller.node;
   link.standing = AsioLink::Standing::welcome;
   link.send("");
-  // A node that connects again has lost its old connection, even if this side has not noticed yet.
-  // But the caller may be a second process with a member's id. So a member's old connection is
-  // closed only if nothing more arrives on it.
+  // A node that connects again has usually lost its old connection, even if this side has not
+  // noticed yet. But the new connection may also come from a second process that uses a member's
+  // id. So a member's old connection is closed only if nothing more arrives on it.
   AsioLink* const before = std::exchange(guests_[link.peer], &link);
   if (before != nullptr && peers_.contains(link.peer))
     wait_for_hello(callers_.at(before), "");

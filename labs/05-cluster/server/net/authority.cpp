@@ -31,7 +31,8 @@ struct Signer {
   Key key;
 };
 
-// Fails if the file exists, because other certificates or nodes may depend on the old one.
+// Creates a new file. It never overwrites one, because other certificates or nodes may depend on
+// the existing key or certificate.
 File create(const std::string& path, int mode) {
   const int file = ::open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode);
   return File(file < 0 ? nullptr : ::fdopen(file, "w"));

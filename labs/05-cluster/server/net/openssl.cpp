@@ -66,8 +66,8 @@ Result<std::unique_ptr<Credentials>, std::string> read_credentials(const Credent
   ERR_clear_error();
   if (SSL_CTX_use_certificate_chain_file(context.get(), files.certificate.c_str()) != 1)
     return unexpected(files.certificate + " holds no certificate: --cert wants one in PEM");
-  // OpenSSL loads a key of another type than the certificate's without an error, because a second
-  // certificate may follow. So the pair is checked explicitly.
+  // If the key's type (such as RSA or EC) differs from the certificate's, OpenSSL loads the key
+  // without an error, because a second certificate may follow. So check explicitly that they match.
   const bool is_loaded =
       SSL_CTX_use_PrivateKey_file(context.get(), files.key.c_str(), SSL_FILETYPE_PEM) == 1;
   if (!is_loaded || SSL_CTX_check_private_key(context.get()) != 1) {

@@ -36,7 +36,8 @@ std::string why_failed(const SSL* session) {
   }
 }
 
-// An empty memory BIO keeps its largest buffer, which thousands of idle clients cannot afford.
+// Frees the buffer of an empty memory BIO if it is large. A BIO never shrinks by itself, so
+// thousands of idle clients would otherwise hold too much memory.
 void release_if_large(BIO* bio) {
   BUF_MEM* buffer = nullptr;
   if (BIO_ctrl_pending(bio) > 0) return;

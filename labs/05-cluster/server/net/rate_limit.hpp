@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// RateLimit: lets a few events pass in each minute, so that strangers cannot fill a node's log.
+// RateLimit: allows only a few events in each minute. It keeps unknown callers from flooding a
+// node's log.
 //
 // Interface:
 //   RateLimit limit(10);

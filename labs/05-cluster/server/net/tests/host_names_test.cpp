@@ -57,7 +57,8 @@ TEST_CASE("Without TLS a name that resolves beyond loopback is not called") {
   Loop loop;
   Peer one(loop, 1), two(loop, 2);
   const auto at = two.transport.listen(any_port).value();
-  // The wildcard address is not loopback, yet a call to it could only reach this test's own port.
+  // The wildcard address does not count as loopback, so it serves as a remote address here. Yet a
+  // connection to it could only reach this test's own port.
   one.transport.resolve_with([&](const access::Address&, const auto& done) {
     done(std::vector{asio::ip::tcp::endpoint(asio::ip::address_v4::any(), at.port())});
   });
