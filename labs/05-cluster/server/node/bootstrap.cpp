@@ -9,7 +9,8 @@ namespace {
 
 using ReplicaNotes = std::map<GroupId, ReplicaNote>;
 
-// A new cluster has the first region, which holds all keys.
+// Reads the regions' notes into `regions`. It starts from the first region, which holds all keys in
+// a new cluster, and has no note until a flush writes one.
 std::optional<NodeError> read_region_notes(const storage::Notes& notes,
                                            const raft::Configuration& first,
                                            ReplicaNotes& regions) {
@@ -146,7 +147,7 @@ std::optional<NodeError> restore_replicas(const StoreContext& context, const sto
     if (has_log || note.applied.index == raft::Index{}) {
       context.groups.add(group, state);
       replicas.add(std::move(note));
-    } else {  // a crash came after a snapshot's rows were durable, and before its log record was
+    } else {  // the node crashed after storing a snapshot's rows, but before logging the snapshot
       replicas.create(std::move(note), state.hard_state);
     }
   }

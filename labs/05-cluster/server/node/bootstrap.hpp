@@ -5,11 +5,11 @@
 //
 // Interface, in the order of a start:
 //   replay_log(files, segment_bytes)        opens the WAL, and recovers each group's state (5c)
-//   raft_config(config)                     what all groups of the node are configured with
-//   restore_replicas(context, notes, ...)   starts the placement driver's group and the regions.
-//                                           Groups without a note (log_compactor.hpp) stay in
-//                                           `recovered`: splits have created them since the last
-//                                           flush
+//   raft_config(config)                     the Raft configuration for all groups of the node
+//   restore_replicas(context, notes, ...)   starts the placement driver's group and the regions. A
+//                                           group that has no metadata record ("note") in SQLite
+//                                           (log_compactor.hpp) stays in `recovered`: a split has
+//                                           created it since the last flush
 //
 // The placement driver needs no note, because its snapshot in the log holds its whole state.
 // Invariants: no region starts with rows that are older than its log's first entry.

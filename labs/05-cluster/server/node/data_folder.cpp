@@ -146,9 +146,9 @@ raft::LastEntry last_entry_of(const raft::Restored& log) {
                       : raft::LastEntry{};
 }
 
-// Handles a new, empty rows.db beside an existing log: writes a tombstone for each region. The
-// identity file also keeps each region's last entry, because the log will drop it, and the rows may
-// be lost again before the snapshots arrive.
+// Handles a new, empty rows.db beside an existing log: writes a tombstone for each region. It also
+// records each region's last log entry in the identity file. The log will drop that entry, and the
+// tombstone is in rows.db, which may be lost again before the snapshots arrive.
 Refusal write_tombstones(const NodeConfig& config, DataFolder& data, storage::Notes& notes) {
   const auto first = data.recovered.find(first_region);
   const bool is_only_region = data.recovered.size() == 1 + data.recovered.count(map_group);

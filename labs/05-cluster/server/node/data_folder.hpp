@@ -6,13 +6,16 @@
 //
 // Interface:
 //   open_rows(config, files, path, options)   opens rows.db, after setting a damaged one aside
-//   open_data_folder(config, env, sqlite)     the rest; sets config.nodes to the current members
-//   plan_repair(error, is_possible, files)    marks damaged rows, for the next start
-//   can_repair(config)                        do a majority of other replicas exist?
+//   open_data_folder(config, env, sqlite)     opens the identity file and the WAL, and sets
+//                                             config.nodes to the current members
+//   plan_repair(error, is_possible, files)    if the rows are damaged, marks them so that the next
+//                                             start repairs them
+//   can_repair(config)                        do the other nodes hold a majority of the replicas?
 //
-// Besides the notes of regions (log_compactor.hpp), SQLite holds three more:
+// Besides the metadata records ("notes") of regions (log_compactor.hpp), SQLite holds three more:
 //   "node"     the owner of the data: the cluster's name and the node's number
-//   "nodes"    the founders. Restarted with fewer, a node could find a majority without the others
+//   "nodes"    the founders, which are the cluster's first nodes. A node that was restarted with a
+//              shorter list could form a majority without the others
 //   "folder"   the id in the folder's identity file
 //
 // A repair needs an intact WAL. The node starts with empty rows, and each of its replicas becomes a

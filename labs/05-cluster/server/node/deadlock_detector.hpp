@@ -4,14 +4,15 @@
 // DeadlockDetector: the cluster's wait-for graph (Deadlocks, 4g), at the placement driver's leader.
 //
 // Interface:
-//   detector.answer(report)   Noted, or the cycle that this wait would close
+//   detector.answer(report)   records that one transaction waits for another. Returns Noted, or the
+//                             cycle (a deadlock) that this wait would close
 //
 // A transaction has one outgoing edge, which its next report replaces. An edge expires unless it is
 // reported again. So no message is needed when a wait ends, and a new leader has the whole graph
 // after one round of reports (lock_waits.hpp).
 // Invariants: only the wait that would close a cycle is refused. An outdated edge normally points
-// to a transaction that has ended, and so is in no cycle. It can cause a false deadlock only just
-// after its waiter has given up.
+// to a transaction that has ended, and so is in no cycle. An outdated edge can cause a false
+// deadlock only in the short time between its waiter giving up and the edge expiring.
 // Thread rule: the executor's thread.
 #pragma once
 

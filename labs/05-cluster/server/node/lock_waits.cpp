@@ -33,7 +33,8 @@ Task<Reply> LockWaits::hold(AskRegion question) {
   co_return reply;
 }
 
-// Only one task can wait in a place, so a duplicate of a waiting request gets another one.
+// Returns the request's Waiter, which holds its place in the queue. Only one task can wait in a
+// place, so a duplicate of a request that is still waiting gets a new place.
 std::shared_ptr<LockWaits::Waiter> LockWaits::enter(AskRegion question) {
   const Time now = context_.driver.now();
   if (now >= next_sweep_) {
@@ -75,8 +76,8 @@ void LockWaits::grant_to_first(const std::string& key) {
   }
 }
 
-// A request tries to lock the key once before it waits its turn. It may be a retry whose
-// transaction already has the lock, and only the MVCC rule can tell whose lock is in the way.
+// A request tries to lock the key once before it waits in the queue. The request may be a retry
+// whose transaction already holds the lock, and only executing the request shows who holds it.
 Task<Reply> LockWaits::wait_one_round(Waiter& waiter) {
   AskRegion question = waiter.question;
   auto& asked = std::get<mvcc::Hold>(question.request);

@@ -4,19 +4,21 @@
 // LockWaits: where requests for pessimistic locks wait at a region's leader (WaitQueue, 4g).
 //
 // Interface:
-//   co_await waits.hold(question)   serves a Hold. It waits at most lock_wait_round() for the key,
-//                                   and then answers `blocked`: the client resolves the lock if it
-//                                   has expired, and asks again
-//   waits.on_request(request)       wakes the first waiter of each key that it may unlock. Call it
-//                                   just before the replica computes the request, so that the
-//                                   waiter's lock is proposed right after the unlocking
+//   co_await waits.hold(question)   serves a Hold (a request for a pessimistic lock). It waits at
+//                                   most lock_wait_round() for the key, and then answers `blocked`.
+//                                   The client then resolves the lock if it has expired, and
+//                                   retries
+//   waits.on_request(request)       wakes the first waiter of each key that the request may unlock.
+//                                   Call it just before the replica executes the request, so that
+//                                   the waiter's lock is proposed right after the unlocking
 //
 // Waiters are served in the order of their arrival. A waiter keeps its place from one round (one
 // RPC) to the next. Before any other request can take a free key, the leader repeats the first
 // waiter's request on its behalf.
 //
-// A wait for a pessimistic lock is reported to the deadlock detector in each round. The owner of
-// any other lock is committing, and waits for no pessimistic lock (commit_modes.hpp).
+// A wait for a pessimistic lock is reported to the deadlock detector in each round. A wait for any
+// other lock is not reported, because it cannot be part of a cycle: that lock's owner is
+// committing, and never waits for a pessimistic lock (commit_modes.hpp).
 // Invariants: nothing here is durable, and a lost wake-up costs one round.
 // Thread rule: the executor's thread.
 #pragma once

@@ -48,7 +48,8 @@ struct Node::Parts final : GroupsPort {
           std::min<std::uint64_t>(rows.small_bytes(), config.memory.small_rows_bytes);
       return backlog_bytes() >= config.memory.backlog_bytes + extra;
     };
-    // The error occurs inside an RPC, which must end before fail() closes Calls. So fail later.
+    // A storage error is reported while an RPC is being served. fail() closes Calls, which must not
+    // happen before that RPC has ended. So call fail() later, from a task of its own.
     store.on_error = [this](const storage::EngineError& error) {
       context.executor.spawn(fail_soon(error)).detach();
     };

@@ -9,11 +9,11 @@
 
 namespace patina::cluster {
 
-constexpr std::uint64_t outage_period_ticks = 4;      // does a group wait for silent voters?
+constexpr std::uint64_t outage_period_ticks = 4;      // checks if a group waits for silent voters
 constexpr std::uint64_t members_period_ticks = 20;    // a join or a removal takes its next step
 constexpr std::uint64_t placement_period_ticks = 20;  // regions send heartbeats, and PD plans
 constexpr std::uint64_t leaders_period_ticks = 40;    // leaders report routes, and check for splits
-constexpr std::uint64_t flush_period_ticks = 200;     // even few rows go to SQLite, to free the log
+constexpr std::uint64_t flush_period_ticks = 200;     // flushes even few rows, to shrink the log
 constexpr std::uint64_t witness_period_ticks = 200;   // the peers' log positions are persisted
 // If the write backlog lasts this long, the disk has stalled, and the node hands over its
 // leaderships.

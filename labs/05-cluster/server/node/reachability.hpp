@@ -5,11 +5,12 @@
 //
 // Interface:
 //   reachability.note_outage()           tells NodeHealth if a Raft group waits for silent voters
-//   co_await reachability.check_health() within a second: why this node cannot serve; empty: it can
+//   co_await reachability.check_health() returns, within a second, why this node cannot serve
+//                                        clients; an empty string if it can
 //
 // Both functions look only at which nodes are silent. A node with a slow disk still sends pings, so
-// it counts as reachable. A region that has lost its quorum does not fail the health check, because
-// a load balancer would then drop every node.
+// it counts as reachable. A region that has lost its quorum does not fail the health check: the
+// check would then fail on every node, and a load balancer would stop using all of them.
 // Thread rule: the executor's thread.
 #pragma once
 

@@ -12,7 +12,7 @@ namespace {
 struct ReportedLeader {
   bool is_reported = false;               // some node has reported a replica of the group
   bool has_leader = false;                // the group's leader has answered
-  const ReplicaReport* report = nullptr;  // the leader's report; null if it is outdated
+  const ReplicaReport* report = nullptr;  // the leader's report; null if its version is too old
 };
 
 ReportedLeader reported_leader(GroupId group, const NodeReports& reports) {
@@ -130,8 +130,8 @@ std::uint64_t replication_factor(const NodeConfig& config) {
   return config.planner ? config.limits.replicas : 0;
 }
 
-// Takes each group's goal from the replica with the highest commit index, which also has the newest
-// list of members. A removed replica is never that replica.
+// Takes each group's goal from the replica with the highest commit index. That replica also has the
+// newest list of members. A replica that its group has removed never has the highest index.
 GroupReports goals_of(const NodeReports& reports) {
   const auto rank = [](const ReplicaReport& replica) {
     return std::tuple(replica.commit, replica.leader != raft::no_node, !replica.followers.empty());

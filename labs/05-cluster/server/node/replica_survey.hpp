@@ -5,15 +5,18 @@
 // computes that from the nodes' reports, which surveyor.hpp collects.
 //
 // Interface:
-//   goals_of(reports)    each group's goal: what it had committed at the time of the reports
+//   goals_of(reports)    returns a goal for each Raft group: the report with the highest commit
+//                        index. Every replica should reach that index
 //   judge_replicas(goals, reports, config, shape)
-//                        which replicas have not reached the goals, by the same or later reports
-//   survey.is_ready()    each replica that the nodes should hold votes, and keeps up
+//                        returns the survey, which counts the replicas that have not reached their
+//                        goals. `reports` may be newer than the reports that the goals came from
+//   survey.is_ready()    true iff all nodes have answered, every group has a leader, and no replica
+//                        is missing, behind or still waiting to become a voter
 //
 // Under load, a follower always trails its leader a little. So a replica counts as behind only if
 // it has not stored and applied what was committed a moment ago, does not exist yet, or does not
-// hear from its leader. While the nodes' replication factors differ or are unknown, the survey
-// requires only the replicas that all nodes agree on.
+// hear from its leader. If the nodes' replication factors differ or are unknown, the survey
+// requires only as many replicas as all nodes agree on.
 // Thread rule: value types and pure functions.
 #pragma once
 
@@ -33,8 +36,9 @@ struct ReplicaSurvey {
   std::vector<NodeId> outdated;            // nodes whose version is too old to report
   std::uint64_t leaderless = 0;            // Raft groups without a leader
   std::uint64_t under_replicated = 0;      // regions with too few voters that are up and not behind
-  std::map<NodeId, std::uint64_t> without_vote;  // groups in which a node has yet to get its vote
-  std::uint64_t fragile = 0;  // groups that lose their quorum with any one of their voters
+  // For each node, the number of groups in which it is still waiting to become a voter.
+  std::map<NodeId, std::uint64_t> without_vote;
+  std::uint64_t fragile = 0;  // groups that would lose their quorum if one voter failed
   std::map<GroupId, raft::Index> commits;
   std::map<NodeId, std::uint64_t> slow_sync_ms{};  // nodes whose disks are too slow for elections
 
@@ -67,10 +71,11 @@ using GroupReports = std::map<GroupId, ReplicaReport>;
 
 struct NodeReports {
   std::map<NodeId, GroupReports> current;
-  std::set<NodeId> outdated;  // nodes too old to report; only a leader can tell how far they are
+  // Nodes whose version is too old to report. Only a group's leader knows their progress.
+  std::set<NodeId> outdated;
   // Each node's replication factor, if it has reported one. 0: every node holds every region.
   std::map<NodeId, std::uint64_t> replicas{};
-  std::map<NodeId, std::uint64_t> slow_sync_ms{};  // as in NodeStatus, if reported
+  std::map<NodeId, std::uint64_t> slow_sync_ms{};  // each node's NodeStatus::slow_sync_ms, if known
 };
 
 struct ClusterShape {
@@ -78,7 +83,8 @@ struct ClusterShape {
   bool has_zones = false;
 };
 
-std::uint64_t replication_factor(const NodeConfig& config);  // as in NodeReports::replicas
+// Returns how many replicas a region should have, or 0 if every node holds every region.
+std::uint64_t replication_factor(const NodeConfig& config);
 
 GroupReports goals_of(const NodeReports& reports);
 ReplicaSurvey judge_replicas(const GroupReports& goals, const NodeReports& reports,

@@ -102,7 +102,8 @@ Task<Reply> RpcDispatcher::ask_leader(Replica& replica, AskRegion question) {
   mvcc::Request& request = question.request;
   if (std::holds_alternative<mvcc::Hold>(request)) return lock_waits_.hold(std::move(question));
   lock_waits_.on_request(request);
-  // Release and lock in one step, so that no other transaction takes the keys in between.
+  // The request takes over the locks of the transaction `inherits_from`. Release them and run the
+  // request in one step, so that no other transaction takes the keys in between.
   if (question.inherits_from != mvcc::Timestamp{}) {
     const mvcc::Release release{question.inherits_from, mvcc::keys_of(request)};
     lock_waits_.on_request(release);
@@ -110,8 +111,8 @@ Task<Reply> RpcDispatcher::ask_leader(Replica& replica, AskRegion question) {
   }
   auto* const status = std::get_if<mvcc::CheckStatus>(&request);
   if (status != nullptr && pushed_.contains(status->start)) status->reader = {};
-  // commit() stops readers from pushing a lock. Only clients with async commit (4h) are sure to
-  // wait for a live lock that they could not push.
+  // commit() may stop readers from pushing a lock's min_commit. Use it only with async commit (4h),
+  // because only then are readers sure to wait for a live lock that they could not push.
   if (std::holds_alternative<mvcc::Commit>(request) && context_.client.has_async_commit())
     return commit(replica, std::move(question));
   return replica.ask(std::move(question));
@@ -145,8 +146,9 @@ Task<Reply> RpcDispatcher::dispatch_about_nodes(NodeId from, Question question) 
   co_return context_.client.open_transactions().oldest().value_or(mvcc::newest);
 }
 
-// Each split since epoch `asked` has cut off the end of the region. A client that learns of these
-// children retries at the right region, without a lookup at the placement driver.
+// Adds to an epoch_changed error the regions that were split off since the client's epoch, `asked`.
+// Each split has cut off the end of the region, so these children follow it in key order. The
+// client can then retry at the right region, without a lookup at the placement driver.
 void RpcDispatcher::add_split_children(Reply& reply, Epoch asked) const {
   auto* const trouble = std::get_if<Trouble>(&reply);
   if (trouble == nullptr || trouble->kind != Trouble::Kind::epoch_changed) return;

@@ -19,8 +19,8 @@ namespace patina::cluster {
 
 namespace {
 
-// A tag is the whole request, and the prefix of the answer. No encoded Question or Reply begins
-// with the byte 0xff.
+// Each form of the RPC has a tag. The request consists of the tag alone, and the answer begins with
+// it. A tag cannot be mistaken for an encoded Question or Reply, which never begins with 0xff.
 constexpr std::string_view survey_tag = "\xff survey 1";
 constexpr std::chrono::milliseconds survey_lag_max{500};
 constexpr std::string_view survey_with_factor_tag = "\xff survey 2";
@@ -164,9 +164,9 @@ Task<void> Surveyor::collect(NodeReports& reports, std::vector<NodeId> nodes) {
   }
 }
 
-// Takes a group's goal from its leader's read index, if that leader is too old to report. The
-// leader refuses if the region has split since the report. The goal is then the largest index, so
-// that every reported replica counts as behind.
+// If a group's leader runs a version that is too old to report, this uses the leader's read index
+// as the group's goal. The leader refuses if the region has split since the report. The goal is
+// then the largest possible index, so that every reported replica counts as behind.
 Task<void> Surveyor::ask_outdated_leaders(GroupReports& goals, const NodeReports& reports) {
   std::map<GroupId, JoinHandle<std::string>> asked;
   for (const auto& [group, goal] : goals) {

@@ -4,14 +4,17 @@
 // Surveyor: asks all nodes, on demand, how far their replicas have caught up.
 //
 // Interface:
-//   co_await surveyor.survey(placement)   takes half a second more while a replica is behind.
-//                                         `placement` is what AskPlacement gave, and may be empty
+//   co_await surveyor.survey(placement)   returns the survey. If a replica is behind, it waits up
+//                                         to half a second for that replica to catch up.
+//                                         `placement` is the answer to AskPlacement, and may be
+//                                         empty
 //   Surveyor::is_request(question)        is this RPC another node's survey?
-//   co_await surveyor.answer(question, is_trusted)   this node's report; no bytes for a stranger
-//   surveyor.slow_sync_ms()               as in NodeStatus
+//   co_await surveyor.answer(question, is_trusted)   this node's encoded report; an empty string
+//                                                    unless `is_trusted`
+//   surveyor.slow_sync_ms()               this node's value of NodeStatus::slow_sync_ms
 //
 // This RPC is not an alternative of the variant Question, because that variant is part of the
-// released interface. Older versions handle the RPC as follows:
+// released interface. The RPC has three forms, and older versions handle it as follows:
 //   - a node before 0.5.0 refuses it as malformed. If such a node leads a region, it is asked for
 //     its read index (5j) instead;
 //   - 0.5.0 knows only the first form, whose answer lacks the node's replication factor;

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// One small scenario for each fault: disks that lose data or stall, and nodes that join and leave.
+// Tests one small scenario for each fault: disks that lose data or stall, and nodes that join and
+// leave.
 #include <server/node/tests/mixed_clients.hpp>
 #include <server/wal/node_log.hpp>
 #include <testkit/storage/trial_disk.hpp>

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// In a healthy cluster no writer starves: its wait is bounded in round trips to the leaders.
+// Tests that no writer starves in a healthy cluster: each write takes a bounded number of round
+// trips to the leaders.
 #include <server/node/tests/scripted_cluster.hpp>
 
 #include <testkit/catch.hpp>
@@ -19,7 +20,7 @@ Task<void> repeat_script(ScriptedCluster& cluster, Host& host, std::string scrip
   }
 }
 
-// Four rivals on the near nodes repeat their script without a pause.
+// Four rival clients, on the nodes near the leaders, repeat the script `rival` without a pause.
 void check_writers_get_through(const std::string& rival) {
   sim::simulate([&](sim::Run& run) {
     int rivals_done = 0;

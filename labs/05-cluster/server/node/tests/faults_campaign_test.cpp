@@ -61,7 +61,7 @@ class FaultRounds {
   }
 
  private:
-  // Each returns false if it found nothing to do.
+  // A function that injects one fault. It returns false if the fault could not be injected.
   using Fault = bool (FaultRounds::*)();
 
   void play_round(std::uint64_t round) {
@@ -207,7 +207,8 @@ class FaultRounds {
     return true;
   }
 
-  // The safepoint passes the node's open transactions, and a planner may count it as dead.
+  // Pauses the victim for so long that the safepoint passes its open transactions, and a planner
+  // may count it as dead.
   bool pause_for_long() {
     cluster_.calm_since.reset();
     run_.world().pause(actor(victim_));
@@ -216,7 +217,8 @@ class FaultRounds {
     return true;
   }
 
-  // A planner would leave a fourth node without some regions, which the checks do not expect.
+  // Adds a node, unless there is a planner. A planner would leave a fourth node without some
+  // regions, which the checks do not expect.
   bool grow() {
     if (cluster_.node(victim_)->config().planner) return false;
     victim_ = cluster_.join();

@@ -15,10 +15,12 @@ using patina::cluster::NodeStatus;
 
 // A frame ends with the message that fills it, so it can exceed its limit by one message.
 constexpr std::size_t frame_bytes_max = 2 * small_message_bytes;
-// A request that is admitted below the limit counts twice: as a proposal, and as rows.
+// A request that is admitted just below the backlog limit can count twice: once as a proposal, and
+// once as rows. So the backlog may exceed that limit.
 constexpr std::size_t backlog_bytes_max = 2 * small_backlog_bytes + 4 * small_message_bytes;
 
-// An observer has to outlive the world, so all runs share this one.
+// Records the largest frame that was sent. An observer must outlive the world, so all runs share
+// one.
 struct LargestFrame final : sim::Observer {
   void before(const sim::Event& event) override {
     if (event.kind != sim::EventKind::send || (*event.payload)->bytes() <= bytes) return;
@@ -239,7 +241,8 @@ void FaultyCluster::on_failure(NodeId id, const Host& failed) {
   retire(id);
 }
 
-// Removes a node only once three others are fully repaired, which a repair of rows needs.
+// Removes a leaving node only once three other members are fully repaired, because a later repair
+// of damaged rows needs three replicas.
 void FaultyCluster::remove_leaving(NodeId through) {
   for (auto& [id, each] : machines_) {
     if (!each.is_leaving || each.is_removed || node(through) == nullptr) continue;

@@ -7,14 +7,15 @@
 //
 // Interface:
 //   cluster.run_for(time), run_until(what, is_so)   lets time pass, and checks the invariants
-//   cluster.settle()               until every member votes in every group and has caught up
-//   cluster.restart(id, change)    a crash; `change` gets the data folder before the next start
+//   cluster.settle()               runs until every member votes in every group and has caught up
+//   cluster.restart(id, change)    crashes and restarts the node; `change` may edit its data folder
+//                                  in between
 //   cluster.join(), retire(id)     begin what `--join` and `patina remove` do
 //   cluster.finish(id, task)       runs a task in that node to its end
 //
 // Invariants, whose violation fails the run: no healthy node is refused or finds damage; frames and
-// backlogs stay within their bounds; no client has set notes.broken; and those of
-// redundancy_watch.hpp.
+// backlogs stay within their bounds; no client has reported a failure in notes.broken. The
+// invariants of redundancy_watch.hpp are checked too.
 // Thread rule: one thread.
 #pragma once
 
@@ -41,7 +42,7 @@ class FaultyCluster {
   using Tune = std::function<void(NodeConfig&)>;
   using Client = std::function<Task<void>(Host&)>;
 
-  // Starts the first `started` founders; 0: all of them.
+  // Creates `founders` nodes, and starts the first `started` of them. If `started` is 0, all start.
   explicit FaultyCluster(sim::Run& run, std::uint64_t founders = 3, Tune tune = {},
                          std::uint64_t started = 0);
 
@@ -67,7 +68,7 @@ class FaultyCluster {
 
   Notes notes;
   Client client;                           // runs on a node each time that the node starts
-  std::optional<sim::Time> calm_since{0};  // since when no faults are injected; none during faults
+  std::optional<sim::Time> calm_since{0};  // when the last fault ended; empty during faults
   bool replaces_refused = true;
   bool tends_failures = true;  // false: a node that has stopped stays as it is
   std::uint64_t repairs = 0, refusals = 0;

@@ -74,7 +74,7 @@ Host::Host(Surroundings& around, Executor& executor, const NodeConfig& config, M
       around_(around),
       executor_(executor),
       ahead_ms_(machine.is_day_ahead ? 24 * 3'600'000 : 0),
-      vfs_(around.files, {config.boot_id, {}}) {  // a WAL's salts must not repeat after a restart
+      vfs_(around.files, {config.boot_id, {}}) {  // SQLite's WAL needs new salts after each restart
   if (const auto change = std::exchange(machine.before_start, nullptr)) change(around.files);
   patina::storage::SqliteOptions options;
   options.vfs = &vfs_;

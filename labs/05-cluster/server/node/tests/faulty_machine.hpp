@@ -7,8 +7,9 @@
 // Interface:
 //   Machine                     the faults of one machine; it outlives the processes on it
 //   Host                        one process: a node with its rows, started as `patina node` does
-//   copy_folder(files)          every file, as it is now
-//   restore_folder(files, copy) durably; an empty copy wipes the disk
+//   copy_folder(files)          returns a copy of every file, as it is now
+//   restore_folder(files, copy) durably replaces the files with the copy; an empty copy wipes the
+//                               disk
 //   flip_bit(files, name, draw) flips a bit in the used part of the file; false if there is none
 // Thread rule: one thread.
 #pragma once

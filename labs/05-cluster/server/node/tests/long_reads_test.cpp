@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Reads that take many steps: scans over deleted keys, snapshots, and the search for a split key.
+// Tests reads that take many steps: scans over deleted keys, snapshots, and the search for a split
+// key.
 #include <server/node/tests/script_client.hpp>
 
 #include <patina/cluster/region_map.hpp>

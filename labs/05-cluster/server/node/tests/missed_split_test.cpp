@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// A node that catches up by a snapshot never applies the splits before that snapshot. It is then a
-// voter in regions of which it has no replica (raft_transport.hpp).
+// Tests nodes that have missed a split. A node that catches up by a snapshot never applies the
+// splits before that snapshot. It is then a voter in regions of which it has no replica
+// (raft_transport.hpp).
 #include <server/node/tests/mixed_clients.hpp>
 #include <testkit/cluster/stage.hpp>
 
@@ -12,7 +13,7 @@ namespace testkit::cluster {
 
 namespace {
 
-// Region 7 after an entry of term 3. Node 1 is a voter.
+// Returns the state of region 7 after applying entry `index` of term 3. Node 1 is a voter.
 RegionState region_at(std::uint64_t index) {
   return {{GroupId{7}, {"a", "z"}, Epoch{1}},
           {raft::Index{index}, raft::Term{3}},

@@ -73,7 +73,7 @@ struct Recorded {
   }
 };
 
-// Stays open for longer than versions are kept.
+// Keeps a transaction open for longer than garbage collection normally keeps old versions.
 Task<void> stay_open(FaultyCluster& cluster, NodeId id, patina::mvcc::Timestamp start,
                      sim::Time opened) {
   co_await patina::sleep_for(2500ms);
@@ -105,7 +105,7 @@ Task<bool> do_job(Recorded& it, Job job, Random& random) {
   co_return is_fine;
 }
 
-// Returns true iff it has committed.
+// Runs the job as one transaction. Returns true iff that transaction has committed.
 Task<bool> run_job(FaultyCluster& cluster, Host& host, Job job, Random& random) {
   Notes& notes = cluster.notes;
   if (host.node() == nullptr) co_return false;

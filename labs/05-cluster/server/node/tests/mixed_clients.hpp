@@ -7,10 +7,10 @@
 // Interface:
 //   mixed_client(cluster, host)      appends to lists, writes registers blindly, writes many large
 //                                    values at once, scans them, and keeps a transaction open
-//   append_a_little(cluster, host)   until one small transaction has committed
-//   write_everything(cluster, host)  until one transaction has committed on every key
-//   read_everything(cluster, host)   until one transaction has read every key
-//   check_recovery(cluster)          what must hold in the end, once the faults have stopped
+//   append_a_little(cluster, host)   retries until one small transaction has committed
+//   write_everything(cluster, host)  retries until one transaction has written every key
+//   read_everything(cluster, host)   retries until one transaction has read every key
+//   check_recovery(cluster)          checks the final state, once the faults have stopped
 // Thread rule: one thread.
 #pragma once
 

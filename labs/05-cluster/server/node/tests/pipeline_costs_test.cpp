@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What pipelines over several regions cost, in RPCs and in memory.
+// Tests what pipelines over several regions cost, in RPCs and in memory.
 #include <server/node/tests/scripted_cluster.hpp>
 
 #include <testkit/catch.hpp>
@@ -31,7 +31,7 @@ Task<void> get_into(ScriptedCluster& cluster, Host& host, std::string key, std::
   reply = told.replies.front();
 }
 
-// A read that began before a write, and one that began after it, meet in one batch.
+// Puts two reads into one batch: one with a timestamp from before a write, and one from after it.
 Task<void> read_around_a_write(ScriptedCluster& cluster, Host& host, bool is_older_first) {
   auto& service = host.node()->service();
   co_await send_and_forget(cluster, host, "SET a1 old");

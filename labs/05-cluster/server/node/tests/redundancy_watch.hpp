@@ -20,7 +20,8 @@ class RedundancyWatch {
  public:
   void check(sim::Run& run, const patina::cluster::NodeStatus& status, std::size_t copies);
 
-  // Nodes that the checks count as dead; each died before any change that check() has yet to see.
+  // Nodes that the checks count as dead. Add a node only if it died before every membership change
+  // that check() has not seen yet.
   std::set<NodeId> dead;
 
  private:

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Nodes are removed, while others die. redundancy_watch.hpp has the invariants.
+// Tests the removal of nodes while other nodes die. redundancy_watch.hpp has the invariants.
 #include <server/node/tests/mixed_clients.hpp>
 #include <server/pd/zone_aware_planner.hpp>
 
@@ -43,8 +43,8 @@ void remove_two_of_five(sim::Run& run, std::size_t replicas, bool has_zones) {
   judge(cluster.notes);
 }
 
-// Runs twice, with the death half a second apart, so that in one run it comes shortly before the
-// leaders act.
+// Runs the scenario twice, and the second time the node dies half a second later. Leaders change
+// members once a second, so in one of the runs the node dies shortly before a change.
 void remove_beside_a_death(std::uint64_t nodes) {
   for (const auto wait : {0ms, 500ms})
     sim::simulate([&](sim::Run& run) {

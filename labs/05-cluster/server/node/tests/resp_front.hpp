@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// RespFront: what the program puts between a node and its Redis clients, without the sockets.
+// RespFront: the layers that `patina node` puts between a node and its Redis clients, but without
+// the sockets.
 //
 // Interface:
 //   RespFront front(node, executor)
-//   front.session(number)      of that connection, which its first use opens
+//   front.session(number)      the Session of that connection, which is opened on first use
 //   front.disconnect(number)
-//   front.batcher(), abandoning()   for a Pipeline
+//   front.batcher(), abandoning()
+//                              the Batcher and the AbandoningService that a Pipeline needs
 // Lifetime: the node outlives it, and it outlives the executor's tasks. Thread rule: one thread.
 #pragma once
 

@@ -4,10 +4,11 @@
 // ScriptClient: a connection to a node of a FaultyCluster, served as the program serves it.
 //
 // Interface:
-//   client.send("BEGIN; INCR a")   a pipeline of inline commands; no time passes
-//   client.wait()                  their replies, as they are on the wire
-//   client.run(script)             both; returns the last reply
-//   client.answered                when that came
+//   client.send("BEGIN; INCR a")   sends a pipeline of inline commands; no time passes
+//   client.wait()                  waits for their replies, and returns them as they are on the
+//                                  wire
+//   client.run(script)             sends and waits; returns the last reply
+//   client.answered                the time at which the last reply arrived
 // Lifetime: it outlives its commands. Thread rule: one thread.
 #pragma once
 

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// ScriptedCluster: three healthy nodes with the program's timeouts, whose clients send scripts.
+// ScriptedCluster: three healthy nodes with the timeouts of `patina node`. Their clients send
+// scripts, which are lists of commands.
 // The keys a, d and k are in three regions. The node `distant` leads nothing.
 //
 // Interface:

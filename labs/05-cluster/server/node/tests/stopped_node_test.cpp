@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The invariant: when a node stops, the clients of the others are served within a bound of virtual
-// time, however many regions it has led.
+// Tests that when a node stops, the clients of the other nodes are served within a bounded virtual
+// time, however many regions the stopped node has led.
 #include <patina/mvcc/settle.hpp>
 #include <server/node/tests/script_client.hpp>
 
@@ -74,7 +74,8 @@ struct Stopping {
   bool has_ended = false;
 };
 
-// Meets an expired lock whose primary key was never locked, and waits as long as settle() says.
+// Resolves an expired lock whose primary key was never locked. Between tries it sleeps for the time
+// that settle() returns.
 Task<void> settle_orphan(Host& host, int& tries_left) {
   patina::cluster::ClusterService& service = host.node()->service();
   service.enable_async_commit();

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Each node knows which replicas of any node are behind (node/surveyor.hpp).
+// Tests that each node can find out which replicas in the cluster are behind (node/surveyor.hpp).
 #include <server/node/tests/scripted_cluster.hpp>
 #include <server/pd/zone_aware_planner.hpp>
 

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Nodes start on copies, or on the folders of another cluster with the same name and addresses.
+// Tests nodes that start on copies of their data folders, or on the folders of another cluster with
+// the same name and addresses.
 #include <server/node/tests/mixed_clients.hpp>
 #include <server/raftstore/identity_file.hpp>
 
@@ -129,7 +130,7 @@ TEST_CASE("A copy that has run elsewhere stops, and stops nobody else") {
     const FolderSets sets(cluster);
     for (const NodeId id : {NodeId{2}, NodeId{3}}) start_on(cluster, id, sets.originals.at(id));
     cluster.run_for(3s);
-    // The true nodes greet every 300 ms, and the copy answers only until it is refused.
+    // The nodes on original folders greet every 300 ms. The copy answers only until it is refused.
     for (int start = 0; start < 150; ++start) {
       run.world().run_for(2ms);
       start_on(cluster, NodeId{1}, sets.forks.at(NodeId{1}));
