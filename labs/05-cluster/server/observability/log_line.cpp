@@ -12,7 +12,7 @@ namespace patina::seeing {
 
 std::string time_text(std::uint64_t ms) {
   using namespace std::chrono;
-  // These hide any helpers of the same names in a learner's code.
+  // These declarations hide any helpers named `days` or `milliseconds` in a learner's code.
   using std::chrono::days, std::chrono::milliseconds;
   const sys_time<milliseconds> at{milliseconds(static_cast<std::int64_t>(ms))};
   const auto day = floor<days>(at);
