@@ -77,7 +77,8 @@ void Advisor::plan(const NodeConfig& config, const std::map<NodeId, Time>& heard
     const GroupId group = each.given.group;
     advice_.insert_or_assign(group, std::move(each));
   }
-  // A planner skips regions whose leader counts as dead, so move leaders off leaving nodes here.
+  // A planner skips regions whose leader counts as dead, as a leaving node does. So this loop moves
+  // the leadership of those regions to another node.
   for (const RegionSeen& region : seen.regions)
     if (std::ranges::count(leaving, region.leader) > 0)
       if (auto directive = pass_lead(region, seen, config.limits))

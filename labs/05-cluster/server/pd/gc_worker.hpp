@@ -6,9 +6,10 @@
 //
 // Interface: co_await worker.run(), for as long as the node lives. REQUIRES: keep_versions > 0.
 //
-// Each round asks every node for its oldest open transaction. The answer is a lease: if a node goes
-// silent, its last answer holds the safepoint back for three request deadlines. After that,
-// replicas refuse its old transactions with a final error.
+// Each round asks every node for its oldest open transaction. The answer acts as a lease: if a node
+// goes silent, its last answer holds the safepoint back for three times the request timeout. After
+// that, the safepoint may pass the node's old transactions, and replicas refuse them with a final
+// error.
 // Invariants: the safepoint is at least keep_versions old, and before each open transaction of a
 // node whose lease has not expired. It is harmless if an old and a new leader run a round at the
 // same time.

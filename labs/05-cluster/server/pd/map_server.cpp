@@ -62,7 +62,7 @@ std::string MapServer::note() const {
   writer.number(window_.end().value());
   writer.number(next_group_.value());
   writer.text(to_bytes(regions));
-  // Trailing empty fields are left out.
+  // Empty fields at the end of the record are left out.
   const bool has_zones = !zones_.is_empty() || cluster_id_ != 0;
   if (!nodes_.empty() || has_zones) writer.text(to_bytes(nodes_));
   if (has_zones) writer.text(to_bytes(zones_));
@@ -107,9 +107,10 @@ void MapServer::begin_term() {
   began_ms_ = day_.milliseconds();
 }
 
-// Returns the physical time for new timestamps. Lock expiry and the safepoint depend on it, so it
-// must keep advancing. If a clock was once ahead, the timestamps are ahead of the wall clock. Their
-// time then advances at 15/16 of real speed, until the wall clock has caught up.
+// Returns the physical time for new timestamps. Lock expiry and the safepoint depend on this time,
+// so it must keep advancing. If some node's clock was once set ahead, the timestamps may be ahead
+// of the wall clock. The time then advances at 15/16 of real speed, until the wall clock catches
+// up.
 std::uint64_t MapServer::now_ms() const {
   static constexpr std::uint64_t plausible_ms_max = std::uint64_t{1} << 44;  // the year 2527
   const std::uint64_t day = day_.milliseconds(), passed = day - began_ms_;

@@ -18,8 +18,8 @@ void insert_node(std::vector<NodeId>& nodes, NodeId node) {
 }  // namespace
 
 void NodeChanges::tick() {
-  // A founder becomes a learner only because of zones. If the cluster stops using zones, that
-  // learner must be promoted again, even though the roster has no changes.
+  // Zones can turn a founder into a learner of the placement driver. If the cluster then stops
+  // using zones, that learner must be promoted again, even though no node has joined or left.
   const raft::Node* const pd = context_.groups.find(map_group);
   const bool has_learners = pd != nullptr && !pd->status().configuration.learners.empty();
   if (roster_.records().empty() && !has_learners && !are_regions_everywhere()) return;
@@ -64,8 +64,8 @@ std::optional<raft::Configuration> NodeChanges::next_members(GroupId group,
   if (next != members) return next;
   std::erase_if(next.voters, leaves);
   const bool needs_heir = next != members && next.voters.size() < voters_min(group);
-  // With a planner, the planner picks a region's replacement nodes, once a voter that stays has
-  // become leader.
+  // If there is a planner, it picks the replacement nodes for a region. It can do so only once the
+  // leader is a voter that stays, so if no voter stays, a replacement is added here.
   if (group == map_group || !context_.config.planner || next.voters.empty())
     if (auto larger = with_newcomer(group, status, needs_heir)) return larger;
   if (next == members || needs_heir) return std::nullopt;

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// NodeChanges: makes the Raft groups follow the roster. Each leader changes its own group, one step
-// a second, by joint consensus (3f).
+// NodeChanges: changes the members of the Raft groups to match the cluster's list of nodes
+// (roster.hpp). Each leader changes its own group, one step a second, by joint consensus (3f).
 //
 //   - A node that has joined becomes a learner, and a voter once it has caught up. It joins the
 //     placement driver's group, and every region unless a planner (5h) places the replicas. With
 //     zones, the scheduler decides whether it votes in the placement driver's group.
 //   - A node that is leaving is removed from each group. If that would leave too few voters, a
 //     replacement node (the "heir") first gets a replica and a vote.
-//   - The placement driver's leader records it as removed when no group has it any more.
+//   - The placement driver's leader records a leaving node as removed once no group includes it.
 //
 // Interface: changes.tick(), once a second.
 // Invariants: those of safe_change.hpp.
@@ -44,7 +44,7 @@ class NodeChanges {
   const Roster& roster_;
   MapServer& pd_;
   const RaftTransport& transport_;
-  // Commit indexes at the last tick; a learner that has reached its group's index may vote.
+  // Each group's commit index at the last tick. A learner that has reached it may become a voter.
   std::map<GroupId, raft::Index> commits_;
   bool is_retiring_ = false;
 };

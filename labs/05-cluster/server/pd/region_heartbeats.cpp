@@ -24,7 +24,7 @@ void RegionHeartbeats::forget(GroupId group) {
 }
 
 RegionSeen RegionHeartbeats::describe(const Replica& replica) {
-  static constexpr std::uint64_t lag_max = 10;  // entries that a caught-up learner may lack
+  static constexpr std::uint64_t lag_max = 10;  // a learner that lags by less counts as caught up
   const raft::Status status = context_.groups.find(replica.region().group)->status();
   RegionSeen seen;
   seen.region = replica.region();
@@ -65,8 +65,9 @@ Task<void> RegionHeartbeats::execute(Directive directive, raft::Index earlier_co
   if (!next || members.is_joint()) co_return;
   if (given.kind == Kind::lead) {
     if (context_.client.asker().health().is_down(given.node)) co_return;
-    // The preferred zone gets leaders as soon as it is back up. But a transfer blocks writes until
-    // the target has caught up, so with zones the leader waits for that first.
+    // The planner moves leaders to the preferred zone as soon as that zone is back up, when its
+    // replicas may still lag. A transfer blocks writes until its target has caught up. So with
+    // zones, transfer only to a target that has caught up already.
     if (context_.config.zone.empty() || has_caught_up(node.status(), given.node, earlier_commit))
       here->door().hand_over(given.node);
   } else if (given.kind == Kind::split) {

@@ -176,7 +176,8 @@ Task<Reply> Roster::answer(JoinNode request) {
     if (!is_applied) co_return pd_.door().why_not();
     update();
   }
-  co_return list(objection(request));  // another folder may have taken the id meanwhile
+  // Check again, because a node with another data folder may have taken the id during the commit.
+  co_return list(objection(request));
 }
 
 Task<Reply> Roster::answer(RemoveNode request) {

@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Roster: the nodes of the cluster. These are the founders, and the nodes that have joined since,
-// without those that were removed. The placement driver's log holds the changes, and each node
-// keeps a copy in its identity file.
+// Roster: the list of the cluster's nodes. It has the founders (the first nodes) and the nodes that
+// have joined since, minus those that were removed. The placement driver's log holds the changes,
+// and each node keeps a copy in its identity file.
 //
 // Interface:
 //   roster.update()                  copies the changes that the placement driver has applied here,
 //                                    and declares this node's zone if it has changed
-//   roster.on_address(function)      calls it for each node that has joined, now and later
+//   roster.on_address(function)      calls `function` with the address of each node that has
+//                                    joined, and of each node that joins later
 //   co_await roster.join()           on a new node: asks until it is accepted or refused
 //   co_await roster.answer(request)  JoinNode and RemoveNode, on the placement driver's leader
 //   roster.leaving()                 the nodes that are leaving or removed; staying(): the others
@@ -16,7 +17,8 @@
 //
 // The first leader of the placement driver also picks the cluster's random id (peer_gate.hpp). The
 // roster only says which nodes should be members; node_changes.hpp changes the Raft groups.
-// Invariants: an id is never used twice; a node leaves only if the others have a live majority.
+// Invariants: an id is never used twice. A node may leave only if a majority of the remaining nodes
+// is alive.
 // Thread rule: the executor's thread.
 #pragma once
 

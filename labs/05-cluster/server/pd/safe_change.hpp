@@ -5,7 +5,7 @@
 //
 // Interface:
 //   co_await change_safely(context, group, next, copies)   proposes `next`, unless that is unsafe
-//   copies_to_keep(config, group)   the redundancy that no change of this group may lower
+//   copies_to_keep(config, group)   the number of healthy voters that a change must preserve
 //
 // A node that died a moment ago still counts as alive everywhere. So the leader probes the voters
 // before it changes them. A voter is healthy if it answers that it follows this leader, and has all

@@ -27,8 +27,9 @@ std::vector<NodeId> choose_pd_voters(const RegionSeen& pd, Sites sites) {
   std::vector<NodeId> live = candidates;
   std::erase_if(live, [&](NodeId node) { return site_of(sites, node).health == Health::dead; });
   if (live.size() < voters_min) return candidates;
-  // goes_first() removes the node with the most replicas. Count one for each learner and none for
-  // each voter, so that a learner does not displace a voter.
+  // goes_first() picks the voter to drop. Among equal candidates, it picks the node with the most
+  // replicas. Pretend that each learner has one replica and each voter none, so that a learner does
+  // not displace a voter.
   for (Site& site : sites) site.replicas = pd.members.is_voter(site.node) ? 0 : 1;
   std::vector<NodeId> voters = live;
   for (std::size_t size = live.size(); size >= voters_min; --size) {

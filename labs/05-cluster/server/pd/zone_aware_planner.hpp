@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// zone_aware_planner(): your functions of 5h and 5i, for a node's configuration. While no node has
-// a zone it is replica_planner(), and calls nothing of 5i.
+// zone_aware_planner(): returns a Planner that places replicas and leaders by zone, using your
+// functions of tasks 5h and 5i. Set it in a node's configuration (NodeConfig::planner). As long as
+// no node has a zone, it behaves like replica_planner(), and calls no function of 5i.
 //
 // ZonePlanner places the regions. The placement driver's own group is different: every node keeps a
 // replica of it, because it holds the roster and the zones. So the planner chooses only which nodes
-// vote. It picks as many voters as possible such that the group survives the loss of any one zone,
-// and the other nodes are learners. If no choice survives that, all live nodes vote.
+// vote. It picks the largest set of voters that keeps a quorum when any one zone fails, and the
+// other nodes are learners. If there is no such set, all live nodes vote.
 // Thread rule: a pure function.
 #pragma once
 

@@ -115,7 +115,9 @@ std::optional<Directive> ZonePlanner::revised(Instruction given, const RegionSee
     voters.insert(std::lower_bound(voters.begin(), voters.end(), given.node), given.node);
     const NodeId goes = goes_first(voters, region.leader, sites);
     if (goes != given.node) return Directive{given, exchange(region.members, given.node, goes)};
-    given.kind = Kind::remove;  // the voter that this learner was to replace is back
+    // The learner itself is the best replica to drop, for example because the voter that it was
+    // meant to replace is back.
+    given.kind = Kind::remove;
   } else if (given.kind == Kind::remove && !region.members.is_learner(given.node)) {
     given.node = goes_first(voters, region.leader, sites);
     std::erase(voters, given.node);

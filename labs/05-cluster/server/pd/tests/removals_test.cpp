@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Both planners count a removed replica at once, so regions drop spare ones from different nodes.
+// Tests that both planners count a planned removal at once, so that several regions with a spare
+// replica do not all drop it from the same node.
 #include <patina/cluster/placement.hpp>
 #include <server/pd/zone_planner.hpp>
 

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Whole nodes with zones, placed by the reference of 5h and 5i.
+// Tests clusters of whole nodes with zones. The reference solutions of 5h and 5i place the
+// replicas.
 #include <server/node/tests/mixed_clients.hpp>
 #include <server/pd/zone_aware_planner.hpp>
 
@@ -17,7 +18,8 @@ namespace {
 using patina::cluster::GroupStatus;
 using patina::cluster::map_group;
 
-// Node i is in zones[i - 1] from its next start on.
+// A cluster in which node i is in zones[i - 1]. A change to `zones` takes effect when the node next
+// starts.
 struct ZonedCluster {
   ZonedCluster(sim::Run& run, std::vector<std::string> names, std::string preferred_zone = "north")
       : zones(std::move(names)),
