@@ -24,7 +24,7 @@ namespace patina::sql {
 struct CatalogEntry {
   Table table;
   bool is_defined = false;
-  bool exists = false;  // it is defined, or a key has its prefix
+  bool exists = false;  // the table is defined, or some key begins with its prefix
 };
 
 Task<Result<CatalogEntry, mvcc::Unreachable>> look_up(mvcc::Transaction& transaction,

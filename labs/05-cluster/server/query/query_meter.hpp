@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// QueryMeter: what the pages of one query have cost, and how much memory its result may take.
+// QueryMeter: measures what the pages of one query have cost, and estimates the size of its result.
 //
 // Interface:
-//   meter.take(group, page)   for each page, before it is merged
+//   meter.take(group, page)   call it for each page, before the page is merged into the result
 //   meter.cost()              rows and bytes that the regions have read, and bytes of their answers
 //   meter.result_bytes()      an upper bound of the size of the merged result, which task 5f does
 //                             not expose
@@ -44,7 +44,8 @@ class QueryMeter {
   const cluster::Plan& plan_;
   QueryCost cost_;
   std::set<cluster::GroupId> regions_;
-  std::unordered_map<std::size_t, std::size_t> group_bytes_;  // by the hash of the group's cells
+  // The size of each GROUP BY group's row, by the hash of the cells that identify the group.
+  std::unordered_map<std::size_t, std::size_t> group_bytes_;
   std::size_t rows_ = 0;
   std::size_t bytes_ = 0;
   std::size_t row_bytes_max_ = 0;

@@ -3,8 +3,9 @@
 
 // run_query(words, context): the reply to the command QUERY. docs/queries.md is its manual.
 //
-// A SELECT runs task 5f next to the data, at one timestamp, which holds back garbage collection
-// like that of any transaction. Every other statement is a transaction, or for LOAD SAMPLE several.
+// A SELECT runs the plan of task 5f on the nodes that hold the data, and reads at one timestamp.
+// Garbage collection keeps the versions at that timestamp, as it does for any transaction. Every
+// other statement runs as one transaction, except LOAD SAMPLE, which takes several.
 //
 // REQUIRES: the words, and all that the context names, outlive the task.
 // Thread rule: the executor's thread.

@@ -76,7 +76,8 @@ class SelectPlanner {
     return cluster::integer_key | table_.key_digits << 8 | table_.prefix().size();
   }
 
-  // The column that the regions read for a term.
+  // Returns the column that the regions read for a term. For the key, this may be a derived column
+  // that holds the key as an integer (sql_columns.hpp).
   std::uint64_t source_of(const Term& term) {
     const std::uint64_t column = column_of(term.column);
     if (column != 0 || term.aggregate == Kind::count) return column;
@@ -207,7 +208,7 @@ class SelectPlanner {
 
   const Select& select_;
   const Table& table_;
-  std::vector<Term> terms_;  // of the result, with * spelled out
+  std::vector<Term> terms_;  // the result's columns, with * expanded
   bool is_grouped_ = false;
   SelectPlan planned_;
   std::optional<std::string> error_;

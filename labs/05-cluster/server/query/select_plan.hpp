@@ -5,10 +5,11 @@
 // rows to the rows of the SELECT's result.
 //
 // Interface:
-//   plan_select(select, table)    the plan, or why the names do not fit the table
-//   planned.overflow_in(row)      the title of a sum that does not fit into 64 bits
+//   plan_select(select, table)    returns the plan, or an error such as an unknown column
+//   planned.overflow_in(row)      the title of a sum in this row that has overflowed 64 bits, if
+//                                 any
 //   planned.sort(rows)            applies an ORDER BY with an average, which no plan can express
-//   output.of(row)                a cell that the SELECT asks for
+//   output.of(row)                the value of one result column, computed from a row of the plan
 //
 // The plan computes each cell once, however often the SELECT names it. It may also compute extra
 // cells: sort keys, and for each sum the sum of the upper 32 bits, which reveals an overflow

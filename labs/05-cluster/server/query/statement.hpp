@@ -30,10 +30,12 @@ inline constexpr std::size_t list_items_max = 64;
 
 struct Literal {
   cluster::Cell cell;
-  std::string unquoted;  // as it was typed, if it is an integer, or a text without single quotes
+  // The literal as it was typed. Empty for null and for a text in single quotes.
+  std::string unquoted;
 };
 
-// A column or its aggregate. "*" is all columns; in ORDER BY and GROUP BY, digits are a position.
+// A column, or an aggregate of a column. The column "*" means all columns. In ORDER BY and GROUP
+// BY, a number is the position of a column in the result.
 struct Term {
   std::string column;
   std::optional<cluster::Measure::Kind> aggregate;
@@ -57,7 +59,7 @@ struct SortKey {
 struct Select {
   bool is_distinct = false;
   std::vector<Term> terms;
-  std::string table;  // empty: all keys
+  std::string table;  // empty: the SELECT reads all keys of the database
   std::vector<Predicate> where;
   std::vector<Term> group_by;
   std::vector<SortKey> order_by;

@@ -51,7 +51,7 @@ std::optional<std::string> Table::key_of(const Literal& literal) const {
   return prefix() + literal.unquoted;
 }
 
-// Any client can SET the definition, so it is checked like a statement.
+// Any client can overwrite the stored definition with SET, so it is validated like user input.
 Result<Table, std::string> table_of(const std::string& name,
                                     const std::optional<std::string>& definition) {
   Table table{name};

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Table: names for the cells of the rows under one prefix of keys.
+// Table: the schema of a SQL table. Its rows are the keys that share one prefix.
 //
 // The row with the key K of the table T is stored at "T/K", encoded as plan.hpp describes. The key
 // "table:T" holds the column names, separated by spaces. A table without such a definition has the
@@ -11,9 +11,10 @@
 // definition then ends with ":N", and the keys are padded with zeros to N digits.
 //
 // Interface:
-//   table_of(name, definition)    from the value of definition_key(name), if there is one
-//   table.column(name)            its number in a plan, or an error that lists the columns
-//   table.key_of(literal)         the stored key of a row; nothing if the literal is no key
+//   table_of(name, definition)    builds the Table from its stored definition, which is the value
+//                                 of the key definition_key(name), if that exists
+//   table.column(name)            the column's number in a plan, or an error that lists the columns
+//   table.key_of(literal)         the stored key of a row; nothing if the literal cannot be a key
 // Invariants: column 0 is the key, and there are 1 to list_items_max columns.
 // Thread rule: value types and pure functions.
 #pragma once
@@ -31,7 +32,7 @@ namespace patina::sql {
 inline constexpr std::size_t key_digits_max = 20;
 
 struct Table {
-  std::string name;  // empty: all keys
+  std::string name;  // empty: the table covers all keys of the database
   std::vector<std::string> columns = {"key", "value"};
   std::size_t key_digits = 0;  // 0: the keys are texts
 

@@ -1,16 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// TokenReader: the parser's place in the tokens, and its first error.
+// TokenReader: the parser's cursor over the tokens of a statement. It also keeps the first error.
 //
 // Interface:
 //   reader.take("from")        steps over this keyword or symbol if it is next
 //   reader.expect("by")        the same, and it is an error if something else is next
-//   reader.name(what), literal(), count()      the next token as one of these
-//   reader.fail(sentence), fail_expecting(what)   record an error that the caller has found
+//   reader.name(what), literal(), count()
+//                              consume the next token as a name, a literal or a non-negative
+//                              integer
+//   reader.fail(sentence), fail_expecting(what)
+//                              record an error that the caller has found
 //
-// Invariants: after an error the reader is at the end and takes nothing, so every loop of the
-// parser ends, and the parser asks for error() only once.
+// Invariants: after an error, the reader is at the end and consumes nothing more. So every loop of
+// the parser ends, and the parser needs to check error() only once, when it has finished.
 // Thread rule: one thread.
 #pragma once
 

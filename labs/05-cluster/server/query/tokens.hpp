@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Tokens: the words of a QUERY command, cut into the tokens of SQL.
+// Tokens: splits the arguments of a QUERY command into SQL tokens.
 //
 // Interface:
 //   tokenize(words)      the tokens after the command's name, or what is wrong
@@ -35,7 +35,7 @@ struct Token {
   };
   Kind kind = Kind::end;
   std::string text;
-  bool may_be_name = false;  // a text in double quotes, which SQL first tries as a column
+  bool may_be_name = false;  // it was in double quotes, which in SQL may also name a column
 };
 
 [[nodiscard]] Result<std::vector<Token>, std::string> tokenize(

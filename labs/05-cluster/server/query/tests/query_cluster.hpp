@@ -50,7 +50,7 @@ class QueryCluster {
   }
 
   using Service = patina::cluster::ClusterService;
-  // Runs the client on the next node.
+  // Runs the client to its end, and returns its reply. Each call uses the next node in turn.
   std::string finish(const std::function<Task<std::string>(Service&)>& client) {
     std::optional<std::string> reply;
     nodes_.act(NodeId{1 + commands_++ % 3},

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Generated statements go to a cluster and to SQLite, which has the same rows.
+// Runs generated statements on a cluster and on SQLite with the same rows, and compares the
+// results.
 #include "query_cluster.hpp"
 
 #include <patina/base/random.hpp>
@@ -29,7 +30,7 @@ class Sqlite {
   Sqlite& operator=(const Sqlite&) = delete;
   ~Sqlite() { sqlite3_close(database_); }
 
-  // The rows, as a node would send them.
+  // Runs the statement, and returns its rows encoded as a node would send them.
   std::string run(const std::string& sql) {
     sqlite3_stmt* statement = nullptr;
     if (sqlite3_prepare_v2(database_, sql.c_str(), -1, &statement, nullptr) != SQLITE_OK)
@@ -95,7 +96,8 @@ std::string condition(Random& random) {
   return column + pick(random, {" = ", "!=", " <> ", "<", " <= ", " > ", ">="}) + literal;
 }
 
-// SQLite rounds after each row of an average, so `large` would differ in its last digit.
+// Returns a random aggregate. It never picks avg(large), because SQLite rounds after each row, so
+// the last digit of that average would differ.
 std::string aggregate(Random& random) {
   if (random.chance(1, 12)) return pick(random, {"sum(mixed)", "avg(name)", "sum(id)"});
   if (random.chance(1, 2))
