@@ -13,7 +13,8 @@ namespace patina::cluster {
 
 namespace {
 
-// Loads long values until it has loaded `bytes`. Later ones read as empty.
+// A view that loads long values (column family `data`) only until it has loaded `bytes`. After
+// that, it returns empty values, and remembers which keys it has skipped.
 class MeteredView final : public storage::View {
  public:
   MeteredView(const storage::View& below, std::size_t bytes) : below_(below), left_(bytes) {}
@@ -66,7 +67,9 @@ mvcc::Done scan_page(const storage::View& view, mvcc::Scan scan, const RpcLimits
     if (!is_keys_only && metered.has_skipped(row.key)) break;
     bytes += row_bytes(row);
   }
-  if (kept == 0) {  // the learner's 4b may load values in another order than it returns them
+  // The first row's value was skipped, because a solution of task 4b may load values in another
+  // order than it returns them. Read that row alone, with no limit on bytes.
+  if (kept == 0) {
     scan.limit = 1;
     return mvcc::execute(view, scan, {});
   }

@@ -22,12 +22,15 @@
 
 namespace patina::cluster {
 
-// This many rows fit into a message even if their keys and primary keys have 4 KiB each.
+// The most rows in one step of a scan. This many rows fit into a message even if each row's key and
+// its lock's primary key have 4 KiB.
 inline constexpr std::uint64_t step_rows_max = 512;
 
 mvcc::Done execute_bounded(const storage::View& view, const mvcc::Request& request,
                            mvcc::Timestamp newest_read, const RpcLimits& limits, bool is_keys_only);
-// REQUIRES: the region holds the range of `scan`. The answer ends at a key outside that range.
+// Reads the keys of `batch` at the timestamp of `scan`. It stops at the first key that is outside
+// the range of `scan`, or that exceeds the byte limit.
+// REQUIRES: the region holds the range of `scan`.
 mvcc::Done execute_batch_get(const storage::View& view, const mvcc::Scan& scan,
                              const BatchGet& batch, const RpcLimits& limits);
 std::size_t answer_bytes(const mvcc::Answer& answer);

@@ -19,7 +19,7 @@ Task<void> Failover::run() {
            health.silent_ticks(node) < 2 * config.election_ticks;
   };
   for (std::uint64_t ticks = 1; !is_stopped_; ++ticks) {
-    if (!context_.groups.all().empty()) {  // nobody pings a node that has yet to join
+    if (!context_.groups.all().empty()) {  // a node that has yet to join is sent no pings
       health.tick(peers(), config.election_ticks);
       if (ticks % config.heartbeat_ticks == 0) ping();
       if (!is_stopping_ && std::ranges::any_of(config.nodes, has_just_died)) hasten_elections();

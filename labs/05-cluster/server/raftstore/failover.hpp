@@ -7,7 +7,7 @@
 //   co_await failover.run()   pings the peers, ticks the failure detector (node_health.hpp), and
 //                             begins the elections of the groups whose leader is down
 //   failover.say_goodbye()    from now on the pings say that this node is stopping
-//   failover.stop()           after a failure: the node falls silent
+//   failover.stop()           stops the pings; call it when the node has failed
 //
 // A node leads many groups. With random election timeouts, some of these groups would wait long,
 // and some would split the vote. So the surviving voters campaign in the order of their ids.

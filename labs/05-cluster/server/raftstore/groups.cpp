@@ -31,7 +31,7 @@ void Groups::begin(GroupId group, raft::SnapshotPtr base, const raft::HardState&
   restored.snapshot = std::move(base);
   write({{group, restored}});
   add(group, restored);
-  // Raft assumes that the snapshot is durable, and the node may soon have to vote.
+  // Sync the log, because Raft assumes that the snapshot is durable, and the node may soon vote.
   must_sync_ = true;
 }
 

@@ -10,7 +10,8 @@ namespace patina::cluster {
 
 namespace {
 
-// Without a cause the file ends after the state, so that version 0.3.0 can still read it.
+// The contents of an identity file. If there is no refusal cause, the file ends after the state, so
+// that version 0.3.0 can still read it.
 struct StoredIdentity {
   FolderState state;
   std::optional<RefusalCause> cause;

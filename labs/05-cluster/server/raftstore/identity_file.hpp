@@ -6,16 +6,17 @@
 //
 // Interface:
 //   IdentityFile::open(files, background)   reads it; state().folder is 0 if there is none
-//   IdentityFile::in_memory(background)     one that is never written
-//   file.state()                            change it, and then call one of:
-//   file.save_now()                         on this thread, during the start
-//   file.save()                             in the background
-//   co_await file.saved()                   all earlier saves are durable; false: an error
+//   IdentityFile::in_memory(background)     an identity that is never written to disk
+//   file.state()                            the state. After changing it, call one of the next two:
+//   file.save_now()                         saves it on this thread; for use while the node starts
+//   file.save()                             saves it in the background
+//   co_await file.saved()                   waits until all earlier saves are durable; false on an
+//                                           error
 //
 // The state is stored twice, in identity.0 and identity.1. Each file has a CRC-32C and then the
 // state. They are written one after the other, so one stays intact after a torn write or a flipped
 // bit.
-// Thread rule: the executor's thread; the Offload writes.
+// Thread rule: call it on the executor's thread. save() writes the files on the Offload's thread.
 #pragma once
 
 #include <patina/async/offload.hpp>

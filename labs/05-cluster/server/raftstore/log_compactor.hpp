@@ -5,17 +5,22 @@
 // the log up to there.
 //
 // Interface:
-//   compactor.start()                   after a restart, when all that is applied is durable
-//   compactor.begin_flush()             the notes that the flush stores with its rows
-//   compactor.end_flush(index, state, segments)   that flush is durable. The placement driver's
-//                                       state is its snapshot; `segments` is the WAL's length
+//   compactor.start()                   call it after a restart, while all applied entries are
+//                                       durable
+//   compactor.begin_flush()             returns the notes (see below) that the flush stores with
+//                                       its rows
+//   compactor.end_flush(index, state, segments)
+//                                       call it when that flush is durable. `state` is the
+//                                       placement driver's state at `index`, and becomes its
+//                                       snapshot. `segments` is the number of WAL files
 //   compactor.durable(group)            the last entry whose rows are in SQLite
 //   compactor.forget(group)             the region has left this node
 //
 // A note is a small named record that SQLite stores with the rows. There are two kinds here:
 //   "region/7"   a region, the last entry that its rows contain, and its members
-//   "left/7"     a tombstone: this node's last vote and last entry in a region that has left. It is
-//                outdated if the region has a note too, because the region has then returned
+//   "left/7"     a tombstone: this node's last vote and last entry in a region that it no longer
+//                holds. If "region/7" exists too, the region has returned to this node, and the
+//                tombstone is outdated
 //
 // Invariants: the log keeps every entry after a region's durable index. It also keeps earlier
 // entries for followers that lag, but at most MemoryLimits::log_bytes of them, unless a snapshot

@@ -4,7 +4,7 @@
 // Membership: finds the replicas that their Raft groups have removed, and destroys them.
 //
 // Interface:
-//   membership.on_leader_message(group)   a leader has sent entries or a snapshot page
+//   membership.on_leader_message(group)   call it when a leader has sent entries or a snapshot page
 //   membership.check_leaderless()         call it once a second
 //   co_await membership.members(group)    the leader's answer to AskMembers
 //   membership.begin_query(group)         returns true iff no other query about this region's
@@ -16,16 +16,16 @@
 //   1. it stops taking part in its group at once;
 //   2. one SQLite transaction deletes its rows and writes a tombstone, which holds its vote and its
 //      last entry;
-//   3. the log may then drop its entries, but not its vote.
+//   3. the log may then drop the replica's entries, but not its vote.
 // After a crash before step 2, the replica is back as it was, and asks again.
 //
 // Invariants:
 //   - the list of members comes from a node that confirmed its leadership after it was asked. If a
 //     leader has contacted the replica since then, the group may have added it again, so it stays;
 //   - a node never votes twice in a term, even if the region returns in that term;
-//   - a replica that returns has lost what it had acknowledged, and an old snapshot may still be in
-//     flight. The node accepts only a state at least as new as the tombstone's last entry, so no
-//     candidate with a shorter log gets its vote.
+//   - a replica that returns has lost the entries that it had acknowledged, and an old snapshot may
+//     still be in flight. So the node accepts only a snapshot that is at least as new as the
+//     tombstone's last entry. Otherwise it could vote for a candidate that lacks those entries.
 // Thread rule: the executor's thread.
 #pragma once
 

@@ -13,7 +13,8 @@ namespace {
 
 using Verdict = Greeting::Verdict;
 
-// Does this list of boots include the state that a peer saw? A boot too old to be listed passes.
+// Returns true iff a node's history (`boots`) includes the state that a peer has witnessed
+// (`seen`). A boot that is too old to be in the list counts as included.
 bool descends_from(const std::vector<Boot>& boots, const Boot& seen) {
   if (seen.number < boots.front().number) return true;
   const auto is_it = [&seen](const Boot& each) { return each.id == seen.id; };
@@ -36,7 +37,7 @@ void PeerGate::tick() {
   const Time now = context_.driver.now();
   if (!waits_until_) waits_until_ = now + 2 * config.tick * config.election_ticks;
   has_waited_ = has_waited_ || now >= *waits_until_;
-  std::erase_if(peers_, [&](const auto& each) {  // a non-member must contact this node again
+  std::erase_if(peers_, [&](const auto& each) {  // forget non-members until they call again
     return each.second.next_greet != Time{} &&
            !std::binary_search(config.nodes.begin(), config.nodes.end(), each.first) &&
            now >= each.second.next_greet;
@@ -150,7 +151,7 @@ Task<Reply> PeerGate::answer(NodeId from, Greet greet) {
     co_return trouble_of(Trouble::Kind::not_ready);
   const FolderState& state = identity_.state();
   Greeting greeting{judge(from, greet), {}, state.folder, state.cluster_id};
-  // Greet a new stranger's id at once: the real node with that id may be running too.
+  // Greet the member with this id at once: it may be running too, besides the stranger.
   if (greeting.verdict == Verdict::other_cluster || greeting.verdict == Verdict::emptied)
     if (strangers_.insert(from).second) peers_[from].next_greet = {};
   if (greeting.verdict != Verdict::admitted) co_return co_await refuse(std::move(greeting));
@@ -158,7 +159,7 @@ Task<Reply> PeerGate::answer(NodeId from, Greet greet) {
   Witness* const known = find(from);
   if (Peer& peer = peers_[from]; !peer.has_admitted || is_stranger(from)) {
     peer.next_greet = {};
-    // This folder has no cluster id yet, so it waits until that cluster has admitted it.
+    // This folder has no cluster id yet. Record nothing until the peer's cluster has admitted it.
     if (known == nullptr && state.cluster_id == 0 && greet.cluster_id != 0)
       co_return trouble_of(Trouble::Kind::not_ready);
   }
@@ -172,7 +173,8 @@ Task<Reply> PeerGate::answer(NodeId from, Greet greet) {
   co_return greeting;
 }
 
-// The evidence must survive a crash here, or this node would later admit the same folder.
+// Saves what this node has witnessed before refusing. If a crash lost that evidence, this node
+// would later admit the same folder.
 Task<Greeting> PeerGate::refuse(Greeting greeting) {
   if (greeting.verdict == Verdict::rolled_back) save();
   static_cast<void>(co_await identity_.saved());
@@ -208,7 +210,7 @@ Task<void> PeerGate::greet(NodeId peer) {
     peers_[peer].has_admitted = false;
 }
 
-// Should this node believe a refusal? After a start on copies, two histories contradict each other,
+// Should this node believe a refusal? If nodes have run on copied folders, two histories conflict,
 // and the one with a running majority wins. A peer of version 0.3.0 does not name its boot.
 bool PeerGate::is_credible(NodeId peer, const Greeting& greeting) const {
   const auto is_ally = [&](NodeId node) {
@@ -221,7 +223,7 @@ bool PeerGate::is_credible(NodeId peer, const Greeting& greeting) const {
          known->boot.id == greeting.witnessed.front().boot.id;
 }
 
-// The peer that refused this folder may have joined after it was copied, so check it separately.
+// The refusing peer may have joined after this folder was copied, so config.nodes may lack it.
 NodeId PeerGate::first_awaited() const {
   for (const NodeId node : context_.config.nodes)
     if (node != context_.config.id && !has_admitted(node)) return node;
@@ -229,7 +231,7 @@ NodeId PeerGate::first_awaited() const {
   return cause && !has_admitted(cause->accuser) ? cause->accuser : raft::no_node;
 }
 
-// Either side may be on the wrong folder. This node stops only if a majority has refused it.
+// Either node may have the wrong folder, so this node stops only if a majority has refused it.
 void PeerGate::on_stranger(NodeId peer, Verdict verdict) {
   strangers_.insert(peer);
   peers_[peer].has_admitted = false;
@@ -276,7 +278,7 @@ Task<void> PeerGate::on_refused(NodeId peer, const Greeting& greeting) {
     if (pd == nullptr) co_return;  // this node is joining, and knows no founders yet
     if (verdict != Verdict::not_a_member || !is_blank) co_return;
   }
-  // A removal ends the node with success only the first time. A later start on the folder fails.
+  // A removed node exits with success only the first time. Any later start on its folder fails.
   if (!identity_.state().refusal.empty()) error.kind = NodeError::Kind::damaged;
   // Persist a refusal only if it is from this cluster, or if the folder has no data to lose.
   const bool is_own_cluster =

@@ -10,18 +10,19 @@
 // persists the new boot, and admits the node. Each batch of Raft messages then carries the sender's
 // durable log position, so a peer also detects a copy that was made in the middle of a boot.
 //
-// A peer is a stranger if it has another cluster id, or another folder than the one witnessed here.
-// The second test also protects a folder that has not learned its cluster's id yet.
+// A peer is a "stranger" if it has another cluster id, or another folder id than the one witnessed
+// here. Comparing folder ids also protects a node that has not learned its cluster's id yet.
 //
 // Interface:
-//   gate.tick()                        greets the peers whose turn it is
+//   gate.tick()                        sends a greeting to each peer for which one is due
 //   co_await gate.answer(from, greet)  the answer to Greet
-//   gate.is_open(peer)                 may Raft messages pass between the two?
+//   gate.is_open(peer)                 may this node exchange Raft messages with the peer?
 //   gate.may_ask(peer, question)       is this RPC served? If not, it gets turn_away()
 //   gate.may_call(peer)                may this node send it RPCs and pings?
 //   gate.boot()                        this boot's id and log position, to stamp on a batch; none
 //                                      if the folder has no identity
-//   gate.witness(from, id, position)   records a peer's stamp; false if it is from another boot
+//   gate.witness(from, id, position)   records the stamp on a peer's batch. Returns false if the
+//                                      stamp is not from the boot that was witnessed here
 //   gate.on_heard(from)                a node is alive: greet it, even if it is not known here yet
 //   gate.save()                        persists the positions; call it every few seconds
 //
@@ -30,14 +31,15 @@
 //   - no gate opens until all peers have answered, or two election timeouts have passed, because
 //     the first peer to answer may be the stale one;
 //   - nothing that a stranger says is stored;
-//   - a peer gets only empty greetings until it has answered an RPC of this node. Answers go to a
-//     member's known address, so a copy of a node that listens elsewhere leaves no trace in the
-//     cluster;
+//   - a peer gets only greetings without boots until it has answered an RPC of this node. Peers
+//     send answers to a member's known address. So a copy of a node that listens on another address
+//     never gets an answer, and the cluster never records its boots;
 //   - a folder that its own cluster has refused exchanges nothing but greetings, even after a
 //     restart, until every other member admits it;
 //   - once a majority has admitted this node, it ignores a refusal from a peer whose boot it has
 //     not admitted itself.
-// A rollback that no reachable peer has witnessed cannot be detected.
+// If a folder is replaced by an older copy, only a reachable peer that has seen a later state can
+// detect that.
 // Thread rule: the executor's thread.
 #pragma once
 

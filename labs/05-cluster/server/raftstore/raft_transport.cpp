@@ -12,7 +12,8 @@ namespace patina::cluster {
 
 namespace {
 
-// Raft asserts these conditions, so a message from the network is checked first.
+// Raft asserts these conditions, so a malformed message from the network would crash the node.
+// Check them before Raft sees the message.
 bool is_well_formed(GroupId group, const raft::Message& message) {
   if (message.type == raft::MessageType::install_snapshot)
     return group == map_group && message.snapshot != nullptr;

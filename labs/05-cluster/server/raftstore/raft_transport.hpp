@@ -7,7 +7,8 @@
 // Interface:
 //   transport.send(messages)         batches them by receiver; a snapshot starts a transfer
 //   transport.receive(from, batch)   steps each message into its group
-//   transport.ping_all()             an empty batch to each node, since two followers never talk
+//   transport.ping_all()             sends an empty batch to each node. Without it, two followers
+//                                    would never hear from each other
 //   transport.last_heard()           when each other node last sent a batch
 //   transport.silent()               the nodes that have sent none for two election timeouts
 //
@@ -15,9 +16,9 @@
 // then the message if there is one. A boot_stamp, the sender's boot id and log position, may come
 // first (peer_gate.hpp). A goodbye is a batch of that one byte: the sender is stopping.
 //
-// A leader answers no_such_group with a snapshot. A replica that knows no leader does the same,
-// with term 0. The reason: a voter that has missed the split that created the region has no
-// replica, and cannot vote until it gets one.
+// A node answers no_such_group if it has no replica of the group. A leader then sends it a
+// snapshot. A replica that knows no leader sends one too, with term 0. The reason: a voter that has
+// missed the split that created the region has no replica, and cannot vote until it gets one.
 // Invariants: a message never creates a group; only a snapshot or a split does. A node whose
 // flushes lag drops new entries, which slows down their leaders.
 // Thread rule: the executor's thread.

@@ -4,9 +4,9 @@
 // The rules of lease reads and follower reads, as the raftstore calls them.
 //
 // Interface:
-//   ReadLease                              LeaderLease (leader_lease.hpp)
-//   serve_read_index(leader, at)           read_point (replica_reads.hpp)
-//   serve_follower_read(replica, request)  read_here (replica_reads.hpp)
+//   ReadLease                              wraps LeaderLease (leader_lease.hpp)
+//   serve_read_index(leader, at)           forwards to read_point (replica_reads.hpp)
+//   serve_follower_read(replica, request)  forwards to read_here (replica_reads.hpp)
 //
 // Task 5j has the rules and their contracts. This header does not include the task, so that an edit
 // in 5j does not recompile the raftstore. Each function returns the task's own Task, and adds no

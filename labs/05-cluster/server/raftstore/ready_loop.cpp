@@ -20,9 +20,9 @@ Task<void> ReadyLoop::run() {
 }
 
 // A flush rewrites each SQLite page that it touches. Letting more small rows accumulate saves
-// writes, because more of them share a page. A small store has few pages anyway, and large flushes
-// would only make its file sizes fluctuate, so the extra allowance grows with the number of
-// regions.
+// writes, because more of them share a page. So small rows get an extra allowance of memory. That
+// allowance grows with the number of regions: a small store has few pages anyway, and large flushes
+// would only make its file sizes fluctuate.
 bool ReadyLoop::is_flush_due() const {
   const storage::LayeredEngine& rows = context_.rows;
   const MemoryLimits& memory = context_.config.memory;

@@ -8,8 +8,8 @@
 // Interface:
 //   co_await loop.run()         until stop()
 //   loop.apply(committed)       applies a region's committed entries; Groups calls it in a turn
-//   co_await loop.hand_over()   transfers all leaderships to other nodes, lets the requests of its
-//                               own clients end, and then flushes
+//   co_await loop.hand_over()   for a shutdown: transfers all leaderships to other nodes, waits for
+//                               this node's own requests to end, and then flushes
 //
 // Invariants:
 //   - however many requests arrive between two turns, they share one write and one sync;

@@ -11,13 +11,13 @@
 // Interface:
 //   recent.raise_floor(fresh)          call it when a region begins to serve here; `fresh` is a
 //                                      timestamp after all of that region's records
-//   recent.note(batch)                 a region proposes these rows
+//   recent.note(batch)                 call it when a region proposes these rows
 //   recent.may_have(key, since)        false: the key has no record at or after `since`
 //   PrewriteView(view, prewrite, recent)   `view` without the records that the prewrite ignores
 //
-// Invariant: for each key of a region that serves here, the floor or the key's hash slot is at or
-// after the key's newest record. Keys share slots, so may_have() can give false positives, but no
-// false negatives.
+// Invariant: for each key of a region that serves here, the floor or the timestamp in the key's
+// hash slot is at least as late as the key's newest record. Keys share slots, so may_have() can
+// give false positives, but no false negatives.
 // Thread rule: the executor's thread.
 // See also: CockroachDB's timestamp cache, which does the same for reads.
 #pragma once
@@ -45,7 +45,7 @@ class RecentWrites {
 
   static std::size_t slot_of(std::string_view key);
 
-  std::optional<mvcc::Timestamp> floor_;  // none: nothing is known
+  std::optional<mvcc::Timestamp> floor_;  // empty until raise_floor() is first called
   std::vector<mvcc::Timestamp> slots_ = std::vector<mvcc::Timestamp>(slot_count);
 };
 

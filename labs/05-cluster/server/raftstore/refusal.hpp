@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What a node tells its operator when its data folder must not vote.
+// The error messages for the operator of a node whose data folder the cluster has refused.
 //
 // Interface:
-//   replacement_advice(node)              what to do if the true folder is lost
+//   replacement_advice(node)              how to replace the node if its current folder is lost
 //   refusal_error(node, peer, verdict)    why `node` stops, after this verdict of `peer`
 // Thread rule: pure functions.
 #pragma once

@@ -5,8 +5,8 @@
 //
 // Interface:
 //   replicas.find(group)             the replica; null if this node has none
-//   replicas.follower_reads(group)   its reads as a follower. REQUIRES: find(group)
-//   replicas.add(note)               REQUIRES: its Raft group is in Groups
+//   replicas.follower_reads(group)   its FollowerReads. REQUIRES: the replica exists
+//   replicas.add(note)               adds a replica. REQUIRES: its Raft group is already in Groups
 //   replicas.create(note, vote)      starts its Raft group from the state in the note, and adds it
 //   replicas.remove(group)           takes it and its Raft group out of service
 //   replicas.drop_retired(now)       frees removed replicas whose tasks have ended

@@ -57,7 +57,8 @@ std::optional<std::string> key_after(const storage::View& view, storage::Family 
 }  // namespace
 
 std::uint64_t first_step_keys(const mvcc::Scan& scan) {
-  constexpr std::uint64_t spare_keys = 64;  // so that a few deleted ones do not shorten the page
+  // Visit some spare keys, so that a few deleted keys do not shorten the page.
+  constexpr std::uint64_t spare_keys = 64;
   return std::min(scan.limit, step_rows_max) + spare_keys;
 }
 
@@ -74,7 +75,8 @@ std::optional<KeyRange> narrow_scan(const NodeStore& store, mvcc::Scan& scan, st
     else
       scan.end = rest->begin = *cut;
   }
-  // A read error stops the node, and any cut of the range is still correct.
+  // has_failed() reports a read error, which stops the node. Its result can be ignored here,
+  // because the scan is correct wherever its range was cut.
   static_cast<void>(store.has_failed(*view));
   return rest;
 }
@@ -110,7 +112,7 @@ Task<Reply> ScanSteps::answer(AskRegion question, Ask ask) {
 
 void ScanSteps::remember(const ScanId& id, const KeyRange& unread) {
   constexpr std::size_t scans_max = 256;
-  // Without a fixed snapshot, the skipped range may get new rows.
+  // A scan at `newest` has no fixed snapshot, so the range that it has passed may get new rows.
   if (id.first == mvcc::newest) return;
   if (unread_.size() == scans_max && !unread_.contains(id)) unread_.erase(unread_.begin());
   unread_[id] = unread;

@@ -10,13 +10,14 @@
 // Interface:
 //   first_step_keys(scan)          how many keys the first step visits, to fill the scan's page
 //   narrow_scan(store, scan, keys) cuts the scan's range after `keys` keys; returns the rest
-//   co_await steps.answer(question, ask)    a page; `ask` answers one step
+//   co_await steps.answer(question, ask)    returns one page of the scan, and calls `ask` for each
+//                                           step
 //
 // A client treats an empty page as the end of the region. So if the RPC's time runs out before a
 // row is found, the answer is not_ready, with the range that is still unread. Nodes of version
 // 0.3.0 ignore that range and repeat their request, so ScanSteps also remembers how far it got.
 // Invariant: if a range has no rows and no blocking locks at a timestamp, that stays true under any
-// later leader.
+// later leader. So a range that was found empty need not be read again.
 // Thread rule: the executor's thread.
 #pragma once
 

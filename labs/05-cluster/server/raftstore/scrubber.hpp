@@ -5,7 +5,7 @@
 // follower reads few rows otherwise, so damage would stay hidden until the node becomes leader.
 //
 // Interface:
-//   scrubber.step(bytes)   reads about so many bytes; NodeStore::on_error learns of damage
+//   scrubber.step(bytes)   reads about `bytes` bytes, and reports damage to NodeStore::on_error
 // Thread rule: the executor's thread.
 #pragma once
 

@@ -9,7 +9,8 @@
 
 namespace patina::cluster {
 
-// The rows of a key begin with its encoding, which sorts as the keys do.
+// Each stored row's key begins with encode_key() of the user's key. That encoding preserves order,
+// so a range of user keys is one range of rows.
 storage::Ingest deletion_of(const KeyRange& keys) {
   storage::Ingest range;
   range.begin = mvcc::encode_key(keys.begin);

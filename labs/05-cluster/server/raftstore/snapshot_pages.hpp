@@ -1,14 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// A region's snapshot as a stream of pages, so that neither side holds more than one in memory.
+// Reads and stores a region's snapshot page by page, so that neither the sender nor the receiver
+// holds more than one page in memory.
 //
 // Interface:
 //   SnapshotReader reader(view, keys)     on the sender
 //   reader.next(bytes)                    the next page; it ends with the row that reaches `bytes`
 //   reader.is_done()                      that page was the last one
-//   StagedPages::create(files)            on the receiver: a file without a name; null on an error
-//   staged.append(page), read_next()      the encoded pages, in order; each has a checksum
+//   StagedPages::create(files)            on the receiver: creates an unlinked temporary file for
+//                                         the pages; null on an error
+//   staged.append(page), read_next()      store an encoded page, and read the pages back in order;
+//                                         each has a checksum
 //   deletion_of(keys)                     an Ingest that deletes all rows of these keys
 //
 // Staged pages are never synced. A crash drops them, and the leader sends the snapshot again.

@@ -7,7 +7,8 @@
 // Interface:
 //   co_await receiver.receive(from, page)   answers the RPC for one page; the last one installs
 //   receiver.is_installing(group)           the snapshot is complete, and not yet durable
-//   receiver.drop_abandoned()               call it now and then
+//   receiver.drop_abandoned()               drops the transfers whose sender has gone silent; call
+//                                           it periodically
 //
 // Invariants:
 //   - Raft learns of a snapshot only after its rows are durable. Until then, a node that had no

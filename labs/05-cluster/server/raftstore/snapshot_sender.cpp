@@ -63,7 +63,8 @@ std::vector<SnapshotSender::Need> SnapshotSender::needs(GroupId group) const {
   return all;
 }
 
-// The backoff also gives the follower time to fetch the entries that follow the snapshot.
+// Streams the snapshot, and then pauses before another transfer to this target may start. This
+// backoff also gives the follower time to fetch the entries that follow the snapshot.
 Task<void> SnapshotSender::transfer(Target target, raft::Message message) {
   const bool has_arrived = co_await stream(target, std::move(message));
   streaming_.erase(target.second);
@@ -100,7 +101,8 @@ Task<bool> SnapshotSender::stream(Target target, raft::Message message) {
                  storage::encode(std::exchange(rows, {})), reader.is_done() ? last_message : ""}));
     const Time deadline = context_.driver.now() + context_.config.patience.request;
     const auto answer = co_await context_.calls.call(target.second, std::move(question), deadline);
-    // The install of a large snapshot outlasts the deadline, and goes on without the RPC.
+    // Installing a large snapshot may take longer than the RPC's deadline, and continues after it.
+    // So if the last page gets no answer, count the snapshot as delivered.
     if (!answer.has_value()) co_return reader.is_done();
     const std::optional<Reply> reply = from_bytes<Reply>(answer.value());
     if (!reply || !std::holds_alternative<Noted>(*reply)) co_return false;

@@ -10,14 +10,15 @@
 // date.
 //
 // Interface:
-//   sender.send(group, to, message)   starts a transfer if there is room for one; Raft asks again
+//   sender.send(group, to, message)   starts a transfer, unless too many are running. In that case
+//                                     Raft asks again later
 //   sender.needs(group)               for each transfer of the group, the index after which its
 //                                     receiver will need the log's entries
 //
 // Invariants:
 //   - at most two transfers run at a time, at most one to each node, with one page in flight each;
-//   - groups take turns at each receiver. A receiver refuses a split's child until it has the
-//     parent's snapshot, so the children's attempts must not starve the parent's;
+//   - groups take turns at each receiver. After a split, a receiver refuses the child's snapshot
+//     until it has the parent's, so the children's attempts must not starve the parent's;
 //   - no page is sent from a view that has had a read error;
 //   - a follower catches up under any load. If the log was compacted past a snapshot during its
 //     transfer, the next transfer holds back compaction. If the log then takes too much memory, the
@@ -62,7 +63,7 @@ class SnapshotSender {
 
   const StoreContext& context_;
   ReplicaSet& replicas_;
-  std::map<Target, Need> sending_;  // an entry stays during the backoff after its transfer
+  std::map<Target, Need> sending_;  // running transfers, and those in their backoff
   std::set<NodeId> streaming_;
   std::map<NodeId, std::deque<Waiter>> lines_;
   std::set<Target> outrun_;

@@ -27,7 +27,8 @@ Task<Reply> Splitter::split(SplitRegion request) {
 }
 
 void Splitter::check_size(GroupId group) {
-  constexpr std::size_t searches_max = 8;  // after a restart, all regions are unmeasured at once
+  // Limits the searches that run at once, because after a restart every region needs one.
+  constexpr std::size_t searches_max = 8;
   const bool has_grown =
       written_bytes_[group] > std::max(context_.config.region_bytes, unsplit_bytes_[group]);
   const bool is_unmeasured = measured_[group] != replicas_.find(group)->region().epoch;
@@ -91,7 +92,8 @@ Task<void> Splitter::campaign(GroupId group) {
   const NodeConfig& config = context_.config;
   co_await sleep_for(config.tick * (config.heartbeat_ticks + 1));
   raft::Node* const node = context_.groups.find(group);
-  // A group with entries has had a leader, whose lease this election would break (3i).
+  // A group with entries beyond index 1 has had a leader. This forced election could break that
+  // leader's lease (3i).
   if (node == nullptr || node->glance().leader != raft::no_node ||
       node->glance().last.index > raft::Index{1})
     co_return;

@@ -8,14 +8,17 @@
 //   splitter.on_written(group, bytes)       counts the bytes written to a region
 //   splitter.check_size(group)              starts a search for a split key if much was written,
 //                                           and once after each restart or split
-//   splitter.create_child(note, is_leader)  a parent has applied a split
-//   splitter.keep_recovered(groups)         after a restart: the logs of children not yet recreated
+//   splitter.create_child(note, is_leader)  creates the new region; call it when its parent has
+//                                           applied the split
+//   splitter.keep_recovered(groups)         after a restart: keeps the recovered logs of the
+//                                           children whose splits have yet to be applied again
 //   splitter.forget(group)                  the region has left this node
 //
 // Invariants:
 //   - every replica creates the child at the same index of the parent's log;
 //   - after a restart, a child keeps its votes and entries from the log. Its parent applies the
-//     split again in the first turn, because the log records each commit before its effects;
+//     split again in the first turn of the Ready loop, because the log records that an entry is
+//     committed before the entry takes effect;
 //   - a late split does not bring back a child that has left this node.
 // Thread rule: the executor's thread.
 #pragma once
@@ -48,7 +51,8 @@ class Splitter {
   const StoreContext& context_;
   ReplicaSet& replicas_;
   std::map<GroupId, std::uint64_t> written_bytes_;  // since the last search for a split key
-  // Half the size that a search measured, if it found no split key.
+  // For each region in which a search found no split key: half its size. The next search waits
+  // until at least that many bytes have been written.
   std::map<GroupId, std::uint64_t> unsplit_bytes_;
   std::map<GroupId, Epoch> measured_;  // the epoch in which a search found no split key
   std::set<GroupId> searching_;

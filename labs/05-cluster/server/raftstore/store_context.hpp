@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// StoreContext: what the parts of a node share. Node owns all of it, and the parts only borrow it.
+// StoreContext: references to the objects that all parts of a node share. Node owns the objects.
 //
 // Interface:
 //   trouble_of(kind, what)   a region error, as an answer to an RPC
