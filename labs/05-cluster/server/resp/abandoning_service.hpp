@@ -12,8 +12,9 @@
 // A request is attributed to the command that is being polled when it is made. Tasks that outlive a
 // connection, such as the cleanup after a commit, are not polled as part of a command. So they can
 // use the same service, and it never fails their requests.
-// Invariant: it fails only timestamp requests, reads, lock requests and prewrites, and only before
-// they are sent. A Transaction (4e) reports the correct outcome whichever requests fail.
+// Invariant: the service fails only timestamp requests, reads, lock requests and prewrites, and
+// only before they are sent. A Transaction (4e) still reports the correct outcome, no matter which
+// of its requests fail.
 // Lifetime: it outlives the executor's tasks, unless those tasks never run again.
 // Thread rule: the executor's thread.
 #pragma once
@@ -52,7 +53,7 @@ class AbandoningService final : public mvcc::Service {
   Task<Answered> write_for(std::shared_ptr<Abandonment> abandonment, mvcc::Request request);
 
   mvcc::Service& cluster_;
-  std::shared_ptr<Abandonment> current_;  // while a command is being polled
+  std::shared_ptr<Abandonment> current_;  // belongs to the command being polled, if any
 };
 
 }  // namespace patina::resp

@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Abandonment: decides when to give up the commands of one connection. If a command has waited long
-// and its client has closed its side, the client may have timed out and sent the command again, so
-// it must not take effect now (decision 80).
+// Abandonment: decides when to give up the commands of one connection. Suppose that a command has
+// waited long, and its client has closed its side of the connection. The client may have timed out
+// and sent the command again elsewhere, so this copy must not take effect now (decision 80).
 //
 // Interface:
-//   Abandonment abandonment(has_input_ended, health)   the function is called after a long wait.
-//                                     With a null `health`, only waits for locks count
+//   Abandonment abandonment(has_input_ended, health)
+//                                     `has_input_ended` says whether the client has closed its
+//                                     side, and is called only after a long wait. If `health` is
+//                                     null, only waits for locks count
 //   abandonment.begin_step()          the connection begins its next command, or batch of commands
 //   abandonment.on_wait(time)         the command has waited for a lock for so long
 //   abandonment.on_pending(since)     the command has been running since then, for whatever reason
@@ -17,7 +19,7 @@
 //                                     too
 //   abandonment.final_reply(reply)    abandoned_reply() if the command was abandoned and has had no
 //                                     effect; otherwise `reply`
-//   abandonment.disconnect()          has_input_ended must not be called any more
+//   abandonment.disconnect()          the connection is gone: never call has_input_ended again
 //
 // Only waiting counts: for a lock, or for voters that cannot be reached. A command that is slow
 // because it has much to do, or because a disk is slow, is never given up.
@@ -74,7 +76,7 @@ class Abandonment {
     bool is_retrying = false;
     bool has_sent_write = false;
     bool has_locks = false;
-    bool has_committed = false;  // FLUSHALL commits several times
+    bool has_committed = false;  // at least one commit has succeeded; FLUSHALL has several
   };
 
   std::function<bool()> has_input_ended_;

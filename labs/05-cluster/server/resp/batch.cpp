@@ -57,7 +57,8 @@ Task<void> Batch::run_borrowed(Borrowed submissions) {
 
 Task<void> Batch::run_commands(DataScope& scope, Borrowed rest, Stop& stop) {
   Submission& own = *rest.front();
-  // True once this connection has written, or has read a write of the batch.
+  // True once this connection has written, or has read a write of the batch. Its later commands
+  // must then count as happening at the commit (batch.hpp).
   bool is_at_commit = false;
   while (own.replies.size() < own.count && !is_full()) {
     const ParsedCommand& command = own.commands[own.replies.size()];

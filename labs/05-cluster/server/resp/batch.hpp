@@ -5,8 +5,8 @@
 //
 // Interface:
 //   Batch batch(context)
-//   batch.locks()                       locks to acquire before the batch runs, after repeated
-//                                       conflicts
+//   batch.locks()                       the locks that the caller may acquire before the batch
+//                                       runs, if it has conflicted repeatedly
 //   co_await batch.run_borrowed(all)    runs the submissions in order. Afterwards:
 //   batch.stop(i)                       why submission i stopped before its remaining commands
 //   batch.outcome()                     unless it is `committed`, all replies are void
@@ -19,8 +19,8 @@
 //     If it must come after one of the batch's writes, as in "SET x 1; GET y", it waits for the
 //     next batch.
 //
-// Invariant: the first command of the first submission runs, unless it stops for a reason other
-// than `later`.
+// Invariant: a batch never postpones (Stop::Reason::later) the first command of its first
+// submission. That command runs, unless it stops for another reason, such as a locked key.
 // Thread rule: the executor's thread.
 #pragma once
 
@@ -62,11 +62,13 @@ class Batch {
 
   // A batch ends with the command that reaches either of these two limits.
   static constexpr std::size_t keys_max = 1024;
-  // This limit applies separately to writes, reads and replies.
+  // This limit applies separately to the writes and to the replies. The values read may take four
+  // times as much.
   static constexpr std::size_t bytes_max = 256 << 10;
 
   struct Stop {
-    // too_large: the command has to run alone.
+    // Why a submission has stopped. `later`: its next command waits for the next batch. `locked`: a
+    // key is locked. `too_large`: the command has to run alone.
     enum class Reason : std::uint8_t { later, locked, too_large };
     Reason reason = Reason::later;
     std::string key;  // the key that is locked
@@ -74,7 +76,7 @@ class Batch {
   enum class Outcome : std::uint8_t {
     committed,
     contended,  // nothing was written, because contended_keys() are locked or have changed.
-                // If there are none, a submission was abandoned; the rest must run again
+                // If there are no such keys, a submission was abandoned; the others must rerun
     refused,    // nothing has happened, and the same batch would fail again
     failed,     // error() is the reply to each command that took part
   };

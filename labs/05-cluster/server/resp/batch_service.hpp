@@ -13,8 +13,8 @@
 //                                           meets a live lock gets a final error. That makes the
 //                                           Transaction roll back, which is needed because a
 //                                           duplicate of the request may still be in flight
-//   service.locked_keys()                   the Prewrite's keys that this lock's transaction has
-//                                           locked
+//   service.locked_keys()                   after that error: the Prewrite's keys that the blocking
+//                                           transaction has locked
 // Thread rule: the executor's thread.
 #pragma once
 

@@ -49,7 +49,7 @@ Batcher::~Batcher() = default;
 
 Task<void> Batcher::run_shared(SharedSubmission shared) {
   const Time now = co_await time_now();
-  // Used after the borrow ends, which is safe because a Batch never touches it.
+  // This pointer is used after the borrow ends. That is safe, because a Batch never touches `done`.
   cluster::Signal* done = nullptr;
   {
     const auto submission = shared.borrow_mut();
@@ -77,7 +77,8 @@ Task<void> Batcher::run(std::shared_ptr<Submission> submission) {
   *submission = std::move(*answered);
 }
 
-// This id cannot collide with another lane's, because no other id lists a region twice.
+// The id of the lane that all multi-region pipelines share. It cannot collide with another lane's
+// id, because no other id lists a region twice.
 Batcher::LaneId Batcher::shared_lane() { return {{0, 0}, ""}; }
 
 Batcher::LaneId Batcher::lane_of(const Submission& submission) const {
@@ -241,8 +242,8 @@ void Batcher::after_contention(Round& round, const Batch& batch, bool is_repeate
   }
 }
 
-// After a batch has got no answer, submissions that have already waited long fail too. In another
-// batch they would probably wait as long again.
+// Handles a batch that failed or was refused. If the batch got no answer, submissions that have
+// already waited long fail too, because in another batch they would probably wait as long again.
 void Batcher::after_failure(Round& round, const Batch& batch) const {
   round.has_progress = true;
   for (const SharedSubmission& shared : round.taken) {

@@ -7,8 +7,9 @@
 // Interface:
 //   Batcher batcher(service, executor, cursors, cluster)
 //   batcher.route_by(function)          the region of a key, as far as the node knows it
-//   co_await batcher.run_shared(queue)  afterwards the submission has replies, or its first command
-//                                       has to run alone, or it is abandoned (abandonment.hpp)
+//   co_await batcher.run_shared(queue)  waits until the submission has replies, its first command
+//                                       turns out to need running alone, or it is abandoned
+//                                       (abandonment.hpp)
 //
 // Submissions wait in queues called lanes, in the order of their arrival. A lane runs one batch at
 // a time. There are three kinds of lane:
@@ -85,11 +86,11 @@ class Batcher {
 
   BatchContext context_;
   RegionOf region_of_;
-  std::map<LaneId, Queue> lanes_;  // each has a task that drives it
+  std::map<LaneId, Queue> lanes_;  // the queue of each lane; a drive() task serves each one
   std::set<LaneId> granted_;       // key lanes whose batch has got its locks and is running
   Time large_values_until_{};      // no read-ahead until then, because a value was large
   int slow_batches_ = 0;           // running batches over several regions that have taken too long
-  int shared_setbacks_ = 0;        // batches of the shared lane in a row that did not commit
+  int shared_setbacks_ = 0;        // consecutive conflicts ("setbacks") in the shared lane
   Time unshared_until_{};
   bool is_sweeping_ = false;
 };

@@ -11,8 +11,8 @@
 
 namespace patina::resp {
 
-// Only a key's lane counts as waiting for a lock. Other lanes do not wait: they move the commands
-// on a locked key out.
+// Only time in a key's lane counts as waiting for a lock. Other lanes never wait for one: they move
+// the commands on a locked key to that key's lane.
 void Batcher::drop_abandoned(const LaneId& lane, Time now) {
   const bool waits_for_lock = lane.regions.empty() && !granted_.contains(lane);
   std::erase_if(lanes_.at(lane), [now, waits_for_lock](const SharedSubmission& shared) {

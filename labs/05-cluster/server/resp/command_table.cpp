@@ -39,7 +39,8 @@ bool is_any_word(std::string_view word, std::initializer_list<std::string_view> 
   return std::ranges::any_of(choices, [&](auto choice) { return is_word(word, choice); });
 }
 
-// Redis prints an argument as a C string, so it ends at the first zero byte.
+// Shortens an argument for an error message. Redis prints arguments as C strings, so the text also
+// ends at the first zero byte.
 std::string quotable(const std::string& word, std::size_t bytes_max) {
   return word.substr(0, std::min(word.find('\0'), bytes_max));
 }

@@ -7,13 +7,15 @@
 // Interface:
 //   ConnectionState state(password)    null: there is no password
 //   state.run(name, words)             the reply to one of these commands
-//   state.reset()                      RESP2, database 0, no name, not authenticated; the id stays
+//   state.reset()                      resets the connection to RESP2, database 0, no name and no
+//                                      authentication. It keeps its id
 //   state.leave_database()             the client has asked for a database other than 0
 //   state.refusal(row)                 after leave_database(), the error for a command on keys
 //
 // It is copyable, so that EXEC can run these commands on a copy, and keep the copy only if the
 // transaction commits.
-// REQUIRES: complaint(words) returns nothing, and `name` is the name in the command's CommandRow.
+// REQUIRES: for run(), the command is well-formed (complaint(words) returns nothing), and `name` is
+// the name in its CommandRow.
 // Thread rule: the executor's thread.
 #pragma once
 

@@ -69,7 +69,8 @@ constexpr DataHandler data_handlers[] = {
 };
 
 std::optional<std::string> oversized_word(const CommandRow& row, const Words& words) {
-  // Its bounds may be one byte longer, because a client continues at the last key plus a zero byte.
+  // RANGE's bounds may be one byte longer than a key, because a client asks for the next page by
+  // appending a zero byte to the last key.
   const bool is_range = row.name == "RANGE";
   const KeyPositions keys = is_range ? detail::two_keys : row.keys;
   for (std::size_t i = 1; i < words.size(); ++i) {

@@ -4,9 +4,12 @@
 // Drain: lets a node's connections answer the commands that they have begun, before it stops.
 //
 // Interface:
-//   Drain::Member member(drain, is_settled)   one connection; `is_settled` is as in line.hpp
-//   member.is_busy = true                     while it runs commands or writes replies
-//   co_await member.guard(step)               the step's replies; none if it was cancelled
+//   Drain::Member member(drain, is_settled)   registers one connection. `is_settled` says whether
+//                                             its socket can be closed safely (line.hpp)
+//   member.is_busy = true                     set it while the connection runs commands or writes
+//                                             replies
+//   co_await member.guard(step)               runs the step, and returns its replies; none if the
+//                                             drain has given up waiting for it
 //   co_await drain.run()                      waits, for a limited time, for all replies to be sent
 // Thread rule: the executor's thread.
 #pragma once

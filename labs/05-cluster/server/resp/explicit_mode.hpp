@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// TransactionMode: all that differs between BEGIN, BEGIN PESSIMISTIC and BEGIN SERIALIZABLE.
-// docs/transactions.md says what each promises.
+// TransactionMode: the behaviour that differs between BEGIN, BEGIN PESSIMISTIC and BEGIN
+// SERIALIZABLE. docs/transactions.md describes the guarantees of each mode.
 //
 // Interface:
 //   mode_of(words, env)             the mode that a BEGIN asks for; null: there is no such mode
@@ -28,7 +28,7 @@
 namespace patina::resp {
 
 inline constexpr std::chrono::seconds lock_wait_max{30};  // for one key
-inline constexpr std::size_t locks_max = 1024;            // each costs a heartbeat a second
+inline constexpr std::size_t locks_max = 1024;            // each needs a heartbeat per second
 inline constexpr std::size_t validated_reads_max = 4096;  // each costs an RPC at COMMIT
 
 class TransactionMode {

@@ -65,7 +65,7 @@ class PessimisticMode final : public TransactionMode {
                                 " names no keys to lock: run it outside BEGIN PESSIMISTIC")};
     }
     std::erase_if(keys, [this](const std::string& key) {
-      // The command rejects long keys.
+      // Do not lock a key that is too long: the command itself will reject it.
       return key.size() > key_bytes_max || locking_->held().contains(key);
     });
     if (locking_->held().size() + keys.size() > locks_max)

@@ -11,15 +11,15 @@
 //   it.is_open()                   the client has begun a transaction and not ended it. The
 //                                  transaction may have failed
 //   it.can_expire()                it is open and has not failed
-//   co_await it.expire_in_time()   call it between commands. It ends the transaction once that is
-//                                  too old, or the node is stopping
+//   co_await it.expire_in_time()   waits until the transaction is too old or the node is stopping,
+//                                  and then ends the transaction. Call it between commands
 //   it.start()                     its start timestamp; 0 unless can_expire()
 //   it.fail(reply)                 fails the transaction, because a BEGIN or a write has failed
 //                                  with this error. Returns `reply`
 // Destroying it, as the end of a connection does, rolls the transaction back.
 //
-// Invariants: after a BEGIN or a write has been lost, every data command fails until COMMIT,
-// ROLLBACK or a new BEGIN. The client may have pipelined more commands, and no part of its
+// Invariants: after a BEGIN or a write has failed (see fail()), every data command fails until
+// COMMIT, ROLLBACK or a new BEGIN. The client may have pipelined more commands, and no part of its
 // transaction may commit alone.
 // Lifetime: everything that Env refers to outlives it.
 // Thread rule: the executor's thread, one command at a time.

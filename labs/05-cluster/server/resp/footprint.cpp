@@ -37,8 +37,8 @@ Footprint::Refusal Footprint::add_writes(const Writes& writes) {
            " bytes, where each write also counts the smallest key and " +
            std::to_string(cluster::write_cost(0, 0, 0)) + " bytes: use several transactions";
 
-  // A command that was admitted may run, even though its writes take a little more memory than its
-  // arguments.
+  // A command that has already been granted memory may run even if the budget is full, as long as
+  // its writes take only a little more memory than its arguments did.
   const std::size_t after = payload + count * write_overhead_bytes;
   const bool is_covered =
       after <= write_bytes() ||

@@ -5,17 +5,18 @@
 // the limits on them.
 //
 // Interface:
-//   footprint.begin_command(bytes)   the size of the command, plus the commands that MULTI has
-//                                    queued
+//   footprint.begin_command(bytes)   starts a command. `bytes` is its size, plus that of the
+//                                    commands that MULTI has queued
 //   footprint.add_writes(writes)     call it before buffering writes; it accepts all or none
-//   footprint.add_reply(bytes)       before the reply grows
-//   footprint.end_command(bytes)     the reply is handed over; `bytes` stay in the queue of MULTI
+//   footprint.add_reply(bytes)       call it before the reply grows by `bytes`
+//   footprint.end_command(bytes)     call it after handing over the reply. `bytes` is the size of
+//                                    the commands that MULTI still has queued
 //   footprint.clear_writes()         the transaction has ended
 // A Refusal is the error for the client. After one, the footprint is what it was before the call.
 //
-// Invariants: the writes cost at most transaction_bytes_max. For that cost, the smallest key is the
-// primary key, and each key counts once. The budget counts a value once, although the command and
-// the transaction both have a copy of it for a while.
+// Invariants: the writes cost at most transaction_bytes_max (size_limits.hpp). That cost counts
+// each key once, and takes the smallest key as the primary key. The memory budget counts each value
+// once, although the command and the transaction both have a copy of it for a while.
 // Thread rule: the executor's thread.
 #pragma once
 

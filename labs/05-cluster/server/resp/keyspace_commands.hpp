@@ -7,7 +7,8 @@
 //   run_keys, run_dbsize, run_randomkey   KEYS, DBSIZE and RANDOMKEY, at one snapshot
 //   run_flush                             FLUSHALL and FLUSHDB within one transaction: all or none
 //   is_valid_flush(words)                 are its options right?
-//   erase_some(scope, range, bytes)       one step of a FLUSHALL that takes many transactions
+//   erase_some(scope, range, bytes)       one step of a FLUSHALL that is spread over many
+//                                         transactions
 //
 // REQUIRES: the arguments outlive the task. Thread rule: the executor's thread.
 #pragma once

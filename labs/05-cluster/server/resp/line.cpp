@@ -24,7 +24,8 @@ Line::Line(Socket socket, std::unique_ptr<access::TlsSession> tls)
   asio::error_code ignored;
   socket_.set_option(asio::ip::tcp::no_delay(true), ignored);
   socket_.non_blocking(true, ignored);
-  // A client whose machine has vanished loses its locks and its slot after 60 + 3 * 10 seconds.
+  // With TCP keepalive, the connection of a client whose machine has vanished ends after 60 + 3 *
+  // 10 seconds. That frees the client's locks and its connection slot.
   socket_.set_option(Socket::keep_alive(true), ignored);
   for (const auto& [option, value] :
        {std::pair(TCP_KEEPIDLE, 60), std::pair(TCP_KEEPINTVL, 10), std::pair(TCP_KEEPCNT, 3)})
@@ -173,7 +174,8 @@ Task<void> Line::end() {
 }
 
 // Reads into `room`, and returns the number of bytes. `part` identifies the handshake or command
-// that the client has begun, or is 0. Each new part gets a new deadline.
+// that the client has begun to send; each has its own deadline. 0 means that the client is idle,
+// and there is no deadline.
 Task<std::optional<std::size_t>> Line::read(std::uint64_t part, asio::mutable_buffer room) {
   if (is_discarding_ || (spool_ && spool_->size() > 0)) co_return co_await read_spool(room);
   auto reading = socket_.async_read_some(asio::buffer(room), as_future);

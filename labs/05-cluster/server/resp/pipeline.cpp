@@ -113,7 +113,8 @@ Task<Pipeline::Replies> Pipeline::run_alone() {
   ParsedCommand command = pop(queue_.borrow_mut());
   const bool reads = command.row != nullptr;
   Words words = std::move(command.words);
-  session_.take_over(words);  // reserves the bytes before a waiting client can take them
+  // The session reserves the command's bytes first, so that no waiting client can take them.
+  session_.take_over(words);
   share_.resize(bytes_);
   Replies replies;
   if (words.empty()) {

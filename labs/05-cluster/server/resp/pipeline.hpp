@@ -7,13 +7,16 @@
 // Interface:
 //   Pipeline pipeline(session, batcher, budget)    a null budget has no limit
 //   pipeline.wants_more()       another command could run together with those that are here
-//   pipeline.push(words)        REQUIRES: wants_more(). Empty words: the command was too large to
-//                               read
+//   pipeline.push(words)        appends a command. Empty `words` stand for a command that was too
+//                               large to read. REQUIRES: wants_more()
 //   pipeline.is_empty()
-//   co_await pipeline.step()    the replies to one or more of the first commands
-//   pipeline.release()          the caller has counted the replies' memory
-//   pipeline.on_served(hear)    calls it after each command
-//   pipeline.abandon_by(abandonment, service)   REQUIRES: the session runs on that service
+//   co_await pipeline.step()    runs one or more of the first commands, and returns their replies
+//   pipeline.release()          frees the memory reserved for finished commands; call it once the
+//                               caller has reserved memory for their replies
+//   pipeline.on_served(hear)    registers a callback, which is called after each command
+//   pipeline.abandon_by(abandonment, service)
+//                               lets `abandonment` give up commands. REQUIRES: the session sends
+//                               its requests through `service`
 //
 // Invariant: a command never takes effect before an earlier command, unless the earlier command's
 // outcome is undetermined.
@@ -75,7 +78,8 @@ class Pipeline {
   SharedSubmission queue_;
   Reservation share_;
   std::size_t bytes_ = 0;
-  // The most commands to submit; if a batch did not take all, twice as many as it took.
+  // The most commands to submit to the Batcher at once. If a batch ran only some of the submitted
+  // commands, this becomes twice the number that ran.
   std::size_t window_;
   const std::function<void(const Served&)>* hear_ = nullptr;
   std::shared_ptr<Abandonment> abandonment_;  // null: no command is given up

@@ -6,7 +6,8 @@
 //
 // Interface:
 //   RetryLocks locks(cluster, executor)      with a null cluster it does nothing
-//   co_await locks.acquire(keys, deadline)   waits in line for each key. Then begin the transaction
+//   co_await locks.acquire(keys, deadline)   waits in line for each key's lock. Begin the
+//                                            transaction after this call
 //   locks.pass_to(start)                     lets the prewrites of the transaction `start` replace
 //                                            the locks
 //   locks.release()                          releases the remaining locks, as the destructor does

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Runs a transaction again after each conflict, for commands whose client has seen no result yet.
+// The retry loop: runs a transaction again after each conflict. This is safe only for commands
+// whose client has not seen any result yet.
 //
 // Interface: co_await commit_with_retries(retries, attempt) returns the error reply, if there is
 // one. `attempt` reads and writes in a new transaction. If it returns an error reply, nothing

@@ -5,7 +5,8 @@
 //
 // Interface:
 //   co_await run_scan(scope, words)    SCAN cursor [MATCH pattern] [COUNT count] [TYPE type]
-//   co_await run_range(scope, words)   RANGE [begin [end [limit]]]: keys and values, for people
+//   co_await run_range(scope, words)   RANGE [begin [end [limit]]]: lists keys with their values,
+//                                      for interactive use
 //
 // If a node does not remember a cursor (scan_cursors.hpp), it searches the first cursor_search_keys
 // keys for the key whose hash is that cursor. If there is no such key, the cursor is refused.

@@ -7,7 +7,8 @@
 
 namespace patina::resp {
 
-// FNV-1a, and SplitMix64's finalizer. Clients hold cursors across upgrades: do not change it.
+// The hash is FNV-1a, followed by SplitMix64's finalizer. Do not change it, because clients hold
+// cursors across upgrades.
 std::uint64_t ScanCursors::number_of(std::string_view place) {
   std::uint64_t hash = 0xcbf29ce484222325;
   for (const char byte : place) hash = (hash ^ static_cast<unsigned char>(byte)) * 0x100000001b3;

@@ -6,9 +6,10 @@
 // position.
 //
 // Interface:
-//   ScanCursors::number_of(place)   the cursor of a position: the same on every node, at any time
-//   cursors.keep(place)             the same, and this node remembers the position
-//   cursors.find(number)            the position, if this node remembers it; 0 is the first one
+//   ScanCursors::number_of(place)   the cursor of a position. It is the same on every node, at any
+//                                   time
+//   cursors.keep(place)             returns that cursor, and makes this node remember the position
+//   cursors.find(number)            the position, if this node remembers it. Cursor 0 is the start
 //
 // Invariants: a cursor lies in [2^52, 2^53), so a JavaScript number holds it exactly. The node
 // remembers at most kept_max positions, with at most bytes_max bytes in total, and evicts the

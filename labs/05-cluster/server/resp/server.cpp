@@ -145,7 +145,7 @@ Task<bool> Server::reserve_input(Connection& client) {
 
 Task<bool> Server::read_more(Connection& client) {
   std::size_t bytes = client.session.is_admitted() ? client.line.backlog() : 0;
-  // Already reserved, or to be discarded.
+  // The bytes that the parser awaits need no new memory: they are reserved, or will be discarded.
   const std::size_t awaited = client.parser.bytes_awaited();
   if (bytes > awaited && !client.input.try_resize(client.input.bytes() + bytes - awaited))
     bytes = awaited;

@@ -30,8 +30,8 @@ Task<Result<void, mvcc::Unreachable>> run_into(DataScope& scope, const Words& wo
   co_return {};
 }
 
-// Used for a DEL with too many keys to validate. It also writes deletes for the keys that do not
-// exist, so that a concurrent writer of such a key causes a conflict.
+// Runs a DEL that has too many keys to validate. In place of validation, it also writes deletes for
+// the keys that do not exist, so that a concurrent writer of such a key causes a conflict.
 Task<Result<void, mvcc::Unreachable>> run_and_erase_all(DataScope& scope, const Words& words,
                                                         std::string& reply) {
   auto outcome = co_await run_into(scope, words, reply);
@@ -129,8 +129,8 @@ Task<std::string> Session::get(const std::string& key) {
   }
 }
 
-// Reads at a fresh timestamp. Any write that the GET misses then commits after everything that
-// preceded the GET. A full Transaction is needed only to resolve a lock that is in the way.
+// Reads at a fresh timestamp, so any write that the GET misses commits after everything that
+// finished before the GET began. A full Transaction is needed only to resolve a lock on the key.
 Task<DataReply> Session::get_once(const std::string& key) {
   register_transaction();
   const auto now = co_await service_.timestamp();

@@ -5,7 +5,8 @@
 //
 // A connection's Pipeline and the Batcher own it together, since a client may leave while its
 // commands are in a batch. The batch keeps references into the commands while it awaits other
-// nodes, so it holds a mutable borrow until it ends. Any other access in that time asserts.
+// nodes, so it holds a mutable borrow until it ends. Any other access in that time fails an
+// assertion.
 // Thread rule: the executor's thread.
 #pragma once
 

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The command SNAPSHOT: all keys as they were at one timestamp, for `patina backup`.
+// The command SNAPSHOT, with which `patina backup` reads all keys as they were at one timestamp.
 //
-//   SNAPSHOT OPEN           a new timestamp
-//   SNAPSHOT HOLD TS        renews this node's lease on it, which holds back garbage collection
-//   SNAPSHOT READ TS FROM   a page: the next FROM (null at the end), then keys and values
+//   SNAPSHOT OPEN           returns a new timestamp, TS
+//   SNAPSHOT HOLD TS        renews this node's lease on TS, which holds back garbage collection
+//   SNAPSHOT READ TS FROM   returns one page, starting at the key FROM: first the FROM of the next
+//                           page (null after the last page), then keys and values
 //   SNAPSHOT POSITIONS      each Raft group's commit index, to detect a later rollback of the data
 //
 // OPEN and READ renew the lease too. A snapshot is only a timestamp, so any node can continue

@@ -3,7 +3,7 @@
 
 // Submission: consecutive autocommit commands of one connection, on their way through the Batcher.
 //
-// Invariant: `replies` answer the first commands, in order. The others have not run.
+// Invariant: replies[i] is the reply to commands[i]. Commands without a reply have not run.
 // Thread rule: the executor's thread.
 #pragma once
 

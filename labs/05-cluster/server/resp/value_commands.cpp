@@ -83,7 +83,8 @@ ValueEdit edit_decr(const Words& words, OldValue& old, Protocol /*protocol*/) {
   return add_integer(old, -*by);
 }
 
-// Redis computes in long double, and its clients can see that in the digits.
+// Parses a long double, because Redis computes in that type. With a double, clients would see other
+// digits in the results.
 std::optional<long double> parse_float(const std::string& text) {
   if (text.empty() || text.size() >= float_bytes_max) return std::nullopt;
   if (std::isspace(static_cast<unsigned char>(text.front())) != 0) return std::nullopt;

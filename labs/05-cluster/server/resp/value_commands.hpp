@@ -6,7 +6,8 @@
 //
 // Interface:
 //   find_value_command("APPEND")     its function; null: it is no such command
-//   command(words, old, protocol)    the edit. It may move from `old`
+//   command(words, old, protocol)    returns the reply and the write as a ValueEdit. It may move
+//                                    from `old`
 //
 // Invariants: an edit whose reply is an error writes nothing. A command writes exactly when Redis
 // counts the key as modified, which WATCH can observe. No value grows beyond value_bytes_max.

@@ -78,7 +78,7 @@ Task<Result<bool, mvcc::Unreachable>> WatchedService::has_changed(mvcc::Transact
   const auto ask = [&] { return mvcc::ask(*validating_, changes); };
   for (bool has_read = false;; has_read = true) {
     const auto answer = co_await insist(patience, ask);
-    // Its history is collected, so assume a change.
+    // A final error means that garbage collection has removed the key's history. Assume a change.
     if (!answer.has_value() && answer.error().is_final) co_return true;
     if (!answer.has_value()) co_return unexpected(answer.error());
     if (answer->rows.empty()) co_return false;

@@ -2,21 +2,25 @@
 // Copyright The Patina Authors
 
 // Watch: the keys that a connection has named in WATCH, each with the snapshot of that moment.
-// Nothing is locked, and no other node knows of it: EXEC asks the store what has changed.
+// Nothing is locked, and no other node knows of the watch. EXEC asks the store what has changed.
 //
 // Interface:
 //   co_await watch.add(words, service, open)   WATCH; `open` may be null
 //   watch.fail()                    a WATCH was refused, or is too old: EXEC must not run
 //   watch.clear()                   UNWATCH, and the end of EXEC
-//   watch.bytes(), deadline()       its memory; when to call fail(), if it holds any
-//   WatchedService service(inner, watch)       for the transaction of EXEC
-//   co_await service.has_changed(transaction)  first thing in each attempt
+//   watch.bytes(), deadline()       the watch's memory; the time at which to call fail(), if any
+//                                   key is watched
+//   WatchedService service(inner, watch)
+//                                   the Service on which EXEC's transaction runs
+//   co_await service.has_changed(transaction)
+//                                   was a watched key written? Call it at the start of each attempt
 //
 // has_changed() detects writes between each WATCH and the transaction's start. Between the start
 // and the commit, a write conflict protects each watched key that the transaction writes, and the
 // validation of task 4i protects the others. Either kind of conflict starts a new attempt, in which
 // has_changed() finds the write.
-// Invariant: garbage collection stays before the oldest snapshot, until the deadline.
+// Invariant: until the deadline, garbage collection keeps the versions that the oldest snapshot
+// needs.
 // Thread rule: the executor's thread, one command at a time.
 #pragma once
 
@@ -56,7 +60,7 @@ class Watch {
   bool has_failed_ = false;
 };
 
-// Lifetime: both arguments outlive it.
+// Lifetime: `inner` and `watch` outlive the WatchedService.
 class WatchedService final : public mvcc::Service {
  public:
   WatchedService(mvcc::Service& inner, const Watch& watch);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Batches of autocommit commands, on a store in memory and in virtual time.
+// Tests batches of autocommit commands, on a store in memory and in virtual time.
 #include "local_cluster.hpp"
 
 #include <server/resp/batcher.hpp>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Tests the limits on a node's memory, and on the input that it runs, with real sockets on
-// loopback.
+// Tests a node's limits on its clients' memory, and which input it refuses to run. The tests use
+// real sockets on loopback.
 #include "local_cluster.hpp"
 
 #include <server/resp/server.hpp>
@@ -69,7 +69,8 @@ struct Port {
     caller.socket.non_blocking(true);
     return caller;
   }
-  // In each round the clock may skip ahead, so that nobody waits for a timeout.
+  // Runs the server until `is_so` holds. Each round moves the clock ahead by `skip`, so that the
+  // test need not wait for timeouts in real time.
   bool until(const std::function<bool()>& is_so, std::chrono::seconds skip = {}) {
     for (int round = 0; round < 5000 && !is_so(); ++round) {
       for (Caller& caller : callers) caller.pump();

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The commands on strings and keys. server/tests/redis compares many more with Redis itself.
+// Tests the commands on strings and keys. server/tests/redis compares many more cases with Redis.
 #include "two_clients.hpp"
 
 #include <catch2/catch.hpp>

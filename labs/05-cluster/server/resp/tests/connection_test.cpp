@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// RESP3, inline commands, the commands about a connection, and how MULTI queues them.
+// Tests RESP3, inline commands, the commands about a connection, and how MULTI queues them.
 #include "two_clients.hpp"
 
 #include <catch2/catch.hpp>

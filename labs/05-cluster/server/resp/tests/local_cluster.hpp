@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// LocalCluster: one store in memory behind sessions, with open transactions as a node tracks them.
+// LocalCluster: a fake cluster for tests of sessions. It has one store in memory, and tracks open
+// transactions as a node does.
 //
 // Interface:
 //   LocalCluster cluster(driver)

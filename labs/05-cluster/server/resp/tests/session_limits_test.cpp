@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// A session's limits, errors and cursors, on a store in memory and in virtual time.
+// Tests a session's limits, errors and cursors, on a store in memory and in virtual time.
 #include "local_cluster.hpp"
 
 #include <catch2/catch.hpp>

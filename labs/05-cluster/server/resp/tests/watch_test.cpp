@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// WATCH: EXEC replies with null exactly if a watched key was written since.
+// Tests WATCH: EXEC replies with null iff a watched key was written after the WATCH.
 #include "two_clients.hpp"
 
 #include <catch2/catch.hpp>
