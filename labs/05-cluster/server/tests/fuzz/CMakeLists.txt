@@ -8,7 +8,7 @@ project(fuzz LANGUAGES CXX)
 set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_FLAGS "-O1 -g1 -fsanitize=fuzzer,address,undefined -fno-sanitize-recover=all")
 include(CheckCXXSourceCompiles)
-unset(HAS_LIBFUZZER CACHE)  # it may have been installed meanwhile
+unset(HAS_LIBFUZZER CACHE)  # check again: libFuzzer may have been installed since the last run
 check_cxx_source_compiles([[extern "C" int LLVMFuzzerTestOneInput(const char*, unsigned long) { return 0; }]] HAS_LIBFUZZER)
 if(NOT HAS_LIBFUZZER OR CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16)
   message(STATUS "There are no fuzzers: they need clang 16 or newer, with libFuzzer")
@@ -18,13 +18,13 @@ endif()
 get_filename_component(lab ../../.. ABSOLUTE)
 file(GLOB folders "${lab}/../*/include" "${lab}/../../solutions/*/src")
 include_directories(${folders} "${lab}" "${lab}/apps/patina")
-# The linker drops the functions that a fuzzer does not reach, so the sources that only those call are not needed.
-# ASan would keep the table of all commands alive.
+# The linker drops the functions that a fuzzer never calls, so a fuzzer need not list the sources that they depend on.
+# ASan must ignore the table of all commands (data_handlers), or the linker would keep the table and every command.
 file(CONFIGURE OUTPUT ignored.txt CONTENT "global:*data_handlers*\n")
 add_compile_options(-ffunction-sections -fdata-sections "-fsanitize-ignorelist=${CMAKE_BINARY_DIR}/ignored.txt")
 add_link_options(LINKER:--gc-sections,-z,start-stop-gc)
 
-function(fuzzer name)  # and the sources that it calls
+function(fuzzer name)  # the further arguments are the source files that the fuzzer needs
   list(TRANSFORM ARGN PREPEND "${lab}/")
   add_executable(${name} ${ARGN} ${name}.cpp)
   set_target_properties(${name} PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)
