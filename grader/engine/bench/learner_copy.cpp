@@ -55,9 +55,9 @@ void LearnerCopy::solve(const Task& task) {
   if (!solved_.contains(task.id)) write_solution(task, "");
 }
 
-// Edits every file of the task: a test may not include the first file, and then nothing would be
-// recompiled. The edit adds code, because a cache that looks at the preprocessor's output would not
-// notice a new comment.
+// Edits every file of the task, because a test includes only some of them, and editing just one
+// might recompile nothing. The edit adds code, because a cache that looks at the preprocessor's
+// output would not notice a new comment.
 void LearnerCopy::edit(const Task& task) {
   write_solution(task, "\nstatic_assert(" + std::to_string(++last_edit_) + " != 0);\n");
 }

@@ -11,7 +11,8 @@
 //
 // Invariants: the real learner's labs/NN/src is never read, and the copy holds no symbolic link.
 // The destructor deletes the copy. The constructor deletes any copy that an interrupted bench left.
-// Thread rule: one owner. A second process waits until the first one's copy is gone.
+// Thread rule: one thread uses the object. If a second process creates a LearnerCopy, its
+// constructor waits until the first process has deleted its copy.
 #pragma once
 
 #include <grader/course/manifest.hpp>

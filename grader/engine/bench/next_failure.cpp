@@ -61,7 +61,8 @@ class MistakenFiles {
     return true;
   }
 
-  // Writes each file that has changed. `comment` is appended, so that no cache knows the new text.
+  // Writes each file that has changed. `comment` is appended to make the text new, so that the
+  // build cannot reuse a cached object file.
   void save(const std::string& comment) const {
     for (const std::string& file : files_) {
       const std::string text = read_text(patched_ / file) + "// ";

@@ -9,7 +9,7 @@
 namespace grader {
 namespace {
 
-// In seconds, on two idle cores (docs/measuring.md).
+// The goals are in seconds, for a machine with two idle cores (docs/measuring.md).
 constexpr double watch_median_goal_s = 1.2;
 constexpr double watch_max_goal_s = 5;
 constexpr double next_median_goal_s = 4;
@@ -37,8 +37,9 @@ void add_goals(const std::string& id, const std::vector<double>& seconds, bool i
   goals.insert(goals.end(), {median, max});
 }
 
-// Adds two goals: the median, and the worst case. Each task has its own limit for the worst case,
-// so that goal reports the task whose time is highest relative to its limit.
+// Adds two goals for the time until the next failure is shown: the median, and the worst case. Each
+// task has its own limit, which is a multiple of the time of its preview. The worst case is the
+// task whose time is highest relative to that limit.
 void add_next_failure_goals(const std::vector<TaskWaits>& tasks, bool is_complete,
                             std::vector<WaitGoal>& goals) {
   std::vector<double> seconds;

@@ -25,7 +25,7 @@ namespace grader {
 namespace fs = std::filesystem;
 namespace {
 
-// In seconds, on two idle cores (docs/measuring.md).
+// The goals are in seconds, for a machine with two idle cores (docs/measuring.md).
 constexpr double first_tests_goal_cpu_s = 60;
 constexpr double first_demo_goal_s = 90;
 constexpr double first_kv_goal_s = 30;

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// How long a learner waits for the grader: from an edit to its verdict, and in a new clone.
+// Measures how long a learner waits for the grader: from an edit to its verdict, and for the first
+// commands in a new clone.
 //
 // Interface:
 //   measure_waits(course, tasks, grader, progress)   times edit to verdict, per test and per task
 //   measure_first_waits(course, grader, progress)    times three commands, each in a fresh copy
-//   sample_tests(course, task)                       the tests that are timed as "one test"
+//   sample_tests(course, task)                       the tests that are timed one at a time
 //   goals_of(result)                                 each measured figure with its goal
 //
 // `grader` is the program that is timed. Each wait is one run of that program from start to exit,
@@ -30,7 +31,7 @@ namespace grader {
 struct Wait {
   std::string command;  // "run 4e.01"
   double wall_s = 0;
-  double cpu_s = 0;   // user and system, of the grader and all that it started
+  double cpu_s = 0;   // user and system time of the grader and its child processes
   double others = 0;  // how many processors other programs kept busy meanwhile
   std::string error;  // if not empty, the figures mean nothing
 };
@@ -41,7 +42,7 @@ struct TaskWaits {
   std::vector<Wait> tests;  // one for each of sample_tests(), each after an edit
   Wait whole_task;          // after another edit
   std::string error;  // the error of the first wait that failed; later waits were not measured
-  std::optional<WatchWaits> watch = {};  // not measured for a project
+  std::optional<WatchWaits> watch = {};  // empty for a task that is a project
 
   const Wait& slowest_test() const;  // REQUIRES: no error
 };
@@ -81,7 +82,8 @@ WaitsResult measure_first_waits(const Course& course, const std::filesystem::pat
 // For each flavour except `compile`, the task's first public test that runs without a sanitizer.
 std::vector<const Test*> sample_tests(const Course& course, const Task& task);
 
-// Uses the lower median, which meets a goal if and only if at least half of the tasks do.
+// If the number of tasks is even, the median is the lower of the two middle values. The median then
+// meets its goal if and only if at least half of the tasks meet it.
 std::vector<WaitGoal> goals_of(const WaitsResult& result);
 
 }  // namespace grader

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What `bench waits` measured, for people and for scripts.
+// Formats the results of `bench waits`, for people and for scripts.
 //
-// Interface: waits_text(result), a table; waits_json(result), whose fields docs/grader.md lists.
+// Interface: waits_text(result) returns a table. waits_json(result) returns JSON, whose fields are
+// listed in docs/grader.md.
 // Invariant: a task or a command with an error shows that error, and no figure.
 // Thread rule: pure.
 #pragma once

@@ -1,17 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// How long `watch` takes from a save to a new screen, in a real terminal.
+// Measures how long `watch`, running in a real terminal, takes to redraw its screen after a save.
 //
 // Interface: measure_watch(course, task, copy, grader) times two saves: a wrong edit and a typo.
-// The wrong edit is the task's first mutant that a plain public test kills (in 2d, an explorer
-// test), and `watch` is showing that test. The typo is a stray line at the place where the mutant
-// differs. Each save comes one second after a preview, so `watch` first has to cancel its run of
-// the whole task.
+// The wrong edit is the task's first mutant that fails a plain public test (in 2d, an explorer
+// test), and `watch` is showing that test. The typo is a line that does not compile, inserted where
+// the mutant differs from the solution.
+//
+// After a save, `watch` runs only the test on screen (the preview), and then the whole task. Each
+// timed save comes one second after a preview, so the time includes cancelling the run of the whole
+// task.
 //
 // Invariant: a screen that lacks the expected verdict gives an error and no figure. The task's file
 // is left broken, so the caller must rewrite it.
-// Thread rule: as measure_waits().
+// Thread rule: the same as for measure_waits().
 #pragma once
 
 #include <grader/engine/bench/learner_copy.hpp>

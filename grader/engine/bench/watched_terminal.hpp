@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// A `watch` that runs in a bench's copy of the course, and the screens that it draws.
+// Runs `watch` in a bench's copy of the course, and reads the screens that it draws.
 //
 // Interface:
 //   WatchedTerminal terminal(grader, copy, "1b")   starts `watch 1b`; the destructor ends it
 //   terminal.next_screen()                         waits for the next screen; nullopt if none comes
 //   terminal.skip_screens()                        discards the screens drawn so far
-//   terminal.is_preview(screen)                    true for a preview, false for the whole task
+//   terminal.is_preview(screen)                    true if the screen shows the quick run of one
+//                                                  test, false if it shows the run of the whole
+//                                                  task
 //
 // Thread rule: one thread.
 #pragma once

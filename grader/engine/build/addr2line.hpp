@@ -16,7 +16,7 @@
 namespace grader {
 
 struct SourceFrame {
-  std::string function;  // "??" if unknown, here and in `place`
+  std::string function;  // "??" if unknown; the same goes for `place`
   std::string place;     // "/c/a.cpp:3"
 };
 

@@ -26,7 +26,8 @@ std::vector<std::string> UnitPlanner::data_files(Tree tree) const {
   return files;
 }
 
-// A plugin is not linked with the testkit, so its prelude has only the standard headers.
+// A plugin is not linked with the testkit, so its prelude (the headers that are included before its
+// source) has only the standard headers.
 Unit UnitPlanner::plugin_unit(Flavour flavour, const SourceFile& file) {
   if (!plugin_toolchain_) {
     Recipe recipe = toolchain(flavour).recipe;

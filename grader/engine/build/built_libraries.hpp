@@ -9,9 +9,10 @@
 //   libraries.are_current()   do the libraries of these tests exist, and are they up to date?
 //   libraries.note(targets)   records that CMake has built these targets
 //
-// These libraries depend only on the testkit and on the labs' include/ folders. The reference's
-// libraries also contain given code, so they never count as current. In judge mode, no library
-// counts as current.
+// The testkit's libraries depend only on the testkit and on the labs' include/ folders, so only
+// those files and the build's configuration are checked for changes. The reference's libraries also
+// contain given code, which is not checked, so are_current() is false for them. In judge mode,
+// are_current() is always false.
 // Thread rule: one thread, which holds the build folder's lock.
 #pragma once
 
@@ -42,7 +43,9 @@ class BuiltLibraries {
   const std::vector<WantedTest>& tests_;
   const Sanitize sanitize_;
   const std::filesystem::path record_;
-  std::string sources_;  // the state of the sources before the build; empty if it cannot be trusted
+  // Digests of the source files, taken before the build. Empty if the check is turned off, or if a
+  // file was changed too recently for its digest to be reliable (file_states.hpp).
+  std::string sources_;
 };
 
 }  // namespace grader

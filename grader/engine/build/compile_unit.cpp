@@ -39,7 +39,8 @@ os::Completed compile_course_file(const SourceFile& file, bool is_test, const st
     if (names.size() == known) break;
     last = compile_copy(with_own_names(file.text, names));
   }
-  // A teacher's test may need the global namespace, for instance to specialise a template.
+  // As a last resort, compile the test without wrapping it in a namespace. A teacher's test may
+  // need to be in the global namespace, for instance to specialise a template.
   if (last.status != 0 && is_test) last = compiler({file.path});
   return last.status == 0 ? last : first;
 }

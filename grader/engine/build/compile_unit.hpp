@@ -6,7 +6,8 @@
 //
 // Interface: compile_unit(unit, copy, compiler). `copy` is a path for a temporary source file.
 // `compiler` is a callback that runs the compiler; it receives the arguments that name the source.
-// Invariant: a learner's files are compiled as they are. Thread rule: as `compiler`.
+// Invariant: a learner's files are compiled as they are. Only tests and given code are modified.
+// Thread rule: any thread that may call `compiler`.
 #pragma once
 
 #include <grader/engine/build/unit.hpp>

@@ -63,7 +63,8 @@ std::list<Draft> Drafter::draft(const std::vector<WantedTest>& tests) {
     if (is_listed(draft->files, file)) continue;
     draft->files.push_back(file);
     SourceList nearby = draft->planner->files_in(fs::path(file->path).parent_path());
-    if (test.is_own()) {  // it may need the helpers of the task's public tests, such as a plugin
+    // A learner's own test may need the helper files of the task's public tests, such as a plugin.
+    if (test.is_own()) {
       joining_.alone.insert(file);
       const fs::path ours = test_folder(course_, task, false, test.flavour);
       for (const SourceFile* other : draft->planner->files_in(ours)) nearby.push_back(other);

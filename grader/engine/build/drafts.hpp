@@ -4,9 +4,9 @@
 // Groups the requested tests into programs, and plans the compilation units of each program.
 //
 // Interface:
-//   drafter.draft(tests)      one draft per task, visibility and flavour. When the reference runs
-//                             several tasks, nobody is editing it, so there is one draft per lab
-//                             and flavour
+//   drafter.draft(tests)      one draft (a planned program) per task, visibility and flavour. When
+//                             several tasks are run on the reference, there is just one draft per
+//                             lab and flavour, since no edit will force a rebuild
 //   drafter.plan(draft)       fills in the draft's units
 //   drafter.join_less(unit)   records that the unit failed to compile, so that later plans split it
 //   drafter.file_of(test)     the test's source file, or null if there is none
@@ -32,7 +32,9 @@ struct Draft {
   Flavour flavour = Flavour::plain;
   std::string name;
   bool is_learners = false;
-  bool has_several_files = false;  // counts all files in the task's test folder, requested or not
+  // Does the task's test folder hold more than one source file? Files that were not requested count
+  // too.
+  bool has_several_files = false;
   SourceList files;
   SourceList helpers;  // files in the same folder that contain no tests
   std::vector<Unit> units;

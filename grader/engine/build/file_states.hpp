@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Detects whether given files have changed, without reading them. If a file has the same inode,
-// size and ctime as before, its text is taken to be the same too.
+// Detects whether the files that the course provides have changed, without reading them. If a file
+// has the same inode, size and ctime as before, its text is taken to be the same too.
 //
 // Interface:
 //   states.of(path)        a digest of a file, or of all files below a folder. Subfolders named
 //                          `tests` are left out, because no lab's program is built from them
-//   states.are_settled()   false if any file so far was changed just before it was examined. A
-//                          second change within the same clock tick would then go unnoticed
+//   states.are_settled()   false if a file that of() has examined was changed in the last two
+//                          seconds. Timestamps are coarse, so that file could change again and
+//                          still have the same ctime
 //
 // Each path is examined once and then cached, so use an object for only one run of the grader.
 // Thread rule: one thread.

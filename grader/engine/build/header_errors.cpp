@@ -59,7 +59,9 @@ std::optional<std::string> HeaderErrors::failure_of(const Unit& unit) {
   if (!error_ || error_->is_in_instantiation) return std::nullopt;
   if (unit.kind != UnitKind::tests && unit.kind != UnitKind::given) return std::nullopt;
   if (std::ranges::count(unit.closure, error_->path, &SourceFile::path) == 0) return std::nullopt;
-  if (!unit.is_one_file()) return error_->line;  // its files are then tried one by one
+  // A unit that joins several files is failed without a check. That is safe, because the build then
+  // retries its files one by one.
+  if (!unit.is_one_file()) return error_->line;
   const Prelude* const prelude = unit.task != nullptr ? unit.task : unit.base;
   std::string text;
   for (const std::string& include : leading_includes(*unit.files.front(), *prelude)) {

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Finds an error in a learner's header once, and not again in every file that includes it.
+// Saves compile time when a learner's header has an error. Once one unit has hit the error, other
+// units that include the header are failed without being compiled in full.
 //
 // Interface:
 //   learners_error(output, root)   the compiler's first error, if it is in a learner's file
@@ -9,10 +10,10 @@
 //                                  this is the first error seen in a learner's file
 //   errors.failure_of(unit)        the compiler's output, if the recorded error also breaks `unit`
 //
-// Invariant: this shortcut changes no verdict. A file fails here only if the compiler reports the
-// same error for the file's prelude and leading #include lines alone, which come before any of the
-// file's own code.
-// Thread rule: any.
+// Invariant: this shortcut changes no verdict. Before failure_of() fails a single file, it compiles
+// just the file's prelude and leading #include lines, and checks that the same error appears. These
+// lines come before the file's own code, so compiling the whole file would give that error too.
+// Thread rule: safe to call from any thread.
 #pragma once
 
 #include <grader/engine/build/object_store.hpp>

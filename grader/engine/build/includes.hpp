@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Which files a unit is made of, found by reading its #include lines, without a compiler.
+// Finds the files that a translation unit is made of, by reading #include lines. No compiler is
+// run.
 //
 // Interface:
 //   SourceFiles files;  files.find(path)   a file, read once; null if there is none
@@ -9,7 +10,8 @@
 //   IncludeGraph graph(files, folders)     resolves #include lines against these include folders
 //   graph.resolve(from, include)           the included file; null for a system header
 //   graph.closure(roots)                   the roots and all that they include, each once
-//   graph.components(roots, shared)        groups the roots that are connected by `shared` files
+//   graph.components(roots, shared)        groups the roots: two roots that include the same file
+//                                          from `shared` are in the same group
 //
 // The scan ignores #if, so a closure may contain too many files. The scan also misses an #include
 // whose name comes from a macro. The object store notices that case by comparing the closure with
@@ -41,8 +43,8 @@ struct SourceFile {
   std::string hash;
   std::vector<Include> includes;
   // Can the file be wrapped in a namespace and appended to other files without changing its
-  // meaning? It cannot if it opens a named namespace, or has any directive other than #include
-  // <...> and the test for PATINA_TWIN.
+  // meaning? It cannot if it opens a named namespace, or has any preprocessor directive other than
+  // #include <...> and an #ifdef or #ifndef of PATINA_TWIN.
   bool can_be_wrapped = true;
 };
 
@@ -54,7 +56,7 @@ class SourceFiles {
  public:
   const SourceFile* find(const std::string& path);
   // Returns false if `name` is certainly not below the folder. The folder's listing is cached, so
-  // all system headers are ruled out without a system call for each.
+  // looking for a system header such as <vector> in the course's folders needs no system call.
   bool may_hold(const std::string& folder, const std::string& name);
 
  private:

@@ -48,7 +48,8 @@ bool is_member_or_qualified(std::string_view before) {
 std::string test_namespace(const std::string& text) {
   Sha256 hash;
   hash.add(text);
-  // Inside namespace testkit, the testkit's names hide the learner's. With only the file's
+  // If the file uses namespace testkit, nest its namespace inside testkit. Name lookup then finds
+  // the testkit's names first, and never gets to the learner's global names. With only the file's
   // using-directive, a name that both declare would be ambiguous.
   std::string name(has(text, "\nusing namespace testkit") ? testkit_scope : "");
   return name.append(test_namespace_prefix).append(hash.hex(), 0, test_namespace_digits);
@@ -90,7 +91,7 @@ std::string without_test_namespaces(const std::string& output) {
     rest.append(output, from, at - from);
     if (rest.ends_with(testkit_scope)) rest.resize(rest.size() - testkit_scope.size());
     from = at + size;
-    // No "::" follows the namespace.
+    // `size` assumes that "::" follows the namespace's name. If not, keep those two characters.
     if (from <= output.size() && output[from - 1] != ':') from -= 2;
   }
   return rest;
@@ -103,9 +104,10 @@ std::set<std::string> ambiguous_names(const std::string& output) {
   return names;
 }
 
-// Given code is in the same namespace as the learner's code, so its clashing helper is renamed. A
-// test finds the learner's function only by argument-dependent lookup, so the call f(x) becomes
-// (f)(x), which turns that lookup off.
+// There are two cases. Given code is in the same namespace as the learner's code, so the given
+// code's clashing helper is renamed. A test is in another namespace, and finds the learner's
+// function only by argument-dependent lookup. There the call f(x) is rewritten as (f)(x), which
+// turns that lookup off.
 std::string with_own_names(const std::string& text, const std::set<std::string>& names) {
   const bool shares_namespace = has(text, "\nnamespace patina");
   std::string copy;

@@ -1,15 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Keeps the names of a test apart from those that a learner's header declares or makes visible
-// (docs/decisions/0073-tests-keep-their-names.md).
+// Keeps the names in a test from clashing with the names that a learner's header declares or makes
+// visible (docs/decisions/0073-tests-keep-their-names.md).
 //
 // Interface:
-//   test_namespace(text)           the namespace of one test file
-//   line_directive(line, path)     makes a copy's errors and debug info name the original file
-//   scoped_test(path, text)        a copy whose code is in that namespace
-//   without_test_namespaces(text)  a compiler's output as if there were no such namespace
-//   ambiguous_names(output)        the names that the compiler could not resolve
+//   test_namespace(text)           the name of a namespace that is unique to this test file
+//   line_directive(line, path)     a #line directive, so that errors and debug info name the
+//                                  original file instead of its copy
+//   scoped_test(path, text)        a copy of the test file, wrapped in its test_namespace()
+//   without_test_namespaces(text)  a compiler's output, with these namespaces removed from names
+//   ambiguous_names(output)        the names that the compiler reported as ambiguous
 //   with_own_names(text, names)    a copy in which `names` cannot resolve to a learner's function
 //
 // Invariant: a copy has the line numbers of its original. Thread rule: pure functions.

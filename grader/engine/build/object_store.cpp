@@ -52,7 +52,8 @@ class Workbench {
   fs::path path_;
 };
 
-// Returns whether the entry exists. An empty file, as left by a power cut, counts as missing.
+// Marks the entry as recently used, and returns whether it exists. An empty file, as left by a
+// power cut, counts as missing.
 bool mark_used(const fs::path& entry) {
   std::error_code absent;
   fs::last_write_time(entry, fs::file_time_type::clock::now(), absent);
@@ -64,8 +65,8 @@ void store_entry(const fs::path& made, const fs::path& entry) {
   fs::rename(made, entry);
 }
 
-// Did the compiler read only files that the key covers, unchanged? The store's own files are
-// exempt.
+// Is the cache key valid? It is if the compiler read only files that were hashed into the key, and
+// none has changed since. Files inside the store itself are not checked.
 bool was_read_as_keyed(const std::string& rule_file, const SourceList& closure,
                        const fs::path& folder) {
   std::set<std::string> keyed;
@@ -127,7 +128,7 @@ ObjectStore::ObjectStore(fs::path folder, const TestBuild& options)
 
 os::Completed ObjectStore::run(const std::vector<std::string>& arguments,
                                os::Stop stopped_with) const {
-  // LANGUAGE is cleared because gettext gives it priority, even if LC_ALL is C.UTF-8.
+  // LANGUAGE is cleared, or gettext would translate the compiler's messages despite LC_ALL.
   std::vector<std::string> environment = {"LC_ALL=C.UTF-8", "LANGUAGE="};
   if (!sandbox_.empty()) environment.insert(environment.end(), {"HOME=/tmp", "TMPDIR=/tmp"});
   os::Command command{arguments, folder_, environment, {}, sandbox_};
@@ -220,8 +221,8 @@ Artifact ObjectStore::compile(const Unit& unit) const {
     // With -pipe, the assembler runs in parallel with the compiler.
     words.insert(words.end(), {"-pipe", "-MMD", "-MT", "unit", "-MF", bench / "read", "-c", "-o",
                                bench / "made"});
-    // Stop at the first error: a joined unit's errors are never shown, and a preview shows only
-    // one.
+    // Stop at the first error. A preview shows only one error, and a unit of several files is
+    // retried file by file, so its own errors are never shown.
     if (is_preview_ || unit.files.size() > 1) words.emplace_back("-Wfatal-errors");
     words.insert(words.end(), source.begin(), source.end());
     return run(words, unit.sees_task ? os::Stop::outdated_work : os::Stop::all_work);
@@ -269,8 +270,9 @@ Artifact ObjectStore::link_file(const std::string& name, const Recipe& recipe,
   std::vector<std::string> fast = words;
   fast.insert(fast.end(), recipe.fast_link.begin(), recipe.fast_link.end());
   os::Completed done = run(fast);
-  // If the fast linker fails, retry with the system's linker, whose messages the reports parse. A
-  // preview with short cuts needs no messages, because it is rebuilt without the short cuts.
+  // If the fast linker fails, retry with the system's linker, because the reports can parse its
+  // messages. A preview with short cuts (short_cuts.hpp) skips the retry: after a failure it is
+  // rebuilt without short cuts, and that build's messages are shown.
   if (done.status != 0 && !recipe.fast_link.empty() && !has_short_cuts_) done = run(words);
   if (done.status != 0) return {false, {}, done.output};
   store_entry(bench / "made", entry);
@@ -283,8 +285,8 @@ bool ObjectStore::has_strong_symbol_of_header(const Unit& unit, const fs::path& 
                                              [this](const auto& words) { return run(words); });
 }
 
-// Recent folders are kept, because a concurrent `prove` uses them without holding the lock. `prove`
-// never runs in a sandbox, so a sandboxed build removes them all.
+// Folders less than an hour old are kept, because a `prove` may be working in them without holding
+// the lock. `prove` never runs in a sandbox, so a sandboxed build can safely remove all folders.
 void ObjectStore::forget_unfinished() const {
   const auto recently = fs::file_time_type::clock::now() - std::chrono::hours(1);
   std::error_code ignored;

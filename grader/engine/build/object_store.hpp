@@ -20,8 +20,8 @@
 // those files have not changed since they were hashed. An entry appears atomically, by a rename.
 // The source text of a joined unit (several files compiled as one) exists only during compilation,
 // because it may contain hidden tests.
-// Thread rule: any. If two threads want the same entry, it is built once. trim() needs the folder's
-// lock.
+// Thread rule: safe to call from any thread. If two threads want the same entry, it is built once.
+// The caller of trim() must hold the build folder's lock.
 #pragma once
 
 #include <grader/engine/build/test_programs.hpp>
@@ -38,7 +38,7 @@ namespace grader {
 struct Artifact {
   bool is_ok = false;
   std::filesystem::path file;
-  std::string output;  // of the tool, when it failed
+  std::string output;  // the compiler's or linker's output, if it failed
 };
 
 // The path of the file that holds the compiler's warnings for this object, if there were any.
@@ -55,9 +55,9 @@ class ObjectStore {
   void precompile(const Prelude& prelude) const;
   Artifact compile(const Unit& unit) const;
   os::Completed check_syntax(const Unit& unit, const std::string& text) const;
-  // `archived` objects are linked only if the other objects need them. A plugin and the recipe's
-  // data files become attachments: files in the program's folder, which can change without a
-  // relink.
+  // The `archived` objects go into a static library, so they are linked only if the other objects
+  // need them. A plugin and the recipe's data files become attachments: files in the program's
+  // folder, which can change without a relink.
   Artifact link(const std::string& name, const Recipe& recipe,
                 const std::vector<std::string>& objects,
                 const std::vector<std::string>& archived) const;
@@ -89,9 +89,11 @@ class ObjectStore {
 
   std::filesystem::path folder_;
   std::filesystem::path shared_;
-  // For entries that only one variant needs; equals shared_ without a variant.
+  // The folder for entries that only the current variant (a mutant or an alternate solution) needs.
+  // It equals shared_ when no variant is being built.
   std::filesystem::path own_;
-  // In a test's copy of the course: the store of the original clone.
+  // If this course is a copy made by an end-to-end test, the store of the clone that it was copied
+  // from. Otherwise empty.
   std::filesystem::path original_;
   Sandbox sandbox_;
   std::filesystem::file_time_type kept_since_;

@@ -22,8 +22,9 @@ bool ObjectStore::is_shared_with_original(const Unit& unit) const {
   return !original_.empty() && unit.kind == UnitKind::given && !unit.sees_task;
 }
 
-// The object must contain the original clone's paths, whichever copy compiles it. It therefore
-// cannot use a precompiled header, in which __FILE__ has already been expanded.
+// The object is shared by all copies, so the file names in it must be the original clone's paths,
+// whichever copy compiles it. The precompiled header cannot be used, because __FILE__ has already
+// been expanded in it to this copy's paths.
 CompileCommand ObjectStore::command_as_original(const Unit& unit) const {
   Prelude plain = *unit.base;
   plain.key += "-plain";

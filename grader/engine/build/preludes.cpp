@@ -9,7 +9,8 @@
 
 namespace grader {
 
-// Flavours that differ only by a macro of their own share one precompiled header.
+// All flavours except `sim` differ from `plain` by at most a macro, so they share its precompiled
+// header.
 const Prelude& UnitPlanner::base_prelude(Flavour flavour) {
   if (flavour != Flavour::sim) flavour = Flavour::plain;
   const auto [at, is_new] = base_preludes_.try_emplace(flavour);
@@ -17,8 +18,9 @@ const Prelude& UnitPlanner::base_prelude(Flavour flavour) {
   return at->second;
 }
 
-// From the task's own files, only includes of the course's headers are taken. Such an #include line
-// may be inside a comment, where the gate (the check for forbidden code) has not examined it.
+// Adds to `headers` those that `file` needs and that no edit of the task can affect. If `file` is
+// one of the task's own files, only its includes of the course's headers (patina/...) are taken.
+// Any other header that a learner includes there stays out of the prelude.
 void UnitPlanner::add_unedited_headers(Flavour flavour, const SourceFile& file,
                                        std::set<const SourceFile*>& seen,
                                        std::vector<std::string>& headers) {

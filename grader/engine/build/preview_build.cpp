@@ -22,9 +22,9 @@ fs::path path_in_lab(const Course& course, const Task& task, const std::string& 
 }
 
 // Lab 03 declares all Raft rules in one header and defines them inline in other headers, so a rule
-// may call another rule whose header it does not include. This returns the #include lines of
-// raft.hpp, which lists all those headers. Including raft.hpp itself would make the compiler emit
-// every rule.
+// may call another rule without including its definition. This function returns the #include lines
+// of raft.hpp, which bring in all those definitions. raft.hpp itself is not included, because the
+// compiler would then generate code for every rule.
 std::string includes_of_all_rules(const Course& course, const Task& task) {
   const fs::path list = path_in_lab(course, task, "include/patina/raft/raft.hpp");
   std::string includes;
@@ -34,8 +34,9 @@ std::string includes_of_all_rules(const Course& course, const Task& task) {
   return includes;
 }
 
-// Does another header define one of this header's functions too? After a split, no unit might see
-// both definitions, so the compiler would miss the error.
+// Does another header define a function that this header also defines? If so, this header must not
+// be split (short_cuts.hpp). After a split, the two definitions might be in different units, and
+// the compiler would not report the redefinition.
 bool repeats_a_function(const Course& course, const Task& task, const fs::path& header) {
   const std::vector<DefinedFunction> own = functions_defined_in(read_text(header));
   for (const char* const folder : {"include", "src"}) {
@@ -75,7 +76,8 @@ BuildResult build_preview(const Course& course, const WantedTest& wanted, TestBu
   options.is_preview = true;
   try {
     options.short_cuts = short_cuts_for(course, task, *wanted.test);
-  } catch (const CourseError&) {  // go on without short cuts; the build reports a full disk
+    // Go on without short cuts. If the cause is a full disk, the build below reports that.
+  } catch (const CourseError&) {
   }
   for (const std::string& name : task.files)
     if (const fs::path header = path_in_lab(course, task, name);

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Builds the program for one test as fast as possible
-// (docs/decisions/0083-a-preview-comes-first.md).
+// Builds the program for a preview as fast as possible. A preview is the run of a single test that
+// `watch` does right after a save (docs/decisions/0083-a-preview-comes-first.md).
 //
 // Interface: build_preview(course, wanted, options, saved, progress) returns the same kind of
 // result as build_tests(). `saved` lists the files that have changed. If the program does not
@@ -11,7 +11,7 @@
 //
 // The build uses the short cuts of short_cuts.hpp, and writes their generated sources to
 // build/preview. If a short cut may have caused an error, the build is repeated without short cuts.
-// Thread rule: as build_tests().
+// Thread rule: the same as for build_tests().
 #pragma once
 
 #include <grader/engine/build/test_programs.hpp>

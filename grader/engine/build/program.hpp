@@ -4,8 +4,8 @@
 // A test program: its tests, the outcome of its build, and where the tests' results go.
 //
 // Interface: Program.
-// Invariant: its tests are of one task, one visibility and one flavour.
-// Thread rule: a plain value; two programs never share a result.
+// Invariant: all tests of a program have the same task, visibility (public or hidden) and flavour.
+// Thread rule: a plain value. No two programs point to the same TestResult.
 #pragma once
 
 #include <grader/course/manifest.hpp>

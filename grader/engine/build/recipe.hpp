@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// How the test programs of one lab and flavour are compiled and linked. CMake decides it
-// (grader/cmake/lab_tests.cmake), and the grader follows.
+// A recipe holds the compiler and linker options for the test programs of one lab and flavour.
+// CMake writes the options (grader/cmake/lab_tests.cmake), and the grader reads them here.
 //
-// Interface: read_recipe(root, sanitize, lab, tree, flavour); a CourseError if there is none.
-// use_given_libraries() makes a recipe of the reference link CMake's prebuilt libraries of the
-// given code, if the lab has any.
+// Interface: read_recipe(root, sanitize, lab, tree, flavour) throws CourseError if there is no such
+// recipe. use_given_libraries() is for builds of the reference: if CMake has libraries of the lab's
+// given code, it adds them to the recipe's link line.
 // REQUIRES: the build folder is configured.
-// Thread rule: reads only.
+// Thread rule: any thread. Files are only read, never written.
 #pragma once
 
 #include <grader/engine/build/compile_command.hpp>

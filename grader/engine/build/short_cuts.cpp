@@ -17,7 +17,8 @@ std::string line_breaks_of(std::string_view text) {
   return breaks;
 }
 
-// The tokens on one line, with a blank wherever the text has a gap.
+// Joins the declaration's tokens into one line, with a space wherever the source has a gap between
+// two tokens.
 std::string on_one_line(const OuterDeclaration& declaration) {
   std::string line;
   std::size_t end = declaration.begin();
@@ -74,7 +75,8 @@ std::string with_one_test(const std::string& text, const std::string& id) {
     copied = function.begin();
     const std::string head = on_one_line(function);
     if (!head.starts_with("TEST_CASE(")) {
-      // Without optimisation GCC emits a helper that nothing calls, unless it is inline.
+      // Mark helper functions as inline. Without optimisation, GCC generates code even for a
+      // function that nothing calls, unless it is inline.
       if (!head.starts_with('[') && !has_any_token(function, "inline template")) rest += "inline ";
     } else if (!has(head, "[" + id + "]")) {
       rest += line_breaks_of(std::string_view(text).substr(copied, function.end - copied));

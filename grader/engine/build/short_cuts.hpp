@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Generates the reduced sources that a preview compiles in place of the real files, so that the
-// compiler emits fewer functions after an edit (docs/decisions/0083-a-preview-comes-first.md).
+// Generates reduced source files for a preview, the quick run of one test after a save. The preview
+// compiles them in place of the real files, so that the compiler has fewer functions to generate
+// (docs/decisions/0083-a-preview-comes-first.md).
 //
 // Interface:
 //   with_one_test(text, id)        a test file without its other TEST_CASEs
@@ -12,8 +13,8 @@
 //
 // Invariants: all code keeps its file name and line number. The declarations do not change when
 // only function bodies or comments are edited, so the files that include them are not recompiled.
-// In the source file with the bodies, a macro turns the declarations off, so that file can include
-// any header afterwards.
+// The source file with the bodies defines a macro that hides the generated declarations. That file
+// can therefore include other headers at its end without seeing its own declarations twice.
 // Thread rule: pure.
 #pragma once
 

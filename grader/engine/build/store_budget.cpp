@@ -40,7 +40,8 @@ void add_entries(const fs::path& folder, fs::file_time_type kept_since,
   }
 }
 
-// Returns the entries to evict. Kept entries use the budget first, then the others, newest first.
+// Returns the entries to evict. Entries with `is_kept` are counted against the budget first, and
+// then the others, most recently used first. Those others that no longer fit are evicted.
 std::vector<fs::path> beyond_budget(std::vector<StoredEntry> entries, std::uintmax_t bytes_max) {
   std::sort(entries.begin(), entries.end(), [](const auto& a, const auto& b) {
     return std::tie(a.is_kept, a.used) > std::tie(b.is_kept, b.used);
@@ -77,7 +78,8 @@ void ObjectStore::trim_precompiled() const {
     fs::remove(file, gone);
 }
 
-// A mode in which another grader is building is left out. That grader trims when it is done.
+// If another grader is building in the folder of some mode (plain, asan or tsan), that folder is
+// skipped. The other grader calls trim() itself when it is done.
 void ObjectStore::trim(fs::file_time_type began) const {
   trim_precompiled();
   std::list<FileLock> locks;

@@ -5,9 +5,9 @@
 // link would fail if a second object file included the same header.
 //
 // Interface: has_strong_symbol_of_header(unit, object, run) starts nm and addr2line through `run`.
-// Symbols that the unit's source files define themselves do not count. If in doubt it returns true,
-// which only costs one extra compilation.
-// Thread rule: any.
+// Symbols that the unit's source files define themselves do not count. If in doubt it returns true.
+// That is harmless, because the caller then only compiles one extra unit.
+// Thread rule: safe to call from any thread.
 #pragma once
 
 #include <grader/engine/build/unit.hpp>

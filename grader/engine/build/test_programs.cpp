@@ -70,8 +70,10 @@ void TestPrograms::check_headers() {
   });
 }
 
-// Returns whether all units have compiled. Failures of given code are handled first: an error in
-// the learner's file shows up there, so no test has to be compiled alone to find it again.
+// Returns true if all units have compiled. Otherwise it splits the failed units or fails their
+// tests, for the next attempt. Given code is handled before tests: an error in a learner's header
+// usually breaks the given code too, and then the test files need not be compiled one by one just
+// to find the same error.
 bool TestPrograms::sort_out_failures(Draft& draft) {
   for (const bool is_given : {true, false}) {
     bool is_whole = true;
@@ -88,7 +90,8 @@ bool TestPrograms::sort_out_failures(Draft& draft) {
       if (draft.planner->retry_without_overlay(draft.flavour, unit)) continue;
       drafter_.join_less(unit);
       if (unit.files.size() > 1) {
-        // Our tests should compile joined; ./test checks this folder for those that do not.
+        // The course's own tests should compile when joined into one unit. Log the failure, so that
+        // ./test finds it in this folder and fails.
         if (!draft.is_learners && options_.variant.empty())
           write_text(path_ / "unjoined" / (unit.key + ".log"), object.output);
         continue;
@@ -108,10 +111,11 @@ bool TestPrograms::sort_out_failures(Draft& draft) {
   return true;
 }
 
-// A function in a learner's header that lacks `inline` links as long as only one unit includes it,
-// and then breaks a later task. A second unit that includes the header makes the linker report the
-// problem now. That unit takes time, because at -O0 GCC emits every coroutine of a header, used or
-// not. It is therefore compiled only if such a function exists.
+// Suppose that a function in a learner's header lacks `inline`. The program links as long as only
+// one unit includes that header, so the mistake would first show up in a later task. This function
+// returns a second unit that includes the header, so that the linker reports the duplicate now. The
+// second unit is slow to compile, because at -O0 GCC generates every coroutine of a header, used or
+// not. It is therefore returned only if a header seems to have such a function.
 std::vector<Unit> TestPrograms::second_units(const Draft& draft) const {
   const auto is_suspect = [&](const Unit* unit) {
     return store_.has_strong_symbol_of_header(*unit, compiler_.object_of(*unit).file);
@@ -134,8 +138,8 @@ std::vector<Unit> TestPrograms::second_units(const Draft& draft) const {
 void TestPrograms::link(Draft& draft) {
   std::vector<std::string> objects;
   std::vector<std::string> archived;
-  // If several units define an inline function, the linker keeps the first, so units with the
-  // library's assertions go first.
+  // If several units define the same inline function, the linker keeps the first definition. Units
+  // that were compiled with the standard library's assertions go first, so that theirs is kept.
   std::ranges::stable_partition(draft.units, &Unit::checks_library);
   for (const Unit& unit : draft.units)
     if (unit.kind != UnitKind::includes)
@@ -164,7 +168,8 @@ void TestPrograms::conclude(Draft& draft, std::list<Draft>& again) {
       }
     } else if (draft.files.size() == 1) {
       fail(file, draft.program.output);
-    } else if (drafter_.is_wanted(file)) {  // link each file alone: maybe only some fail
+      // The link failed. Retry with one program per test file, because some of those may link.
+    } else if (drafter_.is_wanted(file)) {
       again.push_back(draft);
       again.back().files = {file};
     }
@@ -179,7 +184,7 @@ void TestPrograms::point_to(const std::string& target, const fs::path& program) 
   fs::create_directories(link.parent_path());
   fs::remove(link, ignored);
   fs::create_symlink(program, link, ignored);
-  if (ignored) fs::copy_file(program, link);  // a file system without links
+  if (ignored) fs::copy_file(program, link);  // the file system has no symbolic links
 }
 
 BuildResult TestPrograms::build(const std::vector<WantedTest>& tests) {

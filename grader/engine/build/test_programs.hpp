@@ -1,16 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Step 3, build: builds only the programs that contain the requested tests.
+// Builds the test programs, and only those that contain the requested tests. This is step 3 of
+// judging.
 //
-// Interface: build_tests(course, programs, options, progress) builds the programs' tests, and says
-// for each test, by its id, in which program it is or why there is none.
+// Interface: build_tests(course, tests, options, progress) maps the id of each test to the program
+// that contains it, or to the reason why that program could not be built.
 //
 // Invariants: a test's build result does not depend on which other tests are built with it. If a
 // joined unit (several files compiled as one) fails, its files are compiled one by one, and those
 // results count. For a learner's code, public and hidden tests share neither a unit nor a program.
-// Thread rule: a lock file keeps two graders apart. Variants may be built concurrently without the
-// lock. A variant REQUIRES that the libraries of the same tests have been built (variant.hpp).
+// Thread rule: a lock file keeps two graders from building in the same folder at once. Variants
+// (mutants and alternate solutions) may be built concurrently without the lock. Building a variant
+// REQUIRES that CMake's libraries for the same tests have already been built (variant.hpp).
 #pragma once
 
 #include <grader/engine/build/build.hpp>
@@ -23,7 +25,9 @@ namespace grader {
 
 // What a preview compiles in place of the real files (short_cuts.hpp).
 struct ShortCuts {
-  std::string test;  // the id of the only TEST_CASE to compile in a file that an edit affects
+  // The id of the previewed test. If its file is affected by edits, the file's other TEST_CASEs are
+  // left out.
+  std::string test;
   std::filesystem::path declarations;  // a folder of headers that replace those in the task's src/
   std::vector<std::filesystem::path> definitions;  // one source file for each of those headers
 };
@@ -41,7 +45,8 @@ struct TestBuild {
   ShortCuts short_cuts;
   // Headers that get a syntax check even if no program includes them.
   std::vector<std::filesystem::path> checked_headers;
-  // If set, CMake is skipped while its libraries are known to be current. Null in judge mode.
+  // If set, CMake is not run as long as these file states show that its libraries are up to date
+  // (built_libraries.hpp). Null in judge mode.
   FileStates* given_files = nullptr;
   // Entries used after this time are not evicted, even by a second build with these options.
   std::filesystem::file_time_type began = std::filesystem::file_time_type::clock::now();

@@ -24,8 +24,9 @@ std::vector<std::string> include_folders(const CompileCommand& command) {
   return folders;
 }
 
-// Can this option affect the object file? -I and warning options are left out of the key. The
-// options -Wa, -Wl, and -Wp, only look like warnings.
+// Can this option affect the object file? Include paths (-I) and warnings (-W) are left out of the
+// key. Options that begin with "-Wa,", "-Wl," or "-Wp," are kept: they are not warnings, but go to
+// the assembler, the linker and the preprocessor.
 bool shapes_object(const std::string& word) {
   return !word.starts_with("-I") && !(word.starts_with("-W") && word.find(',') != 3);
 }

@@ -6,13 +6,14 @@
 // Interface:
 //   Toolchain(recipe, files)      a recipe, with the include graph for the recipe's include path
 //   make_prelude(toolchain, ..)   headers that come before a unit, and can be precompiled
-//   make_unit(kind, files, ..)
-//   text_of(unit)                 what is compiled, unless the unit is one file (compile_unit.hpp)
+//   make_unit(kind, files, ..)    a unit of these files, with its key
+//   text_of(unit)                 the generated source that joins the unit's files. A unit of one
+//                                 file does not use it (compile_unit.hpp)
 //
-// Invariant: equal keys mean equal object files. A key covers the compiler's options, and the text
-// and course-relative path of every file that is read. It does not cover the include path or the
-// overlay's forwarding headers, only the files that they resolve to. Tasks, trees and mutants can
-// therefore share the objects that they have in common.
+// Invariant: equal keys mean equal object files. A key hashes the compiler's options, and the text
+// and course-relative path of every file that is read. It leaves out the include path and the
+// one-line forwarding headers of overlay.hpp, and hashes only the files that they lead to. Two
+// tasks, trees or mutants that compile the same files can therefore share the object.
 // Thread rule: made by one thread; any thread may read the result.
 #pragma once
 
@@ -43,10 +44,10 @@ struct Prelude {
 
 enum class UnitKind : std::uint8_t {
   tests,     // test files; when they are joined, each file gets its own namespace
-  given,     // given code, joined without namespaces: names are unique in a folder
+  given,     // given code, joined without namespaces, as its names are unique within a folder
   added,     // a learner's own .cpp file, which is never joined
   includes,  // only the #include lines of its files; compiled to detect a missing `inline`
-  plugin,    // plugin.cpp beside the tests: a shared object, which they load when they run
+  plugin,    // a plugin.cpp beside the tests, built as a shared object that the tests load
 };
 
 struct Unit {
@@ -57,7 +58,7 @@ struct Unit {
   const Prelude* task = nullptr;  // the task's own prelude, which begins with `base`; may be null
   bool checks_library = false;    // with the standard library's assertions
   bool sees_task = false;         // is it compiled again after an edit of the task's files?
-  std::string only_test;          // if not empty, its one file is compiled without other tests
+  std::string only_test;          // if set, the id of the only test in the file that is compiled
   SourceList closure;
   std::string key;
 

@@ -10,8 +10,8 @@
 namespace grader {
 namespace {
 
-// A task gets its own precompiled header only if it adds this many bytes of headers to the base
-// prelude. Less than that compiles too fast for a learner to notice.
+// A task gets its own precompiled header only if its headers are at least this many bytes larger
+// than those that all tasks share. With fewer, precompiling would save no noticeable time.
 constexpr std::size_t precompiled_bytes_min = 40'000;
 
 std::size_t bytes_of_sources(const SourceList& files) {

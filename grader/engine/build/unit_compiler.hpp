@@ -7,7 +7,8 @@
 //   compiler.compile(drafts)     builds the drafts' units, precompiled headers and CMake libraries
 //   compiler.object_of(unit)     the result; REQUIRES: the unit is in a draft that was compiled
 //   compiler.failed_libraries()  null unless CMake's build has failed
-//   compiler.run_jobs(jobs)      runs more jobs on the workers, under the same progress count
+//   compiler.run_jobs(jobs)      runs other jobs, such as links, on the workers, and counts them in
+//                                the same progress display
 //
 // Thread rule: one thread, which starts the workers.
 #pragma once
@@ -30,14 +31,15 @@ using BuildJob = std::function<void()>;
 
 class UnitCompiler {
  public:
-  // `folder` is null for a variant, whose libraries are there already.
+  // `folder` is null when a variant (a mutant or an alternate solution) is built. CMake is not run
+  // then, because its libraries have been built before.
   UnitCompiler(const Course& course, const TestBuild& options, const Progress& progress,
                const BuildFolder* folder, const ObjectStore& store);
 
   void compile(const std::list<Draft>& drafts);
   const Artifact& object_of(const Unit& unit) const { return objects_.at(unit.key); }
   const Built* failed_libraries() const;
-  const std::set<std::string>& built_targets() const { return built_targets_; }  // by CMake
+  const std::set<std::string>& built_targets() const { return built_targets_; }
   void run_jobs(const std::vector<BuildJob>& jobs);
 
  private:

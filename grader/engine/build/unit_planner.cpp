@@ -35,8 +35,8 @@ Tree tree_of_code(Code code) {
   return code == Code::solutions_on_solutions ? Tree::solutions : Tree::labs;
 }
 
-// Tests of stretch tasks and of core tasks never share a unit, so a run of either kind builds a
-// subset of the whole lab's units.
+// Tests of optional (stretch) tasks never share a unit with tests of core tasks. A run of just the
+// core tasks can then reuse units from a run of the whole lab, and vice versa.
 bool is_stretch_test(const Course& course, const Lab& lab, Flavour flavour,
                      const SourceFile& file) {
   return std::ranges::any_of(lab.tasks, [&, folder = folder_of_source(file)](const Task& task) {
@@ -165,9 +165,9 @@ SourceList UnitPlanner::given_for(Flavour flavour, const SourceList& tests,
   return roots;
 }
 
-// Returns more given sources than `tests` need, so that other programs can reuse the units: whole
-// folders for a whole lab, and otherwise those that the task's other tests need. A run of a few
-// tests gets only the extra sources that neither see the task's files nor need one that does.
+// Returns the given sources for `tests`, plus extra ones so that other programs can reuse the
+// units. For a whole lab, these are whole folders; for a task, what its other tests need. If only
+// some tests run, extra sources are left out if they would add to what an edit recompiles.
 SourceList UnitPlanner::shared_given_for(Flavour flavour, const SourceList& tests) {
   SourceList wanted;
   if (toolchain(flavour).recipe.has_given) return wanted;
@@ -224,14 +224,14 @@ Unit UnitPlanner::unit_of(UnitKind kind, Flavour flavour, SourceList files) {
   return unit;
 }
 
-// The source may belong to another task, whose headers the overlay takes from the reference.
+// The source may be for another task, and the overlay gave it the reference's headers of that task.
 bool UnitPlanner::retry_without_overlay(Flavour flavour, const Unit& unit) {
   if (unit.kind != UnitKind::added || unit.toolchain != &toolchain(flavour)) return false;
   without_overlay_.insert(unit.files.front());
   return true;
 }
 
-// Compares stems, so a header that a preview has split into a .cpp file counts as used.
+// Ignores file extensions, because a preview may have moved the header's code into a .cpp file.
 std::optional<Unit> UnitPlanner::unit_of_unused(Flavour flavour, const fs::path& header,
                                                 const std::vector<Unit>& units) {
   const auto is_it = [&](const SourceFile* file) {
@@ -284,7 +284,7 @@ std::vector<Unit> UnitPlanner::plan(Flavour flavour, const SourceList& tests,
     given = given_for(flavour, tests);
   for (SourceList& files : join(UnitKind::given, flavour, given, joining))
     units.push_back(unit_of(UnitKind::given, flavour, std::move(files)));
-  // If only given code includes a learner's header, a second unit reveals a missing `inline`.
+  // Add a second unit with the given code's #include lines, so the linker finds a missing `inline`.
   std::erase_if(given, [&](const SourceFile* file) {
     return !sees_task(flavour, *file) || std::count(subjects_.begin(), subjects_.end(), file) > 0;
   });

@@ -9,13 +9,15 @@
 //   planner.given_for(flavour, tests)       the given sources that these test files need
 //   planner.plan(flavour, tests, joining)   the units of a program of these test files
 //
-// A given source implements the header in its first #include. The source is needed if the tests or
-// another needed source include that header, directly or indirectly.
+// The code that the course provides is called given code. A given .cpp file implements the header
+// in its first #include. That .cpp file is needed if a test or another needed .cpp file includes
+// this header, directly or indirectly.
 //
 // Several files are joined into one unit. Files that include the task's files are kept apart from
-// files that do not, so an edit does not recompile the latter. Files that have none of the task's
-// files in common are also kept apart. Without a task, as for the reference of a whole lab, no file
-// counts as edited, and CMake's libraries of the given code are used if they exist.
+// files that do not, so an edit does not recompile the latter. Two files that include different
+// files of the task, and none in common, are also kept apart. `task` is null when the reference is
+// built for a whole lab. No file counts as edited then, and CMake's libraries of the given code are
+// used if they exist.
 //
 // Invariant: a test file has the same prelude whether it is compiled alone or joined, locally or in
 // judge mode. The prelude is derived from public files only.
@@ -37,7 +39,7 @@ namespace grader {
 struct Joining {
   std::set<const SourceFile*> by_folder;  // joined only with files of the same folder
   std::set<const SourceFile*> alone;
-  // Failed even alone; left out of programs that do not need them.
+  // These files failed even when compiled alone. Programs that do not need them leave them out.
   std::set<const SourceFile*> broken;
 };
 
@@ -54,7 +56,8 @@ class UnitPlanner {
   std::optional<Unit> unit_of_unused(Flavour flavour, const std::filesystem::path& header,
                                      const std::vector<Unit>& units);
   // Call after a source file that the learner added has failed to compile. Returns true if the next
-  // plan will try it again without the overlay.
+  // plan will try it again without the overlay (overlay.hpp), that is, with the learner's own
+  // headers for all tasks.
   bool retry_without_overlay(Flavour flavour, const Unit& unit);
   SourceList files_in(const std::filesystem::path& folder);  // its .cpp files
   Toolchain& toolchain(Flavour flavour, bool has_overlay = true);
@@ -81,7 +84,8 @@ class UnitPlanner {
   const TestBuild& options_;
   SourceFiles& files_;
   SourceList given_;
-  // The .cpp files directly in the lab's tests/, linked into every program that runs.
+  // The .cpp files directly in the lab's tests/ folder. They are linked into every test program,
+  // except those of the flavour `compile`.
   SourceList subjects_;
   SourceList added_;
   std::set<const SourceFile*> without_overlay_;
@@ -95,7 +99,7 @@ class UnitPlanner {
   std::map<const SourceFile*, bool> sees_task_;
 };
 
-// Where the tests of a task, a visibility and a flavour are.
+// The folder that holds a task's public or hidden tests of one flavour.
 std::filesystem::path test_folder(const Course& course, const Task& task, bool is_hidden,
                                   Flavour flavour);
 

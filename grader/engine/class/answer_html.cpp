@@ -150,7 +150,8 @@ class AnswerWriter {
     }
     repeated_.insert(repeated);
     std::string markup;
-    auto next = asked.begin();  // a block that the learner has moved down is not dimmed
+    // Questions are matched in order. One that the learner has moved further down is not dimmed.
+    auto next = asked.begin();
     for (const MarkdownBlock& block : blocks) {
       const auto same = std::find_if(next, asked.end(),
                                      [&](const auto& one) { return is_same_block(one, block); });

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// One learner's written files, as markup for answers.html.
+// Renders the files of one learner's written answer as HTML, for answers.html.
 //
 // Interface: answer_html(files, questions) shows texts and pictures, links to other documents, and
 // lists the unused files. A text is shown in full. The parts that repeat the questions are dimmed.

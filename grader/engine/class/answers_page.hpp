@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// answers.html: the questions once, and then a card for each learner, in the order of
-// decisions.csv.
+// Generates answers.html, where a teacher reads the written answers. The page shows the questions
+// once, and then a card for each learner, in the order of decisions.csv.
 //
 // Interface: answers_page(course, lab, ledger). The page has no script, and loads only the pictures
 // in records/answers.

@@ -4,13 +4,14 @@
 // Turns one learner's uploads into a submission.
 //
 // Interface:
-//   take_in_one(course, tests, assignment, from)   `assignment` may be null. If it asks for a
+//   take_in_one(course, tests, assignment, from)   the submission in the uploads `from`.
+//                                                  `assignment` may be null. If it asks for a
 //                                                  written answer, text typed into the platform's
 //                                                  editor counts too, and `tests` may be empty
 //   store_copies(files, folder)                    moves the bytes of written files into `folder`
 //
 // A problem with one submission is reported in that learner's row, and does not stop the others.
-// Thread rule: as the file system.
+// Thread rule: no lock is taken, so two calls at the same time must not write the same files.
 #pragma once
 
 #include <grader/engine/class/handed_in.hpp>

@@ -52,15 +52,18 @@ ClassRows ClassFolder::rows_of(const std::vector<JudgedHandedIn>& judged,
     notes_.push_back(std::move(note));
   for (auto& [key, row] : rows) {
     if (row.decision.word != "keep" || !ledger_.rows.contains(key)) continue;
-    row.hints = ledger_.rows.at(key).hints;  // the stored code has no hints or written files
+    // With `keep`, the stored copy of the earlier upload was judged. That copy has only the code,
+    // so the record of hints taken and the written files come from the published row.
+    row.hints = ledger_.rows.at(key).hints;
     row.files = ledger_.rows.at(key).files;
   }
   return rows;
 }
 
-// Applies the teacher's decisions to one row. If the row has no history yet, because an older
-// grader stored it, its decisions are taken to refer to the published row. The new history is then
-// also added to `before`.
+// Applies the teacher's decisions to one row. A row that an older grader stored has no history of
+// decisions yet. Its history is then started from the published row, as if the teacher had been
+// looking at that row. The new history is also added to `before`, the histories from before this
+// run.
 void ClassFolder::decide_row(const std::string& key, ClassRows& rows, Decisions& decisions,
                              RowHistories& before) {
   const bool is_published = ledger_.rows.contains(key);

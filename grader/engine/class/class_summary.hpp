@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What `class` prints at its end.
+// Writes the summary that the command `class` prints when it has finished.
 //
 // Interface: class_summary(outcome, folder) says what has changed, where the files are, and finally
 // what the teacher still has to do.

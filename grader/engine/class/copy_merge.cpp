@@ -12,7 +12,8 @@ namespace grader {
 namespace fs = std::filesystem;
 namespace {
 
-// A file from version 0.5.0 does not name its assignment, so check the ledger in the file's folder.
+// Throws if the file belongs to another assignment. A file from version 0.5.0 does not name its
+// assignment, so the ledger in the file's folder is checked instead.
 void require_own_folder(const fs::path& file, const Lab& lab) {
   const fs::path path = fs::canonical(file);
   const bool is_backup = path.parent_path().filename() == "backups";
@@ -64,8 +65,8 @@ class CopyMerger {
     return ledger_.rows.contains(subject) && ledger_.rows.at(subject).decision.cell(column) == text;
   }
 
-  // Is the copy's cell outdated according to version 0.6.0? That version had a column `revision`,
-  // which counted the changes of a row's answer and maxima.
+  // For a copy that version 0.6.0 of the grader wrote: has the answer or a maximum changed since
+  // the cell was filled in? That version counted such changes in a column `revision`.
   [[nodiscard]] bool was_outdated_before(const std::string& subject, std::size_t column) const {
     const auto since = ledger_.history.maximum_since.find(subject);
     const bool has_new_max =
@@ -112,7 +113,9 @@ class CopyMerger {
   const Decisions& copy_;
   const Ledger& ledger_;
   Decisions& decisions_;
-  std::size_t older_state_ = 0;  // the current row's state number, if its origin is from 0.6.0
+  // For a copy from version 0.6.0: the number of the state of decisions.csv that the current row
+  // was copied from (OlderHistory in ledger.hpp). Otherwise 0.
+  std::size_t older_state_ = 0;
   CsvTable backed_up_;
   bool is_restoring_ = false;
   bool has_cleared_cell_ = false;

@@ -10,8 +10,9 @@
 //   read_csv(text)     the rows, without a byte order mark and without empty lines
 //   read_table(file, encoding, known, headings, titles)
 //                      the rows of a file saved by any spreadsheet: with commas, semicolons or
-//                      tabs, in any encoding (encoding.hpp). Short rows are padded. The table
-//                      starts at the row with most of `headings`; the rows above go to `titles`
+//                      tabs, in any encoding (encoding.hpp). Short rows are padded. The heading
+//                      row is the row that contains the most names from `headings`. Any rows
+//                      above it are moved to `titles`
 //   column_in(head, heading)
 //                      the heading's index, ignoring case and outer spaces; head.size() if absent
 //

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The versions that a row of decisions.csv has had (docs/decisions/0089).
+// Keeps the history of each row of decisions.csv, as a list of versions (docs/decisions/0089).
 //
 // A row's *origin* is a cell such as "essay#3fa2c1.09be47": the assignment, and the ids of the
 // row's latest versions. A copy of the file carries the origin along, so the grader knows which
@@ -22,7 +22,8 @@
 
 namespace grader {
 
-// The work and the maximum that a decision refers to. A field that does not matter is empty.
+// Describes what a teacher's decision was about: the submitted work, and the maximum points. A
+// field is empty if the decision does not depend on it.
 struct DecisionBasis {
   std::string code;    // the fingerprint of the judged files
   std::string answer;  // a digest of the written answer

@@ -93,7 +93,8 @@ std::set<std::string> Decisions::learners_in(std::size_t line) const {
   if (!key.empty() && key.front() != key_mark) throw UsageError(say("class.decisions-key", key));
   std::set<std::string> meant;
   if (!key.empty() && learners_.contains(key.substr(1))) meant.insert(key.substr(1));
-  // If the line's id is unknown, that learner has left. Do not match another one of the same name.
+  // An unknown id means that this learner is no longer in the class. Do not fall back to the name,
+  // which another learner may share.
   if (meant.empty() && !cell(line, "id").empty() && keys_named(learners_, cell(line, "id")).empty())
     return {};
   for (const char* heading : {"id", "submission"}) {
@@ -181,7 +182,8 @@ std::vector<EnteredCell> Decisions::entered(const std::string& subject, bool is_
   if (column_in(table_.front(), origin_heading) == table_.front().size()) origin = unknown_origin;
   if (is_recent) origin.clear();
   const Decision decision = of(subject);
-  // If the `keep` was merged from a copy, the person who filled in this file did not see it.
+  // `says_keep` means that the person who entered these cells could see the decision `keep`. That
+  // is not so if the `keep` has only just been merged from a co-teacher's copy.
   const bool says_keep = decision.word == "keep" && !taken_.contains({subject, word_column});
   std::vector<EnteredCell> cells;
   for (std::size_t column = 0; column < written_column + written_parts_; ++column) {

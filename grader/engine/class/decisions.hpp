@@ -1,24 +1,27 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// decisions.csv: the one file among a class's results that belongs to the teacher.
+// Reads and writes decisions.csv. This is the only file in a class's results that the teacher
+// edits, for example to override a score or to give points for a written answer.
 //
 // Interface:
 //   Decisions(file, lab, learners, ..)         reads the file; a UsageError names an invalid row
 //   accept(key), drop(test)                    record the options --reviewed and --drop
-//   set(subject, column, text)                 changes a cell when a held decision is settled
-//   take(subject, column, cell)                adds a cell from --merge, which keeps its own origin
+//   set(subject, column, text)                 overwrites a cell, as --held and --written-points do
+//   take(subject, column, cell)                adds a cell from the copy that --merge reads, and
+//                                              remembers the origin that it had there
 //   of(subject), entered(subject), dropped()   return the decisions
 //   names_assignment(name)                     does a row's origin name this assignment? Throws
 //                                              UsageError if an origin names another one
 //   save(rows, ..)                             writes the file, with a line for every learner
 //   heading_of(column)                         "decision", .., "written", "written 2", ..
 //
-// A subject is a learner's key or a test's id.
+// A subject is what a row is about: a learner's key or a test's id. A row's origin names the
+// assignment and the row's recent versions (decision_history.hpp).
 //
 // A line is identified by its column `key`, because a spreadsheet turns the id 0012345 into 12345
 // and may garble the characters of a name. A line without a key is identified by its id or name.
-// Invariant: the grader changes a decision only when the teacher settles it.
+// Invariant: the grader changes a decision only when the teacher asks for it with an option.
 // Thread rule: one thread.
 #pragma once
 
@@ -75,7 +78,8 @@ class Decisions {
   std::filesystem::path file_;
   const Lab& lab_;
   const ClassRows& learners_;
-  // If 0, a column named `written` is the teacher's and is ignored.
+  // The number of written parts. If it is 0, a column named `written` is one that the teacher added
+  // for another purpose, and it is ignored.
   const std::size_t written_parts_;
   CsvTable titles_;
   CsvTable table_;

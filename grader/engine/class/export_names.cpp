@@ -19,7 +19,8 @@ namespace {
 constexpr std::uintmax_t blackboard_receipt_bytes_max = 1U << 20U;
 constexpr std::size_t blackboard_line_bytes_max = 1000;
 
-// Moodle replaces the underscores of a name by blanks. Its default group has no number.
+// Moodle replaces the underscores in a student's name by spaces, so any underscore is a separator.
+// The id is optional, because Moodle's default group has none.
 void read_moodle_name(ExportEntry& entry) {
   static const Pattern form(R"((.*?)(?:_(\d+))?_assignsubmission_([a-z0-9]+)(?:_([^]*))?)");
   const auto found = form.match(entry.file);
@@ -32,9 +33,10 @@ void read_moodle_name(ExportEntry& entry) {
   entry.file = (*found)[4];
 }
 
-// A student's name may end in a number, as "team_2" does, and a file's name may begin with one. If
-// three numbers follow each other, the first belongs to the student's name if it has at most two
-// digits and the second has at least three.
+// The user id and the file id are hard to find, because a student's name may end in a number, and a
+// file's name may begin with one. If three numbers follow each other, the first is part of the
+// student's name if it has at most two digits and the second has at least three. For example,
+// "team_2_104_9001_box.hpp" is from "team_2", whose user id is 104.
 std::optional<ExportEntry> read_canvas_name(ExportEntry entry) {
   static const std::string rest = R"(_(?:(\d+)_([^]+)|(?:text|link)\.html))";
   static const Pattern anonymous("()(LATE_)?(anon_[A-Za-z0-9]+)" + rest);
@@ -57,7 +59,8 @@ std::optional<ExportEntry> read_canvas_name(ExportEntry entry) {
 }
 
 // An ordinary name such as "ada_2026_10_lab.zip" also matches Canvas' pattern. A match is therefore
-// accepted only if the user id has one name and the file id is unique, as in a real export.
+// accepted only if it is consistent with a real export: all entries with this user id have the same
+// student's name, and no two of them have the same file id.
 void read_canvas_names(std::vector<ExportEntry>& entries) {
   std::map<ExportEntry*, ExportEntry> read;
   std::map<std::string, std::set<std::string>> names;  // by id
@@ -75,12 +78,16 @@ void read_canvas_names(std::vector<ExportEntry>& entries) {
       *entry = std::move(one);
 }
 
-// Both the title and the username may contain underscores. A receipt shows where the title ends.
+// Parses Blackboard's file names, which begin with TITLE_USERNAME. Both parts may contain
+// underscores. The receipt that Blackboard adds to each attempt states the username, and so shows
+// where the title ends.
 class BlackboardNames {
  public:
   explicit BlackboardNames(std::vector<ExportEntry>& entries) {
     static const Pattern form(R"((.+?_.+?)_([^_]+)_(\d{4}(?:-\d\d){5})(?:\.txt|_([^]+)))");
-    std::set<std::string> words = {"attempt"};  // receipts add the word in other languages
+    // The word between the username and the time. Its translations are learned from the names of
+    // the receipts.
+    std::set<std::string> words = {"attempt"};
     for (const ExportEntry& entry : entries)
       if (const auto found = form.match(entry.file); found && (*found)[4].empty()) {
         words.insert((*found)[2]);

@@ -13,7 +13,7 @@
 // Interface: read_export_names(entries) describes each entry of one folder, in the same order. A
 // name alone can be ambiguous, so the other entries and Blackboard's receipts are consulted too.
 // Invariant: an entry that fits no platform has only its `path` and `file`.
-// Thread rule: reads only.
+// Thread rule: any thread. Files are only read, never written.
 #pragma once
 
 #include <filesystem>
@@ -33,7 +33,7 @@ struct ExportEntry {
   std::string upload;
   bool is_late = false;
   bool is_work = true;        // false for a receipt, and for text typed into the platform
-  bool is_importable = true;  // the gradebook knows the id
+  bool is_importable = true;  // true if the platform's gradebook can match `id` to a student
 };
 
 std::vector<ExportEntry> read_export_names(const std::vector<std::filesystem::path>& entries);

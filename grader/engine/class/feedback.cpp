@@ -75,7 +75,8 @@ std::string findings_of(const Course& course, RunResult run, const std::set<std:
   ReportOptions options;
   options.is_plain = true;
   std::string text = write_report(Format::text, run, course, options);
-  const std::string no_times = say("report.time", "0.0", "0.0") + "\n";  // times are not stored
+  // Durations are not stored with the verdicts, so this line would show zeros. It is removed.
+  const std::string no_times = say("report.time", "0.0", "0.0") + "\n";
   if (const std::size_t at = text.rfind(no_times); at != std::string::npos)
     text.erase(at, no_times.size());
   if (dropped.empty()) return text;

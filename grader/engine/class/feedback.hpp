@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The feedback that is returned to the learners.
+// Writes the feedback that a teacher returns to the learners.
 //
 // Interface:
 //   findings_of(course, run, dropped)   what the tests found in one upload

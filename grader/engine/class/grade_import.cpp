@@ -40,8 +40,9 @@ std::string blackboard_import(const ImportPlan& plan, const GradedRows& rows) {
   return text;
 }
 
-// The maximum that most grades have. In a tie, the maximum of the rows with a pending change wins,
-// so that the column stays as it was.
+// All grades in one gradebook column must be out of the same maximum, so this picks the most common
+// one. In a tie, it prefers the maximum of the rows with a pending change. Those rows still have
+// their old grade, so the column keeps its old maximum.
 std::string maximum_of_column(const ClassRows& rows) {
   // Maps a maximum to its number of grades, and to how many of those have a pending change.
   std::map<std::string, std::pair<int, int>> counts;
@@ -78,8 +79,8 @@ GradeImport grade_import(const ImportPlan& plan, const ClassRows& rows) {
   GradedRows graded;
   const std::string max = maximum_of_column(rows);
   for (const ClassRow* row : rows_by_name(rows)) {
-    // A row that only waits for written points is not listed here, because the summary counts
-    // those.
+    // A row that lacks only the points for its written answer is skipped without a message, because
+    // the summary reports the number of such rows separately.
     if (row->needs_review() && !row->is_provisional()) continue;
     const std::string why = why_not_imported(plan, *row, max);
     if (why.empty())

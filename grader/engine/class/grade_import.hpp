@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The file that a course platform's gradebook imports (docs/decisions/0049).
+// Generates the CSV file of grades that a teacher imports into a course platform's gradebook
+// (docs/decisions/0049).
 //
 // Interface:
 //   import_heading(plan)      the heading of the column with the grades

@@ -91,7 +91,9 @@ HandedIn joined_entries(const std::vector<ExportEntry>& entries) {
   one.id = first.id;
   one.is_importable = first.is_importable;
   for (const ExportEntry& entry : entries) {
-    if (!entry.is_work && entry.platform != "blackboard") {  // in Blackboard it is a receipt
+    // An entry that is not a file upload is text that the student typed. Blackboard is the
+    // exception: there it is a receipt.
+    if (!entry.is_work && entry.platform != "blackboard") {
       one.typed.push_back({entry.path.filename().string(), entry.path});
       one.is_typed_late = one.is_typed_late || entry.is_late;
     }

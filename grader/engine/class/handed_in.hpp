@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What a class has handed in: one submission for each student, or for each entry of a plain folder.
+// Lists the submissions of a class: one for each student in a platform's export, or one for each
+// entry of an ordinary folder.
 //
 // Interface:
 //   handed_in(folder, out, is_plain)   the submissions, sorted by name. The results folder `out` is
@@ -9,8 +10,9 @@
 //   UnpackedExport(archive, scratch)   an archive of such a folder, unpacked while the object lives
 //
 // In a platform's export (export_names.hpp), all entries of one student form one submission. The
-// last attempt that has a file counts. If a file was uploaded twice, the later upload counts. A
-// receipt is not an upload, but a student who has only a receipt still has a submission.
+// last attempt that has a file counts. If a file was uploaded twice, the later upload counts.
+// Blackboard adds a receipt to each attempt. A receipt is not an upload, but a student who has only
+// a receipt still has a submission.
 // REQUIRES for UnpackedExport: os::sandbox_trouble() is empty. bsdtar runs in a sandbox, where it
 // can write only to the new folder.
 // Thread rule: as os::run_process. A second grader with the same `scratch` waits.
@@ -34,12 +36,16 @@ struct HandedIn {
   bool is_late = false;
   std::vector<std::string> superseded;  // entries that a later upload has replaced
   std::string time;                     // "2026-10-01 09:15:00", if the export has the time
-  std::string doubt;  // a reason for review that is not in the files, such as "draft"
+  // Why the teacher should review the submission, whatever its files contain. For example "draft",
+  // if Moodle's worksheet says so.
+  std::string doubt;
   // The ending that the feedback file's name needs, so that the platform delivers it.
   std::string reply_to;
   std::vector<Upload> typed;  // texts from the platform's editor: they count as written answers
   bool is_typed_late = false;
-  std::string stamp;  // set for a stored upload, whose files no longer include the stamp
+  // The version stamp (submission/stamp.hpp). It is set only when a stored copy of an upload is
+  // judged, because that copy no longer has the stamp file.
+  std::string stamp;
 
   [[nodiscard]] std::string key() const;  // an id that stays the same in later exports
 };

@@ -66,8 +66,9 @@ DecidedCells cells_in(const ClassRow& row, const ClassRow& shown, std::size_t co
   return cells;
 }
 
-// A row without an origin was just added by hand, so it is based on the newest version. A row with
-// an unknown origin could be of any age, so it is taken to be based on the oldest version.
+// A row's origin says which version of the row the teacher edited (decision_history.hpp). A row
+// without an origin was just added by hand, so it is based on the newest version. A row with an
+// unknown origin could be of any age, so it is taken to be based on the oldest version.
 DecidedCells traced_cells(const RowHistory& history, const std::vector<EnteredCell>& entered,
                           const ClassRow& published, const ClassRow& latest) {
   DecidedCells cells;

@@ -9,13 +9,16 @@
 //   written points   depend on the answer and on that written part's maximum
 //
 // Interface:
-//   cells_in(row, shown, columns)          the decisions of a row that has no history yet
-//   traced_cells(history, entered, ..)     a row of decisions.csv, with what each cell depends on
+//   cells_in(row, shown, columns)          the decisions in `row` as cells, to start the history of
+//                                          a row that has none
+//   traced_cells(history, entered, ..)     the cells of a row of decisions.csv, each with the work
+//                                          that the teacher saw when entering it
 //   settled_cells(cells, held, points)     the cells after applying --held and --written-points
 //   apply_cells(cells, published, latest)  sets both rows' decisions, and records which are held
 //   answer_digest(row)                     a hash of the written answer; empty if none is required
 //
-// `latest` is the row that would be published now, with late work and regrades.
+// `published` is a learner's row as it was last published. `latest` is the row that would be
+// published now, including any late work and regrades.
 // Thread rule: pure.
 #pragma once
 

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What is published for a class, in records/published.json. Every output is derived from it.
+// The ledger is the record of a class's published results, stored in records/published.json. Every
+// output file is generated from it.
 //
 // Interface: has_ledger(folder), read_ledger(folder, lab), write_ledger(folder, lab, ledger).
 // A new folder has an empty ledger. A damaged ledger, or one for another lab, is a UsageError.
-// Invariant: fields are only added, and those that an older grader did not write are empty.
+// Invariant: new versions of the grader only add fields to the format. When an older ledger is
+// read, the fields that it lacks are empty.
 // Thread rule: one writer per folder.
 #pragma once
 
@@ -20,7 +22,7 @@ namespace grader {
 // history is still read, but nothing is added to it.
 struct OlderHistory {
   std::vector<std::string> origins;  // indexed by state number; for example "essay#3fa2c1"
-  // Maps "key/heading/text" to the last state with it.
+  // Maps a cell's value, as "key/heading/text", to the number of the last state that had it.
   std::map<std::string, std::size_t> last_seen;
   // Maps a learner's key to the state in which the row's maximum last changed.
   std::map<std::string, std::size_t> maximum_since;
@@ -42,8 +44,9 @@ struct Ledger {
   CsvTable worksheet;
   CsvTable roster;
 
-  // The comments, each of which states a grade, that have been filled in for a learner. The key is
-  // "download/learner", where "download" is a hash of the downloaded worksheet.
+  // The comments that the grader has written into Moodle's grading worksheet. Each comment states a
+  // grade, so two comments under one key mean that the grade has changed since the worksheet was
+  // first filled in. The key is "download/learner", where "download" is a hash of the worksheet.
   std::map<std::string, std::set<std::string>> filled;
 };
 

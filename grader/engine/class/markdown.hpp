@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The subset of Markdown that is supported in written answers (docs/decisions/0081).
+// Converts the subset of Markdown that written answers may use to HTML (docs/decisions/0081).
 //
 // Interface:
 //   markdown_blocks(text)           headings, paragraphs, list items, quotes, code, tables, rules

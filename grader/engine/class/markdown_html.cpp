@@ -15,7 +15,9 @@ namespace grader {
 namespace {
 
 constexpr std::size_t indent_max = 16;
-constexpr std::size_t span_bytes_max = 600;  // so that reading a text takes linear time
+// The longest span, such as `code` or **bold**. The limit bounds the search for a closing mark, so
+// that reading a text takes linear time.
+constexpr std::size_t span_bytes_max = 600;
 
 struct InlineSpan {
   std::string html;

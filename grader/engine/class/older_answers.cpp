@@ -69,11 +69,12 @@ AnswerComparison compare_answers(const ClassRow& old, const ClassRow& fresh) {
 }  // namespace
 
 std::vector<std::string> adopt_older_answers(ClassRows& published, const ClassRows& judged) {
-  std::map<std::string, std::set<std::string>> learners;  // labels, by the id of the note's message
+  // Maps the id of a message to the learners that the message should name.
+  std::map<std::string, std::set<std::string>> learners;
   for (auto& [key, old] : published) {
     if (!old.has_older_answers) continue;
     for (const std::string& answer : old.answers) old.files.push_back(file_of_older(answer));
-    // 0.4.0 stored no copies
+    // Version 0.4.0 stored no copies of the files, so there is nothing to link to.
     for (WrittenFile& file : old.files) file.copy.clear();
     old.answers.clear();
     old.has_older_answers = false;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Upgrades rows from version 0.4.0, which stored the text of written answers, only the names of
-// PDFs, and no record of pictures.
+// Upgrades rows of results that version 0.4.0 of the grader stored. That version kept the text of a
+// written answer, but only the name of a PDF, and nothing about pictures.
 //
 // Interface: adopt_older_answers(published, judged) gives each such row a list of files. If there
 // is no sign that the upload has changed, the row gets the files of the current upload. Otherwise

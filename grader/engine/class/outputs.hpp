@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The files that a teacher opens, uploads and hands back.
+// Generates and writes the output files of a class: the pages and tables for the teacher, the
+// gradebook's import file, and the learners' reports.
 //
 // Interface:
 //   outputs_of(course, lab, ledger, plan)   generates all these files from the ledger

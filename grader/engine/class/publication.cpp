@@ -47,8 +47,9 @@ bool brings_late_work(const ClassRow& from, const ClassRow& to) {
 bool needs_consent(const ClassRow& from, const ClassRow& to) {
   if (brings_late_work(from, to)) return true;
   if (from.is_provisional()) return false;
-  // If the written parts have changed, a row that has a grade needs consent. So does a row that
-  // would get its first grade because a part was removed: the teacher has to see the new maximum.
+  // If the assignment's written parts have changed, a row that already has a grade needs the
+  // teacher's consent. So does a row that was waiting for the points of a part that has now been
+  // removed. That row would get its first grade, and the teacher has to see the new maximum first.
   if (from.written_maxima != to.written_maxima)
     return !from.needs_review() ||
            (!to.needs_review() && to.written_parts().size() < from.written_parts().size());
@@ -98,8 +99,9 @@ ScoreChange change_between(const ClassRow& from, const ClassRow& to) {
   return change;
 }
 
-// A new late submission is treated as published without a grade. Its grade is then a change, which
-// needs the teacher's consent.
+// Late work that first appears after grades were published needs the teacher's consent. To get that
+// effect, this function adds it to `published` as a row without a grade. publish() then sees its
+// grade as a change, and holds it back like any other change.
 ClassRows with_late_newcomers(ClassRows published, const ClassRows& judged) {
   if (published.empty()) return published;
   for (const auto& [key, row] : judged) {
@@ -128,7 +130,8 @@ Publication publish(const ClassRows& published, const ClassRows& judged,
       row.pending = why;
       row.pending_files.clear();
       if (fresh != nullptr && has_other_answer(old, *fresh)) row.pending_files = fresh->files;
-      if (fresh != nullptr) row.reply_to = fresh->reply_to;  // Canvas knows only the last upload
+      // Canvas matches feedback to the latest upload, even if the grade is for an earlier one.
+      if (fresh != nullptr) row.reply_to = fresh->reply_to;
     };
     const auto propose = [&](ScoreChange change) {
       change.is_held = !agreed.contains(key);

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Which rows are published, and which changes are held back (docs/decisions/0061).
+// Decides which rows of a class's results are published, and which changes of a grade wait for the
+// teacher's consent (docs/decisions/0061).
 //
 // Interface: publish(published, judged, agreed) gives the rows to publish now, and the changes.
-// `agreed` holds the keys of the rows that may change. REQUIRES: all rows have their decisions.
+// `agreed` holds the keys of the rows whose change the teacher has agreed to. REQUIRES: the
+// teacher's decisions have been applied to all rows.
 //
 // Invariants: a published grade stays until the teacher agrees to the change. Late work that
 // arrives after the first run also needs agreement. A row with a held decision (held_decisions.hpp)
@@ -23,7 +25,8 @@ struct ScoreChange {
   std::string why;
   bool is_held = false;
   bool is_late = false;
-  std::string outdated = {};  // describes the held decisions that block it (held_decisions.hpp)
+  // Describes the outdated decisions that block this change, if any (held_decisions.hpp).
+  std::string outdated = {};
 };
 
 struct Publication {

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// A test costs a learner points only if the reference passes it.
+// Guards against faulty tests: a failed test costs a learner points only if the reference solution
+// passes that test.
 //
 // Interface: check.confirm(run) throws FaultyTest if a test that fails in `run` also fails on the
 // reference. The reference is judged only for tasks that have a failed test, and a pass is cached
 // until the course changes. A course without solutions can't be checked.
-// Thread rule: as judge_class().
+// Thread rule: the same as for judge_class().
 #pragma once
 
 #include <grader/engine/class/judge_class.hpp>

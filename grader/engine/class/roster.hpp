@@ -17,7 +17,8 @@ namespace grader {
 extern const CsvRow roster_headings;  // used to recognise a roster's heading row
 
 struct Attendance {
-  // 0 means that the roster matches nobody and is useless
+  // The number of learners on the roster who have a submission. 0 means that the roster matches
+  // nobody, and so cannot be used.
   std::size_t present = 0;
   std::vector<std::string> absent;     // as the roster names them
   std::vector<std::string> strangers;  // submissions that match no row of the roster

@@ -48,8 +48,9 @@ std::string without_copy_number(const fs::path& results, const std::string& what
   return found ? (*found)[1] : name;
 }
 
-// Is more than half of the smaller class also in the other class? A match by name without an id
-// counts only if `is_copy`, that is, if the folders' names differ only by a download's number.
+// Are the stored `rows` and the new `submissions` from the same class? They are if more than half
+// of the smaller group is also in the other group. A learner without an id is matched by name, but
+// only if `is_copy`: the two folders' names differ just by a download's number, such as " (1)".
 bool has_same_learners(const ClassRows& rows, const std::vector<HandedIn>& submissions,
                        bool is_copy) {
   std::size_t shared = 0;

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Decisions that need a whole export of submissions, because a single file name is not enough.
+// Works out what cannot be seen from a single file name, but only from a whole export of
+// submissions: the encoding of the names, whether they are Canvas' names, and the results folder.
 //
 // Interface:
 //   decode_names(submissions, asked, source)
@@ -12,9 +13,10 @@
 //   results_beside(source, what)
 //       the default results folder: "handed-in.zip" and "03" give "handed-in-03"
 //   results_of_assignment(source, what, ..)
-//       the default results folder, or the existing one of an earlier download of the same class
+//       the results folder of an earlier download of the same class, if there is one, and
+//       otherwise results_beside()
 //
-// Thread rule: reads only.
+// Thread rule: any thread. Files are only read, never written.
 #pragma once
 
 #include <grader/course/manifest.hpp>

@@ -14,8 +14,8 @@ std::string number_at_end(const std::string& cell) {
   return cell.substr(cell.find_last_not_of("0123456789") + 1);
 }
 
-// Moodle escapes a name for HTML and then removes what a file's name can't have: "&" becomes
-// "amp;".
+// Converts a name to the form that it has in the name of an exported folder. Moodle escapes the
+// name for HTML, and then removes the characters that a file name can't have: "&" becomes "amp;".
 std::string as_moodle_folder(std::string name) {
   for (const std::string_view entity : {"amp;", "lt;", "gt;", "quot;", "#039;"})
     while (has(name, entity)) name.erase(name.find(entity), entity.size());
@@ -24,7 +24,8 @@ std::string as_moodle_folder(std::string name) {
   return without_margins(name);
 }
 
-// The code relies on the positions of these columns, which are the same in every language.
+// Has somebody reordered the columns? The headings may be in any language, so this file finds these
+// columns by their positions, which Moodle keeps the same in every language.
 bool has_moved_columns(const CsvRow& head) {
   const auto is_outside = [&](const char* heading, std::size_t first, std::size_t last) {
     const std::size_t at = column_in(head, heading);
@@ -148,13 +149,15 @@ void Worksheet::compare_maxima(const ClassRow& row, GradeImport& result) const {
   result.notes.push_back(say("class.worksheet-max-high", max, row.max));
 }
 
-// Returns why Moodle would skip this line, or "" if Moodle accepts it. In every language, these
-// columns follow the grade: its maximum or its scale (several lines), the state of a marking
-// workflow if there is one, and whether the grade can be changed.
+// Returns why Moodle would skip this line, or "" if Moodle accepts it. In every language, the
+// grade's column is followed by these columns: the maximum grade, or instead a scale with one value
+// per line; the state of the marking workflow, if one is used; and whether the grade can be
+// changed.
 std::string Worksheet::why_skipped(std::size_t line, const ClassRow& row) const {
   CsvRow cells = table_[line];
   cells.resize(cells.size() + 3);
-  // A comment may have several lines too, but only a scale is the same in the first and last row.
+  // A cell with line breaks could be a scale or a feedback comment. It is taken to be a scale if
+  // the first and the last row have the same text in that column.
   const bool has_scale =
       has(cells[grade_ + 1], "\n") && table_[1][grade_ + 1] == table_.back()[grade_ + 1];
   if (has_scale || !cell(line, "Scale").empty())

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Moodle's grading worksheet, in any language. A line begins with an identifier such as
-// "Participant 12". For group work the worksheet has a line for each member, while the export has
-// one folder with the group's name and the group's number.
+// Reads and fills in Moodle's grading worksheet, a CSV file that may be in any language. A line
+// begins with an identifier such as "Participant 12". For group work the worksheet has a line for
+// each member, while the export of submissions has one folder with the group's name and number.
 //
 // Interface:
 //   Worksheet(table, column, learners)   REQUIRES: the table has the grade's column

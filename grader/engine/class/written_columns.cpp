@@ -24,8 +24,9 @@ int likeness(const WrittenColumn& column, const WrittenPart& part) {
   return (asks_alike ? 2 : 0) + (column.file == part.file ? 1 : 0);
 }
 
-// The maxima that were used for grading. Rows that have written points are preferred, because rows
-// without points adopt a changed maximum at once.
+// The maximum points of each written part, as they were when the teacher graded. They are taken
+// from a row that has written points, if possible. A row without points is less reliable, because
+// it is updated as soon as a maximum changes.
 std::vector<int> graded_maxima(const ClassRows& rows) {
   std::pair<bool, std::size_t> best;
   std::vector<int> maxima;

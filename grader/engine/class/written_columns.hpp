@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Which column of decisions.csv holds the points of which written part (docs/decisions/0081).
+// An assignment may have several written parts. This file decides which column of decisions.csv
+// holds the points for each part (docs/decisions/0081).
 //
 // Interface:
-//   columns_for_parts(known, parts)   updates the columns of the last run. A part is recognised by
-//                                     its questions, or failing that by its file's name
+//   columns_for_parts(known, parts)   assigns the parts to the columns `known` from the last run,
+//                                     and adds columns for new parts. A part is recognised by its
+//                                     questions, or failing that by its file's name
 //   require_older_order(rows, parts)  for older results, which identify parts only by position:
 //                                     throws UsageError if the parts may have been reordered
 //   maxima_of(columns)                each column's maximum; 0 for a part that was removed

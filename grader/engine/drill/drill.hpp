@@ -1,15 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// A drill: which of a task's known bugs do the learner's own tests catch? (Decision 0085.)
+// Runs a drill: finds out which of a task's known bugs (its mutants) the learner's own tests catch
+// (decision 0085). To save time, the bugs are compiled into one *shared build*, in which an
+// environment variable switches on one bug at a time.
 //
 // Interface: drill(course, bugs, tests, jobs, progress). `course` must include the learner's own
 // tests.
 //
-// Invariants: a test counts only if it passes on the reference, and in the shared build while no
-// bug is switched on. A bug is caught if a test that counts fails on it. Nothing is recorded, and
-// the learner's src/ is neither read nor written. A fault of the machine is a MachineError.
-// Thread rule: as judge().
+// Invariants: a learner's test counts only if it passes twice: on the reference, and in the shared
+// build with all bugs switched off. A bug is caught if such a test fails on it. No progress is
+// recorded, and the learner's src/ is neither read nor written. A fault of the machine throws
+// MachineError.
+// Thread rule: the same as for judge().
 #pragma once
 
 #include <grader/course/request.hpp>

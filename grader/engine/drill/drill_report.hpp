@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What a drill prints.
+// Formats the result of a drill (drill.hpp) for the terminal.
 //
 // Interface:
 //   drill_text(task, bugs, result)          the rejected tests, and how many bugs were caught

@@ -14,8 +14,8 @@
 namespace grader {
 namespace {
 
-// Is it impossible for a learner's test to catch this mutant? Such tests run without a sanitizer,
-// and cannot require that some code fails to compile.
+// Is it impossible for a learner's test to catch this mutant? A learner's tests run without a
+// sanitizer in a drill, and cannot check that some code fails to compile.
 bool is_out_of_reach(const Course& course, const Mutant& mutant) {
   const auto must_not_compile = [&](const std::string& id) {
     return course.test(id)->flavour == Flavour::compile;
@@ -24,8 +24,9 @@ bool is_out_of_reach(const Course& course, const Mutant& mutant) {
          std::ranges::all_of(mutant.killed_by, must_not_compile);
 }
 
-// A variant's objects are stored beside the variant's folder. This folder is placed so that they go
-// to the ordinary object store, which has a size budget and outlives the drill.
+// Returns an empty folder for the source files of a bug. ObjectStore puts their object files into
+// store/ next to that folder. The folder is therefore directly in the build folder, so that the
+// objects go to the ordinary store, which has a size limit and is kept after the drill.
 std::filesystem::path emptied_variant_folder(const Course& course, const std::string& id) {
   std::filesystem::path folder = build_folder(course.root, Sanitize::none) / ("drill-" + id);
   std::filesystem::remove_all(folder);

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The mutants that a drill of one task uses, and their builds (decision 0085).
+// Selects and builds the bugs (mutants) on which a drill runs a learner's tests (decision 0085).
 //
 // Interface:
 //   require_known_bugs(course, task)   throws UsageError if there are no mutants, as in a handout
 //   KnownBugs bugs(course, task)       blocks while another drill of the same task is running
-//   bugs.all(), bugs.left_out()
+//   bugs.all(), bugs.left_out()        the bugs that the drill uses, and how many it cannot use
 //   bugs.build_shared(tests, jobs)     programs that hold all bugs. REQUIRES: have_shared_build()
 //   bugs.selection_of(bug)             the environment setting that enables one bug in that build
 //   bugs.build_alone(bug, tests)       programs that hold this bug and no other

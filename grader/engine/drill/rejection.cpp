@@ -18,8 +18,9 @@ namespace grader {
 namespace {
 
 constexpr std::size_t rejection_line_bytes_max = 400;
-// Strings shorter than the minimum could occur in any sentence by chance. Strings longer than the
-// maximum are matched by their start, because reported values may be truncated.
+// Limits for recognising a string literal of the reference in a message. A string shorter than the
+// minimum is ignored, because it could occur in any sentence by chance. A string longer than the
+// maximum is matched only by its start, because a reported value may be truncated.
 constexpr std::size_t quoted_bytes_min = 12;
 constexpr std::size_t quoted_bytes_max = 24;
 

@@ -12,7 +12,7 @@
 // Invariants: an explanation quotes source lines only from my_tests/. It contains no stack trace,
 // no output of the program, and no compiler error from inside the reference. A message or a value
 // is cut off where it begins to quote a string of the reference, such as an assertion's message.
-// Thread rule: reads only.
+// Thread rule: any thread. Files are only read, never written.
 #pragma once
 
 #include <grader/course/manifest.hpp>

@@ -1,16 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The files that a handout or a package gets from the teacher's folder (docs/decisions/0077).
+// Selects and generates the files that a handout or a package gets from the teacher's folder
+// (docs/decisions/0077).
 //
 // Interface:
-//   derived_syllabus(syllabus)           the list of assignments that read_syllabus() reads
-//   assignment_files(course, syllabus)   that list, a README made from it, and the files it names.
-//                                        Throws UsageError if a file may hold a class's data
+//   derived_syllabus(syllabus)           the file that lists the assignments, in the format that
+//                                        read_syllabus() reads
+//   assignment_files(course, syllabus)   that list, a README made from it, and the files that it
+//                                        names. Throws UsageError if one of these files may hold
+//                                        students' data (class_data.hpp)
 //   files_for_learners(syllabus)         maps each file's path in the handout to the teacher's path
 //   with_assigned_points(course, ..)     a lab's README with the teacher's points in its table
 //
-// Thread rule: reads only.
+// Thread rule: any thread. Files are only read, never written.
 #pragma once
 
 #include <grader/engine/handout/contents.hpp>

@@ -66,7 +66,7 @@ std::string Clone::value(const Words& words) {
   return output.substr(0, output.find('\n'));
 }
 
-// In a fork, `origin` is the learner's own repository.
+// `upstream` is preferred, because in a fork `origin` is the learner's own repository.
 std::string Clone::default_remote() {
   for (const char* const remote : {"upstream", "origin"})
     if (ask({"remote", "get-url", remote})) return remote;
@@ -85,7 +85,7 @@ FetchedCourse Clone::fetch(const std::string& from) {
   const auto get = [&](const std::string& name) {
     return ask({"fetch", "--quiet", "--no-tags", "--", source, name}).has_value();
   };
-  // The HEAD of a bare repository may name a branch that nobody has pushed.
+  // Fall back to `main`, because a bare repository's HEAD may name a branch that was never pushed.
   if (!get(wanted) && !get("main"))
     throw UsageError(say("update.not-fetched", fetched.address, read_text(scratch_ / "stderr")));
   fetched.commit = value({"rev-parse", "FETCH_HEAD^{commit}"});

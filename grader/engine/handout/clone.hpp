@@ -13,7 +13,8 @@
 //   export_files(commit, ..)   writes the commit's version of these paths into a folder
 //   starter_history(commit)    for each file under labs/*/src, the blob ids of its versions
 //   commit_work()              commits what is staged, then the other edits of tracked files
-//   commit_merge(commit, ..)   records the paths, as they are now, as the merge of this commit
+//   commit_merge(commit, ..)   makes a merge commit of HEAD and `commit`, taking these paths as
+//                              they are in the working tree
 //
 // The learner's git configuration applies, because a fetch may need it. Commits do not run the
 // commit hooks, and work even if the learner has not configured a user name.

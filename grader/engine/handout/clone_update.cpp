@@ -58,7 +58,8 @@ class CloneUpdater {
     result_.source = course.address;
     const Clone::Paths changed = clone_.changed_paths(course.base, course.commit);
     history_ = clone_.starter_history(course.commit);
-    // All starters are examined too, because an earlier `git pull` may have left old contracts.
+    // Examine all starter files, even those that this update does not change. After an earlier
+    // plain `git pull`, the learner's versions may still have outdated contracts (comments).
     Clone::Paths paths = changed;
     for (const auto& [path, versions] : history_) paths.insert(path);
     clone_.export_files(course.base, paths, scratch_ / "was");
@@ -96,7 +97,8 @@ class CloneUpdater {
                       const std::optional<std::string>& was, const std::string& comes) {
     if (has("\n" + mine, "\n<<<<<<< ") && has(mine, "\n>>>>>>> "))
       throw UsageError(say("update.markers", path));
-    // Without a base version, the learner has added a file of the same name, and it stays as it is.
+    // If the old course had no such file (`was` is empty), the learner created a file of the same
+    // name. The learner's file then stays as it is.
     MergedSource merged{mine, false};
     if (was) {
       std::vector<std::string> older = {*was};

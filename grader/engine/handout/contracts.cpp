@@ -18,11 +18,12 @@ struct Contract {
   const SourceComment* newer = nullptr;
   std::vector<std::string> lines;  // the lines to write into the learner's file
   std::string now;
-  std::optional<std::string> base;  // nullopt if the base starter had no such place
-  std::set<std::string> earlier;    // all earlier texts that differ from `now`
-  bool is_added = false;            // true if some earlier starter lacked this comment's place
+  // The text in the starter that the learner began with; nullopt if that starter had no such place.
+  std::optional<std::string> base;
+  std::set<std::string> earlier;  // all earlier texts that differ from `now`
+  bool is_added = false;          // true if some earlier starter lacked this comment's place
   const SourceComment* anchored = nullptr;  // the learner's comment at the same place
-  const SourceComment* found = nullptr;     // the learner's comment that is this contract
+  const SourceComment* found = nullptr;     // the comment in the learner's file that matches it
 };
 
 // Is the text long enough to identify a comment? Fewer than three words could match by chance.
@@ -156,9 +157,10 @@ class ContractFinder {
   std::set<const SourceComment*> taken_;
 };
 
-// Does a contract that was not found make the merge incomplete? It does if the contract has
-// changed, or if an earlier merge has dropped its function. A contract that the base starter did
-// not have is merged together with its code instead (merge.hpp).
+// This contract was not found in the learner's file. Should the merge be reported as incomplete?
+// Yes, if the course has changed the contract, or if an earlier merge failed to add the function
+// that it describes. No, if the base starter did not have the contract: merge.hpp then adds it
+// together with its code.
 bool is_missed(const Contract& contract, const Outline& newer) {
   if (!contract.base || contract.now.empty()) return false;
   const bool is_of_function = contract.newer->slot == 0 &&
@@ -226,7 +228,8 @@ MergedSource with_contracts(const std::string& text, const std::vector<Outline>&
   std::vector<Contract> contracts = ContractFinder(mine).find(older, newer);
   std::vector<std::string> lines = lines_of(text);
   for (std::string& line : lines) line += "\n";
-  // Work backwards, because a comment may be inserted before a line whose own comment changes too.
+  // Work from the end of the file to its start. A line may get a new comment above it and a new
+  // trailing comment, and the trailing one must be replaced first, while its column is still valid.
   std::sort(contracts.begin(), contracts.end(), [](const Contract& a, const Contract& b) {
     return std::greater<>()(a.found, b.found);
   });

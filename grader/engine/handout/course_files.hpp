@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Which files of a teacher's clone belong to the course.
+// Lists the files in a teacher's clone that belong to the course.
 //
 // Interface:
 //   course_files(root).all        the files that git tracks, plus `added`; sorted. Excludes the
@@ -14,7 +14,7 @@
 //
 // A teacher's clone also holds notes, grades and submissions, so an untracked file is included only
 // if it is in a folder that the build reads. An editor's backup files are in none of the lists.
-// Thread rule: as os::run_process.
+// Thread rule: the same as for os::run_process.
 #pragma once
 
 #include <filesystem>
@@ -23,7 +23,7 @@
 
 namespace grader {
 
-struct CourseFiles {  // relative to the root, with slashes
+struct CourseFiles {  // paths are relative to the root, with forward slashes
   std::vector<std::string> all;
   std::vector<std::string> added;
   std::vector<std::string> left_out;

@@ -10,9 +10,9 @@
 //                                                there is a conflict, or git is missing
 //   with_lf(text)                                the text with each CRLF replaced by LF
 //
-// A learner's file gets the newer comments (contracts.hpp) and the newer messages of its stubs. It
-// gets newer code only if the course has purely added code, because the learner may be using a name
-// that the course has removed.
+// A learner's file gets the newer comments (contracts.hpp) and the newer messages of its stubs.
+// Changes to the code are applied only if they are pure additions. Otherwise the merge might remove
+// a name that the learner's code uses.
 // Invariants: the learner's code, line endings and byte order mark are kept. There are no conflict
 // markers.
 // Thread rule: one caller per scratch folder.

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What `handout` and `package` tell a teacher about the contents, before anything is published.
+// Writes the notes that `handout` and `package` print for a teacher, about what is included and
+// what is left out. The teacher can check them before publishing anything.
 #include <grader/course/catalogue.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/handout/assignment_files.hpp>
@@ -17,7 +18,8 @@ namespace grader {
 
 namespace {
 
-// Starters are derived from the solutions, so nothing else in labs/NN/src is handed out.
+// Warns about files in labs/NN/src that have no counterpart under solutions/. The handout's
+// starters are generated from the solutions, so such a file is not handed out.
 void note_files_beside_starters(const Course& course, const Lab& lab,
                                 std::vector<std::string>& notes) {
   for (const std::filesystem::path& file : files_under(course.root / "labs" / lab.folder / "src")) {
@@ -47,7 +49,7 @@ std::vector<std::string> file_notes(const Course& course, const HandoutPlan* pla
 }
 
 std::vector<std::string> plan_notes(const Course& course, const HandoutPlan& plan) {
-  // By the id of the message that shows them.
+  // Maps the id of a message to the labs, tasks or assignments that the message lists.
   std::map<std::string, std::vector<std::string>> lists;
   const auto add = [&](const std::string& id, const std::string& word) {
     if (std::ranges::count(lists[id], word) == 0) lists[id].push_back(word);

@@ -10,7 +10,8 @@
 namespace grader {
 namespace {
 
-// The name that these tokens declare: a function if any, else a type or namespace, else a variable.
+// The name that these tokens declare. A function's name is preferred, then that of a type or a
+// namespace, and then that of a variable.
 std::string declared_name(const std::vector<std::string>& tokens) {
   static const std::set<std::string> keywords = {"requires", "explicit", "decltype",
                                                  "alignas",  "noexcept", "sizeof"};
@@ -64,7 +65,7 @@ class Outliner {
 
   void take_token(const Lexeme& lexeme) {
     const std::string& token = lexeme.text;
-    // An enum's last value has no `;`.
+    // A `}` also ends the current declaration, because an enum's last value has no `;` after it.
     if (token == "}" && depth_ == 0 && !head_.empty()) end(token);
     if (head_.empty()) begin(lexeme);
     const bool is_stub_text =
@@ -110,7 +111,7 @@ class Outliner {
 
   Outline outline_;
   std::vector<std::string> head_;     // the tokens of the declaration that is being read
-  std::vector<SourceComment> above_;  // comments that wait for their declaration
+  std::vector<SourceComment> above_;  // comments whose declaration has not been read yet
   std::vector<std::string> scopes_;
   int depth_ = 0;   // of parentheses
   int inside_ = 0;  // counts the comments inside and after the last declaration

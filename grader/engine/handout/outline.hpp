@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The comments of a C++ file, each with the declaration that it belongs to.
+// Finds the comments of a C++ file, and the declaration that each of them belongs to.
 //
 // Interface:
 //   outline_of(text)                      the file's tokens, declarations and `//` comments
@@ -10,7 +10,7 @@
 // This is not a real parser. A "declaration" is any run of tokens that ends at a `;`, a `{` or a
 // `}`, or a preprocessor line, so a statement counts too. Any text has an outline, even if it does
 // not compile.
-// Invariant: heads and names do not depend on spaces, line breaks or comments.
+// Invariant: a Declaration's `head` and `name` do not depend on spaces, line breaks or comments.
 // Thread rule: pure.
 #pragma once
 
@@ -21,7 +21,7 @@
 namespace grader {
 
 struct Declaration {
-  std::string head;  // its scope and its tokens, up to a constructor's initialisers
+  std::string head;  // its scope and its tokens, without a constructor's initialiser list
   std::string name;  // its scope and its name: overloads share it
 };
 
@@ -30,10 +30,12 @@ struct SourceComment {
   // The position relative to the declaration. 0: directly above; -1, -2: further up; 1, 2: inside
   // the declaration or after it.
   int slot = 0;
-  std::size_t line = 0;            // the comment's first line, counted from 0
-  std::size_t column = 0;          // of the `//`
-  bool is_trailing = false;        // is there code before it on its line?
-  std::vector<std::string> lines;  // each starts at its `//`; empty if slot 0 has no comment
+  std::size_t line = 0;      // the comment's first line, counted from 0
+  std::size_t column = 0;    // of the `//`
+  bool is_trailing = false;  // is there code before it on its line?
+  // The lines, each starting at its `//`. A declaration without a comment directly above it gets an
+  // entry for slot 0 with no lines, which marks where a comment could be inserted.
+  std::vector<std::string> lines;
 };
 
 struct Outline {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The pages that a handout has in place of the course's pages, which promise a reference solution
-// that the handout does not contain.
+// Generates a handout's versions of the course's pages. The originals do not fit, because they
+// refer to the reference solution, which a handout does not contain.
 //
 // Interface: page_in_handout(course, plan, path) is the text of this page in the handout.
 //
@@ -15,7 +15,7 @@
 // workshop's README, in English and in Chinese, is made from a template, in which
 // @STEPS@, @PARTS@ and @FINALE@ describe the exercises. Any other page only goes through
 // open_page().
-// Thread rule: reads only.
+// Thread rule: any thread. Files are only read, never written.
 #pragma once
 
 #include <grader/engine/handout/contents.hpp>

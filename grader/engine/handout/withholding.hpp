@@ -7,9 +7,10 @@
 //
 // Hints are a task's section of hints.md, its translation, and files like 3j-hints.json. Answers
 // are the <details> blocks titled "Answer". Other <details> blocks also give something away, so
-// they are removed if either hints or answers are withheld. Only the blocks about given code always
-// stay. A page that belongs to no task is affected if any task of its lab is.
-// Thread rule: reads only.
+// they are removed if either hints or answers are withheld. Blocks about given code are never
+// removed. A page that belongs to a lab, but to no single task, loses its blocks if any task of
+// that lab is named.
+// Thread rule: any thread. Files are only read, never written.
 #pragma once
 
 #include <grader/engine/handout/contents.hpp>

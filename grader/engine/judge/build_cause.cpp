@@ -18,7 +18,7 @@
 namespace grader {
 namespace {
 
-// Some searches are quadratic, and a submission may be huge.
+// These limits keep the search fast: parts of it take quadratic time, and a submission may be huge.
 constexpr std::size_t traced_tokens_max = 20'000;
 constexpr std::size_t traced_bytes_max = 16'000;
 
@@ -152,7 +152,8 @@ MaybeCause unfinished_end(const BuildClues& clues, const EditedFile& file) {
   return BuildCause{last->line, say("cause.unfinished")};
 }
 
-// Macros that begin with PATINA_ are the course's, and are meant for other files.
+// Finds a learner's macro whose name appears in the code that failed to compile. Macros that begin
+// with PATINA_ are skipped: they come from the course, and are meant to affect other files.
 MaybeCause leaking_macro(const BuildClues& clues, const EditedFile& file) {
   if (!clues.is_elsewhere()) return {};
   const std::string excerpt = clues.error.excerpt.substr(0, traced_bytes_max);

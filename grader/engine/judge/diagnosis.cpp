@@ -55,15 +55,17 @@ bool has_leaked(const TestResult& test) {
   return has(test.failure->expression, "bytes_leaked_by");
 }
 
-// The failure of `plain`, with the stack at which LeakSanitizer saw the memory allocated.
+// Returns the result `plain`, with the stack trace of the leaked allocation added from the rerun
+// under LeakSanitizer.
 TestResult with_allocation(TestResult plain, const TestResult& sanitized) {
   if (sanitized.verdict == Verdict::leak && sanitized.failure && plain.failure)
     plain.failure->detail = sanitized.failure->detail;
   return plain;
 }
 
-// Makes the request use the same tree for each earlier task as `run` did. Choosing the trees again
-// would first judge every earlier task under the sanitizer.
+// A task is built on either the learner's code or the reference for each earlier task. This makes
+// the rerun repeat the choice that `run` made. To choose again, the grader would first have to
+// judge every earlier task under the sanitizer, which is slow.
 void keep_base_of(const Course& course, const RunResult& run, Request& request) {
   const Lab& lab = course.lab_of(course.task_of(*request.tests.front()));
   if (request.base != Base::automatic || !has_solutions(course, lab)) return;
@@ -72,8 +74,9 @@ void keep_base_of(const Course& course, const RunResult& run, Request& request) 
     if (tree == "labs") request.own_tasks.insert(task);
 }
 
-// Did the rerun find undefined behaviour? A library assertion counts only in the learner's files.
-// If the test itself reads an empty optional, the learner's wrong answer is the better explanation.
+// Did the rerun find undefined behaviour? A failed library assertion counts only if it is in the
+// learner's files. For example, the test itself may read an empty optional that the learner's code
+// returned. The original report of a wrong answer explains that better.
 bool explain_undefined(TestResult& test, Recheck check) {
   if (!test.failure) return false;
   if (check == Recheck::address_sanitizer) return test.verdict == Verdict::ub;

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What the compiler and the standard library can add to the report of a failure.
+// Adds likely causes to the report of a failed test: compiler warnings, and the findings of a rerun
+// with the standard library's assertions or a sanitizer.
 //
 // Interface:
 //   attach_warnings(course, program)
@@ -15,7 +16,7 @@
 //   is_recheck_wanted()          false iff PATINA_RECHECK=0, which turns automatic reruns off
 //
 // Invariant: these functions never make a passing test fail, and never change the points.
-// Thread rule: as judge().
+// Thread rule: the same as for judge().
 #pragma once
 
 #include <grader/course/request.hpp>

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What to do about the compiler errors that beginners meet most, in GCC's words or in clang's.
+// Suggests a fix for the compiler errors that beginners meet most often. It recognises the messages
+// of both GCC and clang.
 //
 // Interface: advice_for(course, error) is one sentence. It is empty for an error of another kind,
 // and for one outside the learner's files.

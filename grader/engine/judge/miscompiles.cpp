@@ -13,7 +13,8 @@
 namespace grader {
 namespace {
 
-// A task's file has about 10 KB. The search is quadratic at worst, and a submission may be huge.
+// Larger files are skipped, because the search can take quadratic time. A task's file normally has
+// about 10 KB, but a submitted one may be huge.
 constexpr std::uintmax_t searched_bytes_max = 50'000;
 
 // Reads what CMake detected about the compiler, from CMakeFiles/VERSION/CMakeCXXCompiler.cmake.
@@ -29,7 +30,9 @@ bool is_built_by_gcc_12(const std::filesystem::path& folder) {
   return false;
 }
 
-// Prefers a trap of the kind `in_braces`, because a temporary in braces is harmless for most types.
+// Returns a warning about a co_await in the task that GCC 12 may miscompile, or "". A finding of
+// the kind `in_braces` is preferred, because the other kind, a temporary, is harmless for most
+// types.
 std::string caution_about(const Course& course, const Task& task) {
   std::string about_temporary;
   for (const std::string& name : task.files) {

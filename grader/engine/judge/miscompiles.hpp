@@ -5,7 +5,7 @@
 //
 // Interface: note_miscompiles(course, sanitize, run) fills in TestResult::caution. It changes no
 // verdict. REQUIRES: the run is of the learner's code.
-// Thread rule: reads only.
+// Thread rule: any thread. Files are only read, never written.
 #pragma once
 
 #include <grader/course/request.hpp>

@@ -37,9 +37,10 @@ bool fails_alike(const Json& row, const Symptom& seen) {
   return sign.empty() || (sign == seen.sign && row_entry(row, "values", seen.test) == seen.value);
 }
 
-// Tests with real threads, and campaigns, find a mistake only by chance. They are ignored unless
-// the mutant's note names them. A row without marks has too little other evidence, so there
-// campaigns still count.
+// Should this test be ignored when a row is matched? Tests with real threads, and campaigns (runs
+// with many random seeds), find a mistake only by chance. They are ignored unless the mutant's note
+// lists them in `killed_by`. The exception is a row without "marks" (see mark_of): it has too
+// little other evidence, so campaigns still count there.
 bool is_by_luck(const Course& course, const Json& row, const Symptom& seen) {
   if (!row_entry(row, "signs", seen.test).empty()) return false;
   const Test* const entry = course.test(seen.test);
@@ -47,7 +48,8 @@ bool is_by_luck(const Course& course, const Json& row, const Symptom& seen) {
          (seen.is_campaign && row.contains("marks"));
 }
 
-// Does the row record more than verdicts? A bare "WRONG" would match the opposite mistake too.
+// Does the row record more than verdicts? A bare "WRONG" is not enough to name a mistake, because a
+// quite different mistake may fail the same tests.
 bool is_specific(const Course& course, const Json& row, const std::vector<Symptom>& symptoms) {
   return std::ranges::any_of(symptoms, [&](const Symptom& seen) {
     return !is_by_luck(course, row, seen) && (has(row_entry(row, "signs", seen.test), " ") ||
@@ -102,7 +104,8 @@ std::string value_of(const TestResult& test) {
 
 std::string mark_of(const TestResult& test) {
   std::string text = sign_of(test);
-  // Leave out the steps of a search, which depend on the design of the code and on shrinking.
+  // Add the failing step, unless the test searches through schedules or simulated runs. Those steps
+  // depend on the design of the learner's code, and on how the failing run was shrunk.
   if (test.failure && test.choices.empty() && test.moments.empty() && test.threads.empty()) {
     for (const Step& step : test.failure->steps)
       if (step.number == test.failure->failing_step) text += " " + step.text;

@@ -1,18 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Uses the kill matrix to tell a learner which known mistake (a mutant) fails the tests in the same
-// way as the learner's code.
+// Tells a learner which known mistake (a mutant) fails the tests in the same way as the learner's
+// code. It uses the kill matrix, which has a row for each mutant that records which tests fail on
+// it, and how.
 //
 // Interface:
 //   sign_of, value_of, mark_of          how a test failed, as a row of the matrix records it
-//   symptoms_of(task)                   the sign, value and mark of each test that has an outcome
+//   symptoms_of(task)                   the sign, value and mark of each test that ran and passed
+//                                       or failed
 //   matching_mutant(.., rows, ..)       the id of the only row that matches; empty if in doubt
 //   name_misconceptions(course, run)    adds that mutant's description to the task's failing tests
 //
 // Invariant: a mutant is named only if the same tests fail, every detail in its row matches, the
 // row records more than just verdicts, and no other row matches.
-// Thread rule: as the file system.
+// Thread rule: no lock is taken, so two calls at the same time must not write the same files.
 #pragma once
 
 #include <grader/course/mutants/kill_matrix.hpp>

@@ -86,8 +86,8 @@ SubmissionBuild::SubmissionBuild(const Course& course, Request request,
   files_.insert(starters_.begin(), starters_.end());
   mirror_course(course.root, folder, &files_, course.syllabus.hidden_files);
   copy_ = load_course(folder);
-  // Only the tests are copied from the syllabus, because a teacher's points must not change a
-  // verdict.
+  // Only the private tests are copied from the syllabus. The teacher's points are left out, because
+  // they must not affect a verdict.
   add_private_tests(copy_, course.syllabus);
   for (const Test*& test : request_.tests) test = copy_.test(test->id);
   request_.is_untrusted = true;
@@ -112,8 +112,8 @@ SubmissionBuild::SubmissionBuild(const Course& course, Request request,
   }
 }
 
-// judge() applies the gate only to the labs that it judges. Their code may include files of earlier
-// labs, so those files are checked here.
+// judge() runs the gate (the check for forbidden code) only on the labs that it judges. Their code
+// may include files of earlier labs, so those files are checked here.
 void SubmissionBuild::note_refused(const Lab& lab) {
   for (const GateFinding& finding : gate(copy_, lab, Tree::labs, GateScope::all_files))
     if (refused_.emplace(finding.file, lab.id).second && request_.base == Base::labs)
@@ -202,9 +202,9 @@ bool SubmissionBuild::passes_public_tests(const std::string& task) {
   return passes_public_[task];
 }
 
-// Retries a task that has data files, such as an attack script, on top of the learner's passing
-// tasks. Correct Raft implementations send different messages, and the learner wrote the script
-// against their own.
+// Retries a task that has data files, such as an attack script, with the learner's own code for the
+// earlier tasks that pass. The learner wrote the script against their own Raft. It may not work
+// against the reference, because two correct implementations can send different messages.
 void SubmissionBuild::try_data_on_own_files(TaskResult& result) {
   const Task& task = *copy_.task(result.id);
   const auto is_wrong = [](const TestResult& test) { return test.verdict == Verdict::wrong; };

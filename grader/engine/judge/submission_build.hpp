@@ -7,15 +7,16 @@
 // Interface:
 //   SubmissionBuild build(course, request, submission, folder, progress, run)   makes the copy
 //   build.judge_tasks(tasks)          fills in these results, which are part of `run`
-//   own_bases(handed, task, failed)   if `task` does not build on top of the reference, it is
-//                                     retried on top of each of these sets of the learner's own
-//                                     tasks
+//   own_bases(handed, task, failed)   a task is first built with the reference's code for the other
+//                                     tasks. If that fails, it is retried once for each set that
+//                                     this function returns, with the learner's code for the tasks
+//                                     in that set
 //
-// A learner's .cpp files are added only if the linker misses a symbol, so a stray file breaks
-// nothing.
+// A learner's .cpp files are added only if the linker reports an undefined symbol, so a stray file
+// breaks nothing.
 // Invariant: a further attempt never lowers a task's score.
 // REQUIRES: the folder's lock is held; tasks are judged in the course's order.
-// Thread rule: as judge().
+// Thread rule: the same as for judge().
 #pragma once
 
 #include <grader/engine/judge/engine.hpp>
@@ -52,7 +53,8 @@ class SubmissionBuild {
   Texts starters_;
   Texts files_;  // all of labs/*/src
   std::set<std::string> for_linking_;
-  // Maps a refused file of an earlier lab to its lab's id.
+  // Maps each file of an earlier lab that the gate (the check for forbidden code) has refused to
+  // the id of that lab.
   std::map<std::string, std::string> refused_;
   Course copy_;
   Request request_;  // its tests point into copy_

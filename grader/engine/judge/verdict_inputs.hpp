@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The files of a course that can change a verdict: all inputs of the build, and the grader's code
-// that builds, runs and judges.
+// Lists the files of a course that can change a verdict: all inputs of the build, and the grader's
+// code that builds, runs and judges.
 //
 // Interface: verdict_inputs(root), relative to the root.
-// Thread rule: reads only.
+// Thread rule: any thread. Files are only read, never written.
 #pragma once
 
 #include <filesystem>

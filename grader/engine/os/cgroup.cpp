@@ -31,8 +31,8 @@ void tighten(CgroupLimits& limits, const fs::path& folder) {
 }  // namespace
 
 // A line of /proc/self/cgroup is "0::/path" in v2, and "3:cpu,cpuacct:/path" in v1. Many containers
-// mount their own cgroup as the root, so that the path does not exist. The root is therefore read
-// too.
+// mount their own cgroup directly at /sys/fs/cgroup, so no folder for that path exists. The limits
+// in the top folder are therefore read too.
 CgroupLimits cgroup_limits(const fs::path& root) {
   CgroupLimits limits;
   std::ifstream stream(root / "proc/self/cgroup");

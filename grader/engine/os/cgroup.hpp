@@ -1,16 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The processors and memory that a container, or any other cgroup, lets this process use. Inside a
-// cgroup, the usual system calls still report the whole machine.
+// Finds out how many processors and how much memory a container, or any other cgroup, lets this
+// process use. The usual system calls are no help, because they report the whole machine.
 //
 // Interface:
 //   cgroup_limits(root)               the tightest limits of our cgroup and of those above it, in
 //                                     cgroup v1 and v2. `root` holds proc/ and sys/
 //   jobs_within(limits, processors)   how many compilers may run at once; at least one
 //
-// patina_jobs of grader/cmake/build.sh follows the same rules.
-// Thread rule: reads only.
+// The shell function patina_jobs in grader/cmake/build.sh computes the number of jobs in the same
+// way.
+// Thread rule: any thread. Files are only read, never written.
 #pragma once
 
 #include <cstdint>

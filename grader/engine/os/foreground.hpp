@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// `watch` builds in the background. This tells it that the user is waiting for another command in
-// the same course.
+// Lets `watch` find out that the user is waiting for another command in the same course, such as
+// `run`. `watch` then pauses its background builds, so that they do not slow that command down.
 //
 // Interface:
 //   Foreground foreground(root)   marks this process as such a command while the object lives
@@ -10,7 +10,7 @@
 //
 // The commands take a shared lock, so they never wait for each other. The kernel releases the lock
 // when a process dies.
-// Thread rule: any.
+// Thread rule: safe to call from any thread.
 #pragma once
 
 #include <filesystem>

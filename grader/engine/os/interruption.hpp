@@ -5,8 +5,8 @@
 //
 // Interface: while an Interruption lives, its own thread calls `what_to_stop` fifty times a second.
 // After any result but Stop::nothing, running tests are killed, and supervise(), run_on_workers()
-// and a waiting FileLock throw Interrupted. A compiler is killed too if the result is at least its
-// Command::stopped_with, and run_process() then throws.
+// and a waiting FileLock throw Interrupted. Each compiler's Command::stopped_with says which level
+// of Stop kills it too (os.hpp). If a compiler is killed, run_process() throws.
 // Thread rule: one Interruption at a time.
 #pragma once
 

@@ -35,7 +35,7 @@ std::vector<fs::path> toolchain_folders(const fs::path& compiler) {
   std::error_code absent;
   if (fs::exists(prefix / "conda-meta", absent)) return {prefix};
   if (!fs::exists(prefix / "lib/gcc", absent) && !fs::exists(prefix / "lib/clang", absent))
-    return {compiler};  // a wrapper of the system's compiler
+    return {compiler};  // just a wrapper that starts the system's compiler
   return {prefix / "bin", prefix / "include", prefix / "lib", prefix / "lib64", prefix / "libexec"};
 }
 

@@ -6,12 +6,12 @@
 // Interface:
 //   find_in_path(command)         the program's path; empty if there is none
 //   toolchain_folders(compiler)   the folders that a sandbox has to expose for this compiler
-//   toolchain_folders()           the same for CXX
+//   toolchain_folders()           the same for the compiler in the environment variable CXX
 //   toolchain_prefix()            the folder above CXX's bin/
 //
-// Invariant: the prefix may be somebody's home folder, so it is exposed as a whole only if it is a
-// conda environment.
-// Thread rule: any.
+// Invariant: a sandbox sees the whole prefix only if the prefix is a conda environment. Any other
+// prefix might be somebody's home folder, so only subfolders such as bin/ and lib/ are exposed.
+// Thread rule: safe to call from any thread.
 #pragma once
 
 #include <filesystem>

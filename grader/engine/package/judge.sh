@@ -29,7 +29,8 @@ judge() {  # arguments: the mode, then what to judge
 
 told=$(mktemp)
 judge judge "$@" 2>"$told"
-# Status 75 means that there is no sandbox. The message then explains how to set one up, so the student need not see it.
+# Status 75 means that this machine cannot make a sandbox. The error message then only says how to set one up, which is
+# of no use to a student. So it is hidden, and the submission is judged again in container mode.
 [ "$code" = 75 ] || cat "$told" >&2
 rm -f "$told"
 [ "$code" != 75 ] || judge container "$@"

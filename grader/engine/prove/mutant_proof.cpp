@@ -31,7 +31,8 @@ std::vector<const Test*> tests_among(const Course& course, const std::string& ta
   return tests;
 }
 
-// Is `rule` the test's own rule, or the rule that a simulation found broken?
+// Does the result name this rule of the task's contract? It may be the rule that the test is
+// written to check, or a rule whose violation a simulation detected.
 bool names_rule(const TestResult& result, const std::string& rule) {
   return result.rule == rule || result.broken_rule == rule;
 }

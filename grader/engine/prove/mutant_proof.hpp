@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Proves one mutant: do the tests named in the mutant's note fail, and for the reason given there?
+// Checks that the tests catch one mutant. Each mutant has a note that names the tests that must
+// fail, and the verdict and rule with which they must fail.
 //
 // Interface:
-//   tests_to_run(course, mutant, request)           what the proof runs, by mode
-//   prove_mutant(course, mutant, request, shared)
+//   tests_to_run(course, mutant, request)           the tests to run, for each sanitizer mode
+//   prove_mutant(course, mutant, request, shared)   runs them, and compares with the note
 //
 // Invariant: if a mutant is not killed in the task's shared build, it is built alone from its
 // patch, and that result counts.

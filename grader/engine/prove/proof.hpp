@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The request for `prove`, and its result for one mutant or alternate.
+// The data types of the command `prove`: its request, and its result for one mutant (a wrong
+// solution) or one alternate (another correct solution).
 //
 // Interface: ProveRequest, MutantProof with its Outcome, AlternateProof.
 // Thread rule: plain values.
@@ -20,7 +21,7 @@
 namespace grader {
 
 enum class Outcome {
-  killed,        // the tests named in its note fail, with the verdict given there
+  killed,        // the tests in the mutant's note fail, with the verdict given there
   survived,      // a test that should have failed has passed
   other_reason,  // the tests fail, but with another verdict or rule than the note's
   broken,        // the patch does not apply, or the result does not compile
@@ -30,14 +31,17 @@ struct MutantProof {
   Mutant mutant;
   Outcome outcome = Outcome::broken;
   std::string verdict;                               // the verdict that the mutant got
-  std::vector<std::string> caught_by;                // the tests that failed in its own mode
+  std::vector<std::string> caught_by;                // the tests that failed in the mutant's mode
   std::map<Sanitize, std::vector<std::string>> row;  // failed tests by mode; only if `is_full`
-  std::map<std::string, std::string> signs;          // how the tests of its note fail (sign_of)
-  std::map<std::string, std::string> values;         // the values that they saw (value_of)
-  std::map<std::string, std::string> marks;          // of every failing test (mark_of)
-  // The number of seeds that a campaign needed to fail; the smallest, if several campaigns failed.
+  std::map<std::string, std::string> signs;          // how each test in the note fails (sign_of)
+  std::map<std::string, std::string> values;         // the wrong value in each failure (value_of)
+  std::map<std::string, std::string> marks;          // a digest of each test's failure (mark_of)
+  // How many random seeds a simulated test had to try before it failed. If several such tests
+  // failed, this is the smallest number.
   std::optional<std::int64_t> seeds;
-  std::string detail;  // for the report: why it was not killed, or the rule that a trial broke
+  // For the report: why the mutant was not killed, or which rule a patch of a blind trial broke
+  // (trial.hpp).
+  std::string detail;
   std::int64_t duration_ms = 0;
   std::set<std::string> tests_run;  // the matrix keeps its old results for all other tests
 };
@@ -56,8 +60,9 @@ struct ProveRequest {
   bool is_full = false;       // run all tests of the task; for an alternate, with sanitizers too
   bool counts_seeds = false;  // also run the task's simulated tests, without a sanitizer
   int jobs = 0;
-  int seeds = 0;                // alternates' plain builds also run with `--seeds` of this value
-  TestsByMutant outdated = {};  // for these mutants, run only the killers and the listed tests
+  int seeds = 0;  // if > 0, alternates run with this `--seeds` in the plain build
+  // For a mutant in this map, only the listed tests and the tests in its note are run.
+  TestsByMutant outdated = {};
   // If not empty, `mutants` are the patches of a blind trial, and these tests are run (trial.hpp).
   std::vector<const Test*> trial_tests = {};
 };

@@ -46,7 +46,8 @@ class Head {
     return !holds(":") || words_.back() == "(" || words_.back() == "{";
   }
 
-  // Such a function may run at compile time, where no environment variable can select a mutant.
+  // A constexpr or consteval function may run at compile time, where no environment variable can
+  // select a mutant.
   bool is_constant() const { return holds("constexpr") || holds("consteval"); }
 
  private:

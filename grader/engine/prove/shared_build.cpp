@@ -14,7 +14,8 @@ namespace {
 
 using TextsByFile = std::map<fs::path, std::string>;  // by the path below src/
 
-// Empty if the mutant needs its own build. If its patch does not apply, that build reports the
+// Returns the mutant's patched files, or nothing if the mutant does not fit a schema and needs its
+// own build. A patch that does not apply also returns nothing; the separate build reports the
 // error.
 TextsByFile texts_for_schema(const Course& course, const Mutant& mutant, const fs::path& original) {
   TextsByFile texts;

@@ -1,20 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// One build for the mutants of a task that fit a schema (schema.hpp).
+// Compiles many mutants of a task together, as one schema (schema.hpp), instead of one build each.
 //
 // Interface:
 //   shared_source(course, mutants)       the schema's files, and the numbers of the mutants in them
 //   SharedBuild build(course, mutants, needed, jobs)
-//   build.holds(mutant)
+//   build.holds(mutant)                  is this mutant part of the shared build?
 //   build.run(mutant, sanitize, tests)   the tests' results, or nullopt if this mode has no schema
 //   build.troubles()                     for each mode without a schema, the reason
 //   build.solution_failures()            the tests that the solution itself fails
 //
-// Invariants: a sanitizer mode is built on first use. Its schema is used only if all its tests pass
-// with no mutant selected, which also proves the solution. If the solution fails, run() throws a
-// CourseError. Compile tests cannot run on a schema. With too few mutants, there is no shared
-// build.
+// Invariants: the build for a sanitizer mode is made on first use. It is used only if all its tests
+// pass with no mutant selected, which also shows that the solution passes them. If the solution
+// itself fails a test, run() throws a CourseError. Tests that expect a compile error cannot use the
+// shared build. With too few mutants, there is no shared build.
 // Thread rule: run() from any thread; troubles() and solution_failures() after the last run().
 #pragma once
 

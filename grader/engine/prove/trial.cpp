@@ -8,7 +8,8 @@
 namespace grader {
 namespace {
 
-// Each flavour is built only when its turn comes, since most patches fail a plain test.
+// The tests of each flavour are built only when all earlier flavours have passed. That saves time,
+// because most patches already fail a plain test.
 std::optional<TestResult> first_failure_of(const Course& course, const Mutant& patch,
                                            const std::vector<const Test*>& tests,
                                            SharedBuild& shared) {
@@ -31,7 +32,8 @@ std::optional<TestResult> first_failure_of(const Course& course, const Mutant& p
   return std::nullopt;
 }
 
-// Rejects a patch whose name does not end in .diff. Skipping it silently could hide a survivor.
+// Rejects a patch whose name does not end in .diff. If it were skipped silently, nobody would
+// notice that the tests might not catch it.
 void refuse_other_endings(const Course& course, const std::filesystem::path& folder) {
   std::error_code ignored;
   for (const auto& entry : std::filesystem::directory_iterator(folder, ignored)) {

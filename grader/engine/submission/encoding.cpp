@@ -40,7 +40,8 @@ constexpr std::array<CodePage, 10> code_pages = {{{"GBK", "GBK", 0xA1, 0xD7, 0xA
 bool is_ascii_letter(char32_t c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); }
 bool is_cyrillic(char32_t c) { return c >= U'Ѐ' && c <= U'џ'; }
 
-// Three quarters are enough, because a name may well contain a rare character.
+// Are most characters common ones? Three quarters are enough, because a person's name may well
+// contain a rare character.
 bool is_mostly(std::size_t usual, std::size_t all) { return 4 * usual >= 3 * all; }
 
 // Are most byte pairs common characters of this double-byte code page? A pair in the middle of a
@@ -96,8 +97,8 @@ const CodePage* code_page_named(const std::string& encoding) {
   return nullptr;
 }
 
-// Each word keeps its trailing separator. No code page uses these bytes inside a multi-byte
-// character.
+// Splits the text into words, each with its trailing separator. This is safe before the encoding is
+// known, because no code page uses these separator bytes inside a multi-byte character.
 std::vector<std::string> separated_words(const std::string& text) {
   std::vector<std::string> words(1);
   for (const char c : text) {

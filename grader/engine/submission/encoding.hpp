@@ -5,9 +5,10 @@
 //
 // Interface:
 //   to_utf8(bytes, encoding)           converts with iconv; nullopt if the bytes are invalid
-//   readings_of(bytes, saved, known)   the distinct decodings that look like natural language. A
-//                                      decoding that contains `known` words is preferred. The
-//                                      encoding is certain only if there is just one
+//   readings_of(bytes, saved, known)   tries several code pages, and returns the distinct texts
+//                                      that look like natural language. Texts that contain `known`
+//                                      words are preferred. The encoding is certain only if just
+//                                      one text is returned
 //   words_outside_utf8(text)           the words of a mixed text that are not valid UTF-8
 //   decoded_words(text, encoding)      converts a mixed text to UTF-8, word by word
 //

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The name of a file that was handed in, after browsers, platforms and systems have renamed it.
+// Recognises the name of a submitted file, even after a browser, a course platform or an operating
+// system has changed that name.
 //
 // Interface:
 //   FileName(path)              parses the path's last component
-//   name.is_renamed(original)   "box (1).hpp", "Copy of Box.HPP", "ada_104_9001_box-2.hpp" and
-//                               "box.hpp.txt" are "box.hpp"; "box_helpers.hpp" is not
+//   name.is_renamed(original)   is this a renamed `original`? For "box.hpp", it is true of
+//                               "box (1).hpp", "Copy of Box.HPP", "ada_104_9001_box-2.hpp" and
+//                               "box.hpp.txt", but not of "box_helpers.hpp"
 //   name.is_cxx()               does it have the extension of a C++ file?
 //   name.may_be_cxx()           like is_cxx(), but also true for .txt and for no extension
 //

@@ -24,7 +24,8 @@ constexpr const char* given_code_file = ".grader/handed-out.txt";
 constexpr const char* solution_marker = "// BEGIN SOLUTION";
 constexpr std::size_t given_statements_min = 10;  // fewer could match by chance
 
-// A short checksum of each piece of code up to a semicolon or a brace. Stubs have none.
+// Splits the code at each semicolon and brace, and returns a short checksum of each piece. Pieces
+// that call not_implemented() are skipped.
 std::set<std::string> statements_of(const std::string& text) {
   constexpr std::size_t checksum_digits = 8;
   const std::string source = unspliced(as_source(text));
@@ -87,8 +88,8 @@ bool is_given_reference(const Course& course, const Task& task, const std::strin
   if (std::ranges::any_of(course.syllabus.assignments, gives_it) &&
       checksum_of_code(text) == checksum_of_reference(course, task, file))
     return true;
-  // Handouts never contain the marker, so this file is from a teacher who is trying out the
-  // reference.
+  // Handouts never contain the marker. A file that has it was copied from solutions/, as when a
+  // teacher tries out the grader on the reference, so it is not reported.
   if (has(text, solution_marker)) return false;
   const std::string remembered = remembered_code(course);
   return has(remembered, checksum_of_code(text)) ||

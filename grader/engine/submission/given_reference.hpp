@@ -13,9 +13,9 @@
 //
 // A task is given if an assignment says so, or if a handout made from this clone contained its
 // solution. Changed comments and layout are ignored. Any other edit defeats the check, because this
-// is not plagiarism detection. A workshop's file is the reference except for a few functions, and
-// is recognised by the rest of its code.
-// Thread rule: as the file system.
+// is not plagiarism detection. A workshop's handout has files that are the reference with a few
+// functions left blank. Such a file is recognised by the code outside those functions.
+// Thread rule: no lock is taken, so two calls at the same time must not write the same files.
 #pragma once
 
 #include <grader/engine/submission/submission.hpp>

@@ -14,8 +14,8 @@ namespace {
 
 constexpr std::size_t entity_bytes_max = 12;
 
-// Each call of add() gives consecutive code points to a list of names, starting from the first
-// argument.
+// Maps the name of each entity to its Unicode code point. add(code, names) gives `code` to the
+// first name, code + 1 to the second, and so on.
 std::map<std::string, std::uint32_t> named_entities() {
   std::map<std::string, std::uint32_t> codes = {
       {"quot", '"'},     {"amp", '&'},      {"apos", '\''},    {"lt", '<'},

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The pieces of HTML's syntax that html_text.hpp needs.
+// Parses HTML tags and entities, for html_text.hpp.
 //
 // Interface:
 //   tag_at(html)             the tag at the start of the text; nullopt if it has no closing `>`

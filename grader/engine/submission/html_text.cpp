@@ -121,8 +121,8 @@ class HtmlReader {
     at_ = end;
   }
 
-  // Inside a table cell, line breaks are replaced so that the row stays on one line. Code is
-  // exempt.
+  // Inside a table cell, line breaks are replaced so that the row stays on one line. A <pre> block
+  // in a cell keeps its line breaks, so this returns false there.
   [[nodiscard]] bool is_in_cell() const { return !open_.empty() && open_.back().is_in_cell; }
 
   void end_line() {

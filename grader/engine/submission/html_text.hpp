@@ -4,7 +4,7 @@
 // Converts HTML from a platform's editor or a word processor to plain text.
 //
 // Interface: text_of_html(html) keeps words, lines, a table's columns and a list's numbers.
-// Invariant: anything that a browser shows and plain text cannot is replaced by a placeholder
+// Invariant: anything that plain text cannot show, such as a picture, is replaced by a placeholder
 // (html_marks.hpp). An unknown tag is kept as it was typed, so Box<T> survives. The conversion
 // takes linear time.
 // Thread rule: pure.

@@ -29,7 +29,7 @@ std::string path_beside(const std::string& file, const std::string& name) {
   return (fs::path(file).parent_path() / name).lexically_normal().generic_string();
 }
 
-// A scratch program or a learner's own test, which no test of the lab needs.
+// Is this a scratch program with a main(), or a learner's own test? The lab's tests need neither.
 bool is_program(const HandedFile& file) {
   const std::string text = "\n" + file.entry.text;
   return has(text, "\nint main") || has(text, "\nauto main") || has(text, "\nTEST_CASE");
@@ -86,8 +86,9 @@ class Chooser {
     return path.substr(0, path.size() - inside.size());
   }
 
-  // A copy in a folder like "src/patina/old/" is ignored by the learner's own build, so here it
-  // ranks only as high as a renamed file.
+  // Ranks one version of a task's file; the highest rank is chosen. A backup in a folder like
+  // "src/patina/old/" has the correct name, but the learner's own build ignores it. So it gets no
+  // credit for its name.
   [[nodiscard]] int rank_of(const std::string& place, const HandedFile& file) const {
     const bool is_work = file.entry.kind != Entry::Kind::file ||
                          (!is_same_code(file.entry.text, "") &&
@@ -131,8 +132,8 @@ class Chooser {
     unread_.push_back(place);
   }
 
-  // Is the place editable, and in the src/ of this lab or of an earlier one? Both are on the
-  // include path.
+  // May a learner add a file at this path? The path must be editable, and in the src/ of this lab
+  // or of an earlier lab, because all those folders are on the include path.
   [[nodiscard]] bool may_be_added(const std::string& place) const {
     return std::any_of(course_.labs.begin(), course_.labs.end(), [&](const Lab& lab) {
       const std::string folder = "labs/" + lab.folder + "/";
@@ -141,7 +142,8 @@ class Chooser {
     });
   }
 
-  // Takes the file that matches `is_meant`, if needed. Returns whether the place now has a file.
+  // If `place` has no file yet, takes the submitted file for which `is_meant` is true. Returns
+  // whether the place now has a file.
   template <class IsMeant>
   bool add_if_there(const std::string& place, const IsMeant& is_meant) {
     if (result_.chosen.contains(place) || recognizer_.starter_at(place) != nullptr) return true;
@@ -217,7 +219,8 @@ class Chooser {
   }
 
   static constexpr int work_rank = 2;
-  static constexpr std::size_t includes_max = 3000;  // per lab; each needs a search
+  // Per lab. There is a limit because each #include needs a search through the submitted files.
+  static constexpr std::size_t includes_max = 3000;
 
   const Course& course_;
   const Lab& lab_;

@@ -6,10 +6,11 @@
 // Interface: choose_files(course, lab, judged, recognizer, files). `judged` is the last lab that is
 // judged. A RefusedError says why a file that the lab needs can't be taken.
 //
-// If there are several versions of a task's file, an edited version beats the starter, and then the
-// correct name beats any other name. If two versions differ and have the same rank, they are
-// reported in `rivals`, and neither is chosen.
-// Thread rule: reads only.
+// If there are several versions of a task's file, a version that the learner has edited is
+// preferred to an unchanged starter. Among those, a file with the correct name is preferred to a
+// renamed one. If two different versions are still tied, they are reported in `rivals`, and neither
+// is chosen.
+// Thread rule: any thread. Files are only read, never written.
 #pragma once
 
 #include <grader/engine/submission/recognition.hpp>
@@ -31,7 +32,8 @@ struct LabFiles {
   std::map<std::string, const HandedFile*> chosen;  // by place: the file's path in the course
   std::set<std::string> for_linking;  // places of files that are used only if linking needs them
   std::map<std::string, std::string> rivals;  // maps a place to a message that names both versions
-  // Edited versions that lost to a better one, each with its place.
+  // Edited versions that were not chosen because another version was preferred, each with its
+  // place.
   std::vector<std::pair<std::string, const HandedFile*>> outranked;
 };
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Works out from the folders in a handed-in file's path where the file belongs.
+// Works out where in the course a submitted file belongs, from the folder names in its path.
 //
 // Interface: locate(course, name). A whole course folder may be handed in, so most names are
 // `is_foreign`: the course's own files, and what tools and operating systems leave behind.
-// Thread rule: reads only.
+// Thread rule: any thread. Files are only read, never written.
 #pragma once
 
 #include <grader/course/manifest.hpp>

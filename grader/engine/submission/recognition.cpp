@@ -15,8 +15,9 @@ namespace grader {
 namespace {
 
 constexpr std::size_t telling_line_bytes_min = 16;
-// A file must keep this share of a starter's unique lines to match it. A helper that a learner has
-// moved into a separate file has fewer.
+// A file matches a starter only if it contains at least this fraction of the lines that are unique
+// to that starter. The threshold keeps a new file from matching just because the learner has moved
+// one helper function into it.
 constexpr double kept_share_min = 1.0 / 3;
 
 std::set<std::string> telling_lines(const std::string& text) {

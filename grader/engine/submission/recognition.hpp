@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Works out which task file a handed-in file is a version of.
+// Works out which file of which task a submitted file is, even if it was renamed or moved.
 //
 // Interface:
 //   Recognizer recognizer(course, judged)   `judged`: the last lab that is judged

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The text of a source file, however an editor has saved it.
+// Normalises the text of a source file, so that it does not matter how an editor has saved it.
 //
 // Interface:
 //   as_source(bytes)       converts UTF-16 to UTF-8 and line endings to LF, and removes a byte
-//                          order mark and trailing padding, so that the gate and the compiler see
-//                          the same lines
+//                          order mark and trailing padding. The check for forbidden code (the gate)
+//                          and the compiler then see the same lines
 //   is_same_code(a, b)     are two such texts equal, ignoring white space?
 //
 // Thread rule: pure.

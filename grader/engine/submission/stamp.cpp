@@ -24,7 +24,8 @@ constexpr std::size_t stamp_bytes_max = 262144;
 constexpr std::size_t stamp_line_bytes_max = 256;
 constexpr std::size_t digest_digits = 16;
 
-// Paths are relative to the course's root.
+// Computes the lines of a stamp for one task. Paths in this class are relative to the course's
+// root.
 class TestDigests {
  public:
   explicit TestDigests(const Course& course) : course_(course) {}
@@ -64,8 +65,8 @@ class TestDigests {
     std::vector<fs::path> needs;
   };
 
-  // Leaves out tests/ subfolders: a handout lacks the testkit's own tests, but needs the same
-  // digests.
+  // Subfolders named tests/ are skipped. A handout does not contain the testkit's own tests, and
+  // its digests must still equal those of the full course.
   const std::vector<fs::path>& sources_under(const fs::path& folder) {
     const auto [known, is_new] = folders_.try_emplace(folder);
     if (!is_new) return known->second;

@@ -11,20 +11,22 @@
 // Interface:
 //   stamp_for(course, labs)         the stamp of this course folder, for all tasks of these labs
 //   is_stamp(name)                  is this entry of a submission a stamp?
-//   stamp_among(entries)            the well-formed lines of their stamps; empty if there are none
-//   version_in(stamp)               empty if it names none
-//   has_other_tests(stamp, own, task)   true iff `stamp` has another digest for the task than
-//                                       `own`, which is the judging course's stamp
-//   other_tests(stamp, own, task, passed)   describes the differences. Changed timeouts and modes
-//                                           of tests in `passed` are ignored, if the stamp has that
-//                                           much detail
-//   is_newly_assigned(stamp, own, task)     was the task added to its assignment after `stamp`?
+//   stamp_among(entries)            the valid lines of the stamps among these entries, or ""
+//   version_in(stamp)               the version of Patina in the stamp; empty if there is none
+//   has_other_tests(stamp, own, task)   true iff the task's public tests in `stamp` differ from
+//                                       those in `own`, which is the stamp of the course that does
+//                                       the judging
+//   other_tests(stamp, own, task, passed)   describes these differences. If the stamp lists single
+//                                           tests, a changed timeout or mode is ignored for the
+//                                           tests in `passed`
+//   is_newly_assigned(stamp, own, task)     was the task added to its assignment after `stamp` was
+//                                           written?
 //
 // A digest covers the task's public entries in lab.json, their sources, and the fixtures and the
 // parts of the testkit that these include. Comments, layout and line ends do not count.
-// Invariant: a handout has the digests of the course that it was made from. A learner can edit a
-// stamp, so it never gives or takes points.
-// Thread rule: reads only.
+// Invariant: a handout has the same digests as the course that it was made from. A stamp never
+// affects the points, because a learner could edit it.
+// Thread rule: any thread. Files are only read, never written.
 #pragma once
 
 #include <grader/course/manifest.hpp>

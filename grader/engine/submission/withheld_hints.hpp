@@ -5,12 +5,12 @@
 // them out too.
 //
 // Interface:
-//   remember_withheld(course, tasks)   records in .grader/ the tasks whose hints a handout lacks.
-//                                      Returns true iff an earlier handout withheld those of other
-//                                      tasks, which stay recorded
+//   remember_withheld(course, tasks)   records in .grader/ that a handout lacks the hints of these
+//                                      tasks. Returns true iff an earlier handout withheld the
+//                                      hints of other tasks too; those stay recorded
 //   with_withheld_hints(course)        the course, with the recorded tasks added to `without_hints`
 //
-// Thread rule: as the file system.
+// Thread rule: no lock is taken, so two calls at the same time must not write the same files.
 #pragma once
 
 #include <grader/course/manifest.hpp>

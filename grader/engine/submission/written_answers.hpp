@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The written answer in a submission, and every other file of it that is not judged.
+// Collects the written answer from a submission, and lists the submission's other files that are
+// not judged as code.
 //
 // Interface:
 //   with_written_part(course, tests)   the assignments of these tests that ask for a written answer
@@ -10,9 +11,11 @@
 //                                                            the answer first
 //
 // Learners may rename, export or photograph an answer, so all their documents and pictures are
-// shown. Their other files, except C++, are listed, and may be the answer too.
-// Invariant: each entry is taken as code, or listed, or counted as a file of the course or a tool.
-// Thread rule: reads only.
+// shown. Other files are listed by name. Any of those except C++ files counts as a possible part of
+// the answer.
+// Invariant: no entry is dropped silently. Each is either judged as code, or listed, or included in
+// a count of the files that come from the course or from a tool.
+// Thread rule: any thread. Files are only read, never written.
 #pragma once
 
 #include <grader/engine/submission/submission.hpp>

@@ -42,8 +42,9 @@ std::string as_prose(const std::string& bytes) {
   return printable(readings.empty() ? text : readings.front().text);
 }
 
-// A large file is shown as text only if its embedded pictures are what made it large. Its checksum
-// stays that of the raw bytes.
+// Fills in the file's text, and returns the pictures that were embedded in it. A file over the size
+// limit is read only if it fits the limit without those pictures. Such a file keeps the checksum of
+// its raw bytes.
 std::vector<WrittenFile> read_as_text(bool is_small, WrittenFile& file) {
   if (!is_small && !has(file.bytes, "data:image/")) return {};
   const std::string source = as_prose(file.bytes);

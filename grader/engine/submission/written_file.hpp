@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// A file of a submission that is read by a teacher, and not judged by tests.
+// Represents a submitted file that a teacher reads, such as an essay or a photo. No test judges it.
 //
 // Interface:
 //   is_document(name)               is the extension that of a text, PDF or word processor file?
@@ -9,8 +9,9 @@
 //   written_file(entry, embedded)   the entry as a part of a written answer. The pictures inside a
 //                                   text are added to `embedded`
 //
-// Invariant: `copy` never has an extension, such as .html, with which a browser would run a
-// learner's script. The exception is .svg, which a page must show as an image and never link to.
+// Invariant: a browser must never run a learner's script. The stored copy of a file (`copy`)
+// therefore never has an extension such as .html. An .svg file keeps its extension although it may
+// hold scripts, so a page must show it only as an image and never link to it.
 // Thread rule: pure.
 #pragma once
 

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// teacher/assignments.ini: a line `[name]` begins an assignment, and other lines are `key = value`.
+// Parses teacher/assignments.ini. A line `[name]` begins an assignment, and the other lines have
+// the form `key = value`.
 #include <grader/course/catalogue.hpp>
 #include <grader/course/syntax/pattern.hpp>
 #include <grader/course/text.hpp>

@@ -101,7 +101,7 @@ class PrivateFile {
   const std::string text_;
   int line_ = 1;
   const Test* like_ = nullptr;
-  // 0 means the weight of like_
+  // The weight from the file's comment. If it is 0, the weight of the public test `like_` is used.
   int weight_ = 0;
 };
 

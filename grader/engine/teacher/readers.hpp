@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The parts of read_teacher_folder(). Paths are relative to the course's root.
+// Declares the helper functions of read_teacher_folder(). Paths are relative to the course's root.
 //
-// Thread rule: reads only.
+// Thread rule: any thread. Files are only read, never written.
 #pragma once
 
 #include <grader/course/manifest.hpp>

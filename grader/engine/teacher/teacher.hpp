@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Reads teacher/, the one folder of a clone that belongs to its teacher (docs/courses.md).
+// Reads the folder teacher/, where a teacher keeps assignments and private tests (docs/courses.md).
 //
 // Interface:
 //   read_teacher_folder(course)      the teacher's assignments and private tests. REQUIRES:
@@ -9,10 +9,11 @@
 //   assignment_named(course, name)   the assignment, or a UsageError that lists the valid names
 //   require_listed_tests(course, ..) throws if these labs have a test that lab.json does not list
 //   hidden_failures(course, run)     the whole report of each hidden test that failed, by its id.
-//                                    REQUIRES: told() has not removed the run's hidden details
+//                                    REQUIRES: `run` has not gone through told() (report/told.hpp),
+//                                    which removes the details of hidden tests
 //
 // A mistake in a file is a UsageError that names the line and suggests a fix. Nothing is written.
-// Thread rule: reads only.
+// Thread rule: any thread. Files are only read, never written.
 #pragma once
 
 #include <grader/course/manifest.hpp>

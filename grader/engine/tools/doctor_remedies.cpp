@@ -21,9 +21,9 @@ int kernel_setting(const char* file) {
   return number;
 }
 
-// Ubuntu's AppArmor profile allows only /usr/bin/bwrap to create namespaces, and is reloaded at
-// each boot. In Ubuntu 24.04 it is an optional profile that has to be copied; later releases
-// install it.
+// The command that installs and loads Ubuntu's AppArmor profile for bubblewrap. The profile lets
+// /usr/bin/bwrap, and no other program, create namespaces, and it is loaded again at each boot. In
+// Ubuntu 24.04 the profile is optional and has to be copied into place; later releases install it.
 std::string apparmor_command() {
   const std::string profile = "/etc/apparmor.d/bwrap-userns-restrict";
   const std::string load = " && " + as_root("apparmor_parser -r " + profile);

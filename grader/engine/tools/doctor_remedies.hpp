@@ -13,7 +13,8 @@
 
 namespace grader {
 
-// Fedora's compiler comes without the sanitizers' libraries.
+// The command that installs the sanitizers' libraries. Fedora, for example, packages them
+// separately from the compiler.
 std::string remedy_for_unbuilt_sanitizer(const std::vector<Need>& needs);
 std::string remedy_for_sanitizer_mapping();
 std::string remedy_for_refused_namespace();

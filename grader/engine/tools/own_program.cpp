@@ -66,8 +66,8 @@ bool share_a_file(const Course& course, const Task& one, const Task& other) {
                             other.files.end()) != one.files.end();
 }
 
-// A file comes from only one tree. If a task uses the reference, so must all tasks that share a
-// file with it.
+// A program uses either the learner's version of a file or the reference's. So if a task uses the
+// reference, all tasks that share a file with it must use the reference too.
 void lend_shared_files(const Course& course, ProgramSources& sources) {
   for (std::vector<const Task*>* const lent : {&sources.undone, &sources.failing}) {
     for (std::size_t i = 0; i < lent->size(); ++i) {
@@ -108,8 +108,9 @@ ProgramSources choose_sources(const Course& course, const Lab& lab,
   return sources;
 }
 
-// The overlay has headers for every task. Otherwise a header added later would shadow one further
-// down the include path, and a compiler cache would not notice.
+// The overlay gets a forwarding header for every task, even if the program does not use the task.
+// If such a header were added only later, it would hide a header further down the include path. A
+// compiler cache would not notice that, and would return an outdated object.
 void lay_sources(const Course& course, const fs::path& build_folder, const Lab& lab,
                  const ProgramSources& sources) {
   std::map<std::string, std::string> trees;

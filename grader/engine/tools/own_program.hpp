@@ -6,17 +6,19 @@
 //
 // Interface:
 //   choose_sources(course, lab, passes)        decides for each task whose code is used
-//   lay_sources(course, build, lab, sources)   writes the overlays of the programs (overlay.hpp)
+//   lay_sources(course, build, lab, sources)   writes the forwarding headers that make the build
+//                                              use the chosen code (overlay.hpp)
 //
 // Invariants:
 //   - the learner's code is used for a task if it has no stub and `passes` returns true, or if
 //     there is no substitute;
-//   - an adapter is substituted only if there is no reference, or `may_lend` is false;
+//   - an adapter (substitute code for a task, see overlay.hpp) is used only if there is no
+//     reference, or if `may_lend` is false, which forbids using the reference;
 //   - tasks that share a file come from the same tree (labs or solutions);
 //   - `passes` is called only where its result matters, and in the order of the tasks;
 //   - the program includes only those learner's files that belong to `own` and `stubbed`, so no
 //     other edit rebuilds the program or breaks its build.
-// Thread rule: as the file system.
+// Thread rule: no lock is taken, so two calls at the same time must not write the same files.
 #pragma once
 
 #include <grader/course/manifest.hpp>

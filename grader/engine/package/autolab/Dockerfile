@@ -2,8 +2,9 @@
 #
 #   docker build -t patina@ID@ .
 #
-# `autograding_image` is the image that Autolab's own installation builds. This image copies autodriver, the program
-# that Autolab starts, from it, and creates the same users (https://github.com/autolab/Tango, vmms/Dockerfile).
+# `autograding_image` is the image that Autolab's own installation builds. Autolab starts the program autodriver, so
+# this Dockerfile copies autodriver from there. It also creates the same users as that image has
+# (https://github.com/autolab/Tango, vmms/Dockerfile).
 FROM autograding_image AS autolab
 FROM ubuntu:24.04
 RUN apt-get update && apt-get install --no-remove -y --no-install-recommends make

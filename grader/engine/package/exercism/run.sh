@@ -10,5 +10,5 @@ case $1 in
   *-[0-9][a-z]) what=${1##*-} ;;
   *) what="@WHAT@" ;;
 esac
-# shellcheck disable=SC2086  # a task a word
+# shellcheck disable=SC2086  # $what is split into one argument per task
 exec sh "$(dirname -- "$0")/../grader/engine/package/judge.sh" exercism "$2" "$3/results.json" $what
