@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The files that the grader puts beside a test program: a task's data files, and its plugin.
+// Finds the files that the grader puts beside a test program: a task's data files, and its plugin.
 // Thread rule: any thread.
 #pragma once
 

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// A Tracked value for which the usual shortcuts of generic code go wrong.
+// Awkward is a Tracked value for testing templates. It exposes code that relies on noexcept moves,
+// initialises with braces, or takes equal values to be the same.
 //
 // Interface:
 //   Awkward a("a", 7);
@@ -29,7 +30,7 @@ struct Awkward : Tracked {
   bool operator==(const Awkward&) const { return true; }
 };
 
-// Explains the type, at the end of a step's text.
+// A test appends this to the text of a step, to explain the type Awkward to the learner.
 inline constexpr const char* kAwkward =
     " (the type has no noexcept moves, braces make a list of it, and its == is always true)";
 

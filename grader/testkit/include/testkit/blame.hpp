@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Death tests whose checks compare texts, so that a failure shows what happened instead.
+// Helpers for death tests, which expect code to fail an assertion. The helpers describe in a string
+// how the code ended, so a failed CHECK shows what really happened. An assertion "blames" the
+// source line that it reports as the cause.
 //
 // Interface:
 //   CHECK(ending_of([&] { *moved_from; }) == kAssertion);       the code asserts

@@ -13,7 +13,8 @@
 // An outcome is a string from patina::outcome, such as "done" or "disconnected". A call in progress
 // may or may not have taken effect yet, so the ledger keeps a lower and an upper bound for the
 // channel's length. With weak memory, a call may not see the effect of a call that has already
-// returned in another thread. In that mode the ledger checks only results that are final.
+// returned in another thread. In that mode (`is_sequential` is false), the ledger does not check
+// results that may just be out of date, such as "the channel is empty" or "the channel is full".
 // Thread rule: one thread at a time, as under the explorer.
 #pragma once
 
@@ -80,7 +81,7 @@ class ChannelLedger {
 
   void begin_receive() { ++now.receivers.calls; }
 
-  // `message` counts only if the outcome is "done".
+  // `message` is ignored unless the outcome is "done".
   void end_receive(const Moment& start, int message, std::string_view outcome) {
     --now.receivers.calls;
     if (outcome == "done") return take(message);

@@ -36,8 +36,8 @@ struct DrawnPrograms {
   std::size_t length_max;
   std::uint64_t executions_each = 8;
   explore::Memory memory = explore::Memory::weak;
-  // After this many steps in total, a program is not executed again. Code that spins reaches the
-  // limit quickly.
+  // Once the executions of one program have taken this many steps in total, no more are started.
+  // Code that spins reaches the limit quickly.
   std::uint64_t steps_each_max = 4'000'000;
   // These two are as in explore::Options.
   int spurious_max = 1;

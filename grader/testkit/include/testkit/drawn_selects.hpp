@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// For task 2h: the channels of a random program, and a call on them that checks its own result.
+// Building blocks for the random programs that test task 2h: the channels that a program's threads
+// share, and Call, which makes one send, receive or select and checks the result.
 //
 // Interface:
 //   Shared                         two Links, which are channels, and a Clock; open() each of them
 //   Call call(shared)              fill in its cases, then draw_name(), and run() it in any thread
-//   link.check_messages()          senders and receivers agree on what was delivered
+//   link.check_messages()          checks that senders and receivers agree on what was delivered
 // Thread rule: one thread at a time, as under the explorer.
 #pragma once
 

@@ -7,8 +7,9 @@
 //   check_no_growth("insert and remove", [&](int i) { arena.remove(arena.insert(i)); });
 //
 // It compares the live bytes of the heap after 300 rounds and after 3,000. They may differ by
-// 8 KiB, so a small pool or cache passes, and four bytes a round fail. A round must not use Tracked
-// or step(), whose logs grow. Thread rule: other threads are idle between two rounds.
+// 8 KiB, so a small pool or cache passes, but a leak of four bytes per round fails. A round must
+// not use Tracked or step(), whose logs grow. Thread rule: other threads are idle between two
+// rounds.
 #pragma once
 
 #include <functional>

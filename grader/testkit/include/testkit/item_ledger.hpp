@@ -4,8 +4,10 @@
 // Records when each item entered and left a concurrent queue, and then checks the queue's results.
 //
 // Interface. Items are numbered from 0:
-//   ledger.now()                     a later time at each call; take one before each operation
-//   item = ledger.begin_put(), ledger.end_put(item) or, if it did not go in, cancel_put(item)
+//   ledger.now()                     a logical time that grows with each call; call it before each
+//                                    operation, and pass the result as `began`
+//   item = ledger.begin_put()        call it before a put
+//   ledger.end_put(item)             call it after the put; if the put failed, cancel_put(item)
 //   ledger.took(item, began)         an operation that began at this time has returned the item
 //   ledger.took_oldest(item, began)  the same, and it must have been the oldest item
 //   ledger.answered_empty(began), answered_not_empty(began)

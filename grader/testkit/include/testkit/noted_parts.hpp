@@ -96,7 +96,8 @@ struct MapSplit {
 };
 inline constexpr MapSplit map_split;
 
-// The bytes are numbered from the lower of the two addresses.
+// The note shows each object as a range of byte offsets, counted from the lower of the two
+// addresses.
 inline constexpr auto overlap = []<class A, class B>(const A& a, const B& b) {
   const auto first = reinterpret_cast<std::uintptr_t>(std::addressof(a));
   const auto second = reinterpret_cast<std::uintptr_t>(std::addressof(b));

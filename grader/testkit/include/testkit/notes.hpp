@@ -2,23 +2,24 @@
 // Copyright The Patina Authors
 
 // Notes are background information on a failure, which a report shows under "In detail". Unlike
-// steps, notes are sent to the grader only when a check fails, and are not among the events of a
-// capsule (docs/decisions/0088-fixtures-note-their-state.md).
+// steps, notes are sent to the grader only when a check fails, and are not stored in a capsule, the
+// file from which a failure is replayed (docs/decisions/0088-fixtures-note-their-state.md).
 //
 // Interface:
-//   add_note(line)             the notes begin with the last 20 lines. Any thread may add one
+//   add_note(line)             adds a line of text, from any thread. The last 20 such lines are
+//                              shown at the top of the notes
 //   clear_notes()              forgets those lines
-//   note_state(of, describe)   a fixture's current state; replaces the last state named `of`
-//   note_event(describe)       what has happened: a message, a call, a write. Returns its number
+//   note_state(of, describe)   records a fixture's state, in place of the last state named `of`
+//   note_event(describe)       records an event, such as a call or a write, and returns its number
 //   is_newest_event(number)    true iff no step and no other event has followed this event
 //   keeps_notes()              false if states and events would be dropped; then do not prepare any
 //   NotesPaused                drops states and events while it lives, for a test that measures
 //                              work or memory
 //
 // A `describe` function must own the data that it reads, because its fixture may be moved or
-// destroyed first. It runs only after a failure, and in a child process. So it can call a stub,
-// crash or hang without changing the verdict. Nothing is noted under the explorer or the simulator,
-// which have their own traces.
+// destroyed first. It runs only after a failure, and in a child process. So it can call an
+// unimplemented function (a stub), crash or hang without changing the verdict. Nothing is noted
+// under the explorer or the simulator, which have their own traces.
 // Thread rule: states and events are kept only for the thread that runs the test.
 #pragma once
 

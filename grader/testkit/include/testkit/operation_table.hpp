@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// For a model that lists its operations in a table, and calls them on a few numbered objects.
+// Helpers for a model-based test that lists its operations in a table, and calls them on a few
+// numbered objects.
 //
 // Interface:
 //   constexpr Operation kOperations[] = {{"move it to Box #", &Model::move}, ...};

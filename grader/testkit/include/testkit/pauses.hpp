@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// For tests on real threads and the real kernel, whose verdict must not change if the process is
-// stopped for a while (Ctrl-Z) or the machine is overloaded.
+// Helpers for tests on real threads and the real kernel, whose verdict must not change if the
+// process is stopped for a while (Ctrl-Z) or the machine is overloaded.
 //
 // Interface:
 //   eventually(condition, limit)   yields until the condition holds; false if it does not in time
@@ -17,9 +17,9 @@
 
 namespace testkit {
 
-// Each yield is charged at most one time slice of 4 ms against the limit, however long it really
-// took. So a pause of the process uses up almost none of the limit, and under any load this thread
-// yields at least 250 times for each second of the limit.
+// A yield counts as at most 4 ms (one time slice) towards the limit, however long it really took.
+// So a pause of the process uses up almost none of the limit, and under any load this thread yields
+// at least 250 times for each second of the limit.
 template <class Condition>
 bool eventually(Condition holds, std::chrono::nanoseconds limit = std::chrono::seconds(4)) {
   constexpr std::chrono::nanoseconds time_slice = std::chrono::milliseconds(4);

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The Waker of a future that a model polls by hand, for tasks 2k and 2l.
+// PolledTask lets a test of task 2k or 2l poll a future by hand, without an executor. It provides
+// the Waker, and records whether the future has woken it.
 //
 // Interface:
 //   task.poll(future)          polls with the Waker of the poll before
@@ -9,7 +10,7 @@
 //   task.waits()               the latest poll was pending
 //   task.is_woken()            the Waker of the latest poll was woken, in or after that poll
 //   task.sleeps()              it waits, and is not woken
-//   task.forget()              the future was dropped
+//   task.forget()              call it when the future was dropped
 // Thread rule: the test has no other thread.
 #pragma once
 

@@ -43,7 +43,8 @@ namespace testkit::detail {
 
 using Printed = std::initializer_list<std::string>;
 
-// `type` is a type_signature(), and `names` a signature().
+// Pass the result of type_signature() as `type`, and that of signature() as `names`. The functions
+// extract the names of the type and of its enumerators or fields from these strings.
 std::string type_text(const char* type);
 std::string enum_text(const char* type, const char* names, std::int64_t value);
 std::string struct_text(const char* type, const char* names, Printed fields);

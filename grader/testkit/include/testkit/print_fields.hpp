@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The fields of a plain struct and their names, for print.hpp. It is the technique of Boost.PFR,
-// which Debian 12 lacks.
+// Finds the fields of a plain struct and their names at compile time, for print.hpp. It uses the
+// same technique as the library Boost.PFR, which Debian 12 lacks.
 //
 // Interface:
 //   field_count<T>()              the number of fields. It is 0 unless T is an aggregate of 1 to 12
 //                                 fields that has no base class and no C array, and whose fields
 //                                 can all be initialised with {}
-//   with_fields<N>(value, visit)  visit(field...)
+//   with_fields<N>(value, visit)  calls `visit` with the N fields of `value` as its arguments
 //   signature<VALUE...>()         __PRETTY_FUNCTION__, which contains the names of these values
 //   field_signature<T>()          the same for the addresses of T's fields, so it contains their
 //                                 names; "" if a field has no constant address
@@ -55,7 +55,7 @@ constexpr int field_count() {
   TESTKIT_COUNT(4, {}, {}, {}, {})
   TESTKIT_COUNT(3, {}, {}, {})
   TESTKIT_COUNT(2, {}, {})
-  if constexpr (std::is_empty_v<T>) return 0;  // T{{}} would copy it
+  if constexpr (std::is_empty_v<T>) return 0;  // T{{}} is a copy, and proves no field
   else
   TESTKIT_COUNT(1, {})
   return 0;

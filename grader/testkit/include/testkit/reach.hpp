@@ -5,10 +5,11 @@
 //
 // Interface:
 //   const Reach reach("2c", {"send", "recv"}, {{"send", "no sender"}});
-//       a name that begins with the task, all operations, and the pairs that cannot occur
+//       the arguments are a name that begins with the task's id, the list of all operations, and
+//       the pairs of an operation and a kind of state that cannot occur
 //   Kinds kinds() const { return {{"full", size == capacity}, {"no sender", senders == 0}}; }
 //       in the model: lists all kinds of state, and whether each holds now. Several may be true
-//   reach.count("send", model);    just before the operation; also takes the Kinds themselves
+//   reach.count("send", model);    call it just before the operation, with the model or its Kinds
 //
 // A Reach never changes a verdict. It does nothing, and does not call kinds(), unless the
 // environment variable PATINA_REACH names a file. Then it appends tab-separated lines to that file:

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// A Tracked value whose moves and destructor call back into whatever holds it.
+// Reentrant is a Tracked value that runs a callback when it is moved or destroyed. A test uses the
+// callback to call into the container that holds the value, in the middle of another operation.
 //
 // Interface:
 //   Callbacks callbacks;                          outlives the values

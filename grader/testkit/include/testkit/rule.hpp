@@ -9,12 +9,12 @@
 //   const RuleScope scope("raft.waits");             all checks up to the end of the block are
 //                                                    about this rule
 //
-// A step's rule ends at the next step(), even if a helper function calls it. If both a step and a
-// scope name a rule, the rule that was named last applies. It applies to CHECK, REQUIRE, check()
-// and broke_rule(), also in a simulated or explored run, unless the call names a rule itself. It
-// also applies to a failed assertion. A crash or a timeout is reported with the rule of the current
-// step. Write a rule as its id from lab.json, in a string literal, so that course-check can verify
-// it.
+// A step's rule applies until the next call of step(), even if a helper function makes that call.
+// If both a step and a scope name a rule, the rule that was named last applies. The named rule
+// applies to CHECK, REQUIRE, check() and broke_rule(), also in a simulated or explored run, unless
+// the call names a rule itself. It also applies to a failed assertion. A crash or a timeout is
+// reported with the rule of the current step. Write a rule as its id from lab.json, in a string
+// literal, so that course-check can verify it.
 //
 // Thread rule: one thread names the rules; they apply to the checks of all threads.
 #pragma once
@@ -29,7 +29,7 @@ void step_about(const char* rule, std::string_view text,
 
 namespace detail {
 
-// Empty where no rule is named.
+// The rules that the current RuleScope and the current step name. An empty string means none.
 struct NamedRules {
   const char* of_scope = "";
   const char* of_step = "";
@@ -42,7 +42,8 @@ void restore_named_rules(NamedRules rules);
 // The rule that a check would name now. Empty means the test's own rule.
 std::string_view current_rule();
 
-// The rule of the first check that failed under a Watcher since the last call; null if none did.
+// Returns and clears the rule of the first check that has failed while a Watcher (check.hpp), such
+// as the explorer's, was set. Returns null if no such check has failed since the last call.
 const char* take_watched_rule();
 
 }  // namespace detail

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Model-based tests: random sequences of operations, of which a failing one is shrunk.
+// Model-based testing: runs random sequences of operations. If a sequence fails, it is shrunk,
+// which means that it is cut down to a shorter sequence that still fails.
 //
 // Interface:
 //   struct Model {                  the code under test, and what the contract says about it
@@ -13,8 +14,8 @@
 //   check_cases(200, [](Dice& dice) { ... });   independent cases, for code without state
 //
 // An operation that is not possible at the moment does nothing. Each sequence has its own mix of
-// operations, and repeats some up to 300 times, with new arguments or with the same. A long
-// sequence begins with many calls of the first operation, so that operation should fill the
+// operations. It may repeat an operation up to 300 times, with either new or unchanged arguments. A
+// long sequence begins with many calls of the first operation, so that operation should fill the
 // structure. Sequences run in child processes, so a sequence that crashes can be shrunk too. The
 // shortest failing sequence is then run in the test's process, and the report shows its steps. All
 // choices come from seed().
@@ -42,7 +43,8 @@ namespace testkit {
 
 namespace detail {
 
-// The first results of a Dice. The Dice replays the first `given` values, and records the others.
+// The first random values that a Dice returns, kept so that shrinking can lower them. The Dice
+// takes its first `given` results from `values`, and records its later results there.
 struct Rolls {
   std::array<std::uint64_t, 64> values{};
   std::size_t given = 0;

@@ -4,11 +4,12 @@
 // A test's model of a shared pointer: the reference counts that the pointer must report.
 //
 // Interface:
-//   Share owner, weak;                 each stands for some owners, or some Weaks, of one value
+//   Share owner, weak;                 a Share models one or more owners, or Weaks, of one value
 //   owner.own_new(address, copies);    the first owner of a value
-//   other.own(owner), weak.watch(owner), crowd.own(owner, 256)
-//   other.take(owner), owner.let_go()
-//   owner.owners(), owner.weaks()      all holders of the same value; 0 if there is no value
+//   other.own(owner)                   a copy of an owner; own(owner, 256) models 256 copies
+//   weak.watch(owner)                  a Weak that points to the owner's value
+//   other.take(owner), owner.let_go()  a move, and a drop
+//   owner.owners(), owner.weaks()      the value's strong and weak count; 0 if there is no value
 //
 // Thread rule: one thread at a time.
 #pragma once

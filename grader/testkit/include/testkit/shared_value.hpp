@@ -6,7 +6,7 @@
 // a Reentrant.
 //
 // Interface:
-//   SharedValues values;                    what the values of one model share; outlives them
+//   SharedValues values;                    state that a test's values share; must outlive them
 //   SharedValue value(values);
 //   values.on_drop([&] { ... });            runs in each destructor; values.dying is the value
 //
@@ -60,7 +60,7 @@ class alignas(256) SharedValue final : public FirstBaseOfValue, public SecondBas
   SharedValue& operator=(SharedValue&& other) noexcept;
   ~SharedValue() override;
 
-  int copies = 0;  // the number of copies between the original value and this one
+  int copies = 0;  // 0 for an original, 1 for its copy, 2 for a copy of that copy, and so on
 
  private:
   SharedValues& values_;

@@ -22,7 +22,7 @@ enum class WakeCause { spawned, from_outside, by_other_task, by_itself, by_destr
 
 class TaskModel {
  public:
-  // A task is polled after it was spawned.
+  // Spawning a task also queues it for its first poll.
   void spawn(std::size_t task) {
     alive_.insert(task);
     wake(task, WakeCause::spawned);
@@ -44,7 +44,7 @@ class TaskModel {
     queued_.erase(task);
   }
 
-  // The task is ready, or was cancelled.
+  // Call it when the task has finished or was cancelled.
   void end(std::size_t task) {
     alive_.erase(task);
     queued_.erase(task);

@@ -10,10 +10,11 @@
 //     meter.all("for_each", [&] { arena.for_each(...); });     one call for that many items
 //   });
 //
-// The scenario runs with a size of n, and of 10 n. The work for one item may triple, so amortised
-// O(1) and O(log n) pass, and O(n) fails. Work is measured in two ways: as the basic blocks
-// executed in code that the test's file includes, and as the bytes passed to memmove, memcpy,
-// memset and memcmp. The grader instruments each test file that includes this header directly.
+// The scenario runs twice, with the sizes n and 10 * n. The work per item may be up to three times
+// as high in the larger run, so amortised O(1) and O(log n) pass, and O(n) fails. Work is measured
+// in two ways: as the basic blocks executed in code that the test's file includes, and as the bytes
+// passed to memmove, memcpy, memset and memcmp. The grader instruments each test file that includes
+// this header directly.
 // Thread rule: only the work of the calling thread counts.
 #pragma once
 
@@ -50,7 +51,8 @@ class Meter {
 void check_work(const std::function<void(Meter&)>& scenario, int size = 200,
                 std::source_location where = std::source_location::current());
 
-// Runs `call`. If it gets to its `block`th basic block, counted from 1, `interrupt` runs there.
+// Runs `call`. When `call` reaches basic block number `block` (the first one it executes is 1), it
+// is paused there while `interrupt` runs.
 void interrupt_at_block(std::uint64_t block, const std::function<void()>& call,
                         const std::function<void()>& interrupt);
 

@@ -32,8 +32,9 @@ struct Script {
 
 Script read_script(const std::string& file_text, int raft);
 
-// Checks a list of commands. If `task` is one of 3a to 3i, the list may have any command that the
-// Raft of that task supports.
+// Builds a Script from a list of commands, and checks each command. If `task` is one of 3a to 3i,
+// the list is not limited as an attack is: it may have any command that the Raft of that task
+// supports.
 Script check_script(const std::vector<std::string>& commands, const std::string& task);
 
 }  // namespace testkit::attack

@@ -2,7 +2,8 @@
 // Copyright The Patina Authors
 
 // Plays a script of task 3j on one of that task's Raft implementations, and stops as soon as the
-// script has done harm. Raft 0 is the implementation without a bug.
+// script has done harm, which means that it has made the implementation misbehave. Raft 0 is the
+// implementation without a bug.
 // Thread rule: one thread.
 #pragma once
 

@@ -18,7 +18,8 @@ std::string plain_text(const std::string& bytes);
 // Returns the line without its comment, its prompt and the surrounding spaces.
 std::string bare_line(const std::string& line);
 
-// The commands of a transcript, of one script of attacks.txt, or of a line that a report wrapped.
+// Extracts the commands from `text`. The text may be a transcript, one script of attacks.txt, or a
+// long line of commands that a report has wrapped.
 Lines commands_in(const std::string& text);
 
 // Returns the task that the commands name, such as "3b" for `nodes 3 task=3b`, or "" if none.

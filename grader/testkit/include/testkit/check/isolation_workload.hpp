@@ -16,7 +16,7 @@
 //   workload.objection()              the violation that the replies prove; empty if there is none
 //   workload.counts()                 counts of successes, and of reported deadlocks
 //
-// The checks, each on keys of its own:
+// The workload checks these properties, and uses separate keys for each:
 //   - transactions of all three modes together have snapshot isolation, so no update is lost. The
 //     pessimistic ones lock all that they read, in any order, and none waits until it times out;
 //   - SERIALIZABLE transactions are strictly serializable;

@@ -60,7 +60,7 @@ struct CallsModel : WiredNode {
   }
 
   // "The question is sent once, when the Task of call() is first polled. If its deadline has come
-  // by then, it is not sent." Returns its key.
+  // by then, it is not sent." Returns the call's key, or nullopt if nothing is sent.
   std::optional<Key> poll_last_call() {
     step("poll the newest call that has not been polled");
     auto [to, text, deadline, lazy_task] = std::move(unpolled.back());

@@ -6,7 +6,7 @@
 //
 // Interface:
 //   count_input("tell", model)           an input for the whole node
-//   count_input("cancel", model, key)    an input about one id of another node
+//   count_input("cancel", model, key)    an input about one call; `key` is the peer and call id
 // Thread rule: one thread.
 #pragma once
 
@@ -56,7 +56,8 @@ struct IdState {
   }
 };
 
-// Each handler is set at most once, and no question is served before its handler is set.
+// The Reach's last argument lists the pairs of input and state that cannot occur: each handler is
+// set at most once, and no request is served before its handler is set.
 inline void count_input(std::string_view input, const CallsModel& model) {
   static const Reach reach("5a node",
                            {"call", "first poll", "drop", "tell", "on_question", "on_message",
@@ -68,7 +69,7 @@ inline void count_input(std::string_view input, const CallsModel& model) {
   reach.count(input, NodeState{model});
 }
 
-// Only a call that has not ended can be dropped.
+// The pairs that cannot occur here: a call cannot be dropped before it begins or after it ends.
 inline void count_input(std::string_view input, const CallsModel& model, CallsModel::Key key) {
   static const Reach reach("5a ids", {"answer", "refusal", "question", "cancel", "drop", "close"},
                            {{"drop", "a new id"}, {"drop", "its call has ended"}});

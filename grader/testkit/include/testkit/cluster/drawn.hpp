@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Numbers and keys for the generated tests of lab 05. Thread rule: one thread for each Dice.
+// Draws random numbers and keys for the generated tests of lab 05.
+// Thread rule: one thread for each Dice.
 #pragma once
 
 #include <testkit/cluster/print.hpp>
@@ -21,7 +22,8 @@ inline std::uint64_t draw_number(Dice& dice) {
 // Maps each n to a different id. Some ids share their lower 32 bits, which exposes truncation.
 inline std::uint64_t wide_id(std::uint64_t n) { return 1 + n / 2 + (n % 2 << 32); }
 
-// ids[n] is wide_id(n). Shrinking switches to the simple ids 1, 2, 3, ... if they fail too.
+// The ids for one random case: ids[n] is wide_id(n). When a failing case is shrunk, the ids become
+// the simpler 1, 2, 3, ... if the case still fails with those.
 class DrawnIds {
  public:
   explicit DrawnIds(Dice& dice) : is_wide_(dice.next() != 0) {}
@@ -31,7 +33,8 @@ class DrawnIds {
   bool is_wide_;
 };
 
-// Keys have any bytes, share long prefixes, and are often prefixes of each other.
+// Draws a key. The keys contain unusual bytes, share long prefixes, and are often prefixes of each
+// other.
 inline std::string draw_key(Dice& dice) {
   std::string key(std::array{0U, 7U, 32U, 300U, 4100U, 0U}[dice.below(6)], 'k');
   for (std::size_t left = dice.below(5); left > 0; --left) key += "\0 Kk\x80\xff"[dice.below(6)];

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Requests and answers for the generated tests of 5e. Thread rule: one thread for each Dice.
+// Draws random requests and answers for the generated tests of 5e.
+// Thread rule: one thread for each Dice.
 #pragma once
 
 #include <patina/cluster/questions.hpp>

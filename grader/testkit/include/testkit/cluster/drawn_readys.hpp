@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Readys for the generated tests of 5c.
+// Draws random values of Ready (a Raft node's batch of work) for the generated tests of 5c.
 //
 // Interface:
 //   draw_ready(node, log, dice)   gives the node its next Ready, with any mix of fields

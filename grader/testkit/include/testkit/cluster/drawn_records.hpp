@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Records of a node's log for the generated tests of 5c. Thread rule: one thread for each Dice.
+// Draws random records of a node's log for the generated tests of 5c.
+// Thread rule: one thread for each Dice.
 #pragma once
 
 #include <testkit/cluster/drawn.hpp>

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Endpoint: one Calls on a transport that a test controls frame by frame, in virtual time (5a).
+// Endpoint runs one Calls object (the RPC layer of task 5a) in virtual time, on a transport that
+// the test controls frame by frame. A "question" is an RPC request.
 //
 // Interface:
 //   end.ask(2, "get", 1s)           calls node 2 in a new task, and returns the call's number
@@ -14,7 +15,7 @@
 //   end.at_work()                   the questions whose handlers are running: "2:get 3:put"
 //   end.heard                       the messages that have arrived: "2:hello;"
 //
-// Invariants: the handler answers a question with its own text, after one second.
+// Invariants: the handler takes one second, and then answers with the text of the request.
 // Thread rule: one thread.
 #pragma once
 

@@ -48,7 +48,8 @@ struct GroupModel {
     written.emplace_back(added.index, segment);
   }
 
-  // A snapshot replaces the entries up to its index. Later ones stay only with keeps_log.
+  // A snapshot replaces the entries up to its index. Later entries are removed too, unless
+  // `keeps_log` is true.
   void take(const KeptSnapshot& kept, std::uint64_t segment) {
     state.snapshot = kept.snapshot;
     base = kept.snapshot->index;
@@ -59,7 +60,7 @@ struct GroupModel {
     if (!kept.keeps_log) after_gap = {};
   }
 
-  // A Restored replaces all earlier records.
+  // A Restored holds the group's whole state, so it replaces all earlier records.
   void take(const Restored& whole, std::uint64_t segment) {
     *this = GroupModel();
     take(whole.hard_state, segment);
@@ -67,14 +68,16 @@ struct GroupModel {
     for (const Entry& each : whole.entries) take(each, segment);
   }
 
-  // A group needs its newest hard state, its newest snapshot, and the entries after that.
+  // Returns the oldest segment that the group still needs. The group needs its newest hard state,
+  // its newest snapshot, and the entries after that snapshot.
   std::uint64_t must_keep() const {
     const std::uint64_t first = std::min(state_segment, snapshot_segment);
     if (state.entries.empty()) return first;
     return std::min(first, segments.at(state.entries.front().index));
   }
 
-  // A solution may keep more than must_keep(): it may treat an overwritten entry as still needed.
+  // Returns the oldest segment that a solution may keep. This can be older than must_keep(),
+  // because a solution may treat an overwritten entry as still needed.
   std::uint64_t may_keep() const {
     if (written.empty()) return must_keep();
     return std::min(must_keep(), written.front().second);

@@ -2,8 +2,9 @@
 // Copyright The Patina Authors
 
 // Random cases for read_point (5j). The test's leader really suspends the reader, and goes on
-// proposing and committing meanwhile. The reply may name any index from the leader's last index
-// when it registered the read, up to its last index when it replies.
+// proposing and committing meanwhile. So the leader's last index may grow between the moment at
+// which it registers the read and the moment at which it replies. The reply may name any index in
+// that range.
 // Thread rule: the test has no other thread.
 #pragma once
 

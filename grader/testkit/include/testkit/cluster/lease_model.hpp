@@ -4,10 +4,10 @@
 // A model of the leader lease (5j) for check_sequences. Heartbeat rounds overlap, fail or are
 // cancelled, while terms change and the leader transfers its leadership.
 //
-// A read must skip its heartbeat round while the replies so far prove a lease, and at no other
-// time. As an exception, after a failed round or a reply from an earlier term, a solution may start
-// extra rounds until the next term. The course's tests use the stricter lease_sequences.hpp. This
-// model is kept for learners' own tests.
+// While the heartbeat replies so far prove that the leader holds a lease, a read must not start a
+// heartbeat round. At all other times, a read must start one. As an exception, after a failed round
+// or a reply from an earlier term, a solution may start extra rounds until the next term. The
+// course's tests use the stricter lease_sequences.hpp. This model is kept for learners' own tests.
 // Thread rule: one thread.
 #pragma once
 

@@ -4,9 +4,10 @@
 // Random sequences for the leader lease (5j). Heartbeat rounds overlap, fail or are cancelled,
 // while time passes, terms change and the leader transfers its leadership.
 //
-// A read must skip its heartbeat round while the replies so far prove a lease, and at no other
-// time. As an exception, a reply from an earlier term may make a solution forget its lease and the
-// rounds in progress. The next round must then give a lease again.
+// While the heartbeat replies so far prove that the leader holds a lease, a read must not start a
+// heartbeat round. At all other times, a read must start one. As an exception, a reply from an
+// earlier term may make a solution forget its lease and the rounds in progress. The next round must
+// then give a lease again.
 // Thread rule: the test has no other thread.
 #pragma once
 

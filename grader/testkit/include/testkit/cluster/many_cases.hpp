@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// check_many_cases(2000, [](Dice& dice) { ... }): independent random cases, of which a failing one
-// is shrunk. Unlike check_cases, many cases share a child process, so a test can afford thousands.
+// check_many_cases(2000, [](Dice& dice) { ... }) runs independent random cases. If a case fails, it
+// is shrunk to a simpler case that still fails. Unlike check_cases, many cases share a child
+// process, so a test can afford thousands.
 // Thread rule: that of testkit/sequences.hpp.
 #pragma once
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Rows and plans that are less tidy than those of orders.hpp.
+// Draws random table rows and query plans. They are more irregular than those of orders.hpp.
 //
 // Column 0 is the key, and columns 1 and 3 mix all kinds of cells. Column 2 has no text cells,
 // because SQLite would convert them to numbers in a sum. A plan names any columns in any order, and

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// NotedPages wraps the learner's PlanPages (5f), so that a failure report shows its requests and
-// the pages that it gets (testkit/noted_call.hpp).
+// NotedPages wraps the learner's PlanPages (5f), so that a failure report shows the requests that
+// PlanPages makes, and the pages of results that it gets (testkit/noted_call.hpp).
 // Thread rule: one thread.
 #pragma once
 

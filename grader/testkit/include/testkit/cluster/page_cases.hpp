@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Leads PlanPages (5f) through random keys, regions and pages, and compares it with a model.
+// Runs the learner's PlanPages (5f) on random keys, regions and pages of results, and compares its
+// behaviour with a model.
 //
 // Requests are lost and retried, regions change between any two calls, and a page may end at any
 // key in the requested range. A solution may send a modified plan, such as one with a lower limit,

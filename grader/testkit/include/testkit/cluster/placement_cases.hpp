@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Random cases for 5h: Pictures (the state of a cluster) for placement_referee.hpp, and cases of
-// requested keys and of membership changes for check_answers.
+// Draws three kinds of random cases for 5h. A PictureCase is a state of the cluster, and is checked
+// by placement_referee.hpp. A RequestsCase tests halving_key(), and a MembersCase tests
+// members_after(); both are run by check_answers.
 // Thread rule: one thread.
 #pragma once
 

@@ -18,7 +18,7 @@ namespace testkit::cluster {
 
 struct PlacementFault {
   const char* rule;
-  std::string sentence;  // what was expected of the first region that is wrong
+  std::string sentence;  // what was expected for the first region with a wrong instruction
 };
 
 // The result that halving_key() must return for these keys.

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Compares run, merge and finish (5f) with the model on random plans. The rows come in random
-// pages, whose results are merged in any order that keeps neighbours together.
+// Compares run, merge and finish (5f) with the model on random plans. The rows are split into pages
+// at random. The pages' results are merged in a random order, but each merge joins only adjacent
+// results.
 // Thread rule: the test has no other thread.
 #pragma once
 

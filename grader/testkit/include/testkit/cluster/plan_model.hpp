@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The contract of run_plan.hpp (5f) as a model, and random plans and rows to compare with it.
+// A model that computes the results that the contract in run_plan.hpp (5f) demands. This file also
+// draws the random plans and rows on which a solution is compared with the model.
 //
 // Interface:
 //   page_result(plan, rows)     the expected result of run() for these rows. merge() must give the
 //                               same result, however the rows are split into pages
 //   client_result(plan, rows)   the expected result after finish()
-//   PlanDraws draws(dice, n)    plans and n rows whose cells often tie, and include extreme values
+//   PlanDraws draws(dice, n)    draws plans and n rows. Cells are often equal, or extreme values
 //   printable(text)             for the text of a step: escapes unprintable bytes, as in \xff
 //
 // The model covers what a comparison with SQLite cannot: the partial results before finish(), sums

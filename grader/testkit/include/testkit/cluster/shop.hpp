@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The shop of task 5k: three whole nodes, each with all layers and its customers.
+// Simulates the online shop of task 5k on three complete nodes. Each node runs all the layers that
+// the learner investigates (shop_layers.hpp), and some of the customers.
 //
 // Each function that advances simulated time ends the run as soon as a customer complains.
 // Thread rule: one thread.

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The incidents of task 5k. Their source gives away the causes that the learner is meant to find.
+// Runs the incidents of task 5k. Spoiler warning: the source code of these functions gives away the
+// causes that the learner is meant to find.
 //
 //   expect_resolved(layers, 1)   replays the day of incident 1. No customer may complain, and the
 //                                faulty layer must still give the benefit that it was added for

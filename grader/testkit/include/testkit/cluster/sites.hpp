@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// sites_in({"north", "north", "south"}): nodes 1 and 2 in one zone, and node 3 in another.
+// Builds the Sites (the location of each node) for a test. For example, sites_in({"north", "north",
+// "south"}) puts nodes 1 and 2 in one zone, and node 3 in another.
 //
 // Thread rule: a pure function.
 #pragma once

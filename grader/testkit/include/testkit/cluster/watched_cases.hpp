@@ -37,7 +37,7 @@ struct ProfileCase {
 };
 ProfileCase draw_profile_case(patina::base::Random& random, std::uint64_t size);
 
-// The loop and the disk of each node are idle, fast or slow, independently of each other.
+// The event loop and the disk of each node are idle, fast or slow, independently of each other.
 struct ClusterCase {
   std::vector<patina::cluster::WatchedNode> nodes;
   std::optional<patina::cluster::Suspect> slow;

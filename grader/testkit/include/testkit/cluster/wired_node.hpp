@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// WiredNode: a Calls (5a) whose handlers take as long as a test says, in virtual time.
+// WiredNode runs one Calls object (the RPC layer of task 5a) in virtual time. The test decides how
+// long each request handler takes.
 //
 // Interface:
-//   node.set_handlers()            messages are sent back, and questions echoed at `next.finish`
-//   node.set_message_handler(), node.set_question_handler()   only one of the two
+//   node.set_handlers()            sets two handlers: one echoes each one-way message at once, and
+//                                  the other echoes each request at the time `next.finish`
+//   node.set_message_handler(), node.set_question_handler()   set only one of those handlers
 //   node.arrive(kind, key, text)   a frame arrives, and no task runs yet
 //   node.pass(1s)                  time passes, and all tasks go on
 //   node.sent, node.rejected       the frames that it has sent, and the node that it has cut off

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The explorer in Catch2. This header is C++11.
+// Lets Catch2 tests run under the explorer. This header must compile as C++11.
 //
 // Interface:
 //   EXPLORED_TEST_CASE("title", "[tags]") { ... }   as TEST_CASE, and the body is explored
@@ -26,7 +26,8 @@
 
 namespace Catch {
 
-// Replaces Catch2's message stream, which comes from a pool that must not grow during an execution.
+// Replaces Catch2's message stream. Catch2 takes its streams from a global pool, and that pool must
+// not grow during an execution, because memory allocated then lasts only as long as the execution.
 struct ExploredStream {
   std::ostringstream m_stream;
 

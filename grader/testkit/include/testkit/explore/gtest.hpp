@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The explorer in GoogleTest. This header is C++11.
+// Lets GoogleTest tests run under the explorer. This header must compile as C++11.
 //
 // Interface:
 //   EXPLORED_TEST(Suite, Name) { ... }     as TEST, and the body is explored

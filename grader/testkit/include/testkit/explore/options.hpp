@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// How the explorer searches, and for how long. This header is C++11.
+// The options that control how the explorer searches, and for how long. This header must compile as
+// C++11.
 //
-// Interface: Options, and the enumerations Memory and Plan of its fields.
+// Interface: the struct Options, and the enums Memory and Plan that it uses.
 // Thread rule: plain values.
 #pragma once
 
@@ -33,8 +34,9 @@ struct Options {
   bool is_quiet = false;  // for the explorer's own tests: return a failure, do not report it
   // A loop that repeats this many steps while no other thread runs counts as endless.
   std::uint32_t spins_max = 25000;
-  // Suppressions. A data race on plain memory is ignored if a report would show one of its accesses
-  // at such a place: "lockfree/queue.hpp:317", "lockfree/queue.hpp" or "boost/lockfree/".
+  // Suppressions. A data race on plain memory is ignored if the source location of either access,
+  // as a report would show it, matches one of these patterns. Examples: "lockfree/queue.hpp:317",
+  // "lockfree/queue.hpp" or "boost/lockfree/".
   std::vector<std::string> accepted_races = {};
 };
 

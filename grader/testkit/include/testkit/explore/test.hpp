@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The explorer in a project's own tests. This header is C++11.
+// Lets any C++ project run its own tests under the explorer. This header must compile as C++11.
 //
 // Interface:
 //   test(body), test(options, body)   explores body, and returns true iff no failure was found. A
@@ -9,12 +9,12 @@
 //                                     a test framework, the failure is printed, and the program
 //                                     exits with status 1
 // For the adapter of a framework, such as gtest.hpp and catch2.hpp beside this file:
-//   set_reporter(function)            how to fail the running test
+//   set_reporter(function)            sets the function that fails the running test
 //   is_exploring()                    is the caller a thread of an explored test?
 //   leave_execution()                 call it when an assertion has failed: the code that runs next
 //                                     is not treated as part of the test
-//   fail_execution(file, line, text)  ends the execution with that assertion
-//   note_in_trace(text)               a line in the trace of a failure
+//   fail_execution(file, line, text)  ends the execution, and reports this failed assertion
+//   note_in_trace(text)               adds a line to the trace of a failure
 // Thread rule: one exploration at a time.
 #pragma once
 
@@ -26,7 +26,7 @@ namespace testkit {
 namespace explore {
 
 using Reporter = void (*)(const char* file, int line, const std::string& text);
-bool set_reporter(Reporter reporter);  // returns true, to initialise a static
+bool set_reporter(Reporter reporter);  // always true, so a static's initialiser can call it
 bool is_exploring() noexcept;
 void leave_execution() noexcept;
 [[noreturn]] void fail_execution(const char* file, int line, const std::string& text);

@@ -3,8 +3,8 @@
 
 // Declares the instantiations of ask() for a client's requests. asking.cpp compiles them once.
 //
-// Otherwise, the std::variant code for requests and answers would be a quarter of all functions
-// that the compiler emits after each edit in task 4e.
+// Without these declarations, each edit in task 4e would recompile the std::variant code for
+// requests and answers. That code would be a quarter of all functions that the compiler emits.
 #pragma once
 
 #include <patina/mvcc/service.hpp>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Checks the contract of AsyncCommits (task 4h) as invariants, in random scenarios with one
-// transaction.
+// Runs the learner's AsyncCommits (task 4h) in random scenarios with one transaction, and checks
+// the invariants that its contract states.
 //
 // Interface: check_async_client(dice) draws and checks one scenario.
 // Thread rule: one thread.

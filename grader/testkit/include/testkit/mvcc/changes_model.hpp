@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The contract of changes.hpp (task 4i) as a model, for scans of random rows.
+// Compares the learner's changes.hpp (task 4i) with a model of its contract, using scans of random
+// rows.
 //
 // Interface: check_changes(dice) draws one case. It calls the learner's rule through
 // compiled_rules.hpp, so editing the rule does not recompile the model.

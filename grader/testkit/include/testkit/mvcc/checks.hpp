@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The checks of lab 04's tests: values that print, and checks that name their own rule.
+// Support for the checks in lab 04's tests. Including this header lets a failed CHECK print lab
+// 04's values. It also defines checks that name the rule of the contract that they test.
 //
 // Interface:
 //   CHECK_ABOUT("mvcc.scan", rows.size() == 5)    a CHECK about another rule than the test's. If

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The contract of collect_garbage (task 4j) as invariants, for random locks, pages and faults.
+// Runs the learner's collect_garbage (task 4j) with random locks, pages and faults, and checks the
+// invariants that its contract states.
 //
 // Interface: check_collector(dice) draws and checks one run of the garbage collector.
 // Thread rule: one thread.

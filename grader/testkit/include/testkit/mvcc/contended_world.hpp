@@ -9,10 +9,10 @@
 //   decide(dice)                  another transaction commits or rolls back its primary key
 //   wait(dice)                    time passes. These three are operations for sequences.hpp
 //   compare()                     checks that no lock of a live transaction has been removed
-//   mark_start()                  just before the transaction under test begins
+//   mark_start()                  call it just before the transaction under test begins
 //   begin_call(dice)              draws the faults that the client's next call meets
 //   end_call(writes, outcome)     finds out what the call has committed, and checks its outcome
-//   obstacles(writes, start)      what is in the way of a commit
+//   obstacles(writes, start)      the locks and newer commits that conflict with these writes
 //   kinds(keys)                   the kinds of state that these keys are in (reach.hpp)
 //
 // There are no async commit locks and no garbage-collected versions here. A store handles those
@@ -38,7 +38,7 @@ namespace testkit {
 class ContendedWorld : public MvccWorld {
  public:
   using Timestamp = patina::mvcc::Timestamp;
-  using Rows = std::map<std::string, std::optional<std::string>>;  // none: no value, or an erase
+  using Rows = std::map<std::string, std::optional<std::string>>;  // nullopt: absent or erased
   using Keys = std::vector<std::string>;
 
   // A lock of another transaction lives either much shorter or much longer than this time.
@@ -74,7 +74,7 @@ class ContendedWorld : public MvccWorld {
   Kinds kinds(const Keys& keys);
 
   Rows committed;          // the newest values
-  bool is_silent = false;  // at some point of this call, the answers stop for good
+  bool is_silent = false;  // from some request of this call on, the client gets no answers
 
  private:
   struct Other {

@@ -3,8 +3,9 @@
 
 // Decodes what the code under test has stored.
 //
-// Interface: decoded(decode_key, "encode_key", bytes) is the value. If the bytes do not decode, the
-// test ends, and names the function that should have made them.
+// Interface: decoded(decode_key, "encode_key", bytes) returns the decoded value. If the bytes
+// cannot be decoded, the test fails, and the report names the encoder (here encode_key) that should
+// have produced them.
 // Thread rule: one thread.
 #pragma once
 

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Three keys with random rows of every kind that lab 04 can leave, and one transaction among them.
-// That includes the rows of later tasks: pessimistic locks (4g), the locks of an async commit (4h)
-// and collected history (4j).
+// DrawnHistory draws random stored rows for three keys, and one transaction whose requests are
+// tested on those rows. The rows are of every kind that lab 04 can write. That includes the rows of
+// later tasks: pessimistic locks (4g), the locks of an async commit (4h) and collected history
+// (4j).
 //
 // Interface:
 //   const DrawnHistory rows(dice);    draws the rows, and describes them in steps of the test
@@ -64,7 +65,7 @@ struct KeyHistory {
 
   std::string name;
   Value written;                                 // what the transaction writes to this key
-  std::optional<patina::mvcc::Lock> lock;        // as from decode_lock(), so no `secondaries`
+  std::optional<patina::mvcc::Lock> lock;        // without `secondaries`, like decode_lock()'s
   bool is_async = false;                         // the stored lock has task 4h's extra field
   std::vector<Entry> records;                    // the newest first
   std::map<Timestamp, std::string> long_values;  // keyed by their transaction's start timestamp
@@ -82,8 +83,8 @@ class DrawnHistory {
   DrawnHistory(Dice& dice, void (*draw)(DrawnHistory& rows, Dice& dice));
   ~DrawnHistory();
 
-  // For use in a `draw` function. Removes the locks of other transactions and, on keys without a
-  // lock, their later commits.
+  // For use in a `draw` function. On each key that the transaction has not locked, removes any
+  // other transaction's lock, and the commits that others made after `start`.
   void remove_obstacles();
 
   // One to three keys, each once, in any order.
@@ -91,7 +92,8 @@ class DrawnHistory {
   // Draws a timestamp at or just before that of some row, or after all rows. The result is never
   // before the safepoint, and is never the special timestamp `newest`.
   Timestamp draw_moment(Dice& dice) const;
-  // True, unless shrinking finds that the case also fails without the request that was just drawn.
+  // Call it after drawing a request, and skip the request if it returns false. It normally returns
+  // true. While a failing case is shrunk, it returns false to try the case without that request.
   static bool is_needed(Dice& dice) { return dice.next() != 0; }
 
   // Leaves out the keys on which the transaction has a pessimistic lock.
@@ -116,7 +118,7 @@ class DrawnHistory {
   Selection select(const Named& named) const { return {*this, named}; }
 
   Timestamp start;           // the start timestamp of the transaction
-  Timestamp commit;          // at or after the min_commit of its locks, except pessimistic ones
+  Timestamp commit;          // its commit timestamp: >= min_commit of its non-pessimistic locks
   std::uint64_t ttl_ms = 0;  // the time to live of the transaction's locks
   std::size_t primary = 0;
   Timestamp safepoint;  // 0: nothing was collected

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Random rows of one transaction: up to hundreds of long and odd keys, at any timestamps. Most keys
-// are in the same state (Fate). One key, `odd`, may be in another state, and may have a long
-// history and a large value.
+// Draws the stored rows for one transaction's keys. There may be hundreds of keys, which may be
+// long and contain unusual bytes, and the timestamps may be of any size. Most keys are in the same
+// state (Fate). One key, `odd`, may be in another state, and may have a long history and a large
+// value.
 // Tests that users wrote for version 0.3.0 include this header. New tests use drawn_table.hpp.
 #pragma once
 
@@ -18,7 +19,7 @@ namespace testkit::mvcc {
 struct DrawnRows {
   enum Fate { untouched, locked, committed, rolled_back, overwritten, blocked };
   struct Key {
-    std::string name, value;  // no value: the transaction erases it
+    std::string name, value;  // an empty value means that the transaction erases the key
     Fate fate;
   };
   std::uint64_t unit;
@@ -47,7 +48,7 @@ struct DrawnRows {
          numbered(" keys; one has ", depth) + " later rollbacks, and: " + printable(row(odd)));
     table.add(rows());
   }
-  // The transaction starts at(0), and commits at(2).
+  // Maps a small number to a timestamp. at(0) is the transaction's start, and at(2) its commit.
   Timestamp at(int moment) const { return start + unit * static_cast<std::uint64_t>(moment); }
   std::string row(const Key& key) const {
     const std::string write = (key.value.empty() ? " erase " : " put ") + to_string(start);

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Random rows for the rules that walk over a range (tasks 4i and 4j): four keys, each with up to
-// five records of any kind, and perhaps a lock.
+// Draws random rows for testing the functions that scan a range of keys (tasks 4i and 4j): four
+// keys, each with up to five records of any kind, and perhaps a lock.
 //
 // Interface:
 //   const DrawnHistory rows(dice, draw_versions);

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The contract of hold.hpp (task 4g) as a model, for requests on random rows.
+// Compares the learner's hold.hpp (task 4g) with a model of its contract, using requests on random
+// rows.
 //
 // Interface: check_hold_rules(dice) draws one case. It calls the learner's rules through
 // compiled_rules.hpp, so editing the rules does not recompile the model.

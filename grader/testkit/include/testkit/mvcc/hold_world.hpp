@@ -10,7 +10,7 @@
 //   add(transaction, key, n)      a task that locks a key, pauses, and adds n to the key's value
 //   move_money(world, from, to)   one transaction that takes 1 from one key and gives it to
 //                                 another. If it fails, it returns the reason and does not retry
-//   told(cycle)                   "10 waits for 12 on b, 12 waits for 10 on a"
+//   told(cycle)                   a deadlock: "10 waits for 12 on b, 12 waits for 10 on a"
 //
 // This header is compiled only into test programs. Thread rule: one thread.
 #pragma once

@@ -87,8 +87,9 @@ class Wire final : public patina::mvcc::Service {
  private:
   static Served<Answer> silence();
   static std::string exchange_text(const Request& request, Fate fate, const Served<Answer>& answer);
-  // Records a request as a step of the test. After each of the test's own steps, only the first few
-  // distinct requests become steps; the others become notes.
+  // Records a request as a step of the test. To keep the report short, only the first few distinct
+  // requests that follow a step of the test itself become steps. The other requests become notes
+  // (testkit/notes.hpp).
   void trace(const Request& request, Fate fate, const Served<Answer>& answer);
   Served<Answer> execute(const Request& request);
 
@@ -98,7 +99,7 @@ class Wire final : public patina::mvcc::Service {
   std::vector<Request> requests_;  // all that were sent
   int timestamps_ = 0;
   std::vector<Request> held_back_;
-  std::vector<std::string> traced_;  // since the test's last step
+  std::vector<std::string> traced_;  // the requests traced since the test's own last step
   int traced_step_ = 0;              // the number of the last step that trace() took
 };
 

@@ -7,8 +7,8 @@
 // Interface:
 //   OtherWriters others(store);
 //   others.begin()                     a new serializable transaction begins; returns its start
-//   others.write(key, dice)            another one commits a put or an erase, or locks the key
-//   others.decide(dice)                one that has a lock commits or rolls back its primary key
+//   others.write(key, dice)            another transaction puts, erases or only locks the key
+//   others.decide(dice)                a lock's owner commits or rolls back its primary key
 //   others.effect_on(reads)            how those writes and locks affect these ranges
 //   others.end()                       removes all locks of the other transactions
 // Thread rule: one thread.

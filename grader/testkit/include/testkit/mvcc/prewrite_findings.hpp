@@ -6,8 +6,8 @@
 //
 // Interface:
 //   findings.add(key, start)       for each key, in the order of the mutations
-//   findings.nearest_to(given)     of the right answers, the one that is most like `given`
-//   add_ordinary_lock(key, request, batch)    gives the model `key` the lock that a Prewrite writes
+//   findings.nearest_to(given)     the correct answer (there may be several) most like `given`
+//   add_ordinary_lock(key, request, batch)    adds the Prewrite's lock to `key`, a KeyHistory
 // Thread rule: value types.
 #pragma once
 

@@ -2,7 +2,8 @@
 // Copyright The Patina Authors
 
 // Formats the requests and answers of tasks 4g to 4j for a failure report (testkit/noted_call.hpp).
-// For a Step only the answer is shown, because a Table notes the Step's batch when it writes it.
+// A Step consists of an answer and a batch of writes. Only the answer is shown here, because the
+// test's Table already adds the batch to the report when it writes the batch.
 // Thread rule: pure functions.
 #pragma once
 

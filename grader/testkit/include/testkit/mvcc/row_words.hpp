@@ -5,8 +5,9 @@
 // points out a row that is stored under the wrong kind of key, or that cannot be decoded.
 //
 // Interface:
-//   rows_text(view, before)   `before` has the old values of the rows that the last write touched;
-//                             + and - mark what differs, and these rows are the last to be left out
+//   rows_text(view, before)   all rows. `before` has the old values of the rows that the last write
+//                             touched, and + and - mark the changes. If not all rows fit, the
+//                             changed rows are shown in preference to the others
 //   rows_text(.., around)     if there are too many rows, shows those near this encoded key
 //   batch_text(batch)         the first few changes of the batch
 //   lookup_text(lookup)       the call, and the row that it found
@@ -24,7 +25,7 @@
 
 namespace testkit::mvcc {
 
-// A call of a view or of one of its cursors.
+// One read from an engine: a call on a View, or on one of that View's cursors.
 struct Lookup {
   const char* call;
   patina::storage::Family family;

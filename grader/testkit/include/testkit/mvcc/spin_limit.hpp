@@ -2,8 +2,9 @@
 // Copyright The Patina Authors
 
 // limit_spinning(world, wire) ends a test whose client keeps repeating requests while no time
-// passes. A reader does that if a lock is still there after it was resolved. The report then shows
-// these requests instead of a timeout. The function sets wire.on_arrival.
+// passes. This happens if a reader has resolved a lock, but finds the lock still there at each
+// retry. The report then shows these requests instead of a timeout. The function sets
+// wire.on_arrival.
 // Thread rule: one thread.
 #pragma once
 

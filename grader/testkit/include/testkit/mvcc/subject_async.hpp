@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The learner's AsyncCommits (task 4h), compiled in one unit as subject.hpp describes.
+// Wraps the learner's AsyncCommits (task 4h), so that editing it recompiles only one source file,
+// and not the tests (see subject.hpp).
 //
 // Interface: that of patina::mvcc::AsyncCommits.
 // Thread rule: the executor's thread.

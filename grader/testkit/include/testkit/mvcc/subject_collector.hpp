@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The learner's collect_garbage() (task 4j), compiled in one unit as subject.hpp describes.
+// Wraps the learner's collect_garbage() (task 4j), so that editing it recompiles only one source
+// file, and not the tests (see subject.hpp).
 //
 // Interface: that of patina::mvcc::collect_garbage. Without `limit`, that function's default
 // applies. A failure report shows the collector's requests and its result.

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What a subject::Transaction points at. It is for subject.cpp and subject_transact.cpp alone.
+// Defines Impl, the hidden implementation of subject::Transaction (see subject.hpp). Only
+// subject.cpp and subject_transact.cpp may include this header.
 //
 // Interface: Impl(std::move(transaction)) owns the transaction; Impl(&transaction) borrows it.
 // Thread rule: the executor's thread.

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The learner's Serializable (task 4i), compiled in one unit as subject.hpp describes.
+// Wraps the learner's Serializable (task 4i), so that editing it recompiles only one source file,
+// and not the tests (see subject.hpp).
 //
 // Interface: that of patina::mvcc::Serializable.
 // Thread rule: the executor's thread.

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The learner's transact() (task 4e), compiled in one unit as subject.hpp describes.
+// Wraps the learner's transact() (task 4e), so that editing it recompiles only one source file, and
+// not the tests (see subject.hpp).
 //
 // Interface: subject::transact(service, body, options) calls patina::mvcc::transact, and hands each
 // of its transactions to `body` as a subject::Transaction.

@@ -18,7 +18,7 @@ namespace testkit::raft {
 
 class BareNode : public patina::raft::Node {
  public:
-  // These call the rules of the same names, whether or not a timer would.
+  // These three call the learner's Raft functions directly, without waiting for a timer to fire.
   virtual void start_election() = 0;
   virtual void start_pre_election() = 0;  // sends nothing without Features::pre_vote
   virtual void step_down() = 0;           // become_follower, in the same term

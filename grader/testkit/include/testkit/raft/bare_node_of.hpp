@@ -51,7 +51,8 @@ class BareNodeOf final : public BareNode {
     state_.role = Role::pre_candidate;
     state_.leader = no_node;
     restart_election_timer(state_);
-    // A pre-election leaves its answers in state.votes, and they must not count as votes.
+    // A real pre-election would leave its pre-votes in state.votes. Put some there too, so that
+    // tests catch a solution that later counts them as real votes.
     state_.votes.clear();
     for (const NodeId node : state_.configuration.everyone()) state_.votes.record(node, true);
   }

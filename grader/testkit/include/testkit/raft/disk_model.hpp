@@ -6,7 +6,8 @@
 // Interface:
 //   Log          the State of a follower. A test changes its log, takes Readies, and confirms
 //                writes
-//   DiskModel    a model for check_sequences: a Log, and which of its entries must count as written
+//   DiskModel    a model for check_sequences: it changes a Log, and tracks which entries the
+//                learner's code must report as written to disk
 // This header is compiled only into test programs, because it calls the learner's rules.
 // Thread rule: one thread.
 #pragma once
@@ -25,7 +26,8 @@
 
 namespace testkit::raft::on_disk {
 
-// A follower's state, with helpers that change its log through the same functions as the rules use.
+// A follower's state, with helpers that change its log. The helpers call the same functions as the
+// learner's Raft code does.
 struct Log {
   Log() : state(config()) { state.writes.begin(Term{}, Index{}); }
 
@@ -127,7 +129,9 @@ struct DiskModel {
     writers.resize(kept + count, taken + 1);
   }
 
-  // A snapshot beyond the end of the log needs no new term.
+  // A snapshot that conflicts with existing entries must come from a new leader, so the term
+  // changes first. A snapshot beyond the end of the log conflicts with nothing, so the term can
+  // stay.
   void install_snapshot(Dice& dice) {
     disk_reach.count("install a snapshot", *this);
     const std::uint64_t index = commit() + 1 + dice.below(4);

@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Random clusters for the generated tests of one node, which can be any member of the cluster.
+// Draws random cluster configurations for the generated tests that run a single node. That node can
+// be any member of the cluster.
 //
 // Interface:
 //   draw_configuration(dice, count)      each node from 1 to count is a voter, a learner or neither
 //   draw_invalid_change(dice, count, current)   a change that a leader must refuse as invalid (3f)
-//   draw_voter(dice, count, features)    the Config of any voter of such a cluster, which has
-//                                        another member, and may be in a joint configuration
+//   draw_voter(dice, count, features)    the Config of a random voter in a random cluster. The
+//                                        cluster has at least two members, and may be in a joint
+//                                        configuration
 //   draw_one(dice, items)                a random item. REQUIRES: `items` is not empty
 //   draw_order(dice, nodes)              the same nodes, in any order
 //   is_majority(config, nodes)           true iff `nodes` are a majority of the voters, and also of

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Random configurations for the generated tests of node 1, and their kinds (testkit/reach.hpp).
+// Draws random cluster configurations for the generated tests that run node 1, and classifies them
+// for coverage counting (testkit/reach.hpp).
 //
 // Interface:
 //   draw_members(dice, others_max)   any configuration: node 1 is a voter, a learner or no member
-//   kinds_of_members(members)        which kinds of configuration these are, as node 1 sees them
+//   kinds_of_members(members)        classifies a configuration, for example by node 1's role in it
 //   all_kinds({some, others})        concatenates lists of kinds
 // Thread rule: pure functions.
 #pragma once

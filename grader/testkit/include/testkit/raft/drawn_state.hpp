@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// DrawnState: the bare State of node 1, for the generated test of Readies (3c). Its operations
-// change the State as the rules of other tasks would, and note what this means for the disk.
+// DrawnState holds the State of node 1, without a Raft object around it, for the generated test of
+// Readies (3c). Its operations change the State as the code of other tasks would. They also track
+// what the next Ready must write, and what is already on disk.
 //
 // This header is compiled only into test programs, because it calls the learner's rules.
 // Thread rule: one thread.

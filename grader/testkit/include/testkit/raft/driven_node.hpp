@@ -7,7 +7,8 @@
 // Interface, beyond that of Solo:
 //   node.rules()              the BareNode
 //   node.members()            the configuration in use
-//   node.restart(restored)    the node keeps its configuration, as if that were stored in its log
+//   node.restart(restored)    restarts the node from `restored`. It keeps its configuration, as
+//                             if that were stored in its log
 //   node.win_election()       the node becomes leader in the next term, even if it is not a voter
 //   node.forget_output()      empties the mailbox, `applied` and `reads`
 //   node.role_kinds(), node.log_kinds(), node.member_kinds()   for testkit/reach.hpp

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The learner's rules about Readies (3c, 3h), for tests that call them on a bare State. A report
-// shows each call, and the State after the last one (testkit/noted_call.hpp).
+// Wraps the learner's functions that handle Readies (3c, 3h), for tests that call them directly on
+// a State. A report shows each call, and the State after the last one (testkit/noted_call.hpp).
 // Thread rule: one thread.
 #pragma once
 

@@ -6,7 +6,8 @@
 // Interface:
 //   take_agreement(node, reply), take_refusal(node, reply)   the leader gets the peer's answer
 //   post(node, sent, is_heartbeat)    checks a message to the peer, and puts it into `network`
-//   check_no_room_is_left(node)       after all messages were posted
+//   check_no_room_is_left(node)       call it after the last post(). Checks that the leader holds
+//                                     back no entries that would fit into the peer's window
 // Thread rule: one thread.
 #pragma once
 
@@ -25,8 +26,9 @@
 
 namespace testkit::raft {
 
-// The last argument is a case that cannot occur. A peer with an empty window has accepted all that
-// it was sent, so any rejection from that peer is out of date.
+// Counts the test's coverage (testkit/reach.hpp). The last argument lists a pair that cannot occur:
+// an up-to-date rejection from a peer with an empty window. Such a peer has accepted all that it
+// was sent, so any rejection from it is out of date.
 inline const Reach flow_reach("3g flow",
                               {"propose", "a heartbeat", "an agreement", "a late agreement",
                                "a refusal", "a refusal that is out of date", "compact", "depose"},
@@ -41,7 +43,7 @@ struct PeerFlow {
   Follower follower;
   Index next;
   Index match = {};
-  Index commit_told = {};  // the highest commit index sent in an extra message
+  Index commit_told = {};  // the highest commit index sent in a commit-only message
   std::deque<Message> network = {};
   std::vector<Message> refusals = {};  // all rejections that the peer has sent
   std::deque<Batch> window = {};

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The cases on which every rule that needs a majority is tried: learners, a single voter, and
-// joint configurations.
+// Test cases for every Raft function that needs a majority. They cover non-voting members
+// (learners), a single voter, and joint configurations.
 //
 // Interface:
 //   for (const QuorumCase& each : quorum_cases())

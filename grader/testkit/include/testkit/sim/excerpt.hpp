@@ -10,12 +10,13 @@
 
 namespace testkit::sim {
 
-// The report also shows the arrival of each message whose text contains `words` as whole words.
+// Makes the report also show the arrival of each message whose text contains `words` as whole
+// words.
 // These arrivals are not highlighted.
 void show_arrivals_of(std::string words);
 
-// The report shows only the last events. This is for tasks in which the learner must search the
-// run.
+// Makes the report show only the last events of the run. This is for tasks such as 5k, in which the
+// learner must find the cause of a failure without the report pointing at it.
 void show_only_the_end();
 
 }  // namespace testkit::sim

@@ -26,7 +26,7 @@ inline constexpr Workload with_cas{.has_cas = true};
 // What the clients of a run share.
 struct Clients {
   Workload workload;
-  bool is_busy = false;  // no client pauses between requests, or leaves a node that answers
+  bool is_busy = false;  // clients neither pause between requests nor switch nodes voluntarily
   // How many requests each client still has to complete. Shrinking never removes these requests.
   std::map<std::uint64_t, std::uint32_t> owed = {};
   std::set<std::uint64_t> written_keys = {};
@@ -35,7 +35,7 @@ struct Clients {
   // The last value seen for each key. A compare-and-swap (cas) uses it as the expected value.
   std::map<std::string, std::string> last_seen = {};
   sim::ActorId last_replier = 1;                          // the leader, if the design has one
-  std::vector<sim::Duration> latencies = {};              // of replies and time-outs
+  std::vector<sim::Duration> latencies = {};              // time until each reply or timeout
   std::map<std::uint64_t, std::uint64_t> completed = {};  // the number of requests, for each client
 };
 

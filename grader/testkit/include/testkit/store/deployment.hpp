@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// A store of task 3k with its clients, seen only from outside: requests, the network and the disks.
+// Deployment simulates the learner's key-value store (task 3k) with its clients. It treats the
+// store as a black box, and observes only requests, network messages and disk operations.
 //
 // Interface:
 //   simulate_store(seeds, workload, story)   for each seed: starts the store, runs the scenario
 //                                            `story`, and then checks that the store makes progress
-//   store.run_for(duration)                  the clients work; the history stays linearizable
-//   store.expect_progress()                  as the task's contract defines it
-//   store.measure()                          the costs of a request, under the contract's load
+//   store.run_for(duration)                  runs the clients, then checks linearizability
+//   store.expect_progress()                  checks that each client completes 5 requests in 10 s
+//   store.measure()                          the costs per request while all clients are busy
 // Thread rule: one thread.
 #pragma once
 

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Task 3k: a search for unsafe executions that ignores time, so that no timeout can hide a bug.
+// Task 3k: searches for executions that violate safety. The search ignores how long timers and
+// messages take, so a store cannot hide a bug behind well-chosen timeouts.
 //
 // It takes many short random walks. In each step of a walk any message may arrive, any timer may
 // fire, and any node may crash. The clients' history has to be linearizable. A failing walk is

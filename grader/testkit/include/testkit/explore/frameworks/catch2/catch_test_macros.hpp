@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// A target that uses the explorer finds this file before Catch2 3's header of the same name. So the
-// explorer handles every assertion inside an execution, even if the test includes only Catch2. This
-// file needs no include guard.
+// Wraps the header of the same name in version 3 of Catch2, and adds the explorer's adapter. In a
+// CMake target that uses the explorer, this file comes first on the include path. So the explorer
+// handles every assertion inside an execution, even if the test includes only Catch2. This file
+// needs no include guard.
 #pragma GCC system_header
 
 #if __has_include_next(<catch2/catch_test_macros.hpp>)
