@@ -7,8 +7,9 @@
 //   begin_exploration(options)                   resets the state of the previous exploration
 //   run_exploration(options, program, reports)   explores the program. The trace of a failure is
 //                                                kept until the next exploration
-//   fail_unless_read(failure, where)             makes the flag Result::was_read, which fails the
-//                                                test if nobody checks the result
+//   fail_unless_read(failure, where)             creates the flag Result::was_read. If the flag is
+//                                                still false when it is destroyed, nobody has
+//                                                checked the result, and the test fails
 // Thread rule: one exploration at a time.
 #pragma once
 

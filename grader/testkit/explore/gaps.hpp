@@ -21,7 +21,8 @@ enum class Gap {
   foreign_write,
   system_call,
   long_computation,
-  // For this gap and the ones below, a random search sees no more than the exhaustive search.
+  // Random search does not help with this gap or the ones below: it would miss the same schedules
+  // as the exhaustive search.
   long_spin,
   accepted_race,
 };

@@ -51,8 +51,9 @@ int pick_in_overtime() {
   const std::uint32_t step = ++overtime.steps;
   if (step > world.options.steps_max || me().clock.at[world.current] > overtime_epoch_max)
     fail_livelock();
-  // Polling threads that keep changing shared state never become idle. So after half of the
-  // overtime, thread 0 stops waiting for them to do so.
+  // Polling threads that keep changing shared state never become idle. Thread 0 may be waiting for
+  // all others to become idle (await_quiescence), so it is resumed anyway once half of the overtime
+  // has passed.
   const bool gives_up = step > world.options.steps_max / 2 && !sleep_watch.is_awaited;
   if (is_quiescent() || gives_up) stop_lingering();
   if (world.enabled == 0) fail_deadlock();

@@ -3,7 +3,7 @@
 
 // Detects livelocks. An endless execution proves a livelock only if its schedule was fair.
 //
-// The search may starve a thread, and a spin may be cut off while the spinner holds a lock that
+// The search may starve a thread, or stop a spinning thread while that thread holds a lock that
 // others need. An execution that reaches a limit is therefore only suspect. It goes into
 // *overtime*: up to Options::steps_max further steps under a fair random scheduler, in which every
 // load sees the newest store. If it does not end then either, it is a livelock.

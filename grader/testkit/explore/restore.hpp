@@ -10,7 +10,7 @@
 //   restore_older_memory()          call it after the execution
 //   keep_blocks_of_older_memory()   call it before the restore, so that a block that a global
 //                                   points to does not count as a leak
-//   note_home_stack()               call it on the thread that calls explore()
+//   note_home_stack()               records where the stack of explore()'s calling thread is
 // Non-atomic variables on that thread's stack are not restored, so a test can use them as counters
 // across executions.
 // Thread rule: one OS thread.

@@ -17,20 +17,20 @@ constexpr int yielding_repeats_max = 3;
 constexpr int busy_repeats_max = 8;
 constexpr std::uint32_t busy_spins_max = 2000;  // a loop that changes things may also allocate
 constexpr int vain_spins_max = 16;
-constexpr Epoch spinning_epoch_max = 20'000;  // leaves room for Options::steps_max in 16 bits
-constexpr std::uint32_t plain_accesses_max = 500'000;  // between two steps: some milliseconds
+constexpr Epoch spinning_epoch_max = 20'000;  // an Epoch has 16 bits; leave room for steps_max
+constexpr std::uint32_t plain_accesses_max = 500'000;  // between two steps; takes a few ms
 // A loop's state is compared between rounds only in the first `compared_spins` steps of a spin.
 constexpr std::uint32_t compared_spins = 256;
 
 // The current thread's accesses to plain memory.
 struct {
-  std::uint64_t since;  // the execution and the step in which `count` began
+  std::uint64_t since;  // the execution and the step at which `count` was last reset
   std::uint32_t count;
   std::uint32_t writes;  // the number of writes outside of the thread's stack
   Mask interrupted;      // the interrupted thread, which must not make the next step
 } plain;
 
-// What is known about the spinning thread from the start of its spin.
+// Data about the current spin. begin_spinning() sets it; note_step() updates the last two fields.
 struct {
   std::uint64_t key;
   std::uint32_t own_changes;

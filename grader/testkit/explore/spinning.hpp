@@ -1,16 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Unfair scheduling: a yield, a sleep or a long spin does not guarantee that another thread runs.
+// Handles spin loops under unfair scheduling, in which a yield, a sleep or a long spin does not
+// guarantee that another thread runs.
 //
 // A thread *waits* if it repeats a step while no other thread has changed anything. One repetition
 // is enough if the thread has yielded; otherwise it takes a few. The search then has two choices:
 //   - skip the thread until something changes, as fair scheduling does;
-//   - let the thread *spin on* alone, without further choices, until its first step outside of the
-//     loop, in which it goes to sleep or gives up. So a spin of any length is a single choice.
+//   - let the thread *spin on* alone, with no further scheduling choices, until it leaves the loop
+//     (to go to sleep, or because it gives up). So a spin of any length is a single choice.
 // If the loop does not end, the execution shows nothing new and is pruned, and later executions
 // avoid that loop. In a project's own tests (patina::explorer), the result then counts as complete
-// only if a round of the loop leaves the thread's state unchanged.
+// only if the loop is provably endless, because one round leaves the thread's state unchanged.
 //
 // Interface:
 //   note_step(thread)       checks whether the thread's new pending operation is a repetition
@@ -40,7 +41,8 @@ struct SleepWatch {
 };
 inline SleepWatch sleep_watch;
 
-// While the clock is held, a wait for a later time is a wait without a deadline.
+// While the test holds the clock (held_clock.hpp), a future deadline cannot be reached, so this
+// returns Nanoseconds::max() for it. Otherwise it returns `deadline` unchanged.
 Nanoseconds reachable_deadline(Nanoseconds deadline);
 
 void note_step(Thread& thread);

@@ -9,7 +9,7 @@
 //   for_words(place, size, visit)   calls visit(address, bytes) for each word in the range; `bytes`
 //                                   has one bit for each byte of that word in the range
 //   forget_words(place, size)       clears the records of memory that goes back to the C library
-// Invariant: an address is a multiple of eight.
+// Invariant: the address of every Word is a multiple of eight.
 // Thread rule: one OS thread.
 #pragma once
 

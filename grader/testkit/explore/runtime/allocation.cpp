@@ -2,8 +2,8 @@
 // Copyright The Patina Authors
 
 // Replaces malloc and related functions. What the program allocates during an execution comes from
-// the arena, as with new. The C library and other shared libraries still use the real heap, because
-// they may keep their blocks after the execution.
+// the arena (the execution's own heap), as it does with operator new. The C library and other
+// shared libraries still use the real heap, because they may keep their blocks after the execution.
 #include <malloc.h>
 #include <sys/mman.h>
 
@@ -31,8 +31,9 @@ void give_back(void* block) {
   if (is_explored_thread && block != nullptr) forget_words(block, ::malloc_usable_size(block));
 }
 
-// Returns true iff the block is in the arena, or the code under test is the caller. A block from
-// before the execution is then not really freed, because the pointers to it are restored later.
+// Returns true iff the block is in the arena, or the code under test is the caller. If the code
+// under test frees a block from before the execution, the block is not really freed. The explorer
+// restores the old pointers to it after the execution, so it must stay valid.
 bool is_tests(void* block, const void* caller) {
   return is_in_arena(block) || (is_watched() && is_in_program(caller));
 }

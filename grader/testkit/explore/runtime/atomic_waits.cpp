@@ -20,8 +20,8 @@ namespace {
 using WaitArguments = std::__detail::__wait_args_base;
 using WaitResult = std::__detail::__wait_result_type;
 
-// libstdc++ passes the size of a scalar only. A wait for any other type sleeps on this counter,
-// which each notification of such an object increments.
+// libstdc++ tells these functions the size of an atomic only if its type is a scalar. A wait on any
+// other atomic sleeps on this counter instead, and each notify on such an atomic increments it.
 std::uint32_t wait_proxy = 0;
 
 AtomicAt proxy_word(const void* caller) { return {&wait_proxy, sizeof wait_proxy, caller}; }

@@ -1,19 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The compiler's hooks for atomic operations (tsan_interface_atomic.h). It replaces each operation
-// with such a call, so outside of an execution the hook has to be a real atomic operation.
+// The compiler's hooks for atomic operations (tsan_interface_atomic.h). The compiler replaces every
+// atomic operation with a call to a hook. So outside of an execution, the hook must perform the
+// real atomic operation.
 #include "shadows.hpp"
 
 using namespace testkit::explore;
 
 namespace {
 
-Order order_of(int order) { return static_cast<Order>(order & 7); }  // above are hints for x86
+Order order_of(int order) { return static_cast<Order>(order & 7); }  // higher bits are x86 hints
 
 std::atomic_flag wide_lock;
 
-// Sixteen bytes take a lock, as in ThreadSanitizer: libatomic need not be linked.
+// Performs a real compare-exchange. For a 16-byte value it uses a spin lock, as ThreadSanitizer
+// does, so that the program need not link libatomic.
 template <class T>
 bool really_exchange(volatile T* at, T& expected, T desired) {
   if constexpr (sizeof(T) <= 8) {

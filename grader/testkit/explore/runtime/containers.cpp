@@ -19,7 +19,8 @@ using ListNode = std::__detail::_List_node_base;
 
 namespace {
 
-// Rebalancing may write to any node. Only those that outlive the execution have to be saved.
+// Saves every node of the tree in the undo log (restore.hpp), because rebalancing may write to any
+// of them. save() skips the nodes that do not outlive the execution.
 void save_tree(const TreeNode* node) {
   if (node == nullptr) return;
   for_words(node, sizeof(TreeNode),
@@ -42,7 +43,7 @@ void announce_link(ListNode* node, const void* caller) {
 
 }  // namespace
 
-// library.cmake lists the same names.
+// Each symbol that is wrapped below must also be in the --wrap list of grader/cmake/library.cmake.
 #define PATINA_WRAPPED(result, name, symbol, parameters) \
   result real_##name parameters asm("__real_" symbol);   \
   result wrap_##name parameters asm("__wrap_" symbol);   \

@@ -6,8 +6,8 @@
 //
 // A function is replaced in one of two ways. If it is defined under its own name, calls from shared
 // libraries are intercepted too. If it is defined as __wrap_NAME for the linker's --wrap, only the
-// program's own calls are (grader/cmake/library.cmake). Each replacement forwards to the real
-// function unless the caller is part of an explored test.
+// program's own calls are intercepted (grader/cmake/library.cmake). Each replacement forwards to
+// the real function unless the caller is part of an explored test.
 //
 // Interface:
 //   PATINA_NEXT(name)   the real function, which this program's definition hides
@@ -20,8 +20,9 @@
 
 #include "../world.hpp"
 
-// The explorer's own calls of these functions must not count as accesses of the test, so they are
-// redirected to the real functions. glibc renames its internal calls in the same way.
+// The explorer itself calls memcpy and the other functions below. Those calls must not count as
+// memory accesses of the test, so they are redirected to the real, unwrapped functions. glibc
+// renames its internal calls in the same way.
 asm("memcpy = __real_memcpy\n"
     "memmove = __real_memmove\n"
     "memset = __real_memset\n"

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What the runtime does before and after an exploration, an execution and a thread.
+// Connects the runtime to the explorer. This file has the hooks that run when an exploration, an
+// execution or a thread begins or ends. It also reports std::terminate and failed asserts.
 #include <dlfcn.h>
 #include <sys/single_threaded.h>
 
@@ -26,7 +27,8 @@ std::terminate_handler old_terminate = nullptr;
   fail(kind, text, Where(), {now});
 }
 
-// The usual handler would print its message in every execution that fails.
+// Reports std::terminate as a failure of the execution. The default terminate handler is not used,
+// because it would print its message again in every execution that fails.
 void on_terminate() {
   if (!is_watched()) return old_terminate();
   const OutsideArena outside;
@@ -53,7 +55,8 @@ constexpr Runtime the_runtime{.begin_exploration =
 }  // namespace
 
 void* find_next(const char* name) {
-  // Before glibc 2.36, dlsym gives the condition variables of LinuxThreads (its bug 14932).
+  // Before glibc 2.36, dlsym returns the obsolete LinuxThreads version of each pthread_cond_
+  // function (glibc bug 14932). So ask for the current version by name.
   const bool has_versions = std::string_view(name).starts_with("pthread_cond_");
   void* found = has_versions ? ::dlvsym(RTLD_NEXT, name, "GLIBC_2.3.2") : nullptr;
   if (found == nullptr) found = ::dlsym(RTLD_NEXT, name);

@@ -16,7 +16,7 @@
 namespace testkit::explore {
 namespace {
 
-// A deque, because the engine keeps pointers to its elements.
+// A deque never moves its elements when it grows, and the explorer keeps pointers to them.
 std::deque<Shadow, PlainAllocator<Shadow>> shadows;
 std::uint32_t shadow_count = 0;
 std::uint32_t shadow_execution = 0;

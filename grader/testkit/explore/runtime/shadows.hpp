@@ -11,7 +11,7 @@
 //   AtomicAt{place, size, caller}: load, store, change, compare_exchange, sleep, wake
 //   lock_at(place, caller), condition_at(place, caller)
 // Invariant: the memory of an atomic holds its newest value, in modification order.
-// Thread rule: inside of an execution.
+// Thread rule: call these functions only from an explored thread, during an execution.
 #pragma once
 
 #include "../memory.hpp"

@@ -24,7 +24,8 @@ constexpr pthread_once_t once_done = 2;  // glibc's __PTHREAD_ONCE_DONE
 testkit::PlainVector<Local> static_destructors;
 testkit::PlainVector<pthread_key_t> keys_of_execution;
 void (*key_destructors[PTHREAD_KEYS_MAX])(void*);
-// Set while this thread initialises a static of uninstrumented code: the outermost such guard.
+// While this thread initialises a local static in uninstrumented code, this points to that static's
+// guard variable. If such initialisations nest, it points to the outermost guard.
 constinit thread_local const void* foreign_guard = nullptr;
 
 class Exclusive {
@@ -76,7 +77,9 @@ void testkit::explore::forget_statics() {
   keys_of_execution.clear();
 }
 
-// Instrumented code has loaded the guard's first byte just before (Itanium C++ ABI, 3.3.3).
+// The compiler loads the guard's first byte atomically just before this call (Itanium C++ ABI,
+// 3.3.3). In instrumented code, that load creates a shadow. So has_shadow() tells whether the
+// static belongs to instrumented code.
 int abi::__cxa_guard_acquire(__guard* guard) {
   if (is_watched() && has_shadow(guard, Role::atomic)) {
     lock_acquire(lock_at(guard, PATINA_CALLER).lock, Share::exclusive, Where());
@@ -115,7 +118,8 @@ extern "C" {
 int __real___cxa_atexit(void (*)(void*), void*, void*);
 int __wrap___cxa_atexit(void (*destroy)(void*), void* object, void* library) {
   if (!is_watched()) return __real___cxa_atexit(destroy, object, library);
-  // Locals are destroyed from the back, so destroy_statics goes to the front, and runs last.
+  // A thread's `locals` are destroyed from back to front. Inserting destroy_statics at the front
+  // makes it run last.
   testkit::PlainVector<Local>& locals = world.threads[0].locals;
   if (static_destructors.empty())
     locals.insert(locals.begin(), {&static_destructors, nullptr, destroy_statics});

@@ -55,7 +55,7 @@ int take_segment(dl_phdr_info* info, std::size_t, void* data) {
 }
 
 // The body of a donor thread, which has all signals blocked. It sleeps in a raw ppoll system call,
-// because pause() would write to the thread's descriptor, which a fiber now uses.
+// because pause() would write to glibc's control block for this thread, which a fiber now uses.
 void* donate(void* data) {
   Storage& storage = *static_cast<Storage*>(data);
   const auto call = PATINA_NEXT(syscall);

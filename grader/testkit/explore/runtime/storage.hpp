@@ -7,8 +7,8 @@
 // variables, errno and pthread_self().
 //
 // Interface:
-//   has_thread_storage     is that possible on this processor?
-//   prepare_storage()      before an exploration
+//   has_thread_storage     true iff this technique is supported on this processor
+//   prepare_storage()      starts the donors; call it before an exploration
 //   reset_storage(thread)  gives the thread's thread-local variables their initial values
 //   donor_of(thread)
 // Thread rule: one exploration at a time.

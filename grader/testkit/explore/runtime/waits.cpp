@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Condition variables, semaphores and barriers of POSIX, and Linux's futexes. libstdc++ builds its
-// futures, latches, barriers, semaphores and atomic waits from these.
+// Replaces POSIX condition variables, semaphores and barriers, and Linux's futexes. libstdc++
+// builds its futures, latches, barriers, semaphores and atomic waits from these.
 #include <linux/futex.h>
 #include <pthread.h>
 #include <semaphore.h>
@@ -74,7 +74,7 @@ int pthread_cond_wait(pthread_cond_t* condition, pthread_mutex_t* mutex) {
 int pthread_cond_timedwait(pthread_cond_t* condition, pthread_mutex_t* mutex,
                            const timespec* time) {
   if (!is_watched()) return PATINA_NEXT(pthread_cond_timedwait)(condition, mutex, time);
-  const bool is_monotonic = (condition->__data.__wrefs & 2) != 0;  // pthread_condattr_setclock
+  const bool is_monotonic = (condition->__data.__wrefs & 2) != 0;  // glibc's flag for the clock
   const Nanoseconds deadline = deadline_at(is_monotonic ? CLOCK_MONOTONIC : CLOCK_REALTIME, *time);
   return wait_on(condition, mutex, deadline, PATINA_CALLER);
 }

@@ -26,7 +26,7 @@ struct Shape {
   int pollers = 1;
   int steps_inside = 0;  // steps inside the critical section
   int steps_outside = 0;
-  bool writes = false;        // these steps are writes
+  bool writes = false;        // the steps counted above are writes, not loads
   bool main_polls = false;    // thread 0 is a poller, and not the setter
   bool is_announced = false;  // a poller gives up unless the setter has begun
   Pause pause = Pause::none;
@@ -145,7 +145,8 @@ class Polling {
   Atomic counter_{0};
 };
 
-// The explorer takes its seed from the grader's assignment.
+// Sets the explorer's seed. The seed normally comes in a message from the grader, so this function
+// sends such a message through a pipe.
 void assign_seed(std::uint64_t seed) {
   const std::string line = "PATINA1 nonce 0 test " + std::to_string(seed);
   std::array<int, 2> ends{};
@@ -178,7 +179,7 @@ TEST_CASE("Polling for a flag that another thread sets is no livelock, under any
 }
 
 TEST_CASE("Polling for a flag that nobody sets is a livelock, under any locks") {
-  for (std::uint64_t i = 0; i < 40; ++i) {  // fewer, since each failure is traced
+  for (std::uint64_t i = 0; i < 40; ++i) {  // only 40, because tracing each failure takes time
     INFO("program " << i);
     CHECK(found_in_program(i, false) == Kind::livelock);
   }

@@ -102,7 +102,8 @@ class TrailSearch : public GuidedSearch {
   const std::size_t length_;
 };
 
-// What earlier executions have learnt about endless loops must not change this one.
+// Runs one execution. It first forgets the endless loops that earlier executions have found, so
+// that the result does not depend on those executions.
 void run_subject(const StepSubject& subject, Search& search, bool skips_overtime) {
   world.is_weak = subject.is_weak;
   world.is_unfair = subject.is_unfair;

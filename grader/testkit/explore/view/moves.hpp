@@ -6,7 +6,8 @@
 // Interface:
 //   text_of(moves), moves_in(text)   convert to and from text such as "abb1a". Each move is a
 //                                    letter for the thread, followed by its outcome unless that is
-//                                    the default, 0. A step with two choices has two, as in "b0.1"
+//                                    the default, 0. If a step makes two choices, a dot separates
+//                                    their outcomes, as in "b0.1"
 //   play_moves(subject, moves, ..)   runs the program up to the end of the moves, and leaves the
 //                                    resulting state in `world` and the trace
 //   moves_of_trail(subject, trail)   converts a trail (the recorded choices of an execution) to
@@ -50,7 +51,7 @@ struct PlayedMoves {
   Mask offered = 0;                 // threads that may move next; none after the end
   std::vector<int> choices;         // how many outcomes each choice of the last move has
   std::vector<std::size_t> starts;  // for each move, the size of the trace before it
-  std::vector<std::size_t> spurious_failures;  // places in the trace
+  std::vector<std::size_t> spurious_failures;  // indices of such events in the trace
 };
 
 // After the given moves, the function makes `steps_ahead` more steps at random.

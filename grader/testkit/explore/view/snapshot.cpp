@@ -40,7 +40,8 @@ StepThread state_of_thread(int number, int first_thread, Mask offered) {
   return {"asleep", sleep_object_of(number)};
 }
 
-// Memory may have been freed without a destructor.
+// An object counts as gone if it was destroyed, or if its memory was freed without a destructor
+// call.
 StepValue value_at(const char* kind, std::uint32_t index, const void* address, const Birth& birth) {
   const bool is_gone = !birth.is_alive || print_address(address).ends_with("(freed)");
   return {numbered_object(kind, index), address, is_gone};

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Reads the execution that has just stopped, from `world` and the trace.
+// Takes a snapshot of the execution that has just stopped: its threads, values and events. The data
+// comes from `world` and the trace.
 //
 // Threads are numbered from `first_thread`, and earlier threads are left out. Each stack is still a
 // single string of addresses (testkit/stack.hpp); view_of() turns these into source lines.

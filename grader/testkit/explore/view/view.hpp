@@ -6,7 +6,7 @@
 //
 // Interface:
 //   view_of(subject, moves, looks)   plays the moves from the start, and returns what to draw
-//   json_of(view)                    on one line, for grader/workshop/scheduler/engine.js
+//   json_of(view)                    one line of JSON, for grader/workshop/scheduler/engine.js
 //   state_json_of(view, targets)     the same without the past moves; the offer at index i gets the
 //                                    field "to" with the value targets[i]
 //
@@ -33,8 +33,8 @@ struct StepEvent {
 using StepEvents = std::vector<StepEvent>;
 
 struct StepThread {
-  // "ready" or "done"; or it waits: "lock", "asleep", "timed", "join", "quiet" (until the others
-  // sleep), "yielded" (until something changes).
+  // "ready", "done", or the reason why the thread waits: "lock", "asleep", "timed", "join", "quiet"
+  // (until the others sleep), "yielded" (until something changes).
   std::string state;
   std::string object = {};  // the object that the thread waits for
   int other = -1;           // the thread that it joins
@@ -49,7 +49,8 @@ struct StepValue {
   // The threads that hold the mutex, or that sleep on the condition variable.
   std::vector<int> threads = {};
   std::string name = {}, type = {};
-  // A few operations on the object, including future ones. Their source lines help to name it.
+  // A few operations on the object, including future ones. Their source lines help a caller to
+  // find a readable name for the object.
   StepEvents uses = {};
 };
 
@@ -59,7 +60,7 @@ struct StepOffer {
 };
 
 struct StepView {
-  std::size_t played = 0;        // fewer than the moves, if one of them was not possible
+  std::size_t played = 0;        // the number of moves played; stops at an impossible move
   std::vector<StepEvents> past;  // the events of the most recent moves
   std::vector<StepThread> threads;
   std::vector<StepValue> values;

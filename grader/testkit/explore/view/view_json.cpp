@@ -48,7 +48,8 @@ std::string json_value(const StepValue& value) {
 
 }  // namespace
 
-// Borrows the escaping of Record, which can handle arbitrary bytes.
+// Quotes `text` for JSON. Record already escapes arbitrary bytes, so this function formats a Record
+// and cuts the quoted string out of it.
 std::string json_string(std::string_view text) {
   const std::string line = Record(text).line();
   const std::size_t begin = line.find(':') + 1;

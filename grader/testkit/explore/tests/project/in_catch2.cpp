@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The tests whose names begin with Fails have to fail, once each.
+// Tests the explorer's adapter for Catch2. Each test whose name begins with "Fails" must report
+// exactly one failure.
 #include <catch2/catch.hpp>
 #include <testkit/explore.hpp>
 #include <testkit/explore/catch2.hpp>

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The tests whose names begin with Fails have to fail, once each. This file is C++11.
+// Tests the explorer's adapter for GoogleTest. Each test whose name begins with "Fails" must report
+// exactly one failure. This file is C++11.
 #include <testkit/explore/gtest.hpp>
 
 #include <atomic>

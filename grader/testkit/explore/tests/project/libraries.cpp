@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Small tests of libraries that Debian packages. A macro selects the library, and test_libraries.py
-// has the expected result for each.
+// Runs third-party concurrency libraries from Debian's packages under the explorer. A macro selects
+// the library, and test_libraries.py has the expected result for each.
 #include <testkit/explore/test.hpp>
 
 #include <cassert>

@@ -44,7 +44,7 @@ void independent_reads() {
   seen(a, b, c, d);
 }
 
-enum class Link { exchange, other_thread, same_thread };  // who turns the flag's 1 into 2, and how
+enum class Link { exchange, other_thread, same_thread };  // how the flag changes from 1 to 2
 
 template <Link link>
 void release_sequence() {

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Memory that is not a plain variable: copies, malloc, statics, globals and thread-local storage.
+// Tests how the explorer handles memory other than simple local variables: memcpy, malloc, statics,
+// globals and thread-local storage.
 #include <algorithm>
 #include <atomic>
 #include <cstdlib>

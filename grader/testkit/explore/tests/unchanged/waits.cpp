@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Atomic waits, which libstdc++ implements differently for each size and in each release.
+// Tests std::atomic::wait under the explorer, for several types. libstdc++'s implementation depends
+// on the size of the type, and differs between releases.
 #include <atomic>
 #include <semaphore>
 
