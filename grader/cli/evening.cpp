@@ -90,8 +90,9 @@ std::string counts_and_finale(const Course& course, const Lab& lab) {
   return text + "\n" + say("evening.bonus-next") + "\n";
 }
 
-// Returns the short contract of the function that contains the stub, formatted as a paragraph. The
-// result is empty if that function has no short contract.
+// Finds the function that contains the stub at which `test` stopped. Returns that function's short
+// contract (a brief description of what the guest has to write), formatted as a paragraph. The
+// result is empty if the function has no short contract.
 std::string contract_at_stub(const Course& course, const TestResult& test, std::size_t columns) {
   // Matches a function's name after its return type, or the name of a constructor or destructor,
   // which has no return type.
@@ -111,9 +112,9 @@ std::string contract_at_stub(const Course& course, const TestResult& test, std::
   return text;
 }
 
-// Returns a closing line with the ./grade step command. Guests read the end of a report, and should
-// not have to choose among several commands. A report that was cut to fit the screen already ends
-// with this command.
+// Returns a closing line with the ./grade step command. A report suggests several commands. Guests
+// mostly read its end, so the most useful command is repeated there. A report that was cut to fit
+// the screen already ends with this command, and does not need the line.
 std::string way_to_stepper(const Teller& teller, const TestResult& test) {
   for (const AgainCommand& again : commands_for(teller, test))
     if (again.command.starts_with("./grade step "))

@@ -11,8 +11,8 @@
 //                                          or minutes, and a count such as "3 of 7". Once the path
 //                                          is done, it adds the closing message
 //   evening_story(context, run, id, rows)  only the part of the report about the test `id`
-//   show_evening(context, lab)             implements ./grade: builds all that the evening needs,
-//                                          and shows the path
+//   show_evening(context, lab)             implements ./grade without arguments: builds all that
+//                                          the evening needs, and shows the path
 //   greet_at_home(course, task)            after take-home has copied a guest's work into a clone,
 //                                          says once that the full lab asks for more than the
 //                                          workshop did

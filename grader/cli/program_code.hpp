@@ -10,9 +10,10 @@
 //
 // With `--base auto`, a program that lab.json lists under "programs" uses the reference for each
 // task that is not done (own_program.hpp). To find out whether a task is done, its tests are run,
-// but only if its source has changed since their last run. Programs that are not listed use the
-// learner's files of their lab as they are.
-// With `--base labs`, only the lab's adapters can replace a task that is not done.
+// but only if its source has changed since their last run. A program that is not listed uses the
+// learner's code for every task of the program's own lab.
+// With `--base labs`, the reference is never used. A task that is not done is replaced only if the
+// lab has an adapter for it, such as a Mutex that wraps std::mutex.
 // A program that is meant for debugging also uses the learner's code for tasks that fail their
 // tests, and for `named_task` as soon as the learner has edited it.
 // Thread rule: the main thread.

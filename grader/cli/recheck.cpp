@@ -57,9 +57,10 @@ std::string closing_sentence(const Course& course, const RunResult& run, const T
   return say(is_memory_searched ? "recheck.no-memory-error" : "recheck.nothing");
 }
 
-// AddressSanitizer needs a separate build, so `run` uses it only for a crash. The library's
-// assertions are tried here only for a wrong answer: a crash that the report shows has already been
-// run with them, and so has every failure if `is_asked` is true.
+// Runs failed tests again with extra checks, to find out whether undefined behaviour is the cause.
+// AddressSanitizer needs a separate build, so it is used only for a crash.
+// The standard library's assertions are used here only for a wrong answer. If the report shows a
+// crash, or if `is_asked` is true, the failed test has already been run with those assertions.
 void explain_failure(const Context& context, const Course& course, Request request,
                      const RunResult& run, bool is_asked) {
   const TestResult* const shown = most_direct_failure(run);

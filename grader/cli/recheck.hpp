@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What `run` adds below its text report: a search for undefined behaviour (decision 0065).
+// Searches for undefined behaviour after ./grade run has printed its text report (decision 0065).
 //
 // Interface: recheck_after_report(...) runs tests again with extra checks.
 //   - If the report shows a wrong answer, that test runs with the standard library's assertions.

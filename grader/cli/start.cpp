@@ -18,9 +18,10 @@
 namespace grader {
 namespace {
 
-// Looks for the course around the current directory, then around the ./grade script that was typed,
-// then around this executable. The error message is written here because the message catalogue is
-// part of the course. All other messages come from the catalogue.
+// Looks for the course's root at or above three places, in this order: the current directory, the
+// folder of the ./grade script that was typed, and the folder of this executable. Unlike all other
+// messages, the error message does not come from the message catalogue. The catalogue is part of
+// the course, so it cannot be loaded if no course is found.
 std::filesystem::path root_of_course() {
   const char* const typed = std::getenv("PATINA_ROOT");
   for (const auto& start :

@@ -28,13 +28,13 @@ struct TypedWord {
   enum class Kind { verb, operand, option, value };
   Kind kind;
   std::string text;
-  std::size_t index;  // the position on the command line of the word that it comes from
+  std::size_t index;  // the position of the command-line argument that `text` was taken from
 };
 
-// `verb` is empty for an option that comes before the verb.
+// Returns true iff `option` takes a value. `verb` is empty if the option comes before the verb.
 using TakesValue = std::function<bool(const std::string& verb, const std::string& option)>;
 
-// "-", "-5", "-.5" and "---" are operands.
+// Is `word` an option? "-", "-5", "-.5" and "---" begin with a dash, but they are operands.
 inline bool is_option_word(std::string_view word) {
   if (word.size() < 2 || word[0] != '-') return false;
   const std::string_view name = word.substr(word[1] == '-' ? 2 : 1);

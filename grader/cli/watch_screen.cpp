@@ -62,7 +62,8 @@ void WatchScreen::stand_at(const Task& task) {
   choose_first_test();
 }
 
-// Prefers a test that has failed to one without a record: sanitizer-only tests never have a record.
+// Picks the first test whose last run failed, or the first test if none did. A test without a saved
+// result does not count as failed, because a test that needs a sanitizer never has one.
 void WatchScreen::choose_first_test() {
   const auto known = LearnerProgress(course_.root).tests();
   const auto failed = std::ranges::find_if(tests_, [&](const Test* test) {
@@ -81,7 +82,7 @@ const Test* WatchScreen::test_to_preview_next() const {
   return next != tests_.end() ? *next : nullptr;
 }
 
-// The first task after the present one that is not done.
+// Returns the first unfinished task after the current task, or null if there is none.
 const Task* WatchScreen::task_after() const {
   if (evening_ != nullptr) return nullptr;
   LearnerProgress progress(course_.root);
@@ -114,13 +115,13 @@ const TestResult* WatchScreen::open_test_on_screen() const {
   return open_test_of(newest_run(), on_screen_->id);
 }
 
-// A test that is still wrong stays on screen, unless the edit has broken a test that passed before.
-// Otherwise, if the first open test is only a stub, that stub is the next thing to do.
+// The test on screen stays while its answer is wrong, unless the edit has broken a passing test.
+// Otherwise, if the first test that does not pass only hit a stub, it is shown as the next step.
 const TestResult* WatchScreen::test_to_show(const RunResult& run) const {
   const auto open = open_tests(run);
   if (open.empty()) return nullptr;
   const TestResult* const same = open_test_of(run, on_screen_->id);
-  if (same != nullptr && same->verdict == Verdict::build) return same;  // keep our place
+  if (same != nullptr && same->verdict == Verdict::build) return same;  // stay on this test
   const auto was_open = [&](const TestResult* test) { return open_test_of(run_, test->id); };
   if (same != nullptr && same->verdict == Verdict::wrong && std::ranges::all_of(open, was_open))
     return same;
@@ -155,10 +156,10 @@ void WatchScreen::show_run(RunResult run, std::string notice) {
   is_green_rechecked_ = is_green_rechecked_ && is_green();
   notice_ = std::move(notice);
   preview_.reset();
-  draw(view_ == View::message ? View::message : View::story);  // a hint is still being read
+  draw(view_ == View::message ? View::message : View::story);  // leave a hint on screen
 }
 
-// A hint that is being read stays on screen.
+// If a hint is on screen, it stays there, and a note about the undefined behaviour goes above it.
 void WatchScreen::show_undefined(RunResult found) {
   undefined_ = std::move(found);
   if (view_ != View::message) return draw(View::story);
@@ -175,7 +176,7 @@ std::string WatchScreen::story_of(const TestResult& test, const std::string& las
   options.rows = rows_beside(last_line);
   options.has_totals = false;
   std::string text = write_report(Format::text, only_test(newest_run(), test.id), course_, options);
-  if (test.verdict == Verdict::not_implemented)  // that report names only the task
+  if (test.verdict == Verdict::not_implemented)  // a stub's report omits the test's id
     text = test.id + "  " + translated(test.title) + "\n\n" + text +
            say("explain.chapter", course_.task(test.task)->chapter) + "\n";
   return text + last_line;

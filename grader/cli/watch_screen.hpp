@@ -5,7 +5,8 @@
 //
 // Interface:
 //   tests(), test_on_screen()  the tests to run, and the one to run first
-//   test_to_preview_next()     the first other test that has not passed yet; null if there is none
+//   test_to_preview_next()     the first test that has not passed yet, apart from the test on
+//                              screen; null if there is none
 //   task_ahead()               the task that the key `n` moves to; null until all tests pass
 //   show_checking()            clears the old results after a file is saved
 //   show_preview(run)          shows the early result of one test, until show_run() replaces it
@@ -20,7 +21,7 @@
 //
 // The screen moves only to later tasks, and only when the user asks. Editing a file of an earlier
 // task runs the current task's tests again.
-// Thread rule: the main thread, and not while the engine judges.
+// Thread rule: use it only on the main thread, and only while no tests are being judged.
 #pragma once
 
 #include <grader/cli/context.hpp>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// ./grade room, step and the guests' commands. Each builds the program in grader/workshop/, and
-// replaces this process with that program (exec).
+// Declares ./grade room, step, and the commands for workshop guests, such as join. Each command
+// builds the program in grader/workshop/, and replaces this process with that program (exec).
 #include <grader/cli/arguments.hpp>
 #include <grader/cli/choices.hpp>
 #include <grader/cli/context.hpp>
@@ -40,13 +40,14 @@ void become_workshop(Context& context, bool is_step = false) {
   std::vector<std::string> words;
   std::istringstream typed(read_text("/proc/self/cmdline"));
   for (std::string word; std::getline(typed, word, '\0');) words.push_back(word);
-  // One of lab 03's programs has called us.
+  // Lab 03's programs `live` and `step` run "./grade room --live" and "./grade room --step". The
+  // program `workshop` calls these commands "live" and "step", so drop "room" and the dashes.
   if (words.size() > 2 && (words[2] == "--live" || words[2] == "--step")) {
     words.erase(words.begin());
     words[1].erase(0, 2);
   }
-  // In the program `workshop`, the command "step" is Raft's stepper, and ours is called
-  // "scheduler".
+  // In the program `workshop`, "step" is the command that steps through Raft. The user's ./grade
+  // step, which steps through threads, is called "scheduler" there.
   if (is_step) *std::find(words.begin() + 1, words.end(), "step") = "scheduler";
   words.front() = built_workshop(context).string();
   ::setenv("PATINA_ROOT", context.root.c_str(), 1);

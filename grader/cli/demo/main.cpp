@@ -18,7 +18,7 @@
 
 namespace grader {
 
-// NOLINTNEXTLINE(readability-convert-member-functions-to-static): it stands in for a method.
+// NOLINTNEXTLINE(readability-convert-member-functions-to-static): Context declares it non-static.
 const Course& Context::course() { start_larger_program(for_everyday); }
 
 std::optional<Code> prepare_demo(Context& /*context*/, Tree /*tree*/, Base /*base*/) {
