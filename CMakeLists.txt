@@ -11,7 +11,7 @@ if(CMAKE_CURRENT_SOURCE_DIR STREQUAL CMAKE_BINARY_DIR)
 endif()
 
 if(NOT DEFINED PATINA_MODE AND NOT PATINA_LIBRARY AND CMAKE_CURRENT_SOURCE_DIR STREQUAL CMAKE_SOURCE_DIR)
-  include(grader/cmake/by_hand_setup.cmake)  # cmake -B build
+  include(grader/cmake/by_hand_setup.cmake)  # for a plain `cmake -B build`, without ./grade
 endif()
 
 project(patina VERSION 0.7.0 LANGUAGES CXX)

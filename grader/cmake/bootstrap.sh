@@ -9,8 +9,8 @@
 #   patina_wanted           a variable with the program to build: `demo` for ./grade demo and otherwise `everyday`,
 #                           unless a program has asked for a larger one (cli/start.hpp)
 #   patina_is_fresh         is that program built from the current sources?
-#   patina_finds_installed  is a complete grader of this version installed? If this function or the previous one
-#                           succeeds, patina_grader is the program's path
+#   patina_finds_installed  is a complete grader of this version installed? If this function or patina_is_fresh
+#                           succeeds, the variable patina_grader holds the program's path
 #   patina_help             prints ./grade --help before the grader is built
 #   patina_lock             waits for any other ./grade or ./test that is installing or building
 #   patina_install          installs the packages in packages.txt, or prints the command that does (exit 75)
@@ -62,7 +62,7 @@ patina_progress() {
   patina_so_far=$(patina_translated "(${patina_waited} s so far)")
   patina_next_line=$((patina_waited + 30))
   if [ -t 2 ]; then
-    printf '\r\033[K\033[?7l%s %s\033[?7h' "$1" "$patina_so_far" >&2  # a narrow terminal must not wrap it
+    printf '\r\033[K\033[?7l%s %s\033[?7h' "$1" "$patina_so_far" >&2  # ?7l stops a narrow terminal from wrapping
   else
     printf '  %s %s\n' "$1" "$patina_so_far" >&2
   fi

@@ -4,8 +4,8 @@
 # Builds the grader, and shows the build's progress. Part of bootstrap.sh.
 #
 # Interface:
-#   patina_build TARGET   configures build/grader if need be, and builds (exit 70 if it cannot, 75 if the
-#                         disk is full); then patina_grader is the program's path
+#   patina_build TARGET   configures build/grader if necessary, builds TARGET, and sets patina_grader to the
+#                         program's path. Exits with 75 if the disk is full, and with 70 on any other failure
 
 # patina_cgroup_limit CONTROLLER FILE prints the smallest limit that FILE sets in our cgroup or its ancestors, in bytes
 # of memory or in processors. engine/os/cgroup.cpp does the same in C++. CONTROLLER is a cgroup v1 controller, or "" for
@@ -19,7 +19,7 @@ patina_cgroup_limit() {
     [ -r "$file" ] || continue
     read -r limit period <"$file" || :
     [ "$2" != cpu.cfs_quota_us ] || period=$(cat "${file%/*}/cpu.cfs_period_us" 2>/dev/null)
-    case $limit in '' | *[!0-9]*) continue ;; esac  # "max" or -1
+    case $limit in '' | *[!0-9]*) continue ;; esac  # "max" and -1 mean that there is no limit
     echo $(((limit - 1) / ${period:-1} + 1))
   done | sort -n | sed -n 1p
 }
@@ -53,7 +53,7 @@ patina_configure() {
   [ ! -f "$patina_build_folder/build.ninja" ] && [ ! -f "$patina_build_folder/Makefile" ] || return 0
   generator=
   [ -f "$patina_build_folder/CMakeCache.txt" ] || ! command -v ninja >/dev/null || generator="-G Ninja"
-  # shellcheck disable=SC2086  # two words
+  # shellcheck disable=SC2086  # $generator must be split into two arguments
   (cd "$PATINA_ROOT" && cmake --preset grader $generator)
 }
 

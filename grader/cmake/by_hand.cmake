@@ -1,10 +1,12 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# cmake -B build && cmake --build build && ctest --test-dir build
+# Supports the usual CMake commands, for people who do not use ./grade and ./test:
 #
-# builds the grader and `patina`, symlinks both into bin/, and runs the stages of ./test --quick. Each build mode needs
-# its own build folder, so these targets reuse the folders of ./grade and ./test, and nothing is compiled twice.
+#   cmake -B build && cmake --build build && ctest --test-dir build
+#
+# This builds the grader and `patina`, symlinks both into bin/, and runs the stages of ./test --quick. Each build mode
+# needs its own build folder, so these targets reuse the folders of ./grade and ./test, and nothing is compiled twice.
 set(script "${CMAKE_CURRENT_LIST_DIR}/by_hand.sh")
 add_custom_target(programs ALL COMMAND sh "${script}" build "${CMAKE_CXX_COMPILER}" "${CMAKE_BINARY_DIR}/bin"
                   USES_TERMINAL VERBATIM)

@@ -1,10 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# Catch2, whichever major version is installed: 2.13 is one header, 3 is a library.
+# Finds Catch2, in whichever major version is installed. Version 2.13 is one header, and version 3 is a library.
 #
-#   catch2                 link this
-#   PATINA_CATCH2_MAJOR    2 or 3: which runner a test program gets
+#   catch2                 the target that tests link
+#   PATINA_CATCH2_MAJOR    2 or 3; selects the source of the test runner (testkit.cmake)
 #   PATINA_CATCH2_LIBRARY  the library with Catch2's compiled code, if there is one
 #
 # The search results are not cached, because a system upgrade may replace Catch2 2 with Catch2 3.

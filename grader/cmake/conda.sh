@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# The course's own conda environment, for machines whose packages are missing or too old. Part of bootstrap.sh.
+# Creates and uses the course's own conda environment, for machines whose packages are missing or too old. Part of
+# bootstrap.sh.
 #
 # Interface:
 #   patina_use_conda     puts the environment first in PATH and sets CXX; false if there is none
@@ -54,7 +55,7 @@ patina_make_conda() {
   sed -n '/^dependencies:/,$s/^ *- //p' "$PATINA_ROOT/environment.yml" | tr -d ' \r' |
     xargs "$manager" create --yes --prefix "$patina_conda" --override-channels --channel conda-forge >&2 9>&- ||
     patina_fail 75 "" "The environment could not be created. Fix what ${manager##*/} says above, then start again."
-  rm -rf "$PATINA_ROOT"/build/*/ "$patina_built" "$patina_installed"  # built by another compiler
+  rm -rf "$PATINA_ROOT"/build/*/ "$patina_built" "$patina_installed"  # another compiler built these
   printf '%s\n' "$patina_conda" >"$patina_conda/.complete"
   patina_say "./grade uses this environment from now on. You need not activate it."
   patina_use_conda

@@ -41,7 +41,7 @@ choose_engine() {
       *) advice=$advice"Start Docker Desktop." ;;
     esac
   done
-  # shellcheck disable=SC2086  # one sentence a line
+  # shellcheck disable=SC2086  # $advice is split into one argument per line
   [ -z "$advice" ] || fail 75 "Patina needs Linux, so it runs in a container here." $advice "Then start again."
   [ -z "${PATINA_ENGINE:-}" ] || fail 75 "PATINA_ENGINE is $PATINA_ENGINE, which is not installed. Install it, or unset this."
   [ "$(uname -s)" != Linux ] || fail 75 "The container needs Podman or Docker. Install one, then start again."
@@ -87,11 +87,13 @@ choose_user() {
 }
 
 run_grade() {
-  # shellcheck disable=SC2086  # one option a line
+  # shellcheck disable=SC2086  # $options is split into one argument per line
   set -- --interactive $options patina sh /course/grade "$@"
   if [ ! -t 0 ] || [ ! -t 1 ] || [ ! -t 2 ]; then  # a container's terminal would mix stderr into stdout
     exec "$engine" run "$@"
-  elif has winpty; then  # Git Bash needs winpty. winpty always rewrites paths, so we pass it only an id
+  elif has winpty; then
+    # In Git Bash, a container's terminal needs winpty. winpty rewrites every path in its arguments, so we create the
+    # container first, and pass winpty only the container's id.
     container=$("$engine" create --tty "$@")
     exec winpty "$engine" start --attach --interactive "$container"
   fi

@@ -23,10 +23,11 @@ inside() {
 here=$(pwd -P)
 case $here/ in "$root"/*) workdir=$(inside "$here") ;; *) workdir=/course ;; esac
 
-# Sanitizers and gdb turn address randomization off, which the engines' seccomp profiles refuse.
+# Sanitizers and gdb turn address randomization off. The default seccomp profiles of Docker and Podman forbid that.
 allow_debugging() { add_options --security-opt=seccomp=unconfined; }
 
-# bubblewrap makes namespaces and mounts a new /proc. The kernel refuses that while parts of /proc are masked.
+# The grader's sandbox, bubblewrap, creates namespaces and mounts a new /proc. A container masks parts of /proc by
+# default, and the kernel then refuses that mount. So the masking is turned off.
 allow_sandbox() {
   allow_debugging
   case $engine in
@@ -65,7 +66,8 @@ share() {  # $1 is "alone", or "with-folder" if the command also writes next to 
   value=$path
 }
 
-# The grader reads 01, 1a and 1a.08 as a lab, a task and a test, even if a file has that name.
+# The grader reads 01, 1a and 1a.08 as a lab, a task and a test, even if a file has that name. So such an argument is
+# never treated as a path.
 share_if_file() {
   case $value in 0[1-5] | [1-5][a-z] | [1-5][a-z].[0-9][0-9] | [1-5][a-z].h[0-9][0-9]) return 0 ;; esac
   [ ! -e "$value" ] || share alone
@@ -96,7 +98,7 @@ kind_of_value() {
   esac
 }
 
-take_value() {  # of the option $flag
+take_value() {  # handles $value, which is the value of the option $flag
   [ "$flag" != --export ] || is_export=yes
   case $flag in
     -o | --out | --export) if [ -d "$value" ]; then share alone; else share with-folder; fi ;;
@@ -127,8 +129,8 @@ take_word() {
   word=$prefix$value flag=
 }
 
-# Prints the laptop's IPv4 addresses. On Windows, it prints the addresses that have a default route, because the columns
-# of the routing table are the same in every language.
+# Prints the laptop's IPv4 addresses. On Windows, it prints the addresses that have a default route. It reads them from
+# the routing table, because that table's columns do not depend on the language of Windows.
 laptop_addresses() {
   if has cygpath; then
     route print -4 | awk '$1 == "0.0.0.0" && $2 == "0.0.0.0" && NF >= 5 { printf "%s ", $(NF - 1) }'
@@ -152,8 +154,8 @@ publish_room() {
 
 add_options_of_command() {
   add_options "--workdir=$workdir"
-  # Tests run in folders that are named after process ids, and two containers use the same ids. So each container gets
-  # its own tmpfs for these folders.
+  # Tests run in folders that are named after process ids, and two containers may use the same process ids. To keep
+  # their folders apart, each container gets its own tmpfs for these folders.
   mkdir -p "$root/.grader/run"
   [ "$verb" = clean ] || add_options --tmpfs=/course/.grader/run:rw,exec,mode=1777
   case $verb in

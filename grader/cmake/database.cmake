@@ -2,8 +2,9 @@
 # Copyright The Patina Authors
 
 # Defines patina::mvcc and patina::cluster (docs/library.md). They are installed as sources, and are compiled only by a
-# project that links them. Other projects neither wait for that build nor need SQLite (docs/decisions/0062). Both
-# library.cmake and the installed package include this file. It expects labs/ and solutions/ two folders above itself.
+# project that links them. A project that does not link them neither waits for that build nor needs SQLite
+# (docs/decisions/0062). Both library.cmake and the installed package include this file. It expects labs/ and solutions/
+# two folders above itself.
 cmake_policy(VERSION 3.22)
 include("${CMAKE_CURRENT_LIST_DIR}/given.cmake")
 
@@ -17,7 +18,7 @@ function(patina_database_library name lab)  # further arguments are the librarie
   patina_given_headers(${target} PUBLIC ${lab})
   patina_join_rooms(${target})
   target_link_libraries(${target} PUBLIC ${ARGN})
-  # The project's own warnings apply neither to these sources nor to their headers.
+  # Keep the warning options of the user's project from applying to these sources and their headers.
   target_compile_options(${target} PRIVATE -w -fsigned-char)
   get_target_property(folders ${target} INTERFACE_INCLUDE_DIRECTORIES)
   set_target_properties(${target} PROPERTIES CXX_EXTENSIONS OFF POSITION_INDEPENDENT_CODE ON

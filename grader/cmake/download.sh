@@ -30,8 +30,8 @@ on_bare_system apt-cache dumpavail >available
 awk -f "$PATINA_ROOT/grader/cmake/stick_siblings.awk" plan available | sort >all
 on_bare_system xargs apt-get download <all >&2
 
-# Each file is named after its package, without the version. A version may contain a colon, which FAT does not allow,
-# and this way a second run overwrites the older version.
+# Each file is named after its package, without the version. There are two reasons. A version may contain a colon, which
+# a USB stick's FAT file system does not allow. And a second run of this script should overwrite the older version.
 for file in *.deb; do
   target=pool/${file%%_*}.deb
   dpkg-deb --field "$file"

@@ -72,19 +72,20 @@ patina_examine_room() {
 patina_compiler_of() { sed -n 's/^CMAKE_CXX_COMPILER:[A-Z]*=//p' "$1" 2>/dev/null || :; }  # $1 is a CMakeCache.txt
 
 # Prints the compiler's kind and major version, such as "g++ 12" or "clang 16", from its predefined macros.
-patina_kind_of() {  # compiler, perhaps with options
-  # shellcheck disable=SC2086  # options are words
+patina_kind_of() {  # $1 is a compiler, possibly followed by options
+  # shellcheck disable=SC2086  # $1 must be split into the compiler and its options
   printf '#ifdef __clang__\nPATINA clang __clang_major__\n#else\nPATINA g++ __GNUC__\n#endif\n' |
     $1 -E -x c++ - 2>/dev/null | sed -n 's/^PATINA //p'
 }
 
-patina_is_new_enough() {  # compiler
+patina_is_new_enough() {  # $1 is a compiler
   case $(patina_kind_of "$1") in
     'g++ '[0-9] | 'g++ 1'[01] | 'clang '[0-9] | 'clang 1'[0-5] | '') return 1 ;;
   esac
 }
 
-# Compares the kind as well as the path, because with ccache's wrappers, g++ and clang++ are links to the same program.
+# Comparing the resolved paths is not enough: if ccache wraps the compilers, g++ and clang++ are both symlinks to
+# ccache. So this also compares the results of patina_kind_of.
 patina_is_same_compiler() {
   [ "$(readlink -f -- "$(command -v "$1")")" = "$(readlink -f -- "$2")" ] &&
     [ "$(patina_kind_of "$1")" = "$(patina_kind_of "$2")" ]
@@ -93,7 +94,7 @@ patina_is_same_compiler() {
 patina_examine_cxx() {
   cached=$(patina_compiler_of "$patina_build_folder/CMakeCache.txt")
   [ -x "$cached" ] || cached=
-  case $cached in */build/.conda/*) [ "$cached" = "${CXX:-}" ] || cached= ;; esac  # ignore another copy's conda
+  case $cached in */build/.conda/*) [ "$cached" = "${CXX:-}" ] || cached= ;; esac  # never adopt another clone's conda
   if [ -n "${CXX:-}" ] && [ -z "$cached" ] && ! patina_is_new_enough "$CXX"; then
     kind=$(patina_kind_of "$CXX")
     patina_fail 75 "CXX is $CXX, which is ${kind:-no C++ compiler}: Patina needs g++ 12 or clang 16, or newer." \

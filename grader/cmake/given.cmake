@@ -50,8 +50,8 @@ function(patina_join_rooms target)
     file(RELATIVE_PATH path "${patina_SOURCE_DIR}" "${source}")
     if(path MATCHES "^labs/(..)[^/]*/(.+)/[^/]+$")
       string(MAKE_C_IDENTIFIER "lab${CMAKE_MATCH_1}_${CMAKE_MATCH_2}" room)
-      # The rooms of lab 05 instantiate mostly the same templates, so they are merged into two units. The graded tests
-      # link nothing from the unit lab05_edge.
+      # The rooms of lab 05 instantiate mostly the same templates, so they are merged into two units. The unit
+      # lab05_edge has the server's network and query code, which no graded test links.
       if(PATINA_MODE STREQUAL "plain" AND room MATCHES "^lab05_server_(http|net|query|resp)$")
         set(room lab05_edge)
       elseif(PATINA_MODE STREQUAL "plain" AND room MATCHES "^lab05_(given|server)_")
@@ -91,7 +91,7 @@ function(patina_given_library target code)
   if(sources MATCHES "/openssl\\.cpp")
     target_link_libraries(${target} PUBLIC OpenSSL::SSL)
   endif()
-  if(code MATCHES "_solutions_on_")  # the tests of given code link it too, and simulate whole clusters
+  if(code MATCHES "_solutions_on_")  # the given code's tests link this library, and simulate whole clusters
     set_target_properties(${target} PROPERTIES PATINA_IS_SIMULATED ON)
     patina_compile_quickly(${target})
   endif()
@@ -119,7 +119,7 @@ endfunction()
 
 function(patina_given_headers target kind name)
   set(folder "${patina_SOURCE_DIR}/labs/${name}")
-  if(NOT EXISTS "${folder}/server/moved.txt")  # a handout may have only the README
+  if(NOT EXISTS "${folder}/server/moved.txt")  # in a handout, the lab's folder may hold only its README
     return()
   endif()
   target_include_directories(${target} ${kind} "${folder}" "${patina_BINARY_DIR}/moved")

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# The grader: its parts, the four programs that are linked from them, and its own tests (run by ctest).
+# Builds the grader: its parts (object libraries), the four programs that are linked from them, and its own tests.
 find_package(fmt REQUIRED)
 find_package(nlohmann_json REQUIRED)
 find_package(CLI11 REQUIRED)
@@ -18,7 +18,7 @@ set(files_of_start  # builds and starts the demo; every program has it
     "report/(printable|terminal/layout)")
 set(files_of_texts  # also in every program, but compiled with optimisation
     "course/(catalogue|request|root|sha256|syntax/pattern|text|translation)")
-set(files_of_tools  # a learner's other commands
+set(files_of_tools  # the commands that a learner needs less often
     "cli/(bench|debug|debugger|doctor|drill|lint|submit|update)"
     "engine/(build/variant|drill/.*|prove/(schema|shared_build|variant_run))"
     "engine/(bench/.*|handout/record|os/pseudo_terminal|package/pack|tools/(debug|doctor|lint|practice))"
@@ -85,7 +85,7 @@ foreach(room cli engine/* report/* report course/checks course/mutants course/st
       set(unit course)
     endif()
     patina_part_of("${name}" ${unit} part)
-    if(part MATCHES "start|texts")  # one unit each, so that two cores build the demo's program
+    if(part MATCHES "start|texts")  # one unit per part, so that the demo's two parts compile in parallel
       set(unit ${part})
     elseif(unit STREQUAL "cli" AND part MATCHES "tools|staff")  # too little code for a unit of its own
       set(unit engine)
@@ -153,7 +153,7 @@ if(NOT EXISTS "${CMAKE_SOURCE_DIR}/grader/tests")
 endif()
 include(testkit)
 include(testkit_main)
-# Two units, so that two cores compile them.
+# The grader's tests are split into two translation units, so that two cores can compile them in parallel.
 file(GLOB early CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/grader/tests/[a-h]*/*_test.cpp")
 file(GLOB late CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/grader/tests/[i-z]*/*_test.cpp")
 file(GLOB support CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/grader/tests/support/*.cpp")
@@ -162,7 +162,8 @@ patina_join_tests(grader_tests grader_tests_late ${late})
 target_link_libraries(grader_tests PRIVATE ${parts_of_grader})
 target_compile_definitions(grader_tests PRIVATE PATINA_ROOT="${CMAKE_SOURCE_DIR}")
 
-# Benchmarks of the explorer, and of the tool relacy on the same tests (grader/figures/measure.py).
+# Benchmarks that run the same tests under our schedule explorer and under Relacy, a similar tool
+# (grader/figures/measure.py).
 add_executable(explorer_bench EXCLUDE_FROM_ALL "${CMAKE_SOURCE_DIR}/grader/testkit/bench/explorer_bench.cpp")
 target_compile_options(explorer_bench PRIVATE -O2)
 target_link_libraries(explorer_bench PRIVATE testkit_explore patina_strict)

@@ -16,14 +16,14 @@ patina_sentence() {  # $1 is a message's id in the catalogue; the text may be on
   }" "$PATINA_ROOT"/grader/report/messages/en.*json
 }
 
-patina_groups_and_verbs() {  # a group of commands is printed as its heading's message id, which contains a dot
+patina_groups_and_verbs() {  # prints commands, and each group's heading as a message id (it has a dot)
   sed -n -e 's/^  arguments.group(say("\(.*\)"));$/\1/p' -e 's/^  add_\([a-z_]*\)(arguments, context);$/\1/p' \
     "$PATINA_ROOT/grader/cli/main.cpp" | tr _ - | grep -vx verbs
 }
 
 patina_verbs() { patina_groups_and_verbs | grep -vF .; }
 
-patina_help_text() {  # id in the catalogue
+patina_help_text() {  # $1 is a message's id in the catalogue
   english=$(patina_sentence "$1") chinese=
   [ "${PATINA_LANG-}" != zh ] ||
     chinese=$(grep -hF "\"$english\": " "$PATINA_ROOT"/grader/report/messages/zh/*.json | sed -n '1s/.*": "\(.*\)",*$/\1/p')
@@ -34,7 +34,7 @@ patina_help() {
   patina_help_text main.about
   patina_help_text main.usage
   width=64
-  [ "${PATINA_LANG-}" != zh ] || width=999  # fold would split the bytes of a character
+  [ "${PATINA_LANG-}" != zh ] || width=999  # do not wrap Chinese: fold would cut a multibyte character
   patina_groups_and_verbs |
     while read -r name; do
       case $name in

@@ -20,7 +20,7 @@
 patina_checksums=$PATINA_ROOT/build/.inputs
 patina_built=$PATINA_ROOT/build/.built
 
-# The arguments are more folders to search, followed by find's tests and actions.
+# Runs find on the grader's sources. The arguments are more folders to search, followed by find's tests and actions.
 patina_find_inputs() {
   (cd "$PATINA_ROOT" && find CMakeLists.txt CMakePresets.json grader/cli grader/course grader/engine \
       grader/report grader/gradebook grader/workshop grader/cmake "$@" 2>/dev/null) || :  # a folder may be absent

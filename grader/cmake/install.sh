@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# Installs what is missing, or says what to type. Part of bootstrap.sh.
+# Installs missing packages, or prints the command that installs them. Part of bootstrap.sh.
 #
 # Interface:
 #   patina_install       installs missing packages with apt-get, after asking if the user is not root. If that is not
@@ -13,7 +13,8 @@
 
 patina_packages=$PATINA_ROOT/grader/cmake/packages.txt
 
-# Prints the release's code name, such as "bookworm". On a system that is derived from Ubuntu, it prints Ubuntu's.
+# Prints the release's code name, such as "bookworm". On a system that is derived from Ubuntu, it prints the code name
+# of the underlying Ubuntu release.
 patina_release() {
   sed -n 's/^UBUNTU_CODENAME=//p; s/^VERSION_CODENAME=//p' /etc/os-release 2>/dev/null | tail -n 1
 }
@@ -74,9 +75,9 @@ patina_finds_any() {  # $1 is one of the two functions above, and $2 lists alter
 patina_missing() {  # $1 is a column of packages.txt, and $2 lists the kinds to check
   command -v "${CXX:-g++}" >/dev/null && absent=$(patina_absent_headers) || absent=all
   patina_needs "$1" | while read -r kind probe package; do
-    [ "$probe" != command:ninja ] || patina_finds_command make || kind=needed  # CMake needs one of the two
+    [ "$probe" != command:ninja ] || patina_finds_command make || kind=needed  # CMake needs ninja or make
     case " $2 " in *" $kind "*) ;; *) continue ;; esac
-    [ "$package" != - ] || continue  # there is nothing to install, or only what is too old
+    [ "$package" != - ] || continue  # "-": this system has no such package, or only one that is too old
     case $probe in
       command:*) ! patina_finds_any patina_finds_command "${probe#command:}" || continue ;;
       package:*) ! patina_finds_any patina_finds_package "${probe#package:}" || continue ;;
@@ -134,7 +135,7 @@ patina_get_root() {  # $1 is the command that needs root
   patina_as_root=sudo
   patina_say "Some packages are not on this machine yet. This command installs them:" "" "  sudo $1" ""
   patina_finds_command sudo || return 1
-  [ -z "${CI:-}" ] || ! sudo -n true 2>/dev/null || return 0  # in continuous integration nobody can be asked
+  [ -z "${CI:-}" ] || ! sudo -n true 2>/dev/null || return 0  # in CI, use passwordless sudo without asking
   patina_ask "Do it now?" && sudo -v
 }
 
@@ -146,7 +147,7 @@ patina_install_by_apt() {
   patina_may_install=yes
   patina_say "Installing: ${missing% }"
   # Run apt-get update if the package lists were never fetched, or are so old that they name files that are gone.
-  # shellcheck disable=SC2086  # one package a word
+  # shellcheck disable=SC2086  # $missing is split into one argument per package
   if ! apt-cache show $missing >/dev/null 2>&1 || ! patina_apt install --no-remove $missing; then
     patina_apt update || :  # an error for one source may not affect our packages
     patina_apt install --no-remove $missing || {
@@ -160,8 +161,8 @@ patina_install_by_apt() {
 
 # Runs apt-get install or update, and shows apt's progress on one line. The full output goes to build/install.log.
 #   - dpkg gets no pseudo-terminal, because a minimal root file system may have no /dev/pts.
-#   - The progress goes to its own file descriptor, 8. apt closes that descriptor for dpkg and the packages' scripts,
-#     so they could print nothing if it were stdout.
+#   - The progress goes to its own file descriptor, 8. apt closes the progress descriptor before it starts dpkg and
+#     the packages' scripts. If that descriptor were stdout, those programs would be unable to print.
 #   - Descriptor 8 is opened inside sudo, because sudo passes on only descriptors 0 to 2.
 patina_apt() {
   verb=$1

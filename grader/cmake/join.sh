@@ -14,7 +14,8 @@ shift
 
 is_wrapped() { [ "${1%_test.cpp}" != "$1" ] && ! grep -q '^namespace [a-z_:]* {' "$1"; }
 
-# Prints only the #include lines before the first line of code. A later one may be part of a program inside a string.
+# Prints only the #include lines before the first line of code. A later #include may be inside a string literal that
+# holds a sample program.
 includes_of() {
   sed -n -e '/^[^#/]/q' -e 's/^#include \([<"][^>"]*[>"]\).*/\1/p' "$1" | while read -r header; do
     name=${header#\"} name=${name%\"}

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# lab(01-ownership) declares the code and the programs of a lab, all excluded from `all` and built by name:
+# lab(01-ownership) declares a lab's libraries and programs. They are built only by name, not as part of `all`:
 #
 #   patina_01_<tree>_on_<base>                 the learner's or the solution's code
 #   patina_01_<tree>_on_<tree>_given           the same with the compiled given code (given.cmake)
@@ -59,8 +59,9 @@ function(patina_lab_code name id tree base)
   else()
     target_link_libraries(${target} ${kind} patina_mode patina_lenient)
   endif()
-  # Only a build with an overlay knows which tasks are done. In a build without one, the adapters let the server work
-  # without the tasks that they replace.
+  # An adapter is a simple replacement for a task's code, such as a Mutex that wraps std::mutex. Only a build with an
+  # overlay knows which tasks the learner has finished. Any other build uses the adapters, so that the server works even
+  # if those tasks are not done.
   if(tree STREQUAL "labs" AND EXISTS "${folder}/adapters")
     target_include_directories(${target} ${kind} "${folder}/adapters")
   endif()
@@ -119,7 +120,9 @@ function(patina_lab_apps name id)
     foreach(code solutions_on_solutions labs_on_labs labs_on_auto)
       set(target patina_${id}_${code}_app_${app})
       set(given patina_${id}_${code}_given)
-      if(NOT TARGET ${given})  # base auto: all programs of a lab have equal overlays, so use the first
+      # For the base `auto`, the library of given code is defined here. All programs of a lab have identical overlays,
+      # so the library is compiled once, with the overlay of the first program.
+      if(NOT TARGET ${given})
         get_property(earlier GLOBAL PROPERTY PATINA_LAB_NAMES)
         patina_given(${given} patina_${id}_${code} ${earlier} ${name})
         get_target_property(type ${given} TYPE)

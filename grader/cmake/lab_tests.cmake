@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# How a lab's tests are compiled and linked. The grader does the work (engine/build/test_programs.hpp), because
-# what it compiles depends on the tests that were asked for and on the file that is being edited. For each tree and
-# flavour, patina_lab_tests declares:
+# Records the options with which a lab's tests are compiled and linked. The grader runs the compiler itself
+# (engine/build/test_programs.hpp), because what it compiles depends on the tests that were asked for and on the file
+# that is being edited. For each tree and flavour, patina_lab_tests declares:
 #
 #   patina_01_<tree>_<flavour>           a target that is never built. compile_commands.json has its options, for the
 #                                        grader and for editors
@@ -18,8 +18,8 @@
 # surroundings.cpp implement the testkit's factory functions with the code that is judged. A plugin.cpp next to a task's
 # tests becomes a shared object that those tests load (engine/build/attachments.cpp).
 
-# These headers are precompiled and included before every translation unit. So if a learner's file forgets to include
-# one of them, the file behaves the same in the tests of every task.
+# These headers are precompiled and included before every translation unit. So a learner's file that forgets to include
+# one of them still compiles in the tests of every task, whichever headers those tests include themselves.
 set(PATINA_PRELUDE testkit/catch.hpp algorithm array chrono coroutine cstring deque functional limits list map memory
     numeric optional set span sstream string tuple unordered_map utility variant vector)
 set(PATINA_PRELUDE_03 testkit/raft/cluster.hpp testkit/raft/ensemble.hpp testkit/raft/print.hpp)
@@ -86,7 +86,7 @@ function(patina_write_recipe target id libraries)
     list(APPEND plugin-link -Wl,--no-undefined)
   endif()
   set(plugin-copy plugin-1.so plugin-2.so plugin-3.so plugin-4.so plugin-5.so)
-  # For the tests that include testkit/work.hpp.
+  # Options for the tests that count how much work the judged code does (testkit/work.hpp).
   set(counting -fsanitize-coverage=trace-pc)
   set(counting-link -Wl,--wrap=memmove,--wrap=memcpy,--wrap=memset,--wrap=memcmp)
   list(APPEND link "$<TARGET_OBJECTS:testkit_runner>")

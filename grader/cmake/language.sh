@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# Translates the messages that ./grade prints before the grader is built into Chinese. Part of bootstrap.sh and
-# container.sh.
+# Translates the shell scripts' messages into Chinese. The grader cannot do that, because these messages are printed
+# before it is built. Part of bootstrap.sh and container.sh.
 #
 # Interface:
 #   patina_translated TEXT  prints the translation of TEXT, or TEXT itself if there is none. A message may have at most

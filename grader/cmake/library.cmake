@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# Patina as a library in another project (docs/library.md):
+# Defines the targets with which another project uses Patina as a library (docs/library.md):
 #
 #   patina::ownership     Box, Rc, RefCell, Result...                    headers
 #   patina::concurrency   channels, locks, pool, futures...              headers; needs ownership
@@ -10,7 +10,7 @@
 #   patina::cluster       the server and its client                      database.cmake
 #   patina::testkit       the simulator and the checkers of histories
 #   patina::explorer      the schedule explorer; needs Boost.Context
-#   patina::instrumented  the same for any standard of C++ or C: only its C++11 headers
+#   patina::instrumented  the explorer for code in C or in any C++ standard; offers only the C++11 headers
 #
 # The libraries are built from solutions/ and from the labs' given code. This file changes no flag, policy or cache
 # variable of the parent project. A handout has no solutions, so it provides only the testkit and the explorer.
@@ -39,7 +39,7 @@ function(patina_library name)
   if(given_SOURCES)
     set(scope PUBLIC)
     add_library(${target} STATIC ${all} ${given_SOURCES})
-    target_compile_options(${target} PRIVATE -O2 -g1)  # a test runs a thousand executions
+    target_compile_options(${target} PRIVATE -O2 -g1)  # optimised, as one test runs a thousand executions
     target_compile_options(${target} PRIVATE ${warnings})
     set_target_properties(${target} PROPERTIES CXX_EXTENSIONS OFF POSITION_INDEPENDENT_CODE ON
                           UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)
@@ -119,8 +119,9 @@ if(PATINA_BOOST_CONTEXT)
   target_link_options(patina_explorer INTERFACE ${wrapped})
 
   # Without -fno-builtin, GCC would inline memcpy and similar functions after it has instrumented the code, and the
-  # explorer would miss those accesses. _GLIBCXX_ASSERTIONS makes every C++ standard compile std::string together with
-  # the test, instead of using the uninstrumented copy in libstdc++.so.
+  # explorer would miss those accesses. The explorer would also miss the accesses of the precompiled std::string in
+  # libstdc++.so, which is not instrumented. With _GLIBCXX_ASSERTIONS, std::string is compiled as part of the test
+  # instead, in every C++ standard.
   set(frameworks testkit/explore/frameworks)
   foreach(target patina_explorer patina_instrumented)
     target_compile_options(${target} INTERFACE -fsanitize=thread -U_FORTIFY_SOURCE -fno-lto

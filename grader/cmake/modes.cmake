@@ -36,7 +36,8 @@ function(patina_compile_quickly target)
   endif()
 endfunction()
 
-# The modes that judge have the defaults of Debian's GCC 12, so that a verdict is the same everywhere (decision 0065).
+# In the modes that judge a learner's code, every compiler is set to the defaults of Debian's GCC 12, so that a verdict
+# is the same everywhere (decision 0065).
 # The grader and the database keep whatever hardening the system adds.
 if(PATINA_MODE MATCHES "^(plain|asan|tsan)$")
   # From GCC 15 on, libstdc++ enables its assertions at -O0. Ubuntu, Arch and Gentoo enable checks of buffers and stack
@@ -44,7 +45,8 @@ if(PATINA_MODE MATCHES "^(plain|asan|tsan)$")
   add_compile_options(-U_GLIBCXX_ASSERTIONS -D_GLIBCXX_NO_ASSERTIONS -U_FORTIFY_SOURCE -fno-stack-protector
                       -fno-stack-clash-protection)
   patina_add_since_gcc(13 -fno-unreachable-traps)
-  # Tests count allocations in their own operator new, and `= {0}` has to clear a whole union.
+  # Turn off two changes of GCC 15. It assumes that operator new changes no global state, but our tests count
+  # allocations in their own operator new. And it no longer clears a whole union for `= {0}`.
   patina_add_since_gcc(15 -fno-assume-sane-operators-new-delete -fzero-init-padding-bits=unions)
 endif()
 
@@ -58,7 +60,8 @@ elseif(PATINA_MODE STREQUAL "plain")
   # A simulated test runs a thousand simulations, so it gets -Og. That adds a third to its compile time, and at least
   # halves its run time.
   target_compile_options(patina_mode INTERFACE -O$<IF:$<BOOL:$<TARGET_PROPERTY:PATINA_IS_SIMULATED>>,g,0> ${PATINA_DEBUG})
-  # Without a trap, a function that lacks its return statement often returns the right value by chance.
+  # Make a function crash if it ends without returning a value. Otherwise it would often return the right value by
+  # chance, and the bug would stay hidden.
   target_compile_options(patina_mode INTERFACE -fsanitize=return -fsanitize-undefined-trap-on-error)
 elseif(PATINA_MODE STREQUAL "asan")
   target_compile_options(patina_mode INTERFACE

@@ -2,15 +2,15 @@
 # Copyright The Patina Authors
 
 # The tests of the testkit and of the given code. The given code's tests are in a tests/ subfolder next to that code,
-# and run against the reference. They share the labs' build folder and libraries: cmake --build build/plain --target
-# NAME
+# and run against the reference. They share the labs' build folder and libraries. To build one of these programs:
+# cmake --build build/plain --target NAME
 #
 #   testkit_tests, sim_tests   grader/testkit/tests; for the explorer, see explorer_tests.cmake
 #   stores_tests    labs/03-raft/given/storage; a separate program, because it intercepts its own system calls
 #   raft_tests      the rest of lab 03
 #   engines_tests   lab 04
 #   asio_tests      lab 02's adaptor for asio
-#   locks_tests     what the references of 2c and 2g do beyond their graded tests
+#   locks_tests     the reference solutions of 2c and 2g: the behaviour that the graded tests do not check
 #   resp_net_tests  the network side of lab 05's server: RESP, TCP and TLS, HTTP, and observability
 #   campaign_tests  a simulated cluster under faults: the only test of the server that a plain ./test runs
 #   cluster_tests   campaign_tests, and the rest of lab 05
@@ -35,7 +35,8 @@ patina_own_tests(sim_tests ${tests})
 target_link_libraries(sim_tests PRIVATE testkit_03 testkit_isolation)
 set_target_properties(sim_tests PROPERTIES PATINA_IS_SIMULATED ON)
 
-# Tests that must fail, under each of the two main functions (grader/tests/stages/test_broken_rules.py).
+# Tests that fail on purpose. They are linked once with the main function of our own tests and once with that of the
+# labs' tests, to check that both report the failures (grader/tests/stages/test_broken_rules.py).
 add_library(planted OBJECT EXCLUDE_FROM_ALL "${CMAKE_SOURCE_DIR}/grader/tests/stages/planted.cpp")
 target_link_libraries(planted PUBLIC testkit_sim PRIVATE patina_strict)
 foreach(main catch_main testkit_runner)
@@ -148,7 +149,8 @@ target_sources(cluster_tests PRIVATE $<TARGET_OBJECTS:campaign_tests>)
 add_dependencies(cluster_tests campaign_tests)
 patina_tested_source(cluster_tests processes.cpp)
 
-# The mutated source comes before the server's library, and the linker keeps the first of two definitions.
+# The mutated source is linked before the server's library. The linker keeps the first of two definitions, so the
+# mutated functions replace the original ones.
 set(mutated "${CMAKE_BINARY_DIR}/cluster_mutant.cpp")
 set_source_files_properties("${mutated}" PROPERTIES GENERATED ON)
 add_executable(cluster_mutant EXCLUDE_FROM_ALL "${mutated}" $<TARGET_OBJECTS:cluster_tests>
@@ -168,7 +170,7 @@ foreach(program ${programs})
   target_link_libraries(${name} PRIVATE patina_05_solutions_on_solutions_given)
 endforeach()
 
-# Lab 02's tests, compiled only for what clang's -Wthread-safety says about them (the stage `clang`).
+# This target compiles lab 02's tests only to get clang's -Wthread-safety warnings, for the stage `clang` of ./test.
 if(CMAKE_CXX_COMPILER_ID MATCHES "Clang")
   file(GLOB_RECURSE units "${labs}/02-concurrency/tests/*.cpp" "${CMAKE_SOURCE_DIR}/grader/hidden/02-concurrency/*.cpp")
   add_library(thread_safety OBJECT EXCLUDE_FROM_ALL ${units})

@@ -32,8 +32,9 @@ function(patina_ask command result)  # runs a shell command with the functions o
   set(${result} "${answer}" PARENT_SCOPE)
 endfunction()
 
-# `place` is the folder to install into, relative to the prefix, and may use VERSION. `strip` is the option for the
-# strip command.
+# Adds the install step that builds `target` and installs it under the name `program`. `place` is the folder to install
+# into, relative to the prefix. It may contain ${VERSION}, the checksum of the grader's sources. `strip` is the option
+# for the strip command.
 function(patina_package target program place strip)
   cmake_host_system_information(RESULT cores QUERY NUMBER_OF_LOGICAL_CORES)
   install(CODE "

@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# cpack reads this before it makes a package. Without these tools it would make a .deb that names no libraries.
+# Checks that dpkg-shlibdeps and file are installed; cpack reads this script before it makes a package. Without these
+# tools, cpack would make a .deb that does not list the shared libraries that it depends on.
 if(CPACK_GENERATOR STREQUAL "DEB")
   find_program(PATINA_SHLIBDEPS dpkg-shlibdeps)
   find_program(PATINA_FILE file)

@@ -11,9 +11,10 @@ include(toolchain)
 find_package(Threads REQUIRED)
 find_program(PATINA_CCACHE ccache)
 if(PATINA_CCACHE)
-  # CCACHE_SLOPPINESS has only the values that ccache's manual requires for precompiled headers, so ccache still refuses
-  # to cache a header that is saved during the compilation. CCACHE_NOHASHDIR leaves the build folder out of the cache
-  # key, so code that is the same in every mode (the simulator, the runner) is compiled only once.
+  # CCACHE_SLOPPINESS turns off some of ccache's safety checks. We turn off only those that ccache's manual requires for
+  # precompiled headers. So ccache still caches nothing if a header is saved during the compilation. CCACHE_NOHASHDIR
+  # leaves the build folder out of the cache key, so code that is the same in every mode (the simulator, the runner) is
+  # compiled only once.
   set(cached "${CMAKE_COMMAND};-E;env;CCACHE_NOHASHDIR=1;CCACHE_SLOPPINESS=pch_defines,time_macros")
   set(CMAKE_CXX_COMPILER_LAUNCHER "${cached};${PATINA_CCACHE}")
   # For given code, which is the same in every copy of the course: CCACHE_BASEDIR makes paths relative, so that all
@@ -21,14 +22,16 @@ if(PATINA_CCACHE)
   set(PATINA_GIVEN_LAUNCHER "${cached};CCACHE_BASEDIR=${CMAKE_SOURCE_DIR};${PATINA_CCACHE}")
 endif()
 
-# By default, GCC runs its garbage collector once its heap reaches 128 MB, which takes an eighth of the compile time of
-# a large unit. This raises the threshold.
+# By default, GCC runs its garbage collector once its heap reaches 128 MB. In a large translation unit, the collector
+# then takes an eighth of the compile time. This raises the threshold.
 add_compile_options($<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=655360>)
 
-# A verdict must not depend on the processor. By default, arm64 has an unsigned char, and fuses a * b + c.
+# A verdict must not depend on the processor. By default, arm64 makes `char` unsigned, and computes a * b + c with one
+# fused instruction that rounds differently.
 add_compile_options(-fsigned-char -ffp-contract=off)
 
-# GCC 16 draws the notes of an error as a tree without the word "note", which a report would not find.
+# GCC 16 draws the notes of an error as a tree without the word "note". The grader finds notes by that word, so keep the
+# older format.
 patina_add_since_gcc(16 -fno-diagnostics-show-nesting)
 
 # In a unity build, GCC treats each .cpp file as a header, and warns about file-local types in its classes and
@@ -49,7 +52,8 @@ if("${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX_COMPILER_VERSION}" MATCHES "^(GNU 12|Cl
       -Werror $<$<CXX_COMPILER_ID:Clang>:-Wno-error=thread-safety-analysis>)
 endif()
 
-# A starter's stubs use none of their parameters.
+# The warnings for a learner's code. The stubs in the starter files use none of their parameters, so warnings about
+# unused names are off.
 add_library(patina_lenient INTERFACE)
 target_link_libraries(patina_lenient INTERFACE patina_warnings)
 target_compile_options(patina_lenient INTERFACE

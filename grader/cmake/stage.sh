@@ -12,9 +12,9 @@ set -eu
 . "$PATINA_ROOT/grader/cmake/testing.sh"
 record=$patina_records/$1
 
-# shellcheck disable=SC2034  # the stages' commands use them
+# shellcheck disable=SC2034  # the stages' commands use these variables
 build=$2 pytest="sh grader/tests/pytest.sh" own_tests="sh grader/tests/own_tests.sh"
-# shellcheck disable=SC2016  # eval expands them
+# shellcheck disable=SC2016  # the eval below expands $pytest
 command=$(patina_field_of command "$1" | sed 's/^[$]short /$pytest -m "not full" /; s/^[$]long /$pytest -m full /')
 eval "set -- $command"
 
@@ -33,10 +33,11 @@ continues_last_attempt() {
     is_untouched_since "$record.attempt"
 }
 
-# In a run that resumes, an end-to-end test does not run again if it has passed in another stage, or in an earlier
-# attempt at this one. conftest.py reads this list, and adds each test that passes.
+# ./test --release and --full resume an earlier run. An end-to-end test then does not run again if it has passed in
+# another stage, or in an earlier attempt at this one. conftest.py reads the list of such tests from the file
+# PATINA_PASSED, and adds each test that passes.
 export PATINA_PASSED="$record.passed-tests"
-export PATINA_FAILURES="$record.failures"  # the reports of its failed tests, also those of the earlier attempts
+export PATINA_FAILURES="$record.failures"  # reports of the stage's failed tests, including earlier attempts
 if ! continues_last_attempt; then
   : >"$PATINA_PASSED"
   rm -f "$PATINA_FAILURES"
@@ -58,7 +59,8 @@ elif [ "$status" = 0 ] && [ "$1" = sh ] && ! grep -qE '^(ok |All tests passed|[T
   status=77
 fi
 
-# The fingerprint takes a second, so it is taken again only if a file was touched since ./test began.
+# A pass is recorded only if the course's files have not changed since ./test began. Computing their checksum (the
+# fingerprint) takes a second, so that is repeated only if a file was touched.
 is_unedited() { is_untouched_since "$patina_records/.began" || [ "$fingerprint" = "$(patina_fingerprint)" ]; }
 if [ "$status" = 0 ] && [ -n "$fingerprint" ] && is_unedited; then
   echo "$fingerprint" >"$record.passed"

@@ -11,7 +11,7 @@ function(stage name runs is_alone)
   add_test(NAME ${name} COMMAND sh "${CMAKE_SOURCE_DIR}/grader/cmake/stage.sh" ${name} "${CMAKE_BINARY_DIR}"
            WORKING_DIRECTORY "${CMAKE_SOURCE_DIR}")
   list(LENGTH stages place)
-  math(EXPR cost "1000 - ${place}")  # ctest starts the most costly first
+  math(EXPR cost "1000 - ${place}")  # ctest starts tests in order of falling cost, so this keeps our order
   if(is_alone)
     set(awaited ${stages})
     set(awaited ${stages} ${name} PARENT_SCOPE)
@@ -19,7 +19,7 @@ function(stage name runs is_alone)
   set(stages ${stages} ${name} PARENT_SCOPE)
   set(seconds 3600)
   if(runs MATCHES "^(release|full|named)$")
-    set(seconds 21600)  # some take hours on two cores
+    set(seconds 21600)  # some stages take hours on two cores
   endif()
   set_tests_properties(${name} PROPERTIES LABELS "${labels}" TIMEOUT ${seconds} SKIP_RETURN_CODE 77 COST ${cost}
                        DEPENDS "${awaited}" ENVIRONMENT "PATINA_ROOT=${CMAKE_SOURCE_DIR}")

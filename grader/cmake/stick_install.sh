@@ -28,7 +28,7 @@ work=$(mktemp -d /tmp/patina-stick.XXXXXX)
 trap 'rm -rf "$work"' EXIT
 trap 'exit 130' INT TERM HUP
 mkdir -p "$work/lists/partial" "$work/archives/partial" "$work/none"
-ln -s "$stick" "$work/stick"  # the stick's own path may have blanks
+ln -s "$stick" "$work/stick"  # the USB stick's path may contain spaces, which would break sources.list
 echo "deb [trusted=yes] file:$work/stick ./" >"$work/sources.list"
 cat >"$work/apt.conf" <<END
 Dir::Etc::SourceList "$work/sources.list";
@@ -42,7 +42,7 @@ APT::Get::Upgrade-By-Source-Package "false";
 #clear APT::Default-Release;
 #clear APT::Update;
 END
-# shellcheck disable=SC2086  # one package a word
+# shellcheck disable=SC2086  # $missing is split into one argument per package
 install_missing() { apt-get install --no-remove -c "$work/apt.conf" "$@" $missing; }
 
 apt-get update -qq -c "$work/apt.conf" || fail "The stick's list of packages cannot be read. Copy the folder again."

@@ -1,11 +1,12 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# Prints the packages of a simulated install (first file), and those of `apt-cache dumpavail` (second file) whose
-# versions are locked to theirs. Part of download.sh.
+# Prints the packages that download.sh puts on the USB stick. The first input file is the output of a simulated install,
+# and the second is that of `apt-cache dumpavail`. The result has every package of the install, and its siblings:
+# packages that are built from the same source package, and must be upgraded together with it.
 #
-# The newest libc6-dev needs the newest libc6. A machine that has an older libc6-i386 can upgrade libc6 only together
-# with that sibling, so the stick has it too. Siblings are built from the same source package.
+# For example, the newest libc6-dev needs the newest libc6. A machine that has an older libc6-i386 can upgrade libc6
+# only together with libc6-i386, so the stick needs that package too.
 
 FNR == NR { if ($1 == "Inst") chosen[$2] = 1; next }
 $1 == "Package:" { name = $2; source[name] = name }

@@ -4,7 +4,7 @@
 # Runs the stages of ./test, and shows which are running, their progress, and an estimate of the time left.
 #
 # Interface (after bootstrap.sh and testing.sh):
-#   patina_run_stages STAGE...   runs them and the stage `build` with ctest, and returns its exit code
+#   patina_run_stages STAGE...   runs these stages and the stage `build` with ctest, and returns ctest's exit code
 #
 # Invariant: while a stage runs, build/stages/NAME.began holds the time at which it began, and the last line of
 # NAME.progress says how far it is. Afterwards NAME.ended exists (stage.sh).
@@ -18,7 +18,8 @@ patina_stage_progress() {
   } 2>/dev/null | tail -n 1 | cut -c 1-60
 }
 
-# Reads a line for each stage: its name, "ended", "running" or "waiting", and the seconds since it began.
+# Prints an estimate of the time left. The input has a line for each stage: its name, "ended", "running" or "waiting",
+# and the seconds since it began.
 # Prints nothing unless each stage has a known duration.
 #
 # As in grader/report/time_left.hpp, the remaining work is assumed to go at the same pace as the finished work. A

@@ -28,7 +28,7 @@ patina_field_of() {
   patina_stage_table "$1" | { shift; awk -F '\t' -v "stages= $* " 'index(stages, " " $1 " ") { print $2 }'; }
 }
 
-# A learner's environment has no Python, so the first ./test adds it.
+# The conda environment that ./grade creates has no Python, so the first ./test adds pytest, git and patch.
 patina_install_into_conda() {
   # shellcheck disable=SC2154  # set by conda.sh
   [ ! -x "$patina_conda/bin/pytest" ] && manager=$(patina_find_conda) || return 0
@@ -61,7 +61,7 @@ patina_install_for() (
 
 patina_offer_linters() {
   linters=$(patina_field_of linters "$@" | tr " " "\n" | sort -u)
-  # shellcheck disable=SC2086  # one linter a word
+  # shellcheck disable=SC2086  # $linters is split into one argument per linter
   [ -z "$linters" ] || sh "$PATINA_ROOT/grader/tests/linters.sh" offer $linters ||
     patina_say "Going on without them: what needs them will be skipped."
 }

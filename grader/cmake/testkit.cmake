@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# The runner object and the testkit's libraries, which test programs link in addition to their own sources. The runner
-# holds Catch2's main and no judged code. It is the slowest part to compile, so it is compiled once, without
+# Builds the test runner and the testkit's libraries, which test programs link in addition to their own sources. The
+# runner holds Catch2's main and no judged code. It is the slowest part to compile, so it is compiled once, without
 # optimisation and without a sanitizer.
 set(PATINA_TESTKIT "${CMAKE_SOURCE_DIR}/grader/testkit")
 set(PATINA_BASE_INCLUDE "${CMAKE_SOURCE_DIR}/labs/01-ownership/include")
@@ -22,8 +22,8 @@ add_library(testkit STATIC EXCLUDE_FROM_ALL ${PATINA_TESTKIT_SOURCES})
 target_link_libraries(testkit PUBLIC testkit_include PRIVATE patina_mode patina_strict)
 set_target_properties(testkit PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)  # compiles in 40 % of the time
 
-# Generated sequences of operations, and the counters of work and memory. This is not a unity build, so that only a
-# program that counts work links work.cpp.
+# This library generates sequences of operations for tests, and counts the work and memory that judged code uses. This
+# is not a unity build, so that only a program that counts work links work.cpp.
 file(GLOB sources CONFIGURE_DEPENDS "${PATINA_TESTKIT}/generated/*.cpp")
 add_library(testkit_generated STATIC EXCLUDE_FROM_ALL ${sources})
 target_link_libraries(testkit_generated PUBLIC testkit PRIVATE patina_strict)
@@ -58,7 +58,8 @@ set_target_properties(testkit_view PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_S
 target_sources(testkit_explore PRIVATE $<TARGET_OBJECTS:testkit_view>)
 target_compile_definitions(testkit_explore PRIVATE PATINA_HAS_STEPPER)
 
-# The levels of the game "You Are the Scheduler". scheduler_graphs records them, for ./grade step.
+# A program with the levels of the game "You Are the Scheduler". The target scheduler_graphs runs it, to record the
+# levels in a JSON file for ./grade step.
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS "${PATINA_TESTKIT}/scheduler/*.cpp")
 add_executable(scheduler_levels EXCLUDE_FROM_ALL ${sources})
 target_compile_options(scheduler_levels PRIVATE -O0 -g1)
@@ -68,17 +69,18 @@ add_custom_command(OUTPUT scheduler_graphs.json COMMAND scheduler_levels record 
                    DEPENDS scheduler_levels)
 add_custom_target(scheduler_graphs DEPENDS scheduler_graphs.json)
 
-# The simulator and the history checkers, which depend on no lab, and the simulated clients, faults and referees for
-# Raft, which depend on lab 03's contracts. They are optimised in every mode and never sanitized, because they are not
-# judged code and a test runs a thousand simulations. -O2 makes them no faster than -O1, and takes a quarter longer to
-# compile.
+# The libraries for simulated tests. The simulator and the history checkers depend on no lab. The simulated clients,
+# faults and referees for Raft depend on lab 03's headers. All of them are optimised in every mode and never sanitized,
+# because they are not judged code and a test runs a thousand simulations. -O2 makes them no faster than -O1, and takes
+# a quarter longer to compile.
 #
 #   testkit_sim         the simulator and the checker of linearizability
 #   testkit_isolation   the checker of transactions; links testkit_sim
 #   testkit_03_nodes    drives Raft's nodes and stores without the simulator
 #   testkit_03          clusters in the simulator, and their referee; links testkit_03_nodes and testkit_sim
 #
-# Building one of these libraries does not build the others, so a first test waits only for those in its recipe.
+# Building one of these libraries does not build the others, so the first run of a test waits only for the libraries
+# that the test links.
 function(patina_testkit_part target)
   add_library(${target} STATIC EXCLUDE_FROM_ALL ${ARGN})
   target_include_directories(${target} PUBLIC "${CMAKE_SOURCE_DIR}/labs/03-raft/include")

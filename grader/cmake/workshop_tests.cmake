@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# The guests' programs in the workshop's tests. grader/tests/workshop/conftest.py writes their folders first.
+# Builds the programs that play the guests in the workshop's tests. Before they are built,
+# grader/tests/workshop/conftest.py writes their source folders.
 set(work "${CMAKE_SOURCE_DIR}/build/workshop-test")
 set(apps "${CMAKE_SOURCE_DIR}/labs/03-raft/apps")
 
