@@ -11,8 +11,9 @@
 //
 // Interface:
 //   read_hint_steps(root, lab)  the steps of each task; a task without steps has no entry
-//   steps_about(steps, test)    the names of the steps that list the test or its public sibling. If
-//                               no step lists either, the names of all steps
+//   steps_about(steps, test)    the names of the steps that list the test. A hidden test also
+//                               matches the steps of its sibling, the public test of the same
+//                               rule. If no step matches, the names of all steps
 //   text_about(rung, names)     the passages of one hint level (a rung) that are about these steps,
 //                               and the passage that has no mark
 // Thread rule: pure, except that the file is read.

@@ -12,8 +12,9 @@ std::filesystem::path original_course(const std::filesystem::path& root) {
   return named == nullptr || root == named ? "" : named;
 }
 
-// The copy is often inside the original's build/, so its paths begin with the original's root too.
-// That is why only the paths of the source folders are replaced, and not the root itself.
+// The copy is often inside the original's build/, so the copy's paths begin with the original's
+// root too. Replacing that root everywhere would corrupt them. So only the paths of the original's
+// three source folders are replaced.
 std::string with_own_paths(std::string text, const std::filesystem::path& root) {
   const std::filesystem::path original = original_course(root);
   if (original.empty()) return text;

@@ -39,9 +39,9 @@ struct Request {
   Base base = Base::automatic;
   Sanitize sanitize = Sanitize::none;
   std::uint64_t seed = 1;
-  int seeds = 0;      // 0: the default, which is many for a campaign and one for any other test
+  int seeds = 0;      // 0: the default (many seeds for a simulation campaign, otherwise one)
   int jobs = 0;       // 0: as many as there are processors
-  int timeout_s = 0;  // 0: each test's own
+  int timeout_s = 0;  // 0: use each test's own time limit
   bool keep_capsules = true;
   bool wants_trace = false;         // also trace simulated runs that pass
   bool wants_event_log = false;     // list all events of a simulated run, not just an excerpt
@@ -49,15 +49,16 @@ struct Request {
   std::string choices;              // a schedule that the explorer must try first
   bool wants_variables = false;     // a debugger will run the program
   bool checks_library = false;      // the task's code gets the standard library's assertions
-  bool is_being_edited = true;      // for a single task: precompile what edits cannot change
+  bool is_being_edited = true;      // in a run of one task, precompile the unedited headers
   bool is_preview = false;          // a quick build and run of one test; nothing is kept
   bool tells_errors = false;        // send the first compiler error to Progress at once
   bool is_untrusted = false;        // judge mode: REQUIRES a pristine copy of the course
   std::string refusal;              // judge mode: why the submission was rejected
-  std::set<std::string> own_tasks;  // with Base::solutions: these still use the learner's files
+  std::set<std::string> own_tasks;  // tasks that use the learner's code despite Base::solutions
   std::vector<std::filesystem::path> saved;  // for a preview: the files that have changed
-  // For a build in idle time: the time at which the last preview began. Cache entries that the
-  // plain mode has used since then are not evicted.
+  // Entries of the build cache in build/plain that were used since this time are never evicted.
+  // While ./grade watch is idle, it builds with this set to the start of the last preview, so that
+  // those builds do not evict the files that the next preview needs.
   std::filesystem::file_time_type kept_since = std::filesystem::file_time_type::max();
 };
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The ways in which people name a part of the course.
+// Translates the names that people type for a lab, a task or a test into ids.
 //
 // Interface: ids_meant(course, word) gives the ids of the labs, tasks or tests that a word names:
 // "lab1" and "ownership" are 01, "1A", "task1a" and "box.hpp" are 1a, and "1a.8" is 1a.08. Only

@@ -7,18 +7,21 @@
 // Interface:
 //   read_syllabus(course)                reads the generated syllabus of a handout or a package;
 //                                        empty if there is none
-//   apply_syllabus(course, syllabus)     gives the course these points and private tests
-//   add_private_tests(course, syllabus)  adds only the tests
-//   use_lab_points(course, words)        restores the original points of each lab that the
-//                                        arguments name as a whole
+//   apply_syllabus(course, syllabus)     sets the tasks' points from the assignments, and adds the
+//                                        private tests
+//   add_private_tests(course, syllabus)  adds the private tests, but leaves the points unchanged
+//   use_lab_points(course, words)        if the command-line arguments `words` name a whole lab,
+//                                        such as "03", restores that lab's original points
 //   count_named_tasks(course, words)     makes each task that the arguments name count towards the
 //                                        score, even an optional task
-//   checksum_of_questions(text)          ignores whitespace and a byte order mark, so that just
-//                                        saving the file again does not change it
+//   checksum_of_questions(text)          the checksum of a file with written questions. It ignores
+//                                        whitespace and a byte order mark, so that just saving the
+//                                        file again does not change the checksum
 //
 // Invariant: a task belongs to at most one assignment. If there are assignments, a task that
 // belongs to none has no points.
-// Thread rule: read only after it is applied.
+// Thread rule: the functions that take a non-const Course modify it, so no other thread may use
+// that Course during the call. At all other times the syllabus is read-only.
 #pragma once
 
 #include <map>
@@ -31,7 +34,7 @@ namespace grader {
 struct Course;
 
 inline constexpr const char* teacher_folder = "teacher/";
-inline constexpr const char* assignments_folder = "assignments/";  // of a handout
+inline constexpr const char* assignments_folder = "assignments/";  // exists in a handout
 inline constexpr const char* syllabus_file = "grader/assignments.txt";
 
 struct AssignedTask {
@@ -72,7 +75,7 @@ struct PrivateTest {
 struct Syllabus {
   std::vector<Assignment> assignments;
   std::vector<PrivateTest> tests;
-  std::set<std::string> without_hints;  // tasks
+  std::set<std::string> without_hints;  // the ids of the tasks whose hints are withheld
   // The next two fields are filled only in the teacher's clone.
   std::map<std::string, std::string> hidden_files;  // contents of private test files, by path
   std::set<std::string> without_answers;

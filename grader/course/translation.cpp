@@ -13,7 +13,8 @@
 namespace grader {
 namespace {
 
-// A shorter pattern, such as "{0} starts", would match sentences that it was not written for.
+// A text with placeholders is used as a pattern only if it has at least this many bytes outside its
+// placeholders. A shorter pattern, such as "{0} starts", would match unrelated sentences.
 constexpr std::size_t pattern_bytes_min = 10;
 
 // Matches `text` against `pattern`, and returns the text that fills each placeholder. The result is
@@ -131,7 +132,7 @@ std::string Translation::of(std::string_view english, int depth) const {
       const auto value = values.find(part);
       if (value == values.end())
         text += part;
-      else if (depth > 0 && has(value->second, " "))  // a single word is a name, or code
+      else if (depth > 0 && has(value->second, " "))  // one word is a name or code: keep it
         text += of(value->second, depth - 1);
       else
         text += value->second;

@@ -33,7 +33,7 @@ std::vector<std::filesystem::path> translation_files(const std::filesystem::path
 TranslationFile read_translation(const std::filesystem::path& file);
 
 std::set<std::string> placeholders_of(std::string_view text);  // {0}, @PAGE@, and stray braces
-// The parts at odd indices are the placeholders, such as {0}.
+// Splits "a {0} b" into "a ", "{0}" and " b". The parts at odd indices are the placeholders.
 std::vector<std::string_view> split_at_placeholders(std::string_view text);
 // Each item of a list counts as a paragraph.
 std::vector<std::string_view> paragraphs_of(std::string_view markdown);

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// How a test can end. Reports, the gradebook and the notes of mutants use the same words.
+// The verdicts with which a test can end. Reports, the gradebook and the mutants' notes all spell a
+// verdict as to_string() does.
 //
 // Interface: Verdict, to_string(verdict), verdict_of(word)
 // Invariant: verdict_of(to_string(verdict)) == verdict.

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The contents of a lab's workshop evening (docs/workshop.md).
+// Looks up the tests, functions and slides of a lab's workshop evening (docs/workshop.md).
 //
 // Interface:
 //   path_and_bonus(lab)       the ids of the tests that all guests work through (the "path"),
 //                             followed by the bonus tests for guests who finish early
 //   workshop_part(text)       splits an entry of Lab::workshop_parts into file and function
 //   blank_parts(lab)          the functions that guests write, including those for the bonus tests
-//   short_contract(function)  the function's short contract in the current language; empty if it
-//                             has none
+//   short_contract(function)  a brief description of what guests must write in this function, in
+//                             the current language; empty if there is none
 //   talk_folder(course, lab)  the folder with the lab's slides, card and invitation. has_talk()
 //                             says whether it exists
 //

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Checks that the course's own code has no co_await expression that GCC 12 miscompiles. Tests can
-// miss this bug: a std::string of 16 or more characters in such an expression is freed twice, but a
-// shorter string owns no heap memory, and so nothing visibly fails.
+// Checks that the course's own code has no co_await expression that GCC 12 miscompiles. GCC
+// destroys a temporary in such an expression twice, and tests can miss that. For example, a
+// std::string of 16 or more characters is freed twice, but a shorter string owns no heap memory,
+// and so nothing visibly fails.
 #include <grader/course/catalogue.hpp>
 #include <grader/course/checks/check.hpp>
 #include <grader/course/git.hpp>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Checks that each rule that a test names in its code (testkit/rule.hpp, check.hpp) is declared in
-// a lab.json.
+// A test's code can name the rule that it checks (testkit/rule.hpp, check.hpp). This file checks
+// that every such rule is declared in a lab.json.
 #include <grader/course/catalogue.hpp>
 #include <grader/course/checks/check.hpp>
 #include <grader/course/sources.hpp>
@@ -44,8 +44,8 @@ std::vector<TokenSpan> arguments_at(TokenSpan code) {
   return arguments;
 }
 
-// If `code` begins with this call, and the call names its rule with a string literal, returns that
-// rule.
+// If `code` begins with a call of `call.name` whose rule argument is a string literal, returns the
+// rule's id.
 std::optional<std::string> rule_named_at(TokenSpan code, const RuleCall& call) {
   if (code.size() < 3 || code[0].text != call.name) return std::nullopt;
   const bool has_variable = call.name == "RuleScope" && code[1].kind == TokenKind::word;
@@ -56,8 +56,8 @@ std::optional<std::string> rule_named_at(TokenSpan code, const RuleCall& call) {
     return std::nullopt;
   const std::string_view rule = arguments[call.index][0].text;
   if (!rule.starts_with('"')) return std::nullopt;
-  // Check() also has a form whose second argument is a message and whose third is a
-  // source_location.
+  // One overload of check() takes a message, not a rule, as its second argument, and a
+  // source_location as its third. A message is recognised by its spaces.
   const bool is_sentence = call.name == "check" && has(rule, " ");
   if (is_sentence || rule.size() == 2) return std::nullopt;
   return std::string(rule.substr(1, rule.size() - 2));

@@ -22,8 +22,8 @@ struct LayerTable {
   const char* page;
   const char* include_root;  // the folder that #include <...> is relative to
   const char* folder;        // the folder that the table's rows are relative to
-  const char* ours;          // matches the headers that need a row's permission
-  bool covers_folder;        // does all of `folder` need a row, except for tests?
+  const char* ours;          // a regex for the headers that the table restricts
+  bool covers_folder;        // must every source in `folder`, except tests, belong to a row?
 };
 
 constexpr LayerTable grader_layers = {"docs/architecture.md", "", "grader/",
@@ -45,7 +45,7 @@ const Room* room_named(const std::vector<Room>& rooms, const std::string& name) 
   return nullptr;
 }
 
-// The innermost room around a file; null if there is none.
+// Returns the innermost room that contains the file `path`, or null if there is none.
 const Room* room_around(const std::vector<Room>& rooms, const std::string& path) {
   const Room* found = nullptr;
   for (const Room& room : rooms)

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Finds outdated translations. A translation is outdated if its source files no longer contain its
-// English text as a whole string literal, paragraph or text of an HTML element. Code may build a
-// sentence from parts, so it is enough if each part between the placeholders is found in this way.
+// Finds outdated translations. Each translation file lists the source files from which its English
+// texts come. A translation is outdated if its English text no longer appears there in full: as a
+// string literal, a paragraph, or the text of an HTML element. Code may build a sentence from
+// parts, so it is enough if each part between the placeholders is found in this way.
 #include <grader/course/catalogue.hpp>
 #include <grader/course/checks/check.hpp>
 #include <grader/course/text.hpp>

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Checksums of the mutant and the tests with which a row of the kill matrix was measured. When a
-// checksum changes, the row is out of date.
+// Computes checksums (digests) of mutants and tests. The kill matrix (kill_matrix.hpp) stores the
+// digests that a mutant and its tests had when the mutant's row was measured. If a digest has
+// changed since then, the row is out of date.
 //
 // Interface:
 //   mutant_digest(mutant)       covers the mutant's mode, the tests that must kill it, and the code

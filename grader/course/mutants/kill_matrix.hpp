@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The kill matrix of a lab, grader/mutants/NN-name/matrix.json: which tests each mutant fails
-// (docs/architecture.md has the format).
+// Reads a lab's kill matrix, grader/mutants/NN-name/matrix.json. A mutant is the reference solution
+// with a planted bug, and its row in the matrix says which tests it fails (docs/architecture.md has
+// the format).
 //
 // Interface:
 //   matrix_file(course, lab)         the path of the lab's matrix.json

@@ -30,7 +30,8 @@ std::string without_blanks(const std::string& text) {
   return text.substr(first, text.find_last_not_of(" \t") - first + 1);
 }
 
-// A note's text goes into JSON reports, so the JSON library decides what is valid UTF-8.
+// A note's text goes into JSON reports, and the JSON library throws on invalid UTF-8. So this check
+// uses that same library.
 bool is_utf8(const std::string& text) {
   try {
     return !nlohmann::json(text).dump().empty();
@@ -39,7 +40,7 @@ bool is_utf8(const std::string& text) {
   }
 }
 
-// Returns the first problem; empty if there is none.
+// Reads the note's "field: value" lines into `fields`. Returns the first error, or "" if none.
 std::string read_fields(const std::vector<std::string>& lines, NoteFields& fields) {
   for (std::size_t at = 0; at < lines.size(); ++at) {
     const std::string& line = lines[at];

@@ -58,8 +58,9 @@ bool is_header_of_lab(const Course& course, const Lab& lab, const std::string& n
   return is_file_at(moved) && has(read_text(moved), "\n" + name + " ");
 }
 
-// Refuses .gch and .pch files among others: a compiler loads these as precompiled headers, and the
-// checks on a submission's sources cannot read that binary format.
+// Is the name short, and free of special characters and of parts such as ".."? Names that end in
+// .gch or .pch are refused too: a compiler loads such files as precompiled headers, and the checks
+// on a submission's sources cannot read that binary format.
 bool is_harmless_name(const std::string& name) {
   const auto is_harmless = [](unsigned char c) {
     return c >= 0x80 || std::isalnum(c) != 0 || has("_-./ +(),=@~", std::string(1, char(c)));

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Files that a learner adds to a lab's src/. The same rules apply on the learner's machine and in
-// judge mode.
+// Finds and checks the files that a learner adds to a lab's src/. The same rules apply on the
+// learner's machine and in judge mode.
 //
 // Interface:
 //   included_names(text)                    the headers named in the text's #include lines
@@ -13,10 +13,10 @@
 //   files_in_use(course, lab, tree)         the tasks' files, the .cpp files, and the files that
 //                                           these include, relative to the course's root
 //
-// src/ comes before all given code on the include path, so an added file with the name of a foreign
-// header would hide that header, and is refused. File names are also passed to CMake, so they must
-// not contain characters that CMake expands.
-// Thread rule: reads only.
+// src/ comes before all given code on the include path, so an added file with the name of a system
+// header or a course header would hide that header. Such a file is refused. File names are also
+// passed to CMake, so they must not contain characters that CMake expands.
+// Thread rule: no shared mutable state; the functions only read files.
 #pragma once
 
 #include <grader/course/manifest.hpp>

@@ -31,7 +31,7 @@ PlacedTokens placed_tokens(std::string_view text) {
   return tokens;
 }
 
-// Empty for a file that the learner has added.
+// Returns the starter code of the file `path`, or "" for a file that the learner has added.
 std::string starter_text_of(const Course& course, const std::string& path) {
   for (const Lab& lab : course.labs) {
     if (!path.starts_with("labs/" + lab.folder + "/")) continue;
@@ -85,7 +85,7 @@ std::vector<LostLine> lost_lines(const Course& course, const EditedFile& file) {
   const PlacedTokens starter = placed_tokens(text);
   const auto end = file.tokens.end();
   std::vector<LostLine> lost;
-  // Just past the last line found in both the file and the starter.
+  // Points into the learner's file, just past the last line that was matched with a starter line.
   auto next = file.tokens.begin();
   for (auto first = starter.begin(), last = first; first != starter.end(); first = last) {
     if (first->text == "not_implemented") {
@@ -94,7 +94,8 @@ std::vector<LostLine> lost_lines(const Course& course, const EditedFile& file) {
       continue;
     }
     while (last != starter.end() && last->line == first->line) ++last;
-    // A constant may be a switch that the learner has to turn on, so its value does not count.
+    // The learner has to change some constants, such as deque_is_there from false to true. So an
+    // `inline` constant is compared only up to its "=".
     const auto needed = first->text == "inline" ? past_token(first, last, "=") : last;
     if (const auto found = std::search(next, end, first, last, has_same_text); found != end) {
       next = found + (last - first);

@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// A learner's file as tokens, and how it differs from its starter. Comments and layout don't count.
+// Reads a learner's file as tokens, and compares it with the starter code that the learner was
+// given. Comments and layout are ignored.
 //
 // Interface:
 //   read_edited(course, path)              reads the file; `path` is relative to the course's root
 //   has_code_beside_stub(course, file, n)  has the learner written code next to the stub on line n?
 //   lost_lines(course, file)               the starter's lines that the file lacks, except stubs
 //
-// Thread rule: reads only.
+// Thread rule: no shared mutable state; the functions only read files.
 #pragma once
 
 #include <grader/course/manifest.hpp>

@@ -12,7 +12,7 @@ class DeclarationReader {
  public:
   explicit DeclarationReader(std::string_view text) : lexer_(text) {}
 
-  // Returns a declaration without tokens at the end of the text.
+  // Returns the next declaration. At the end of the text, the result has no tokens.
   OuterDeclaration next() {
     OuterDeclaration read;
     const Token first = next_code();

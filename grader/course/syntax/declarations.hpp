@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Cuts a C++ file into its declarations at namespace scope, by its brackets alone.
+// Splits a C++ file into its declarations at namespace scope, mainly by matching brackets.
 //
-// Interface: declarations_of(text), in the order of the text.
+// Interface: declarations_of(text) returns the declarations in the order in which they appear.
 //
 // This is not a full parser. It recognises a function by parentheses that are followed by a body,
 // so TEST_CASE(...) { ... } counts as a function. Code that it cannot classify gets the kind

@@ -10,7 +10,8 @@
 namespace grader {
 namespace {
 
-// A parameter's name is the last word before a comma or a parenthesis, unless it is the type.
+// A parameter's name is the last word before a comma or the closing parenthesis. In a parameter
+// without a name, as in f(int) or f(std::string), that word is the type instead.
 bool is_parameter_name(const Token& before, const Token& token, const Token& after) {
   const bool is_last = after.text == "," || after.text == ")";
   const bool is_type = before.text == "(" || before.text == "," || before.text == "::";

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The functions that a C++ file defines at namespace scope.
+// Lists the functions that a C++ file defines at namespace scope.
 //
-// Interface: functions_defined_in(text), in the order of the text.
+// Interface: functions_defined_in(text) returns the functions in the order in which they appear.
 //
 // Like declarations.hpp, this is not a full parser: it ignores namespaces, and compares types by
 // their spelling.

@@ -95,7 +95,8 @@ TokenKind Lexer::take_literal(char closing) {
   return TokenKind::literal;
 }
 
-// A preprocessing number: 1'000, 0x1.fp-3, 10ms.
+// Reads the rest of a number. The standard's "preprocessing numbers" include forms such as 1'000,
+// 0x1.fp-3, 10ms.
 TokenKind Lexer::take_number(char last) {
   for (;; last = take()) {
     const char c = peek();
@@ -111,8 +112,8 @@ TokenKind Lexer::take_number(char last) {
   return TokenKind::word;
 }
 
-// The name may be the prefix of a raw string, such as R. Line splices have no effect in a raw
-// string.
+// Reads the rest of a name. If the name is the prefix of a raw string, such as R, this reads the
+// whole string. Line splices have no effect in a raw string.
 TokenKind Lexer::take_name(std::size_t begin) {
   while (is_identifier_byte(peek())) take();
   if (peek() != '"') return TokenKind::word;

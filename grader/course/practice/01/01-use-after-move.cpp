@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Practice 1 of 10. Who has the name in the last line?
+// Practice 1 of 10. What does `name` contain when the last line reads it?
 #include <cstddef>
 #include <string>
 #include <utility>

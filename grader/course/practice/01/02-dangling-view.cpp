@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Practice 2 of 10. Who owns the letters that are looked at?
+// Practice 2 of 10. Which object owns the characters that `both` points to?
 #include <cstddef>
 #include <string>
 #include <string_view>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Practice 4 of 10. What does a copy of a Log do when it dies?
+// Practice 4 of 10. What happens to the file when a copy of a Log is destroyed?
 #include <cstdio>
 
 class Log {

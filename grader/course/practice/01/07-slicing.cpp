@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Practice 7 of 10. How much of a Dog arrives?
+// Practice 7 of 10. Which parts of the Dog does introduce() receive?
 #include <string>
 #include <utility>
 

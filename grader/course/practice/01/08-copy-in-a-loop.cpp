@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Practice 8 of 10. How many strings are made here?
+// Practice 8 of 10. How many strings does this loop create?
 #include <cstddef>
 #include <string>
 #include <vector>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Practice 10 of 10. Follow `squares` on both ways out.
+// Practice 10 of 10. What happens to `squares` at each of the two return statements?
 int sum_of_squares(int count) {
   int* const squares = new int[100];
   if (count > 100) return -1;
