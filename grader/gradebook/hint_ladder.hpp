@@ -11,9 +11,10 @@
 //
 // A step is stored like a task, under a name such as "2b/lock". The task's own record holds the
 // highest rung of any step, and that is the number that ./grade solution and teachers read.
-// If the task's rung is higher than that of every step, it counts as seen for all steps: the hint
-// was shown whole, by an older grader or from a hints.md without steps.
-// Thread rule: as LearnerProgress.
+// The task's rung can be higher than the rung of every step. That happens if a hint was shown
+// whole, by an older grader or from a hints.md without steps. The task's rung then counts as seen
+// for all steps.
+// Thread rule: one thread at a time, like the LearnerProgress that it uses.
 #pragma once
 
 #include <grader/course/hint_steps.hpp>

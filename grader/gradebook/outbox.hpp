@@ -12,7 +12,7 @@
 //                         lists
 //   start_delivery(root)  starts a background process that sends the outbox to the room
 //
-// Invariant: neither function waits for the network, and neither fails.
+// Invariant: post_run and start_delivery never wait for the network, and never report an error.
 // Thread rule: the main thread.
 #pragma once
 

@@ -9,7 +9,7 @@
 //   page_head(title, styles)    the HTML up to <body>, with base.css and the files in `styles`
 //   page_header(heading)        the header of every page
 // `title` and `heading` are HTML, so the caller must escape them.
-// Thread rule: pure functions of their arguments and the catalogue.
+// Thread rule: pure, except that the message catalogue is read.
 #pragma once
 
 #include <string>

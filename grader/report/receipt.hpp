@@ -13,7 +13,7 @@
 //                       own code for earlier tasks
 //   receipt_text(run)   the same sentences as a paragraph
 //
-// All three results are empty in learn mode.
+// All three results are empty unless the run judged a submission (judge mode).
 // REQUIRES: for receipt_lines and receipt_text, `run` has been sanitised by told() (told.hpp).
 // Thread rule: pure, except that the message catalogue is read.
 #pragma once

@@ -4,7 +4,7 @@
 // Results and capsules are created and stored in English. These functions return translated copies
 // for display.
 // Invariant: code, values and what a program has printed stay as they are.
-// Thread rule: pure functions of their arguments and the catalogue.
+// Thread rule: pure, except that the message catalogue is read.
 #pragma once
 
 #include <grader/course/translation.hpp>

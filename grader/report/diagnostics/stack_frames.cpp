@@ -78,8 +78,8 @@ std::optional<StackFrame> course_frame(std::string_view line) {
 }
 
 // Ranks a frame by how likely it is to contain the bug; 0 means that it is not in judged code. The
-// task's own files rank above the learner's other files, because every coroutine's stack passes
-// through lab 02's Task, which the learner also wrote.
+// files of the task under test rank above the learner's other files. Otherwise lab 02's class Task
+// would often be blamed: the learner wrote it too, and every coroutine's stack passes through it.
 int suspicion(const StackFrame& frame, const std::vector<std::string>& task_files) {
   if (!has(frame.place, "/src/")) return 0;
   for (const std::string& file : task_files)

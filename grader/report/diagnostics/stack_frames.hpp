@@ -9,9 +9,10 @@
 //                                  are none
 //   own_frame(text, files)         the first frame in `files`. Failing that, the first in the
 //                                  learner's other files, and then the first in the reference's
-//   busiest_stack(samples, files)  picks one of the sampled stacks: a stack whose own_frame is the
-//                                  function that appears in the most samples. If a caller and its
-//                                  callee tie, the callee wins. Empty if no sample has an own_frame
+//   busiest_stack(samples, files)  finds the function that appears most often in the sampled
+//                                  stacks, preferring files as own_frame does, and returns one
+//                                  stack that contains it. If a caller and its callee tie, the
+//                                  callee wins. Empty if no sample has an own_frame
 // Thread rule: pure functions.
 #pragma once
 

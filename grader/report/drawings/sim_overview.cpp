@@ -40,8 +40,9 @@ OverviewSpan span_of_state(const std::string& state) {
   return span;
 }
 
-// `cuts` lists the links that are cut, such as "n1>n2". If they form a complete partition of the
-// actors that they name, returns its sides, such as "n1 | n2 n3". Otherwise returns `cuts`.
+// `cuts` lists the links that are cut, such as "n1>n2". If the cuts split the actors into groups
+// with no link between any two groups, returns the groups, such as "n1 | n2 n3". Otherwise returns
+// `cuts`.
 std::string sides_words(const std::string& cuts) {
   std::map<std::string, std::set<std::string>> cut_from;
   std::istringstream links(cuts);
@@ -115,7 +116,7 @@ class OverviewMaker {
     }
     times.insert(end);
     overview_.times.assign(times.begin(), times.end());
-    overview_.times.push_back(overview_.times.back());  // so that the last states have a width
+    overview_.times.push_back(overview_.times.back());  // so that the final spans have a width
   }
 
   [[nodiscard]] std::size_t index_of(std::int64_t at_us) const {

@@ -10,7 +10,7 @@
 //   overview_section(capsule)  the overview as HTML: a picture, and the same facts as text
 // Invariants: the spans of a row are in order and don't overlap. A span's `begin` and `end`, and a
 // row's `marks`, are indices into Overview::times.
-// Thread rule: pure functions of their arguments and the catalogue.
+// Thread rule: pure, except that the message catalogue is read.
 #pragma once
 
 #include <grader/report/capsules/capsule.hpp>
@@ -26,7 +26,7 @@ struct OverviewSpan {
   Kind kind = Kind::up;
   std::size_t begin = 0;  // `begin` and `end` are indices into Overview::times
   std::size_t end = 0;
-  std::string words;  // "leader, term 3", "n1 | n2 n3"
+  std::string words;  // the label, such as "leader, term 3" or "n1 | n2 n3"
   std::string term;
 };
 

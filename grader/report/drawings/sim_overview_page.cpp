@@ -52,7 +52,7 @@ class OverviewPainter {
   static constexpr int right = 1840;
   static constexpr int top = 40;
   static constexpr int row_height = 64;
-  static constexpr int baseline = 41;  // of the text, measured from the top of its row
+  static constexpr int baseline = 41;  // the text's baseline, measured from the top of its row
   static constexpr int axis_height = 44;
   static constexpr int letter_width = 14;  // an upper bound for one letter
   static constexpr int tick_distance = 150;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The page of ./grade show is complete without this script. It adds the arrow keys and the slider, and scrolls to the
-// failing step.
+// Adds arrow-key navigation and a slider to the page of ./grade show, and scrolls to the failing step. The page also
+// works without this script.
 const region = /** @type {HTMLElement | null} */ (document.querySelector(".scroll"));
 const scrub = /** @type {HTMLElement | null} */ (document.querySelector(".scrub"));
 const slider = scrub?.querySelector("input");
@@ -44,6 +44,6 @@ region?.style.setProperty("--above", `${region.offsetTop + 16}px`);
 if (region && broken >= 0) {
   const below = rows[broken].getBoundingClientRect().top - region.getBoundingClientRect().top;
   region.scrollTop += below - region.clientHeight / 2;
-  // In a frame, this would also scroll the page around it.
+  // Inside an iframe, scrollIntoView would also scroll the enclosing page, so it is skipped there.
   if (window === window.top) rows[broken].cells[0].scrollIntoView({ block: "nearest" });
 }

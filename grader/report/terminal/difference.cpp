@@ -41,7 +41,7 @@ std::size_t shared_tail(std::string_view left, std::string_view right) {
   const auto first = std::mismatch(left.rbegin(), left.rend(), right.rbegin(), right.rend()).first;
   auto start = static_cast<std::size_t>(left.rend() - first);
   const std::size_t size = left.size() - start;
-  if (size == std::min(left.size(), right.size())) return size;  // one value only lacks a part
+  if (size == std::min(left.size(), right.size())) return size;  // a pure insertion or deletion
   const std::size_t word_end = std::min(left.find_first_of(" \n", start), left.size());
   if (word_end - start <= word_bytes_max) start = word_end;
   while (is_inside_character(left, start)) ++start;

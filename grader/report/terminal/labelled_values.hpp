@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Labels and their values, one below the other. The values are aligned, and a long one wraps within
-// its column. Thread rule: none.
+// Formats labels and their values as two columns, with one pair per row. A long value wraps within
+// its column.
+// Thread rule: one thread for each object.
 #pragma once
 
 #include <grader/report/terminal/layout.hpp>

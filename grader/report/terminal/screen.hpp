@@ -4,8 +4,8 @@
 // Cuts a report to the height of a terminal.
 //
 // Interface: fit_screen(parts, rows, columns) returns the parts in their original order, without
-// empty lines. It hands out the rows in two passes, each in order of rank: first every part gets up
-// to its `share_rows`, and then the parts get the rows that remain.
+// empty lines. It divides the screen's rows among the parts in two passes, each in order of rank:
+// first every part gets up to its `share_rows`, and then the parts get the rows that remain.
 // wrap_screen(text, columns) breaks long lines at spaces. A line that is broken loses its colours.
 // Invariant: the text takes at most `rows` rows, also after wrap_screen.
 // Thread rule: pure.

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The report of undefined behaviour that was found after the verdict (engine/judge/diagnosis.hpp).
+// Reports undefined behaviour that was found by running a test again with extra checks
+// (engine/judge/diagnosis.hpp).
 //
 // Interface: undefined_report(found, has_passed, course, options) returns a report that begins with
 // the location in the learner's code. `found` holds one test, and `has_passed` says whether that
