@@ -8,8 +8,9 @@
 #   linters.sh offer LINTER...  asks first, and gets only these; ./test calls this
 #   linters.sh path LINTER      prints its path, or says on stderr why it cannot (exit 1)
 #
-# Each linter has its own environment, which all clones share, so one that conda-forge lacks does not hold up the others.
-# Invariant: the link bin/LINTER-VERSION is made last, so an environment that was interrupted is never used.
+# Each linter has its own conda environment, so a linter that conda-forge lacks does not block the others. All clones
+# share these environments.
+# Invariant: the link bin/LINTER-VERSION is made last, so a half-installed environment is never used.
 set -eu
 PATINA_ROOT=$(readlink -f -- "$(dirname -- "$0")/../..")
 # shellcheck source=grader/cmake/bootstrap.sh

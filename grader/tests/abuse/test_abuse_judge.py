@@ -36,7 +36,8 @@ def test_as_nobody(root, run, copy_course):
         run("chown", "-R", "nobody:", copy)
         done = run(tests, "[abuse-judge]", cwd=copy, env={"HOME": copy, "PATINA_ROOT": copy, "CCACHE_DIR": None},
                    user=user.pw_uid, group=user.pw_gid, extra_groups=[], status=None, merged=True)
-        with tempfile.NamedTemporaryFile(dir="/tmp") as planted:  # It shows that the search finds such files.
+        # This planted file proves that the `find` below does detect files that the user `nobody` has left behind.
+        with tempfile.NamedTemporaryFile(dir="/tmp") as planted:
             os.chown(planted.name, user.pw_uid, user.pw_gid)
             left = run("find", "/tmp", "/var/tmp", "/dev/shm", "-user", "nobody", "-newer", tests,
                        "!", "-path", f"{copy}*", status=None)

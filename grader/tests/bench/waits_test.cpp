@@ -121,7 +121,7 @@ TEST_CASE("Each edit of bench waits gives every file of the task tokens that it 
   course.measure({"1b"});
   course.measure({"1b"});
   const Lines edits = course.noted("edits");
-  CHECK(edits.size() == 12);  // two benches, three edits, two files
+  CHECK(edits.size() == 12);  // 2 runs of the bench, times 3 edits, times 2 files
   CHECK(std::set(edits.begin(), edits.end()).size() == 6);
 }
 

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The texts that a preview compiles in place of a test file and of a learner's header.
+// Tests of the reduced sources that a preview of ./grade watch compiles to save time: a test file
+// with only one of its tests, and a learner's header split into declarations and bodies.
 #include <grader/course/text.hpp>
 #include <grader/engine/build/short_cuts.hpp>
 

@@ -33,7 +33,8 @@ def test_no_object_is_kept_under_a_text_that_it_was_not_made_of(root, run, need,
     for answer, name in enumerate(["answer.hpp", "second.hpp", "third.hpp"], start=1):
         put(answer, name)
     compile_cached()
-    put(2, "answer.hpp")  # the text that the header had when ccache recorded the object's sources
+    # Go back to the second text. A wrong cache entry would now supply the object that was compiled from the third.
+    put(2, "answer.hpp")
     compile_cached()
     run("g++", "main.o", "-o", "main", cwd=tmp_path)
     run(tmp_path / "main", status=2)

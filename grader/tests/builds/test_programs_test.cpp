@@ -118,9 +118,9 @@ class LittleCourse {
 TEST_CASE("One test compiles its own file, and an edit compiles only what includes it") {
   LittleCourse course;
   CHECK(course.run({"1a.01"}) == 1);
-  CHECK(course.compiled == 2);  // with the given source that no edit will touch
+  CHECK(course.compiled == 2);  // the test's file and the given source `ten`
   CHECK(course.run({"1a.01", "1a.02", "1a.03"}) == 13);
-  CHECK(course.compiled == 2);  // the other two tests joined, and the other given source
+  CHECK(course.compiled == 2);  // one unit for the two other tests, and the given source `twice`
   course.folder.write(learners_file, value_header("2"));
   CHECK(course.run({"1a.01", "1a.02", "1a.03"}) == 16);
   CHECK(course.compiled == 2);
@@ -133,7 +133,7 @@ TEST_CASE("Tests that share no file of the learner's are compiled apart") {
   course.folder.write("labs/01-a/src/patina/other.hpp", "inline int other() { return 4; }\n");
   course.add_test("1a.04", "other", "other()");
   CHECK(course.run({"1a.01", "1a.04"}) == 5);
-  CHECK(course.compiled == 3);  // with the given source that no edit will touch
+  CHECK(course.compiled == 3);  // the two tests' files and the given source `ten`
 }
 
 TEST_CASE("The grader builds again what a power cut has left empty in the store") {
@@ -180,7 +180,7 @@ TEST_CASE("An error in a header fails only the tests that would fail by themselv
   course.folder.write(learners_file, value_header("Needed::one"));
   course.folder.write("labs/01-a/include/patina/needed.hpp",
                       "struct Needed { enum { one = 1 }; };\n");
-  // The test is hidden, because the headers of public tests are precompiled for all tests.
+  // 1a.h01 is a hidden test, because a public test's includes are precompiled for all tests.
   course.add_test("1a.h01", "needed", "value()", "#include <patina/value.hpp>\n");
   course.add_test("1a.05", "value", "value()");
   CHECK(course.run({"1a.h01", "1a.01", "1a.05"}) == 1);
@@ -242,7 +242,7 @@ TEST_CASE("A test that needs the global namespace gets it, and errors name no ot
 TEST_CASE("A learner's function that lacks inline is found in its own task") {
   LittleCourse course;
   course.folder.write(learners_file, "#pragma once\nint value() { return 1; }\n");
-  for (const std::string id : {"1a.01", "1a.02"}) {  // included by the test, or by given code
+  for (const std::string id : {"1a.01", "1a.02"}) {  // 1a.02 gets the header through given code
     CHECK(course.run({id}) == not_built);
     CHECK(has(course.result.programs.at(id).output, "multiple definition of"));
   }

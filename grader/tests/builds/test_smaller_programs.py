@@ -1,7 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""The smaller programs hand a command over to the smallest program that has it (decision 0039)."""
+"""The grader is built as several programs of growing size (decision 0039). A program that lacks a command must hand it
+over to the smallest program that has that command.
+"""
 
 import pytest
 from course_files import ROOT, write_script

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""The program `patina`, for the tests that run real nodes."""
+"""A fixture that builds the program `patina`, for the tests that run real nodes."""
 
 import os
 

@@ -22,7 +22,7 @@ def write_archive(program, archive, folder):
         nodes.start_all()
         writes = [f"SET {key} {value}" for key, value in ROWS.items()]
         assert all(nodes.ask(1, line) == "OK" for line in ["MSET gone 1 k01 old", *writes[::2], "SPLIT k20"])
-        time.sleep(12)  # for a flush
+        time.sleep(12)  # gives the nodes time to flush these rows to SQLite
         assert all(nodes.ask(2, line) == "OK" for line in ["SPLIT k40", *writes[1::2]])
         assert nodes.ask(3, "DEL gone") == "1"
     with tarfile.open(archive, "w:xz") as packed:

@@ -75,7 +75,9 @@ def test_a_node_removes_itself_and_missing_replicas_are_counted(patina, run, tmp
 
 
 def test_a_node_confirms_its_removal_to_a_request_that_is_still_in_flight(patina, run, tmp_path):
-    """Without node 3 the placement driver cannot answer, so node 1 learns of its removal from node 2's refusal."""
+    """Node 1 is frozen while it is removed. Node 3 is then killed, so the placement driver has no quorum and cannot
+    answer. Node 1 can therefore learn of its removal only from node 2, which refuses its messages.
+    """
     with Nodes(patina, tmp_path) as nodes:
         nodes.start_all()
         run(patina, "wait", nodes.servers(), timeout=60)
@@ -169,7 +171,7 @@ def test_a_small_cluster_warns_and_a_grown_one_outlives_the_stop_that_wait_allow
         assert (nodes.ask(2, "HEALTH"), nodes.health_status(2), nodes.metric(2, "patina_ready")) == ("OK", 200, 0)
         nodes.running[3].send_signal(signal.SIGSTOP)
         assert nodes.ask(2, "HEALTH").startswith("UNREACHABLE") and nodes.health_status(2) == 503
-        # `wait` must not wait ten seconds for each of them
+        # The frozen node is listed nine times. `wait` must obey --timeout, and not wait ten seconds for each entry.
         frozen = "--server=" + ",".join([nodes.address("redis", 3)] * 9)
         assert "has not answered" in run(patina, "wait", frozen, "--timeout=1", status=6, timeout=60).stderr
 

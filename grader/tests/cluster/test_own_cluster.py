@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""Does a learner's own cluster run after one task, with the reference for the rest?"""
+"""Does a cluster run on a learner's own code after just one finished task, if the reference fills in the other tasks?
+"""
 
 import functools
 import re
@@ -60,7 +61,8 @@ def test_the_store_runs_on_other_right_solutions_of_labs_01_and_02(root, run, ne
     assert "Your code runs for: 1a, 1b, 1c, 1e, 1f, 2a, 2b, 2c, 2f." in output
     assert "weather = rain" in output
     program = (course / "build/release/bin/patina_05_labs_on_auto_demo").read_bytes()
-    assert set(re.findall(rb"(labs|solutions)/0[12]-\w+/src/", program)) == {b"labs"}  # assertions name their files
+    # Assertions embed the paths of their source files in the program, so these paths show which tree was compiled.
+    assert set(re.findall(rb"(labs|solutions)/0[12]-\w+/src/", program)) == {b"labs"}
     symbols = set(re.findall(rb"(?:6patina|NS\d*_)\d+([A-Za-z]+?)I", program))  # the templates in mangled names
     assert {b"Box", b"Rc", b"RefCell", b"Arc", b"Mutex", b"LockedFlavour"} <= symbols
     shutil.rmtree(course)

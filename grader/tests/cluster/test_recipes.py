@@ -126,8 +126,9 @@ def test_a_recipe_refuses_what_would_defeat_it(run, nodes, library):
 @pytest.mark.parametrize("stop", [signal.SIGTERM, pytest.param(signal.SIGKILL, marks=pytest.mark.full)],
                          ids=lambda stop: stop.name)
 def test_a_restart_at_any_step_leaves_nothing_of_a_transfer(nodes, start_caller, stop):
-    """When the node restarts, three programs are in a transaction, after none, one and both steps of a transfer. A
-    fourth program does not use the recipe, and shows the danger: only half of its transfer is applied.
+    """When the node restarts, three client programs are inside a transaction. They have done zero, one and two of the
+    two steps of a transfer. A fourth program does not use the recipe, and shows the danger: only half of its transfer
+    is applied.
     """
     programs = [(done, start_caller(), *open_accounts(nodes, done)) for done in range(3)]
     for done, tell, steps, _ in programs:

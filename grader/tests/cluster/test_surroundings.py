@@ -1,7 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""A real node and its environment: the reader of its log, resource limits, TLS clients, copied folders and signals."""
+"""Tests how a real node copes with its environment: the process that reads its log, resource limits, TLS clients,
+copied data folders and signals.
+"""
 
 import contextlib
 import os

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""Nodes of an earlier release and of this tree in one cluster.
+"""Tests upgrades, in which nodes of an earlier release and nodes built from this tree run in one cluster.
 
 To avoid building an old release, set PATINA_OLD_PROGRAM=FILE to its program, and select it with -k VERSION.
 """

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""./grade drill: a learner's own tests against the mutants, with the examples of the book's page."""
+"""Tests ./grade drill, which runs a learner's own tests against the mutants. The examples come from the book's page."""
 
 import re
 import shutil

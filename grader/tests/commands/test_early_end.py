@@ -1,7 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""A test ends soon after its first failed check, but late enough to report an assertion in its next step."""
+"""The grader stops a learner's test soon after its first failed check. The test still runs its next step, so that an
+assertion that fails in that step is reported too.
+"""
 
 import pytest
 from course_files import TASKS

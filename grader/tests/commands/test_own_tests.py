@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""A learner's own tests, with the examples of the student guide."""
+"""Tests how the grader runs the tests that a learner has written. The examples come from the student guide."""
 
 import re
 

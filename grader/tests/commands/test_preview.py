@@ -1,7 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""The preview of ./grade watch, what interrupts it, and what it builds ahead (decision 0083). Nothing is timed."""
+"""Tests the preview of ./grade watch (decision 0083): its verdicts, the events that interrupt it, and the builds that
+`watch` starts ahead of time. No test asserts how long anything takes.
+"""
 
 import re
 import sqlite3
@@ -68,7 +70,9 @@ def test_a_preview_has_the_verdict_of_the_whole_run(course, grade, run, task, is
 
 @pytest.mark.parametrize("task", ["3a", *(pytest.param(task, marks=pytest.mark.full) for task in SPLIT)])
 def test_an_edit_of_a_body_compiles_only_its_own_header(course, task):
-    """The starter fails its tests, so `watch` does not build the next task in the background."""
+    """The starter fails its tests, so `watch` does not build the next task in the background. The last unit that was
+    compiled is therefore the one that the edit caused.
+    """
     test = next(test["id"] for test in TESTS if test["task"] == task)
     header = course / "labs" / TASKS[task]["lab"] / TASKS[task]["files"][0]
     with Watching(course, task) as watch:
@@ -124,7 +128,9 @@ def test_the_start_goes_on_to_the_first_failure_too(course):
 
 
 def test_h_shows_the_rule_that_broke(course, run):
-    """The manifest gives test 1a.27 another rule, which this mutant does not break."""
+    """The key h must show the rule that the mutant really broke, although the manifest lists a different rule for test
+    1a.27.
+    """
     solve(course, "1a")
     run("patch", "-p2", "--no-backup-if-mismatch", "--input",
         ROOT / "grader/mutants/01-ownership/1a-self-move-forgets-line.diff", cwd=course / "labs")

@@ -16,7 +16,9 @@ pytestmark = pytest.mark.full
 
 @pytest.fixture
 def tmux(run, need, course, tmp_path):
-    """Yields a function that runs a tmux command, and returns the screen once it shows `shows` and the list of keys."""
+    """Yields a function that runs a tmux command and returns the screen. The function waits until the screen matches
+    the pattern `shows` and has the list of keys.
+    """
     server = [need("tmux"), "-S", tmp_path / "socket", "-f", "/dev/null"]
 
     def screen_after(*words, shows):
@@ -35,7 +37,7 @@ def tmux(run, need, course, tmp_path):
 
 @pytest.fixture
 def reordered(course):
-    """The manifest lists 1a.03 first."""
+    """Moves test 1a.03 to the front of the lab's manifest for the duration of a test."""
     manifest = course / "labs/01-ownership/lab.json"
     text = manifest.read_text()
     lab = json.loads(text)

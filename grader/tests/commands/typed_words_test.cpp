@@ -40,7 +40,8 @@ Received receive(CommandWords words) {
   return received;
 }
 
-// Every word of one or two pieces, and each of these in brackets.
+// Returns each of the pieces below and every concatenation of two pieces, both as it is and inside
+// square brackets.
 CommandWords generated_words() {
   const CommandWords pieces = {"",   "[",  "]", "a,b",  "{}", "%%", "++",   "-",    "--",  "=",
                                "\"", "\\", " ", "\x01", "5",  "o",  "help", "list", "[aa]"};

@@ -41,7 +41,8 @@ def program(build, run):
 
 @pytest.fixture
 def course(copy_course):
-    """A copy of the course. It reuses the folder in which the site's build has already compiled its failing runs."""
+    """A copy of the course, in the folder that the site's build also uses, so that the code compiled there is reused.
+    """
     return copy_course(ROOT / "build/site/course")
 
 

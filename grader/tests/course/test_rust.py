@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""The Rust programs on the pages do what the pages show, and every error code that the course cites has one.
+"""The Rust programs on the pages do what the pages show. Every rustc error code that the course cites is shown by one
+of these programs.
 
 A program is a block of Rust, unless it follows <!-- sketch -->. The block of text after it shows what rustc and the
 program print, and ends with the line "(never ends)" if the program hangs. The wording of messages is not compared.

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""You Are the Scheduler in browsers. The scripts game/scheduler_*.mjs play it."""
+"""Tests the game You Are the Scheduler in browsers. The scripts game/scheduler_*.mjs play the game."""
 
 import json
 import os
@@ -51,7 +51,9 @@ def test_clicks_win_every_level_on_the_site(built_site, win, browser, tmp_path):
 @pytest.mark.parametrize("browser", BROWSERS)
 @pytest.mark.usefixtures("exported")  # The export also builds the program that this test needs.
 def test_clicks_win_every_level_from_a_room(win, browser, tmp_path):
-    """The room runs in a temporary folder, because this clone may hold the saved state of a real workshop."""
+    """A room is the workshop's server. It runs in a temporary folder here, because this clone may hold the saved state
+    of a real workshop.
+    """
     for name in ("labs", "grader"):
         (tmp_path / name).symlink_to(ROOT / name)
     (tmp_path / "grade").write_text(f'unset PATINA_ROOT && cd {shlex.quote(str(ROOT))} && exec ./grade "$@"')
@@ -77,8 +79,10 @@ def test_clicks_win_every_level_of_an_export_in_firefox(exported, win):
 
 
 def positions_of(graph):
-    """Returns scripts that together make every move from every state. The explanation of a setback depends on the
-    earlier moves too, so a level with at most 100 schedules gets every prefix of every schedule.
+    """Returns the positions to test, each as the string of moves that leads to it. Together they make every move from
+    every state of the graph. When a player misses the bug, the page explains why, and that text depends on the earlier
+    moves as well as on the state. So for a level with at most 100 schedules, the result has every prefix of every
+    schedule.
     """
     schedules = schedules_of(graph)
     scripts = {}

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""The book's site, built for a path below a web server's root."""
+"""Tests the book's site. The site is built to be served under /book/, and not at the root of its web server."""
 
 import html.parser
 import re

@@ -69,7 +69,8 @@ TEST_CASE("2a.my2 A loop and an exit", "[2a.my2]") {
 
 @pytest.fixture
 def course(copy_course, run):
-    """A copy of the course. It reuses the folder in which the site's build has already compiled its failing runs."""
+    """A copy of the course, in the folder that the site's build also uses, so that the code compiled there is reused.
+    """
     run("cmake", "--build", ROOT / "build/grader", "--target", "workshop")
     return copy_course(ROOT / "build/site/course")
 

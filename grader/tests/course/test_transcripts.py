@@ -21,7 +21,8 @@ import pytest
 from course_files import ROOT, TASKS, solve, without_progress
 from transcripts import agrees, transcripts_under
 
-SLOW = r"^\$ \./grade (demo|run 0\d$)"  # the stages apps and solution run the same code
+# These commands are slow, so their transcripts are marked `full`. The stages `apps` and `solution` run the same code.
+SLOW = r"^\$ \./grade (demo|run 0\d$)"
 
 
 def blocks():

@@ -110,7 +110,9 @@ def read_until(terminal, pattern):
 
 
 def complete_by_keys(shell):
-    """Types each line and Tab on a terminal, then puts `show` before it (Ctrl-A), and runs that."""
+    """Types each line of COMPLETIONS into the shell and presses Tab. To read the completed line, it then moves to the
+    start of the line (Ctrl-A), inserts the command `show`, and presses Enter.
+    """
     arguments, definition = SHELLS[shell]
     child, terminal = pty.fork()
     if child == 0:

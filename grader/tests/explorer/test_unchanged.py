@@ -1,7 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""The types of std and POSIX, the litmus tests, GoogleTest and Catch2, under the explorer."""
+"""Runs unmodified code under the explorer: code that uses the std and POSIX synchronization types, the litmus tests of
+the memory model, and tests written with GoogleTest and Catch2.
+"""
 
 import re
 
@@ -48,7 +50,7 @@ def test_in_googletest(run, program):
 def test_in_catch2(run, program):
     tests = program("in_catch2", package="Catch2")
     done = run(tests, status=None, merged=True)
-    assert done.returncode > 0  # which one depends on Catch2's version
+    assert done.returncode > 0  # the exact exit code depends on Catch2's version
     for pattern in ("^assertions:.* 4 failed", "1 == 2", "note *: two threads add 1"):
         assert count(pattern, done.stdout), done.stdout
     run(tests, "Passes*")

@@ -18,10 +18,11 @@ from sampling import pick
 
 SEND = "labs/01-ownership/src/patina/send.hpp"
 SHORT_TASKS = ["1a", "1b", "1c", "2a", "3a", "4a", "4b", "5b"]
-# The tests of these projects only call checking code in the testkit. The testkit is always today's, so they use today's
-# tests too.
+# The tests of these projects only call checking code in the testkit. Old work is always built with today's testkit, so
+# these projects are judged with today's tests too.
 PROJECTS = ["3k", "5k"]
-# Version 0.2.0 added these tests for bugs of the reference. No other test may cost a released reference a point.
+# Version 0.2.0 added these tests to catch bugs in the reference of 0.1.0, so that reference fails them. A released
+# reference must pass all of today's other tests.
 KNOWN_BUGS = {"0.1.0": {"2h.23", "2i.13", "5h.24", "5h.27"}}
 FOLDERS_OF_TESTS = [":(glob)labs/*/tests/[0-9][a-z]/**", ":(glob)grader/hidden/*/[0-9][a-z]/**"]
 FOLLOWING = dict(zip(RELEASES.values(), [*list(RELEASES.values())[1:], "HEAD"]))
@@ -109,7 +110,9 @@ def test_old_solutions_pass_on_todays_given_code(grade, old_solutions):
 @pytest.mark.full
 def test_old_solutions_in_another_style_pass_on_todays_given_code(grade_at_length, old_solutions, replaced,
                                                                   record_property):
-    """An alternate that is stored as a patch also counts as changed if the solution of its task has changed."""
+    """Only the alternates that changed in the next release are judged. An alternate that is stored as a patch also
+    counts as changed if the solution of its task has changed.
+    """
     names = {file.split("/")[3] for file in replaced("grader/alternates") if not file.endswith((".json", ".md"))}
     for task in tasks_with(replaced("solutions"), "solutions"):
         names |= {patch.parent.name for patch in old_solutions.glob(f"grader/alternates/*/{task}-*/patch.diff")}
@@ -140,7 +143,8 @@ def comments_of(text):
 
 
 def corrected_lines(old, new, mine):
-    """Returns the starter's lines that the course has replaced, but only if the learner's file has all the new lines.
+    """Returns the lines of the `old` starter that the `new` starter has replaced. The learner's file `mine` may lose
+    these lines only in exchange for all the new lines, so the result is empty if it lacks one of those.
     """
     before, after = set(code_of(old)), set(code_of(new))
     added = after - before
@@ -194,7 +198,9 @@ class OldClone:
                 continue  # the course has changed code too, and the update asks the learner to compare
             today = comments_of(self.solution(file))
             contract = comments_of(new) & today
-            if file == SEND:  # its newer comments explain code that is given today, but that this learner had to write
+            # After 0.3.0, send.hpp got comments on code that is now given. This learner wrote that code, so the update
+            # need not add those comments.
+            if file == SEND:
                 contract &= comments_of(self.git(ROOT, "show", f"{commit_of('0.3.0')}:{file}"))
             assert contract <= comments_of(mine), f"{file} lacks a part of today's contract"
             placeholders = comments_of(new) & comments_of(self.work[file])  # stubs' comments that the learner still has

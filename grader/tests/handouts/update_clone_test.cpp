@@ -15,7 +15,8 @@ namespace {
 const std::string task_file = "labs/01-ownership/src/box.hpp";
 const std::string my_body = "void make() noexcept { work(); }\n";
 
-// A course with a newer contract than its learner's clone has.
+// Two git repositories: the course, and a learner's clone. The course has changed a task's contract
+// since the clone was made.
 struct Desk {
   Desk() {
     load_catalogue(PATINA_ROOT);

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// A failing report first names a line that the learner's compiler is known to miscompile.
+// If the learner's code has a construct that their compiler is known to miscompile, the report of a
+// failure names that line first.
 #include <grader/course/syntax/awaits.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/judge/miscompiles.hpp>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What the references of 2c and 2g do beyond their graded tests. These tests have no points,
-// because the references of earlier releases fail them.
+// Tests of guarantees that the reference solutions of 2c and 2g give, but that no graded test
+// requires. These tests have no points, because the references of earlier releases fail them.
 #include <testkit/explore.hpp>
 
 #include <patina/channel.hpp>

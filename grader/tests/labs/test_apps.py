@@ -44,7 +44,9 @@ def test_a_script(grade, pytestconfig, output, attempt):
 
 @pytest.mark.parametrize("key", [b"\0", b"\x1a"], ids=["off", "on"])
 def test_a_prompt_leaves_the_suspend_key_as_it_finds_it(root, run, key):
-    """In a container ./grade turns Ctrl-Z off. The demo has the same line reader as this program."""
+    """In a container ./grade turns Ctrl-Z off, and a prompt must not turn it on again. The test uses the program `kv`,
+    which has the same line reader as the demo.
+    """
     def read_until(wanted, timeout_s=60):
         shown = b""
         while not re.search(wanted, shown, re.S):

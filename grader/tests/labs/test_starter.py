@@ -37,13 +37,16 @@ def test_a_sample(grade, task):
 @pytest.mark.parametrize("lab", [folder[:2] for folder in LABS])
 @pytest.mark.parametrize("base", ["auto", "labs"])
 def test_a_whole_lab(grade_at_length, base, lab):
-    """No earlier task passes, so the base `auto` is the base `solutions` here."""
+    """The base `solutions` needs no run of its own: no task passes on the starter, so `auto` also takes every earlier
+    task from the solutions.
+    """
     check_undone(grade_at_length, lab, "--base", base)
 
 
 @pytest.mark.parametrize("task", [task for task in TASKS if not TASKS[task]["uses"]])
 def test_a_task_that_uses_none_includes_no_earlier_one(root, task):
-    """Such a task is built only from labs/. If it included an earlier task that is unsolved, a right answer would fail.
+    """A task whose list `uses` is empty is built only from labs/. If its code included the header of an earlier task
+    that the learner has not solved, a right answer would fail.
     """
     text = "".join((root / "solutions" / TASKS[task]["lab"] / file).read_text() for file in TASKS[task]["files"])
     earlier = [file.removeprefix("src/") for other in TASKS if other < task for file in TASKS[other]["files"]]

@@ -52,7 +52,7 @@ def notes_of(test):
 
 @pytest.mark.parametrize("kind", ["core", "stretch"])
 def test_a_sample_has_notes_that_repeat(kind):
-    """Runs the programs that test_solution.py has built."""
+    """Two runs of a test must write the same notes. This test runs the programs that test_solution.py has built."""
     for test in pick(6, (test for test in WITH_NOTES if TASKS[test[:2]]["kind"] == kind)):
         notes = notes_of(test)
         assert 0 < notes.count("\n") <= 36 and notes == notes_of(test), test

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Machines that pause, and toolchains that are not the system's.
+// Tests that the grader copes with unusual machines: a pause does not count towards a time limit,
+// and the compiler may have any name and be installed anywhere.
 #include <grader/course/catalogue.hpp>
 #include <grader/engine/build/compile_command.hpp>
 #include <grader/engine/build/packages.hpp>

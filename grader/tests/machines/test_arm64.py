@@ -35,7 +35,7 @@ class Course:
         self.run("git", "apply", *options, patch, cwd=self.folder, env={"GIT_CEILING_DIRECTORIES": self.folder.parent})
 
     def grade(self, *words):
-        """Runs a command in which a test fails."""
+        """Runs the grader, expects the exit code of a failed test, and returns the output."""
         settings = {"PATINA_ROOT": self.folder, "PATINA_DEBUG_LEVEL": 1}
         return self.run(*self.grader, *words, status=1, cwd=self.folder, env=settings).stdout
 
@@ -65,7 +65,9 @@ def courses(root, run, copy_course):
 
 @pytest.fixture(params=SAMPLES)
 def mutant(request, courses):
-    """Applies one mutant at a time, since a task builds on earlier ones. The grader caches objects by their content."""
+    """Applies one mutant and reverts it afterwards, because a mutant that stayed could also break later tasks. The
+    grader caches object files by the content of their sources, so it reuses them after the revert.
+    """
     for course in courses.values():
         course.apply(request.param)
     yield request.param

@@ -13,7 +13,9 @@ SYSTEM = "/usr/bin/bwrap"
 
 @pytest.fixture
 def judge(tmp_path, grade, run, need):
-    """Judges an empty submission with this script first in PATH, and returns how often the script was called."""
+    """Returns a function that installs a script as the first `bwrap` in PATH, judges an empty submission, and returns
+    how often the script was called.
+    """
     need("bsdtar")
     if run(need(SYSTEM), "--unshare-all", "--size", 4096, "--tmpfs", "/tmp", "--ro-bind", "/", "/", "--proc", "/proc",
            "true", status=None).returncode != 0:

@@ -45,8 +45,8 @@ int main(int count, char**) {
 
 @pytest.fixture
 def compile_in(tmp_path, run):
-    """Returns a function that configures a build mode. Its result runs the compiler with the flags of judged code, plus
-    any further arguments.
+    """Returns a function that configures a build mode. That function returns a second one, which runs the compiler with
+    the flags of judged code, plus any further arguments.
     """
     def configure(mode, source):
         (tmp_path / "CMakeLists.txt").write_text(PROJECT)

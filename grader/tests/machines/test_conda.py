@@ -24,7 +24,9 @@ def home(root, request):
 
 @pytest.fixture(scope="module")
 def run_as_user(root, home, run, copy_course):
-    """The course is a shallow clone, with the changes of the working tree."""
+    """Returns a function that runs a command in a copy of the course, as a user other than root. The copy is a shallow
+    clone plus the changes of the working tree.
+    """
     if not any(shutil.which(name) for name in ("micromamba", "mamba", "conda")):
         pytest.skip("there is no micromamba, mamba or conda")
     if (root / ".git").exists() and not (home / "course").exists():

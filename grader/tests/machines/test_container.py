@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""./grade on a Mac and on Windows."""
+"""Tests ./grade on a Mac and on Windows, where it runs the grader in a container. The container engine is a fake."""
 
 import json
 import os
@@ -43,7 +43,8 @@ def test_a_chinese_guest_is_advised_in_chinese(mac, root):
     said += mac.grade("--lang", "zh", env={"OFFLINE": 1}, status=75).stderr
     (mac.home / "bin/docker").unlink()
     said += mac.grade("--lang", "zh", status=75).stderr
-    assert [line for line in said.splitlines() if line.isascii()] == ["building"]  # the engine's own line
+    # Only the container engine's own output, the line "building", may be in English.
+    assert [line for line in said.splitlines() if line.isascii()] == ["building"]
 
 
 def test_take_home_reaches_the_clone(mac):

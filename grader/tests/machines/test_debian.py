@@ -14,7 +14,7 @@ from sampling import pick
 
 @pytest.fixture(scope="module")
 def trixie(root, run, copy_course):
-    """The course has no git history there, as after unpacking a zip."""
+    """A bare Debian trixie with a copy of the course. The copy has no git history, as after unpacking a zip."""
     debian = BareRoot(run, root / "build/debian-trixie").make("trixie").share_compiler_cache()
     copy_course(debian.folder / "course")
     return debian
@@ -22,7 +22,9 @@ def trixie(root, run, copy_course):
 
 @pytest.mark.parametrize("command", ["./grade demo", "./grade", pytest.param("./test", marks=pytest.mark.full)])
 def test_on_trixie_root_types_the_readme(trixie, command):
-    """The demo comes first, because its smaller program is built only while no larger program of the grader exists."""
+    """The demo must run first: ./grade builds the small program `demo` only while no larger program of the grader
+    exists.
+    """
     readme.type_command(lambda line, **options: trixie.type(f"cd /course && {line}", **options), command)
     assert re.findall(r".*warning:.*", (trixie.folder / "course/build/grader.log").read_text()) == []
 

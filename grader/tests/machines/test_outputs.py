@@ -17,7 +17,7 @@ CACHES = {".built", ".conda", ".emscripten", ".foreground", ".inputs", "MODE", "
 
 @pytest.fixture
 def start(tmp_path, run):
-    """Does what every start of ./grade and ./test does first."""
+    """Returns a function that runs `patina_examine`, the first step of every start of ./grade and ./test."""
     copy_into(tmp_path / "course", "grader/cmake")
     for folder in ("course/build", "laptop/build"):
         (tmp_path / folder).mkdir(parents=True)

@@ -145,7 +145,9 @@ def test_an_installed_grader_is_used_if_it_has_this_version(course):
 def test_an_old_compiler_stops_only_the_first_build(course):
     printed = course.type("./grade", CXX="old-clang++")
     assert "needs g++ 12 or clang 16" in printed and "unset CXX" in printed
-    write_script(course.home / "bin/new-g++", 'exec g++ "$@"')  # g++ itself may belong to another clone
+    # The g++ in PATH may be in the real course's build/.conda. The small course would not remember that compiler,
+    # because ./grade ignores the conda of another copy. This wrapper gives g++ a path outside build/.conda.
+    write_script(course.home / "bin/new-g++", 'exec g++ "$@"')
     course.type("./grade", CXX="new-g++")
     printed = course.type("./grade", CXX="old-clang++")
     assert "is not used" in printed and "as it was" in printed

@@ -1,7 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""What the workflows rely on. Only GitHub can run them."""
+"""Only GitHub can run the workflows in .github/workflows, so these tests check their text and try some of their
+commands locally.
+"""
 
 import json
 import re

@@ -67,8 +67,9 @@ class Auditor : public ListenerBase {
     }
   }
 
-  // Catch2's summary counts skipped tests and those that the audit failed as passed. In these
-  // cases, and if no test ran, this function prints its own summary and exits before Catch2 prints.
+  // Catch2's summary would count two kinds of tests as passed: skipped tests, and tests that
+  // testCaseEnded() has failed. If there is such a test, or if no test ran, this function prints
+  // its own summary and exits before Catch2 prints.
   void testRunEnded(const Catch::TestRunStats& /*stats*/) override {
     if (skipped_ + failed_by_audit_ == 0 && passed_ + failed_ != 0) return;
     std::printf("Test cases: %d passed, %d failed, %d skipped\n", passed_,
@@ -82,7 +83,7 @@ class Auditor : public ListenerBase {
   int passed_ = 0;
   int failed_ = 0;
   int skipped_ = 0;
-  int failed_by_audit_ = 0;  // tests that Catch2 counts as passed
+  int failed_by_audit_ = 0;  // tests that testCaseEnded() fails, although Catch2 passes them
 };
 CATCH_REGISTER_LISTENER(Auditor)
 

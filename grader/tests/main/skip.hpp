@@ -6,7 +6,8 @@
 // Interface:
 //   if (tool.empty()) return skip("there is no clang-tidy");
 // Invariant: a skipped test is never counted as passed, and a test that ends without an assertion
-// and without skip() fails. Thread rule: the test's own thread.
+// and without skip() fails.
+// Thread rule: call skip() only from the thread that runs the test.
 #pragma once
 
 #include <string_view>

@@ -1,7 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""What the search of 3k finds in designs other than the reference, and that it accepts the right ones."""
+"""Runs the bug search of project 3k on designs other than the reference. The search must find the mistakes in wrong
+designs, and accept right designs.
+"""
 
 import re
 import shutil

@@ -18,7 +18,9 @@ FAULT = f"[leak]\nfault_file = {SOLUTION}\nfault_edit = s/delete pointer_;//\n"
 
 @pytest.fixture
 def course(git, tmp_path):
-    """A repository with lab 01's reference, all that is built on it, and one planted fault."""
+    """A git repository with lab 01's reference, its mutants, alternates and hostile submissions, and one stage's
+    planted fault.
+    """
     copy_into(tmp_path, "grader/carry", *(f"{top}/01-ownership" for top in (
         "solutions", "grader/mutants", "grader/alternates", "grader/abuse")))
     (tmp_path / "grader/tests/stages/table").mkdir(parents=True)
@@ -88,7 +90,7 @@ def test_an_unknown_commit_is_refused(carry):
 
 
 def test_changes_conflict_only_on_the_same_line():
-    """Each side replaces or deletes one line, in every combination."""
+    """Each side of the merge replaces or deletes one line. The test tries every combination."""
     base = [f"step({number});\n" for number in range(4)]
 
     def changes_of(side):

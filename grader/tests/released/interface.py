@@ -52,8 +52,8 @@ def default_of(cursor: Cursor) -> str:
 
 
 def function_facts(cursor: Cursor, name: str) -> Iterator[str]:
-    """Yields facts for each number of arguments with which the function can be called. The last fact has all
-    parameters.
+    """Yields the facts about a function: its default arguments, and each way to call it. For example, f(int, int = 0)
+    can be called as f(int) and as f(int, int). The last fact has all parameters.
     """
     parameters = [child for child in cursor.get_children() if kind_of(child) == "PARM_DECL"]
     types = [spell(parameter.type) for parameter in parameters]
@@ -79,7 +79,9 @@ def class_facts(cursor: Cursor, name: str) -> Iterator[str]:
 
 
 def address_facts(cursor: Cursor, name: str) -> Iterator[str]:
-    """`&Class::method` needs no cast as long as the method has no overload, not even a private one."""
+    """Yields a fact for a method that has no overload, not even a private one. Users can write `&Class::method` without
+    a cast only for such a method, so a new overload would break their code.
+    """
     members = [member for member in cursor.get_children() if kind_of(member) in ("CXX_METHOD", "FUNCTION_TEMPLATE")]
     overloads = collections.Counter(member.spelling for member in members)
     for member in members:

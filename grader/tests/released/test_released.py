@@ -18,7 +18,8 @@ import pytest
 from releases import LATEST, RELEASES, WITH_OWN_TESTS, commit_of, parameters_of
 
 HERE = Path(__file__).parent
-# These releases keep all of the server's headers stable. Later ones keep only those that their library.md names.
+# These releases promised that all of the server's headers are stable. Later releases promise this only for the headers
+# that their library.md names.
 WHOLE_SERVER = ("0.1.0", "0.2.0")
 PYTHON = "/usr/bin/python3"  # this Python finds the distribution's bindings for libclang
 LIBRARIES = [f"patina_{lab}_solutions_on_solutions_given" for lab in ("04", "05")]
@@ -55,7 +56,7 @@ def headers_of(tree, part):
 
 
 def include_flags(tree):
-    """The compiler looks into the last folder only if the system has no Catch2 of version 2."""
+    """The last folder is added with -idirafter, so the compiler uses it only if the system has no Catch2 version 2."""
     return [f"-I{folder}" for folder in found(tree, FOLDERS)] + [f"-idirafter{HERE.parents[1]}/testkit/catch2_v3"]
 
 
@@ -90,7 +91,9 @@ def lost_facts(old, new):
 
 
 def with_indirect_bases(interface):
-    """A class still derives from its old base if a new base does so."""
+    """Adds a fact for each base of a base class. If A derives from B and B from C, then "A derives from C" holds too.
+    So inserting B between A and C does not count as a breaking change.
+    """
     def pairs_in(facts):
         return [fact.split(" derives from ") for fact in facts if " derives from " in fact]
 

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What the reports say about a submission.
+// Tests of the receipt: the part of a report that says which files the grader took from a
+// submission, and which files are missing.
 #include <grader/course/catalogue.hpp>
 #include <grader/course/text.hpp>
 #include <grader/report/formats/report.hpp>

@@ -168,7 +168,9 @@ def test_a_stage_resumes_after_its_tests_that_have_passed(course, type_line):
     assert tests_run_by("./test --release") == red
     assert tests_run_by("./test --stage proof") == ["test_green", *red]
     assert tests_run_by("./test --release --restart") == ["test_green", *red]
-    (course / "CMakeLists.txt").touch()  # A touched file may have had other content while the stage ran.
+    # A new modification time must discard the saved results, because the file may have had other content while the
+    # stage ran.
+    (course / "CMakeLists.txt").touch()
     assert tests_run_by("./test --release") == ["test_green", *red]
     (course / "build/fixed").touch()
     assert tests_run_by("./test --release", passes=True) == red
@@ -222,8 +224,9 @@ def test_the_progress_line(course, run):
 
 @pytest.mark.parametrize("states, minutes", [
     ("a waiting 0, b waiting 0, c waiting 0", 30),
-    ("a running 600, b running 600, c waiting 0", 20),  # Each of the two has had half of those ten minutes.
-    ("a ended 1200, b ended 1200, c running 0", 20),  # The last stage has no neighbour to share the time with.
+    # Stages a and b have shared the machine for 10 minutes, so each has done only 5 minutes of its work.
+    ("a running 600, b running 600, c waiting 0", 20),
+    ("a ended 1200, b ended 1200, c running 0", 20),  # Stages a and b ran side by side. Stage c runs alone.
     ("a ended 2400, b ended 2400, c running 0", 40),  # This machine is half as fast.
 ])
 def test_the_time_left_when_stages_run_side_by_side(course, run, states, minutes):

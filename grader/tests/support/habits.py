@@ -1,7 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""The reference as a student would write it: with many headers, using-directives, and helpers of any name."""
+"""Rewrites the reference with a student's harmless habits: many includes, using-directives, and helper functions whose
+names also occur in the tests.
+"""
 
 import ctypes
 import re
@@ -27,8 +29,8 @@ def names_in(*patterns):
 
 
 def helper_names():
-    """The names in the tests and the testkit that a learner may use too: all but those of contracts, libc and C++
-    itself.
+    """Returns the names that the tests and the testkit declare, and that a learner may also give to a helper. This
+    excludes the names that the contracts, libc and C++ itself have taken.
     """
     ours = names_in("labs/*/tests/**/*.cpp", "grader/hidden/**/*.cpp", "grader/testkit/include/**/*.hpp")
     taken = names_in("labs/*/include/**/*.hpp", "labs/*/server/*/*.hpp", "solutions/*/src/**/*.hpp")
@@ -38,7 +40,9 @@ def helper_names():
 
 
 def helpers_header():
-    """A global helper takes any arguments and has no body, so a test that calls it by mistake does not link."""
+    """Returns a header that declares a helper for each of helper_names(). Each global helper takes any arguments and
+    has no body, so a test that calls it by mistake does not link.
+    """
     names = helper_names()
     lines = ["#pragma once"]
     lines += [f"#if __has_include(<{header}>)\n#include <{header}>\n#endif" for header in HEADERS]

@@ -71,8 +71,9 @@ def new_mac(home, run, shell="sh"):
 
 
 def check_only_paths_are_translated(mac, command, help_text):
-    """Passes each option and operand that the help lists, from a folder outside the course. Every value is "8000",
-    which is also the name of a file in that folder. Checks that only the values that are paths are translated.
+    """Checks that ./grade rewrites an argument for the container only if the argument is a path. Passes each option and
+    operand that the help lists, from a folder outside the course. Every value is "8000", which is also the name of a
+    file in that folder. A path must arrive as that file's absolute path, and a number or a name must not.
     """
     (term := mac.home / "term").mkdir(exist_ok=True)
     (term / "8000").touch()

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""The code of a learner who has followed a page up to one of its steps, made from the reference.
+"""Derives from the reference the code that a learner has after following a task's page up to a given step.
 
 A page's last step is the reference itself, so it has no entry in its lab's table.
 """

@@ -1,7 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""The steps of the pages of lab 02."""
+"""For task pages of lab 02, lists which parts of the reference a learner writes in each step of the page. page_steps.py
+uses this table to rebuild the learner's code after a step, and page_step.py explains the fields.
+"""
 
 from page_step import Step
 

@@ -1,8 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""Reads the coverage of the random test generators that testkit/reach.hpp has recorded. Run as a program, it prints the
-counts and the faults in one such file.
+"""Reads which pairs of an operation and a state the random test generators have covered, as recorded by
+testkit/reach.hpp. Run as a program on such a file, it prints the counts, the legal pairs that were missed, and the
+reached pairs that are not legal.
 """
 
 import sys

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""What the tests of You Are the Scheduler and of ./grade step share."""
+"""Helpers for the tests of the game You Are the Scheduler and of ./grade step."""
 
 import json
 
@@ -24,6 +24,8 @@ def schedules_of(graph, state=-1):
 
 
 def view_of(page, script=None):
-    """The page's view after a script such as "1:weak:ab". Without a script, the view with which the page opens."""
+    """Returns the state that the page shows after `script`. For example, "1:weak:ab" means the first call of explore(),
+    with weak memory, and the moves a and b. Without a script, returns the state with which the page opens.
+    """
     call, memory, moves = (script or json.loads(page.send("/setup.json"))["script"]).split(":")
     return json.loads(page.view(f"{call} {memory.replace('-', ' ')}; {moves}"))

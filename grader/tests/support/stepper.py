@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""What the tests of the games share."""
+"""Helpers for the tests of the browser games, such as starting the server of a game's page."""
 
 import contextlib
 import functools

@@ -16,7 +16,7 @@ NUMBER = r"(\d+(?:\.\d+)?)"
 
 
 def transcripts_under(root):
-    """Yields the place, the setup and the text of each transcript."""
+    """Yields the location ("page:line"), the setup and the text of each transcript."""
     for pattern in ("*.md", "docs/**/*.md", "labs/**/*.md", "solutions/**/*.md"):
         for page in sorted(root.glob(pattern)):
             text = page.read_text()

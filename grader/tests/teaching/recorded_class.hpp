@@ -10,7 +10,7 @@
 //
 // The assignment has one task and two written parts. An upload's code is represented by a number,
 // and the code with number 0 does not build.
-// Thread rule: one owner.
+// Thread rule: not thread-safe; use each object from one thread.
 #pragma once
 
 #include <grader/engine/class/class_summary.hpp>
@@ -32,13 +32,13 @@ struct Term {
   std::array<std::optional<Work>, learner_count> uploads = {Work{0, 0, false}, std::nullopt};
   int task_points = 30;
   std::array<int, 2> written_points = {10, 10};
-  bool is_strict = false;  // do the tests take a point off?
+  bool is_strict = false;  // if true, the tests deduct a point
 };
 
 struct Run {
   std::string summary;
   ClassRows rows;
-  std::map<std::string, std::string> files;  // all that the folder has afterwards
+  std::map<std::string, std::string> files;  // every file in the results folder after the run
 };
 
 inline std::string name_of(std::size_t learner) { return "learner" + std::to_string(learner); }

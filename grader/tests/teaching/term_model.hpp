@@ -1,16 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The model of a term: what each person saw when they entered a decision (docs/decisions/0089).
+// A model of grading over a school term, against which generated_term_test.cpp checks `class`. For
+// each grading decision, the model remembers which work and which maximum the person saw when they
+// entered the decision (docs/decisions/0089).
 //
 // Interface:
 //   TermModel model(room)
-//   model.enter(person, ..)    the teacher edits decisions.csv, or an assistant their copy
-//   model.copy(person), model.overwrite(person)   a copy leaves, or is saved over decisions.csv
+//   model.enter(person, ..)      the teacher edits decisions.csv, or an assistant edits their copy
+//   model.copy(person)           gives an assistant a fresh copy of decisions.csv
+//   model.overwrite(person)      saves an assistant's copy over decisions.csv
 //   model.run(options, person)   runs `class` twice, with --merge of that assistant's copy
 //
 // run() throws a TermFault if the grader has broken one of the model's rules.
-// Thread rule: one owner.
+// Thread rule: not thread-safe; use each object from one thread.
 #pragma once
 
 #include <grader/tests/teaching/recorded_class.hpp>
@@ -52,8 +55,8 @@ struct Line {
 
 using Sheet = std::map<std::size_t, Line>;  // by learner
 
-// This function and is_outdated() model the table in docs/grading.md, "Held decisions". This one
-// asks: was the value entered for other code or another answer than the current one?
+// Returns true if the value was entered for code or a written answer that has since changed. This
+// function and is_outdated() model the table in docs/grading.md, "Held decisions".
 inline bool has_other_work(std::size_t column, const Value& value, const Seen& now) {
   if (value.text.empty() || value.text == "keep" || column == remark) return false;
   return value.seen.answer != now.answer || (column < remark && value.seen.code != now.code);
@@ -220,7 +223,7 @@ class TermModel {
                  const TermOptions& options) {
     const auto texts = texts_in(row);
     bool is_held = false;
-    bool has_news = false;  // a decision that applies at once
+    bool has_news = false;  // true if a changed decision applies, which may change the grade
     for (std::size_t column = 0; column < column_count; ++column) {
       const Value& value = line.values[column];
       const std::string cell = name_of(learner) + ", " + headings[column] + " " + value.text;
@@ -250,7 +253,7 @@ class TermModel {
   Sheet last_;                   // decisions.csv after the last run
   Sheet counted_;                // the decisions in the published rows
   ClassRows rows_;               // published by the last run
-  std::set<std::string> known_;  // cells that a run has read
+  std::set<std::string> known_;  // each learner, column and value that a run has read
   std::string summary_;
 };
 

@@ -1,7 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""The example term, from the guide's commands to the gradebook. No private file leaves the teacher's clone."""
+"""Follows the teachers' guide through its example term, from the first command to the gradebook. Also checks that no
+private file leaves the teacher's clone.
+"""
 
 import json
 import re

@@ -1,7 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""Archives, names and sources, as learners and their computers make them."""
+"""Tests `class` with the odd files that learners hand in: names in old code pages, unusual archives, and sources that
+do not compile as intended.
+"""
 
 import json
 

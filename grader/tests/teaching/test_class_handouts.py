@@ -54,6 +54,6 @@ def test_feedback_names_no_known_mistake_if_hints_are_withheld(judge, hand_out, 
         hand_out("--through", "01", "--withhold", "hints")
         shutil.rmtree(tmp_path / "mine")
         (teacher.parent / ".grader/withheld-hints.txt").unlink()
-        hand_out("--through", "01")  # for the assistants
+        hand_out("--through", "01")  # a later handout with hints must not turn them on in the feedback
     feedback = judge(source).feedback()["101"]
     assert "It takes null." not in feedback and "./grade hint" not in feedback

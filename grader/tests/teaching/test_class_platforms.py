@@ -95,7 +95,8 @@ def test_a_term_on_moodle(moodle):
         other = csv_of([{**line, "Maximum grade": top + ".00"} for line in sheet])
         assert f"maximum grade is {top}," in moodle(folders, other, status=status).said
 
-    # The next worksheet has the grader's own grades and comments, which it may replace.
+    # In the next worksheet, the first row holds a grade and a comment that the grader itself wrote earlier. The grader
+    # may replace these.
     sheet[0] = {**clean[0], "Grade": "15.00"}
     folders.update(A_11=LEAKS, D_14=GOOD)
     results.decide("11", remark="a < b")

@@ -33,13 +33,13 @@ def test_a_term(judge, lab, tmp_path):
         assert set(now.feedback()) == set(now.gradebook()) - {"105"}
         return now
 
-    # Review, and override.
+    # The teacher marks one submission as reviewed, and overrides the score of another.
     assert "by hand" in step(first, "--reviewed", "105", changes={"105": "0"}).said
     results.decide("103", score="12,5", remark='Only <one> "line", ça va')
     assert step(first, changes={"103": "12.5"}).judged == []
     assert 'Only <one> "line", ça va' in results.feedback()["103"]
 
-    # Edit generated files, in place of decisions.csv.
+    # The teacher edits generated files by mistake, instead of decisions.csv. The grader saves these edits in edited/.
     replace(results.folder / "results.csv", '"b",10', '"b",11')
     write(results.folder / "reports/b_102.txt", "Well done")
     assert "reports/b_102.txt, results.csv" in step(first).said
@@ -71,7 +71,8 @@ def test_a_term(judge, lab, tmp_path):
     step(second, "--publish", "--held", "confirm")
     assert {who for who, late in results.column("late").items() if late} == {"103", "107"}
 
-    # A correction of given code also reaches the kept upload, which the second download lacks.
+    # After a change to given code, the grader also judges learner 106's kept earlier upload again, although the second
+    # download does not contain that upload.
     replace(lab / "given/sample/sample.cpp", "7", "0")
     step(second, "--publish-only", "104", changes={"104": "15"}, status=1)
     assert step(second, "--publish", changes={"106": "15"}).column("late")["106"] == ""

@@ -30,7 +30,9 @@ def stamps():
 
 @pytest.fixture
 def packed(grade, small_course, lab, stamps):
-    """Returns a function that packs a box.hpp as `submit` would, with the stamp of the tests before any edit."""
+    """Returns a function that packs a box.hpp as `submit` would. The package has the stamp (the digest of the public
+    tests) from before any test was edited.
+    """
     if not stamps:
         package = small_course / "build/stamped.zip"
         grade("submit", "1a", "-o", package, course=small_course, status=None)

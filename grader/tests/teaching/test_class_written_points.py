@@ -146,7 +146,9 @@ def test_points_stay_with_their_questions(graded, teacher, tmp_path):
 
 @pytest.fixture
 def copy_with(results, blank):
-    """Another grader's copy, saved by a German Excel. Without `rows`, it was made before anybody had points."""
+    """Returns a function that writes a second grader's copy of decisions.csv, as a German Excel saves it. By default
+    the copy starts from the rows in which nobody has points yet.
+    """
 
     def save(file, rows=blank, **written):
         rows = [{**row, "written": written.get("of_" + row["id"], row["written"])} for row in rows]

@@ -34,7 +34,8 @@ def on_platform(root, run, need, machine, tmp_path):
         --setenv HOME /root --setenv PATH /usr/sbin:/usr/bin:/sbin:/bin --setenv CI true --setenv CCACHE_DIR /ccache"""
 
     def run_line(folder, line, has_sandbox=False, status=0):
-        # With its own /proc, as in a container, the imitated machine cannot start the grader's sandbox.
+        # If the imitated machine has its own /proc, as a container does, the grader cannot start its sandbox there. So
+        # `has_sandbox` gives the machine the host's /proc.
         proc = "--bind /proc /proc" if has_sandbox else "--unshare-pid --proc /proc"
         return run("bwrap", "--bind", machine, "/", "--ro-bind", "/usr", "/usr", "--bind", tmp_path / "local",
                    "/usr/local", "--bind", cache, "/ccache", *system.split(), *proc.split(), "--chdir", folder,
@@ -56,7 +57,9 @@ def unpack(grade, run, tmp_path):
 
 @pytest.fixture
 def check_points(root, labs, mutant, record_property):
-    """`hand_in` returns the points for a file: all for the reference, none for the starter, some for a mistake."""
+    """Returns a function that checks a platform's points: all for the reference, none for the starter, and some for a
+    mistake. Its argument `hand_in` submits the text of box.hpp and returns the points.
+    """
 
     def check(hand_in, top=labs["01-ownership"]["tasks"][0]["points"]):
         assert hand_in(GOOD) == top
@@ -125,7 +128,8 @@ def test_github_classroom(run, machine, on_platform, unpack, check_points, tmp_p
         log = on_platform("/home/learner", step, status=None)  # a run with failing tests reports points too
         points = re.search(r"^::notice title=Autograding complete::Points ([\d.]+)/([\d.]+)", log, re.M)
         assert points, log
-        return float(points[1]) / float(points[2])  # the maximum lacks the hidden tests
+        # Return a fraction, because this platform's maximum does not include the hidden tests.
+        return float(points[1]) / float(points[2])
 
     check_points(hand_in, 1)
 

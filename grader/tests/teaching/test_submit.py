@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""A learner sees what the teacher will see."""
+"""./grade submit shows a learner the same verdicts that the teacher will get for the submission."""
 
 import fcntl
 import re

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The parts of the games' shell that need no browser.
+// Tests the code that the games' pages share, such as the storage of wins, as far as it runs without a browser.
 import assert from "node:assert/strict";
 import { addressOf, courseOf, fieldsOf, publicAddressOf } from "../../workshop/shell/address.js";
 import { setGame } from "../../workshop/shell/game.js";

@@ -18,7 +18,7 @@ PROGRAMS = {name: (file, function) for name, file, function in
 
 
 def blocks_of(kind):
-    """The attributes and the text of each listing, or of each output."""
+    """Returns the HTML attributes and the text of each block of this kind ("listing" or "output") on the slides."""
     return [(attributes, html.unescape(re.sub(r"<.*?>", "", text))) for attributes, text in
             re.findall(rf'<pre class="card {kind}[^"]*"([^>]*)>(.*?)</pre>', SLIDES, re.S)]
 
@@ -36,7 +36,8 @@ def play(grade):
     def run_program(name, *words):
         done = grade("play", "01", "cats", name, "--tree", "solutions", *words, status=None)
         done.stderr = re.sub(r"\S*/cats/", "", done.stderr)
-        if done.returncode == -signal.SIGSEGV:  # the shell prints this
+        # The slide shows a shell's output, and a shell prints this line after a crash.
+        if done.returncode == -signal.SIGSEGV:
             done.stderr += "Segmentation fault\n"
         return done
 
@@ -93,7 +94,9 @@ def test_a_copy_of_a_box_does_not_compile(run, need):
 
 
 def test_the_rust_program_is_that_of_the_hosts_page():
-    """The stage `rust` compiles the programs of all pages."""
+    """The stage `rust` compiles the programs of all pages, but not those of slides. So the slide's program must equal
+    the page's.
+    """
     (program,), (message,) = ([text for attributes, text in blocks_of(kind) if "data-rust" in attributes]
                               for kind in ("listing", "output"))
     assert f"```rust\n{program}\n```\n\n```text\n{message}\n```" in (ROOT / "docs/workshop-ownership.md").read_text()

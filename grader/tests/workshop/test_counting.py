@@ -72,7 +72,9 @@ def evening(grade, scratch):
 
 @pytest.fixture
 def type_with(evening, grade):
-    """Puts these bodies in place of their stubs, and types a command."""
+    """Returns a function that replaces stubs by the given function bodies, runs a ./grade command, and returns its
+    output.
+    """
 
     def write_and_type(bodies, *words, status=1):
         for name in ("arc_block.hpp", "raw_mutex.hpp"):

@@ -43,7 +43,7 @@ def stub_of(region):
 
 
 def end_of_a_walk(page, seed):
-    """Schedules the threads at random, as a guest does who tries to break the code."""
+    """Schedules the threads at random, like a guest who tries to break the code. Returns the outcome of the run."""
     choices = random.Random(seed)
     script = "1:weak:"
     while (view := view_of(page, script))["offers"]:
@@ -52,8 +52,8 @@ def end_of_a_walk(page, seed):
 
 
 class Guests:
-    """A handout that holds every wrong guest, except the mutants that, according to the kill matrix, fail a test of the
-    path.
+    """A handout that contains every wrong guest. Mutants that fail a test of the path, according to the kill matrix,
+    are left out.
     """
 
     def __init__(self, lab, manifest, folder):

@@ -17,7 +17,7 @@ REFERENCE = WORK / "reference"
 
 
 def quorum_of(cluster):
-    """The running nodes of the side that has a majority; empty if neither has."""
+    """Returns the running nodes on the side of the network partition that has a majority, or [] if neither side has."""
     running = [node for node in cluster["nodes"] if not node["is_stopped"]]
     for is_far in (False, True):
         side = [node for node in running if ([1, node["id"]] in cluster["cuts"]) == is_far]

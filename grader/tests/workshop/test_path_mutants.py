@@ -1,8 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""Code with its task's central mistake does not pass a workshop's path (its list of tests), according to the kill
-matrix.
+"""Checks in the kill matrix that a workshop's path (its list of tests) catches the main mistakes of each task.
 
 Each mutant of a function that guests write fails a test of the path, or path_survivors.txt says why it may pass.
 """
@@ -20,7 +19,9 @@ REGION = re.compile(r"^ *// BEGIN SOLUTION.*\n(?:.*\n)*? *// END SOLUTION\n", re
 
 
 def spans_of(function, text):
-    """Where the bodies of a function and its overloads are: regions of the solution, or a helper inside a region."""
+    """Returns the offsets in `text` of the bodies of a function and its overloads. A body is either a whole solution
+    region, or a helper function inside such a region.
+    """
     name = rf"(?<![\w~]){re.escape(function)}\("
     spans = [region.span() for region in REGION.finditer(text)
              if re.search(name, re.split(r"\n\n|}\n|//.*\n", text[:region.start()])[-1])]

@@ -1,7 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""A guest sees only the first test of lab 03's path that fails, so that test must be about their mistake."""
+"""A guest of lab 03's workshop sees only the first failing test of the path (the workshop's list of tests). So that
+test must be about the mistake that the guest has made.
+"""
 
 import json
 import re

@@ -1,7 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""The previews of links to the site and its games, on a small site. course/test_site.py checks the real one."""
+"""Tests the link previews (Open Graph tags) of the site and its games, on a small sample site. course/test_site.py
+checks the real site.
+"""
 
 import importlib
 import json

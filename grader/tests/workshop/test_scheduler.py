@@ -37,8 +37,9 @@ def test_each_level_has_its_bug_and_needs_a_choice(graphs):
     for (graph, *_), bug in zip(graphs, BUGS, strict=True):
         ends = {"".join(moves): end for moves, end in schedules_of(graph)}
         assert set(ends.values()) == {"passed", bug}
-        # The first and the last of these schedules run each thread for as long as possible, and read only the newest
-        # values. Neither may expose the bug.
+        # `plain` has the schedules in which every load reads the newest value. In sorted order, its first and last
+        # schedule run each thread for as long as possible. Those two are too easy to find, so neither may expose the
+        # bug.
         plain = sorted(moves for moves in ends if moves.isalpha())
         assert ends[plain[0]] == ends[plain[-1]] == "passed"
 
@@ -56,7 +57,9 @@ def chance_to_win(graph, weight_of, state=-1):
 
 
 def can_win_by_turns(graph, state=-1, last_thread=None):
-    """The threads alternate while both can move. Either may begin, and each load may see any value."""
+    """Can a player find the bug just by alternating the threads while both can move? Either thread may begin, and each
+    load may see any value.
+    """
     offers = graph["states"][state]["offers"]
     if not offers:
         return graph["states"][state]["end"] != "passed"

@@ -1,7 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""What the room's pages say is true: the recorded runs, the API card and the narration."""
+"""Checks that the workshop's slides and pages agree with the real code: the recorded runs, the listings, the API card
+and the game's narration.
+"""
 
 import html
 import json
@@ -15,7 +17,7 @@ HERE = ROOT / "grader/tests/workshop"
 PAGES = ROOT / "grader/workshop/pages"
 TALKS = ROOT / "grader/workshop/talks"
 
-# What the slides say about each of their listings.
+# For each listing on the slides, a C++ condition that must hold after the listing has run.
 CLAIMS = {
     "box": '*capital == "Oslo"',
     "record": "!won && record == 70 && seen == 70",

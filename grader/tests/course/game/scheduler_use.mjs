@@ -39,7 +39,8 @@ async function fitsOnPhone() {
   }));
   for (const language of ["en", "zh"]) {
     const fragments = [...positions].map((position) => `${position}&lang=${language}`);
-    while (fragments.length > 0) { // a browser ignores a page that changes its address too often
+    // Reopen the page after every 150 positions, because a browser ignores a page that changes its URL too often.
+    while (fragments.length > 0) {
       await open();
       assert.deepEqual(await page.evaluate(faultsOf, fragments.splice(0, 150)), []);
     }

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Prints the view of each request on the standard input, as WebAssembly computes it.
+// Reads requests from the standard input. For each request, prints the view (the game state that the page draws) as the
+// WebAssembly build of Break Raft computes it.
 import { readFileSync } from "node:fs";
 import load from "./raft.mjs";
 

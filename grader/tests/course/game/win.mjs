@@ -6,7 +6,7 @@
 import assert from "node:assert/strict";
 import { browser, given, has, move, page, press, settled, textOf } from "./player.mjs";
 
-// Runs in the page. A click lasts until the new position is laid out.
+// Runs in the page. Measures the time from each click until the game has laid out the new position.
 function timeClicks() {
   const game = document.getElementById("game");
   let began = 0;

@@ -35,7 +35,7 @@ for (const { name, url, click, taps = [], text = "Patina", visible, once } of JS
       await page.screenshot({ path: `${name}-${screen}-${value}.png`, optimizeForSpeed: true });
       for (const finding of await page.evaluate(findings, visible)) console.log(name, screen, value, finding);
     }
-    // Otherwise, on the next screen, a game would resume where the taps ended.
+    // Clear the saved game. Otherwise, at the next screen size, the game would resume where the taps ended.
     if (taps.length > 0) await page.evaluate(() => localStorage.clear());
   }
 }
