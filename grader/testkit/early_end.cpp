@@ -30,8 +30,8 @@ void count_step() {
   if (failures > 0 && ++steps_after_failure > steps_after_failure_max) end_if_failed();
 }
 
-// A process that is not connected to the grader is never ended here. It is a forked child, and its
-// parent interprets its exit code.
+// A process that is not connected to the grader is never ended here. Such a process is a child that
+// the test has forked, and an early exit would change the exit code that the test examines.
 void end_if_failed() {
   if (failures > 0 && is_allowed && is_connected()) std::_Exit(EXIT_FAILURE);
 }

@@ -17,12 +17,13 @@ namespace testkit::detail {
 // many tests in one process.
 void allow_early_end();
 
-// Each of these ends the process if the test has failed and has used up its limit.
+// These count a failed check and a step. Each ends the process once the test has reached its limit
+// of failed checks, or of steps after the first failure.
 void count_failure();  // call it after the failure's record has been sent
 void count_step();
 
-// Ends the process if the test has failed. A second search would only shrink a second failure,
-// which no report shows.
+// Ends the process at once if the test has already failed. It is called before a test starts
+// another search or simulation, which could only find a second failure that no report shows.
 void end_if_failed();
 
 }  // namespace testkit::detail

@@ -49,14 +49,16 @@ struct KeptNotes {
 
 thread_local bool is_noting_thread = false;
 
-// Never freed: the destructor of a static object may still fail a check.
+// The notes are never freed, because the destructor of a static object may still fail a check, and
+// the report of that check needs them.
 KeptNotes& kept_notes() {
   static auto* const notes = new KeptNotes;
   return *notes;
 }
 
-// Isolates the child process that turns notes into text. That may run the learner's code, and a
-// stub or a sanitizer's report in it must not reach the grader and decide the verdict.
+// Isolates the child process that turns notes into text. Describing a note may run the learner's
+// code. If that code reaches a stub or triggers a sanitizer, the grader must not hear of it,
+// because that would change the test's verdict.
 void isolate_describer() {
   disconnect();
   is_noting_thread = false;

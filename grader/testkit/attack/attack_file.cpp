@@ -15,7 +15,7 @@ constexpr std::size_t command_bytes_max = 80;
 
 struct Syntax {
   std::string_view name;
-  std::string_view words;  // a letter for each word: see fits()
+  std::string_view words;  // one letter for each argument, which gives its type: see fits()
   std::size_t words_min;
   std::string_view options;
   std::string_view usage;
@@ -183,7 +183,9 @@ std::size_t Script::length() const {
   }));
 }
 
-// A script that was pasted with its heading, into the stub or below it, replaces the stub.
+// Reads the script for Raft number `raft` from the text of attacks.txt. A learner may paste a
+// script together with its heading, such as "raft_1() {", into the stub or below the stub. The
+// pasted script then replaces the stub.
 Script read_script(const std::string& file_text, int raft) {
   const std::string name = "raft_" + std::to_string(raft);
   Script script;

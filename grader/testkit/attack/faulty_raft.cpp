@@ -55,7 +55,7 @@ class FaultyRaft final : public Node {
 
   Ready ready() override {
     if (!reads_.empty()) {
-      Ready answers;  // number 0, which the wrapped node never uses
+      Ready answers;  // this Ready has the number 0, which the wrapped node never uses
       answers.reads = std::exchange(reads_, {});
       return answers;
     }

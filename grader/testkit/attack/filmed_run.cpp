@@ -37,7 +37,8 @@ std::vector<Record> FilmedRun::end_film() {
   return std::exchange(records_, {});
 }
 
-// A log is "1= 1=x": the term and the value of each entry. A value is one word.
+// The field "log" lists the entries as TERM=VALUE, for example "1= 1=x". Only a client's command
+// has a value, and a value contains no spaces.
 Record FilmedRun::node_record(std::string_view type, std::uint64_t id) {
   const raft::Glance now = nodes()[id].glance();
   std::string log;

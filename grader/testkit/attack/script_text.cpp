@@ -60,7 +60,7 @@ std::string plain_text(const std::string& bytes) {
   patina::storage::TextLines lines(input);
   std::string text;
   for (std::string line; lines.read(line); text += '\n') {
-    std::erase(line, '\0');  // UTF-16 without a byte order mark
+    std::erase(line, '\0');  // a UTF-16 file without a byte order mark has zero bytes
     if (line.ends_with('\r')) line.pop_back();
     append_plain(text, line);
   }

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Checks the safety rules of the exhaustive search between the commands of a script. A run breaks
-// these rules before it does visible harm. The search's report prints a script that ends at the
-// broken rule, so that script fails only if the same rules are checked here. Like the search, the
-// rules support at most three nodes, which all vote, and no snapshots.
+// Checks the safety rules of the exhaustive search after each command of a script. When the search
+// finds a bug, its report prints a script that ends as soon as one of these rules is broken. That
+// is earlier than any visible harm, so replaying the script shows the bug only if the replay checks
+// the same rules. Like the search, the rules support at most three nodes, which all vote, and no
+// snapshots.
 // Thread rule: one thread.
 #pragma once
 

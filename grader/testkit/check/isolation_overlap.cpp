@@ -2,8 +2,9 @@
 // Copyright The Patina Authors
 
 // Checks the rule "first committer wins" in real time: of two transactions that are open at the
-// same time and write the same key, at most one commits. No read reveals the order of blind writes,
-// so the dependency graph would find such a violation only in small histories.
+// same time and write the same key, at most one commits. This rule needs a check of its own because
+// of blind writes (writes to a key that the transaction has not read). No read reveals their order,
+// so the check of the dependency graph would find such a violation only in small histories.
 #include "isolation_links.hpp"
 #include "isolation_story.hpp"
 
@@ -58,7 +59,8 @@ Violation tell_overlap(const Versions& versions, const Key& key, const OpenSpan&
 
 }  // namespace
 
-// If any two spans overlap, then two neighbours in the sorted order do.
+// It is enough to compare neighbours: the spans are sorted by their start, so if any two spans
+// overlap, then some two neighbouring spans overlap too.
 std::optional<Violation> overlapping_writers(const Versions& versions) {
   for (const Key& key : versions.keys()) {
     const std::vector<OpenSpan> spans = open_spans(versions, key);

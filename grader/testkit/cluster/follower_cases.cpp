@@ -60,8 +60,8 @@ class DrawnFollower final : public patina::cluster::FollowingReplica {
     return refuses_;
   }
 
-  // Only a reader's first call can fail, here and in has_applied(). A solution that wrongly retries
-  // therefore returns rows, and judge() notices that.
+  // Only the first call for each read can fail, here and in has_applied(). So a solution that
+  // wrongly retries succeeds the second time and returns rows, where judge() expects an error.
   Task<Result<Index, Trouble>> ask_leader(Timestamp at) override {
     const bool fails = reader_.of_leader && reader_.questions == 0;
     ++reader_.questions;
@@ -138,7 +138,7 @@ class DrawnFollower final : public patina::cluster::FollowingReplica {
     }
     if (reader_.questions == 0)
       return check(false, "reads.noted", "the replica asks its leader for each read");
-    // The contract says: "If the leader answers with a Trouble, this is the answer."
+    // The contract requires that an error (a Trouble) from the leader is passed on as the reply.
     if (reader_.of_leader) return check_reply_is(reply, *reader_.of_leader, "reads.refused");
     const auto* const trouble = std::get_if<Trouble>(&reply);
     const std::vector<Trouble>& refusals = reader_.refusals;

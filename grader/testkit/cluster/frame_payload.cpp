@@ -9,7 +9,8 @@
 namespace testkit::cluster {
 namespace {
 
-// Takes up to `count` LEB128 numbers off the front: fewer if one is cut off or exceeds 64 bits.
+// Removes up to `count` LEB128 varints from the front of `bytes`, and returns them. It returns
+// fewer if a varint is cut off or exceeds 64 bits.
 std::vector<std::uint64_t> cut_varints(std::string_view& bytes, std::size_t count) {
   std::vector<std::uint64_t> numbers;
   std::uint64_t number = 0;
@@ -35,7 +36,7 @@ std::string quote_bytes(std::string_view bytes) {
 std::string describe_frame(std::string_view bytes) {
   static const std::map<std::uint64_t, std::string_view> kinds = {
       {1, "message"}, {2, "question"}, {3, "answer"}, {4, "refusal"}, {5, "cancel"}};
-  // On the wire, a frame is four varints and then the payload. The last varint is its size.
+  // On the wire, a frame is four varints and then the payload. The fourth is the payload's size.
   std::string_view payload = bytes;
   const std::vector<std::uint64_t> head = cut_varints(payload, 4);
   const bool fits = head.size() == 4 && head[3] == payload.size();

@@ -54,8 +54,8 @@ class DrawnLeader final : public patina::cluster::LeadingReplica {
   Index proposed() const override { return proposed_; }
   Trouble why_not() const override { return why_not_; }
 
-  // A second call for the same reader always returns true, so a solution that wrongly retries gives
-  // a wrong reply.
+  // A second call for the same read always returns true. So a solution that wrongly retries after
+  // `false` replies with a read index, where serve() expects an error.
   Task<bool> still_leads() override {
     const Index before = proposed_;
     const bool was_committed = committed_ == proposed_;

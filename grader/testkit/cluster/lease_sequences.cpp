@@ -144,7 +144,8 @@ class LeaseSequence {
     }
     check(is_heard || !answer, "reads.fresh", "a read says no if its round has failed");
     if (term != office_.in_term) {
-      // "A late answer from an earlier term may be ignored, or may erase the present lease."
+      // The contract allows a late answer from an earlier term to erase the current lease, so the
+      // solution is no longer required to have a lease.
       lease_reach.count("an earlier term is answered", *this);
       term_.sure_until = {};
       ++term_.late_answers;
@@ -154,7 +155,8 @@ class LeaseSequence {
       term_.proven_until = std::max(term_.proven_until, until);
       if (late_answers == term_.late_answers) term_.sure_until = std::max(term_.sure_until, until);
     } else {
-      // "The answer to an older one of the same term does not make the lease shorter."
+      // The model's lease stays as it is, because the contract says that the answer to an older
+      // round of the same term does not shorten the lease.
       lease_reach.count("a round fails", *this);
     }
   }

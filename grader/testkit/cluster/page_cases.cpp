@@ -92,8 +92,8 @@ class PageCase {
   // same key with '\0' appended). About half of the keys have a row.
   void draw_table(const PlanDraws& draws, std::size_t count, Dice& dice) {
     const std::size_t high_from = dice.one_in(4) ? count / 2 : count;
-    // The rows get their own dice. The shrinker records only a limited number of rolls, and these
-    // are better spent on the pages.
+    // The rows get their own random generator. The shrinker can record and simplify only a limited
+    // number of the rolls of `dice`, and the rolls that choose the pages matter more.
     Dice of_rows(dice.next());
     for (std::size_t i = 0; i < count; ++i) {
       std::string key = i < 2 ? "" : (i >= high_from ? "\xff" : "") + order_key(i / 2);
@@ -194,7 +194,7 @@ class PageCase {
   KeyRange keys_;
   patina::mvcc::Timestamp at_;
   std::vector<std::string> all_keys_;
-  PlanRows table_;  // for each key its row, or an empty one
+  PlanRows table_;  // the row of each key in all_keys_; empty if that key has no row
   Region region_;
   std::size_t region_end_ = 0;
   std::size_t next_ = 0, end_ = 0;

@@ -19,7 +19,8 @@ namespace {
 using namespace patina::cluster;
 using patina::base::Random;
 
-// Takes up to `count` nodes out of `free`. It prefers the first ones, so that loads differ.
+// Removes up to `count` random nodes from `free`, and returns them. Nodes near the front of `free`
+// are chosen more often, so that some nodes get more replicas than others.
 std::vector<NodeId> take_nodes(std::vector<NodeId>& free, std::size_t count, Random& random) {
   std::vector<NodeId> taken;
   while (taken.size() < count && !free.empty()) {
@@ -104,7 +105,7 @@ PictureCase draw_picture(Random& random) {
   return drawn;
 }
 
-// Puts a node into the list, or takes it out.
+// Adds `node` to the sorted list if it is missing, and removes it otherwise.
 void toggle_node(std::vector<NodeId>& nodes, NodeId node) {
   if (std::erase(nodes, node) == 0)
     nodes.insert(std::lower_bound(nodes.begin(), nodes.end(), node), node);

@@ -22,13 +22,14 @@ struct Ruling {
   std::string at{};
 };
 
-// Rulings lists all the outcomes that the contract allows for a region; a report names the rule of
-// the first. This list says that the region gets no instruction.
+// A Rulings lists all the outcomes that the contract allows for a region. A failure report names
+// the rule of the first outcome. `no_rule` means that the region must get no instruction.
 using Rulings = std::vector<Ruling>;
 const Rulings no_rule{Ruling{}};
 
-// The names are indexed by the rule's number. The pairs below are combinations that cannot occur,
-// because an earlier rule would apply first.
+// `rule_names` is indexed by the rule's number. `placement_reach` measures which rules the test
+// covers in which states. Its pairs are the combinations that cannot occur, because an earlier rule
+// would apply first.
 const std::vector<std::string_view> rule_names{"no rule", "rule 1", "rule 2", "rule 3",
                                                "rule 4",  "rule 5", "rule 6"};
 const Reach placement_reach("5h", rule_names,
@@ -42,8 +43,9 @@ const Reach placement_reach("5h", rule_names,
                              {"rule 5", "too large"},
                              {"rule 6", "too large"}});
 
-// The contract leaves open whether a solution includes these things in its counts of the nodes'
-// loads. Each choice is one bit, and placement_fault() accepts every combination.
+// The contract leaves some details of counting a node's load to the solution, such as whether the
+// new region of a split counts at once. Each constant below is a bit for one such choice, and
+// placement_fault() accepts every combination of the bits.
 constexpr unsigned counts_promotion = 1, counts_new_leader = 2, counts_new_replicas = 4;
 constexpr unsigned skips_old_voters = 8;
 
@@ -150,8 +152,8 @@ class Referee {
       allowed.push_back({3, Kind::remove, node});
     if (!allowed.empty()) return allowed;
     const NodeId node = fullest(region.members.voters, region.leader);
-    // The contract says: "If that one is silent, you may remove it, or pass over silent voters."
-    // The lab's page also allows waiting for the silent voter.
+    // If the voter with the most replicas is silent, the contract allows removing that voter, or
+    // skipping silent voters. The lab's page also allows waiting for the silent voter.
     if (!nodes_[node].is_well) allowed = {{3, Kind::remove, node}, {}};
     if (well.size() > limits_.replicas)
       allowed.push_back({3, Kind::remove, fullest(well, region.leader)});

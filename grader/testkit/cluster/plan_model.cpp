@@ -85,7 +85,7 @@ const std::vector<Cell>& tricky_cells() {
   return cells;
 }
 
-// Sometimes draws column 4 (order_columns), which no row has.
+// Draws a column number. Sometimes it is 4 (order_columns), a column that no row has.
 std::uint64_t draw_plan_column(Dice& dice) {
   return dice.one_in(12) ? order_columns : (1 + dice.below(order_columns + 2)) % order_columns;
 }

@@ -13,7 +13,8 @@ namespace {
 
 constexpr std::size_t pictured_regions_max = 8;
 
-// The numbers by which the rules of 5h choose nodes, with a column for each node.
+// Returns a table with a column for each node. It shows the node's counts of replicas, learners and
+// leaders, which the placement rules of task 5h use to choose nodes.
 std::string loads_words(const patina::cluster::Picture& picture) {
   std::array<std::string, 4> lines{"  node    ", "  replicas", "  learners", "  leads   "};
   for (const patina::cluster::NodeSeen& node : picture.nodes) {

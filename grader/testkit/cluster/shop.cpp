@@ -10,8 +10,9 @@ namespace testkit::oncall {
 
 using namespace std::chrono_literals;
 
-// One node of the shop. It also acts as the Service below the learner's layers, where it models the
-// network link to the cluster. That link may be congested.
+// One node of the simulated shop. The node is also the Service that the learner's layers call. In
+// that role it models the network link to the cluster, and delays some reads when that link is
+// congested.
 class ShopNode final : public mvcc::Service {
  public:
   ShopNode(cluster::Surroundings& machine, Executor& executor, const Layers& layers, Customers& all)

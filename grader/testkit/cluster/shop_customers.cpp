@@ -94,7 +94,7 @@ class Customer {
     if (!has_loaded || all_.world.now() - asked > 250ms) ++all_.usage.slow_reads;
     telemetry_.count(has_loaded ? "shop_pages_shown" : "shop_pages_abandoned");
     if (!has_loaded) co_return say("leaves the page");
-    // The page's header has read the cart, and its body reads it again.
+    // Read the cart a second time, as a web page does that shows it in its header and its body.
     const auto body = co_await begun.value().get(cart_key_);
     if (!body.has_value()) co_return;
     ++views_;

@@ -81,7 +81,7 @@ struct DrillClient {
   Executor executor{store.time};
 };
 
-// Returns false if the reply is not the one to this read.
+// Fails the test and returns false unless `reply` has the value that belongs to the read `get`.
 bool expect_own_answer(const mvcc::Get& get, const Reply& reply, std::source_location where) {
   std::string seen = "an error";
   if (reply.has_value())
@@ -104,10 +104,11 @@ bool read_as_crowd(DrillClient& client, mvcc::Timestamp start, std::source_locat
   return true;
 }
 
-// Checks that the late answer to an abandoned read does not reach another reader. 400 reads are
-// abandoned. Then 400 crowds of 400 readers read, one crowd after another, and one late answer
-// arrives while each crowd waits. If the layer reuses a pool of up to 150,000 slots in turn, some
-// crowd holds the very slot that its late answer goes to. Yet only 800 reads are open at a time.
+// Checks that the late answer to an abandoned read does not reach another reader. First, 400 reads
+// are abandoned. Then 400 groups (crowds) of 400 readers read, one group after another, and one
+// late answer arrives while each group waits. This catches a layer that hands out slots for answers
+// round-robin from a pool of up to 150,000: some waiting reader then has the same slot as the late
+// answer. The test still has at most 800 reads open at a time.
 void drill_late_answers(const Layers& layers, std::source_location where) {
   step("drill: 400 readers give up, and their answers arrive while crowds of others read", where);
   DrillClient client;

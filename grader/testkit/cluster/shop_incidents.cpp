@@ -107,8 +107,9 @@ constexpr std::array<Incident, 3> incidents{{
     {no_restart, {}, drill_disk, fsyncgate},
 }};
 
-// Simulates the day with several seeds, and returns true iff all pass. After a failure it prints
-// the monitor of the last run in this process, because that is the run which the report describes.
+// Simulates a day of the shop with several seeds, and returns true iff all runs pass. After a
+// failure it prints the logs and metrics of the last run in this process, because the failure
+// report describes that run.
 bool simulate_days(const Layers& layers, std::uint64_t seeds, const std::function<Day>& day,
                    std::source_location where) {
   Monitor monitor;

@@ -62,10 +62,11 @@ void add_series(Scrape& scrape, const std::string& metric, LabelMap labels, cons
   }
 }
 
-// Draws the events of the first scrape for a node that then restarts. `events` are those of the
-// second scrape. The restart makes some buckets decrease, but perhaps not all. The lab's page says
-// of samples: "Each is a counter of its own: find its growth first". So `events` is changed to the
-// events that the growth of each bucket implies.
+// Draws the events of the first scrape for a node that restarts between two scrapes. `events` holds
+// the events of the second scrape. After a restart, some buckets have a lower count than before,
+// but perhaps not all. A solution treats each bucket as a separate counter, so it sees the restart
+// only in the buckets that have decreased. Therefore this function may change `events` to the
+// events that such a solution computes.
 Events draw_events_before_restart(Events& events, Random& random, std::uint64_t size) {
   const Events after = cumulated(events);
   Events old = draw_events(random, random.below(3 + 3 * size));
@@ -167,9 +168,9 @@ std::optional<std::size_t> outlier_of(std::vector<double> latencies) {
   return static_cast<std::size_t>(worst - latencies.begin());
 }
 
-// A solution may leave idle nodes out of the mean profile: the nodes that have no events of one
-// metric, or those that have none of either. Returns true iff that choice changes which function is
-// guilty, so that the case has no single right answer.
+// When a solution averages the other nodes' profiles, it may leave out idle nodes. A node may count
+// as idle if it has no new events of one metric, or of both metrics. Returns true iff this choice
+// changes which function is to blame, so that the case has no single right answer.
 bool depends_on_idle_nodes(const std::vector<WatchedNode>& nodes, std::size_t slow,
                            const std::vector<double>& lags, const std::vector<double>& syncs,
                            const std::string& guilty) {
@@ -212,7 +213,7 @@ HistogramCase draw_histogram_case(Random& random, std::uint64_t size) {
   std::vector<std::pair<LabelMap, Events>> after;
   Events all_new{};
   for (const char* const kind : {"DEL", "GET", "SET"}) {
-    // Two series may differ only in a label that comes after `le`.
+    // Sometimes two series differ only in `port`, a label that sorts after the bucket label `le`.
     LabelMap labels{{"kind", kind}, {"port", "6379"}};
     if (after.size() == 1 && random.chance(1, 3))
       labels = {{"kind", after[0].first.at("kind")}, {"port", "6380"}};

@@ -135,8 +135,9 @@ void answer_leader(ZoneCase& drawn) {
   }
 }
 
-// The coverage table. All functions of 5i are tested on the same cases, so the table lists their
-// possible answers in place of operations.
+// Measures which outcomes the test covers in which states (reach.hpp). A Reach usually lists
+// operations. But every case calls all functions of task 5i, so this one lists their possible
+// answers.
 const Reach zone_reach("5i",
                        {"outlives", "does not outlive", "a place", "no place", "a move", "no move",
                         "the leader stays", "another leader"},

@@ -8,7 +8,8 @@
 
 namespace testkit {
 
-// SplitMix64, since the distributions of the standard library differ between its versions.
+// This is the SplitMix64 generator. The standard library's distributions are not used, because the
+// same seed gives different numbers in different versions of that library.
 std::uint64_t Dice::random_bits() {
   std::uint64_t bits = state_ += 0x9e3779b97f4a7c15;
   bits = (bits ^ (bits >> 30)) * 0xbf58476d1ce4e5b9;
@@ -16,8 +17,9 @@ std::uint64_t Dice::random_bits() {
   return bits ^ (bits >> 31);
 }
 
-// Favours 0 and bound - 1. Other results are a random fraction of the bound, and not a remainder,
-// so that the same seed picks a similar item after shrinking has removed other items.
+// Returns a number below `bound`, and favours 0 and bound - 1. Other results are computed as a
+// random fraction of `bound`, and not with `% bound`. So when shrinking makes a list shorter, the
+// same seed still picks an item at about the same place in the list.
 std::size_t Dice::random_below(std::size_t bound) {
   const std::uint64_t bits = random_bits();
   if (bits % 8 == 0) return 0;

@@ -39,8 +39,9 @@ void start_rival(Race& race, const WayIn& enter) {
   }).detach();
 }
 
-// Interrupts this thread's call at basic block number `block`, and lets a rival thread enter. It
-// returns only if both threads were inside at once, so correct code passes under any timing.
+// Interrupts this thread's call of `enter` at basic block number `block`, and lets a rival thread
+// call `enter` too. This function returns only if both threads were inside at once. With correct
+// code, one of the threads fails an assertion instead, whatever the timing is.
 void run_race(Race& race, const WayIn& enter, std::uint64_t block) {
   const std::function<void()> inside = [&] {
     race.is_last = race.is_last || !race.has_rival;

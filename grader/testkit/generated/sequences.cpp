@@ -135,7 +135,8 @@ class NumberShrinker {
     return *static_cast<AllRolls*>(memory);
   }
 
-  // Tries 0, 1, 3, 7 and so on, and then bisects below the first value that fails.
+  // Lowers one roll as far as the sequence still fails, and returns true iff the roll got lower. It
+  // tries 0, 1, 3, 7 and so on, and then bisects below the first value that still fails.
   bool lower(std::size_t call, std::size_t roll) {
     const std::uint64_t& best = best_[call].values[roll];
     const std::uint64_t before = best;

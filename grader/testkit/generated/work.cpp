@@ -45,8 +45,8 @@ void Meter::all(const char* operation, const std::function<void()>& call,
   readings_.push_back({operation, where, blocks_run / items, bytes_touched / items});
 }
 
-// The measured figures depend on the compiler. The kill matrix records the text of the last step
-// before a failure, so that step contains no figures.
+// The measured figures depend on the compiler, and the kill matrix must not. That matrix records
+// the text of the last step before a failure, so the last step here contains no figures.
 void check_work(const std::function<void(Meter&)>& scenario, int size, std::source_location where) {
   const NotesPaused paused;
   Meter small(size);

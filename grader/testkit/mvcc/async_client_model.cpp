@@ -71,8 +71,8 @@ class AsyncClientModel : TracedWorld {
       if (asked != nullptr) check_request(*asked);
     }
     if (!answer) return;
-    // "A Prewrite is answered with `committed` if all keys are locked by async commit. In all other
-    // cases the answer is the store's".
+    // By the contract, the answer has `committed` if all keys have async-commit locks. Otherwise
+    // the service must pass on the store's answer.
     REQUIRE_ABOUT("async.all-locks", answer->committed == fate_.committed);
     if (fate_.committed) return check_background(before, dice);
     REQUIRE(answer->conflict.has_value() == (before.rollbacks > 0));
@@ -96,10 +96,11 @@ class AsyncClientModel : TracedWorld {
       if (may_pass) passed_ = std::max(passed_, reader);
       if (may_pass) return compare();
     }
-    // "A CheckStatus never answers `live` for a transaction that is committed, unless it commits
-    // after the reader. If a key is missing and the time to live is over, it is rolled back".
+    // By the contract, a committed transaction may be reported as `live` only if it commits after
+    // the reader, which was handled above. A transaction must be rolled back if one of its keys has
+    // no lock and its time to live is over.
     CheckStatus::State expected = before.primary_lock ? live : unknown;
-    // A service may stop asking at a key that is missing, or has an ordinary lock.
+    // A service may stop checking keys at the first key that has no lock, or an ordinary lock.
     const bool is_async = before.primary_lock && before.ordinary_locks + before.missing == 0;
     if (was_overdue || before.is_primary_rolled_back || (is_async && before.rollbacks > 0))
       expected = rolled_back;
@@ -114,8 +115,9 @@ class AsyncClientModel : TracedWorld {
       REQUIRE_ABOUT("async.two-phases", status->min_commit > reader);
   }
 
-  // "A Rollback of the primary key comes too late if all locks exist: then it tells `committed`.
-  // Otherwise the transaction can never commit".
+  // Sends a Rollback of the primary key. If all async-commit locks exist, the transaction is
+  // already committed, and the answer must say so. Otherwise the transaction must never commit
+  // afterwards.
   void roll_back(Dice& dice) {
     const AsyncFate before = fate_;
     const auto answer = send("Rollback", Rollback{whole_.start, {whole_.primary}}, dice);
@@ -228,8 +230,9 @@ class AsyncClientModel : TracedWorld {
     return std::nullopt;
   }
 
-  // "A whole Prewrite of at most keys_max keys asks for an async commit. It must not commit later
-  // than the time to live of its locks".
+  // Checks a Prewrite that the service has sent. By the contract, a Prewrite that contains the
+  // whole transaction and has at most keys_max keys must request an async commit. Its max_commit
+  // must not be later than the expiry of its locks.
   void check_request(const Prewrite& sent) const {
     const RuleScope scope("async.two-phases");
     REQUIRE(sent.secondaries.has_value() == is_async_);
@@ -239,7 +242,7 @@ class AsyncClientModel : TracedWorld {
       REQUIRE_ABOUT("async.status", *sent.secondaries == secondaries());
   }
 
-  // The service "turns the locks into records in the background".
+  // Checks that the service's background tasks turn the locks into commit records.
   void check_background(const AsyncFate& before, Dice& dice) {
     if (before.committed || !dice.one_in(2)) return;
     step_about("async.all-locks", "half a second passes, in which the background tasks run");
@@ -248,7 +251,7 @@ class AsyncClientModel : TracedWorld {
     check(fate_.commits == whole_.mutations.size(), "all locks have become records");
   }
 
-  // "An outcome that is told is also written to the primary key".
+  // Checks that the outcome which the service has reported is also stored on the primary key.
   void check_primary(const AsyncFate& before) const {
     check(before.committed ? fate_.is_primary_committed : fate_.is_primary_rolled_back,
           "the outcome that is told is also written to the primary key");

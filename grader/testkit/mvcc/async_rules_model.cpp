@@ -16,10 +16,11 @@ namespace {
 
 using namespace patina::mvcc;
 
-// The coverage table of 4h. Its kinds of state are listed in drawn_history.cpp.
+// Measures which functions of task 4h are tested in which kinds of state (reach.hpp). kinds_of() in
+// drawn_history.cpp lists the kinds of state.
 const Reach async_rules_reach("4h rules", {"prewrite_async", "check_secondaries"},
-                              // A transaction with pessimistic locks sets `for_update`, so the code
-                              // of 4g handles its request.
+                              // This pair cannot occur: such a request sets `for_update`, so the
+                              // code of task 4g handles it.
                               {{"prewrite_async", "own pessimistic lock"}});
 
 // Draws a history as for the core tasks, and then turns most of the transaction's locks into
@@ -58,9 +59,10 @@ void check_names(const DrawnHistory& rows, const patina::storage::Batch& batch,
   }
 }
 
-// The contract says: "A new lock has `min_commit` = computed_after(max(newest_read, start))", and
-// "if min_commit would be later than `max_commit`, new locks are ordinary ones". "The answer has
-// `min_commit`, the latest of all locks of the request, if each of them has `secondaries`."
+// Adds the expected locks to the model, and returns the min_commit that the answer must have. A new
+// lock gets `computed` as its min_commit. If that is later than the request's max_commit, the new
+// lock is an ordinary lock instead. The answer has the latest min_commit of the request's locks,
+// but only if all of them are async-commit locks.
 std::optional<Timestamp> add_async_locks(DrawnHistory::Keys& keys, const DrawnHistory::Named& named,
                                          const Prewrite& request, Timestamp computed,
                                          const patina::storage::Batch& batch) {
@@ -120,8 +122,8 @@ void prewrite_async_on(const DrawnHistory& rows, Dice& dice) {
   if (!batch.is_empty()) check_names(rows, batch, after);
 }
 
-// For a primary lock that lists secondaries, the contract says: "The answer is live, with them,
-// ttl_ms and min_commit. Nothing is written, even if the lock is expired".
+// Tests check_async() on an async-commit primary lock. By the contract, the answer is `live`, with
+// the lock's secondaries, ttl_ms and min_commit. Nothing is written, even if the lock has expired.
 void check_async_on(const DrawnHistory& rows, Dice& dice) {
   const KeyHistory& key = rows.keys[rows.primary];
   CheckStatus asked{key.name, rows.start, rows.draw_moment(dice), rows.start};

@@ -28,7 +28,7 @@ struct KeyChanges {
         has_rollback |= is_between;
         continue;
       }
-      // "A put or an erase was committed after `since`, and at or before `at`."
+      // A change is a put or an erase that was committed after `since`, and at or before `at`.
       const bool counts = is_between && !passes(record.start);
       has_changed |= counts;
       has_erase |= counts && record.kind == RecordKind::erase;
@@ -107,15 +107,15 @@ void changes_on(const DrawnHistory& rows, Dice& dice) {
     if (!range.contains(key.name)) continue;
     const KeyChanges found(key, scan);
     changes_reach.count(scan.limit < rows.keys.size() ? "a part of the rows" : "all rows", found);
-    // "A key that has changed for certain has no blocker".
+    // If a key has certainly changed, its row must name no blocker, even if the key is locked.
     if (found.has_changed)
       expected_rows.push_back({key.name, "", std::nullopt});
     else if (found.is_blocked)
       expected_rows.push_back({key.name, "", Blocker{key.name, *key.lock}});
   }
   const Scan::Answer answer = compiled::changes(rows.view(), scan);
-  // "The rows come in the order of their keys, and are `limit` at most. `has_more` is true where
-  // there are more".
+  // The answer must list at most `limit` rows in key order, and must set `has_more` if more rows
+  // follow.
   const std::size_t all = expected_rows.size();
   std::uint64_t shown = scan.limit;
   if (answer.has_more && !answer.rows.empty())

@@ -22,9 +22,9 @@ using patina::storage::Family;
 
 const Reach collect_reach("4j rules", {"close", "locks", "remove", "remove in small pages"});
 
-// The contract says: "Of each key, the newest put or erase at or before the safepoint stays [...].
-// Everything older goes, and so do rollbacks at or before the safepoint. [...] If the version that
-// stays is an erase, it goes as well".
+// Returns true iff garbage collection must remove this record. By the contract, all records at or
+// before the safepoint are removed, with one exception: the key's newest version at or before the
+// safepoint is kept if that version is a put.
 bool is_garbage(const KeyHistory& key, const KeyHistory::Entry& entry, Timestamp safepoint) {
   if (entry.at > safepoint) return false;
   return entry.record.kind != RecordKind::put || key.version_at(safepoint)->at != entry.at;
@@ -79,8 +79,8 @@ class CollectCase {
     page_.limit = limits[dice.below(limits.size())];
   }
 
-  // The contract of the step `close`: "Writes the safepoint (safepoint.hpp), and never an earlier
-  // one than the view has".
+  // Tests the step `close`. It must write the safepoint (safepoint.hpp), but must never replace the
+  // stored safepoint with an earlier one.
   void close() {
     begin("mvcc.safepoint", "close");
     const auto [batch, answer] = compiled::collect(rows_.view(), page_);
@@ -90,8 +90,8 @@ class CollectCase {
       check(change.key == safepoint_row, "`close` writes only the safepoint");
   }
 
-  // The contract of the step `locks`: "Tells the locks of transactions that began at or before the
-  // safepoint".
+  // Tests the step `locks`. It must list the locks of all transactions that began at or before the
+  // safepoint.
   void tell_locks() {
     begin("mvcc.locks-first", "locks");
     std::vector<Blocker> told_locks;
@@ -165,14 +165,14 @@ class CollectCase {
       left.long_values.erase(entry.record.start);
       return true;
     });
-    // "As long as an older version is there, the erase hides it".
+    // An erase must not be removed while an older put remains, or that put becomes visible again.
     if (left.value_at(page_.safepoint) && !drawn.value_at(page_.safepoint))
       fail(left, *left.version_at(page_.safepoint), "can be read again: its erase went before it");
     return gone;
   }
 
-  // Moves on to the next page, and returns false if there is none. The contract says: "A page does
-  // some work even if the limit is 1. So whoever asks on and on comes to the end."
+  // Moves on to the next page, and returns false if there is none. By the contract, each page must
+  // make progress even with a limit of 1, so that a caller who keeps requesting pages finishes.
   bool turn_page(const Collect::Answer& answer, bool has_removed) {
     if (!answer.next || broken_rules() > 0) return false;
     const bool makes_progress = has_removed || *answer.next > page_.begin;
@@ -189,8 +189,9 @@ class CollectCase {
   int pages_ = 0;
 };
 
-// Checks is_too_late() against the table at the top of collect.hpp. Only the timestamp that the
-// table names may matter, so the requests' other timestamps are often later.
+// Checks is_too_late() against the table at the top of collect.hpp. For each kind of request, that
+// table names the one timestamp to compare with the safepoint. The request's other timestamps are
+// often later here, so that a solution which compares the wrong timestamp fails.
 void check_lateness(Dice& dice) {
   const Timestamp safepoint{30};
   const Timestamp at = safepoint + 2 - dice.below(5);

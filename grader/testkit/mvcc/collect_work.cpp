@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// A kind of table on which the work for one page is measured. The contract says: "`locks` and
-// `remove` begin at request.begin, and look at about request.limit rows."
+// Checks that the work for one page of garbage collection does not grow with the size of the table.
+// By the contract, the steps `locks` and `remove` begin at request.begin, and look at only about
+// request.limit rows.
 #include <testkit/mvcc/collect_model.hpp>
 
 #include <patina/mvcc/compiled_rules.hpp>

@@ -23,7 +23,7 @@ Collect::Answer apply_page(Table& table, const Collect& page) {
 
 Collect::Answer apply_page(Table& table, const patina::storage::View& view, const Collect& page) {
   auto done = noted_call([&] { return collect(view, page); }, "collect(", page, ")");
-  // collect() is pure, so this page would repeat for ever.
+  // A page that changes nothing and does not advance would repeat for ever, as collect() is pure.
   if (done.batch.is_empty() && done.answer.next == page.begin) {
     const RuleScope scope("mvcc.collect-pages");
     const std::string key = '"' + printable(page.begin) + '"';
@@ -50,7 +50,7 @@ std::uint64_t remove_old(Table& table, std::uint64_t safepoint, std::uint64_t li
 }
 
 std::string all_reads(const Table& table, std::uint64_t from, std::uint64_t to) {
-  const NotesPaused paused;  // a report shows the lookups of collect(), and not these
+  const NotesPaused paused;  // keeps these reads out of the report's list of lookups
   const auto view = table.view();
   std::set<std::string> keys;
   const auto cursor = view->cursor(Family::write);

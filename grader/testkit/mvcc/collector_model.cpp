@@ -97,8 +97,8 @@ class CollectorModel final : TracedWorld, public Service {
     const auto waited_ms = (now() - began).count();
     if (result.has_value()) return check_rows(*result);
 
-    // "If it stays for `limit`, the answer is Unreachable", and "a request without an answer is
-    // sent again, for `limit`".
+    // The collector may give up with Unreachable only after it has waited `limit` for a lock, or
+    // has resent an unanswered request for that long.
     step_about("client.patience", "the collector answers Unreachable");
     check(has(LeftLock::lasting) || (fault_ == Fault::lasting_outage && is_down()),
           "it gives up only if a lock or an outage lasts for its whole limit");
@@ -188,8 +188,8 @@ class CollectorModel final : TracedWorld, public Service {
     return false;
   }
 
-  // "First no key can be read before the safepoint, then all old locks are settled (4e), and only
-  // then versions go."
+  // Checks the order of the steps. First `close` forbids reads before the safepoint. Then all old
+  // locks are resolved (task 4e), and only then `remove` deletes old versions.
   void check_order(const Collect& page) const {
     REQUIRE_ABOUT("mvcc.safepoint", page.safepoint == safepoint_);
     if (page.step == Collect::Step::close) return;

@@ -84,8 +84,9 @@ void ContendedWorld::lock(Dice& dice) {
                                             ", but not its primary key p"};
   const auto kind = static_cast<Other::Kind>(dice.below(4));
   const bool is_older = dice.one_in(2) && !older_starts_.empty();
-  // A reader cannot pass a transaction that has not locked its primary key, and has to wait for it.
-  // So such a transaction never gets a long time to live.
+  // If a transaction has not locked its primary key, a reader cannot ignore its other locks, and
+  // has to wait until they expire. To keep that wait short, such a transaction never gets a long
+  // TTL.
   const bool is_lasting = dice.one_in(4) && kind != Other::without_primary;
   const std::uint64_t life_ms = is_lasting ? long_life_ms : short_life_ms;
   Other other{kind, {}, {}, draw_writes(dice), day.milliseconds() + life_ms};
@@ -137,7 +138,8 @@ void ContendedWorld::apply(Timestamp start, const Rows& writes) {
   }
 }
 
-// settle.hpp: "a lock is removed only after its primary key has told the fate of the transaction".
+// Checks that the client has removed no lock of a live transaction. settle.hpp allows removing a
+// lock only after the primary key has shown whether the transaction has committed.
 void ContendedWorld::compare() {
   std::erase_if(undecided_, [&](const Other& other) {
     std::size_t kept = 0;
@@ -175,7 +177,7 @@ void ContendedWorld::begin_call(Dice& dice) {
   wire.on_request = [=, this, instant = now(), at_once = 0](const Wire::Request&,
                                                             int sent) mutable {
     at_once = std::exchange(instant, now()) == now() ? at_once + 1 : 0;
-    // settle.hpp: unless a reader may pass a live transaction, "the caller waits".
+    // settle.hpp requires a blocked client to wait, so it must not retry in a busy loop.
     REQUIRE_ABOUT("client.patience", at_once <= requests_at_once_max);
     const std::size_t number = static_cast<std::size_t>(sent) - first_request_;
     const bool is_hit = has_faults && number >= first && (is_silent || number < first + 2);
@@ -183,7 +185,8 @@ void ContendedWorld::begin_call(Dice& dice) {
   };
 }
 
-// transaction.hpp: "the client removes its own as far as anybody answers".
+// Checks that the client has left none of its own locks. transaction.hpp requires that, as long as
+// the store answers.
 void ContendedWorld::check_cleaned_up(const std::map<Timestamp, std::string>& primaries) const {
   for (const char* const key : {"a", "b", "c"}) {
     const std::optional<patina::mvcc::Lock> found = lock_at(key);

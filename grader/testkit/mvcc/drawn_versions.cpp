@@ -4,8 +4,9 @@
 // Draws keys with many versions. Each choice uses one random number (a roll), and 0 gives the
 // simplest case, so that shrinking can remove the rows one by one.
 //
-// Timestamps are relative to rows.start. A key has up to five records, in the slots 20, 30, 40, 50
-// and 60. A record's transaction starts at its slot or before all slots, and commits at slot + 4.
+// Timestamps are relative to rows.start. A key has up to five records, one in each of the time
+// slots 20, 30, 40, 50 and 60. A record's transaction starts either at the slot's time or before
+// time 20, and commits 4 after the slot's time.
 #include <testkit/mvcc/drawn_versions.hpp>
 
 #include <testkit/mvcc/words.hpp>

@@ -1,15 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The random choices of a DrawnHistory. Each choice uses one random number (a roll), regardless of
-// the other choices, and 0 gives the simplest case. That lets shrinking remove the rows one by one.
+// Makes the random choices of a DrawnHistory. Each choice always uses exactly one random number (a
+// roll), and the roll 0 gives the simplest case. So the shrinker can remove one row by setting its
+// roll to 0, and the other choices stay the same.
 //
 // Timestamps are slots on a scale, on which the transaction under test starts at 0:
 //   -12 to -6   earlier transactions; the safepoint is at -7
 //   -5 to -1    the starts of older transactions that overlap with it
-//   1 to 3      what others did before it locked the key
+//   1 to 3      other transactions' records from before it locked the key
 //   4 to 6      the min_commit of its locks, and its commit
-//   9 to 16     what others did afterwards, and their locks
+//   9 to 16     other transactions' later records, and their locks
 #include <testkit/mvcc/drawn_history.hpp>
 
 #include <testkit/check.hpp>
@@ -45,7 +46,7 @@ class HistoryDraws {
  private:
   Timestamp at(int slot) const { return rows_.start + unit_ * static_cast<std::uint64_t>(slot); }
 
-  // A number from 1 to `variants` in about one of `odds` cases, and otherwise 0.
+  // Returns a number from 1 to `variants` with a probability of about 1/odds, and otherwise 0.
   std::size_t sometimes(std::size_t odds, std::size_t variants) {
     const std::size_t roll = dice_.below(odds * variants);
     return roll <= variants ? roll : 0;
@@ -60,8 +61,8 @@ class HistoryDraws {
     return {"a", "b", "c"};
   }
 
-  // Returns the value of one writer of a key. Each writer has its own letter. Unless style_ is 0,
-  // the sizes of their values differ too.
+  // Returns the value that one transaction writes to a key: `letter`, repeated. Each transaction
+  // has its own letter. Unless style_ is 0, the letter also decides the value's length.
   std::string value(char letter) const {
     static constexpr std::array<std::size_t, 4> sizes = {1, 256, 0, 255};
     const std::size_t place = style_ == 0 ? 0 : style_ + static_cast<std::size_t>(letter);

@@ -15,7 +15,8 @@ namespace {
 
 using namespace patina::mvcc;
 
-// The coverage table of 4g. Its kinds of state are listed in drawn_history.cpp.
+// Measures which functions of task 4g are tested in which kinds of state (reach.hpp). kinds_of() in
+// drawn_history.cpp lists the kinds of state.
 const Reach hold_reach("4g rules", {"hold", "release", "prewrite_held"});
 
 // Draws a history as for the core tasks, and then gives the transaction more pessimistic locks.
@@ -35,8 +36,8 @@ struct HoldCase {
   const char* reason;
 };
 
-// Returns the expected outcome of a Hold. The contract says: "Go through these cases from above,
-// and do what the first that fits says."
+// Returns the expected outcome of a Hold (a request for a pessimistic lock). The cases are in the
+// contract's order, and the first case that matches decides.
 HoldCase case_of(const KeyHistory& key, const Hold& request) {
   using enum Hold::Outcome;
   if (key.is_held_by(request.start)) return {held, "mvcc.late-hold", "it holds the key already"};
@@ -51,9 +52,9 @@ HoldCase case_of(const KeyHistory& key, const Hold& request) {
   return {held, "mvcc.hold", "nothing is in the way"};
 }
 
-// Adds the expected pessimistic lock to the model. The contract says: "A lock lives request.ttl_ms
-// from `for_update` on. But a Lock counts from the start of its transaction". If the lock already
-// existed, "its time to live may grow".
+// Adds the expected pessimistic lock to the model. The lock must last request.ttl_ms from
+// `for_update` on. But Lock::ttl_ms counts from the transaction's start, so the time between the
+// two timestamps is added. If the lock already existed, a solution may extend its TTL or keep it.
 void add_held_lock(KeyHistory& key, const Hold& request, const patina::storage::Batch& batch) {
   std::uint64_t ttl_ms =
       milliseconds_of(request.for_update) - milliseconds_of(request.start) + request.ttl_ms;
@@ -94,8 +95,8 @@ void hold_on(const DrawnHistory& rows, Dice& dice, std::size_t index) {
   rows.expect_rows(batch, after);
 }
 
-// "The held locks of the transaction go. No record is written, and a lock that was prewritten
-// stays".
+// Tests release(). It must remove the transaction's pessimistic locks, write no record, and keep
+// the locks that a Prewrite has written.
 void release_on(const DrawnHistory& rows, Dice& dice) {
   DrawnHistory::Named named = DrawnHistory::draw_named(dice);
   if (dice.one_in(4)) named.push_back(named.front());
@@ -108,9 +109,9 @@ void release_on(const DrawnHistory& rows, Dice& dice) {
   rows.expect_rows(compiled::release(rows.view(), {rows.start, rows.names(named)}).batch, after);
 }
 
-// "A key with a held lock of the transaction gets a lock with the new value instead", which
-// "commits after newest_read, and after request.for_update". The new lock may keep the old lock's
-// time to live if that is longer.
+// Replaces the key's pessimistic lock in the model with an ordinary lock that has the new value.
+// That lock's min_commit must be after `seen`, the later of newest_read and request.for_update. The
+// new lock may keep the old lock's time to live if that is longer.
 void turn_held_lock(KeyHistory& key, const Prewrite& request, Timestamp seen,
                     const patina::storage::Batch& batch) {
   Lock lock{{}, request.primary, request.start, request.ttl_ms, seen + 1, {}};
@@ -121,8 +122,8 @@ void turn_held_lock(KeyHistory& key, const Prewrite& request, Timestamp seen,
   key.add_lock(lock, key.written);
 }
 
-// "All other keys are treated as prewrite (4c) does. Still all keys are locked or none, and nothing
-// is committed in one phase."
+// Tests prewrite_held(). Keys without a pessimistic lock follow the rules of prewrite (task 4c).
+// The request must lock all of its keys or none, and must never commit in one phase.
 void prewrite_held_on(const DrawnHistory& rows, Dice& dice) {
   const DrawnHistory::Named named = DrawnHistory::draw_named(dice);
   const Timestamp newest_read = rows.draw_moment(dice);

@@ -17,9 +17,9 @@ namespace testkit {
 
 struct NotedEngine::Contents {
   patina::storage::MemoryEngine engine;
-  // The rows that the last write touched, as they were before. Only the test's thread uses it.
+  // The old contents of the rows that the last write touched. Only the test's thread uses this.
   std::optional<std::vector<patina::storage::Change>> before;
-  std::optional<mvcc::Lookup> lookup;  // the last one since that write
+  std::optional<mvcc::Lookup> lookup;  // the last lookup since the last write
 
   std::string key_of_interest() const {
     if (lookup && lookup->key) return *lookup->key;

@@ -10,8 +10,8 @@ namespace testkit::mvcc {
 using patina::mvcc::Prewrite;
 using patina::mvcc::Timestamp;
 
-// Classifies one key of a Prewrite. The contract says: "Go through these cases from above, and do
-// what the first that fits says."
+// Classifies one key of a Prewrite. The cases are in the contract's order, and the first case that
+// matches decides.
 void PrewriteFindings::add(const KeyHistory& key, Timestamp start) {
   if (key.is_locked_by(start)) {
     has_own_lock = true;
@@ -40,7 +40,8 @@ Prewrite::Answer PrewriteFindings::nearest_to(const Prewrite::Answer& given) con
   return blocked;
 }
 
-// "Each key gets its lock, with `min_commit` one later than `start` (or two [...])."
+// Adds the expected lock to the model. The contract allows start + 1 or start + 2 as its
+// min_commit, so the model takes whichever of the two the learner's batch has.
 void add_ordinary_lock(KeyHistory& key, const Prewrite& request,
                        const patina::storage::Batch& batch) {
   const auto written = DrawnHistory::lock_in(batch, key.name);

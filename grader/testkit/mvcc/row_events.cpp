@@ -8,7 +8,7 @@
 namespace testkit::mvcc {
 namespace {
 
-// Delayed events have numbers that note_event never gives.
+// Delayed events are numbered from here on, so that they never clash with note_event()'s numbers.
 constexpr std::uint64_t delayed_number_min = std::uint64_t{1} << 63;
 
 thread_local std::vector<Describe>* delayed_events = nullptr;

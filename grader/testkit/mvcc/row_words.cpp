@@ -22,7 +22,8 @@ namespace {
 constexpr std::size_t listed_rows_max = 12;
 constexpr std::size_t listed_changes_max = 3;
 
-using RowPlace = std::pair<std::string, patina::storage::Family>;  // sorts as a Table's text
+// A row's encoded key and its column family. Rows sort in the same order as in Table::text().
+using RowPlace = std::pair<std::string, patina::storage::Family>;
 
 std::string family_words(patina::storage::Family family) {
   return std::string(family == patina::storage::Family::data ? "data" : name_of(family));
@@ -46,8 +47,9 @@ std::string place_words(const RowPlace& place) {
   return family_words(place.second) + " row under " + encoded_key_words(place);
 }
 
-// decode_lock() skips the `secondaries` of an async lock (4h). Only async_lock_on() reads them, and
-// it needs a view.
+// Returns the lock together with its `secondaries` (task 4h), which decode_lock() skips. Only
+// async_lock_on() decodes them, and it reads from a view, so the row is put into a temporary
+// engine.
 patina::mvcc::Lock with_secondaries(const patina::mvcc::Lock& lock, const std::string& value) {
   const std::string ordinary = patina::mvcc::encode(lock);
   if (value == ordinary || !value.starts_with(ordinary)) return lock;

@@ -53,8 +53,8 @@ class SerializableModel : TracedWorld {
     wire.is_traced = true;
   }
 
-  // "To read a range is to read all of its keys, also those that are not there [...]. Of a page
-  // only what it shows counts: if there are more rows after it, it ends with its last row".
+  // Scans a range. The whole range counts as read, including the keys that do not exist. But if the
+  // answer says that more rows follow, the range that was read ends at the answer's last row.
   void scan(Dice& dice) {
     if (prewrite_) return;
     DrawnRange range{draw_key(dice), draw_key(dice)};
@@ -150,9 +150,9 @@ class SerializableModel : TracedWorld {
     reads_.push_back({key, key + '\0'});
   }
 
-  // Returns true iff the scan's page is exactly full and has no more rows after it. The contract
-  // ("Of a page only what it shows counts") leaves open whether the range that was read then ends
-  // at the last row, so the test avoids this case.
+  // Returns true iff the scan's page is exactly full and no more rows follow. The contract leaves
+  // open whether the range that was read then ends at the last row or at the scan's end, so the
+  // test avoids this case.
   bool is_full_last_page(Scan scan) {
     scan.passes = others_.older_starts();
     const auto page = std::get<Scan::Answer>(store.execute_now(scan).value());
@@ -169,7 +169,8 @@ class SerializableModel : TracedWorld {
     return std::get<typename Read::Answer>(run(service_.call(read)).value());
   }
 
-  // "A Prewrite of a transaction that has read something is not whole".
+  // Prewrites the transaction's keys. The transaction has read something, so the service must clear
+  // `is_whole`, which would let the store commit without validating those reads.
   bool lock_own_keys(Dice& dice) {
     const std::string value = "own" + to_string(start_);
     Prewrite request{start_, "w", {{LockKind::put, "w", value}}, 3'600'000, dice.one_in(2)};
@@ -204,8 +205,9 @@ class SerializableModel : TracedWorld {
     REQUIRE(answer.has_value());
     const Commit::Outcome outcome = std::get<Commit::Answer>(*answer).outcome;
 
-    // "A Commit is sent on only if nobody else has changed what the transaction has read". A
-    // transaction "waits for a younger one, and gives way to an older one".
+    // The service may forward the Commit only if no other transaction has changed a key that was
+    // read. If such a key is locked, the transaction waits for a younger holder, and aborts for an
+    // older holder.
     if (effect.changed) {
       step_about("serial.no-skew", "the transaction has read \"" + printable(*effect.changed) +
                                        "\", which has changed");
@@ -223,8 +225,8 @@ class SerializableModel : TracedWorld {
     return outcome;
   }
 
-  // "Otherwise the transaction is rolled back on its primary key first", and "a live transaction is
-  // made to commit later".
+  // Checks that the primary key has the outcome that the service has reported. After a commit, it
+  // also checks that no live transaction can still change a read key before that commit's time.
   void check_outcome(const Commit& request, Commit::Outcome outcome, Timestamp just_before) {
     const Timestamp fresh = store.timestamp_now();
     const Answer stored =

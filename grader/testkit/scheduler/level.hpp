@@ -5,7 +5,8 @@
 //
 // A level consists of a struct with a bug, and a derived struct that fixes it. Each has:
 //   its members              the shared values
-//   thread_a(), thread_b()   what the page shows. Each line has an operation, or is a brace
+//   thread_a(), thread_b()   the code that the page shows. Each line of these functions must
+//                            contain an operation, or be only a brace
 //   check_end()              optional: runs when both threads have ended
 //   labels()                 the values that the page shows
 //
@@ -38,7 +39,7 @@ inline constexpr auto acquire = std::memory_order::acquire;
 inline constexpr auto release = std::memory_order::release;
 inline constexpr auto seq_cst = std::memory_order::seq_cst;
 
-// Compare-and-swap, under a name that fits on a phone.
+// Compare-and-swap. The name is short, so that a level's code fits on a phone's screen.
 inline bool cas(atomic<int>& shared, int expected, int desired) {
   return shared.compare_exchange_strong(expected, desired);
 }

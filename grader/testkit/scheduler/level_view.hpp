@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// One program of a level, as the page shows it.
+// LevelView: runs one program of a level (the buggy or the fixed one), and produces the views that
+// the game's page shows. A view is the program's state after some moves.
 //
 // Interface:
 //   view(moves)     like explore::view_of, but values have the level's names, and stacks have only
 //                   the lines of the level's two threads
 //   graph_json()    the code of both threads, and a graph of all reachable views. Equal views with
-//                   equal successors are one state. The last state is the start
+//                   equal successors are merged into one state. The initial state is listed last
 //   explore_all()   the explorer's own verdict, with weak memory and spurious wake-ups
 //
 // Thread rule: use from one OS thread.

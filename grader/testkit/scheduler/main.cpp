@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The levels of "You Are the Scheduler", on the explorer.
+// A program that runs the levels of the game "You Are the Scheduler" under the explorer.
 //
 //   scheduler_levels record FILE   writes the graphs of all levels, which the page reads
 //   scheduler_levels view          the view for each line "LEVEL VARIANT MOVES" of its input

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Adds the events that a report needs in order to explain the events that were chosen for it: the
-// partition (cut) or crash that made a message get lost; the loss itself, if the message was
-// already in flight at that fault; the end of each partition that is shown; and both the beginning
-// and the end of a crash or a pause.
+// A report shows only some events of a run. This file adds the events that explain those:
+//   - the partition (cut) or crash that caused a message to be lost;
+//   - the loss of a message that was already in flight when that fault happened;
+//   - the end of each partition that is shown;
+//   - both the beginning and the end of a crash or a pause, if one of the two is shown.
 #include <set>
 #include <unordered_map>
 
@@ -18,9 +19,9 @@ bool changes_links(const Moment& moment) {
 }
 
 void add_faults(const std::vector<Moment>& moments, std::set<std::size_t>& told) {
-  // by message: its send, if that is shown
+  // Maps a message's id to the index of its send event, if the report shows that event.
   std::unordered_map<std::uint64_t, std::size_t> sendings;
-  // each actor's last crash; at 0, the last cut
+  // Maps an actor to the index of its last crash. The key 0 has the last cut or heal of a link.
   std::unordered_map<ActorId, std::size_t> faults;
   for (std::size_t i = 0; i < moments.size(); ++i) {
     const Moment& moment = moments[i];

@@ -46,7 +46,8 @@ void find_events(const Recorder& recorder, Breach& breach) {
     if (arrived.insert(moment.words).second || moment.has_changed)
       breach.excerpt.events.push_back(moment.number);
   }
-  std::ranges::reverse(breach.excerpt.events);  // if room is short, the latest matter most
+  // Put the latest events first, because they matter most if the report cannot show all of them.
+  std::ranges::reverse(breach.excerpt.events);
 }
 
 bool is_between_nodes(const Recorder& recorder, const Moment& moment) {

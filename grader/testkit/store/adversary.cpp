@@ -90,7 +90,7 @@ void Adversary::cut_off(sim::ActorId node) {
   drain();
   if (dice_.percent(odds::resume_at_cut)) resume(minority);
   if (dice_.percent(weights_.echo)) echo(node);
-  // If the minority has answered a client, the other nodes may not know of that answer.
+  // If a client has got a reply, go on without the minority: the others may contradict that reply.
   if (progress_.replies > 0 || dice_.percent(odds::exclude_minority)) phase_.shunned = minority;
   if (phase_.rival == 0 || dice_.percent(odds::replace_rival)) phase_.rival = node;
 }
@@ -165,7 +165,7 @@ void Adversary::urge() {
 
 void Adversary::time_out() {
   if (++progress_.timeouts > phase_.timeouts_max) return;
-  // Switch favourites: its log may be too old to win, or others may need to time out too.
+  // Switch favourites if needed: this node's log may be too old, or others must time out too.
   if (progress_.timeouts_of_favourite >= 3 ||
       (progress_.is_ignored && dice_.percent(odds::replace_ignored_favourite)))
     favour(dice_.other_member_of(phase_.group, phase_.favourite));
@@ -203,7 +203,7 @@ void Adversary::deliver(std::optional<std::size_t> message) {
     take({Kind::tick, delivery.actor});
 }
 
-// Redelivers old messages. The node may take an old answer or command for a new one.
+// Redelivers recent messages (an echo). A buggy node may take an old answer for a new one.
 void Adversary::echo(sim::ActorId node) {
   is_echoing_ = true;
   for (const std::size_t message : traffic_.recent(node)) deliver(message);
@@ -231,8 +231,9 @@ NodeSet Adversary::unobserved_receivers(sim::ActorId sender) const {
   return peers;
 }
 
-// Swaps an outsider into the group, which then sees this round without the previous one. This is
-// done only while links are stalled: later, an outsider would repair the damage unseen.
+// May swap an outside node into the group, so that it gets the sender's current round of messages
+// without having seen the previous round. This is done only while links are stalled, because a node
+// that joined later would repair the inconsistency before any client could see it.
 void Adversary::maybe_change_quorum(sim::ActorId sender, NodeSet receivers) {
   if (!traffic_.has_stalled() || !phase_.group[sender] || progress_.cut_at != 0) return;
   if (!dice_.percent(weights_.new_quorum)) return;
@@ -247,7 +248,7 @@ void Adversary::observe(std::size_t index, Kind cause) {
   const WalkMessage& message = walk_.messages()[index];
   if (message.to > walk_.nodes()) return observe_answer(index);
   if (message.from > walk_.nodes()) return traffic_.add(index);
-  // Ignore messages to the node itself, and answers to an echo, which are mostly refusals.
+  // Ignore self-addressed messages, and answers to redelivered messages, which are mostly refusals.
   if (message.from == message.to || is_echoing_) return;
   traffic_.add(index);
   if (!phase_.group[message.from]) return;
@@ -274,7 +275,8 @@ bool Adversary::reaches_goal(const WalkMessage& message, Kind cause) {
   return progress_.told.set(message.to).count() > 1 || dice_.percent(odds::cut_at_first_copy);
 }
 
-// Delivers most answers at once, because short requests allow fewer linearizations.
+// Delivers most answers to clients at once. A request that ends sooner overlaps with fewer other
+// requests, so the linearizability check accepts fewer orders and finds more bugs.
 void Adversary::observe_answer(std::size_t index) {
   const WalkMessage& message = walk_.messages()[index];
   const auto& answer = static_cast<const ClientPayload&>(*message.payload);

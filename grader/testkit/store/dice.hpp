@@ -12,7 +12,7 @@
 
 namespace testkit::store {
 
-using NodeSet = std::bitset<6>;  // by id
+using NodeSet = std::bitset<6>;  // a set of nodes: bit i is the node with the id i
 
 class Dice {
  public:
@@ -23,7 +23,7 @@ class Dice {
   std::uint32_t one_to(std::uint32_t most);
   std::uint32_t one_of(std::initializer_list<std::uint32_t> values);
   std::uint32_t recent_of(
-      // a random index below `count`, biased to the end; 0 if `count` is 0
+      // Returns an index below `count`, and prefers high indexes. Returns 0 if `count` is 0.
       std::size_t count);
   std::uint32_t member_of(NodeSet nodes);  // REQUIRES: `nodes` is not empty
   // Returns a member of `nodes` other than `node`, or `node` if there is no other.

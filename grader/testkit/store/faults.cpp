@@ -129,8 +129,8 @@ void mixed_faults(Deployment& store) {
   for (const auto& [name, value] : swarm.drawn) store.run().tell(name, value);
   sim::Nemesis nemesis(store.world(), swarm, store.nodes(), [&] { return store.last_replier(); });
   nemesis.begin();
-  // Run until the last event that calls the nemesis is over, because the nemesis is a local
-  // variable.
+  // The nemesis is a local variable, and the world has scheduled events that call it. So keep
+  // running until the last of those events is over.
   store.run_for(limits.safety + 5 * limits.pace);
   end_with_minority_down(store);
 }

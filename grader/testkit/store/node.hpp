@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// A node of task 3k: the learner's Server in a fresh copy of the plugin, on a simulated process.
-// The nodes are the first actors of their world, and the clients follow.
+// Creates a simulated node of task 3k. The node runs the learner's Server from a fresh copy of the
+// plugin (plugin_copy.hpp). In the simulated world, the nodes have the first actor ids, and the
+// clients have the ids after those.
 // Thread rule: one thread, and one world at a time.
 #pragma once
 

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Gives a node its own copy of the learner's design, with all static variables as new.
+// Gives each node its own copy of the plugin, the shared library with the learner's design. Every
+// time a node starts, the static variables of its copy have their initial values.
 //
 // A copy stays loaded until its node restarts, because an exception that its code has thrown may
 // outlive the Server.

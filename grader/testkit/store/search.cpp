@@ -31,8 +31,8 @@ void take_walk(sim::Run& run, const Search& search) {
 }  // namespace
 
 void search_store(const Search& search, std::source_location where) {
-  // Check first that the store makes progress with a minority down. Walks check only safety, which
-  // a store that never answers, or one that uses a single node, would pass.
+  // Check first that the store makes progress with a minority of the nodes down. Walks check only
+  // safety, so a store that never answers, or that uses a single node, would pass them.
   const Workload workload{.has_cas = search.has_cas, .nodes = search.nodes};
   if (simulate_store(1, workload, minority_down, where).has_failed) return;
 

@@ -4,7 +4,9 @@
 // The network of a walk keeps every message that was ever sent. A message counts as lost if no step
 // delivers it.
 //
-// A message is named by the step that sent it, so it keeps its name when other steps are removed.
+// A message is identified by the number of the step that sent it, its receiver, and its position
+// among that step's messages to the receiver. These stay the same when the shrinker removes other
+// steps.
 // Thread rule: one thread.
 #pragma once
 

@@ -12,9 +12,9 @@ namespace testkit::store {
 
 namespace {
 
-// A design that waits longer to fill a batch would miss the latency budget.
+// How long a design may wait to fill a batch. A longer wait would miss the latency budget.
 constexpr sim::Time::rep batch_wait_us_max = 15'000;
-// A longer timeout needs more than one time_out step.
+// One time_out step advances the clock by at most this much. A longer timeout needs several steps.
 constexpr sim::Time::rep timeout_us_max = 5'000'000;
 constexpr std::uint64_t silent_ticks_max = 10'000;
 constexpr std::uint64_t silent_ticks_per_event = 64;
@@ -60,9 +60,9 @@ std::optional<WalkMessage> WalkNode::take_message_to_itself() {
 
 std::uint64_t WalkNode::tick() { return fire_until_send(now_us_ + batch_wait_us_max); }
 
-// Fires timers until the node sends a message, and skips up to `heartbeats` repeated heartbeats.
-// That is needed for designs in which all nodes send heartbeats: there, a node sends many of its
-// own before it suspects that another node has failed.
+// Fires timers until the node sends a message that is not a repeated heartbeat, and skips at most
+// `heartbeats` of those. The skipping is needed for designs in which every node sends heartbeats:
+// such a node sends many heartbeats before it suspects that another node has failed.
 std::uint64_t WalkNode::time_out(std::uint32_t heartbeats) {
   const sim::Time::rep end_us = now_us_ + timeout_us_max;
   const std::uint64_t syncs = world_.syncs(id());
@@ -98,8 +98,9 @@ void WalkNode::fire_early(std::uint32_t nth) {
   timer(tag);
 }
 
-// Guesses that a message is a repeated heartbeat if this step has already sent the receiver one of
-// the same length, not counting digits. A wrong guess only loses a message, as any network may.
+// Guesses whether a message is a repeated heartbeat: that is assumed if this step has already sent
+// the same receiver a message of the same length, not counting digits. A wrong guess is harmless,
+// because it only drops a message, which any network may do.
 bool WalkNode::is_repeated_heartbeat(sim::ActorId to, const sim::Payload& payload) {
   if (!heartbeats_ || to == id() || to > nodes_) return false;
   const auto is_text = [](char byte) { return byte < '0' || byte > '9'; };

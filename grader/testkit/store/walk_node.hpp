@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// A node in a walk. It is an adapter between the node of node.hpp and its simulated process: the
-// disk stays the simulator's, messages go to the walk's network, and timers wait until a step fires
-// them.
+// WalkNode: a node in a walk (walk.hpp). It sits between the node of node.hpp and its simulated
+// process. It passes disk accesses on to the simulator, sends messages through the walk's network,
+// and holds back timers until a step fires them.
 //
 // The node's clock serves only to order its own timers. It advances only in steps that fire them.
 // Thread rule: one thread. A WalkNode lives from a start to the next crash.

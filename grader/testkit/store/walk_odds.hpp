@@ -21,20 +21,25 @@ using Percent = std::uint32_t;
 
 // One node serves requests before and after a restart (walk_restarts.hpp).
 constexpr Percent restart_walk = 12;
-// Only a long walk makes a design compact its log, and it costs as much as seven others.
+// A long walk. Only long walks make a design compact its log, but each costs as much as seven
+// normal walks, so they are rare.
 constexpr Percent long_walk = 2;
-// Two proposers race through their rounds. Bugs of this kind need many right choices in a row.
+// A duel: two proposers race through their rounds. Duels are frequent, because a bug in such a race
+// shows only after many lucky random choices in a row.
 constexpr Percent duel = 33;
-// A series of leader changes with no other faults, because those would hide a premature commit.
+// A succession: a series of leader changes. It has no other faults, because those would hide a
+// commit that a leader has made too early.
 constexpr Percent succession = 30;
 
-// The group of a phase.
+// Choosing the group of nodes that are connected in a phase.
 
-// Members of the last group are seldom drawn again, so that two majorities barely overlap.
+// The chance that a node of the previous group is accepted when it is drawn again. It is low, so
+// that consecutive majorities barely overlap.
 constexpr Percent keep_member = 35;
-// The last favourite is probably the leader. If it stayed in the group, there would be no election.
+// The same chance for the previous favourite. That node is probably the leader, and while it stays
+// in the group there is no election.
 constexpr Percent keep_favourite = 15;
-// A node that was cut off brings its unfinished work back.
+// The chance that a node which was cut off earlier (the rival) rejoins, with its unfinished work.
 constexpr Percent rival_returns = 60;
 // The returning rival becomes the favourite more often if it was in the last group, because then it
 // has caught up.
@@ -43,33 +48,38 @@ constexpr Percent absent_rival_leads = 40;
 // A phase with all nodes lets stragglers catch up, so that any of them can win the next election.
 constexpr Percent whole_cluster = 15;
 
-// The end of a phase.
+// Choosing how a phase ends.
 
-// Both moments for cutting off a node are equally useful. A cut at a proposal leaves a value in a
-// minority, and a cut at a broadcast leaves a leader there.
+// The chance that a node is cut off at a proposal, and not at a broadcast. Both are equally useful:
+// the first leaves a value in a minority, and the second leaves a leader in a minority.
 constexpr Percent cut_at_proposal = 50;
-// Some phases stop after a few steps, at a moment that no goal describes.
+// The chance that a phase stops after a few steps, at a random moment that no WalkGoal describes.
 constexpr Percent short_phase = 10;
-// The adversary often lets a broadcast or an answer pass, so that it also interrupts later rounds.
+// The chance that a given broadcast or answer ends the phase. The adversary often lets one pass, so
+// that it also gets to interrupt later rounds.
 constexpr Percent cut_at_this_broadcast = 60;
 constexpr Percent stall_at_this_answer = 20;
-// The round after a timeout is mostly an election, whose answers are votes or promises.
+// The chance of stalling an answer that follows a timeout. It is higher, because the round after a
+// timeout is usually an election, whose answers are votes or Paxos promises.
 constexpr Percent stall_after_timeout = 70;
 // Whether to cut as soon as a value is sent to a single node. That message may merely forward the
 // request to the leader, or it may be the first hop of chain replication.
 constexpr Percent cut_at_first_copy = 40;
-// A few more messages arrive before the cut, so that a majority may have a value and not know it.
+// The chance that a few more messages arrive before the cut. A majority of the nodes may then have
+// a value without knowing that it has reached a majority.
 constexpr Percent late_cut = 15;
-// Cut off two of five nodes. That is the largest minority, which a miscount most easily takes for a
-// quorum.
+// The chance of cutting off two of five nodes, and not just one. Two nodes are the largest
+// minority, so a design that miscounts is most likely to mistake them for a quorum.
 constexpr Percent cut_off_two = 85;
-// Leave out of the next phase the nodes that know the most: the minority that was cut off, or the
-// node that has replied to a client.
+// The chances that the next phase leaves out the nodes that know the most: the minority that was
+// cut off, or the node that has replied to a client.
 constexpr Percent exclude_minority = 30;
 constexpr Percent exclude_replier = 30;
-// A rival mostly stays the same for several phases, as in figure 8 of the Raft paper.
+// The chance that a node which is cut off replaces the current rival. Usually the rival stays the
+// same for several phases, as in figure 8 of the Raft paper.
 constexpr Percent replace_rival = 30;
-// A deposed leader may answer from its stale state.
+// The chance of sending a request to the node that replied in an earlier phase. That node may be a
+// deposed leader, which answers from its stale state.
 constexpr Percent ask_former_replier = 30;
 
 // Stalled links.
@@ -77,25 +87,30 @@ constexpr Percent ask_former_replier = 30;
 // Usually the answers to a node are stalled, so that it begins its next round late. With this
 // probability, the messages that it sends are stalled instead.
 constexpr Percent stall_after_send = 30;
-// The sender of a stalled answer may forget it in a restart, and tell a rival the opposite.
+// The chance of crashing a peer whose answer may be stalled. A buggy peer forgets that answer in
+// the restart, and gives a rival the opposite answer.
 constexpr Percent crash_after_stalled_answer = 40;
-// Leave out the node that has replied: it knows the outcome, and would correct the stalled round.
+// While links are stalled, the chance that the next phase leaves out the node that has replied to a
+// client. That node knows the outcome, and would correct the stalled round.
 constexpr Percent exclude_replier_for_stalled = 85;
-// Stalled messages do the most harm after a client has got a reply, because they may undo the
-// result that was reported.
+// The chances that a phase begins by delivering the stalled messages, after a client has got a
+// reply and otherwise. They do the most harm after a reply, because they may undo its result.
 constexpr Percent resume_after_reply = 80;
 constexpr Percent resume_early = 10;
-// A node that has just begun a round may count an answer from an earlier one.
+// The chance of delivering the stalled messages to a node that was just cut off. That node has
+// begun a new round, and may wrongly count an answer from an earlier round.
 constexpr Percent resume_at_cut = 30;
 
 // The steps within a phase.
 
-// Some designs elect on a timeout and others on a request, so either may come first.
+// The chance that the favourite gets a request before its first timeout. Some designs start an
+// election on a timeout and others on a request, so both orders are needed.
 constexpr Percent request_first = 50;
-// If nobody answers the favourite, its log may be too old to win, and another member tries.
+// The chance of choosing another favourite if nobody has answered the current one, whose log may be
+// too old to win an election.
 constexpr Percent replace_ignored_favourite = 70;
-// Skipping heartbeats lets a failure detector time out, but it also drops the retransmissions of a
-// leader.
+// The chance that a timeout skips heartbeats. Skipping lets a failure detector time out, but it
+// also drops a leader's retransmissions, so it is not always done.
 constexpr Percent skip_heartbeats = 50;
 // Usually a node's batch timer fires right after a request. Otherwise the next request joins the
 // batch.
@@ -106,20 +121,23 @@ constexpr Percent hold_redirect = 80;
 // An old message is, with this probability, one that was held back. Otherwise it is any earlier
 // message, and so usually a duplicate.
 constexpr Percent old_message_was_held = 40;
-// An echo redelivers a node's recent messages. It skips some, because the newer of two duplicates
-// often repairs what the older one broke.
+// The chance that an echo, which redelivers a node's recent messages, includes a given message.
+// Some are skipped, because the newer of two duplicates often repairs what the older one broke.
 constexpr Percent echo_message = 75;
-// Timers mostly fire in their order, but the contract lets any of them be late.
+// The chance that a randomly fired timer fires out of order. The contract allows any timer to be
+// late.
 constexpr Percent timer_overtakes = 25;
-// A stray request fills the favourite's pipeline, or makes another node compete.
+// The chance that an extra, random request goes to the favourite and fills its pipeline. Otherwise
+// the request goes to any node, and may make that node compete with the favourite.
 constexpr Percent stray_request_to_favourite = 50;
 
 // Requests.
 
-// A new request seldom replaces a client's open one. Most clients keep waiting, so that a later
-// leader can still give them a wrong answer.
+// The chance that a client abandons its open request for a new one. It is low, because a client
+// that keeps waiting can still get a wrong answer from a later leader.
 constexpr Percent reuse_busy_client = 20;
-// A cas from an unacknowledged value reveals whether that write took effect.
+// The chance that a cas (compare-and-swap) expects the value of a write that may not have been
+// acknowledged. The result of that cas reveals whether the write took effect.
 constexpr Percent chained_cas = 15;
 // Most gets read the key that was answered last, to look for a lost write. The others read the
 // newest key, where they may see a write that is not yet committed.
@@ -128,20 +146,24 @@ constexpr Percent read_newest_key = 30;
 // The episodes of a walk with restarts. The "first life" is a node's run before its crash, and the
 // "second life" its run after the restart.
 
-// Some designs use a fast path once a node has served a request.
+// The chance that the node serves a request before the episode. Some designs use a fast path only
+// after a node has served a request.
 constexpr Percent serve_before_episode = 30;
-// Restart the node before its first life too, so that its counters have the same values in both.
+// The chance of restarting the node before its first life too. Its in-memory counters then start
+// from the same values in both lives.
 constexpr Percent short_life = 60;
-// A fast quorum needs answers from all nodes. For other designs it is better if some node misses
-// the messages of the first life.
+// The chance that all nodes are connected in the first life. Designs with a fast quorum need
+// answers from all nodes. Bugs of other designs show more easily if some node misses those
+// messages.
 constexpr Percent first_life_reaches_all = 40;
-// A crash during a sync makes the node forget its own vote, which would otherwise keep it from
-// proposing another value.
+// The chance that the first life ends with a crash during a sync. The node then forgets its own
+// vote, which would otherwise keep it from proposing another value.
 constexpr Percent first_life_ends_at_sync = 60;
-// A write by another node between the two lives makes the old answers stale, but it also ends the
-// round that they belong to.
+// The chance that another node serves a write between the two lives. That makes the old answers
+// stale, which helps, but it also ends the round that they belong to.
 constexpr Percent write_between_lives = 20;
-// Without peers, only old answers can complete the node's rounds.
+// The chance that the node is cut off from all peers in its second life. Then only the redelivered
+// old answers can complete its rounds.
 constexpr Percent second_life_alone = 55;
 // Redeliver the old answers even if the node has peers: they may complete one round, and new
 // answers the next.

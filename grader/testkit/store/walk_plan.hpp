@@ -4,8 +4,8 @@
 // The parameters that the adversary draws at random for a whole walk, and for each of its phases.
 //
 // In a phase, only one group of nodes is connected. One member, the favourite, gets requests and
-// timeouts to make it act. The phase ends at its goal, which is a kind of moment at which protocols
-// are fragile, such as just after a proposal was sent.
+// timeouts to make it act. The phase ends when it reaches its goal (WalkGoal). A goal is an event
+// after which a fault is likely to expose a bug, such as the sending of a proposal.
 // Thread rule: one thread.
 #pragma once
 
@@ -21,7 +21,7 @@ namespace testkit::store {
 struct WalkWeights {
   std::uint64_t effort = 0;  // the walk ends when Walk::effort() reaches this
   std::uint32_t clients = 0;
-  std::uint32_t window = 0;       // the next delivery is one of this many oldest ready messages
+  std::uint32_t window = 0;       // a delivery picks among this many of the oldest ready messages
   std::uint32_t replies_max = 0;  // the most replies to clients that a phase waits for
 
   // The remaining fields are percentages. `get` is a share of all requests; `cas` and `new_key` are
@@ -65,7 +65,7 @@ enum class WalkGoal : std::uint8_t {
 struct WalkPhase {
   sim::ActorId favourite = 1;
   NodeSet group;
-  NodeSet shunned;         // the minority that the next phase leaves out; set when this phase ends
+  NodeSet shunned;         // nodes that the next phase leaves out; set when this phase ends
   sim::ActorId rival = 0;  // a node that was cut off earlier, and may come back
   WalkGoal goal = WalkGoal::replies;
   bool ends_in_stall = false;  // otherwise the node that reaches the goal is cut off

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// One step of a walk. A step can be encoded in the number of a sim::Decision. So the decisions of a
-// run are its complete script, and the simulator's shrinker can remove steps.
+// WalkStep: one step of a walk (walk.hpp). Each step is encoded as an integer and recorded as a
+// sim::Decision. So the list of a run's decisions is enough to replay the walk, and the simulator's
+// shrinker can remove steps from that list.
 // Thread rule: none.
 #pragma once
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Which events a report shows of a long run, and the log that has them all.
+// Tests which events of a long run a report shows, and the log that lists all events.
 #include <testkit/sim/excerpt.hpp>
 #include <testkit/sim/run.hpp>
 
@@ -14,7 +14,8 @@ using namespace counting;
 
 namespace {
 
-// Two nodes without a state to show: n1 sends "ping 1" to "ping 200". Then `end` fails the run.
+// Simulates two nodes that display no state. n1 sends "ping 1" to "ping 200" to n2, and then `end`
+// is called to fail the run.
 Caught run_pings(const std::function<void(Run&)>& end, bool wants_log = false) {
   return records_of("PATINA1 n 80 x 7\nunshrunk\n", [&] {
     if (wants_log) ::setenv("PATINA_ALL_EVENTS", "1", 1);

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Real-time order of explicit transactions: what began() and committing() add to the strict levels.
+// Tests the real-time order of transactions with an explicit BEGIN and COMMIT: the extra checks
+// that the strict isolation levels make with the times from began() and committing().
 #include <testkit/catch.hpp>
 #include <testkit/check/isolation.hpp>
 
@@ -27,7 +28,8 @@ void commit_explicit(Transaction& transaction, std::uint64_t at) {
   transaction.commit(at + 5);
 }
 
-// The writer sends COMMIT at 30. The reader sees its value.
+// Returns a history in which a writer sends COMMIT at time 30, and a reader whose BEGIN has
+// returned at time `at` sees the writer's value.
 IsolationHistory reader_that_began(std::uint64_t at) {
   IsolationHistory history;
   Transaction writer = begin_explicit(history, 1, 10);
@@ -40,7 +42,8 @@ IsolationHistory reader_that_began(std::uint64_t at) {
   return history;
 }
 
-// Both write x without reading it. The first sends COMMIT at 30.
+// Returns a history in which two transactions write x without reading it. The first sends COMMIT at
+// time 30, and the BEGIN of the second returns at time `at`.
 IsolationHistory blind_writer_that_began(std::uint64_t at, Outcome outcome = Outcome::committed) {
   IsolationHistory history;
   Transaction first = begin_explicit(history, 1, 10);

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// ModeWorkload against a store that runs one job at a time: correctly, or with one bug.
+// Tests ModeWorkload against a fake store that runs one job at a time. The store is either correct,
+// or has one bug that the workload must detect.
 #include <testkit/catch.hpp>
 #include <testkit/check/isolation_workload.hpp>
 

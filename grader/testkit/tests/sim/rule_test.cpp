@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Which rule a failure names, outside and inside a simulated run.
+// Tests which rule a failure names, both outside and inside a simulated run.
 #include <testkit/rule.hpp>
 #include <testkit/sim/run.hpp>
 
