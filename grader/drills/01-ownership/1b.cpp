@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Your tests of 1b. Each needs a title of its own, and a tag of its own: [1b.my7], [1b.my-idea].
+// Write your tests of task 1b in this file. Give each test a unique title and a unique tag, such as
+// [1b.my7] or [1b.my-idea].
 //
-// A Tracked value reports its life: the test fails if it leaks, is destroyed twice, or is read
-// after its end. lives() counts what is alive, and the copies and moves so far.
+// A Tracked value records its construction and destruction. The test fails if such a value leaks,
+// is destroyed twice, or is read after its destruction. lives() counts the Tracked values that are
+// alive, and the copies and moves so far.
 //
 // bytes_leaked_by(f) calls f many times, and finds memory that is never freed.
 #include <testkit/catch.hpp>

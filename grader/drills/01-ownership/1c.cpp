@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Your tests of 1c. Each needs a title of its own, and a tag of its own: [1c.my7], [1c.my-idea].
+// Write your tests of task 1c in this file. Give each test a unique title and a unique tag, such as
+// [1c.my7] or [1c.my-idea].
 //
-// ending_of(f) runs f in a child process, and says whether it asserted. blame_of(f) is the line
-// that the assertion blames, which you can compare with this_line().
+// ending_of(f) runs f in a child process, and says whether f failed an assertion. blame_of(f)
+// returns the source line that the failed assertion reports. You can compare that line with
+// this_line().
 //
-// A Tracked value reports its life: the test fails if it leaks, is destroyed twice, or is read
-// after its end. lives() counts what is alive, and the copies and moves so far.
+// A Tracked value records its construction and destruction. The test fails if such a value leaks,
+// is destroyed twice, or is read after its destruction. lives() counts the Tracked values that are
+// alive, and the copies and moves so far.
 #include <testkit/blame.hpp>
 #include <testkit/catch.hpp>
 

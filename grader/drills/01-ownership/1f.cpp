@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Your tests of 1f. Each needs a title of its own, and a tag of its own: [1f.my7], [1f.my-idea].
+// Write your tests of task 1f in this file. Give each test a unique title and a unique tag, such as
+// [1f.my7] or [1f.my-idea].
 //
 // Send and Sync are checked at compile time, so a test needs no object and no thread. Also test
-// types that must not be Send or Sync. The bugs of this task are in its types, so a drill compiles
-// each bug separately, and takes longer than other drills.
+// types that must not be Send or Sync. The drill's planted bugs change types, so each bug needs a
+// build of its own. That makes this drill slower than the others.
 #include <testkit/catch.hpp>
 
 #include <patina/send.hpp>

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Your tests of 2a. Each needs a title of its own, and a tag of its own: [2a.my7], [2a.my-idea].
+// Write your tests of task 2a in this file. Give each test a unique title and a unique tag, such as
+// [2a.my7] or [2a.my-idea].
 //
-// These tests have one thread. Those in explore/ have several. A Tracked value reports its life:
-// the test fails if it leaks, is destroyed twice, or is read after its end. lives() counts what is
-// alive, and the copies and moves so far.
+// These tests have one thread. Those in explore/ have several. A Tracked value records its
+// construction and destruction. The test fails if such a value leaks, is destroyed twice, or is
+// read after its destruction. lives() counts the Tracked values that are alive, and the copies and
+// moves so far.
 #include <testkit/catch.hpp>
 
 #include <patina/arc.hpp>

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Your tests of 2b. Each needs a title of its own, and a tag of its own: [2b.my7], [2b.my-idea].
+// Write your tests of task 2b in this file. Give each test a unique title and a unique tag, such as
+// [2b.my7] or [2b.my-idea].
 //
 // These tests have one thread. Those in explore/ have several. ending_of(f) runs f in a child
-// process, and says whether it asserted. blame_of(f) is the line that the assertion blames, which
-// you can compare with this_line().
+// process, and says whether f failed an assertion. blame_of(f) returns the source line that the
+// failed assertion reports. You can compare that line with this_line().
 #include <testkit/blame.hpp>
 #include <testkit/catch.hpp>
 

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Your tests of 2f. Each needs a title of its own, and a tag of its own: [2f.my7], [2f.my-idea].
+// Write your tests of task 2f in this file. Give each test a unique title and a unique tag, such as
+// [2f.my7] or [2f.my-idea].
 //
 // You can poll a future by hand: a FlagWaker counts how often it is woken. Or run it on an
 // Executor, whose VirtualTime jumps ahead whenever all tasks wait. Tests with several threads

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Your tests of 3a. Each needs a title of its own, and a tag of its own: [3a.my7], [3a.my-idea].
+// Write your tests of task 3a in this file. Give each test a unique title and a unique tag, such as
+// [3a.my7] or [3a.my-idea].
 //
-// A Solo is one node, and the test plays all the others (testkit/raft/solo.hpp).
-// testkit/raft/messages.hpp makes their messages. docs/book/writing-tests.md shows how to drive a
-// node.
+// A Solo is one node, and the test acts as all the other nodes (testkit/raft/solo.hpp). The
+// functions in testkit/raft/messages.hpp build the messages that those nodes send.
+// docs/book/writing-tests.md shows how to drive a node.
 #include <testkit/catch.hpp>
 #include <testkit/raft/print.hpp>
 #include <testkit/raft/solo.hpp>

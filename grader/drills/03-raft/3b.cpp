@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Your tests of 3b. Each needs a title of its own, and a tag of its own: [3b.my7], [3b.my-idea].
+// Write your tests of task 3b in this file. Give each test a unique title and a unique tag, such as
+// [3b.my7] or [3b.my-idea].
 //
-// A Solo is one node, and the test plays all the others (testkit/raft/solo.hpp).
-// testkit/raft/messages.hpp makes their messages. A position is {index, term}, and log(2, {1, 3})
-// is two entries from index 2 on, of the terms 1 and 3.
+// A Solo is one node, and the test acts as all the other nodes (testkit/raft/solo.hpp). The
+// functions in testkit/raft/messages.hpp build the messages that those nodes send. A position is
+// {index, term}, and log(2, {1, 3}) is two entries from index 2 on, of the terms 1 and 3.
 #include <testkit/catch.hpp>
 #include <testkit/raft/print.hpp>
 #include <testkit/raft/solo.hpp>

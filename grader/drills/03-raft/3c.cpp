@@ -1,14 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Your tests of 3c. Each needs a title of its own, and a tag of its own: [3c.my7], [3c.my-idea].
+// Write your tests of task 3c in this file. Give each test a unique title and a unique tag, such as
+// [3c.my7] or [3c.my-idea].
 //
-// A Solo is one node, and the test plays all the others (testkit/raft/solo.hpp).
-// testkit/raft/messages.hpp makes their messages. With is_written_at_once off, the test plays the
-// disk too: ready() takes the node's work, and finish() writes it.
+// A Solo is one node, and the test acts as all the other nodes (testkit/raft/solo.hpp). The
+// functions in testkit/raft/messages.hpp build the messages that those nodes send. With
+// is_written_at_once off, the test also acts as the disk: ready() returns the node's pending
+// writes, and finish() completes them.
 //
-// A StoreTrial runs a store on a disk that can crash, and checks what the store comes back with
-// (testkit/raft/store_trial.hpp). every_crash() there tries each moment of a crash.
+// A StoreTrial runs a store on a disk that can crash, and checks the data that the store recovers
+// (testkit/raft/store_trial.hpp). every_crash() in that header tries a crash at each possible
+// point.
 #include <testkit/catch.hpp>
 #include <testkit/raft/print.hpp>
 #include <testkit/raft/solo.hpp>

@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Your tests of 3d. Each needs a title of its own, and a tag of its own: [3d.my7], [3d.my-idea].
+// Write your tests of task 3d in this file. Give each test a unique title and a unique tag, such as
+// [3d.my7] or [3d.my-idea].
 //
-// A KvLog hands commands to the state machine as entries, and returns its answers
-// (testkit/raft/kv_words.hpp). A command has its client and its number.
+// A KvLog applies commands to the state machine as log entries, and returns the machine's answers
+// (testkit/raft/kv_words.hpp). Each command carries a client id and a sequence number.
 //
-// A Solo is one node, and the test plays all the others (testkit/raft/solo.hpp).
-// testkit/raft/messages.hpp makes their messages.
+// A Solo is one node, and the test acts as all the other nodes (testkit/raft/solo.hpp). The
+// functions in testkit/raft/messages.hpp build the messages that those nodes send.
 #include <testkit/catch.hpp>
 #include <testkit/raft/kv_words.hpp>
 #include <testkit/raft/print.hpp>

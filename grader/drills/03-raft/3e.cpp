@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Your tests of 3e. Each needs a title of its own, and a tag of its own: [3e.my7], [3e.my-idea].
+// Write your tests of task 3e in this file. Give each test a unique title and a unique tag, such as
+// [3e.my7] or [3e.my-idea].
 //
-// A Solo is one node, and the test plays all the others (testkit/raft/solo.hpp).
-// testkit/raft/messages.hpp makes their messages. testkit/raft/reading.hpp switches on one rule at
-// a time: reading(), pre_voting() or checking(). Its round_to() and echo() let you answer an older
-// heartbeat.
+// A Solo is one node, and the test acts as all the other nodes (testkit/raft/solo.hpp). The
+// functions in testkit/raft/messages.hpp build the messages that those nodes send.
+// testkit/raft/reading.hpp turns on one feature at a time: reading() for ReadIndex, pre_voting()
+// for pre-vote, or checking() for check-quorum. That header's round_to() and echo() let you answer
+// an older heartbeat.
 #include <testkit/catch.hpp>
 #include <testkit/raft/print.hpp>
 #include <testkit/raft/reading.hpp>

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Your tests of 4a. Each needs a title of its own, and a tag of its own: [4a.my7], [4a.my-idea].
+// Write your tests of task 4a in this file. Give each test a unique title and a unique tag, such as
+// [4a.my7] or [4a.my-idea].
 //
-// You choose the bytes, so test properties: what is encoded decodes again, and encoded keys sort as
-// the contract says. Try awkward keys: empty ones, zero bytes, and keys that begin with another
-// key.
+// You design the encoding yourself, so test its properties and not exact bytes: decoding returns
+// the value that was encoded, and encoded keys sort as the contract says. Try awkward keys: empty
+// ones, zero bytes, and keys that begin with another key.
 #include <testkit/catch.hpp>
 #include <testkit/mvcc/print.hpp>
 

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Your tests of 4b. Each needs a title of its own, and a tag of its own: [4b.my7], [4b.my-idea].
+// Write your tests of task 4b in this file. Give each test a unique title and a unique tag, such as
+// [4b.my7] or [4b.my-idea].
 //
 // A Table is a store whose rows are text (testkit/mvcc/table.hpp). "a put 10@20 x" says that
 // transaction 10 wrote x to the key a, and was committed at 20. "a lock put 30 y" says that
-// transaction 30 is under way.
+// transaction 30 has locked the key a in order to write y, and has not committed yet.
 #include <testkit/catch.hpp>
 #include <testkit/mvcc/checks.hpp>
 #include <testkit/mvcc/table.hpp>

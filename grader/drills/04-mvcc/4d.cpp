@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Your tests of 4d. Each needs a title of its own, and a tag of its own: [4d.my7], [4d.my-idea].
+// Write your tests of task 4d in this file. Give each test a unique title and a unique tag, such as
+// [4d.my7] or [4d.my-idea].
 //
 // A Table is a store whose rows are text (testkit/mvcc/table.hpp). "a put 10@20 x" says that
 // transaction 10 wrote x to the key a, and was committed at 20. "a lock put 30 y" says that
-// transaction 30 is under way. table.apply() writes what a rule has decided, and returns its
+// transaction 30 has locked the key a in order to write y, and has not committed yet. table.apply()
+// takes the result of one of your functions, writes the result's batch, and returns the result's
 // answer.
 #include <testkit/catch.hpp>
 #include <testkit/mvcc/checks.hpp>

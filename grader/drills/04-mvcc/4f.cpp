@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Your tests of 4f. Each needs a title of its own, and a tag of its own: [4f.my7], [4f.my-idea].
+// Write your tests of task 4f in this file. Give each test a unique title and a unique tag, such as
+// [4f.my7] or [4f.my-idea].
 //
 // A Holder is a task that acquires keys, and keeps them until let_go()
 // (testkit/mvcc/latch_world.hpp).
 //
-// For group commit the test plays the disk: an InTurn keeps each write until run_one(), and a
-// CountedEngine counts the writes.
+// For group commit the test acts as the disk: an InTurn queues each write until you call run_one(),
+// and a CountedEngine counts the writes.
 #include <testkit/catch.hpp>
 #include <testkit/mvcc/checks.hpp>
 #include <testkit/mvcc/counted_engine.hpp>

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Your tests of 5a. Each needs a title of its own, and a tag of its own: [5a.my7], [5a.my-idea].
+// Write your tests of task 5a in this file. Give each test a unique title and a unique tag, such as
+// [5a.my7] or [5a.my-idea].
 //
-// An Endpoint is one node's Calls in virtual time, and the test plays the network frame by frame
-// (testkit/cluster/endpoint.hpp). A frame is its kind, its id, the time that is left, and its
-// payload.
+// An Endpoint is one node's Calls in virtual time, and the test acts as the network and delivers
+// each frame itself (testkit/cluster/endpoint.hpp). A frame consists of a kind, an id, the time
+// that is left until the deadline, and a payload.
 #include <testkit/catch.hpp>
 #include <testkit/cluster/endpoint.hpp>
 

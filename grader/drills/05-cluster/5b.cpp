@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Your tests of 5b. Each needs a title of its own, and a tag of its own: [5b.my7], [5b.my-idea].
+// Write your tests of task 5b in this file. Give each test a unique title and a unique tag, such as
+// [5b.my7] or [5b.my-idea].
 //
 // These are pure functions, so a test needs only a Region: its group, its keys and its epoch. A
-// range has its first key, but not its end. Try the keys at both borders.
+// range includes its first key and excludes its end. Try the keys at both boundaries.
 #include <testkit/catch.hpp>
 #include <testkit/cluster/print.hpp>
 

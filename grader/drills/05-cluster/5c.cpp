@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Your tests of 5c. Each needs a title of its own, and a tag of its own: [5c.my7], [5c.my-idea].
+// Write your tests of task 5c in this file. Give each test a unique title and a unique tag, such as
+// [5c.my7] or [5c.my-idea].
 //
 // A ScriptedNode is a Raft node whose Ready the test fills in (testkit/cluster/scripted_node.hpp).
-// next() returns that Ready, so that you can add messages or a hard state. on_disk() lists the
-// Readies that the node was told are persisted. Recovery and the use of the log need no fixture:
-// give them LogRecords, such as those of a turn.
+// next() returns that Ready, so that you can add messages or a hard state. on_disk() lists each
+// Ready that your code has reported to the node as persisted. The functions that recover from the
+// log or track its use need no fixture: pass them LogRecords, such as the records that a turn
+// writes.
 #include <testkit/catch.hpp>
 #include <testkit/cluster/scripted_node.hpp>
 

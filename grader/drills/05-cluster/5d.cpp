@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Your tests of 5d. Each needs a title of its own, and a tag of its own: [5d.my7], [5d.my-idea].
+// Write your tests of task 5d in this file. Give each test a unique title and a unique tag, such as
+// [5d.my7] or [5d.my-idea].
 //
-// Neither class has a clock or a log of its own. The test passes in the time, in milliseconds, and
-// calls applied() as the log would. So it can let a clock jump back, or apply an entry late.
+// TimestampWindow and RegionMap have no clock or log of their own. The test passes in the time, in
+// milliseconds, and calls applied() as the log would. So a test can make the clock jump back, or
+// apply an entry late.
 #include <testkit/catch.hpp>
 
 #include <patina/cluster/region_map.hpp>

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Your tests of 5e. Each needs a title of its own, and a tag of its own: [5e.my7], [5e.my-idea].
+// Write your tests of task 5e in this file. Give each test a unique title and a unique tag, such as
+// [5e.my7] or [5e.my-idea].
 //
 // A RegionMap is the client's cache of routes. report() adds a route to it: a region, with its
 // group, keys and epoch, and its leader. The task's functions do no I/O, so a test can call them

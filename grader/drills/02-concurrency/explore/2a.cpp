@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Your tests of 2a. Each needs a title of its own, and a tag of its own: [2a.my7], [2a.my-idea].
+// Write your tests of task 2a in this file. Give each test a unique title and a unique tag, such as
+// [2a.my7] or [2a.my-idea].
 //
-// The explorer runs the body again and again, each time in another order of its threads. It finds
-// deadlocks, lost wake-ups and races on an rt::cell by itself. Make all objects inside the body,
-// and write check(condition, "what must be true") there in place of CHECK. Two or three threads
-// with one or two calls each are enough.
+// The explorer runs the body (the lambda passed to explore()) many times, each time with another
+// interleaving of the threads. It detects deadlocks, lost wake-ups and data races on an rt::cell
+// automatically. Create all objects inside the body, and write check(condition, "what must be
+// true") there in place of CHECK. Two or three threads with one or two calls each are enough.
 #include <testkit/catch.hpp>
 #include <testkit/explore.hpp>
 
@@ -18,7 +19,8 @@
 
 using namespace testkit;
 
-// Its destructor writes, so it races with any read that is not ordered before it.
+// The destructor writes to `words`. So the explorer reports a data race if another thread's read is
+// not ordered before the destruction.
 struct Note {
   patina::rt::cell<int> words{7};
   ~Note() { words.set(0); }

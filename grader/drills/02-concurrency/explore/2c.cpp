@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Your tests of 2c. Each needs a title of its own, and a tag of its own: [2c.my7], [2c.my-idea].
+// Write your tests of task 2c in this file. Give each test a unique title and a unique tag, such as
+// [2c.my7] or [2c.my-idea].
 //
-// The explorer runs the body again and again, each time in another order of its threads. It finds
-// deadlocks, lost wake-ups and races on an rt::cell by itself. Make all objects inside the body,
-// and write check(condition, "what must be true") there in place of CHECK. Two or three threads
-// with one or two calls each are enough.
+// The explorer runs the body (the lambda passed to explore()) many times, each time with another
+// interleaving of the threads. It detects deadlocks, lost wake-ups and data races on an rt::cell
+// automatically. Create all objects inside the body, and write check(condition, "what must be
+// true") there in place of CHECK. Two or three threads with one or two calls each are enough.
 #include <testkit/catch.hpp>
 #include <testkit/explore.hpp>
 

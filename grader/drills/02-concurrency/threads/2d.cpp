@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Your tests of 2d. Each needs a title of its own, and a tag of its own: [2d.my7], [2d.my-idea].
+// Write your tests of task 2d in this file. Give each test a unique title and a unique tag, such as
+// [2d.my7] or [2d.my-idea].
 //
-// These tests have real threads; those in explore/ have the explorer's. A test that fails only now
-// and then makes a drill's count vary. A job captures nothing: it takes its data as arguments, and
-// lend() lends it a local.
+// These tests use real threads, while the tests in explore/ use the explorer's simulated threads.
+// Avoid flaky tests: they make the number of bugs that a drill catches vary from run to run. A
+// job's lambda must not capture anything. Pass the job's data as arguments, and use lend() to pass
+// a reference to a local variable.
 #include <testkit/catch.hpp>
 
 #include <patina/pool.hpp>
