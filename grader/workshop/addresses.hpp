@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Finds the network addresses at which guests can connect to a room.
+// Finds the network addresses at which guests can connect to a room (the workshop's server).
 //
 // Interface:
 //   published_addresses()                the addresses of the laptop that runs our container; empty

@@ -35,8 +35,9 @@ bool Board::take(const Json& report, Guest& guest) const {
   return has_changed;
 }
 
-// A pair is stuck at the first test of the path that it does not pass. It does not count if that
-// test has not really run, for example because the code is a stub or does not build.
+// Returns the test and rule at which the most pairs of guests are stuck. A pair is stuck at the
+// first test of the workshop's list that it does not pass. The pair is not counted if that test has
+// not really run, for example because the code is a stub or does not build.
 Json Board::most_stuck(const Roster& roster) const {
   // the number of pairs, by test and rule
   std::map<std::pair<std::string, std::string>, int> pairs;

@@ -26,9 +26,10 @@
 namespace grader::workshop {
 namespace {
 
-// Runs in the forked child, in which the descriptors from 3 on are free. It makes the assignment
-// readable on descriptor 3, opens /dev/null as descriptor 4, and limits the memory. The write
-// cannot block, because a pipe holds far more than an assignment.
+// Prepares the forked child to run a test program. Descriptors 3 and up must be closed, so that the
+// next ones opened are 3 and 4. Descriptor 3 becomes a pipe with the assignment (the text that
+// tells the program which test to run), and descriptor 4 becomes /dev/null. The child's memory is
+// limited too. The write cannot block, because a pipe holds far more than an assignment.
 void become_assigned(const std::string& assignment) {
   constexpr rlim_t data_bytes_max = rlim_t{1} << 30;
   const rlimit data{data_bytes_max, data_bytes_max};
@@ -52,7 +53,8 @@ Child::Child(std::vector<std::string> command, const std::string& assignment) {
   process_ = ::fork();
   if (process_ == 0) {
     ::prctl(PR_SET_PDEATHSIG, SIGKILL);
-    // The child also answers on this socket, so a learner's prints to stdout do no harm.
+    // The child's stdin is a socket, and the child writes its answers to that socket too. So
+    // anything that a learner prints to stdout cannot corrupt an answer.
     ::dup2(ends[1], STDIN_FILENO);
     ::closefrom(STDERR_FILENO + 1);
     if (!assignment.empty()) become_assigned(assignment);
@@ -100,7 +102,7 @@ int Child::stop() {
   return status;
 }
 
-// The sentences are those of labs/03-raft/include/patina/raft/invariants.hpp.
+// The texts below come from the assertions in labs/03-raft/include/patina/raft/invariants.hpp.
 std::string rule_of_assertion(const std::string& sentence) {
   if (has(sentence, "a vote is given once in a term")) return "raft.one-vote";
   if (has(sentence, "a leader only appends to its log")) return "raft.leader-append-only";

@@ -5,8 +5,8 @@
 //
 //   host_room                  host.cpp: ./grade room
 //   export_evening             talk_export.cpp: ./grade room --export
-//   join_room, leave_room,     guest.cpp: a guest's folder and the room
-//   raise_hand, deliver
+//   join_room, leave_room,     guest.cpp: a guest joins or leaves a room, asks for help, and
+//   raise_hand, deliver        sends test results to the room
 //   run_guest_node             guest_node.cpp: ./grade join --node
 //   take_home                  take_home.cpp: ./grade take-home
 //   serve_live                 live.cpp: ./grade play 03 live
@@ -26,7 +26,8 @@ inline constexpr int live_port = 7300;
 
 struct RoomOptions {
   std::string lab;  // if empty, the lab of the last room; 03 if there was none
-  // The node program that fills up the clusters. If empty, the reference is used, if there is one.
+  // The node program that runs the extra nodes of a cluster with too few guests. If this is empty,
+  // the reference solution is used, if it is available.
   std::string program;
   std::string course_address;  // the URL for git clone; if empty, the URL of the last room
   std::string listen = "0.0.0.0";
@@ -39,7 +40,7 @@ struct RoomOptions {
 int host_room(const Course& course, const RoomOptions& options);
 int export_evening(const Course& course, const RoomOptions& options);
 
-// What a guest's folder knows of the room that it has joined.
+// The room that a guest has joined, as it is stored in the guest's course folder.
 struct Membership {
   std::string address, token;
   std::string code = {};  // identifies the room when its address changes

@@ -145,7 +145,8 @@ void Finale::advance() {
 void Finale::run_local(Local& local, Clock::time_point now) {
   const auto [relay, id] = local.place;
   if (relay->is_held(id)) return;
-  // The relay stops a silent node. If its process is still fine, the host's machine was asleep.
+  // The relay marks a node as down if it has been silent for too long. If the node's process is
+  // still fine, the silence was caused by the host's machine sleeping, so start the node again.
   if (!relay->is_up(id) && local.process->fate().empty()) relay->start(id);
   Json reports = Json::array();
   for (const std::string& input : relay->take_inputs(id))

@@ -17,8 +17,9 @@
 //   finale.cut(), heal()                partition every cluster, and end the partitions
 //   finale.advance(), view()            pass on ticks and messages; return the JSON for the page
 //
-// A guest's node runs on the guest's laptop. Its `session` lasts as long as it has received every
-// answer from the host. In a new session the node restarts from its stored term and vote.
+// A guest's node runs on the guest's laptop, and polls the host. Its `session` stays the same until
+// an answer from the host is lost. Then a new session begins, in which the node restarts from its
+// stored term and vote.
 // Thread rule: one thread.
 #pragma once
 
@@ -84,7 +85,7 @@ class Finale {
 
   Roster& roster_;
   FinaleOptions options_;
-  std::string deal_;  // a name for the current deal, also used in its nodes' file names
+  std::string deal_;  // identifies this assignment to clusters; part of the nodes' file names
   std::list<Relay> relays_;
   std::map<std::int64_t, Remote> remotes_;
   std::vector<Local> locals_;

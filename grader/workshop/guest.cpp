@@ -101,7 +101,8 @@ int join_room(const Course& course, std::string address, std::string code,
   write_text(membership_file(course.root),
              address + " " + one_line(text_in(answer, "token")) + " " + one_line(code) + "\n");
 
-  // The outbox accepts verdicts only for the tests that it lists from the start.
+  // Write a line for each of the workshop's tests now, because test runs later append verdicts only
+  // for the tests that the outbox already lists.
   const auto done = LearnerProgress(course.root).tests();
   std::string outbox;
   for (const std::string& id : lab != nullptr ? path_and_bonus(*lab) : std::vector<std::string>())

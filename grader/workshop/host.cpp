@@ -30,7 +30,9 @@ namespace grader::workshop {
 namespace {
 
 constexpr const char* room_folder = ".grader/room";
-constexpr int sharers_behind_nat = 4;  // enough connections for a hundred nodes from one address
+// Guests behind a NAT share one address. This factor on the limits of an address allows enough
+// connections for a hundred nodes.
+constexpr int sharers_behind_nat = 4;
 
 class Room {
  public:
@@ -49,7 +51,7 @@ class Room {
       require_code(request, body);
       return respond({200, cached_view()});
     }
-    const InEnglish sent;  // sends English; each guest translates it locally
+    const InEnglish sent;  // answers are in English; each guest's program translates them
     if (request.path == "/join") return respond({200, dump(join(request, body))});
     Guest* const guest = guest_of(request);
     if (guest == nullptr) throw Refusal(401, say("workshop.unknown-token"));

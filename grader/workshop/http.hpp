@@ -49,7 +49,7 @@ struct HttpResponse {
   std::string headers = {};          // extra header lines, each ending in "\r\n"
 };
 
-// Thrown to reject a request. what() is the error message for the sender.
+// Thrown to reject a request. what() returns the error message for the client.
 struct Refusal : std::runtime_error {
   Refusal(int code, const std::string& sentence) : std::runtime_error(sentence), status(code) {}
   int status;

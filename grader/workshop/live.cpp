@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The page of ./grade play 03 live. The simulator runs in a child process (labs/03-raft/apps/live),
-// so the page outlives a crash of the learner's code. A run is fully determined by its seed, its
-// task and its script of actions.
+// Serves the page of ./grade play 03 live. The simulator runs in a child process
+// (labs/03-raft/apps/live), so the page keeps working if the learner's code crashes. A run is fully
+// determined by its seed, its task and its script of actions.
 #include <grader/course/catalogue.hpp>
 #include <grader/course/syntax/pattern.hpp>
 #include <grader/course/text.hpp>
@@ -172,7 +172,8 @@ int serve_live(const Course& course, LiveOptions options) {
     if (action == "save" || (run->is_broken() && !was_broken)) run->save();
     respond({200, dump(translated_view(run->view()))});
   };
-  // In a container, the published port is not reached through loopback.
+  // In a container, connections to the published port do not arrive on loopback. So
+  // PATINA_LIVE_LISTEN names another address to listen on.
   const char* const address = std::getenv("PATINA_LIVE_LISTEN");
   HttpServer server;
   const int port = server.listen(address != nullptr ? address : "127.0.0.1", options.port, handle);

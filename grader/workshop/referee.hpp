@@ -7,8 +7,8 @@
 // Interface:
 //   NodeReferee referee(id, nodes)   judges node `id` in a cluster of `nodes` nodes
 //   referee.judge(input, report)     returns the rule that the report breaks, if any
-//   may_relay(input, message)        false if this input is no reason to send the message, which
-//                                    would only keep the cluster busy
+//   may_relay(input, message)        true iff this input justifies sending the message. Other
+//                                    messages are dropped, as they only add traffic
 //   report_of(json, id, nodes)       parses a report; throws a Refusal if it is malformed
 //
 // Two leaders in one term would need two majorities, and these share a node. So either a node has
@@ -27,7 +27,8 @@
 
 namespace grader::workshop {
 
-// With the features of 3a all logs are empty, so these fields are all that a message has.
+// The finale uses only the features of task 3a, so all logs are empty, and a message needs no other
+// fields than these.
 struct RaftMessage {
   enum class Type : std::uint8_t { request_vote, vote_response, append_entries, append_response };
   Type type{};

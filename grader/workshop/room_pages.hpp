@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What a browser can GET from a room: the files of pages/, the lab's talk, and the games.
+// RoomPages: answers a browser's GET requests to a room. It serves the files of pages/, the lab's
+// talk, and the games.
 //
 // Interface:
 //   open_at(address)   builds the talk's pages, which show the room's address

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The game "You Are the Scheduler" as static files (docs/scheduler.md).
+// Builds the game "You Are the Scheduler" as static files, and exports or serves them
+// (docs/scheduler.md).
 //
 // Interface:
 //   scheduler_game(root, progress)   returns the page and the levels' graphs, and records the

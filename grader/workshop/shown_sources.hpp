@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The source files that the stepper may show: the labs' contracts, their public tests, and the
-// learner's own code and tests. The reference solution is shown only if the user has asked to step
-// through it.
+// ShownSources: the source files that the page of `./grade step TEST` may show. These are the labs'
+// contracts, their public tests, and the learner's own code and tests. The reference solution is
+// shown only if the user has asked to step through it.
 //
 // Interface: sources.add_to(view) removes the frames of all other files from the view's stacks. It
 // adds "sources", the text of the files that remain, and "edited", the name of a file that has
 // changed since the start. It also gives each value the name that it has in the source code.
-// Invariant: files are read at the start, when the program has just been built from them.
+// Invariant: the constructor reads all files, just after the test program has been built. So the
+// text that is shown matches the program, even if the learner edits a file later.
 // Thread rule: one thread.
 #pragma once
 

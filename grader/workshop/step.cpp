@@ -37,7 +37,8 @@ int serve_game(GameFiles files, const GameOpening& opening,
     if (!files.contains(name)) throw Refusal(404, say("workshop.http-unknown"));
     respond({200, files.at(name), media_type_of(name)});
   };
-  // In a container, the published port is not reached through loopback.
+  // In a container, connections to the published port do not arrive on loopback. So
+  // PATINA_LIVE_LISTEN names another address to listen on.
   const char* const address = std::getenv("PATINA_LIVE_LISTEN");
   HttpServer server;
   const int port = server.listen(address != nullptr ? address : "127.0.0.1", opening.port, handle);

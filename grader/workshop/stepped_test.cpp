@@ -56,9 +56,10 @@ struct TestOpening {
   Json trail;
 };
 
-// A schedule does not say which call of explore() it belongs to. This function picks the first call
-// that the schedule makes fail, and otherwise the call for which most of its moves are valid. Quiet
-// calls are picked last, because they are expected to fail.
+// A test may call explore() several times, and a schedule does not say which call it belongs to.
+// This function picks the first call that fails under the schedule, and otherwise the call in which
+// the most moves of the schedule are valid. Calls with the option is_quiet are picked last, because
+// the test expects them to fail.
 TestOpening opening_of(StoppedTest& program, const std::string& schedule) {
   const auto rank = [](const Json& trail) {
     return std::tuple(-trail.value("quiet", 0), trail.value("fails", 0),

@@ -6,8 +6,8 @@
 // The work consists of the files of the workshop's tasks, and any other file that the guest has
 // edited or added, such as that of a bonus task. The handout's remaining files are not copied: they
 // are the reference solution, and would solve the rest of the course for the guest.
-// Invariants: the handout is only read. Work in the clone is replaced only on request, and after it
-// has been backed up.
+// Invariants: the handout is never modified. The guest's work in the clone is replaced only if the
+// guest asks for that, and only after it has been backed up.
 #include <grader/course/catalogue.hpp>
 #include <grader/course/parts.hpp>
 #include <grader/course/starters/starter_files.hpp>

@@ -53,7 +53,8 @@ class Ring {
     return `M${this.rim(message.from, bend)}Q${bend.x} ${bend.y} ${this.rim(message.to, bend)}`;
   }
 
-  /** A message keeps to one side of its link, so that the two directions stay apart. @param {Message} message */
+  /** Returns where a message is drawn: beside its link, so that messages in opposite directions do not overlap.
+   * @param {Message} message */
   message(message, bend = 1) {
     // Place the message near its sender, before the first point where links cross.
     if (this.hasLanes) return this.lane(message, this.nodeRadius + 5.5);
@@ -62,7 +63,8 @@ class Ring {
     return { x: (a.x + b.x) / 2 + (b.y - a.y) * side, y: (a.y + b.y) / 2 - (b.x - a.x) * side };
   }
 
-  /** Where a line from the node towards `point` leaves it. @type {(id: number, point: Point) => string} */
+  /** Returns the point at which a line from the node's centre towards `point` crosses the node's edge.
+   * @type {(id: number, point: Point) => string} */
   rim(id, point) {
     const { x, y } = this.node(id);
     const part = (this.nodeRadius + 1) / (Math.hypot(point.x - x, point.y - y) || 1);
@@ -130,7 +132,8 @@ function drawMessage(ring, { messages }, message, selected, before) {
   return made;
 }
 
-/** The message flies into its receiver, or bursts. @type {(ring: Ring, message: Message) => Element} */
+/** Animates the end of a message: it flies into its receiver, or it bursts if it is lost.
+ * @type {(ring: Ring, message: Message) => Element} */
 function drawFate(ring, message) {
   const made = html("span", { class: "message leaving" }, tokenOf(message));
   const start = ring.style(ring.message(message));
@@ -157,7 +160,8 @@ export function drawBoard(frame, selected, harm, before) {
     ...oldestOf(before?.fates ?? []).map((message) => drawFate(ring, message)));
 }
 
-/** @param {number} id of a node that has lost power */
+/** Briefly darkens a node, to show that it restarts.
+ * @param {number} id */
 export function flicker(id) {
   const dark = { filter: "brightness(.2)", scale: 0.8, rotate: "-12deg", offset: 0.3 };
   byId("board").querySelectorAll(".node")[id - 1]?.animate([dark], 2 * flightMs);

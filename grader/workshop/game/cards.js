@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What a player reads: a level's goal, and the verdict at its end.
+// Draws the text cards for the player: a level's goal, and the verdict at the level's end.
 import { attacks, isTask, lesson } from "./levels.js";
 import { isWon } from "./position.js";
 import { button, drawBrief, drawLesson, drawWayOn, drawWin, heading, html, labelled, movesOf, say, setup } from "./shell.js";

@@ -35,7 +35,8 @@ const movesOfMessage = (operands) => [`deliver ${operands}`, `deliver ${operands
 /** @param {string} move */
 const nameOf = (move) => (move.endsWith(" twice") ? "twice" : move.split(" ")[0]);
 
-/** The messages that wait on one link, if there are several: the board shows only one of them.
+/** Draws all messages that are in flight on the selected message's link, if there are several. The board itself shows
+ * only one message on each link.
  * @type {(position: Position, selected: string) => Element[]} */
 function drawQueue({ view: { now: { messages } } }, selected) {
   const chosen = messages.find((message) => operandsOf(messages, message) === selected);

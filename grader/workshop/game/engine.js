@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Asks the C++ code for the view of a script: in WebAssembly, or through the grader.
+// Asks the C++ code to play a script and to return the resulting view. That code runs either as WebAssembly in the
+// browser, or as a native program on the learner's machine.
 import { askProgram, ProgramFailure, say, setup } from "./shell.js";
 import { viewFrom } from "./view.js";
 
@@ -16,13 +17,14 @@ let compiled;
 /** @type {(request: string) => Promise<Answer>} */
 async function askWebAssembly(request) {
   const instance = compiled ?? await (await import(new URL("raft.js", import.meta.url).href)).default();
-  compiled = undefined; // an instance that aborts is of no further use
+  compiled = undefined; // if the call below aborts, the next request must create a new instance
   const answer = instance.ccall("view", "string", ["string"], [request]);
   compiled = instance;
   return JSON.parse(answer);
 }
 
-/** Throws an error whose message is for the player. @type {(raft: string, script: string) => Promise<View>} */
+/** Plays the script and returns its view. If that fails, it throws an error with a message for the player.
+ * @type {(raft: string, script: string) => Promise<View>} */
 export async function viewOf(raft, script) {
   if (new Blob([script]).size > scriptBytesMax) throw new Error(say("trouble.size", scriptBytesMax));
   const ask = setup.native ? askProgram : askWebAssembly;

@@ -4,7 +4,8 @@
 // The levels: "0" is the lesson, "1" to "8" are the Rafts of task 3j, "free" is a correct Raft, and "3a" to "3i" are a
 // correct Raft with only the features up to that task. Their texts are in en.json and zh.json.
 
-/** The lengths are those of labs/03-raft/tests/3j/attacks.cpp. `report` is the real bug's path on GitHub.
+/** The levels with a bug. `shortest` is the length of the shortest known attack, as in
+ * labs/03-raft/tests/3j/attacks.cpp. `report` is the GitHub path of a report of the same bug in a real system.
  * @type {Map<string, {shortest: number, goal: string, report: string, opening?: string}>} */
 export const attacks = new Map([
   ["1", { shortest: 5, goal: "leaders", report: "mgodave/barge/issues/5" }],

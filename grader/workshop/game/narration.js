@@ -8,10 +8,12 @@ import { committedIn, entriesOf, entryAt, firstMissing, isOldLeader, lastIndexOf
 /** @import {Sentence} from "./reasons.js" */
 /** @import {Frame, RaftNode, Read, View} from "./view.js" */
 
-/** A phone has room for about this many sentences. Only sentences that give no reason are dropped to fit. */
+/** A phone has room for about this many sentences. If there are more, the narration drops sentences that only describe
+ * a change, and keeps those that explain a reason. */
 const sentencesMax = 3;
 
-/** The one change of a node that matters most. @type {(was: RaftNode, now: RaftNode) => Sentence[]} */
+/** Describes the most important change of a node between `was` and `now`, if there is any.
+ * @type {(was: RaftNode, now: RaftNode) => Sentence[]} */
 function changeOf(was, now) {
   const isNewTerm = now.term !== was.term;
   if (now.role !== "follower" && (now.role !== was.role || isNewTerm)) return [[`story.${now.role}`, now.id, now.term]];
@@ -33,7 +35,8 @@ function afterRestart(was, now) {
   return told;
 }
 
-/** Why an answer that did no harm is not stale. @type {(read: Read, frame: Frame) => Sentence[]} */
+/** Describes a node's answer to a read, and explains why that answer does not count as a stale read.
+ * @type {(read: Read, frame: Frame) => Sentence[]} */
 function afterAnswer({ node, index, refused }, frame) {
   if (refused) return [[frame.nodes[node - 1].role === "leader" ? "story.unread" : "why.unread", node]];
   const newest = frame.nodes.reduce((one, other) => (other.commit > one.commit ? other : one));
@@ -45,7 +48,8 @@ function afterAnswer({ node, index, refused }, frame) {
   return [answer, index < newest.commit ? ["why.empty-entry", index + 1] : ["why.fresh"]];
 }
 
-/** What the command itself did, before any message. @type {(view: View, words: string[]) => Sentence[]} */
+/** Describes the direct effect of the last command, before any message was delivered.
+ * @type {(view: View, words: string[]) => Sentence[]} */
 function deedOf({ frames, now, arrivals }, [verb, id]) {
   const [was, node] = [frames[0], now].map(({ nodes }) => nodes[Number(id) - 1]);
   if (verb === "back") return [["story.back"]];
@@ -115,7 +119,8 @@ function topicOf([id, node, other]) {
 const distinct = (sentences) =>
   sentences.filter((sentence, at) => sentences.findIndex((other) => topicOf(other) === topicOf(sentence)) === at);
 
-/** `goal` is the level's, as in levels.js. @type {(view: View, level: string, goal: string) => Sentence[]} */
+/** Returns the sentences that narrate the last move. `goal` is the level's goal, as in levels.js.
+ * @type {(view: View, level: string, goal: string) => Sentence[]} */
 export function storyOf(view, level, goal) {
   const { frames, now, commands, arrivals, harm } = view;
   if (frames.length < 2) return [["story.start"]];
@@ -138,7 +143,8 @@ export function storyOf(view, level, goal) {
   return told.length > 0 ? told : [["story.nothing"]];
 }
 
-/** How a right Raft would differ now, after the same moves. @type {(view: View, goal: string) => Sentence | undefined} */
+/** Returns a sentence on how a correct Raft would differ after the same moves.
+ * @type {(view: View, goal: string) => Sentence | undefined} */
 export function clueOf({ now, right, harm }, goal) {
   if (right.length === 0 || harm) return undefined;
   for (const [at, should] of right.entries()) {

@@ -52,7 +52,8 @@ export function sentenceOf(message) {
 /** @type {(messages: Message[], message: Message) => Message[]} */
 export const onLinkOf = (messages, { from, to }) => messages.filter((other) => other.from === from && other.to === to);
 
-/** How `deliver` and `lose` name this one message. @type {(messages: Message[], message: Message) => string} */
+/** Returns the arguments with which the commands `deliver` and `lose` select this message, such as "1 2 nth=2".
+ * @type {(messages: Message[], message: Message) => string} */
 export function operandsOf(messages, message) {
   const queue = onLinkOf(messages, message);
   return `${message.from} ${message.to}${queue.length > 1 ? ` nth=${queue.indexOf(message) + 1}` : ""}`;

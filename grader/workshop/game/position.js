@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Turns a level and a script into a position, and says what the position means for the player.
+// Plays a level's script to get a position (the game's state after some moves), and decides whether that position is
+// won or over.
 import { viewOf } from "./engine.js";
 import { attacks, lesson } from "./levels.js";
 import { ProgramFailure, troubleOf } from "./shell.js";
@@ -34,8 +35,8 @@ export async function positionAt(level, commands, at) {
   return view.played < at ? positionAt(level, commands, view.played) : { level, commands, at, view };
 }
 
-/** Finds the last position before the program fails. It tries the commands from the first one on, so that it runs a
- * command that hangs only once: each such try takes five seconds.
+/** Finds the last position before the program crashes or hangs. It adds the commands one at a time from the start, so
+ * that the failing command runs only once. That matters, because each run that hangs takes five seconds.
  * @type {(level: string, script: string) => Promise<Position>} */
 async function positionBeforeFailure(level, script) {
   const commands = script.split(/[;\n]/).map((command) => command.trim()).filter(Boolean);

@@ -15,7 +15,7 @@ function whyNoVote({ message, was }, level) {
   if (was.term === term && was.vote === to) return ["why.voted-self", to, from, term];
   if (was.term === term && was.vote && was.vote !== from) return ["why.voted", to, from, term, was.vote];
   const lastTerm = entriesOf(was).at(-1)?.term ?? 0;
-  // Raft 3 looks only at the length, as its mission says.
+  // The Raft of level 3 compares logs only by their length, as that level's description tells the player.
   const isByLength = level === "3" || message.log_term === lastTerm || message.index === 0;
   if (message.index < lastIndexOf(was) && isByLength) return ["why.log-shorter", to, from];
   if (message.log_term < lastTerm) return ["why.log-older", to, from, message.log_term, lastTerm];
@@ -35,7 +35,8 @@ function whyFollower({ message: { from, to, term, type }, was }, end) {
   return winner ? ["why.taken", to, term, winner] : ["why.outvoted", to, term];
 }
 
-/** Describes a message's setbacks for the player: a refusal, a node that steps down, or an overwritten entry.
+/** Explains what went wrong for a node because of this message: the receiver refused the request, stepped down, or
+ * overwrote an entry.
  * @type {(arrival: Arrival, end: Frame, level: string) => Sentence[]} */
 export function setbacksOf(arrival, end, level) {
   const { message, was, now, sent } = arrival;

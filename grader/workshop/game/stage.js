@@ -20,7 +20,9 @@ export function select(subject) {
   selected = subject;
 }
 
-/** A selected message may be gone: then its receiver is selected. @type {(next: Position, previous?: Position) => void} */
+/** Updates the selection for a new position. If a message was selected, its receiver is selected instead, because the
+ * message may be gone. After `deliver ... twice`, the remaining copy is selected.
+ * @type {(next: Position, previous?: Position) => void} */
 export function keepSelection(next, previous) {
   const [node, receiver = node] = next.level === previous?.level ? selected.split(" ") : ["1"];
   const { nodes, messages } = next.view.now;
@@ -29,7 +31,8 @@ export function keepSelection(next, previous) {
   if (duplicated && messages.some((each) => operandsOf(messages, each) === duplicated)) selected = duplicated;
 }
 
-/** The node or the message that offers this move once it is selected. @param {string} command */
+/** Returns the node or message on the board that the player must select to get the button for this move.
+ * @param {string} command */
 export function wayTo(command) {
   const [verb, node, receiver] = command.split(" ");
   if (verb === "back") return document.querySelector("#board .away");

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Draws the story of the last move, the clue and the logs.
+// Draws the narration of the last move, the clue on how a correct Raft would differ, and the nodes' logs.
 import { attacks } from "./levels.js";
 import { clueOf, storyOf } from "./narration.js";
 import { html, language, say } from "./shell.js";
@@ -24,7 +24,7 @@ function drawEntry(node, index, harm) {
   const mark = harm?.index === index && harm.node === node.id ? "harmed" : "";
   if (index <= node.snapshot) return html("td", { class: "entry committed" }, say("log.snapshot"));
   if (!entry) return html("td", { class: mark }, mark && "✕");
-  // This is the default value of an entry for which the script gave none.
+  // If the script gave no value for an entry, the entry has the default value "INDEX:TERM". It is drawn as a dot.
   const isFiller = entry.value === `${index}:${entry.term}`;
   const isCommitted = index <= node.commit;
   const value = entry.value ? html("b", {}, isFiller ? "•" : entry.value) : html("i", {}, say("log.empty"));

@@ -70,7 +70,8 @@ export const entryAt = (node, index) => entriesOf(node)[index - node.snapshot - 
 /** @param {RaftNode} node */
 export const lastIndexOf = (node) => node.snapshot + entriesOf(node).length;
 
-/** The first entry of `one` that `other` lacks, or has from another term. @type {(one: RaftNode, other: RaftNode) => number | undefined} */
+/** Returns the index of the first entry in the log of `one` that `other` lacks, or has with a different term.
+ * @type {(one: RaftNode, other: RaftNode) => number | undefined} */
 export const firstMissing = (one, other) =>
   entriesOf(one).find(({ index, term }) => index > other.snapshot && entryAt(other, index)?.term !== term)?.index;
 

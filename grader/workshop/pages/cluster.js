@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Draws a Raft cluster under its narration: for the finale, the live page and the slides.
+// Draws a Raft cluster, with a short description of its state above it. The finale, the live page and the slides all
+// use this picture.
 import { html, prefersStillness, redraw, svg } from "./dom.js";
 import { hasQuorum, isCut, narrate, quorumOf, roleOf, sidesOf } from "./story.js";
 import { nameOf, say } from "./words.js";
@@ -18,14 +19,17 @@ const length = 2 * panel + gap;
 const glideMs = 800;
 
 const isUpright = () => innerWidth < innerHeight;
-/** The panels lie side by side, and on a phone one above the other. @type {(along: number, across: number) => Point} */
+/** Converts a position along and across the row of panels to x and y. The panels lie side by side, but on an upright
+ * screen they are stacked.
+ * @type {(along: number, across: number) => Point} */
 const turn = (along, across) => (isUpright() ? { x: across, y: along } : { x: along, y: across });
 /** @type {(from: Point, to: Point, part: number) => Point} */
 const between = (from, to, part) => ({ x: from.x + (to.x - from.x) * part, y: from.y + (to.y - from.y) * part });
 /** @param {Point} point */
 const moveTo = ({ x, y }) => `translate(${x} ${y})`;
 
-/** Each node's place, by its id: one ring, or a ring on each side. @param {RaftNode[][]} sides */
+/** Returns each node's position, indexed by its id. The nodes form one ring, or one ring on each side of a partition.
+ * @param {RaftNode[][]} sides */
 function layOut(sides) {
   /** @type {(Point & {isTop: boolean})[]} */
   const places = [];
@@ -101,7 +105,7 @@ function markOf(message) {
   return message.entries ? `${message.entries}` : "♥";
 }
 
-/** On a cut link a message gets as far as the cut, and dies there.
+/** Draws a message in flight. On a cut link, the message travels only as far as the cut, and is shown as lost there.
  * @type {(view: View, message: Message, places: Point[], sinceMs: number) => Element[]} */
 function drawMessage(view, message, places, sinceMs) {
   const part = prefersStillness ? 0.6 : Math.max(0, 1 - (message.left_ms - sinceMs) / view.delay_ms);

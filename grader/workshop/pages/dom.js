@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What the scripts of these pages share. All text enters a page as text, never as markup.
+// DOM and HTTP helpers for the workshop's pages. They insert all text as text nodes, and never parse it as HTML.
 
 /** @typedef {Record<string, string | number | boolean>} Attributes */
 /** @typedef {(tag: string, attributes?: Attributes, ...children: (Node | string)[]) => Element} Maker */

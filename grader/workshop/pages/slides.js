@@ -16,7 +16,8 @@ import { say } from "./words.js";
 /** @type {(type: string, from: number, ...targets: number[]) => Message[]} */
 const send = (type, from, ...targets) => targets.map((to) => ({ type, from, to, granted: true, left_ms: 40 }));
 
-/** `states` has each node's role and term. @type {(states: string, messages: Message[], cuts?: number[][]) => View} */
+/** Builds a picture of a cluster. `states` lists each node's role and term, such as "leader 1, follower 1".
+ * @type {(states: string, messages: Message[], cuts?: number[][]) => View} */
 function scene(states, messages, cuts = []) {
   const nodes = states.split(", ").map((state, i) => {
     const [role, term] = state.split(" ");
@@ -37,7 +38,8 @@ const scenes = {
     [2, 3, 4].flatMap((id) => [[1, id], [id, 5]])),
 };
 
-/** The program, and beside it a lane for each thread. @param {Run} run */
+/** Draws a recorded run: the program's code, and beside it a column of steps for each thread.
+ * @param {Run} run */
 function drawRun({ code, steps, verdict }) {
   const threads = [...new Set(steps.map((step) => step.thread))].sort();
   const rows = steps.map((step) => {

@@ -22,14 +22,17 @@ const reachOf = (view, node) => view.nodes.filter(({ id, role }) => role !== "do
 /** @type {(view: View, node: RaftNode) => boolean} */
 export const hasQuorum = (view, node) => node.role !== "down" && reachOf(view, node) >= quorumOf(view);
 
-/** A leader is stale if it has lost its quorum, or has a successor.
+/** Returns the role to display. A leader is shown as "stale" if it cannot reach a quorum, or if there is a leader with
+ * a higher term.
  * @type {(view: View, node: RaftNode) => string} */
 export function roleOf(view, node) {
   const hasSuccessor = view.nodes.some((other) => other.role === "leader" && other.term > node.term);
   return node.role === "leader" && (hasSuccessor || !hasQuorum(view, node)) ? "stale" : node.role;
 }
 
-/** The two sides of a clean cut, the smaller one first; otherwise all nodes as one side. @param {View} view */
+/** If the cuts split the cluster into two separate sides, returns both sides, the smaller one first. Otherwise returns
+ * all nodes as one side.
+ * @param {View} view */
 export function sidesOf(view) {
   const near = view.nodes.filter(({ id }) => !isCut(view, 1, id));
   const far = view.nodes.filter(({ id }) => isCut(view, 1, id));
@@ -62,8 +65,9 @@ export function narrate(view) {
   return story("warn", say("story.stands", who(candidate), candidate.term), say("story.needs", quorum, count));
 }
 
-/** What the host should do about nodes that have left or were ejected, since no button restarts those.
- * Empty while every cluster has a quorum and a node to spare. @param {View[]} clusters */
+/** Returns advice for the host about nodes that have left or were ejected, because no button restarts such nodes.
+ * Returns "" while every cluster has a quorum and a node to spare.
+ * @param {View[]} clusters */
 export function adviceFor(clusters) {
   const troubles = clusters.flatMap((view, i) => {
     const gone = view.nodes.filter((node) => node.role === "down" && !node.is_stopped).length;

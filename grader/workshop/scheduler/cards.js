@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What a player reads: a level's story and goal, and the verdict at its end, with the fix.
+// Draws the text cards for the player: a level's story and goal, and at the level's end the verdict and the bug's fix.
 import { bodyOf, differences, fileAndLine, highlighted } from "./code.js";
 import { isWon } from "./engine.js";
 import { hasFailed, schedulesOf } from "./graph.js";
@@ -28,7 +28,8 @@ function drawTestMission({ level, commands }) {
     html("div", { class: "row" }, weak, ...choices, test.notice === "step.opened" ? button("script", "", "", say("test.failure")) : "")];
 }
 
-/** In the level with a stack: the nodes that `top` leads to now. @param {Position} position */
+/** Draws the linked list that starts at `top`. Only the level about a lock-free stack has such a list.
+ * @param {Position} position */
 function drawStack({ view }) {
   const valueOf = (/** @type {string} */ wanted) => view.values.find(({ name }) => name === wanted)?.value;
   if (valueOf("next[1]") === undefined) return [];
@@ -67,7 +68,8 @@ function drawSchedules(level) {
     isCut ? html("p", {}, say("schedules.first", shown.length)) : "", html("div", { class: "schedules" }, ...buttons));
 }
 
-/** The lines that change. If both threads get the same change, it is shown once. @param {string} level */
+/** Draws the diff between the buggy and the fixed code. If both threads get the same change, it is shown once.
+ * @param {string} level */
 function drawFix(level) {
   const changes = [0, 1].map((thread) =>
     differences(bodyOf(graphOf(level).code[thread]), bodyOf(graphOf(`${level}-fixed`).code[thread])));

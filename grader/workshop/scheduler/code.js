@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Which lines a thread's panel shows, and how a line of C++ is drawn.
+// Chooses the lines of code that a thread's panel shows, and highlights their C++ syntax.
 import { hasFailed } from "./graph.js";
 import { html } from "./shell.js";
 
@@ -32,10 +32,11 @@ export function unindented(lines) {
   return lines.map((line) => line.slice(margin));
 }
 
-/** A level's function without its head and its closing brace. @param {Code} code */
+/** Returns the body of a thread's function, without the signature and the closing brace.
+ * @param {Code} code */
 export const bodyOf = ({ lines }) => unindented(lines.slice(0, -1));
 
-/** Each line with "+" if only `after` has it, "-" if only `before` has it, and otherwise " ".
+/** Computes a diff. Each line gets the sign "+" if only `after` has it, "-" if only `before` has it, and otherwise " ".
  * @type {(before: string[], after: string[]) => {sign: string, line: string}[]} */
 export function differences(before, after) {
   if (before.length === 0) return after.map((line) => ({ sign: "+", line }));
@@ -46,8 +47,9 @@ export function differences(before, after) {
   return added.length < removed.length ? added : removed;
 }
 
-/** Returns the stack that a thread's panel shows. After a failure, this is the stack at which the thread broke the
- * rule. If that has no line of the learner's code, it is the stack of the thread's last operation in that code.
+/** Returns the stack that a thread's panel shows. After a failure, this is the thread's stack at the failure. If that
+ * stack has no line of the learner's code, the function returns the stack of the thread's last operation in the
+ * learner's code, and sets `isPast`.
  * @type {(view: View, thread: number) => {stack: string[], isPast: boolean}} */
 export function stackOf(view, thread) {
   const { stack } = view.threads[thread];

@@ -57,7 +57,8 @@ function commandsOf(script) {
   return opening ? [opening, ...moves] : [...moves];
 }
 
-/** The shell asks for the lesson in place of a level that does not exist. The stepper has only its test.
+/** Opens a script at move number `at`. When one test is being stepped through, `level` is ignored: the shell may pass
+ * the lesson's level "0" as a fallback, but only that test exists.
  * @type {(level: string, script: string, at: number) => Promise<Position>} */
 export async function openScript(level, script, at) {
   const commands = commandsOf(script || (isStepper() ? setup.script ?? "" : ""));
@@ -72,8 +73,9 @@ export async function openScript(level, script, at) {
   return positionAt(level, commands, Math.min(at, commands.length));
 }
 
-/** Makes the thread's plain moves for as long as it is at this place, or in a function that was called from there.
- * It stops when a thread has started, because the player then has a new choice.
+/** Runs one source line of a thread. It repeats the thread's default move while the thread is at `place`, or in a
+ * function that was called from there. It stops early when a new thread has started, because the player then has a new
+ * choice.
  * @type {(thread: number, place: string) => Promise<void>} */
 export async function runLine(thread, place) {
   /** @type {Position} */

@@ -23,7 +23,8 @@ export const hasFailed = ({ end }) => !["", "passed", "spin", "stub"].includes(e
 /** @type {(graph: Graph, offer: Offer) => State} */
 export const stateAfter = ({ states }, { to = 0 }) => states[to];
 
-/** Stops before the first move that is not possible, as the native view does.
+/** Plays the moves in the graph, and returns the resulting view. Like the C++ code, it stops before the first move that
+ * is not possible.
  * @type {(graph: Graph, moves: string[]) => View} */
 export function viewIn(graph, moves) {
   let state = graph.states[graph.states.length - 1];
@@ -37,13 +38,15 @@ export function viewIn(graph, moves) {
   return { ...state, played: past.length, past };
 }
 
-/** Every way from the state to an end. @type {(graph: Graph, state?: State) => Schedule[]} */
+/** Returns every schedule that leads from `state` to the program's end.
+ * @type {(graph: Graph, state?: State) => Schedule[]} */
 export function schedulesOf(graph, state = viewIn(graph, [])) {
   if (state.offers.length === 0) return [{ moves: [], fails: hasFailed(state) }];
   return state.offers.flatMap((offer) => schedulesOf(graph, stateAfter(graph, offer))
     .map(({ moves, fails }) => ({ moves: [offer.move, ...moves], fails })));
 }
 
-/** The index of the move after which no schedule fails any more, or -1. @type {(graph: Graph, moves: string[]) => number} */
+/** Returns the index of the first move after which the bug can no longer be triggered, or -1 if there is no such move.
+ * @type {(graph: Graph, moves: string[]) => number} */
 export const fatalMoveOf = (graph, moves) =>
   moves.findIndex((_, at) => !schedulesOf(graph, viewIn(graph, moves.slice(0, at + 1))).some(({ fails }) => fails));

@@ -13,7 +13,8 @@ export const puzzles = ["9", "10", "11"];
 export const numbered = ["1", "2", "3", "4", "5", "6", "7", "8", ...puzzles];
 export const lesson = ["a", "b", "a", "b"];
 
-/** By level: with the bug, and fixed. @type {Graph[][]} */
+/** Each level's two graphs: first for the buggy program, and then for the fixed program.
+ * @type {Graph[][]} */
 let graphs = [];
 
 /** The test's description, which ../stepped_test.cpp serves as test.json. */

@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What an event, a move or a thread's state is called, in the page's language.
+// Describes events, moves and the states of threads, in the page's language.
 import { isStepper } from "./levels.js";
 import { html, say } from "./shell.js";
 
 /** @import {Event, View} from "./graph.js" */
 
-/** "A" in a level, and the explorer's number in a test. @param {number} thread */
+/** Returns a thread's short name: a letter such as "A" in a level, and the explorer's thread number in a test.
+ * @param {number} thread */
 export const markOf = (thread) => (isStepper() ? String(thread) : String.fromCharCode(65 + thread));
 
 /** @param {number} thread */
@@ -19,13 +20,16 @@ export const colourOf = (thread) => `t${thread % 4}`;
 /** @type {(thread: number, more?: string) => Element} */
 export const beadOf = (thread, more = "") => html("span", { class: `bead ${colourOf(thread)}` }, markOf(thread) + more);
 
-/** A move with an outcome of its own, such as an old value, has an asterisk. @param {string} move */
+/** Draws a move as its thread's coloured mark. The mark gets an asterisk if the move chooses a special outcome, such as
+ * a load that returns an old value.
+ * @param {string} move */
 export const beadOfMove = (move) => beadOf(move.charCodeAt(0) - 97, move.length > 1 ? "*" : "");
 
 /** Text in backquotes becomes code. @type {(text: string) => (Node | string)[]} */
 export const withCode = (text) => text.split("`").map((part, at) => (at % 2 ? html("code", {}, part) : part));
 
-/** Two objects of one name are told apart by their numbers. @type {(view: View, object: string) => string} */
+/** Returns an object's name in the source code. If several objects have that name, the object's number is appended.
+ * @type {(view: View, object: string) => string} */
 export function objectName({ values }, object) {
   const name = values.find((value) => value.object === object)?.name;
   if (!name) return object;
@@ -47,7 +51,8 @@ export function kindOf({ name, value, note }) {
   return name.replace(" ", "-");
 }
 
-/** The sentence `${prefix}.KIND` about the event, or nothing. @type {(prefix: string, view: View, event: Event) => string} */
+/** Returns the sentence with the id `${prefix}.KIND` for this event, or "" if there is no such sentence.
+ * @type {(prefix: string, view: View, event: Event) => string} */
 function sayOf(prefix, view, event) {
   const id = `${prefix}.${kindOf(event)}`;
   const [before, after] = event.value.replace(", not exchanged", "").split(" -> ");
@@ -65,7 +70,8 @@ export function sentenceOf(view, event) {
   return isStepper() && order ? text.replace(/[.。]$/, ` (${order})$&`) : text;
 }
 
-/** A few words for a button, where a step has several outcomes. @type {(view: View, event: Event) => string} */
+/** Returns the label of a button that chooses one of several possible outcomes of a step.
+ * @type {(view: View, event: Event) => string} */
 export const outcomeOf = (view, event) => sayOf("outcome", view, event) || `${event.name} ${event.value}`;
 
 /** @type {(view: View, number: number) => string} */

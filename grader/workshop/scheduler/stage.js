@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Fills the stage: the shared values, the threads, and what the last move has done.
+// Draws the stage: the shared values, the threads, and a description of the last move.
 import { firstMove, playedMoves } from "./engine.js";
 import { fatalMoveOf, hasFailed } from "./graph.js";
 import { graphOf, isStepper, numbered, numberOf, puzzles } from "./levels.js";
@@ -26,7 +26,8 @@ function textOf({ object, gone, value, threads }) {
   return kind === "block" ? say("value.alive") : value;
 }
 
-/** A test may have many values, so those that are gone or unknown show only when they were just used.
+/** Draws the shared values. A test may have many, so a value that is destroyed or unknown is shown only if the last
+ * move used it.
  * @param {Position} position */
 function drawValues(position) {
   const { view } = position;
@@ -51,8 +52,9 @@ function toldEvents(view, allEvents) {
   return [beadOf(events[0].thread), " ", ...withCode(told.map((event) => sentenceOf(view, event)).join(" ").replace(/^[AB] /, ""))];
 }
 
-/** Says that the level can no longer be won, and why. A puzzle says so only at its end, and other levels at once. The
- * reason is looked up by the fatal event's thread and kind, then by its kind alone, and then by its variable.
+/** Tells the player that the level can no longer be won, and why. A puzzle level says so only when its run has ended,
+ * and other levels say so at once. The explanation depends on the event that ruled out the win: its text is looked up
+ * by that event's thread and kind, then by the kind alone, and then by the event's variable.
  * @param {Position} position */
 function drawSetback(position) {
   const { level, view } = position;
@@ -81,7 +83,8 @@ function drawStory(position) {
   return [told, ...(isTold ? [html("p", { class: "banner faint" }, say(`end.${view.end}`))] : drawSetback(position))];
 }
 
-/** Each past move leads back to the position after it. @param {Position} position */
+/** Draws the list of past moves. A click on a move goes back to the position after that move.
+ * @param {Position} position */
 function drawPast({ view }) {
   const skipped = view.played - view.past.length;
   const moves = view.past.map((events, at) => html("li", {}, button("go", firstMove() + skipped + at + 1, "", ...toldEvents(view, events))));
@@ -90,7 +93,9 @@ function drawPast({ view }) {
     button("copy-link", "", "", say("script.link"))];
 }
 
-/** A value flies from the thread to the shared variable, or the other way. @param {Event} [event] */
+/** Animates an event: for a store, the value flies from the thread to the shared variable, and for a load it flies
+ * back.
+ * @param {Event} [event] */
 function animate(event) {
   const tile = [...byId("values").children].find((each) => each.getAttribute("data-object") === event?.object);
   if (!event?.value || !tile || prefersStillness) return;

@@ -44,7 +44,9 @@ const lineButtons = (offer, place) => [
   button("line", `${offer.thread} ${place}`, "run", iconOf(playIcon), say("do.line")),
   moveButton(offer, "", say("do.operation"))];
 
-/** A line with one operation has one button. @type {(position: Position, thread: number) => Element[]} */
+/** Returns the buttons of a thread in a level. A line with one operation gets a single button. A line with several gets
+ * one button for the whole line, and one for the next operation.
+ * @type {(position: Position, thread: number) => Element[]} */
 function levelButtons({ level, view }, thread) {
   const offers = view.offers.filter((offer) => offer.thread === thread);
   const [place] = view.threads[thread].stack;

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// A position in the page's address: #level=1&script=campaign+1;stabilize&at=1. Without `at`, all commands are played.
-// Nothing here needs a browser.
+// Encodes a position in the page's URL, such as #level=1&script=campaign+1;stabilize&at=1. `at` is the number of
+// commands that are played. Without `at`, all commands are played. Nothing here needs a browser.
 import { scriptOf } from "./game.js";
 
 /** @import {Position} from "./game.js" */
-/** @typedef {{native?: boolean, course?: string, address?: string}} Place the fields of setup.json that say where */
+/** The fields of setup.json that say where the game is served.
+ * @typedef {{native?: boolean, course?: string, address?: string}} Place */
 /** @typedef {{href: string, hostname: string}} Page */
 
 /** @param {Position} position */
@@ -28,7 +29,8 @@ export function fieldsOf(address) {
 const isOnSite = ({ course, address }, page) =>
   course !== undefined && page.href.startsWith(new URL(course === "/" && address ? address : course, page.href).href);
 
-/** Where a friend can open this game. A room's or a laptop's own address is of no use outside its network.
+/** Returns a URL at which other people can open this game, if there is one. The local address of a room or a laptop
+ * does not count, because it does not work outside that network.
  * @type {(place: Place, page: Page) => string | undefined} */
 export function publicAddressOf(place, page) {
   if (place.native) return undefined;

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Buttons, their icons, and the keyboard's focus on them. play.js acts on `data-do` and `data-with`.
+// Creates buttons and icons, and keeps the keyboard focus when buttons are redrawn. On a click, play.js runs the action
+// that the button's `data-do` names, with `data-with` as the argument.
 import { byId, html, svg } from "./dom.js";
 import { say } from "./words.js";
 
-/** @type {(path: string, name?: string) => Element} the path is in a square of 24 units */
+/** Draws an icon from an SVG path whose coordinates lie in a square of 24 by 24 units.
+ * @type {(path: string, name?: string) => Element} */
 export const iconOf = (path, name = "") =>
   svg("svg", { class: `icon ${name}`, viewBox: "0 0 24 24", "aria-hidden": true }, svg("path", { d: path }));
 

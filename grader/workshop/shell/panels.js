@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The parts of the page around the stage. A game builds its mission and its verdict from the first half of this file.
+// Draws the parts of the page around the stage. Games use the functions up to drawWin() to build their cards for a
+// level's goal (the mission) and for its result (the verdict).
 import { button, iconOf } from "./buttons.js";
 import { html } from "./dom.js";
 import { firstMoveOf, game, movesOf } from "./game.js";
@@ -33,7 +34,8 @@ export function drawBrief(level, brief, goal) {
     ...(isNewcomer ? [button("level", "0", "invitation", say("mission.new"))] : [])];
 }
 
-/** Leads to the next level that is not won yet. @param {string} level */
+/** Draws a button that leads to the next level that is not won yet.
+ * @param {string} level */
 export function drawWayOn(level) {
   const open = game.levels.filter((other) => other !== level && !best[other]);
   const next = open.find((other) => game.levels.indexOf(other) > game.levels.indexOf(level)) ?? open[0];
@@ -41,7 +43,8 @@ export function drawWayOn(level) {
   return labelled(say("win.all"), setup.course ? html("a", { href: setup.course }, say("win.course")) : "");
 }
 
-/** The top of a win's verdict: what happened, the score, and the ways on. `advice` shows if the win earns no star.
+/** Draws the top of the card for a win: what happened, the score, and the buttons to go on. `advice` is shown only if
+ * the win took more moves than the shortest known win.
  * @type {(position: Position, title: string, how: Element, advice?: string) => Element[]} */
 export function drawWin(position, title, how, advice) {
   const { level } = position;

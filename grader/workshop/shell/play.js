@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Turns clicks and addresses into positions, one at a time. It owns the current position.
+// Handles clicks and URL changes one at a time, and turns each into a new position. This module owns the current
+// position.
 import { addressOf, fieldsOf, publicAddressOf } from "./address.js";
 import { copy } from "./buttons.js";
 import { byId } from "./dom.js";
@@ -21,7 +22,7 @@ let queue = Promise.resolve();
 
 export const currentPosition = () => position;
 
-/** For an action of the game that changes the picture, but not the position. */
+/** Redraws the current position. A game calls this after an action that changes only the display. */
 export const showAgain = () => show(position, hintsShown, false);
 
 const editor = () => /** @type {HTMLTextAreaElement | null} */ (document.getElementById("script"));
@@ -72,7 +73,8 @@ export async function makeMove(command) {
   navigate(await game.positionAt(level, isRedo ? commands : [...commands.slice(0, at), command], at + 1), true);
 }
 
-/** Where the player left the level, or else its start. @param {string} level */
+/** Returns the position at which the player left the level, or the level's start if there is none.
+ * @param {string} level */
 async function resume(level) {
   const { script, at } = fieldsOf(rememberedPosition(level));
   const left = script ? await game.open(level, script, at).catch(() => undefined) : undefined;
@@ -144,7 +146,8 @@ async function openAddress() {
   if (script && (position.trouble || (setup.native && !isListed))) field?.closest("details")?.setAttribute("open", "");
 }
 
-/** Runs one piece of work at a time. If it fails, the position stays.
+/** Queues `work`, so that only one action runs at a time. If `work` throws, the page shows the error, and the position
+ * does not change.
  * @type {(work: () => unknown, command?: string) => void} */
 export function attempt(work, command) {
   queue = queue.then(async () => {

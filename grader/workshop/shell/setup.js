@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Where the page runs. ../step.cpp or the build of the static files writes setup.json.
+// Loads setup.json, which tells the page where and how it is served. Either ../step.cpp or the build of the static site
+// writes that file.
 import { courseOf } from "./address.js";
 import { post } from "./dom.js";
 import { loadJson, say } from "./words.js";
@@ -9,8 +10,8 @@ import { loadJson, say } from "./words.js";
 /**
  * @typedef {object} Setup
  * @property {boolean} [native]  does a program on this machine compute the views?
- * @property {string} [level]  where the page opens if its address names nothing
- * @property {string} [script]  likewise
+ * @property {string} [level]  the level to open if the URL names neither a level nor a script
+ * @property {string} [script]  the script to play in that case
  * @property {string} [language]
  * @property {string} [course]  the address of the course's home page
  * @property {string} [address]  the public address of this game, for links that leave the machine or the room
@@ -24,7 +25,8 @@ export async function loadSetup() {
   setup.course = courseOf(setup, location);
 }
 
-/** The script is fine, but the program has crashed or hung. The shell names the move that did it. */
+/** Thrown if the script is valid, but the program has crashed or hung. The shell's error message names the move that
+ * caused the failure. */
 export class ProgramFailure extends Error {}
 
 /** Sends one line to the native program, and returns the JSON that it answers. If the program fails, the answer is

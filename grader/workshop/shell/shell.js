@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What the games share: the look, the languages, the address, undo and redo, stored wins, hints and sharing.
+// The shell is the code that all games share: the look, translations, the position in the URL, undo and redo, stored
+// wins, hints, and links to share.
 //
 // A game is a folder beside this one. It is served as one flat folder, together with this folder's files, base.css
 // and ../pages/dom.js, so none of its files may have the name of one of those. It consists of:
@@ -13,7 +14,7 @@
 //                     lesson.N, lesson.N.title and lesson.N.do
 //   index.html        runs loading.js first, links base.css and page.css, and has these ids (../game/index.html shows how they nest):
 //                       course, levels, language         in the masthead
-//                       loading, game                    what shows before and after the start
+//                       loading, game                    shown while the page loads; shown afterwards
 //                       mission, verdict, about          the shell fills them
 //                       first-screen                     optional: holds mission and play, and fills a phone's screen
 //                       stage                            the game fills it

@@ -11,7 +11,9 @@ import { game } from "./game.js";
 /** The fewest moves with which the player has won each level. @type {Record<string, number>} */
 export const best = {};
 
-/** This tab's own positions, which another tab does not replace. @type {Map<string, string>} */
+/** The position at which this tab left each level. It takes precedence over the stored position, which other tabs may
+ * overwrite.
+ * @type {Map<string, string>} */
 const visited = new Map();
 
 /** @param {string} key */

@@ -3,7 +3,8 @@
 
 // The page's sentences. A static site has no server to translate them, so the browser picks the language.
 
-/** A missing file counts as empty: a handout may withhold the hints. @param {string} file */
+/** Fetches a JSON file. A missing file counts as an empty object, because a handout may leave out the hints.
+ * @param {string} file */
 export async function loadJson(file) {
   const response = await fetch(file);
   if (response.status === 429 || response.status >= 500) throw new Error(`${file}: ${response.status}`);
