@@ -58,7 +58,7 @@ def carried_patch(patch: str, base: str) -> str:
     if variant_before is None:
         if variant_now is None:
             raise Conflict(f"it fits neither {base} nor today's files")
-        return patch  # It was written, or carried over, after the edit.
+        return patch  # The patch already fits today's files: it was written or carried over after the edit.
     merged = {}
     for name in now:
         text = merge(before[name], now[name], variant_before[name])

@@ -22,7 +22,8 @@ def files_of(patch: str) -> list[str]:
 
 
 def git_beside(texts: Texts, folder: Path, *words: str, text: str = "") -> subprocess.CompletedProcess[str]:
-    """Runs git on these files, outside any repository and without the user's settings."""
+    """Writes `texts` into `folder` as files, and runs git there, outside any repository and without the user's
+    settings."""
     for name, content in texts.items():
         (folder / name).parent.mkdir(parents=True, exist_ok=True)
         (folder / name).write_text(content, encoding="utf-8")

@@ -25,5 +25,5 @@ def planted(root: Path, fault: Mapping[str, str]) -> dict[Path, str]:
 
 
 def unmatched_faults(root: Path) -> list[str]:
-    """The stages whose own fault changes no file."""
+    """Returns the stages whose planted fault no longer matches the code, so that planting it would change no file."""
     return [name for name, stage in read_stages(root).items() if "fault_file" in stage and not planted(root, stage)]

@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""Runs the benchmarks. Each part gives a result that JSON can hold."""
+"""Runs the benchmarks for docs/benchmarks.md. part(name) measures one section of that page, and returns a result that
+can be stored as JSON."""
 
 import json
 import os
@@ -85,8 +86,8 @@ def versions() -> str:
 
 
 def explorer() -> Result:
-    """For each test and program, measures the random search's speed in each of five rounds (millions of runs a second),
-    and how many runs an exhaustive search takes."""
+    """Compares our explorer with relacy. For each test and each of the two programs, it measures the speed of the
+    random search five times (in millions of runs a second), and counts the runs of an exhaustive search."""
     programs = ("explorer_bench", "relacy_bench")
     output("cmake", "--preset", "grader")  # looks for relacy again
     output("cmake", "--build", "build/grader", "--target", *programs)

@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""Writes results as Markdown. It leaves out no row and no peer."""
+"""Formats the benchmark results as Markdown tables. Every measured row and every peer (another implementation that we
+compare with) is included."""
 
 import statistics
 from collections.abc import Callable
@@ -26,7 +27,7 @@ FIRST_BUILDS = {"lab-03": "the tests of lab 03's workshop", "demo": "`./grade de
 
 
 def number(value: float) -> str:
-    """Three significant digits, or two below 1."""
+    """Formats a number with three significant digits, or with two if the number is below 1."""
     if 0.1 <= value < 1:
         return f"{value:.2f}"
     text = f"{value:#.{3 if value >= 1 else 2}g}"
@@ -56,7 +57,7 @@ def ratio(peer: Result) -> str:
 
 
 def counts(row: Result, name: str, peers: list[str]) -> list[str]:
-    """A cell for our figure, and one for each of these peers."""
+    """Returns the table cells for the counter `name`: first our figure, and then the figure of each of `peers`."""
     theirs = {peer["side"]: peer["counts"].get(name) for peer in row["peers"]}
     return ["" if value is None else number(value) for value in (row["counts"][name], *map(theirs.get, peers))]
 

@@ -70,7 +70,7 @@ def build(base: str, address: str | None) -> None:
     (source / "index.md").write_text(contents.home(has_game) + drawings.figure(ROOT, "3a", base))
     (source / ".vitepress/theme/colours.css").write_text(pages.colours(ROOT))
     settings = {"base": base, "nav": contents.navigation(has_game), "sidebar": contents.sidebar(ROOT)}
-    output = (WORK / "dist").resolve()  # in the dev container it is a link
+    output = (WORK / "dist").resolve()  # In the dev container, dist is a symbolic link.
     subprocess.run([WORK / "node_modules/.bin/vitepress", "build", source, "--outDir", output],
                    env={**os.environ, "PATINA_SITE": json.dumps(settings)}, cwd=WORK, check=True)
     previews.add(output, ROOT / "docs/pictures", address or base)

@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""The failing runs that the site embeds: what `./grade show` draws for a mutant, in a copy of the course."""
+"""Produces the pictures of failing runs that the site embeds. For each picture it applies a mutant to a copy of the
+course, runs a test that then fails, and saves the page that `./grade show` draws."""
 
 import html
 import os
@@ -10,7 +11,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-# For a task's page: the mutant, and the test that it fails.
+# Maps each task whose page shows a run to a mutant, and to a test that fails with that mutant.
 RUNS = {
     "1a": ("1a-assign-leaks", "1a.09"),
     "2b": ("2b-unlock-is-relaxed", "2b.01"),

@@ -76,7 +76,8 @@ def compile_raft(into: Path) -> None:
         subprocess.run(["em++", *words], input=source, text=True, cwd=ROOT, check=True,
                        env={**os.environ, "PATH": search_path()})
 
-    # size_t has 32 bits in WebAssembly, and the Raft log narrows a 64-bit count of entries to it.
+    # The narrowing diagnostic is turned off: size_t has only 32 bits in WebAssembly, and the Raft log converts a 64-bit
+    # count of entries to size_t.
     run("-std=c++20", "-Oz", "-Wno-c++11-narrowing", *(f"-I{folder}" for folder in INCLUDES), "-c", "-xc++", "-",
         "-o", f"{into}/raft.o", source="".join(f'#include "{file}"\n' for file in SOURCES))
     # Linking with -O needs a newer binaryen than conda-forge's package brings.
@@ -87,7 +88,8 @@ def compile_raft(into: Path) -> None:
 
 
 def copy_page(game: Path, into: Path) -> None:
-    """Makes one flat folder of a game's files and the shell's (grader/workshop/shell/shell.js)."""
+    """Copies a game's files and the files that all games share (see grader/workshop/shell/shell.js) into one flat
+    folder."""
     shutil.rmtree(into, ignore_errors=True)
     shutil.copytree(game, into)
     shutil.copytree(ROOT / "grader/workshop/shell", into, dirs_exist_ok=True)
@@ -100,7 +102,7 @@ def build() -> None:
     draft = OUTPUT.with_name("game-draft")
     copy_page(ROOT / "grader/workshop/game", draft)
     compile_raft(draft)
-    target = OUTPUT.resolve()  # in the dev container it is a link to another file system
+    target = OUTPUT.resolve()  # In the dev container, OUTPUT is a symbolic link to another file system.
     shutil.rmtree(target, ignore_errors=True)
     shutil.move(draft, target)
 
@@ -117,8 +119,8 @@ def write_address(game: Path, site: str) -> None:
 
 
 def tell_address(built: Path, site: str) -> None:
-    """Writes each game's public address into its setup.json, so that a copy served by a room can use that address in
-    shared links."""
+    """Writes each game's public address into its setup.json. If a workshop's server later serves a copy of the game,
+    the links that players share then lead to the public site and not to the host's laptop."""
     for file in built.glob("*/setup.json"):
         write_address(file.parent, site)
 

@@ -8,7 +8,8 @@ from pathlib import Path
 
 
 def write(root: Path, public: Path, base: str) -> None:
-    """An anchor that begins with a task's id leads to the task's page, and any other to the lab's introduction."""
+    """Writes a redirect page for each old chapter. If the URL's anchor begins with a task's id, the redirect leads to
+    that task's page. Otherwise it leads to the lab's introduction."""
     (public / "docs").mkdir(parents=True)
     for manifest in root.glob("labs/*/lab.json"):
         lab = manifest.parent.name

@@ -51,7 +51,7 @@ class Canvas:
             f"<title>{escape(self.title)}</title>", f"<style>{style()}</style>", *self.shapes, "</svg>\n"])
 
     def text(self, x: float, y: float, text: str, look: str = "ink") -> None:
-        """The lines are centred on y."""
+        """Draws text that may have several lines. The block of lines is centred vertically on y."""
         lines = text.splitlines()
         for number, line in enumerate(lines):
             baseline = y + 4.5 + LINE_HEIGHT * (number - (len(lines) - 1) / 2)
@@ -88,7 +88,8 @@ class Canvas:
         self.text(44, y, text, "ink start")
 
     def lanes(self, names: dict[float, str], bottom: float) -> None:
-        """The actors of a sequence diagram, by their x. Time runs downwards."""
+        """Draws the vertical lanes of a sequence diagram. `names` maps each lane's x to its actor's name. Time runs
+        downwards."""
         for x, name in names.items():
             self.text(x, 58, name, "ink bold")
             self.line((x, 70), (x, bottom), look="rule")

@@ -20,8 +20,8 @@ pub trait Receive8: Send + 'static {
     fn receive_one(&self) -> Option<u64>;
 }
 
-/// Senders are pinned to the processors at even positions of the list, and receivers to the odd
-/// ones.
+/// Sends `messages` numbers through the channel. Senders are pinned to the processors at even
+/// positions of PATINA_PROCESSORS, and receivers to the processors at odd positions.
 fn exchange<S: Send8, R: Receive8>(senders: Vec<S>, receivers: Vec<R>, messages: u64) {
     let share = messages / senders.len() as u64;
     let mut receiving = Vec::new();

@@ -78,7 +78,7 @@ fn stay_on_these(numbers: &[usize]) {
     }
 }
 
-/// Pins this thread to the processor at position `place` of the list.
+/// Pins this thread to the processor at position `place` of PATINA_PROCESSORS.
 pub fn stay_on(place: usize) {
     let all = processors();
     if !all.is_empty() {

@@ -9,13 +9,13 @@ import { search } from "./search.mjs";
 
 const { base, nav, sidebar } = JSON.parse(env.PATINA_SITE);
 
-// GitHub Actions names the repository, so that the published site says where to get the course.
+// In GitHub Actions, the environment names the repository. The published site then gets a link to that repository.
 if (env.GITHUB_REPOSITORY) nav.push({ text: "Clone", link: `${env.GITHUB_SERVER_URL}/${env.GITHUB_REPOSITORY}` });
 
 const codeColours = { light: "github-light-high-contrast", dark: "github-dark-high-contrast" };
 
 /**
- * GitHub's anchors, which the pages' links use.
+ * Turns a heading into an anchor as GitHub does, because the links in the Markdown pages use GitHub's anchors.
  * @param {string} heading
  */
 function slugify(heading) {
@@ -27,7 +27,7 @@ function config(markdown) {
   const { rules } = markdown.renderer;
   const { escapeHtml } = markdown.utils;
   const { fence } = rules;
-  // Without v-pre, Vue would evaluate the {{ }} of C++.
+  // Vue treats {{ }} as a template expression, but C++ code contains such braces too. v-pre turns that off.
   rules.code_inline = (tokens, at) => `<code v-pre>${escapeHtml(tokens[at].content)}</code>`;
   rules.code_block = fence;
   rules.fence = (tokens, at, ...rest) =>

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// ./test checks the types of these scripts without installing the generator.
+// Minimal declarations of the modules that the site's scripts import. They let ./test type-check the scripts without
+// installing VitePress.
 declare module "mermaid";
 declare module "node:process";
 declare module "vitepress";

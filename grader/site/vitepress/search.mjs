@@ -19,7 +19,7 @@ function tokenize(text) {
 }
 
 /**
- * Pages for contributors come after those for learners, hosts, teachers and operators.
+ * Ranks pages for contributors below the pages for learners, hosts, teachers and operators in the search results.
  * @param {string} address
  */
 function boostDocument(address) {
@@ -27,7 +27,8 @@ function boostDocument(address) {
 }
 
 /**
- * A word as short as the T of `Arc<T>` would be the beginning of too many others.
+ * Says whether a query word also matches longer words that begin with it. A single letter, such as the T of `Arc<T>`,
+ * does not, because it would match too many words. A single Chinese character does.
  * @param {string} word
  */
 function prefix(word) {
@@ -35,7 +36,7 @@ function prefix(word) {
 }
 
 /**
- * Only a long word may have a typo. Otherwise a search for ABA would also find ABD.
+ * Allows typos only in query words of five or more letters. Otherwise a search for ABA would also find ABD.
  * @param {string} word
  */
 function fuzzy(word) {

@@ -7,7 +7,7 @@ import { h, onMounted, ref, watch } from "vue";
 import "./colours.css";
 import "./site.css";
 
-const smallestScale = 0.65; // a diagram that is still too wide scrolls
+const smallestScale = 0.65; // a diagram shrinks to this scale at most, and scrolls if it is still too wide
 let diagramsDrawn = 0;
 
 /**
