@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The two bugs that a Box does not prevent, caught here by references that are checked at run time.
+// Two programs with bugs that a Box does not prevent: a reference that outlives its object, and a
+// write to a vector while it is being read. Here, checks at run time catch both bugs.
 #include "cat.hpp"
 #include "programs.hpp"
 
