@@ -4,8 +4,8 @@
 // live: runs five Raft nodes in the simulator, and shows them on a web page. The nodes run the code
 // of the selected source tree (labs/ or solutions/).
 //
-//   ./grade play 03 live [TASK]      uses the Raft features up to TASK. By default, those of all
-//                                    tasks that are implemented
+//   ./grade play 03 live [TASK]      enables the Raft features of the tasks up to TASK. Without
+//                                    TASK, it enables those of all implemented tasks
 //   ./grade play 03 live -- --help   the other options
 //
 // The grader serves the page (grader/workshop/live.cpp), and starts this program again as `live

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Stage: five Raft nodes in the simulator, checked by the same referee as in the tests, and the
-// actions that a user of the page can apply to them.
+// Stage: runs five Raft nodes in the simulator, and applies the actions of the web page's user to
+// them. The same referee as in the tests checks that the nodes follow Raft's rules.
 //
 // Interface:
 //   Stage stage(seed, 'b')     enables the Raft features up to that task, here 3b
@@ -40,7 +40,7 @@ bool meets_stub(char task);
 class Stage final : private sim::Run, private sim::Observer {
  public:
   static constexpr sim::ActorId nodes = 5;
-  static constexpr std::chrono::milliseconds delay{80};  // of each message
+  static constexpr std::chrono::milliseconds delay{80};  // the latency of each message
 
   Stage(std::uint64_t seed, char task);
 

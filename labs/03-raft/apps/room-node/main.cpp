@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// room-node: runs one Raft node, with the features of task 3a, in the finale of a workshop (./grade
-// join --node).
+// room-node: runs one Raft node with the features of task 3a. At the end of a workshop, `./grade
+// join --node` uses this program to add a participant's node to the room's cluster.
 //
 //   room-node FILE     reads commands from descriptor 0, which is a socket, and answers each
 //                      there with one line of JSON

@@ -53,7 +53,8 @@ void on_assertion(std::string_view sentence, const std::source_location& where) 
 
 int serve_pipe() {
   patina::base::hooks.assertion = on_assertion;
-  std::setvbuf(stdout, nullptr, _IONBF, 0);  // the process is killed after its answer
+  // Turn off buffering, because the process is killed after its answer and cannot flush then.
+  std::setvbuf(stdout, nullptr, _IONBF, 0);
   try {
     for (std::string request; std::getline(std::cin, request);) answer(view_of(request));
   } catch (const std::exception& error) {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Tests reads that a cluster with a single voter cannot answer at once. These tests give no points,
-// because the reference solutions of earlier releases fail them.
+// Tests that a cluster with a single voter still answers the reads that it has to delay. These
+// tests give no points, because the reference solutions of earlier releases fail them.
 #include <catch2/catch.hpp>
 
 #include <testkit/raft/reading.hpp>

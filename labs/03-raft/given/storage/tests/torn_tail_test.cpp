@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Tests the search for a `synced` record after a torn (partly written) record: its result, and its
-// cost, measured in executed basic blocks.
+// Tests is_synced(), which searches the log for a `synced` record after a torn (partly written)
+// record. The tests check its result and its cost, which is measured in executed basic blocks.
 #include <catch2/catch.hpp>
 
 #include <patina/raft/record.hpp>

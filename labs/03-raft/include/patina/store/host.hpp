@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Task 3k: the interface between your Server and the machine that runs it, its Host.
+// Task 3k: the interface between your Server and its Host, which is the machine that runs it.
 //
 // A crash destroys the Server, its timers, and all global and static variables. If the crash
 // happens during a write or a sync, that call throws an exception. Let the exception propagate.

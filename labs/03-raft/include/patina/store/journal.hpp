@@ -6,7 +6,8 @@
 //   Journal journal(host.files())
 //   journal.recovered()       the records written before this restart, oldest first
 //   journal.append(record)    a record may contain any bytes
-//   journal.sync()            makes all appended records durable; free if there are none
+//   journal.sync()            makes all appended records durable. It does no I/O if nothing was
+//                             appended since the last sync
 //
 // A crash keeps all synced records, and perhaps the first few unsynced ones. Each record is
 // recovered whole or not at all.

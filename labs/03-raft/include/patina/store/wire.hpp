@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// An encoding for task 3k that reads well in reports. You may use your own instead.
+// An encoding of messages for task 3k. It is plain text, so you can read the messages in test
+// reports. You may use your own encoding instead.
 //
-//   pack("vote", term, request)   "vote 3 2 17 put k v - ": unsigned numbers, texts and Requests
-//   Unpacker in(bytes)            in.text(), in.number() and in.request(), in the same order
+//   pack("vote", term, request)   returns, for example, "vote 3 2 17 put k v - ". Each field is an
+//                                 unsigned number, a text or a Request
+//   Unpacker in(bytes)            call in.text(), in.number() and in.request() to read the fields
+//                                 in the order in which they were packed
 //
 // Packed strings can be concatenated, or packed again as texts. Unpack only one field per
 // statement, because C++ may evaluate the arguments of a call in any order.
