@@ -104,7 +104,8 @@ Timestamp timestamp_of(const Request& request) {
   // a pessimistic one (4g).
   if (const CheckStatus* const asked = std::get_if<CheckStatus>(&request)) at = asked->reader;
   // A read at `newest` asks for the latest committed value, and needs no stable snapshot. It must
-  // not count, because no commit could get a timestamp after `newest`.
+  // not raise newest_read, because `newest` is the largest timestamp, and no commit could get a
+  // later one.
   return at == newest ? Timestamp{} : at;
 }
 

@@ -135,7 +135,7 @@ Task<> LockingTransaction::prolong() {
 
 Task<> LockingTransaction::let_go() {
   Release request{start(), {held_.begin(), held_.end()}};
-  if (refused_) request.keys.push_back(*refused_);  // a late request may have locked it
+  if (refused_) request.keys.push_back(*refused_);  // a delayed Hold may still have locked it
   held_.clear();
   if (request.keys.empty()) co_return;
   Patience patience(options_.patience);

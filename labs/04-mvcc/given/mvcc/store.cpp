@@ -40,8 +40,8 @@ struct Store::State final : HoldRoom {
     return Store::run(this, std::move(request), std::move(keys));
   }
 
-  // Returns the keys for which a read has to wait: those in its range whose commit timestamp (see
-  // `committing`) is at or before the read's, and whose batch is not yet visible.
+  // Returns the keys for which a read has to wait: the keys in its range that are still being
+  // written (see `committing`), and whose commit timestamp is at or before the read's timestamp.
   std::vector<std::string> keys_committed_before(const Request& request) const {
     std::vector<std::string> keys;
     const auto add = [&](const auto& row, Timestamp at) {
@@ -118,8 +118,8 @@ Task<> Store::serve(std::shared_ptr<State> state, Request request, std::vector<s
 
 Task<Store::Served> Store::run(State* state, Request request, std::vector<std::string> keys) {
   const Latched latched = co_await state->latches.acquire(keys);
-  // Complete the writes that have finished. Otherwise many requests could run before the executor
-  // gets around to them.
+  // Run the completion callbacks of the disk writes that have finished. Otherwise the executor
+  // might run many more requests first, and the next disk write would start late.
   state->offload.look();
   Executed executed = state->execute_now(request);
   if (executed.has_value() && !executed->batch.is_empty()) {

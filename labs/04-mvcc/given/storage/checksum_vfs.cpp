@@ -45,8 +45,9 @@ class ChecksumVfs::ShimFile final : public sqlite3_file {
     // SQLite would report EIO as a corrupt file. Report a read error, since a retry may succeed.
     return code == SQLITE_IOERR_CORRUPTFS ? SQLITE_IOERR_READ : code;
   }
-  // SQLite makes two system calls per frame. No other connection reads a frame before the last
-  // frame of its transaction is written, so the earlier frames are buffered and written together.
+  // SQLite writes each WAL frame with two system calls. To save calls, this function buffers the
+  // frames of a transaction, except the last, and writes them together. That is safe, because no
+  // other connection reads a frame before the transaction's last frame is written.
   int write_below(const void* from, int size, Offset offset) {
     const bool follows = offset == pending_at_ + std::ssize(pending_);
     if (!may_wait_ || !follows || pending_.size() >= pending_bytes_max)
@@ -64,8 +65,8 @@ class ChecksumVfs::ShimFile final : public sqlite3_file {
     return code;
   }
 
-  // Turns checksums on if the file's header reserves room for stamps. It never turns them off,
-  // because a damaged header must not disable them.
+  // Turns checksums on if the file's header says that each page reserves room for a PageStamp. It
+  // never turns them off, because a damaged header must not disable them.
   void notice_header(const void* bytes, int size, Offset offset) {
     if (offset != 0 || size < file_header_size) return;
     if (static_cast<const char*>(bytes)[reserved_bytes_offset] == sizeof(PageStamp))
@@ -103,9 +104,9 @@ class ChecksumVfs::ShimFile final : public sqlite3_file {
     return code == SQLITE_IOERR_SHORT_READ ? SQLITE_OK : code;
   }
 
-  // SQLite's own checksum does not depend on the stamp, so recovery would keep a frame in which a
-  // crash has torn only the stamp. This function corrupts the checksum of such a frame as it is
-  // read, so that recovery treats the frame as the end of the WAL.
+  // SQLite's own frame checksum does not depend on the stamp. If a crash has left only the stamp
+  // half written, recovery would therefore keep the frame. This function corrupts SQLite's checksum
+  // in the copy that it returns, so that recovery treats such a frame as the end of the WAL.
   int read_for_recovery(char* to, Offset offset) {
     constexpr int frame_salts_offset = 8;
     constexpr int checksum_offset = 16;
@@ -216,7 +217,7 @@ class ChecksumVfs::ShimFile final : public sqlite3_file {
   std::uint32_t announced_page_ = 0;
   std::uint32_t committed_frames_ = 0;
   std::uint32_t synced_frames_ = 0;
-  bool may_wait_ = false;  // the current frame is no commit frame, so it may be buffered
+  bool may_wait_ = false;  // the current frame is not a commit frame, so it may be buffered
   Offset pending_at_ = 0;
   std::string pending_;
   std::array<char, frame_bytes> frame_{};
@@ -248,7 +249,8 @@ int ChecksumVfs::open(const std::string& path, int flags, const char* below, sql
   below_ = sqlite3_vfs_find(below);
   if (below_ == nullptr) return SQLITE_CANTOPEN;
   const std::string name = "checksums-" + std::to_string(reinterpret_cast<std::uintptr_t>(this));
-  // The other functions of the VFS below find their state in pAppData, which is copied too.
+  // Copy the underlying VFS, and override xOpen. Its other functions work on the copy too,
+  // because they find their state through the copied pointer pAppData.
   static_cast<sqlite3_vfs&>(*this) = *below_;
   szOsFile += static_cast<int>(sizeof(ShimFile));
   zName = name.c_str();

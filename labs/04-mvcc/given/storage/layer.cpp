@@ -24,8 +24,9 @@ Layer::Versions& Layer::versions_of(const Change& change) {
   return hint.row->second;
 }
 
-// Removes a lock's row, if the engine below has no lock on that key. The lock and its erasure still
-// count in bytes() with their size in the log, because bytes() also limits the log's size.
+// Erases a lock by removing its row, if the engine below has no lock on that key. bytes() goes on
+// counting the space that the lock and its erasure take in the write-ahead log, because bytes() is
+// also used to limit the log's size.
 bool Layer::drop_lock(const std::string& key, const LockTest& is_absent_below) {
   constexpr std::size_t logged_overhead_bytes = 48;
   Rows& locks = rows_[index(Family::lock)];
@@ -42,7 +43,8 @@ bool Layer::drop_lock(const std::string& key, const LockTest& is_absent_below) {
 
 void Layer::apply(const Batch& batch, const Notes& notes, std::uint64_t now, std::uint64_t seen,
                   const LockTest& is_absent_below) {
-  const bool may_drop = seen == 0 && is_absent_below;  // a View's cursor may be on any row
+  // Rows may be removed only while no View is open, because a View's cursor may be on any row.
+  const bool may_drop = seen == 0 && is_absent_below;
   for (const Change& change : batch.changes()) {
     const bool unlocks = change.family == Family::lock && !change.value;
     if (may_drop && unlocks && drop_lock(change.key, is_absent_below)) continue;

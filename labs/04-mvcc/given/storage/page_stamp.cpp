@@ -73,7 +73,7 @@ bool is_edited_by_other(PageBytes first_page) {
   const PageStamp stamp = stamp_of(first_page);
   const std::uint32_t counter = big_endian_at(&first_page[change_counter_offset]);
   if (counter != big_endian_at(&first_page[valid_for_offset])) return false;
-  if (stamp == PageStamp{}) return true;  // VACUUM builds new pages
+  if (stamp == PageStamp{}) return true;  // VACUUM builds new pages, with an all-zero stamp
   // If the page is intact once the stamp's copy of the counter is repaired, then that copy was
   // damaged, and no other program has edited the page.
   std::array<char, page_bytes> repaired{};

@@ -74,7 +74,7 @@ void SqliteConnection::fail_as_damaged(const std::string& what, const std::strin
 }
 
 std::string SqliteConnection::reason_of(int code) const {
-  switch (code & 255) {  // the primary code; the extended bits are more than a user needs
+  switch (code & 255) {  // the primary result code, without the extended code's details
     case SQLITE_FULL:
       return "the disk is full";
     case SQLITE_NOTADB:
@@ -89,7 +89,8 @@ std::string SqliteConnection::reason_of(int code) const {
       // If the code comes from a direct call of the VFS, the connection has no message for it.
       const bool is_own = (sqlite3_errcode(database_) & 255) == (code & 255);
       const bool is_system = (code & 255) == SQLITE_IOERR || (code & 255) == SQLITE_CANTOPEN;
-      // SQLite keeps the errno of only some failures, and not that of a failed COMMIT.
+      // SQLite saves errno for only some failures. For others, such as a failed COMMIT, use the
+      // current errno.
       const int kept = sqlite3_system_errno(database_);
       const int cause = !is_system || vfs_ != nullptr ? 0 : kept != 0 ? kept : errno;
       return std::string(is_own ? sqlite3_errmsg(database_) : sqlite3_errstr(code)) + " (code " +

@@ -15,7 +15,7 @@ using OpenedEngine = Result<std::unique_ptr<SqliteEngine>, EngineError>;
 OpenedEngine SqliteEngine::open(const std::string& path, const SqliteOptions& options) {
   std::unique_ptr<SqliteEngine> engine(new SqliteEngine(path, options));
   if (!engine->start()) return unexpected(*engine->writer_.failure());
-  const auto reader = engine->readers_.take();  // so that a reader's errors are reported now
+  const auto reader = engine->readers_.take();  // open a reader now, to report its errors early
   if (reader->connection().failure()) return unexpected(*reader->connection().failure());
   return engine;
 }
@@ -31,7 +31,7 @@ Result<void, EngineError> SqliteEngine::write(const Batch& batch, const Notes& n
 Result<void, EngineError> SqliteEngine::write(const Batch& batch, const Notes& notes,
                                               const std::vector<Ingest>& ingests) {
   if (!std::exchange(is_wal_trimmed_, true)) trim_wal(writer_);
-  // One statement is a transaction by itself.
+  // A single statement is atomic by itself, so it needs no BEGIN and COMMIT.
   const bool has_many = batch.changes().size() + notes.size() > 1 || !ingests.empty() || young_;
   if (has_many) writer_.finish(begin_.get(), writing);
   make(batch);
@@ -100,8 +100,8 @@ SqliteEngine::SqliteEngine(const std::string& path, const SqliteOptions& options
 bool SqliteEngine::start() {
   const std::string refusal = options_.vfs == nullptr ? claim_.take(path_) : "";
   if (!refusal.empty()) return writer_.fail("open", refusal), false;
-  // The WAL shrinks to 16 MiB after a large transaction. Some builds of SQLite would overwrite
-  // every freed page with zeros.
+  // journal_size_limit shrinks the WAL to 16 MiB after a large transaction. secure_delete is turned
+  // off, because some builds of SQLite would otherwise overwrite every freed page with zeros.
   return open_and_upgrade(writer_, options_.cache_kib) &&
          prepare_file(writer_, options_.is_synced) &&
          writer_.run("PRAGMA journal_size_limit=16777216; PRAGMA secure_delete=OFF", "open") &&

@@ -16,8 +16,8 @@ bool SqliteReader::open(int cache_kib) {
 }
 
 // Starts a read transaction, and checks whether the writer has added the table cf_young. SQLite
-// prepares a statement again after a schema change, so the check is needed only if pin_ has been
-// prepared again.
+// recompiles a prepared statement after a schema change, so the check is needed only if SQLite has
+// recompiled the statement pin_.
 void SqliteReader::begin() {
   if (!connection_.step(pin_.get(), "read") || has_young_) return;
   const int schemas = sqlite3_stmt_status(pin_.get(), SQLITE_STMTSTATUS_REPREPARE, 0);

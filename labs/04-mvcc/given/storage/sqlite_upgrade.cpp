@@ -87,7 +87,7 @@ void write_copy(SqliteConnection& source, const std::string& path, const std::st
     for (const Family family : families) copy_rows(source, target, table_of(family));
     copy_additions(source, target);
     if (!source.failure()) target.run("COMMIT", upgrading);
-    if (!source.failure()) renew_views(target);  // cf_young was among the additions
+    if (!source.failure()) renew_views(target);  // copy_additions() may have added cf_young
   }
   if (target.failure() && !source.failure()) source.fail(*target.failure());
 }
@@ -109,8 +109,8 @@ bool is_later_format(const std::string& format) {
   return format.size() == 1 && format[0] >= '2' && format[0] <= '9';
 }
 
-// Returns the file's format, which is empty for an empty file. It fails for a file that is foreign,
-// newer or damaged.
+// Returns the file's format, which is empty for an empty file. It marks the connection as failed if
+// the file is damaged, belongs to another program, or has a newer format.
 std::string inspect(SqliteConnection& connection, int cache_kib) {
   const ChecksumVfs& checksums = connection.checksums();
   connection.checksums().tolerate();
@@ -143,10 +143,12 @@ bool open_and_upgrade(SqliteConnection& connection, int cache_kib) {
     connection.checksums().enforce();
     return audit_wal(connection);
   }
-  // A crash can leave a first page without tables, and SQLite reserves bytes only in a new file.
+  // A crash can leave a file that has a first page but no tables. Such a file has to be rebuilt
+  // too, because SQLite reserves the room for stamps only in a new file.
   if (!is_new && format.empty() && !make_tables(connection)) return false;
   if (!is_new && !rebuild(connection, cache_kib)) return false;
-  connection.close();  // the connection caches the file's header, even a torn one
+  // Reopen the connection, because it has cached the file's old header, which may be half written.
+  connection.close();
   connection.checksums().enforce();
   return connection.open(cache_kib) && (!is_new || reserve_stamps(connection));
 }

@@ -7,7 +7,7 @@ namespace patina::storage {
 
 namespace detail {
 
-// Returns SQL for the value of a hexadecimal digit, plus 1.
+// Returns an SQL expression for the value of a hexadecimal digit plus 1, so 'A' gives 11.
 std::string sql_digit(const std::string& digit) {
   return "instr('0123456789ABCDEF'," + digit + ")";
 }

@@ -80,7 +80,7 @@ class WalAudit {
     return salt_at(&header[16]);
   }
 
-  // Frames with another salt are left from before the WAL was restarted.
+  // Skips frames with a different salt, which are left over from before the WAL was restarted.
   std::vector<Frame> intact_frames_after(std::uint32_t kept, std::optional<std::uint32_t> salt) {
     std::vector<Frame> frames;
     std::array<char, frame_bytes> bytes{};
@@ -118,7 +118,7 @@ bool audit_wal(SqliteConnection& connection) {
 
 void trim_wal(SqliteConnection& connection) {
   constexpr const char* what = "write to";
-  if (!connection.run("BEGIN IMMEDIATE", what)) return;  // nobody appends meanwhile
+  if (!connection.run("BEGIN IMMEDIATE", what)) return;  // keeps other writers out of the WAL
   const WalFile wal = wal_of(connection);
   const std::uint32_t kept = wal.size > 0 ? kept_frames(connection) : 0;
   const auto end = static_cast<sqlite3_int64>(kept > 0 ? wal_header_bytes + kept * frame_bytes : 0);

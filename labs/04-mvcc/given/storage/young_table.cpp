@@ -16,8 +16,9 @@ YoungTable::YoungTable(SqliteConnection& writer)
       put_old_(writer.prepare("REPLACE INTO cf_write VALUES(?1, ?2)")),
       erase_range_(writer.prepare("DELETE FROM cf_young WHERE k >= ?1 AND k <= ?2")) {}
 
-// Moves a quarter of the table to cf_write, so its size levels off at the rows of about four
-// flushes. At most 2 * `rows` rows move, so that a small flush stays fast.
+// Moves a quarter of cf_young's rows to cf_write. cf_young therefore stops growing once it holds
+// about as many rows as four flushes add. At most 2 * `rows` rows move, so that a small flush stays
+// fast.
 void YoungTable::make_room(std::size_t rows) {
   if (rows == 0 || !writer_.step(count_.get(), "read")) return;
   const auto count = static_cast<std::size_t>(sqlite3_column_int64(count_.get(), 0));

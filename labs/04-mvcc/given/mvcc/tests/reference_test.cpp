@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Tests guarantees of the reference solution. They give no points, because earlier releases did not
-// have these guarantees.
+// Tests extra guarantees that the reference solution gives. These tests are worth no points,
+// because earlier releases did not have these guarantees.
 #include <patina/mvcc/collect_garbage.hpp>
 #include <testkit/mvcc/mvcc_world.hpp>
 #include <testkit/mvcc/subject.hpp>

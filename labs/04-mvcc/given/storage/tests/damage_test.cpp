@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// SqliteEngine's checksums, its upgrade from format 1, and the replacement of ranges.
+// Tests SqliteEngine's checksums, its upgrade from format 1, and how it replaces a range of keys.
 #include <patina/storage/sqlite_engine.hpp>
 #include <patina/storage/sqlite_format.hpp>
 #include <testkit/storage/trial_disk.hpp>
@@ -15,7 +15,8 @@ using namespace patina::storage;
 using testkit::storage::Keep;
 using testkit::storage::TrialDisk;
 
-// One run of a process on the disk. Each run draws the same random numbers for the WAL's salts.
+// Simulates one run of a process that opens the database on `disk`. Each run draws the same random
+// numbers for the WAL's salts.
 struct Process {
   explicit Process(TrialDisk& disk, std::uint64_t stop = 0, SqliteOptions options = {})
       : vfs(disk.start()) {

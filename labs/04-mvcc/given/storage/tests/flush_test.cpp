@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Large flushes of a LayeredEngine into SQLite, and the locks that they leave there.
+// Tests large flushes of a LayeredEngine into SQLite, and the lookup of locks after a flush.
 #include <patina/storage/layered_engine.hpp>
 #include <patina/storage/memory_engine.hpp>
 #include <patina/storage/sqlite_engine.hpp>

@@ -6,8 +6,9 @@
 // rules does not recompile the rules of the other tasks.
 //
 // Interface: each function calls the rule of the same name in patina::mvcc, and does nothing else.
-// Invariants: this header includes no header of a task of this lab. Each task has one source in
-// labs/04-mvcc/given/mvcc, which includes that task's headers.
+// Invariants: this header includes none of the headers that learners edit in this lab. The wrappers
+// of each task are in one source file in labs/04-mvcc/given/mvcc, which includes that task's
+// headers.
 // Thread rule: pure functions.
 #pragma once
 

@@ -6,8 +6,8 @@
 // Interface:
 //   execute(view, request, newest_read)   the batch to write, and the answer to send once the batch
 //                                         is durable
-//   keys_of(request)                      the keys to latch from taking the view until the write is
-//                                         done; none for a read or a Collect
+//   keys_of(request)                      the keys to latch before taking the view, and to release
+//                                         after the write; none for a read or a Collect
 //   timestamp_of(request)                 the timestamp at which the request reads, or 0
 //   safepoint_of(request)                 a Collect's safepoint, before which no later request may
 //                                         read; 0 for other requests
@@ -28,7 +28,8 @@
 // A failed read aborts the rule at once (strict_view.hpp), so a rule never works on incomplete
 // data. execute() then returns an empty batch and a blank answer, and view.failure() says why.
 //
-// This header includes no header of this lab's tasks. commands.hpp includes those of all rules.
+// This header does not include the headers that define the rules. To get those, include
+// commands.hpp.
 // Thread rule: pure functions.
 #pragma once
 
@@ -53,8 +54,8 @@ Done done(Step<A> step) {
 
 // A pessimistic lock (4g) names its own key as the primary, so a client that runs into one sends
 // its CheckStatus to that key. Meanwhile the key may have been prewritten with a different primary,
-// and then it cannot tell the transaction's outcome. In that case this function answers `live`, so
-// that the client retries and finds the new lock. Otherwise it returns std::nullopt.
+// and then the key no longer decides the transaction's outcome. In that case this function answers
+// `live`, so that the client retries and finds the new lock. Otherwise it returns std::nullopt.
 std::optional<CheckStatus::Answer> is_no_primary(const storage::View& view,
                                                  const CheckStatus& asked);
 

@@ -1,20 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// ChecksumVfs: a VFS shim for one connection. It stamps each page that SQLite writes to the
-// database file or its WAL (page_stamp.hpp), and verifies each page that SQLite reads.
+// ChecksumVfs: a wrapper (shim) around the VFS, SQLite's file layer, for one connection. It adds a
+// checksum stamp (page_stamp.hpp) to each page that SQLite writes to the database file or its WAL,
+// and verifies each page that SQLite reads.
 //
 // Interface:
 //   vfs.open(path, flags, below, &database)   sqlite3_open_v2 through the VFS named `below`
-//   vfs.is_on()          does the file have checksums? The header's count of reserved bytes tells
-//   vfs.tolerate()       only records a bad page, so that the caller can read the file's format
+//   vfs.is_on()          does the file have checksums? It does if its header reserves room for a
+//                        stamp in each page
+//   vfs.tolerate()       from now on, reading a bad page succeeds, and only sets has_mismatch().
+//                        This lets the caller read the file's format first
 //   vfs.enforce()        turns checksums on; reading a bad page then fails with SQLITE_IOERR_DATA
-//   vfs.has_mismatch()   was a bad page read? SQLite hides the errors of automatic checkpoints
+//   vfs.has_mismatch()   was a bad page read? Check this even after a successful call, because
+//                        SQLite hides the errors of automatic checkpoints
 //   vfs.is_edited()      after tolerate(): has another program written page 1? If so, checksums
 //                        are off
 //
 // Invariants: the shim is registered with SQLite only during open(), so it never becomes the
-// default VFS, which seeds SQLite's random numbers. The shim outlives its connection.
+// default VFS. That matters because SQLite seeds its random numbers from the default VFS. The shim
+// outlives its connection.
 // See also: SQLite's cksumvfs, whose checksum does not cover the page's number.
 // Thread rule: use it only on the thread that uses the connection.
 #pragma once

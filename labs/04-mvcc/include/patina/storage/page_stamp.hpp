@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// PageStamp: the checksum in the last 24 bytes of each page of a SqliteEngine's file, which SQLite
-// reserves for extensions (sqlite.org/fileformat2.html, 1.3.4).
+// PageStamp: the last 24 bytes of each page in a SqliteEngine's file, which hold the page's
+// checksum. SQLite reserves these bytes for extensions (sqlite.org/fileformat2.html, 1.3.4).
 //
 // Interface:
 //   stamp_page(page, number, origin)   writes the stamp
@@ -60,9 +60,9 @@ bool is_edited_by_other(PageBytes first_page);
 // REQUIRES: the size of `bytes` is a multiple of 8.
 WalSum add_to_wal_sum(WalSum sum, std::string_view bytes);
 
-// Combines the two salts of a WAL header or frame header into one word. The first salt counts the
-// WAL's restarts, so the word changes even if a simulated process draws the same random second salt
-// after each crash.
+// Combines the two salts of a WAL header or frame header into one word. The second salt is random,
+// but a simulated process may draw the same number after each crash. The word still changes,
+// because the first salt counts the WAL's restarts.
 std::uint32_t salt_at(const char* bytes);
 
 // Reads a 32-bit big-endian number, the form in which SQLite's headers store numbers.

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Opens a SqliteEngine's file for writing, and first rebuilds it if its pages have no checksums:
-// a file of format 1, or one whose schema another program has changed.
+// Opens a SqliteEngine's file for writing, and first rebuilds it if its pages have no checksums.
+// That is the case if the file has format 1, or if another program has changed its schema.
 //
 // Interface:
 //   open_and_upgrade(connection, cache_kib)   leaves the file empty or in the current format,

@@ -6,8 +6,8 @@
 // rest.
 //
 // Interface:
-//   audit_wal(connection)   marks the connection as failed, with a damaged file, if recovery has
-//                           dropped more than a crash can explain. It writes nothing
+//   audit_wal(connection)   if recovery has dropped more than a crash can explain, this marks the
+//                           connection as failed because of damage. It writes nothing
 //   trim_wal(connection)    cuts off the dropped frames, so that no later audit sees them. Call it
 //                           before the first write
 //

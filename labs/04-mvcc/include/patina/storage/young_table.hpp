@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// YoungTable: the table cf_young, in which a large file collects new rows of the family `write`.
+// YoungTable: manages the table cf_young. In a large database file, new rows of the column family
+// `write` go into this small table first, and move to cf_write later.
 //
 // If rows with random keys went straight into the large table cf_write, each would dirty a page of
 // its own. cf_young stays small, so many new rows share a page there. Each flush then moves one
