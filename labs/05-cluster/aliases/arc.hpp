@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The server's Arc is that of task 2a, unless adapters/ replaces this header (decision 63).
+// Makes the server use the Arc of task 2a. A build that cannot use that task's code includes the
+// header of the same name in adapters/aliases/ instead (decision 63).
 #pragma once
 
 #include <patina/arc.hpp>

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The server's channel is that of task 2c, unless adapters/ replaces this header (decision 63).
+// Makes the server use the channel of task 2c. A build that cannot use that task's code includes
+// the header of the same name in adapters/aliases/ instead (decision 63).
 #pragma once
 
 #include <patina/channel.hpp>

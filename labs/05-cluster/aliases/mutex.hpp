@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The server's Mutex is that of task 2b, unless adapters/ replaces this header (decision 63).
+// Makes the server use the Mutex of task 2b. A build that cannot use that task's code includes the
+// header of the same name in adapters/aliases/ instead (decision 63).
 #pragma once
 
 #include <patina/mutex.hpp>

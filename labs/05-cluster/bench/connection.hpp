@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Connection: a client's socket to a server on loopback that speaks RESP. It only counts replies.
+// Connection: a client's socket to a server on loopback that speaks RESP. It counts the replies,
+// and discards their contents.
 //
 // Interface:
 //   Connection connection(port)     is_open() says whether the connection succeeded
 //   connection.send(bytes)          returns false if the server has gone
 //   connection.receive(replies)     reads once, and counts the complete replies in `replies`
 //   append_command(bytes, words)    appends a command, encoded as RESP
-// It knows the replies to the bench's commands: statuses, errors, integers and bulk strings.
+// It parses only the kinds of reply that the benchmark's commands get: statuses, errors, integers
+// and bulk strings.
 // Thread rule: one thread.
 #pragma once
 

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The rows of lab 05's bench, and one measurement of a row on a server that speaks RESP.
+// Defines the workloads of lab 05's benchmark, and measures each on a server that speaks RESP. A
+// workload is called a row, because it is one row in the table of results.
 //
 // Interface:
 //   add_row<Server>(row, side)    registers `row/side` with Google Benchmark

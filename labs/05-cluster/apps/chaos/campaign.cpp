@@ -131,8 +131,8 @@ class Campaign {
     for (const int node : cluster_.members()) audit(node);
   }
 
-  // Has the node check its own rows and regions. A node in which a bit was flipped (the suspect)
-  // gets two tries, because it may discover the damage only during this audit.
+  // Asks the node to check its own rows and regions. A node in which a bit was flipped (the
+  // suspect) gets two tries, because it may discover the damage only during this audit.
   void audit(int node) {
     std::optional<std::string> page;
     for (int tries = node == faults_.suspect() ? 2 : 1; tries > 0; --tries) {
@@ -167,7 +167,7 @@ class Campaign {
   Load load_;
   LargeLoad large_;
   Faults faults_;
-  std::optional<ModeLoad> modes_;  // the clients of the current round (page)
+  std::optional<ModeLoad> modes_;  // the clients of the current round, which is called a page
   std::map<std::string, int> mode_counts_;
   int mode_pages_ = 0;
   int histories_ = 0;

@@ -6,7 +6,8 @@
 // Interface:
 //   ports.set(all), ports.get()       the ports on which the members serve Redis clients
 //   Connection connection(ports, first, patience)
-//   connection.client()               a connected client; it is closed if no node answers now
+//   connection.client()               returns a client that is connected to some node. If no node
+//                                     answers, the client's is_open() is false
 //   is_transient(reply)               true for no reply, or an error that a fault may cause
 // Thread rule: any thread may use ClientPorts. A Connection belongs to one thread.
 #pragma once

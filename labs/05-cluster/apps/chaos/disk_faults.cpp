@@ -139,8 +139,8 @@ bool Faults::roll_back(bool is_live) {
 }
 
 // Flips a bit in an SQLite file. The restart empties SQLite's cache, so the audit reads the rows
-// from disk. The bit may be in a page that is never read, so the node is marked as possibly damaged
-// (the suspect) until it is replaced.
+// from disk. The bit may be in a page that is never read, so the node may not notice the damage. It
+// is therefore marked as possibly damaged (suspect_) until it is replaced.
 bool Faults::flip_in_sqlite(const std::string& name) {
   if (!cluster_.await_health()) return false;
   const int node = any_disk();

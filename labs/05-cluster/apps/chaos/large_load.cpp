@@ -49,7 +49,7 @@ void LargeLoad::check_all() {
   has_faults_ = false;
   is_calm_ = true;
   for (const Step& step : steps) {
-    // A leader may change without a fault too, on a machine that is busy.
+    // Try each step up to three times: on a busy machine, a leader may change even without a fault.
     bool is_taken = false;
     for (int tries = 0; tries < 3 && !is_taken; ++tries) {
       if (!finding().empty() || is_interrupted_) return;
@@ -114,7 +114,8 @@ LargeLoad::Answer LargeLoad::run(const resp::Words& words) {
 }
 
 bool LargeLoad::is_done(Answer answer) {
-  // Under faults a transaction may also lose its snapshot to the garbage collector.
+  // While faults are injected, a refusal is not a violation: a delayed transaction may find that
+  // the garbage collector has removed its snapshot.
   if (answer == Answer::refused && !has_faults_)
     fail("It is within the limits, and was refused: " + reply_.text);
   return answer == Answer::done;

@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// LargeLoad: one client whose keys, values, transactions and scans are at the limits, and past
-// them.
+// LargeLoad: a client that tests the server's size limits. Each of its steps uses keys, values,
+// transactions or scans that are at a limit or exceed it.
 //
 // Interface:
-//   large.check_all()     runs each step once; call it while there are no faults. Each step must
-//                         succeed, or get a final error if past a limit. None may get CONFLICT
+//   large.check_all()     runs each step once; call it while there are no faults. A step within the
+//                         limits must succeed, and any other must get a permanent error. No step
+//                         may get CONFLICT
 //   large.interrupt()     makes check_all() start no further step; any thread may call it
-//   large.begin(), end()  in between, a thread runs a step every few seconds, which may fail
+//   large.begin(), end()  start and stop a thread that runs a random step every few seconds. These
+//                         steps are allowed to fail, because of the faults
 //   large.finding()       describes the violation that was found; empty if there is none
 //   large.counts()        how often each step has completed
 // Invariants: nobody else writes these keys. Every value that is read is compared with the ledger.

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// ModeLoad: clients that run a ModeWorkload (testkit/check/isolation_workload.hpp) over sockets:
-// all modes of transactions, pipelines and counters.
+// ModeLoad: clients that run a ModeWorkload (testkit/check/isolation_workload.hpp) over sockets.
+// The workload uses every transaction mode, and also pipelines and counters.
 //
 // Interface:
 //   ModeLoad load(ports, page, seed)   starts the clients. Each `page` (round) has its own keys

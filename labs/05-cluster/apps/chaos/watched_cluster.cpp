@@ -78,7 +78,7 @@ void WatchedCluster::prepare(int node, std::vector<std::string> words) {
   if (watched_[node].switches == nullptr) fail("Cannot make " + path + ": is the disk full?");
   nodes_.set_variable(node, switches_variable, path);
   nodes_.set_variable(node, "LD_PRELOAD", PATINA_PRELOAD);
-  // AddressSanitizer would insist on being the first library.
+  // By default, AddressSanitizer refuses to start if a preloaded library comes before its own.
   const char* const options = std::getenv("ASAN_OPTIONS");
   nodes_.set_variable(node, "ASAN_OPTIONS",
                       std::string(options != nullptr ? options : "") + ":verify_asan_link_order=0");
@@ -125,8 +125,8 @@ void WatchedCluster::stop(int node) {
   if (code != app::exit_done) fail(node, "exited with " + std::to_string(code) + " on SIGTERM.");
 }
 
-// Adds a node. All other nodes learn its address from its own entry in --peers, so they all connect
-// to it through the same link.
+// Adds a node. The new node announces the address that its --peers flag gives for its own id. All
+// other nodes therefore connect to it through the same link.
 int WatchedCluster::join() {
   const int node = nodes_.add_node(members_);
   nodes_.lead(node, node, links_.open(Links::anyone, node, nodes_.port(node)));

@@ -14,8 +14,9 @@
 //   expect_exit(node)             allows the node to exit, until it is next started
 //   await_exit(node, time)        waits for the node to exit, and returns its exit code
 //   await_health()                waits until all members answer, have their replicas and catch up
-//   note(text)                    adds a line to faults.log, with the time as in the nodes' logs
-//   fail(text), findings()        record a finding; return all findings
+//   note(text)                    adds a line to faults.log, with a timestamp in the same format as
+//                                 in the nodes' logs
+//   fail(text), findings()        fail() records a finding, and findings() returns all of them
 //
 // Invariants: a finding is recorded if a node dies of a signal that chaos did not send, exits
 // unexpectedly, or exceeds its budget of resident memory. After a finding or Ctrl-C, is_over() is

@@ -1,11 +1,11 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# The program `patina`. grader/cmake/lab.cmake sets `target` to its CMake target, `units` to its source files, and
-# `code` to the source trees that it is built from, such as labs_on_labs.
+# Builds the program `patina`. grader/cmake/lab.cmake sets `target` to its CMake target, `units` to its source files,
+# and `code` to the source trees that it is built from, such as labs_on_labs.
 #
 #   cli/      flags, addresses, and the commands that send one request
-#   backup/   `patina backup` and `patina restore`, and their file
+#   backup/   `patina backup` and `patina restore`, and the backup file's format
 #   node/     `patina node`: wires a Node to its ports, certificates, disk and log
 #   offload/  a node's threads for the disk
 #   status/   what a node shows: its page, metrics and profiles, and `patina top`

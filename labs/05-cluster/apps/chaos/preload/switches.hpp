@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Switches: flags in shared memory, by which chaos tells the library that is preloaded into a node
-// which disk and clock faults to inject.
+// Switches: flags in shared memory that select a node's disk and clock faults. The program `chaos`
+// sets the flags. The library that is preloaded into the node (preload.cpp) reads them, and injects
+// the faults.
 //
 // Interface:
 //   switches_variable        the environment variable that names a node's file of switches
@@ -24,7 +25,7 @@ inline constexpr const char* switches_variable = "PATINA_CHAOS_SWITCHES";
 
 struct Switches {
   std::atomic<std::int64_t> clock_offset_s;  // added to the time of day
-  std::atomic<std::int64_t> stall_s;         // the next sync takes this long, and resets this
+  std::atomic<std::int64_t> stall_s;         // delays the next sync, which resets this to 0
   std::atomic<bool> stalls_only_rows;        // only a sync of SQLite's files may stall
   std::atomic<bool> fails_reads;             // pread() fails with EIO
   std::atomic<bool> has_failed_read;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The format of `patina backup`, written and read one block at a time.
+// Writes and reads the files of `patina backup`, one block at a time.
 //
 // Format 2 is the line "patina backup 2", followed by blocks. A block is a head and a payload. The
 // head has three little-endian 32-bit numbers: the payload's size, the payload's CRC-32C, and a
@@ -52,7 +52,7 @@ class BackupWriter {
 
   int file_;
   std::string name_;
-  std::string head_;  // of the latest block
+  std::string head_;  // the head of the block that was written last
   storage::ByteWriter rows_;
   std::size_t row_count_ = 0;
 };

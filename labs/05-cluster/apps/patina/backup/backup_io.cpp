@@ -37,7 +37,8 @@ int open_pipe_to_write(const std::string& path) {
   }
 }
 
-// tee() consumes nothing, and returns 0 only if the pipe is empty and has no writer.
+// Returns true iff the pipe is empty and has no writer. tee() returns 0 in just that case, and
+// unlike read() it removes no data from the pipe.
 bool lacks_writer(int file) {
   std::array<int, 2> ends{};
   if (::pipe2(ends.data(), O_CLOEXEC) != 0) return false;

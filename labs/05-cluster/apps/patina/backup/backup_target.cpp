@@ -61,8 +61,8 @@ BackupStep BackupTarget::finish(const Later& later) {
   return partial_.rename();
 }
 
-// Describes the backup that is at the target path now. Returns std::nullopt if there is nothing to
-// keep.
+// Describes the backup that already exists at the target path. Returns std::nullopt if there is no
+// file there, or if the file may simply be overwritten.
 Result<std::optional<BackupTarget::Earlier>, CommandFailure> BackupTarget::earlier_backup() const {
   const std::optional<Earlier> none;
   struct stat status {};

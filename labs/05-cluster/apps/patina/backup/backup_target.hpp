@@ -6,7 +6,8 @@
 //
 // Interface:
 //   BackupTarget target(path, is_forced)     "-" is standard output
-//   target.open()                            fails early for a file that finish() would refuse
+//   target.open()                            opens the target. It fails at once if the path holds
+//                                            a file that must not be replaced
 //   target.descriptor()                      for a BackupWriter
 //   target.finish(later)                     syncs the backup, and gives it its final name
 //
@@ -30,7 +31,7 @@ class BackupTarget {
   struct Later {  // the new backup
     BackupOrigin origin;
     bool has_keys = false;
-    std::string positions;  // log_positions.hpp; empty: unknown
+    std::string positions;  // commit indexes (log_positions.hpp); empty if unknown
   };
 
   BackupTarget(std::string path, bool is_forced) : given_(std::move(path)), is_forced_(is_forced) {}

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// FailoverClient: talks to one of the given nodes, and repeats its work on the next if that fails.
+// FailoverClient: sends commands to one of the given nodes. If that node fails, the client repeats
+// its work on the next node.
 //
 // Interface:
 //   nodes.retry(work)      repeats `work` until it succeeds or fails permanently, or until no node
 //                          has served it for a minute
-//   nodes.run(words)       sends one command; call it within `work`. An error reply is a failure
+//   nodes.run(words)       sends one command; call it within `work`. It returns a CommandFailure
+//                          for an error reply
 //   nodes.insist(words)    sends one command with retries: run() inside retry()
 //   nodes.cluster_id()     known once a node has answered
 // REQUIRES: `work` is idempotent. A retry has a new connection, and so no open transaction.

@@ -45,7 +45,8 @@ BackupStep keep_as(const std::filesystem::path& path, const std::string& name) {
   return {};
 }
 
-// Is it PATH.DATE.kept, or PATH.DATE.2.kept? Another file's name may also begin with PATH.
+// Does `name` have the form PATH.DATE.kept or PATH.DATE.2.kept? The date is checked too, because
+// the copies of another backup may also have names that begin with PATH.
 bool is_named_as_kept(std::string_view name, const std::string& path) {
   if (!name.starts_with(path + ".") || !name.ends_with(doubt_suffix)) return false;
   name.remove_prefix(path.size() + 1);

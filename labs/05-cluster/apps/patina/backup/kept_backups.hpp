@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The copies that `patina backup` keeps of a file before it replaces it (decision 79).
+// Keeps a copy of an earlier backup before `patina backup` replaces that file (decision 79).
 //
 // Interface:
 //   keep_for_good(path, origin)    keeps the file as PATH.2026-12-23T182416Z. Patina never deletes

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The commit indexes of a cluster's Raft groups at the time of a backup, as in "0:17 1:4031".
-// They never decrease, unless the cluster's folders were replaced by older copies.
+// Detects that a cluster was rolled back since its last backup. Each backup records the positions
+// of the cluster: the commit index of each Raft group, as in "0:17 1:4031". These indexes never
+// decrease, unless the cluster's folders were replaced by older copies.
 //
 // Interface:
 //   record_positions(file, positions)   stores them in an extended attribute of the file, if the

@@ -92,7 +92,8 @@ bool PartialFile::is_named(int file) const {
          opened.st_ino == named.st_ino;
 }
 
-// Between open() and flock(), another backup may have renamed or removed this very file.
+// Locks the file, and then checks that it is still named PATH.partial. Another backup may have
+// renamed or removed the file between open() and flock().
 bool PartialFile::lock(int file) const {
   return (::flock(file, LOCK_EX | LOCK_NB) == 0 || errno != EWOULDBLOCK) && is_named(file);
 }

@@ -4,9 +4,9 @@
 // `patina restore`: verifies the whole backup, sets a marker key in the empty cluster
 // (restore_mark.hpp), and then writes the backup, one block per transaction.
 //
-// Each transaction first reads the marker. A node that seemed dead may still commit its transaction
-// late, after the block was retried on another node. That late commit conflicts with the retry, so
-// it cannot overwrite what clients have written after the restore.
+// Each transaction first checks that the marker is still there. A node that seemed dead may still
+// commit its transaction late, after the block was retried on another node. That late commit
+// conflicts with the retry, so it cannot overwrite what clients have written after the restore.
 #include "backup_file.hpp"
 #include "cli/stubs.hpp"
 #include "copy_progress.hpp"

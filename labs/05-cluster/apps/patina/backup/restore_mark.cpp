@@ -8,7 +8,7 @@
 
 namespace patina::app {
 
-// `status` has to answer without a quorum too, so this does not wait long.
+// The timeout is short, because `patina status` has to answer even if there is no quorum.
 Task<std::string> restore_status(mvcc::Service& service) {
   mvcc::Get question{restore_mark, mvcc::newest, {}};
   auto asking = timeout(std::chrono::milliseconds(500), mvcc::ask(service, std::move(question)));

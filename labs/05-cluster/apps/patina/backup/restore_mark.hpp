@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The key that a cluster holds while a restore is unfinished. Its value names the backup.
+// Defines the marker key, which exists in a cluster only while a restore is unfinished. Its value
+// names the backup.
 //
 // The marker is an ordinary key, so it is replicated like all others, and FLUSHALL abandons an
 // unfinished restore by deleting it.
-// Interface: co_await restore_status(service) is a line for `patina status`, or empty.
+// Interface: co_await restore_status(service) returns a line for `patina status` that reports an
+// unfinished restore. It returns an empty string if it finds none.
 // Thread rule: the executor's thread.
 #pragma once
 

@@ -36,7 +36,7 @@ std::string for_cli11(const CLI::Option& option, const std::string& value) {
   return is_list(option) ? value : literal_mark + value;
 }
 
-// "-", "-5", "-.5" and "---" are operands.
+// Is this argument an option? Despite their dashes, "-", "-5", "-.5" and "---" are operands.
 bool is_option_word(std::string_view word) {
   if (word.size() < 2 || word[0] != '-') return false;
   const std::string_view name = word.substr(word[1] == '-' ? 2 : 1);
@@ -128,7 +128,9 @@ class CommandLine {
   }
 
   // The subcommands store their options in shared variables, and CLI11 2.1 reads environment
-  // variables even for subcommands that do not run. So this function turns that off for them.
+  // variables even for subcommands that do not run. A subcommand that does not run could thus
+  // overwrite an option. This function prevents that by removing the environment variable names
+  // from all other subcommands.
   void prepare_options() {
     for (CLI::App* const command : app_.get_subcommands([](CLI::App*) { return true; })) {
       for (CLI::Option* const option : command->get_options()) {

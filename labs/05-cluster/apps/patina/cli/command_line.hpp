@@ -8,12 +8,13 @@
 //   add_config(app)                  adds the flag --config. REQUIRES: app has all its commands
 //   parse_command_line(app, words)   as app.parse(); returns warnings for the user. Call it once
 //
-// CLI11 checks and converts the values, and writes the help. But its versions interpret arguments
-// and environment variables differently: it expands "[a,b]" and "{}", ends a command at "++", and
-// since 2.4 ignores an invalid variable. So this code classifies each argument itself, and also
-// reads the config file and the environment itself.
-// Invariants: operands, and the values of options that take one value, arrive as typed; "--" ends
-// the options. A flag overrides the file, which overrides the environment.
+// CLI11 checks and converts the values, and writes the help. But CLI11 gives some input a special
+// meaning, which also varies between its versions: it expands "[a,b]" and "{}", ends a command at
+// "++", and since 2.4 ignores an invalid environment variable. So this code classifies each
+// argument itself, and also reads the config file and the environment itself.
+// Invariants: an operand, or the value of an option that takes one value, is stored exactly as the
+// user typed it. The argument "--" ends the options. A flag overrides the file, which overrides the
+// environment.
 // Thread rule: one thread.
 #pragma once
 

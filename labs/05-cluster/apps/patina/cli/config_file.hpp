@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The file of --config: flags as TOML, or as INI without quotes.
+// Reads the file that --config names. The file sets flags in TOML syntax, or in INI syntax, where
+// values have no quotes.
 //
 // Interface:
 //   read_config(app, command, file)   the settings for this command of the app. Throws

@@ -57,7 +57,8 @@ ReadyAnswer ask_ready(const ClientOptions& node, const access::Guards& guards,
   return told;
 }
 
-// The nodes share the time that is left, so that a frozen one does not take all of it.
+// Returns the timeout for one node. The remaining time is divided among the nodes, so that a frozen
+// node does not use all of it.
 std::chrono::milliseconds time_for_one(WaitClock::time_point end, std::size_t nodes) {
   using std::chrono::milliseconds;
   const auto left = std::chrono::duration_cast<milliseconds>(end - WaitClock::now());

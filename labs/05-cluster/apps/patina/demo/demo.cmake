@@ -1,12 +1,13 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# patina_05_<code>_demo, which `./grade demo` starts. It is the same program that the benchmark and the package use, but
-# built for a short compile time. It has two translation units, one for each of two cores, so that templates are
-# instantiated twice and not once per folder. The hot unit holds the code on a request's path, and only that unit is
+# Builds patina_05_<code>_demo, which `./grade demo` starts. It is the same program that the benchmark and the package
+# use, but built for a short compile time. It has two translation units, one for each of two cores, so that templates
+# are instantiated twice and not once per folder. The hot unit holds the code on a request's path, and only that unit is
 # optimised. The cold unit holds the rest.
 #
-# So two sources of one unit must not define the same name in the same namespace, even an anonymous one.
+# Each unit is compiled as a single file, so two sources of one unit must not define the same name in the same
+# namespace, even an anonymous one.
 set(demo patina_05_${code}_demo)
 patina_given_sources(bodies 04-mvcc 05-cluster)
 set(hot ${prompt} ${bodies} ${units} "${page}")

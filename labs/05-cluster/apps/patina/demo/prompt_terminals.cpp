@@ -44,9 +44,10 @@ void Prompt::send(const Words& words, Show show) {
   (this->*show)(at_->reply.get());
 }
 
-// Is the command waiting for a lock? The node's blocked_clients counts only the waits that the
-// deadlock detector knows. In interactive use, any other wait counts too after 2 s. In a script it
-// does not, because a script's output must not depend on timing.
+// Is the command waiting for a lock? This reads blocked_clients from the node's INFO, which
+// counts only the waits that the deadlock detector knows about. In interactive use, a command that
+// has had no reply for 2 s also counts as blocked. A script does not use that timeout, because its
+// output must not depend on timing.
 bool Prompt::is_blocked(std::chrono::steady_clock::duration waited) {
   const int node = at_->connected_to;
   const int blocked = read_number<int>(info_of(nodes_, node)["blocked_clients"]).value_or(0);

@@ -61,9 +61,9 @@ bool ZoneLayout::is_kept(const Processes& nodes) {
   return is_there(nodes.data_of(founder_count + 1));
 }
 
-// The settings are passed as environment variables, because the demo's command `slow` replaces a
-// node's flags. Nodes 1 to 3 may list nodes 4 to 6 as peers only once those have joined. From then
-// on they must list them, because the ports may have changed since the last run.
+// The settings are passed as environment variables. Flags would be lost, because the demo's command
+// `slow` replaces a node's flags. Nodes 1 to 3 may list nodes 4 to 6 as peers only once those have
+// joined. From then on they must list them, because the ports may have changed since the last run.
 void ZoneLayout::start(Processes& nodes) {
   nodes.stop_all();
   while (nodes.count() < node_count) nodes.add_node({});

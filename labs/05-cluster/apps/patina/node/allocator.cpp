@@ -13,7 +13,8 @@ const char* malloc_conf = "oversize_threshold:262144";
 
 namespace patina::app {
 
-// A fixed threshold also stops glibc from raising it to the largest block freed (mallopt(3)).
+// glibc returns blocks above this threshold to the system when they are freed. Unless the threshold
+// is set explicitly, glibc raises it to the size of the largest freed block (mallopt(3)).
 void return_large_blocks() {
 #ifdef M_MMAP_THRESHOLD
   ::mallopt(M_MMAP_THRESHOLD, 256 << 10);

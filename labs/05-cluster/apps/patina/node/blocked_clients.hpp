@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// BlockedClients: the Service of a node's clients. It passes each request on, and counts the
-// clients that wait for a pessimistic lock, for INFO.
+// BlockedClients: wraps the Service that a node's clients use. It passes each request on, and
+// counts the clients that wait for a pessimistic lock. The command INFO shows that count.
 //
 // Interface: blocked.count()
 //
-// A client is counted from its second request for a lock on. By then its first request has timed
-// out in the queue of the region's leader, so the leader has reported the wait to the deadlock
-// detector.
+// A client is counted only once it sends its second request for a lock. By then its first request
+// has timed out in the queue of the region's leader, so the leader has reported the wait to the
+// deadlock detector.
 // Lifetime: this object must outlive the executor's tasks.
 // Thread rule: the executor's thread.
 #pragma once

@@ -6,7 +6,8 @@
 //
 // Interface:
 //   read_delays({"2=5", "3=15"})                     parses NODE=MS; std::nullopt if malformed
-//   DelayedTransport(transport, executor, delays)    frames to other nodes are sent at once
+//   DelayedTransport(transport, executor, delays)    frames to nodes that are not in `delays` are
+//                                                    sent at once
 // Lifetime: `transport` and this object outlive the executor's tasks.
 // Thread rule: the executor's thread.
 #pragma once
@@ -28,7 +29,7 @@ namespace patina::app {
 
 using Delays = std::map<cluster::NodeId, std::chrono::milliseconds>;
 
-// An election needs a few round trips within its timeout of 500 ms.
+// Delays are limited, because an election needs a few round trips within its timeout of 500 ms.
 inline constexpr unsigned delay_ms_max = 100;
 
 inline std::optional<Delays> read_delays(const std::vector<std::string>& words) {

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// ExplainedDirectory: a real folder that remembers the errno of its latest failure.
+// ExplainedDirectory: wraps a Directory on the real disk, and remembers the errno of its latest
+// failure, so that an error message can name the exact cause.
 //
 // storage::Errno has the same value for a failing disk, a missing permission and a lack of
 // descriptors. No values can be added to that enum, because learners' code switches over it.

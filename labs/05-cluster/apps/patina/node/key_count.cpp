@@ -22,7 +22,8 @@ std::uint64_t KeyCount::latest() {
   return std::max(last_, counted_);
 }
 
-// A key exists if the newest of its puts and deletes is a put. Its newest version comes first.
+// A key is counted if its latest change is a put and not a delete. A key's versions are sorted
+// newest first, so the first put or delete that the cursor finds decides.
 void KeyCount::count_page() {
   constexpr int rows_max = 1000;
   const auto view = node_.view();

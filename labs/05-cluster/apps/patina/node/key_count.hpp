@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// KeyCount: how many keys this node's replicas hold, for INFO. `redis-cli --stat` shows it.
+// KeyCount: counts the keys in this node's replicas. The command INFO reports the count, and
+// `redis-cli --stat` shows it.
 //
 // Interface:
 //   KeyCount keys(node, executor)   both must outlive `keys`. The executor's tasks must end before

@@ -55,7 +55,7 @@ void exit_if_limit_was_thrown() {
   }
 }
 
-// The lines that still wait in the log's queue may show what led to the bug.
+// Writes the queued log lines before the process aborts, because they may show what led to the bug.
 void flush_log_at_abort() {
   base::hooks.assertion = [](std::string_view, const std::source_location&) { close_log(); };
   std::signal(SIGABRT, [](int) {

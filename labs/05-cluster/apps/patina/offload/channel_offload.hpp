@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The Offload of a node: a thread that syncs the WAL, or one that writes to SQLite.
+// An Offload that runs blocking jobs on a thread of its own. A node uses one such Offload to sync
+// the WAL, and another to write to SQLite.
 //
 // Interface: channel_offload(executor) starts one. REQUIRES: the executor outlives it.
 //
-// A job travels to the thread in a Box (1a), through a channel (2c). It returns through a list in
-// an Arc (2a) of a Mutex (2b), since the executor must not block on a channel.
+// A job travels to the thread in a Box (1a), through a channel (2c). The finished job comes back
+// through a shared list, which is in a Mutex (2b) inside an Arc (2a). A second channel is not used,
+// because the executor must not block on a channel.
 // Invariant: every job is destroyed on the executor's thread, also one that never ran.
 // Thread rule: the same as for Offload.
 #pragma once

@@ -5,8 +5,9 @@
 //
 // Interface:
 //   slow_disk_text(node, sync_ms)     says that a node's disk keeps elections from finishing
-//   survey_warnings(survey, silent)   one warning per problem. It does not report that the nodes in
-//                                     `silent` have not answered
+//   survey_warnings(survey, silent)   one warning per problem. `silent` lists the nodes that are
+//                                     already known to be unreachable; they get no warning for a
+//                                     missing answer
 //   unready_text(survey, silent)      all problems in one line. REQUIRES: !survey.is_ready()
 //   fragile_text(survey)              warns that stopping a node would interrupt the service; empty
 //                                     if it would not

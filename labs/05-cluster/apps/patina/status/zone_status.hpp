@@ -1,15 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Where the replicas and leaders of a cluster with zones are, for STATUS, the page and the demo.
+// Finds out where the replicas and leaders are in a cluster with zones. STATUS, the status page and
+// the demo show the results.
 //
 // Interface:
-//   co_await cluster_status(node)    the node's status. With a planner, its field `elsewhere` lists
-//                                    the regions that have no replica on this node, provided that
-//                                    the placement driver answers within a second
-//   co_await ask_placement(node)     the first step of that: gets all regions from the driver
+//   co_await cluster_status(node)    the node's status. If a planner (5h) places the replicas, the
+//                                    field `elsewhere` lists the regions that have no replica on
+//                                    this node. The list is empty if the placement driver does not
+//                                    answer within a second
+//   co_await ask_placement(node)     the first step of cluster_status(): gets all regions from the
+//                                    placement driver
 //   placed_status(node, regions)     the second step: merges them into the node's status
-//   co_await survey_cluster(node)    finds out which replicas of those regions are behind
+//   co_await survey_cluster(node)    finds out which replicas in the cluster are behind
 //   all_groups(status)               the leader and members of each group, on this node or not
 //   shares_of(zones, groups)         the nodes, replicas and leaders in each zone, by zone name
 //   members_text(members, zones)     "north:1,4 south:2 west:+3"; + marks a learner

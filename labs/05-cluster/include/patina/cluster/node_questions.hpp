@@ -25,12 +25,12 @@ namespace patina::cluster {
 // One run of a node's process on its data folder.
 struct Boot {
   std::uint64_t number = 0;        // 1, 2, ...
-  std::uint64_t id = 0;            // random, since a restored copy would repeat `number`
+  std::uint64_t id = 0;            // random: a folder restored from a copy would reuse `number`
   std::uint64_t log_position = 0;  // how far the WAL was durable in this boot
 };
 inline auto fields(Boot& b) { return std::tie(b.number, b.id, b.log_position); }
 
-// The latest state of another node's data folder that a node has seen.
+// What a node knows about a peer's data folder: the folder's id, and the latest Boot seen on it.
 struct Witness {
   raft::NodeId node;
   std::uint64_t folder = 0;

@@ -2,7 +2,7 @@
 // Copyright The Patina Authors
 
 // Transfers: sends a region's snapshot as version 0.1.0 did, holding all of it in memory. This
-// header remains for programs that still use it. The server does not: it streams snapshots
+// header remains for programs that still use it. The server itself now streams snapshots
 // (server/raftstore/snapshot_sender.hpp).
 //
 // Interface:

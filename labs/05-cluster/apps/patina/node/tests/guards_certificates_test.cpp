@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The certificates that `patina certify` makes and renews, and the warning before they expire.
+// Tests the certificates that `patina certify` makes and renews, and the warning before they
+// expire.
 #include "guards.hpp"
 
 #include <server/net/tests/authorities.hpp>

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// A driver that skips polls must still lose no event, whether the node is idle or busy.
+// Tests that NodeDriver handles every event although it skips some polls of the sockets, both when
+// the node is idle and when it is busy.
 #include "node/node_driver.hpp"
 
 #include <catch2/catch.hpp>
