@@ -28,8 +28,8 @@ struct Value {
   Value(const Value& /*other*/) {}
   Value& operator=(const Value&) = delete;
   virtual ~Value() = default;
-  // Empty while the test measures memory, because a Reentrant adds to the log of constructions and
-  // destructions.
+  // `life` is empty while the test measures memory. A Reentrant adds to the log of constructions
+  // and destructions, and that log would count as memory use.
   std::optional<Reentrant> life;
   std::optional<patina::Box<Value>> next;
 };
@@ -202,12 +202,13 @@ constexpr Operation kOperations[] = {
     {"let an exception destroy it, and make a new Box", &BoxModel::unwind, false},
     {"assign a Box of a derived type", &BoxModel::assign_derived, false}};
 
-// Every operation is legal in every kind of state. If the Box has no value, an operation that needs
-// the value must assert.
+// Lists the operations for measuring coverage. Each can occur in every state: if the Box has no
+// value, an operation that needs the value must assert.
 const Reach reach("1a", names_of(kOperations));
 
 // The contract: "Functions that take the value out of a Box note the line, and a later use of that
-// Box blames it." Move assignment is an exception, because operator= cannot know its caller's line.
+// Box blames it." This does not apply to move assignment, because operator= cannot know its
+// caller's line.
 void BoxModel::use_gone_box(std::size_t index, std::size_t other) {
   Slot& slot = slots[index];
   for (const Operation& operation : kOperations) {

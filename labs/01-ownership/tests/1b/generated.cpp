@@ -187,8 +187,8 @@ struct RcModel {
   void call_owner(Dice& dice);
   void call_weak_of(std::size_t index, Dice& dice);
   void call_weak(Dice& dice) { call_weak_of(dice.below(3), dice); }
-  // The contract: "The old value loses an owner once the new one is in place", and the owners give
-  // their common Weak back "after the value is destroyed".
+  // The contract: "The old value loses an owner once the new one is in place". Also, all owners
+  // together hold one weak count, which they release only "after the value is destroyed".
   void call_from_destructor() {
     if (assigned != nullptr)
       check(&**assigned->rc == assigned->owned.address(), "own.assign-then-destroy",
@@ -246,7 +246,7 @@ constexpr Operation kOfWeaks[] = {{"upgrade it into owner #", &RcModel::upgrade}
                                   {"move it into a Weak that dies", &RcModel::drop_weak},
                                   {"assign it to itself", &RcModel::assign_weak_to_itself}};
 
-// No operation is ruled out: on a moved-from Rc, an operation that needs the value must assert.
+// Coverage tables. They exclude nothing: on a moved-from Rc, a call that needs the value asserts.
 const Reach owner_reach("1b Rc", names_of(kOfOwners));
 const Reach weak_reach("1b Weak", names_of(kOfWeaks));
 

@@ -238,10 +238,10 @@ constexpr Operation kOfCells[] = {
     {"destroy it, and make a new cell", &BorrowModel::destroy, true},
     {"borrow into Ref #", &BorrowModel::borrow, false}};
 
-// No operation is ruled out: a conflict must assert, and so must a reader that overflows the count.
+// This coverage table excludes nothing: a conflict or an overflow of the reader count must assert.
 const Reach cell_reach("1c RefCell", names_of(kOfCells));
 
-// Checking an assertion forks a process, so only a few states get a sweep over every operation.
+// Checking an assertion forks a process, so only rarely does this try all operations in a row.
 void BorrowModel::call_cell(Dice& dice) {
   const std::size_t index = dice.below(2);
   const Known& known = cells[index];

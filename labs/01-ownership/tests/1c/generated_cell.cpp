@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 1c: random sequences on two Cells, whose values use the Cells while they move and die.
+// 1c: random sequences of calls on two Cells. The values' move operations and destructors call
+// those same Cells.
 #include <testkit/catch.hpp>
 #include <testkit/reach.hpp>
 #include <testkit/reentrant.hpp>
@@ -25,9 +26,9 @@ struct Resident : Reentrant {
   ~Resident() { check(this != cells[0] && this != cells[1], "no value is destroyed in its Cell"); }
 };
 
-// Every operation is legal in every kind of state. The contract: "T's own code (a destructor, a
-// move) may use this same cell at any time, and always finds a live value in it." get() is not in
-// the list, because a Cell of such a type has no get().
+// Lists the operations for measuring coverage. Each can occur in every state, because the contract
+// says: "T's own code (a destructor, a move) may use this same cell at any time, and always finds a
+// live value in it." get() is not in the list, because a Cell of such a type has no get().
 const Reach reach("1c Cell", {"set", "replace", "take", "swap", "swap with itself"});
 
 struct CellModel {

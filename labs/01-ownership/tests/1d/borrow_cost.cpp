@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 1d: what a Borrow costs while it lives.
+// 1d: checks that creating a Borrow allocates no memory.
 #include <testkit/catch.hpp>
 #include <testkit/growth.hpp>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 1d: random sequences on two Arenas.
+// 1d: random sequences of calls on two Arenas, compared with a model.
 #include <testkit/blame.hpp>
 #include <testkit/catch.hpp>
 #include <testkit/reach.hpp>
@@ -79,8 +79,8 @@ struct ArenaModel {
     const std::size_t new_slot = used.arena.slots() == slots_before + 1 ? slots_before + 1 : 0;
     used.known.push_back({handle, &used.arena[handle], new_slot});
     used.size_max = std::max(used.size_max, ++used.size);
-    // Check after each insertion while there are few slots, because those go through many
-    // generations.
+    // While there are few slots, each is reused often and goes through many generations. So in that
+    // case, check for_each after every insertion.
     if (used.arena.slots() <= 8) count_with_for_each();
   }
   void fail_to_insert(Dice&) {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 1d: random sequences on three Owners and three Borrows, and the memory that stays after them.
+// 1d: random calls on three Owners and three Borrows, and a check that memory use does not grow.
 #include <testkit/blame.hpp>
 #include <testkit/catch.hpp>
 #include <testkit/growth.hpp>
@@ -269,8 +269,8 @@ void OwnerModel::call_borrow_of(std::size_t index, Dice& dice) {
   step(call_text(subject, index, operation.name, other));
   if (!must_assert) return act();
   // The contract: the assertion "blames the line of the reset() that destroyed the value",
-  // otherwise "the line where this Borrow was taken". A solution that reuses its records knows only
-  // the last reset.
+  // otherwise "the line where this Borrow was taken". A solution that reuses its bookkeeping may
+  // remember only the latest reset(), so for an earlier reset() any line is accepted.
   const RuleScope rule("own.referent-outlived");
   if (slot.borrowed == dying || (slot.died_by_reset && slot.borrowed != last_reset)) {
     CHECK(ending_of(act) == kAssertion);

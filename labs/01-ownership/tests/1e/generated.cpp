@@ -23,7 +23,7 @@ constexpr int kMovedFrom = -1;  // what a Tracked holds after a move
 constexpr int kNever = -1;
 struct Refusal {};
 
-// This many of the constructors that may throw still succeed, and the next one throws.
+// A countdown: this many more calls of throwing constructors succeed, and then one call throws.
 static int successes_left = kNever;
 
 template <bool kMovesSafely>
@@ -227,8 +227,8 @@ struct ResultModel {
       {"assign a new error", &M::assign_error}};
 
   void call(Dice& dice) {
-    // Every operation is legal in every kind of state. Reading the value of a Result that holds an
-    // error, or the reverse, must assert.
+    // Lists the operations for measuring coverage. Each can occur in every state: reading the value
+    // of a Result that holds an error, or the reverse, must assert.
     static const Reach reach(kIsVoid ? "1e void" : "1e", names_of(kOperations));
     const Operation& operation = kOperations[dice.below(std::size(kOperations))];
     const std::size_t index = dice.below(2);

@@ -10,7 +10,8 @@
 using namespace testkit;
 using patina::Result;
 using patina::unexpect;
-// A Result converts to bool, so a wrong solution may do that by accident.
+// The inner value is a bool on purpose. A Result converts to bool, so a wrong solution may store
+// that conversion by accident, in place of the real value.
 using Inner = Result<bool, int>;
 using Outer = Result<Inner, int>;
 

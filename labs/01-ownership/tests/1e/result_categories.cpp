@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 1e: every function of a Result on an lvalue, which keeps its content, and on an rvalue.
+// 1e: calls every function of a Result on an lvalue, which must keep its content, and on an rvalue.
 #include <testkit/awkward.hpp>
 #include <testkit/blame.hpp>
 #include <testkit/catch.hpp>

@@ -50,7 +50,8 @@ TEST_CASE("1e.30 If the half stays the same, assignment uses T's or E's own assi
 
 struct Refusal {};  // an exception need not be a std::exception
 
-// This many calls of Risky's throwing constructors still succeed. All later ones throw.
+// A countdown: this many more calls of Risky's throwing constructors succeed. All later calls
+// throw.
 static int successes_left = 0;
 
 // A value whose move and copy constructors may throw, unless the template arguments make them

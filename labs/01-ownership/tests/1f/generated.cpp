@@ -164,7 +164,7 @@ static testkit::Kinds kinds(const Part& part) {
   return all;
 }
 
-// Every way to build a type is legal with every kind of T.
+// The coverage table excludes nothing: every way to build a type works with every kind of T.
 const testkit::Reach reach("1f", testkit::names_of(kWholes<Colour>));
 
 TEST_CASE("1f.36 Each row of the table holds for each kind of part", "[1f.36]") {

@@ -55,7 +55,8 @@ using EnterBrand = void (*)(std::size_t way, const Inside& inside);
 constexpr EnterBrand kEnterBrand[] = {enter_brand<Branded<0, void>>, enter_brand<Branded<1, int>>,
                                       enter_brand<Branded<2, int&>>};
 
-// Every operation is legal in every kind of state. If the brand is in use, with_token must assert.
+// Lists the operations for measuring coverage. Each can occur in every state: if the brand is in
+// use, with_token must assert.
 const Reach brand_reach("1g brands", {std::begin(kWaysToPass), std::end(kWaysToPass)});
 
 struct BrandModel {
@@ -141,9 +142,9 @@ struct BrandModel {
   }
 };
 
-// Calls `meanwhile` while another thread holds a token of brand 1 that was created during the life
-// of a token of brand 0, and has outlived it. Tokens of different threads need not be destroyed in
-// the reverse order of their creation.
+// Creates a token of brand 0, lets another thread create a token of brand 1, and destroys the first
+// token. Then calls `meanwhile` while the other thread still holds its token. Tokens of different
+// threads need not be destroyed in the reverse order of their creation.
 static void outlive_brand_0(const Inside& meanwhile) {
   std::mutex gate;
   std::unique_lock closed(gate);

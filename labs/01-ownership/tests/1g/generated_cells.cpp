@@ -8,7 +8,7 @@
 #include <testkit/reach.hpp>
 #include <testkit/rule.hpp>
 #include <testkit/sequences.hpp>
-#include <testkit/work.hpp>  // With it, this file shares a program with token_rules.cpp.
+#include <testkit/work.hpp>  // So the grader builds this file and token_rules.cpp together.
 
 #include <patina/token.hpp>
 
@@ -72,7 +72,7 @@ struct AwkwardValues {
 constexpr const char* kOfCells[] = {"write # through borrow_mut", "replace its value with #",
                                     "swap it with cell #", "swap it with itself",
                                     "into_inner, and make a new cell of #"};
-// Every operation is legal in every kind of state.
+// Lists the operations for measuring coverage. Each can occur in every state.
 const Reach cell_reach("1g cells", {std::begin(kOfCells), std::end(kOfCells)});
 
 template <class Values>

@@ -4,7 +4,7 @@
 // 1g: calls each function of a cell with each kind of argument in place of the token.
 #include <testkit/catch.hpp>
 #include <testkit/rule.hpp>
-#include <testkit/work.hpp>  // With it, this file shares a program with token_rules.cpp.
+#include <testkit/work.hpp>  // So the grader builds this file and token_rules.cpp together.
 
 #include <patina/token.hpp>
 

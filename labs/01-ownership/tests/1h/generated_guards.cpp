@@ -237,7 +237,8 @@ TEST_CASE("1h.25 In any sequence, a cell is borrowed until its last guard of a p
   check_guards<Reader>();
   check_guards<Writer>();
   if (broken_rules() > 0) return;
-  // The contract of clone: "one more reader can be counted". 1c lets 8 bits count 127 readers.
+  // The contract of clone: "one more reader can be counted". In the RefCell of task 1c, an 8-bit
+  // count holds 127 readers, so the 128th must assert.
   step_about("own.leaked-guards-count", "clone a Ref until an 8-bit count is full");
   const SmallCell cell(0);
   std::optional<Reader> readers[127];
