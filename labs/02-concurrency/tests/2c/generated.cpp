@@ -16,8 +16,8 @@ using namespace std::chrono_literals;
 struct Parcel {
   std::unique_ptr<std::size_t> number;
   struct Token {
-    // Declaring the destructor turns a move into a copy, so a moved-from message is counted until
-    // it is destroyed.
+    // A declared destructor suppresses the move constructor, so a move copies `shared`. Its
+    // use_count() therefore includes a moved-from message until that message is destroyed.
     ~Token() = default;
     std::shared_ptr<int> shared;
   } token;

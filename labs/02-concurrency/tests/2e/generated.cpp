@@ -16,8 +16,8 @@ using namespace testkit;
 template <class Count>
 struct RingAndStack {
   struct Value {
-    // Declaring the destructor turns a move into a copy, so a moved-from value is counted until it
-    // is destroyed.
+    // A declared destructor suppresses the move constructor, so a move copies `token`. Its
+    // use_count() therefore includes a moved-from value until that value is destroyed.
     ~Value() = default;
     std::size_t number;
     std::shared_ptr<int> token;

@@ -127,7 +127,7 @@ class CoroutineCalls {
     *task_ = std::move(moved);
   }
 
-  // "Destroying a Task cancels it: all of its variables are destroyed."
+  // The contract: "Destroying a Task cancels it: all of its variables are destroyed."
   void renew(Dice& dice) {
     if (!dice.one_in(result_ ? 3 : 6)) return;
     step("drop the Task");
@@ -137,8 +137,9 @@ class CoroutineCalls {
     begin(dice);
   }
 
-  // "`pending` is a promise: the Waker of the *latest* poll will be woken when another poll can get
-  // further." So a Task that has not been woken must have run as far as it can.
+  // The contract: "`pending` is a promise: the Waker of the *latest* poll will be woken when
+  // another poll can get further." So a Task that has not been woken must have run as far as it
+  // can.
   void compare() const {
     check(has_begun_ || token_.use_count() == 1, "async.lazy", "a Task waits for its first poll");
     if (is_due()) return;

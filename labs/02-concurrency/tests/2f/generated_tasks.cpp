@@ -109,7 +109,7 @@ class TaskCalls {
     model_.check_stalled();
   }
 
-  // "Destroying the executor cancels every task. Wakers may outlive it."
+  // The contract: "Destroying the executor cancels every task. Wakers may outlive it."
   void renew(Dice& dice) {
     if (tasks_.empty() || !dice.one_in(8)) return;
     step("destroy the executor, and make a new one");

@@ -131,7 +131,7 @@ class TimerCalls {
     for (std::optional<Sleeper>& sleeper : sleepers_) {
       if (!sleeper || !sleeper->is_armed || sleeper->deadline > time_.now()) continue;
       sleeper->is_armed = false;
-      // "If a timer is already armed, it will now wake the latest Waker."
+      // The contract: "If a timer is already armed, it will now wake the latest Waker."
       check(sleeper->latest.wakes() > sleeper->wakes_before_poll, "async.latest-waker",
             "a sleep that is due wakes the Waker of its latest poll");
     }
@@ -156,7 +156,7 @@ class TimerCalls {
     if (!sleeper.is_armed) sleepers_[index].reset();
   }
 
-  // "A Sleep cancels its timer."
+  // The contract: "A Sleep cancels its timer."
   void drop(Dice& dice) {
     const std::size_t index = dice.below(sleepers_.size());
     if (!sleepers_[index]) return;

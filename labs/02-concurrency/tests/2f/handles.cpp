@@ -81,7 +81,7 @@ TEST_CASE("2f.55 A task that drops its own handle is destroyed after this poll, 
   std::optional<JoinHandle<void>> handle;
   int alive_in_poll = 0;
   handle.emplace(executor.spawn(polls([&, held = Tracked("held")](Context&) {
-    int& noted = alive_in_poll;  // the captures may be gone after the next line
+    int& noted = alive_in_poll;  // handle.reset() may wrongly destroy the captures
     handle.reset();
     noted = lives().alive;
     return false;

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 2g: "once it is done, a call costs one load". A load works in read-only memory, and a lock or a
-// compare-exchange does not.
+// 2g: checks the promise of Once and OnceCell that "once it is done, a call costs one load". The
+// test makes their memory read-only, so a load still works, but a lock or a compare-exchange
+// crashes.
 #include <testkit/catch.hpp>
 
 #include <patina/once.hpp>

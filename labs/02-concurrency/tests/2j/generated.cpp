@@ -24,7 +24,8 @@ const Reach reach("2j Collector", {"pin", "drop", "repin", "defer", "flush", "de
                    {"destroy", "one guard"},
                    {"destroy", "several guards"}});
 
-// A guard can't be moved, so an optional has to make it in place.
+// A guard can't be moved into an optional. This wrapper lets emplace() construct the guard in
+// place.
 struct Pinned {
   explicit Pinned(Collector& collector) : guard(collector.pin()) {}
 
@@ -90,8 +91,8 @@ class Site {
     guards_[slot]->guard.defer([this, call = calls_.size() - 1] { on_call(call); });
   }
 
-  // "flush() hands over this guard's calls, and makes due ones." One flush may run only a few of
-  // the due calls, so this function flushes many times.
+  // flush() hands the guard's deferred calls to the collector, and runs calls that are due. One
+  // flush may run only a few of the due calls, so this function flushes many times.
   void let_time_pass(bool keeps_guards) {
     step(name_ + (keeps_guards ? "again and again: repin all guards, and flush a new one"
                                : "drop all guards; again and again: flush a new one"));
@@ -145,7 +146,7 @@ class Site {
       if (guard && guard->first_held_back <= call)
         return fail("lockfree.epoch-safe", call, " waits for each guard that is older than it");
     if (calls_[call].offspring == 0 || is_in_call_) return;
-    // "A deferred call may pin, defer and flush again."
+    // The contract: "A deferred call may pin, defer and flush again."
     if (!is_silent_) step(name_ + numbered("call ", call) + " is made, and uses the collector");
     const std::size_t offspring = calls_[call].offspring - 1;
     is_in_call_ = true;
@@ -211,7 +212,7 @@ class Model {
   Site second_{"second collector: "};
 };
 
-// "While guards come and go, fewer than 1000 deferred calls wait."
+// The contract: "While guards come and go, fewer than 1000 deferred calls wait."
 void come_and_go(Dice& dice) {
   const std::size_t overlap = 1 + dice.below(2);
   const std::size_t calls_each = 1 + dice.size(32);

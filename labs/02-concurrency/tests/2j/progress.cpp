@@ -91,7 +91,7 @@ TEST_CASE("2j.23 No call on a queue waits for a thread that has stopped in the m
       if (death.how != Death::How::returned) return broke_rule(death.describe());
     }
   }
-  // "A thread that finds the tail behind the last node moves it itself."
+  // The contract: "A thread that finds the tail behind the last node moves it itself."
   check_work([](Meter& meter) {
     Queue queue;
     for (const char* name : {"push", "is_empty", "pop"})

@@ -89,8 +89,8 @@ class Model {
     if (!messages_.empty()) messages_.pop_front();
   }
 
-  // Rarely closes the channel or drops one of its ends, so that many calls come before that. Opens
-  // a new channel some time after the old one has ended.
+  // Sometimes closes the channel or drops one of its ends. This is rare, so that a channel gets
+  // many calls before it ends. Opens a new channel some time after the old one has ended.
   void end_something(Dice& dice) {
     const std::size_t kind = dice.below(8);
     if (kind == 1 && receiver_) {

@@ -28,8 +28,8 @@ constexpr const char* futures[] = {"readable", "writable", "hung_up"};
 
 struct Wait {
   PolledTask task;
-  // The socket was ready at some time since the source last had to clear its readiness, so the
-  // source may still report it as ready.
+  // True if the IoSource may still report the socket as ready, because the socket was ready at some
+  // time since the IoSource last had to clear its cached readiness.
   bool may_seem_ready = false;
   // An edge-triggered event has reported readiness, and the socket has been ready ever since.
   bool is_reported = false;
@@ -244,7 +244,7 @@ class Model {
     return std::move(answer).take();
   }
 
-  // "wait does not return before its deadline unless there is an event or a signal."
+  // The contract: "wait does not return before its deadline unless there is an event or a signal."
   void expect_silence() {
     step("all events are fetched: wait for 1 ms");
     const bool has_waited = despite_signals([&] {

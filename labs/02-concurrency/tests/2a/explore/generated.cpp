@@ -128,7 +128,8 @@ class PageUser {
     if (own_) check((*own_)->text.get() >= 0, "arc.shared-life", "an owner finds its value alive");
   }
 
-  // "How many owners, this one included, and how many ArcWeaks the program held a moment ago."
+  // The contract: "How many owners, this one included, and how many ArcWeaks the program held a
+  // moment ago."
   void look() {
     if (!own_) return;
     const std::size_t owners = strong_count(*own_);
@@ -170,7 +171,8 @@ class PageUser {
     own_.reset();
   }
 
-  // "... if this is its only owner and there is no ArcWeak that could become an owner meanwhile."
+  // The contract: "... if this is its only owner and there is no ArcWeak that could become an owner
+  // meanwhile."
   void get_mut() {
     Page* const page = own_->get_mut();
     const bool is_alone = shelf_.owners(owned_) == 1 && shelf_.weaks(owned_) == 0;
@@ -179,7 +181,7 @@ class PageUser {
     if (page != nullptr) page->text.set(1);
   }
 
-  // "The value, to write to, with this Arc as its only owner."
+  // The contract: "The value, to write to, with this Arc as its only owner."
   void make_mut() {
     owned_ = no_page;
     Page& page = own_->make_mut();
@@ -190,7 +192,7 @@ class PageUser {
     check(own_->get_mut() != nullptr, "make_mut leaves a sole owner");
   }
 
-  // "If this is the only owner, moves the value out ... Otherwise returns nothing."
+  // The contract: "If this is the only owner, moves the value out ... Otherwise returns nothing."
   void try_unwrap() {
     const int page = std::exchange(owned_, no_page);
     const bool has_value = std::move(*own_).try_unwrap().has_value();
@@ -201,7 +203,7 @@ class PageUser {
     owned_ = page;
   }
 
-  // "If the move throws, this Arc owns what it owned, and its ArcWeaks upgrade."
+  // The contract: "If the move throws, this Arc owns what it owned, and its ArcWeaks upgrade."
   void fail() {
     const int page = owned_;
     bool& fails = shelf_.next_copy_fails.at(explore::this_thread_id());
@@ -224,7 +226,7 @@ class PageUser {
     watched_ = owned_;
   }
 
-  // "One more owner of the value, or nothing if it has no owner any more."
+  // The contract: "One more owner of the value, or nothing if it has no owner any more."
   void upgrade() {
     auto found = weak_.upgrade();
     const bool is_owned = shelf_.owners(watched_) > 0;

@@ -58,7 +58,7 @@ struct TicketOffice {
           "no thread sleeps on while there is a ticket for it");
   }
   void play(Dice dice, std::size_t length) {
-    // On average, this many of eight operations start a thread.
+    // A random operation starts a new thread with a probability of `starts` in 8.
     const std::size_t starts = 1 + dice.below(6);
     for (std::size_t i = 0; i < length; ++i) {
       if (dice.next() % 8 < starts)

@@ -35,8 +35,8 @@ struct Counter {
     check(found == tickets_expected, "lock.exclusive", "a holder sees what the last one wrote");
     check_poison(tickets.is_poisoned());
   }
-  // "If an exception ends a holder's work ... every later holder learns it." And: "An exception
-  // that was thrown before the lock was taken does not count."
+  // The contract: "If an exception ends a holder's work ... every later holder learns it." And: "An
+  // exception that was thrown before the lock was taken does not count."
   void check_poison(bool is_reported) const {
     check(is_reported || !is_poisoned, "lock.poison", "every later holder learns of the poison");
     check(!is_reported || is_poisoned, "lock.poison-own-exception",
@@ -44,8 +44,8 @@ struct Counter {
   }
 };
 
-// `with` would assert on a poisoned value. The other excluded calls need the caller to hold the
-// lock.
+// The last argument lists the pairs of call and state that the test never produces. `with` would
+// assert on a poisoned value. The other listed calls need the caller to hold the lock.
 static const Reach reach("2b",
                          {"lock", "try_lock", "with", "move the guard", "wait", "wait_while",
                           "wait_until", "notify_one", "notify_all", "clear_poison", "throw",
@@ -148,7 +148,8 @@ class Visitor {
     guard.emplace(result ? std::move(*result) : std::move(result).error().into_guard());
   }
 
-  // "After each of the three, the guard holds the lock again, even if the time ran out."
+  // The contract: "After each of the three, the guard holds the lock again, even if the time ran
+  // out."
   void take_ticket(Guard& guard) {
     const std::size_t way = dice_.next() % 3;
     begin(way == 0 ? "wait" : way == 1 ? "wait_while" : "wait_until");
@@ -183,7 +184,7 @@ class Visitor {
     added == 1 ? counter_.changed.notify_one() : counter_.changed.notify_all();
   }
 
-  // If the caller does not hold the lock, the model stays right only as long as no thread throws.
+  // Without the lock, call this only if no thread may throw. Otherwise the model could go wrong.
   void clear_poison() {
     begin("clear_poison");
     counter_.tickets.clear_poison();
@@ -217,7 +218,7 @@ class Visitor {
 
 static const Reach reach_alone("2b alone", {"get_mut", "into_inner"});
 
-// "The value, poisoned or not, without a lock. For the only user of the Mutex".
+// The contract: "The value, poisoned or not, without a lock. For the only user of the Mutex".
 static void use_alone(Counter& counter) {
   const auto count = [&](std::string_view operation) {
     const OutsideArena outside;
@@ -252,7 +253,8 @@ static void visit_counter(Dice dice, std::size_t visits) {
   use_alone(counter);
 }
 
-// "every later holder learns it". For `with`, that is an assertion, which ends the execution.
+// The contract: "every later holder learns it": `with` reports the poison by asserting, which ends
+// the execution.
 static void poison_while_with_waits() {
   const patina::Mutex<int> pieces(0);
   std::optional<rt::thread> other;

@@ -208,7 +208,7 @@ static void run_users(std::vector<ChannelUser>& users, std::size_t length) {
   for (std::size_t round = 0; round < users.size(); ++round) {
     explore::await_sleep_of_others();
     ledger.check_sleepers();
-    // "After the last receiver is gone ... unread messages are destroyed."
+    // The contract: "After the last receiver is gone ... unread messages are destroyed."
     check(!ledger.now.receivers.is_gone() || lives().alive == 0, "chan.unread-dies",
           "no message outlives the last receiver");
     for (ChannelUser& user : users) {

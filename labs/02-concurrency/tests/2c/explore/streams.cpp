@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 2c under the explorer: so many messages that a channel reuses its memory.
+// 2c under the explorer: sends so many messages that a channel has to reuse its memory.
 #include <testkit/catch.hpp>
 #include <testkit/explore.hpp>
 

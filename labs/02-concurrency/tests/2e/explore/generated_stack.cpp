@@ -55,8 +55,8 @@ struct RecordedStack {
             {"a pop is in progress", pops > 0}};
   }
 
-  // "Everything that a thread did before a push happens before everything that another thread does
-  // after its pop of this value."
+  // The contract: "Everything that a thread did before a push happens before everything that
+  // another thread does after its pop of this value."
   void push() {
     const int letter = pushed++;
     ++changes_begun;
@@ -69,7 +69,7 @@ struct RecordedStack {
     --pushes;
   }
 
-  // "Every value that was pushed is popped once."
+  // The contract: "Every value that was pushed is popped once."
   bool pop() {
     ++changes_begun;
     ++pops;
@@ -110,9 +110,9 @@ struct StackUser {
   }
 };
 
-// "There is one order of all calls in which each pop takes the value that was pushed last, or finds
-// nothing." With weak memory, this order need not match real time, so the history is checked only
-// with sequentially consistent memory.
+// The contract: "There is one order of all calls in which each pop takes the value that was pushed
+// last, or finds nothing." With weak memory, this order need not match real time, so the history is
+// checked only with sequentially consistent memory.
 template <bool is_sequential>
 static void use_stack(Dice dice, std::size_t length) {
   RecordedStack stack;

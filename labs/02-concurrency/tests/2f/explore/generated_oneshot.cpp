@@ -78,7 +78,8 @@ class OneshotCalls {
 
   // REQUIRES: the sender's thread has been joined.
   void finish() {
-    // "The Waker of the *latest* poll will be woken when another poll can get further."
+    // The contract: "The Waker of the *latest* poll will be woken when another poll can get
+    // further."
     if (is_waiting_ && !has_answer_ && !is_closing_)
       check(latest_.wakes() > wakes_before_poll_, "async.latest-waker",
             "the Waker of the latest poll is woken");
@@ -87,7 +88,8 @@ class OneshotCalls {
       note(receiver_->try_recv());
       check(has_answer_, "async.oneshot", "the receiver has its answer once the sender is gone");
     }
-    // "No value from now on; one that came counts."
+    // The contract of close(): "No value from now on; one that came counts." That is, later sends
+    // fail, but a value that was sent before close() is still received.
     check(!has_answer_ || has_value_ == is_sent_, "async.oneshot-close",
           "the receiver gets the value if and only if the sender did not get it back");
   }
@@ -109,7 +111,7 @@ class OneshotCalls {
   }
   void end() { --calls_; }
 
-  // send "gives the value back without a receiver".
+  // If there is no receiver, send must return the value to its caller.
   void send() {
     letter_.set(7);
     const auto result = std::move(*sender_).send(7);

@@ -66,15 +66,15 @@ class Listens {
  public:
   explicit Listens(Listener& listener) : listener_(&listener) {}
   Listens(Listens&& other) noexcept : listener_(std::exchange(other.listener_, nullptr)) {}
-  // "The frame of a task is destroyed as soon as it ends or is cancelled, by the executor's
-  // thread."
+  // The contract: "The frame of a task is destroyed as soon as it ends or is cancelled, by the
+  // executor's thread."
   ~Listens() {
     if (listener_ == nullptr) return;
     check(explore::this_thread_id() == 0, "async.cancel", "the executor's thread ends a future");
     listener_->is_alive = false;
   }
 
-  // "A task is polled only after it was spawned or woken."
+  // The contract: "A task is polled only after it was spawned or woken."
   Poll<void> poll(Context& context) const {
     Listener& task = *listener_;
     check(++task.polls <= 1 + task.wakes, "async.poll-on-wake", "each poll has a wake of its own");
@@ -136,7 +136,8 @@ class ExecutorCalls {
     executor_->run_until_stalled();
   }
 
-  // "If the task has not ended, it is polled after everything that happened before this call."
+  // The contract: "If the task has not ended, it is polled after everything that happened before
+  // this call."
   void finish() {
     if (!executor_) return;
     step("all wakes have ended; call run_until_stalled");
@@ -156,7 +157,7 @@ class ExecutorCalls {
     check(!task.is_alive, "async.cancel", "a dropped handle destroys the future at once");
   }
 
-  // "Destroying the executor cancels every task. Wakers may outlive it."
+  // The contract: "Destroying the executor cancels every task. Wakers may outlive it."
   void destroy(const Listener& counted) {
     begin_operation(reach, "destroy the executor", counted);
     executor_.reset();

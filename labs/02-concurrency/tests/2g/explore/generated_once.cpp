@@ -22,7 +22,8 @@ struct Failure {
   int of_thread;
 };
 
-// Each thread makes one call. A function that makes the value runs until the test lets it end.
+// Starts threads that each make one call on a OnceCell. An initializer (the function passed to
+// get_or_init) blocks until the test lets it return.
 class Calls {
  public:
   Kinds kinds() const {
@@ -45,7 +46,7 @@ class Calls {
     check((cell_.get() != nullptr) == has_value_, "get gives a value iff a call has made one");
     if (!has_value_) return;
     expect_value(*cell_.get());
-    // "Once it is done, a call costs one load."
+    // The contract: "Once it is done, a call costs one load."
     step("get_or_init and set once more");
     const std::uint64_t before = explore::futex_calls();
     Gate never_opened;
@@ -131,7 +132,7 @@ class Calls {
   }
 
   patina::OnceCell<MoveOnly> cell_;
-  rt::cell<int> attempts_{0};  // a data race unless one function ends before the next begins
+  rt::cell<int> attempts_{0};  // if two initializers overlap, they race on this variable
   std::deque<Gate> gates_;
   std::vector<rt::thread> threads_;
   Gate* running_ = nullptr;  // the gate of the initializer that is running, or null

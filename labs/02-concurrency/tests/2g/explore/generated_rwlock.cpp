@@ -71,7 +71,7 @@ class Visits {
   }
 
   void play(Dice& dice, std::size_t length) {
-    // On average, this many of four new threads are writers.
+    // A new thread is a writer with a probability of `writers` in 4.
     const std::size_t writers = 1 + dice.next() % 3;
     for (std::size_t i = 0; i < length; ++i) {
       const std::uint64_t kind = dice.next() % 8;
@@ -114,8 +114,8 @@ class Visits {
       if (writes && seconds == 0) ++writer_changes_;
     }
     announce(call, text);
-    // "A waiting writer keeps new readers out." Once another writer has got the lock or timed out,
-    // the order of the waiting threads is not defined.
+    // The contract: "A waiting writer keeps new readers out." Once another writer has got the lock
+    // or timed out, the order of the waiting threads is not defined.
     const bool is_behind_writer = !writes && writer_first_at_ == writer_changes_;
     Visit& visit = visits_.emplace_back();
     visit.call = call;
@@ -203,7 +203,8 @@ class Visits {
   }
 
   void let_a_second_pass() {
-    // Settle first: advancing the clock wakes all threads, which would hide a lost wakeup.
+    // First wait until all threads sleep. Advancing the clock wakes all threads, which would hide a
+    // lost wakeup.
     settle();
     announce("let a second pass", "let a second pass");
     ++writer_changes_;

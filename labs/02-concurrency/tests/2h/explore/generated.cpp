@@ -114,7 +114,7 @@ class Program {
     });
   }
 
-  // "The ends must outlive the case", so this drops only an end that no call uses.
+  // The contract: "The ends must outlive the case", so this drops only an end that no call uses.
   void drop_a_side() {
     Link& link = shared_.links[dice_.one_in(3) ? 1 : 0];
     const bool is_sender = dice_.one_in(2);
@@ -129,7 +129,8 @@ class Program {
   }
 
   void let_time_pass() {
-    // Settle first: advancing the clock wakes all threads, which would hide a lost wakeup.
+    // First wait until all threads sleep. Advancing the clock wakes all threads, which would hide a
+    // lost wakeup.
     settle();
     const auto time = rt::clock::now().time_since_epoch() + 1s;
     step(numbered("let the time pass until second ", static_cast<std::uint64_t>(time / 1s)));

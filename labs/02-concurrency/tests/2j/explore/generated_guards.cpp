@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 2j under the explorer: random programs on a collector.
+// 2j under the explorer: threads make random calls on one epoch-based collector.
 #include <testkit/catch.hpp>
 #include <testkit/drawn_programs.hpp>
 
@@ -22,7 +22,7 @@ struct Page {
 
 struct Shared {
   rt::atomic<Page*> current{new Page};
-  int garbage = 0;  // pages that are deferred, and not freed yet
+  int garbage = 0;  // pages whose deletion is deferred and has not run yet
   int readers = 0;  // threads that keep a pointer
   patina::Collector collector{};
 };

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 2j under the explorer: random programs on a queue.
+// 2j under the explorer: threads make random calls on one lock-free queue.
 #include <testkit/catch.hpp>
 #include <testkit/drawn_programs.hpp>
 #include <testkit/item_ledger.hpp>

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 2j under the explorer: memory orderings whose absence shows only with a repin or a third thread.
+// 2j under the explorer: finds memory orderings that are too weak, in cases where the bug shows
+// only with a call of repin() or with a third thread.
 #include <testkit/catch.hpp>
 #include <testkit/explore.hpp>
 
@@ -18,7 +19,8 @@ using patina::rt::thread;
 
 static const explore::Options some_orders{.executions_max = 4000};
 
-// The deferred write simulates a destructor. It must happen after each read under an older guard.
+// A value that is retired through the collector. The deferred write to it simulates a destructor,
+// so the write must happen after every read under a guard that was pinned before the defer().
 struct Retired {
   patina::rt::cell<int> value{1};
   patina::Collector collector;

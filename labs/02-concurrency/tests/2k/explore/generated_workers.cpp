@@ -31,7 +31,7 @@ struct Task {
   Gate gate;
   patina::Waker waker;  // set by its first poll
   std::optional<patina::MultiHandle<int>> handle;
-  rt::cell<int> state{0};  // a data race unless each poll happens before the next
+  rt::cell<int> state{0};  // if two polls are not ordered, they race on this
   bool is_woken = false;   // woken or spawned, and no poll has begun since
   bool is_polled = false;
   bool is_blocked = false;
@@ -176,7 +176,7 @@ class Program {
     task.handle.reset();
   }
 
-  // "Any free worker takes the next task that can run."
+  // The contract: "Any free worker takes the next task that can run."
   void settle() const {
     step("wait until all workers sleep");
     explore::await_sleep_of_others();
