@@ -71,7 +71,8 @@ struct ElectionModel {
     known.leader = leader;
   }
 
-  // "A node that was just removed may stand too. Then it needs a majority of the others."
+  // Counts a vote. The candidate's own vote counts only if it is a voter. The contract: "A node
+  // that was just removed may stand too. Then it needs a majority of the others."
   void count(NodeId from, bool is_granted) {
     answers.emplace(from, is_granted);
     if (members.agrees([&](NodeId id) { return answers.contains(id) && answers[id]; }))
@@ -115,8 +116,9 @@ struct ElectionModel {
     expect_election();
   }
 
-  // "For every other node the election times out (election_timed_out) at the last tick of its
-  // wait." If the node is not a voter, election_timed_out only makes it forget the leader.
+  // The contract: "For every other node the election times out (election_timed_out) at the last
+  // tick of its wait." If the node is not a voter, election_timed_out only makes it forget the
+  // leader.
   void expect_wait_of_non_voter() {
     const bool has_timed_out = node.glance().leader == NodeId{};
     if (waited >= (has_timed_out ? config.election_ticks_min : config.election_ticks_max))
@@ -203,8 +205,8 @@ struct ElectionModel {
     check_vote(it, replies[0].is_granted);
   }
 
-  // "A request (request_vote, append_entries, install_snapshot) gets a refusal, which carries [the
-  // newer term]. A response gets no answer."
+  // The contract: "A request (request_vote, append_entries, install_snapshot) gets a refusal, which
+  // carries [the newer term]. A response gets no answer."
   void expect_refusal(const Message& it, const std::vector<Message>& replies) const {
     using enum MessageType;
     if (it.type != request_vote && it.type != append_entries && it.type != install_snapshot)
@@ -221,7 +223,8 @@ struct ElectionModel {
     const LastEntry own = known.last;
     if (std::pair(request.log_term, request.log_index) < std::pair(own.term, own.index))
       return check(!is_granted, "raft.up-to-date", "a candidate with an older log is refused");
-    // A node that has not voted yet and still refuses must have compared the logs wrongly.
+    // The candidate's log is up to date here. So if the node refuses although it has not voted yet,
+    // it has compared the logs wrongly.
     check(is_granted || node.glance().vote != NodeId{}, "raft.up-to-date",
           "a free vote goes to a candidate whose log is at least as up to date");
     check(is_granted, "raft.one-vote", "the term's first candidate gets the vote, also again");

@@ -74,7 +74,8 @@ bool calls_send_snapshot(State& state, const std::function<void()>& act) {
 
 }  // namespace
 
-// "If the entry at next_index is compacted away, the peer needs a snapshot: send_snapshot (3d)."
+// The contract: "If the entry at next_index is compacted away, the peer needs a snapshot:
+// send_snapshot (3d)."
 TEST_CASE("3b.73 A peer needs a snapshot if its next entry is compacted away, even during a probe",
           "[3b.73]") {
   check_cases(100, [](Dice& dice) {

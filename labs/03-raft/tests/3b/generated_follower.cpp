@@ -18,7 +18,8 @@ static const Reach follower_reach(
     {"a heartbeat", "known entries", "new entries", "a conflict", "a gap", "another previous term",
      "a message from before the base"},
     // These combinations cannot occur. A conflict or a wrong previous term needs an entry in the
-    // log, and without a snapshot the base is index 0, which no message can precede.
+    // log. The base is the snapshot's last index; without a snapshot it is 0, and no message can
+    // come from before index 0.
     {{"a conflict", "a snapshot and no entries"},
      {"another previous term", "a snapshot and no entries"},
      {"a message from before the base", "a log without a snapshot"}});
@@ -118,7 +119,8 @@ struct FollowerModel {
     const RuleScope of_check("raft.log-consistency");
     REQUIRE(reply.is_granted == (after <= common));
     const RuleScope of_index("raft.message-bounds");
-    // "If a message ends before the base, agree up to the base."
+    // The contract: "If a message ends before the base, agree up to the base." The base is the last
+    // index that the follower's snapshot covers.
     REQUIRE(reply.log_index == Index{reply.is_granted ? std::max(last, base) : after});
     if (!reply.is_granted) return check_hint(reply, after);
     if (last > common) own.assign(leading.data(), leading.data() + last + 1);
@@ -126,9 +128,10 @@ struct FollowerModel {
     has_restarted = false;
   }
 
-  // "If this log is too short, hint_index is its last index + 1, and hint_term is 0. If the entry
-  // at log_index has another term, hint_term is that term, and hint_index is the first index of
-  // that term in this log, but never a committed one. (You may leave hint_term 0 here too.)"
+  // The contract: "If this log is too short, hint_index is its last index + 1, and hint_term is 0.
+  // If the entry at log_index has another term, hint_term is that term, and hint_index is the first
+  // index of that term in this log, but never a committed one. (You may leave hint_term 0 here
+  // too.)"
   void check_hint(const Message& reply, std::size_t refused) const {
     const RuleScope scope("raft.fast-backup");
     if (refused >= own.size()) {

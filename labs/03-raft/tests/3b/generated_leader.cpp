@@ -153,7 +153,7 @@ struct LeaderModel {
     node.tick();
     const auto before = std::ssize(network);
     compare();
-    // "A heartbeat is always sent, even without entries."
+    // The contract: "A heartbeat is always sent, even without entries."
     for (const auto& [id, follower] : followers)
       check(std::ranges::count(network.begin() + before, network.end(), id, &Message::to) > 0,
             "each peer gets a message with each heartbeat");
@@ -198,7 +198,7 @@ struct LeaderModel {
     if (dice.one_in(2)) repeat_answers(dice);
   }
 
-  // "Answers may come late or twice."
+  // The contract: "Answers may come late or twice."
   void repeat_answers(Dice& dice) {
     if (refusals.empty()) return;
     const Message refusal = refusals[dice.below(refusals.size())];
@@ -240,8 +240,9 @@ struct LeaderModel {
           "raft.few-messages", "a message keeps its limits");
   }
 
-  // "Moves commit_index up to that index, if its entry is of current_term." A majority is "more
-  // than half of `voters`", so the leader counts itself only in the voter lists that contain it.
+  // The contract: "Moves commit_index up to that index, if its entry is of current_term." A
+  // majority is "more than half of `voters`", so the leader counts itself only in the voter lists
+  // that contain it.
   void compare() {
     node.pump();
     for (Message& it : node.sent()) {

@@ -108,7 +108,8 @@ TEST_CASE("3c.68 The work for an entry does not grow with the log", "[3c.68]") {
     SegmentStore again(disk.start());
     meter.all("load", [&] { REQUIRE(again.load().has_value()); });
   });
-  // "append and load take time in proportion to their data", however many segments there are.
+  // The contract: "append and load take time in proportion to their data", however many segments
+  // there are.
   const auto with_many_segments = [](Meter& meter) {
     TrialDisk disk;
     SegmentStore store(disk.start(), 1);

@@ -66,8 +66,8 @@ struct CrashModel {
     const bool is_done = trial.call(next);
     loads_in_a_row = 0;
     is_synced = is_done && next.kind == StoreCall::Kind::sync;
-    // "After an error a store does no more work: each call returns the error again, and nothing is
-    // written."
+    // The contract: "After an error a store does no more work: each call returns the error again,
+    // and nothing is written."
     if (has_failed)
       return check(!is_done && trial.disk.operations() == operations_before,
                    "raft.disk-error-stops", "after an error, each call fails and writes nothing");

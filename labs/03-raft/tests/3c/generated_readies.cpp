@@ -18,7 +18,8 @@ using namespace testkit::raft;
 static const Reach ready_reach("3c Ready",
                                {"waits_for_disk", "has_work", "take_ready", "on_persisted",
                                 "durable_index"},
-                               // "There is only one Ready at a time; Raft makes sure of that."
+                               // The contract: "There is only one Ready at a time; Raft makes sure
+                               // of that."
                                {{"has_work", "a Ready is out"},
                                 {"take_ready", "a Ready is out"},
                                 {"has_work", "entries of the Ready that is out are replaced"},
@@ -58,13 +59,14 @@ struct ReadyModel : DrawnState {
     step("it stands for election");
     start_election(*state);
     if (state->role != Role::candidate || dice.one_in(3)) return;
-    write_all();  // it can't win before its own vote is on disk
+    write_all();  // a candidate can't win before its own vote is on disk
     step("it is elected");
     become_leader(*state);
   }
 
-  // "All answers do [wait], and RequestVote; a leader's messages only while its term is not
-  // durable. Pre-votes change nothing, so they never wait."
+  // The contract of waits_for_disk: all responses and RequestVote must wait for the disk. A
+  // leader's messages wait only while its term is not durable. Pre-votes change nothing, so they
+  // never wait.
   void send_message(Dice& dice) {
     using enum MessageType;
     const std::array types = {append_response, vote_response,  pre_vote,
@@ -121,7 +123,7 @@ struct ReadyModel : DrawnState {
     out = Out{now.term, last};
   }
 
-  // "A leader checks again what is committed."
+  // Reports the Ready as written to disk. After that, "A leader checks again what is committed."
   void persist() {
     step("the Ready is on disk");
     ready_reach.count("on_persisted", *this);
@@ -156,8 +158,9 @@ struct ReadyModel : DrawnState {
       ready_reach.count("has_work", *this);
       REQUIRE(noted_readies::has_work(*state) == has_work());
     }
-    // "Up to here the current log is on disk." The contract does not say whether entries that a
-    // snapshot covers count as durable, so indexes below the base are not compared.
+    // The contract of durable_index: "Up to here the current log is on disk." It does not say
+    // whether entries that a snapshot covers count as durable, so indexes below the base are not
+    // compared.
     ready_reach.count("durable_index", *this);
     const Index base = state->log.base().index;
     const RuleScope scope("raft.durable-index");

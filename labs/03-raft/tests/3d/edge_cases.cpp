@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 3d: a second snapshot comes before the host has taken the first.
+// 3d: a node gets a second snapshot before the host has taken the Ready with the first snapshot.
 #include <testkit/catch.hpp>
 #include <testkit/raft/print.hpp>
 #include <testkit/raft/solo.hpp>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 3d: random sequences of commands, queries and restores.
+// 3d: random sequences of commands, queries and snapshot restores on the key-value state machine.
 #include <testkit/catch.hpp>
 #include <testkit/reach.hpp>
 #include <testkit/rule.hpp>
@@ -162,7 +162,7 @@ struct SessionModel {
     if (dice.one_in(2)) expect(tell_and_run("a repeated command", command), answer, false);
   }
 
-  // "Bytes that are no command: invalid, and nothing changes."
+  // The contract: "Bytes that are no command: invalid, and nothing changes."
   void send_garbage(Dice& dice) {
     std::string bytes(
         encode(draw_command(dice, last.empty() ? Command{} : last.back().first)).view());
@@ -175,7 +175,8 @@ struct SessionModel {
     REQUIRE(decoded(machine->apply(Index{index}, Bytes(bytes))).outcome == Outcome::invalid);
   }
 
-  // "A get, whatever its client and serial; any other operation is invalid."
+  // The contract of a query: "A get, whatever its client and serial; any other operation is
+  // invalid." So a get needs no session.
   void query(Dice& dice) {
     Command question = draw_command(dice, last.empty() ? Command{} : last.front().first);
     if (!dice.one_in(4)) question.operation = Operation::get;
@@ -190,7 +191,8 @@ struct SessionModel {
     REQUIRE(got.value == expected.value);
   }
 
-  // "Unless it understands every byte, it changes nothing."
+  // Restoring a damaged snapshot must leave the state machine as it was. The contract: "Unless it
+  // understands every byte, it changes nothing."
   void restore_damaged(Dice& dice, const Bytes& current) {
     std::string bytes(older_snapshot.view());
     bytes = dice.one_in(3) ? bytes + "?" : bytes.substr(0, dice.below(bytes.size() + 1));
@@ -204,7 +206,8 @@ struct SessionModel {
     if (restored_at == index && !dice.one_in(4)) return;
     step_about("raft.restore-whole", "take a snapshot, and restore it");
     const Bytes snapshot = machine->snapshot();
-    // "Equal states give equal snapshots, byte for byte, even if one of the states was restored."
+    // The contract: "Equal states give equal snapshots, byte for byte, even if one of the states
+    // was restored."
     check(snapshot == twin.snapshot(), "raft.equal-snapshots",
           "a store that got the same commands, and was never restored, has the same snapshot");
     if (dice.one_in(3)) return restore_damaged(dice, snapshot);

@@ -17,8 +17,8 @@ static const Reach snapshot_reach(
     "3d snapshots",
     {"compact_log", "compact_log at an old index", "send_snapshot", "an old snapshot arrives",
      "a snapshot of its log arrives", "a snapshot of another log arrives"},
-    // These can't occur: only a leader with a snapshot sends one, and its earlier Readies are on
-    // disk.
+    // These combinations cannot occur. Only a leader that has a snapshot sends one. By the time a
+    // node leads, the Readies from its time as a follower are on disk.
     {{"send_snapshot", "follower"},
      {"send_snapshot", "a log without a snapshot"},
      {"send_snapshot", "an install is not handed out"},

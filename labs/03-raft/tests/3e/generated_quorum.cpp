@@ -92,8 +92,9 @@ struct QuorumModel {
     note_all_as_heard();
   }
 
-  // "With a majority (in a joint configuration, of both lists) it stands for election." The
-  // contract does not say whether a yes counts if the same node has said no before.
+  // The contract: "With a majority (in a joint configuration, of both lists) it stands for
+  // election." So a pre-candidate with a majority of pre-votes starts a real election. The contract
+  // does not say whether a yes counts if the same node has said no before.
   void expect_standing_iff_supported(const Glance& before) {
     const auto said_yes_first = [&](NodeId id) {
       return first_answers.contains(id) && first_answers[id];
@@ -153,8 +154,8 @@ struct QuorumModel {
       tick(dice);
       compare();
       if (!is_leader_silent() || !dice.one_in(2)) continue;
-      // The leader is silent now. That state lasts only until the election timer fires, so random
-      // inputs would rarely hit it. Send one here.
+      // The node has not heard its leader for a while. That state lasts only until the election
+      // timer fires, so random inputs would rarely hit it. Therefore send an input right now.
       const std::array inputs = {&QuorumModel::get_answer, &QuorumModel::ask, &QuorumModel::stand};
       const auto input = inputs[dice.below(inputs.size())];
       (this->*input)(dice);
@@ -200,7 +201,8 @@ struct QuorumModel {
     const Glance before = node.glance();
     const bool is_yes = !dice.one_in(4);
     const NodeId from = draw_peer(dice);
-    // With `has_odd_term`, a yes answers an earlier pre-vote, and a no comes from a newer term.
+    // If `has_odd_term` is true, the response has an unusual term: a yes answers an earlier
+    // pre-vote, and a no comes from a newer term.
     const bool has_odd_term = dice.one_in(4);
     const std::uint64_t term = before.term.value() + (is_yes == has_odd_term ? 0 : 1);
     Message it = answer(MessageType::pre_vote_response, from.value(), term, is_yes);
@@ -251,7 +253,7 @@ struct QuorumModel {
     check(node.glance() == before, "raft.pre-vote-binds-nothing", "a pre-vote changes nothing");
   }
 
-  // "During this time the node ignores a request_vote and even its term."
+  // While a node has recently heard a leader, it "ignores a request_vote and even its term."
   void ask_for_vote(Message asked) {
     asked.type = MessageType::request_vote;
     step_about("raft.leader-is-left-alone", "receive " + describe(asked));

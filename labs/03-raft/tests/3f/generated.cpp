@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 3f: random histories of one node, which follows, restarts, and sometimes leads.
+// 3f: random membership changes, seen by one node that follows, restarts, and sometimes leads.
 #include <testkit/catch.hpp>
 #include <testkit/raft/changing.hpp>
 #include <testkit/raft/drawn_cluster.hpp>
@@ -101,7 +101,7 @@ struct MemberModel {
   }
 
   void add_configuration(Dice& dice) {
-    // A cluster may return to the members with which the log begins.
+    // Sometimes change back to the configuration with which the log begins.
     Configuration first = history[node.glance().base.index.value()].members;
     first.old_voters.clear();
     const Configuration next =
@@ -181,8 +181,9 @@ struct MemberModel {
 
   void time_out(Dice& dice) {
     const bool stands = members().is_voter(self) || is_being_removed();
-    // The node's removal is not known to be committed, but a later configuration entry implies that
-    // it is. A solution need not draw that conclusion, so skip this case.
+    // Skip the case in which commit_index does not cover the node's removal, but the log has a
+    // later configuration entry. That entry implies that the removal is committed, but a solution
+    // need not draw this conclusion.
     const auto is_voter = [&](const Position& each) { return each.members.is_voter(self); };
     if (!stands && std::any_of(&history[commit], &history.back(), is_voter)) return;
     if (stands && !members().is_voter(self) && last_change() <= settled) return;

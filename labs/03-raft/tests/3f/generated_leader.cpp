@@ -19,7 +19,7 @@ namespace {
 
 constexpr std::uint64_t nodes = 5;
 
-// A late response needs a removed node, which needs a committed entry of the leader's term.
+// Excluded: an old session needs a removal, which needs a committed entry of the leader's term.
 const Reach change_reach("3f leader",
                          {"a valid change", "an invalid change", "a command", "an acknowledgement",
                           "an answer of an earlier session", "a heartbeat", "compact", "depose"},
@@ -100,7 +100,7 @@ struct ChangeModel {
     compare();
   }
 
-  // Another node leads meanwhile. It may continue a change, and re-adds this node if removed.
+  // Re-elects this node after another leader, which may change members and re-adds it if removed.
   void lead_again(Dice& dice) {
     const bool is_removed = !members.is_voter(self) && changed_at <= commit;
     const Configuration wanted =
@@ -136,7 +136,7 @@ struct ChangeModel {
     change_reach.count("a valid change", *this);
     step_about("raft.one-change-at-a-time", "ask for '" + text_of(wanted) + "'");
     const Proposed result = ask(node, wanted);
-    // A request for the running change's target may be refused as one that changes nothing.
+    // Requesting the configuration that is already being changed to may be refused as a no-op.
     if (members.is_joint() && wanted == next_towards({}) && !result.is_taken()) return;
     REQUIRE(result.refusal == (is_busy() ? Refusal::busy : Refusal::none));
     if (is_busy()) return;
@@ -193,12 +193,12 @@ struct ChangeModel {
     }
   }
 
-  // "The leader ignores an answer with another session."
+  // The contract: "The leader ignores an answer with another session."
   void answer_late(Dice& dice) {
     if (old_sessions.empty()) return;
     const auto [id, sessions] = draw_one(dice, old_sessions);
     Message late = accept(id.value(), node.term().value(), last.value());
-    late.round = 1;  // Solo fills in the current session only if there is no round
+    late.round = 1;  // with round 0, Solo would overwrite the session with the current one
     late.session = draw_one(dice, sessions);
     change_reach.count("an answer of an earlier session", *this);
     step_about("raft.sessions-of-members",
@@ -220,8 +220,8 @@ struct ChangeModel {
     node->compact(commit, Bytes("state"));
   }
 
-  // "As soon as the joint entry is committed, the current leader appends the wanted configuration",
-  // and after that "a smaller majority may already have" more entries.
+  // "As soon as the joint entry is committed, the current leader appends the wanted configuration".
+  // That may shrink the majority and so commit more entries, which is why this function recurses.
   void advance_commit() {
     Index held = last;
     const auto has_it = [&](NodeId id) { return id == self || peers.at(id).match >= held; };

@@ -16,7 +16,8 @@ using namespace testkit::raft;
 
 namespace {
 
-// Node 1 has heard session 8 from a leader, and has the peer 2 with session 5.
+// Node 1 has received session number 8 from a leader. It uses session number 5 for its peer, node
+// 2.
 patina::raft::State with_sessions() {
   Config config;
   config.id = NodeId{1};

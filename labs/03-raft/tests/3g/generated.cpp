@@ -79,7 +79,7 @@ struct FlowModel {
     node->propose(commands);
   }
 
-  // "Always send a heartbeat, without entries if none may be sent."
+  // The contract: "Always send a heartbeat, without entries if none may be sent."
   void beat(Dice&) {
     count("a heartbeat");
     step("a heartbeat is due");

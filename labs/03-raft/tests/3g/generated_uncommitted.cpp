@@ -60,9 +60,9 @@ struct RoomModel {
          "; propose commands with these numbers of bytes:" + sizes);
     const Glance before = node.glance();
     const Refusal refusal = node->propose(commands).refusal;
-    // "If nothing is uncommitted, commands of any size are accepted, and commands without data
-    // always are." If all uncommitted entries are empty, a solution may or may not treat that as
-    // "nothing is uncommitted", so the test accepts both results.
+    // The contract: "If nothing is uncommitted, commands of any size are accepted, and commands
+    // without data always are." If all uncommitted entries are empty, a solution may or may not
+    // treat that as "nothing is uncommitted", so the test accepts both results.
     const bool has_room = bytes <= room || before.commit == before.last.index;
     if (has_room || uncommitted_bytes > 0)
       REQUIRE(refusal == (has_room ? Refusal::none : Refusal::overloaded));

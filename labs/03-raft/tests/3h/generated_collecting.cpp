@@ -33,7 +33,7 @@ const Reach collecting_reach("3h collecting",
                               {"a piece of an older snapshot", "the pieces are no longer needed"}});
 
 // The term of the entry at `index`, which is the same in every leader's log. The follower may start
-// with more entries of term 1, which conflict.
+// with entries of term 1 beyond index 2, and those conflict with the leaders' entries.
 std::uint64_t term_at(std::uint64_t index) { return index == 0 ? 0 : index <= 2 ? 1 : 2; }
 
 Solo draw_follower(Dice& dice) {
@@ -63,7 +63,8 @@ struct CollectingModel {
     return snapshot({index, term_at(index)}, voters_up_to(3 + index % 2), data);
   }
 
-  // "The follower may have committed the snapshot's last entry, or have it in its log."
+  // Is the snapshot unnecessary? The contract: "The follower may have committed the snapshot's last
+  // entry, or have it in its log."
   bool has_entry(std::uint64_t index) {
     const Glance now = node.glance();
     if (Index{index} <= now.commit) return true;
@@ -108,8 +109,8 @@ struct CollectingModel {
     if (has_entry(index)) {
       count("a piece that needs no data");
       const std::vector<Message> replies = node.receive(it);
-      // If the piece is also of an older snapshot, the contract does not say whether the follower
-      // acknowledges it or ignores it.
+      // The follower does not need this snapshot. If a newer snapshot was already sent in this
+      // term, the contract does not say whether the follower acknowledges the piece or ignores it.
       if (index == highest_index || !replies.empty()) check_agreement(replies, index);
     } else if (is_older) {
       count("a piece of an older snapshot");
@@ -125,8 +126,8 @@ struct CollectingModel {
     }
   }
 
-  // "It accepts a piece only if it begins where the collected bytes end. It answers every piece of
-  // the collected snapshot."
+  // The contract: "It accepts a piece only if it begins where the collected bytes end. It answers
+  // every piece of the collected snapshot."
   void collect(const Message& it, const SnapshotPtr& whole) {
     const std::vector<Message> replies = node.receive(it);
     const bool is_accepted = it.offset == collected_bytes;

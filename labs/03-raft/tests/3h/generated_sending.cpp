@@ -149,7 +149,7 @@ struct SendingModel {
     return pieces(node.sent());
   }
 
-  // "Only the first answer to the current piece counts, whichever copy it answers."
+  // The contract: "Only the first answer to the current piece counts, whichever copy it answers."
   void answer(Dice& dice) {
     const NodeId peer = draw_peer(dice);
     Transfer& it = transfers[peer];
@@ -185,7 +185,7 @@ struct SendingModel {
     check_piece(sent[0]);
   }
 
-  // "An older answer, or a second one, sends nothing."
+  // The contract: "An older answer, or a second one, sends nothing."
   void answer_late(Dice& dice) {
     const NodeId peer = draw_peer(dice);
     Transfer& it = transfers[peer];
@@ -194,15 +194,16 @@ struct SendingModel {
     const Message piece = it.sent[old - 1 - dice.size(old - 1)];
     const std::uint64_t bytes = piece.offset + (dice.one_in(3) ? 0 : piece.chunk.size());
     const bool is_of_last_transfer = piece.snapshot->index == it.sent.back().snapshot->index;
-    // A solution need not use round numbers. Without them, this response looks like progress, so
-    // skip it.
+    // Only its round number would show that this late response is old, and a solution need not use
+    // round numbers. Such a solution would take the response for progress, so skip it.
     if (is_of_last_transfer && bytes > it.offset) return;
     if (is_of_last_transfer) it.repeat_offsets.insert(bytes);
     count("an old answer", peer);
     check(receive_answer(piece, bytes).empty(), "an answer to an earlier piece sends nothing");
   }
 
-  // "An append_response that agrees up to the snapshot's index, or beyond, ends the transfer."
+  // The contract: "An append_response that agrees up to the snapshot's index, or beyond, ends the
+  // transfer."
   void agree(Dice& dice) {
     if (!dice.one_in(2)) return;
     const NodeId peer = draw_peer(dice);
@@ -215,8 +216,8 @@ struct SendingModel {
     node.receive(accept(peer.value(), node.term().value(), index.value()));
   }
 
-  // "A piece is an install_snapshot whose snapshot has no data. Its `chunk` has the data from
-  // `offset` on: chunk_bytes_max bytes, or the rest."
+  // The contract: "A piece is an install_snapshot whose snapshot has no data. Its `chunk` has the
+  // data from `offset` on: chunk_bytes_max bytes, or the rest."
   void check_piece(const Message& sent) {
     Transfer& it = transfers[sent.to];
     const Message expected = piece(0, 0, *it.whole, it.offset, node.config().chunk_bytes_max);
@@ -232,7 +233,8 @@ struct SendingModel {
     it.sent_at = now;
   }
 
-  // A piece that was not triggered by a response must start a transfer, or be a retransmission.
+  // A piece that the leader sends without having received a response must be the first piece of a
+  // transfer, or a retransmission.
   void compare() {
     node.pump();
     for (const Message& sent : pieces(node.sent())) {

@@ -66,8 +66,8 @@ struct LeaseModel {
     return members().agrees([&](NodeId voter) { return voter == self; });
   }
 
-  // "The lease begins at State::now of the sending, and lasts for election_ticks_min -
-  // clock_drift_ticks_max ticks; the end is not included."
+  // The contract: "The lease begins at State::now of the sending, and lasts for election_ticks_min
+  // - clock_drift_ticks_max ticks; the end is not included."
   bool is_lease_valid() const {
     const Config& config = node.config();
     return members().agrees([&](NodeId voter) {
@@ -94,7 +94,8 @@ struct LeaseModel {
     win_next_election(node);
     known = {};
     known.no_op = last();
-    // The round of the first heartbeat. The code of 3b may have sent the no-op in an earlier round.
+    // Find the round number of the first heartbeat, which is the last message sent. The code of
+    // task 3b may have sent the no-op before it, in an earlier round.
     std::uint64_t first_heartbeat = 0;
     for (const Message& each : node.sent()) first_heartbeat = each.round;
     known.sent_at[first_heartbeat] = 0;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 3i: a node's promise not to vote, on which leases rely, and timeout_now. Both are tested in every
-// role and at every tick.
+// 3i: tests a node's promise not to vote soon after it has heard a leader (leases rely on this),
+// and its handling of timeout_now. Both are tested in every role and at every tick.
 #include <testkit/catch.hpp>
 #include <testkit/raft/drawn_cluster.hpp>
 #include <testkit/raft/leasing.hpp>
@@ -80,7 +80,7 @@ struct PromiseModel {
     has_heard_leader = true;
   }
 
-  // "Learning of a newer term does not end the promise."
+  // The contract: "Learning of a newer term does not end the promise."
   void learn_term(Dice&) {
     promise_reach.count("learn a newer term", *this);
     step(numbered("a refused vote brings the term ", term() + 1));
@@ -106,7 +106,8 @@ struct PromiseModel {
                                              : pre_vote(id.value(), term() + 1));
   }
 
-  // "Raft::dispatch drops such requests, and ignores even their terms."
+  // While the promise holds, a node ignores vote requests. The contract: "Raft::dispatch drops such
+  // requests, and ignores even their terms."
   void ask_for_vote(Dice& dice) {
     if (node.role() == Role::leader) return;
     const bool is_pre_vote = dice.one_in(2);
@@ -119,7 +120,8 @@ struct PromiseModel {
     if (is_bound() || is_voter()) REQUIRE(is_dropped == is_bound());
   }
 
-  // "The only exception is an election that the leader itself asked for."
+  // The promise not to vote does not apply to a leadership transfer. The contract: "The only
+  // exception is an election that the leader itself asked for."
   void ask_for_transfer(Dice&) {
     promise_reach.count("request_vote of a transfer", *this);
     step_about("raft.wish-is-heard", "the successor that a leader has chosen asks for a vote");

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 3j: each test runs one script of src/attacks.txt on a Raft with a bug, and on a correct Raft.
+// 3j: each test runs one script of src/attacks.txt twice: on a Raft with a bug, and on a correct
+// Raft.
 #include <testkit/attack/expect_harm.hpp>
 #include <testkit/catch.hpp>
 
