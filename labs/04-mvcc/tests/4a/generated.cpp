@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 4a: the cost of long keys, and of many later fields (those that a later version of the format
-// appends to a lock or a record).
+// 4a: the cost of encoding and decoding long keys, and values with many "later fields". Those are
+// fields that a later version of the format appends to a lock or a record.
 #include <patina/mvcc/key.hpp>
 #include <patina/mvcc/record.hpp>
 #include <patina/storage/bytes_io.hpp>

@@ -77,13 +77,14 @@ static void check_order(const DrawnVersion& left, const DrawnVersion& right) {
   key_reach.count("encode_key", left.kinds(false));
   const std::string left_bytes = encode_key(left.key);
   const std::string right_bytes = encode_key(right.key);
-  // "encode_key(a) < encode_key(b) exactly if a < b", and "no encoded key is the beginning of
-  // another encoded key".
+  // The contract: "encode_key(a) < encode_key(b) exactly if a < b", and "no encoded key is the
+  // beginning of another encoded key".
   check((left_bytes < right_bytes) == (left.key < right.key), "the encodings sort like the keys");
   check(right_bytes.starts_with(left_bytes) == (left.key == right.key),
         "no encoded key is the beginning of another");
 
-  // "encode_key(key) followed by 8 more bytes, and the newest version of a key sorts first".
+  // The contract: "encode_key(key) followed by 8 more bytes, and the newest version of a key sorts
+  // first".
   const RuleScope scope("mvcc.version-order");
   key_reach.count("encode_version", left.kinds(true));
   const std::string version = encode_version(left.key, left.at);
@@ -130,9 +131,9 @@ static void check_keys(Dice& dice) {
   check_decoding(first, dice);
 }
 
-// These combinations cannot occur. The encoder writes no later fields. Only a record can be a
-// rollback. Only a lock has a primary key, and only a lock can be pessimistic or belong to an async
-// commit.
+// These combinations cannot occur. The encoder writes no "later fields" (fields that a later
+// version of the format appends). Only a record can be a rollback. Only a lock has a primary key,
+// and only a lock can be pessimistic or belong to an async commit.
 static const Reach value_reach("4a values",
                                {"encode a lock", "decode_lock", "encode a record", "decode_record"},
                                {{"encode a lock", "later fields"},
@@ -208,14 +209,15 @@ static void check_value(const DrawnValue& drawn, const std::string& bytes, const
   value_reach.count(call, drawn.kinds(true));
   REQUIRE(decode(all) == expected);
 
-  // "A part of the bytes never decodes to the same as all of them."
+  // Truncated bytes must not decode to the original value. The contract: "A part of the bytes never
+  // decodes to the same as all of them."
   const std::size_t missing = 1 + dice.size(bytes.size() - 1);
   step(numbered("decode it without the later fields, and without its last bytes: ", missing));
   check(decode(view.substr(0, bytes.size() - missing)) != expected,
         "a part of the bytes is not accepted as complete");
   if (drawn.fields.empty()) return;
 
-  // "Decoding refuses [...] a later field that is cut short."
+  // The contract: "Decoding refuses [...] a later field that is cut short."
   const std::size_t cut = 1 + dice.below(drawn.last_field_size - 1);
   step(numbered("decode it with the later fields, but without their last bytes: ", cut));
   value_reach.count(call, drawn.kinds(true, true));
@@ -227,7 +229,7 @@ static void check_lock(Dice& dice) {
   step("encode " + in_full(*drawn.lock));
   value_reach.count("encode a lock", drawn.kinds(false));
   const std::string bytes = encode(*drawn.lock);
-  // "Leave `secondaries` out: task 4h adds it as a later field."
+  // The contract: "Leave `secondaries` out: task 4h adds it as a later field."
   Lock ordinary = *drawn.lock;
   ordinary.secondaries.reset();
   check(bytes == encode(ordinary), "encode leaves `secondaries` out");

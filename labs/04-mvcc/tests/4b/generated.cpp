@@ -107,7 +107,8 @@ static void check_scan(const Scan& scan, const Scan::Answer& answer,
   if (rows_in_range != scan.limit) REQUIRE(answer.has_more == (rows_in_range > scan.limit));
 }
 
-// drawn_history.cpp lists the kinds of state, and Reading::count() adds the failed view.
+// Lists the operations for measuring coverage. drawn_history.cpp lists the kinds of state, and
+// Reading::count() adds the kind "failed view", which means that the disk failed during the call.
 static const Reach reach("4b",
                          {"get", "scan", "scan backwards", "lock_on", "is_in_the_way",
                           "seek_version", "versions_since", "value_of"},
@@ -152,8 +153,8 @@ struct Reading {
     return !view.failure();
   }
 
-  // "A transaction commits at its lock's `min_commit` or later. A reader ignores the locks of the
-  // transactions in `passes`."
+  // The contract: "A transaction commits at its lock's `min_commit` or later. A reader ignores the
+  // locks of the transactions in `passes`."
   bool is_blocked(const KeyHistory& key) const {
     if (!key.lock || key.lock->min_commit > at) return false;
     return std::find(passes.begin(), passes.end(), key.lock->start) == passes.end();
@@ -170,7 +171,7 @@ struct Reading {
     const CountingView view(rows.view(), good_moves);
     const Get::Answer answer = read(view, Get{key.name, at, passes});
     if (!count("get", {index}, view)) return;
-    // "A Get at `newest` [...] also ignores a lock on the transaction's primary key."
+    // The contract: "A Get at `newest` [...] also ignores a lock on the transaction's primary key."
     const bool blocks = is_blocked(key) && (at != newest || key.lock->primary != key.name);
     REQUIRE_ABOUT("mvcc.lock-in-the-way", answer.blocker.has_value() == blocks);
     const Get::Answer expected{blocks ? answer.value : key.value_at(at),

@@ -130,7 +130,7 @@ static void check_commit(DrawnTable& rows) {
   }
 }
 
-// drawn_history.cpp lists the kinds of state.
+// Lists the operations for measuring coverage. drawn_history.cpp lists the kinds of state.
 static const Reach reach("4c", {"prewrite", "prewrite in one phase", "commit"},
                          // Excluded: a transaction with pessimistic locks sets `for_update`, which
                          // task 4g handles.

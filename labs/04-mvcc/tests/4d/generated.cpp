@@ -105,11 +105,12 @@ static void check_resolve(DrawnTable& rows, DrawnTable::Fate fate) {
   rows.expect(resolve(*rows.table.view(), request).batch, {DrawnTable::locked}, fate);
 }
 
-// drawn_history.cpp lists the kinds of state.
+// Lists the operations for measuring coverage. drawn_history.cpp lists the kinds of state.
 static const Reach reach("4d",
                          {"outcome_on", "rollback", "is_expired", "check_status", "heartbeat",
                           "resolve as committed", "resolve as rolled back"},
-                         // is_expired takes a lock, and a pessimistic lock "can't be committed".
+                         // Excluded pairs: is_expired needs a lock, so it needs rows. A pessimistic
+                         // lock "can't be committed".
                          {{"is_expired", "no rows"},
                           {"resolve as committed", "own pessimistic lock"}});
 
@@ -121,7 +122,8 @@ static Timestamp draw_now(Dice& dice, Timestamp start, std::uint64_t ttl_ms) {
                     Timestamp{2}}[dice.below(4)];
 }
 
-// "At exactly ttl_ms it is still alive. `now` may be before the start."
+// Has the lock's time to live run out? The contract: "At exactly ttl_ms it is still alive. `now`
+// may be before the start."
 static bool has_expired(const Lock& lock, Timestamp now) {
   return now > lock.start && milliseconds_of(now) - milliseconds_of(lock.start) > lock.ttl_ms;
 }
@@ -193,7 +195,8 @@ static void check_status_on(const DrawnHistory& rows, Dice& dice) {
   if (state == CheckStatus::State::committed) REQUIRE(status.commit == rows.commit);
   if (state == CheckStatus::State::live) {
     REQUIRE(status.ttl_ms == rows.ttl_ms);
-    // "If `reader` >= its min_commit, raise min_commit above `reader`", but not for `newest`.
+    // The contract: "If `reader` >= its min_commit, raise min_commit above `reader`", but not for
+    // `newest`.
     if (asked.reader >= key.lock->min_commit && asked.reader != newest)
       key.lock->min_commit = std::max(status.min_commit, asked.reader + 1);
     REQUIRE_ABOUT("mvcc.min-commit", status.min_commit == key.lock->min_commit);
@@ -201,8 +204,8 @@ static void check_status_on(const DrawnHistory& rows, Dice& dice) {
   rows.expect(batch, after);
 }
 
-// "The time to live of the transaction's lock grows to `ttl_ms`, and never shrinks. Somebody else's
-// lock is left alone."
+// The contract: "The time to live of the transaction's lock grows to `ttl_ms`, and never shrinks.
+// Somebody else's lock is left alone."
 static void heartbeat_on(const DrawnHistory& rows, Dice& dice) {
   const std::uint64_t ttl_ms = rows.ttl_ms + 1 - dice.below(3);
   if (!DrawnHistory::is_needed(dice)) return;
@@ -219,8 +222,8 @@ static void heartbeat_on(const DrawnHistory& rows, Dice& dice) {
   rows.expect(result.batch, after);
 }
 
-// "A key with a lock of the transaction is committed at `commit`, or rolled back if there is none.
-// [...] Any other key stays as it is [...]. A key may be named twice."
+// The contract: "A key with a lock of the transaction is committed at `commit`, or rolled back if
+// there is none. [...] Any other key stays as it is [...]. A key may be named twice."
 static void resolve_on(const DrawnHistory& rows, Dice& dice, std::optional<Timestamp> at) {
   DrawnHistory::Named named = DrawnHistory::draw_named(dice);
   if (dice.one_in(4)) named.push_back(named.front());

@@ -43,8 +43,8 @@ TEST_CASE("4e.61 A reader asks once about each of many transactions", "[4e.61]")
   }
 }
 
-// ContendedWorld::kinds() lists the kinds of state, and ClientModel::count() adds those of the
-// client. Random calls of settle() are in test 4e.43.
+// Lists the operations for measuring coverage. ContendedWorld::kinds() lists the kinds of state,
+// and ClientModel::count() adds the client's states. Random calls of settle() are in test 4e.43.
 static const Reach reach("4e",
                          {"put or erase", "rollback", "get", "scan", "scan backwards", "commit",
                           "drop a commit", "transact"},
@@ -80,8 +80,8 @@ struct ClientModel : ContendedWorld {
                             {"background", options.background != nullptr}});
   }
 
-  // What a read of `key` must return: "As it was at the start, or as this transaction has written
-  // it."
+  // What a read of `key` must return: this transaction's own write if there is one, and otherwise
+  // the value at the transaction's start.
   std::optional<std::string> seen(const std::string& key) {
     return written.contains(key) ? written[key] : snapshot[key];
   }
@@ -171,8 +171,8 @@ struct ClientModel : ContendedWorld {
     return std::nullopt;
   }
 
-  // "A transaction that meets the lock of a younger one waits; one that meets the lock of an older
-  // one gives way, with a conflict. [...] (Locks of the dead are settled.)"
+  // The contract: a transaction that meets the lock of a younger transaction waits. If it meets the
+  // lock of an older transaction, it aborts with a conflict. Locks of dead clients are resolved.
   std::optional<TransactionOutcome> await_commit() {
     step_about("client.progress", "commit");
     const Obstacles found = obstacles(written, transaction->start());
@@ -205,7 +205,8 @@ struct ClientModel : ContendedWorld {
       co_return {};
     };
     const auto result = run(subject::transact(wire, body, options));
-    // "Unreachable, also if `body` gives it: nothing has happened", as after a conflict.
+    // If transact() returns Unreachable, even one that came from `body`, the contract says that
+    // "nothing has happened". So the model treats that result like a conflict.
     const auto outcome = result.has_value() ? *result : TransactionOutcome::conflict_on("");
     check_answered(result.has_value() && outcome.kind != TransactionOutcome::undetermined);
     if (!may_give_up) REQUIRE(outcome.kind == TransactionOutcome::committed);

@@ -117,7 +117,8 @@ struct Met {
     return status.state == State::live && reader != Timestamp() && status.min_commit > reader;
   }
   bool makes_wait(Timestamp reader) const { return !has_ended() && !may_be_passed(reader); }
-  // "The lock on the primary key counts if there is one: heartbeats prolong no other."
+  // The transaction's remaining time to live. For a live transaction it comes from the lock on the
+  // primary key, because heartbeats extend only that lock.
   std::int64_t left_ms() const {
     const std::uint64_t life_ms = status.state == State::live ? status.ttl_ms : ttl_ms;
     return static_cast<std::int64_t>(start_ms + life_ms) - 5000 + 1;
@@ -133,8 +134,9 @@ struct Met {
   }
 };
 
-// "`wait` is the time_left() of the transaction in `live`, or of another one in the way if that is
-// shorter." `live` is "of the oldest transaction that is under way".
+// Checks two fields of the result. `live` must be a lock of the oldest transaction that still
+// blocks the caller. `wait` must be the time_left() of that transaction, or the shorter time_left()
+// of another blocking transaction.
 void check_wait(const std::vector<Met>& all, const Settled& settled, Timestamp reader) {
   const Met* oldest = nullptr;
   bool is_some_time_left = false;

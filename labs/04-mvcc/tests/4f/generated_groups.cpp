@@ -94,7 +94,7 @@ struct CommitModel : LastWriteWorld {
     if (groups.empty() && !has_failed) finish_all();
   }
 
-  // "A batch is written once its task was polled, whatever becomes of the task."
+  // The contract: "A batch is written once its task was polled, whatever becomes of the task."
   void drop(Dice& dice) {
     std::vector<Handle>& tasks = groups.empty() ? refused : groups[dice.below(groups.size())].tasks;
     if (tasks.empty()) return;
@@ -142,7 +142,8 @@ struct CommitModel : LastWriteWorld {
     groups.pop_back();
   }
 
-  // "After the GroupCommit is destroyed no new write begins. Tasks that still wait get an error."
+  // The contract: "After the GroupCommit is destroyed no new write begins. Tasks that still wait
+  // get an error."
   void close(Dice& dice) {
     if (!commit || !dice.one_in(2)) return;
     step_about("store.closed", "destroy the GroupCommit");

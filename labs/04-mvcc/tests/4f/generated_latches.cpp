@@ -85,16 +85,16 @@ struct LatchModel : LatchWorld {
       bits |= 1U << key;
       text += numbered(" ", key);
     }
-    // A task with all five keys conflicts with every other task that has a key. So it can take 70
-    // more keys without a hash collision changing the result.
+    // A task with all five keys already conflicts with every other task that has a key. So it can
+    // take 70 more keys: even if their hashes collide with other keys, no new conflict arises.
     const bool is_wide = bits == 31;
     for (std::size_t i = 0; is_wide && i < 70; ++i) keys.push_back(numbered("a", i));
     step(text + (is_wide ? " }, and 70 others" : " }"));
     return {started++, bits, std::make_unique<Asker>(latches.acquire(std::move(keys)))};
   }
 
-  // Usually runs the executor. If it does not, a new task is polled before a task that the next
-  // operation wakes.
+  // Usually runs the executor. Sometimes it does not, so that a newly spawned task is still queued
+  // when the next operation wakes an older task, and is polled before that older task.
   void run_mostly(Dice& dice) {
     has_run = !dice.one_in(3);
     if (!has_run) return;
@@ -114,7 +114,8 @@ struct LatchModel : LatchWorld {
     spawn(draw_task(dice, " is spawned, and asks for"), dice);
   }
 
-  // "Who asks first for a key has it first, in the order of the first polls."
+  // Calls acquire() for a task, and spawns or drops the task in a later operation. Tasks must get a
+  // key in the order of their first polls, not in the order of their calls of acquire().
   void ask_later(Dice& dice) {
     if (!unspawned) {
       unspawned = draw_task(dice, ", which is not spawned yet, calls acquire() with");

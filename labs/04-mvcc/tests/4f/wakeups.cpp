@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 4f: tasks that are polled although their wait is not over.
+// 4f: spurious wakeups, in which a task is polled while it still waits for a latch or a write.
 #include <patina/mvcc/group_commit.hpp>
 #include <testkit/catch.hpp>
 #include <testkit/mvcc/latch_world.hpp>

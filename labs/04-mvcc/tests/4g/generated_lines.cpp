@@ -65,8 +65,9 @@ struct LinesModel {
     Kinds kinds() const { return kinds_of(line); }
   };
 
-  // "A call for a place that is not waiting just now is kept until it asks for its turn." If a
-  // place is already woken, a second call may count either for this turn() or for the next.
+  // Models call(), which wakes the first place in the line. If that place is not waiting in turn()
+  // now, the wakeup is kept for its next turn(). If the place is already woken, a second wakeup may
+  // count either for this turn() or for the next.
   static void call_first(Line& line) {
     if (line.empty()) return;
     Place& first = line.front();
@@ -113,7 +114,7 @@ struct LinesModel {
     check_turns();
   }
 
-  // "If a call wakes a turn() that is dropped before it ends, the call may be lost".
+  // The contract lets a wakeup be lost if the turn() that it woke is dropped before it ends.
   void drop_turn(Dice& dice) {
     Line& line = lines[dice.below(2)];
     if (line.empty()) return;
@@ -126,8 +127,8 @@ struct LinesModel {
     check_turns();
   }
 
-  // "A place that goes, wherever it stands, lets the others move up. Whoever becomes first by that
-  // is called".
+  // When a place leaves the line, from any position, the places after it move up. A place that
+  // becomes first in this way is woken.
   void leave(Dice& dice) {
     Line& line = lines[dice.below(2)];
     if (line.empty()) return;
@@ -158,7 +159,7 @@ struct LinesModel {
     }
   }
 
-  // "Places of a key come to be first in the order in which they entered".
+  // The contract: the places in a key's line reach its front in the order in which they entered.
   void compare() const {
     REQUIRE(queue.is_empty() == (lines[0].empty() && lines[1].empty()));
     for (std::size_t key = 0; key < 2; ++key) {

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 4h: random rows and random request sequences. The models are in testkit/mvcc/async_*_model.cpp.
+// 4h: tests async commit on random rows and with random sequences of requests. The models are in
+// testkit/mvcc/async_*_model.cpp.
 #include <testkit/catch.hpp>
 #include <testkit/mvcc/async_client_model.hpp>
 #include <testkit/mvcc/async_rules_model.hpp>

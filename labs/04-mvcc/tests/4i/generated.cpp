@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 4i: random rows and random request sequences. The models are changes_model.cpp and
-// serializable_model.cpp in testkit/mvcc.
+// 4i: tests serializable transactions on random rows and with random sequences of requests. The
+// models are changes_model.cpp and serializable_model.cpp in testkit/mvcc.
 #include <testkit/catch.hpp>
 #include <testkit/mvcc/changes_model.hpp>
 #include <testkit/mvcc/serializable_model.hpp>

@@ -49,8 +49,8 @@ struct ValidationWorld : TracedWorld {
         store.execute_now(Prewrite{other, key, {{LockKind::put, key, to_string(other)}}, 0, true}));
   }
 
-  // Another transaction locks a. Its primary key p has no lock yet, so no reader can raise its
-  // min_commit and skip its lock.
+  // Another transaction locks key a, but has not locked its primary key p yet. To skip the lock on
+  // a, a reader would have to raise min_commit in the lock on p, so no reader can skip it.
   void lock_a(Timestamp other) {
     step(std::string(other < start ? "an older" : "a younger") +
          " transaction locks a for 2000 ms, but not yet its primary key p");

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 4j: random rows, large tables and random garbage collections. The models are in testkit/mvcc:
-// collect_model.cpp, collect_work.cpp and collector_model.cpp.
+// 4j: tests garbage collection on random rows, on large tables and in random sequences. The models
+// are in testkit/mvcc: collect_model.cpp, collect_work.cpp and collector_model.cpp.
 #include <testkit/catch.hpp>
 #include <testkit/mvcc/collect_model.hpp>
 #include <testkit/mvcc/collector_model.hpp>
