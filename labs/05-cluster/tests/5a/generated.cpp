@@ -39,7 +39,7 @@ struct CallsGenerator {
   Work draw_work(Dice& dice) {
     const Time now = model.time.now();
     Work work{now + draw_wait(dice), now + draw_wait(dice), draw_text(dice)};
-    // If they were equal, either outcome would be valid.
+    // If the handler finished exactly at the deadline, either outcome would be valid. Avoid that.
     if (work.finish == work.deadline) work.finish += 1us;
     return work;
   }

@@ -52,8 +52,8 @@ struct FrameParts {
   }
 };
 
-// "It refuses an unknown kind, a frame that is cut off or has bytes after its end, and a `left`
-// above time_left_max", in a frame of any kind.
+// The contract: "It refuses an unknown kind, a frame that is cut off or has bytes after its end,
+// and a `left` above time_left_max", in a frame of any kind.
 static void check_damaged(const FrameParts& parts, Dice& dice) {
   const auto check_refused = [&](const char* operation, const std::string& bytes,
                                  const char* sentence) {
@@ -82,7 +82,7 @@ static void check_damaged(const FrameParts& parts, Dice& dice) {
   damaged.left = dice.one_in(2) ? ~dice.below(4) : most + (1ULL << dice.below(64));
   check_refused("decode too much time", damaged.bytes(), "a time above time_left_max is refused");
 
-  // "A number takes 1 to 10 bytes" (bytes_io.hpp).
+  // The contract: "A number takes 1 to 10 bytes" (bytes_io.hpp).
   check_refused("decode a number without an end", std::string(bytes).insert(1, 10, '\x80'),
                 "an id of more than ten bytes is refused");
 }

@@ -155,7 +155,7 @@ struct RegionModel {
 
 TEST_CASE("5b.17 After any commands, a region accepts just its epoch and its keys", "[5b.17]") {
   using Draw = RegionModel;
-  // A request is listed twice, because it has the most cases.
+  // Draw::request is listed twice so that it is picked more often, because it has the most cases.
   check_sequences<Draw>({&Draw::split, &Draw::write, &Draw::request, &Draw::request}, 8000,
                         Shrink::numbers);
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 5c: the work and the memory of turns, of a recovery and of LogUse.
+// 5c: measures the work and the memory use of Turns, of recovery from the log, and of LogUse.
 #include <patina/cluster/log_use.hpp>
 #include <patina/cluster/recovery.hpp>
 #include <testkit/catch.hpp>
@@ -37,8 +37,8 @@ TEST_CASE("5c.37 A long log makes no record slower, and finished work takes no m
     check(found && found->size() == size + 1, "log.recovery", "a recovery finds every group");
     meter.each("note a group", [&](int i) { use.note({GroupId(i), entries[0]}, 1); });
     meter.all("pinned_by", [&] { REQUIRE(use.pinned_by(use.first_needed()).size() == size); });
-    // "note() never visits all groups". That holds for every kind of record, and also for a record
-    // that begins a new segment.
+    // The contract: "note() never visits all groups". That holds for every kind of record, and also
+    // for a record that begins a new segment.
     const std::vector<LogRecord> kinds = {
         {map_group, HardState{}}, {map_group, kept_up_to(1, true)}, {map_group, Restored{}}};
     meter.each("note a hard state, a snapshot or a Restored of one of many groups", [&](int i) {

@@ -17,7 +17,7 @@ struct LogModel {
   std::map<GroupId, GroupModel> groups;
   std::vector<std::pair<LogRecord, std::uint64_t>> log;  // each record with its segment
   LogUse use;
-  // "first_needed() never falls", not even below its value for an empty log.
+  // The contract: "first_needed() never falls", not even below its value for an empty log.
   std::uint64_t first_needed_before = use.first_needed();
 
   void write(const LogRecord& record, std::uint64_t segment) {
@@ -208,9 +208,9 @@ struct LogGenerator {
     model->write({id, whole}, segment);
   }
 
-  // The node removes the segments that no group needs, crashes, and reads the remaining segments.
-  // So "a group's first entries may be missing", and a new LogUse notes many records before any
-  // query.
+  // Simulates a restart: the node removes segments that no group needs, crashes, and reads the
+  // remaining segments. This tests two things: "a group's first entries may be missing", and a new
+  // LogUse gets many calls of note() before its first query.
   void restart(Dice& dice) {
     if (model->log.empty()) return;
     const std::uint64_t removable = model->first_to_keep() - model->log.front().second;
@@ -231,7 +231,8 @@ struct LogGenerator {
       count(query, GroupId{ids[n] - 1});
   }
 
-  // A recovery reads the whole log, so a long one is recovered less often.
+  // Checking recovery reads the whole log, so the longer the log is, the less often the test does
+  // it.
   void compare() {
     const std::size_t size = model->log.size();
     if (size >= next_recovery) {

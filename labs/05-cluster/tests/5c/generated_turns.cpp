@@ -91,8 +91,8 @@ struct TurnModel {
     check(waits || !turn.must_sync, "log.no-wait", "must_sync is false if nothing waits");
   }
 
-  // A Ready waits if it needs a sync, or if an earlier one of its group waits. Its `now` messages
-  // never wait.
+  // A Ready must wait for a sync if it has must_sync, or if an earlier Ready of its group is
+  // waiting. The messages in its field `now` are sent at once in any case.
   void take_readys(GroupNode each, const Turn& turn, TurnContents& expected) {
     Group& group = groups[each.group];
     check(!group.node.has_ready(), "log.all-readys", "the turn takes every Ready");
@@ -111,7 +111,7 @@ struct TurnModel {
     }
   }
 
-  // All turns up to this one are on disk.
+  // Reports that all turns up to and including `turn` are on disk.
   void synced(std::uint64_t turn) {
     step(numbered("synced: turn ", turn));
     turn_on_disk = std::max(turn_on_disk, turn);
@@ -226,7 +226,7 @@ struct TurnGenerator {
       for (const char* const field : fields_of(group.readys[group.taken].ready))
         reach.count(field, state_of(id));
     }
-    // "Groups are handled in the order in which they were given", which may be any.
+    // The contract: "Groups are handled in the order in which they were given", which may be any.
     if (dice.one_in(2))
       for (std::size_t left = given.size(); left > 1; --left)
         std::swap(given[left - 1], given[dice.below(left)]);

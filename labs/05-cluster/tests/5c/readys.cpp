@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 5c: groups with several Readys, and syncs that end some turns later.
+// 5c: Raft groups that have several Readys in one turn, and disk syncs that finish only after later
+// turns have begun.
 #include <testkit/cluster/scripted_node.hpp>
 
 #include <testkit/catch.hpp>

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 5c: what each kind of record replaces, at a restart and when segments are removed.
+// 5c: which earlier log records each kind of record makes obsolete. That decides what a restart
+// recovers, and which segments may be removed.
 #include <testkit/cluster/scripted_node.hpp>
 
 #include <testkit/catch.hpp>

@@ -75,7 +75,7 @@ static const Reach map_reach("5d map", {"report", "forget", "find", "find_before
 static const Reach report_reach("5d reports", {"report a leader", "report no leader"});
 
 struct MapModel {
-  static constexpr std::size_t second_group = 1000;  // two groups may begin at each border
+  static constexpr std::size_t second_group = 1000;  // offset in `ids` of a border's second group
 
   RegionMap map;
   std::vector<Route> routes;

@@ -95,8 +95,9 @@ struct ReactionModel {
         explained.insert(old.region.group);
         continue;
       }
-      // "Only of an unknown_region may the newest route go". So if the error merely names a known
-      // region again, that region may get another leader, but it stays in the map.
+      // A route must stay in the map unless the error reports a newer epoch for its keys, or is an
+      // unknown_region error about this region. If the error merely names a known region again,
+      // that region may get another leader, but it stays in the map.
       const Epoch newest = newest_in(told, old);
       const bool is_replaced =
           newest > old.region.epoch || (newest == old.region.epoch && has_region(old));
@@ -209,7 +210,7 @@ struct TroubleGenerator : DrawnMap {
 
 TEST_CASE("5e.36 After any region error, a client has the news and its other routes", "[5e.36]") {
   using Draw = TroubleGenerator;
-  // `hear` is listed four times, because region errors have the most cases.
+  // `hear` is listed four times so that it is picked more often: region errors have the most cases.
   check_sequences<Draw>({&Draw::split_partly_heard, &Draw::forget, &Draw::look_up, &Draw::hear,
                          &Draw::hear, &Draw::hear, &Draw::hear},
                         10'000, Shrink::numbers);

@@ -23,7 +23,8 @@ struct DivisionModel {
   std::vector<std::pair<Route, Asked>> pieces;
   std::set<std::string> unknown;
 
-  // Each key goes to its region's piece, in order. A Prewrite in several pieces loses is_whole.
+  // A piece is the part of a request that goes to one region. Each key goes to its region's piece,
+  // in order. If a Prewrite is divided into several pieces, their is_whole must be false.
   DivisionModel(const Asked& request, const RegionMap& routes) : asked(request), map(routes) {
     without_keys.*member = {};
     if constexpr (std::is_same_v<Asked, mvcc::Prewrite>) {

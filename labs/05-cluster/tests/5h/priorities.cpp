@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 5h: rules 4 to 6, and the priority among the rules. A region with leader 0 has no known leader,
-// and serves only to add replicas to its nodes.
+// 5h: tests rules 4 to 6 of placement.hpp (splits, leader transfers and replica moves), and the
+// priority among all rules. A region with leader 0 has no known leader, so no rule applies to it.
+// The tests use such regions only to raise the number of replicas on a node.
 #include <patina/cluster/placement.hpp>
 #include <testkit/catch.hpp>
 #include <testkit/cluster/placement_cases.hpp>

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 5h: rules 1 to 3, with a check for each sentence of their contract.
+// 5h: tests rules 1 to 3 of placement.hpp, which add, promote and remove a region's replicas. There
+// is a check for each sentence of these rules.
 #include <patina/cluster/placement.hpp>
 #include <testkit/catch.hpp>
 #include <testkit/cluster/scene.hpp>

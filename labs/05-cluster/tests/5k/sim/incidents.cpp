@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 5k: three incidents in a shop that runs on the whole cluster. All five layers of layers() are
-// active in each incident.
+// 5k: three incidents in a simulated shop that runs on the whole cluster. Each incident runs with
+// all five components that layers() returns, such as hedged reads and the read cache.
 #include <patina/oncall/commit_retry.hpp>
 #include <patina/oncall/disk_retry.hpp>
 #include <patina/oncall/hedged_reads.hpp>
