@@ -65,9 +65,11 @@ std::string trouble_of(const Evidence& evidence) {
                            evidence.story.said_hello ? "" : evidence.ended.output);
 }
 
-// The test is not in the program, or has no check.
+// The test is not in the program, or has no check. A test may fail before its first check, for
+// example through broke_rule(), and that failure is the verdict.
 bool checks_nothing(const Story& story) {
-  return !story.began || (story.ended && story.assertions == 0);
+  const bool has_failed = is_wrong(story) || story.explored;
+  return !story.began || (story.ended && story.assertions == 0 && !has_failed);
 }
 
 Verdict verdict_from(const Evidence& evidence) {

@@ -79,6 +79,19 @@ TEST_CASE("judged: a check may name another rule than its test's, and then that 
   CHECK(result.message == "too early");
 }
 
+TEST_CASE("judged: a test that breaks a rule before its first check is WRONG") {
+  const std::string begin = R"({"t":"hello","nonce":"n"}
+{"t":"begin","id":"2a.01","title":"2a.01 Two owners"}
+)";
+  const std::string broken = R"({"t":"fail","kind":"rule","text":"it crashed","file":"","line":0}
+)";
+  const std::string end = R"({"t":"end","id":"2a.01","assertions":0,"failed":0}
+)";
+  CHECK(judged(begin + broken + end).verdict == Verdict::wrong);
+  CHECK(judged(begin + broken + end).message == "it crashed");
+  CHECK(judged(begin + end).verdict == Verdict::grader_error);
+}
+
 TEST_CASE("explored: the text of an assertion is told as what is not true") {
   const TestResult result = judged(R"({"t":"hello","nonce":"n"}
 {"t":"begin","id":"2a.01","title":"2a.01 Two owners"}
