@@ -159,7 +159,8 @@ patina_install_by_apt() {
   fi
 }
 
-# Runs apt-get install or update, and shows apt's progress on one line. The full output goes to build/install.log.
+# Runs apt-get with the command `install` or `update`, and shows apt's progress on one line. The full output goes to
+# build/install.log.
 #   - dpkg gets no pseudo-terminal, because a minimal root file system may have no /dev/pts.
 #   - The progress goes to its own file descriptor, 8. apt closes the progress descriptor before it starts dpkg and
 #     the packages' scripts. If that descriptor were stdout, those programs would be unable to print.

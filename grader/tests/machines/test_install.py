@@ -156,4 +156,5 @@ def test_an_incomplete_or_copied_environment_is_not_used(machine):
 def test_no_command_that_we_run_or_print_may_remove_a_package(root, run):
     places = [root / name for name in ("README.md", "Containerfile", ".github", "docs", "grader", "labs")]
     found = run("grep", "-rnIE", "--exclude=*_test.cpp", "--exclude=test_*.py", "apt(-get)? install ", *places)
-    assert [line for line in found.stdout.splitlines() if not re.search("--no-remove|--download-only", line)] == []
+    unsafe = [line for line in found.stdout.splitlines() if not re.search("--no-remove|--download-only", line)]
+    assert unsafe == [], "These lines name apt's install command without --no-remove. Comments count too."
