@@ -8,6 +8,7 @@ import shutil
 
 import pytest
 from course_files import ROOT, TESTS, write_script
+from reach import counts_of, faults_of, read_reach
 
 pytestmark = pytest.mark.full
 MATRIX = "grader/mutants/01-ownership/matrix.json"
@@ -15,7 +16,7 @@ MATRIX = "grader/mutants/01-ownership/matrix.json"
 
 @pytest.fixture
 def course(copy_course, git, scratch):
-    if any(test["id"] in ("1a.40", "1z.01") for test in TESTS):
+    if any(test["id"] in ("1a.40", "1a.41", "1z.01") for test in TESTS):
         pytest.skip("this course has followed an example")
     folder = copy_course(scratch("recipe"))
     write_script(folder / "grade", f'exec "{ROOT}/build/grader/grader" "$@"')
@@ -48,6 +49,12 @@ def follow(course, grade, run):
 def test_a_test_and_a_mutant_for_lab01(course, follow):
     assert follow("Add a test and a mutant") == set()
     assert '"1a-assign-skips-moved"' in (course / MATRIX).read_text()
+
+
+def test_a_generated_test_for_lab01(course, follow):
+    assert [line for line in follow("Add a generated test") if not line.startswith("The kill matrix")] == []
+    measured = read_reach(course / "build/reach.txt")
+    assert faults_of(measured) == [] and any("1a values" in line for line in counts_of(measured))
 
 
 def test_a_task_for_lab01(course, follow, grade):
