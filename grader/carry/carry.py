@@ -43,7 +43,8 @@ def text_in(commit: str, name: str) -> str | None:
 
 
 def versions_of(names: list[str], base: str) -> tuple[Texts, Texts]:
-    """The files as they were in the base commit, and as they are now. A new file counts as unchanged."""
+    """Returns the files' texts in the base commit, and their texts now. For a file that the base commit lacks, the
+    current text is returned both times."""
     if gone := [name for name in names if not (ROOT / name).is_file()]:
         raise Conflict(f"{gone[0]} no longer exists")
     now = {name: (ROOT / name).read_text(encoding="utf-8") for name in names}

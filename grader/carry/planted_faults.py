@@ -11,7 +11,7 @@ from pathlib import Path
 
 
 def read_stages(root: Path) -> dict[str, dict[str, str]]:
-    """The fields of each stage. Two declarations of one name are an error."""
+    """Maps the name of each stage of ./test to its fields. Raises an error if a stage is declared twice."""
     table = configparser.ConfigParser(interpolation=None)
     table.read_string("".join(file.read_text("utf-8") for file in sorted(root.glob("grader/tests/stages/table/*.ini"))))
     return {name: dict(table[name]) for name in table.sections()}
