@@ -112,9 +112,9 @@ std::string contract_at_stub(const Course& course, const TestResult& test, std::
   return text;
 }
 
-// Returns a closing line with the ./grade step command. A report suggests several commands. Guests
-// mostly read its end, so the most useful command is repeated there. A report that was cut to fit
-// the screen already ends with this command, and does not need the line.
+// Returns a line that suggests ./grade step, to be printed after the report. The report already
+// lists this command among several others, but guests mostly read only the end of the output. A
+// report that was cut to fit the screen already ends with this command, and does not need the line.
 std::string way_to_stepper(const Teller& teller, const TestResult& test) {
   for (const AgainCommand& again : commands_for(teller, test))
     if (again.command.starts_with("./grade step "))

@@ -101,7 +101,8 @@ std::optional<Code> prepare_program(Context& context, const WantedProgram& wante
                          std::filesystem::exists(course.root / "labs" / lab.folder / "adapters");
   if (!is_mixed && !may_adapt) {
     if (code == Code::labs_on_auto)
-      for (const std::string& app : apps_of(course, lab))  // one program may start another
+      // Write the overlays for all of the lab's programs, because one program may start another.
+      for (const std::string& app : apps_of(course, lab))
         lay_solutions_under(course, wanted.build_folder, lab, app);
     return code;
   }

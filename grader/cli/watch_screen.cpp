@@ -62,8 +62,8 @@ void WatchScreen::stand_at(const Task& task) {
   choose_first_test();
 }
 
-// Picks the first test whose last run failed, or the first test if none did. A test without a saved
-// result does not count as failed, because a test that needs a sanitizer never has one.
+// Picks the first test whose last run failed, or the first test if none did. Tests with no saved
+// result are skipped: a test that needs a sanitizer never has one, and would be picked every time.
 void WatchScreen::choose_first_test() {
   const auto known = LearnerProgress(course_.root).tests();
   const auto failed = std::ranges::find_if(tests_, [&](const Test* test) {
@@ -115,8 +115,8 @@ const TestResult* WatchScreen::open_test_on_screen() const {
   return open_test_of(newest_run(), on_screen_->id);
 }
 
-// The test on screen stays while its answer is wrong, unless the edit has broken a passing test.
-// Otherwise, if the first test that does not pass only hit a stub, it is shown as the next step.
+// Keeps the test on screen while its answer is wrong, unless the edit has broken a passing test.
+// Otherwise shows the most direct failure, unless the first test that doesn't pass only hit a stub.
 const TestResult* WatchScreen::test_to_show(const RunResult& run) const {
   const auto open = open_tests(run);
   if (open.empty()) return nullptr;
@@ -156,7 +156,7 @@ void WatchScreen::show_run(RunResult run, std::string notice) {
   is_green_rechecked_ = is_green_rechecked_ && is_green();
   notice_ = std::move(notice);
   preview_.reset();
-  draw(view_ == View::message ? View::message : View::story);  // leave a hint on screen
+  draw(view_ == View::message ? View::message : View::story);  // a shown hint stays visible
 }
 
 // If a hint is on screen, it stays there, and a note about the undefined behaviour goes above it.

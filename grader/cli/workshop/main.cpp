@@ -44,7 +44,8 @@ int run_command(int count, char** words) {
   load_catalogue(root);
   int code = 0;
   Arguments arguments("./grade", say("main.about"), "");
-  arguments.all().choice(  // ignored: the grader has already set PATINA_LANG
+  // --lang is accepted but ignored, because the grader has already set PATINA_LANG from it.
+  arguments.all().choice(
       "--lang", {"en", "zh"}, [](const std::string&) {}, say("main.language"));
   arguments.all().choice(
       "--color", {"auto", "always", "never"}, [](const std::string&) {}, say("main.color"));
