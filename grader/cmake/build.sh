@@ -84,7 +84,8 @@ patina_build() {
         patina-exit:*) code=${line#patina-exit:}; break ;;
         patina-beat) patina_progress "$shown${wait:+: $wait}"; continue ;;
         *'No space left on device'* | *'Disk quota exceeded'* | *'[Bus error]'*) full=${full:-$line} ;;
-        \[0/*) shown=$(patina_translated "Building the grader") ;;  # ninja first rechecks its globs
+        # Ninja prints [0/N] while it checks for new source files. That N is not the size of the build, so hide it.
+        \[0/*) shown=$(patina_translated "Building the grader") ;;
         \[*[0-9]*\]*) shown="$(patina_translated "Building the grader") ${line%%]*}]" ;;
         '-- '*) shown=$(patina_translated "Configuring the grader") ;;
       esac

@@ -5,8 +5,9 @@
 #
 #   cmake -B build && cmake --build build && ctest --test-dir build
 #
-# This builds the grader and `patina`, symlinks both into bin/, and runs the stages of ./test --quick. Each build mode
-# needs its own build folder, so these targets reuse the folders of ./grade and ./test, and nothing is compiled twice.
+# This builds the grader and `patina`, symlinks both into bin/, and runs the stages of ./test --quick. One CMake build
+# folder can hold only one build mode (modes.cmake), and this work needs several modes. So the targets here build in the
+# folders that ./grade and ./test use, which also avoids compiling anything twice.
 set(script "${CMAKE_CURRENT_LIST_DIR}/by_hand.sh")
 add_custom_target(programs ALL COMMAND sh "${script}" build "${CMAKE_CXX_COMPILER}" "${CMAKE_BINARY_DIR}/bin"
                   USES_TERMINAL VERBATIM)

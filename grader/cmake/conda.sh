@@ -55,7 +55,8 @@ patina_make_conda() {
   sed -n '/^dependencies:/,$s/^ *- //p' "$PATINA_ROOT/environment.yml" | tr -d ' \r' |
     xargs "$manager" create --yes --prefix "$patina_conda" --override-channels --channel conda-forge >&2 9>&- ||
     patina_fail 75 "" "The environment could not be created. Fix what ${manager##*/} says above, then start again."
-  rm -rf "$PATINA_ROOT"/build/*/ "$patina_built" "$patina_installed"  # another compiler built these
+  # Delete the existing builds, because they were not made with the new environment's compiler.
+  rm -rf "$PATINA_ROOT"/build/*/ "$patina_built" "$patina_installed"
   printf '%s\n' "$patina_conda" >"$patina_conda/.complete"
   patina_say "./grade uses this environment from now on. You need not activate it."
   patina_use_conda

@@ -64,7 +64,8 @@ prepare_image() {
                                     "If Docker Hub is out of reach, docs/containers.md says how to use a mirror." \
                                     "Without internet, take it from the host's stick: ${engine} load -i patina.tar"
   say "The image could not be rebuilt. Going on with the older one."
-  case $found in *patina.volume:yes*) ;; *) takes_volume= ;; esac  # an old image's user can't write to a volume
+  # In an old image without this label, the user cannot write to a volume, so no volume is mounted.
+  case $found in *patina.volume:yes*) ;; *) takes_volume= ;; esac
 }
 
 # The volume's name includes the name of the course's folder, so that users recognise it in a list of volumes. The

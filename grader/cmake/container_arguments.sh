@@ -117,7 +117,8 @@ take_word() {
   value=$word typed=$word prefix=
   if [ -z "$flag$have_options_ended" ]; then
     case $word in
-      --) [ "$verb" = play ] || have_options_ended=yes; return 0 ;;  # a lab's program has options of its own
+      # After `play ... --`, keep parsing options, because the lab's program has its own, which may name files.
+      --) [ "$verb" = play ] || have_options_ended=yes; return 0 ;;
       --*=*) flag=${word%%=*} prefix=${word%%=*}= value=${word#*=} ;;
       -o?* | -vo?*) flag=-o prefix=${word%%o*}o value=${word#*o} ;;
       -vo) flag=-o; return 0 ;;

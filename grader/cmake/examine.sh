@@ -94,7 +94,8 @@ patina_is_same_compiler() {
 patina_examine_cxx() {
   cached=$(patina_compiler_of "$patina_build_folder/CMakeCache.txt")
   [ -x "$cached" ] || cached=
-  case $cached in */build/.conda/*) [ "$cached" = "${CXX:-}" ] || cached= ;; esac  # never adopt another clone's conda
+  # A copied course may have cached the conda compiler of the clone that it was copied from. Ignore that compiler.
+  case $cached in */build/.conda/*) [ "$cached" = "${CXX:-}" ] || cached= ;; esac
   if [ -n "${CXX:-}" ] && [ -z "$cached" ] && ! patina_is_new_enough "$CXX"; then
     kind=$(patina_kind_of "$CXX")
     patina_fail 75 "CXX is $CXX, which is ${kind:-no C++ compiler}: Patina needs g++ 12 or clang 16, or newer." \

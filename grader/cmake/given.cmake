@@ -91,7 +91,8 @@ function(patina_given_library target code)
   if(sources MATCHES "/openssl\\.cpp")
     target_link_libraries(${target} PUBLIC OpenSSL::SSL)
   endif()
-  if(code MATCHES "_solutions_on_")  # the given code's tests link this library, and simulate whole clusters
+  # The given code's tests simulate whole clusters with this library, so it is optimised like a simulated test.
+  if(code MATCHES "_solutions_on_")
     set_target_properties(${target} PROPERTIES PATINA_IS_SIMULATED ON)
     patina_compile_quickly(${target})
   endif()

@@ -74,7 +74,8 @@ foreach(room cli engine/* report/* report course/checks course/mutants course/st
     cmake_path(RELATIVE_PATH source BASE_DIRECTORY "${CMAKE_SOURCE_DIR}/grader" OUTPUT_VARIABLE name)
     if(name MATCHES "^(course|report)/[^/]*/(.*)")
       list(APPEND former_names "${CMAKE_MATCH_1}/${CMAKE_MATCH_2}")
-    elseif(name IN_LIST former_names)  # a stale file from an older release, over which this one was unpacked
+    elseif(name IN_LIST former_names)
+      # This file has moved into a subfolder. The old copy remains if a new release is unpacked over an old one.
       continue()
     endif()
     string(REGEX REPLACE "/.*" "" unit "${name}")

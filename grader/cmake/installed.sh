@@ -39,7 +39,8 @@ patina_finds_installed() {
     version=${version:-$(patina_version)}
     patina_grader=$place/lib/patina/$version/grader
     [ -x "$patina_grader" ] || continue
-    (cd "$PATINA_ROOT" && "$patina_grader" --help >/dev/null 2>&1) || continue  # a library may be missing
+    # Skip an installed grader that cannot start, for example because a shared library is missing.
+    (cd "$PATINA_ROOT" && "$patina_grader" --help >/dev/null 2>&1) || continue
     patina_lock
     patina_install
     patina_forget_unusable_builds

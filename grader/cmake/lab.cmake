@@ -19,8 +19,8 @@
 include(given)
 include(lab_tests)
 
-# This header first appeared in asio 1.22. Every build repeats the search, so it notices an asio that is installed
-# later.
+# Detects asio 1.22 or newer by a header that older versions lack. Every build repeats the search, so asio is also found
+# if the user installs it after the first build.
 list(TRANSFORM CMAKE_CXX_IMPLICIT_INCLUDE_DIRECTORIES APPEND /asio/cancellation_signal.hpp OUTPUT_VARIABLE places)
 file(GLOB PATINA_ASIO_HEADERS CONFIGURE_DEPENDS ${places})
 find_package(OpenSSL 3 QUIET)

@@ -49,7 +49,8 @@ function(patina_lab_tests name id)
       add_library(${target} OBJECT EXCLUDE_FROM_ALL "${PATINA_TESTKIT}/pch.cpp")
       if(tree STREQUAL "labs")
         target_sources(${target} PRIVATE ${units})
-      elseif(id STRGREATER_EQUAL "04" AND NOT flavour STREQUAL "sim")  # needed by the testkit's unity builds
+      elseif(id STRGREATER_EQUAL "04" AND NOT flavour STREQUAL "sim")
+        # The reference's tests may link whole folders of the testkit as one object, which needs these libraries.
         list(PREPEND libraries testkit_isolation testkit_sim)
       endif()
       target_link_libraries(${target} PRIVATE patina_${id}_${tree}_on_${tree} ${libraries} Threads::Threads)
@@ -82,7 +83,9 @@ function(patina_write_recipe target id libraries)
     list(APPEND plugin -fno-gnu-unique)
   endif()
   set(plugin-link ${link} -shared)
-  if(NOT of_mode)  # with a sanitizer, clang leaves the runtime's functions undefined in a shared object
+  # Make an undefined symbol in a plugin a link error, except in a sanitizer's build mode. There, clang leaves the
+  # functions of the sanitizer's runtime undefined in every shared object.
+  if(NOT of_mode)
     list(APPEND plugin-link -Wl,--no-undefined)
   endif()
   set(plugin-copy plugin-1.so plugin-2.so plugin-3.so plugin-4.so plugin-5.so)

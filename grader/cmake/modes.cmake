@@ -9,8 +9,9 @@ set_property(CACHE PATINA_MODE PROPERTY STRINGS grader plain asan tsan release)
 # GCC's manual says that sanitizers cause false warnings about uninitialized variables. With -O3, GCC 14 also gives such
 # a false warning for an empty std::optional.
 set(PATINA_UNINITIALIZED $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)
-# With optimisation, GCC 12 wrongly warns of overlapping copies (GCC bug 105651) and of copies past the end in its own
-# std::string. It also mistakes any use of a reference count after a release for a use after free.
+# Turns off GCC 12's false warnings about optimised code. GCC warns of overlapping copies (GCC bug 105651) and of
+# out-of-bounds copies inside std::string. It also reports a use after free when code reads a reference count after one
+# of several references was released.
 set(PATINA_OPTIMISED "$<$<CXX_COMPILER_ID:GNU>:-Wno-restrict;-Wno-array-bounds;-Wno-stringop-overflow;-Wno-use-after-free>")
 
 # The level of debug information. Information about variables takes a tenth to a third of the compile time. A run that

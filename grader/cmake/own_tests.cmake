@@ -62,8 +62,8 @@ patina_reference_testkit(mvcc patina_04_solutions_on_solutions_given testkit_03_
                          testkit_generated)
 patina_reference_testkit(cluster patina_05_solutions_on_solutions_given_core reference_testkit_mvcc)
 
-# Lets the test programs for a whole lab of the reference link these same libraries, so that ./test compiles the
-# libraries only once (engine/build/recipe.hpp).
+# Writes a recipe (engine/build/recipe.hpp) that lists these libraries for the grader. When the grader builds a whole
+# lab's tests against the reference, it links the libraries instead of compiling their sources a second time.
 function(patina_share_given id)
   set(lines "")
   foreach(library ${ARGN})
@@ -82,7 +82,8 @@ file(GLOB untaken CONFIGURE_DEPENDS "${labs}/*/given/*/tests/*.cpp" "${labs}/*/s
      "${labs}/*/apps/*/tests/*.cpp" "${labs}/*/apps/*/*/tests/*.cpp")
 add_custom_target(given_tests)
 
-# Moves the files below labs/ that match the pattern from `untaken` to `tests`.
+# Sets the list `tests` to the test files whose path below labs/ matches the pattern. Removes those files from the list
+# `untaken`, which holds the test files that belong to no program yet.
 macro(patina_take_tests pattern)
   set(tests ${untaken})
   list(FILTER tests INCLUDE REGEX "/labs/(${pattern})")

@@ -23,9 +23,9 @@ patina_stage_progress() {
 # Prints nothing unless each stage has a known duration.
 #
 # As in grader/report/time_left.hpp, the remaining work is assumed to go at the same pace as the finished work. A
-# stage's declared duration is the time that it adds to a whole run, so when two stages run side by side, each second
-# counts as half a second for each. The stage `build` is left out of the pace, because its work is often done before the
-# run begins.
+# stage's declared duration is the time that the stage adds to a whole run. Most stages run two at a time, so such a
+# stage really runs for twice its declared duration. The stage `build` is not used to compute the pace, because its work
+# is often done before the run begins.
 patina_time_left() {
   { patina_stage_table seconds alone; cat; } | awk -F '\t' '
     $2 !~ /^[a-z]/ { seconds[$1] = $2; lanes[$1] = $3 == "yes" ? 1 : 2; next }
@@ -35,7 +35,7 @@ patina_time_left() {
       left += rest
       if (rest * lanes[$1] > longest) longest = rest * lanes[$1]
       if ($1 != "build") { done += part; if ($3 > spent) spent = $3 } }
-    END { if (longest > left) left = longest  # a second core does not shorten the last stage
+    END { if (longest > left) left = longest  # one long stage cannot be split across two cores
           if (done >= 60) left *= spent / done
           if (!is_unknown && left > 0) printf ", about %d min left", left / 60 + 1 }'
 }

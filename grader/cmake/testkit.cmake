@@ -35,10 +35,10 @@ if(PATINA_CATCH2_LIBRARY)
 endif()
 file(GENERATE OUTPUT "${CMAKE_BINARY_DIR}/testkit.link" CONTENT "\"$<JOIN:${PATINA_TEST_LINK},\"\n\">\"\n")
 
-# The schedule explorer and its fibers. It is optimised in every mode. It is never sanitized, because it is not judged
-# code and because its stack switches would confuse a sanitizer (it reports each switch to ASan itself). A program that
-# links it gets the explorer's version of patina/rt. A unity build compiles it in a quarter of the time, and makes each
-# explored execution a few percent faster.
+# The library with the schedule explorer and its fibers. It is optimised in every mode. It is never built with a
+# sanitizer, because it is not judged code and because its stack switches would confuse the sanitizer. (The explorer
+# itself reports each switch to ASan.) A program that links this library gets the explorer's version of patina/rt. A
+# unity build compiles the library in a quarter of the time, and makes each explored execution a few percent faster.
 find_library(PATINA_BOOST_CONTEXT boost_context REQUIRED)
 file(GLOB PATINA_EXPLORE_SOURCES CONFIGURE_DEPENDS "${PATINA_TESTKIT}/explore/*.cpp")
 set(PATINA_RT_INCLUDE "${CMAKE_SOURCE_DIR}/labs/02-concurrency/include")
@@ -106,8 +106,9 @@ patina_testkit_part(testkit_isolation ${isolation})
 patina_testkit_part(testkit_sim ${simulator})
 target_link_libraries(testkit_isolation PUBLIC testkit_sim)
 
-# The unit `solo` calls make_node, and `cluster` calls make_replica. A program that does not define those functions (see
-# lab 03's subject.cpp and surroundings.cpp) links only the other two units.
+# The Raft testkit is split into four translation units. The unit `solo` calls make_node, and the unit `cluster` calls
+# make_replica. Lab 03's subject.cpp and surroundings.cpp define those functions. A program without these definitions
+# can still link the units `values` and `referee`.
 file(GLOB sources CONFIGURE_DEPENDS "${PATINA_TESTKIT}/raft/*.cpp")
 patina_take_unit(solo "digests|drive|ensemble|node_[a-z]*|noted_node|promises|run_[a-z]*|script|small_scope|solo|spoken")
 patina_take_unit(values "disk_change|file_records|noted_kv|payload|print|store_model|trial_disk")
@@ -128,8 +129,8 @@ target_link_libraries(testkit_03_attack PUBLIC testkit_03_nodes)
 add_library(testkit_04 INTERFACE)
 target_link_libraries(testkit_04 INTERFACE testkit)
 
-# With this launcher, a copy of the course that a test makes (build/abuse, build/transcripts) gets these targets from
-# ccache instead of compiling them again.
+# Some tests make a copy of the course (build/abuse, build/transcripts). PATINA_GIVEN_LAUNCHER runs ccache with relative
+# paths (policy.cmake), so such a copy gets these targets from the cache instead of compiling them again.
 if(PATINA_CCACHE)
   set_target_properties(testkit_runner testkit testkit_explore testkit_isolation testkit_sim testkit_03_nodes
                         testkit_03 testkit_generated testkit_03_attack testkit_view
