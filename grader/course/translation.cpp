@@ -132,7 +132,7 @@ std::string Translation::of(std::string_view english, int depth) const {
       const auto value = values.find(part);
       if (value == values.end())
         text += part;
-      else if (depth > 0 && has(value->second, " "))  // one word is a name or code: keep it
+      else if (depth > 0 && has(value->second, " "))  // don't translate a single word (a name)
         text += of(value->second, depth - 1);
       else
         text += value->second;

@@ -35,7 +35,7 @@ TranslationFile read_translation(const std::filesystem::path& file);
 std::set<std::string> placeholders_of(std::string_view text);  // {0}, @PAGE@, and stray braces
 // Splits "a {0} b" into "a ", "{0}" and " b". The parts at odd indices are the placeholders.
 std::vector<std::string_view> split_at_placeholders(std::string_view text);
-// Each item of a list counts as a paragraph.
+// Splits Markdown text into paragraphs. Each item of a list counts as a paragraph.
 std::vector<std::string_view> paragraphs_of(std::string_view markdown);
 std::string squeezed(std::string_view text);  // its words, with one space between them
 

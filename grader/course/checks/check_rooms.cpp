@@ -156,7 +156,8 @@ void check_layers(const Course& course, const LayerTable& table, CheckReport& re
   const std::vector<Room> rooms = read_rooms(table, read_text(course.root / table.page), report);
   if (rooms.empty()) return report.add(table.page, say("check.room-table"));
   check_rows(course.root, rooms, report);
-  std::set<std::string> tops;  // such as "grader/engine"; each folder in one of these needs a row
+  // The top-level folders to check, such as "grader/engine". Each of their subfolders needs a row.
+  std::set<std::string> tops;
   const std::string folder = table.folder;
   for (const Room& room : rooms)
     tops.insert(table.covers_folder ? folder

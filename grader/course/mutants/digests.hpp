@@ -6,8 +6,8 @@
 // changed since then, the row is out of date.
 //
 // Interface:
-//   mutant_digest(mutant)       covers the mutant's mode, the tests that must kill it, and the code
-//                               that its patch changes
+//   mutant_digest(mutant)       a digest of the mutant's mode (such as asan), the tests that must
+//                               kill it, and the code that its patch changes
 //   test_digests(course, task)  one digest for each file with tests of the task, keyed by the
 //                               file's path in the course
 //

@@ -35,7 +35,7 @@ struct EditedFile {
 
 struct LostLine {
   std::string text;
-  unsigned line = 0;  // where it would be in the learner's file
+  unsigned line = 0;  // the number that the missing line would have in the learner's file
 };
 
 EditedFile read_edited(const Course& course, const std::string& path);
