@@ -7,8 +7,8 @@
 // A Solo is one node, and the test acts as all the other nodes (testkit/raft/solo.hpp). The
 // functions in testkit/raft/messages.hpp build the messages that those nodes send.
 // testkit/raft/reading.hpp turns on one feature at a time: reading() for ReadIndex, pre_voting()
-// for pre-vote, or checking() for check-quorum. That header's round_to() and echo() let you answer
-// an older heartbeat.
+// for pre-vote, or checking() for check-quorum. To test a delayed reply, save a heartbeat's round
+// number with round_to(), and later build the reply to that round with echo().
 #include <testkit/catch.hpp>
 #include <testkit/raft/print.hpp>
 #include <testkit/raft/reading.hpp>

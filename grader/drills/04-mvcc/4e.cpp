@@ -4,10 +4,10 @@
 // Write your tests of task 4e in this file. Give each test a unique title and a unique tag, such as
 // [4e.my7] or [4e.my-idea].
 //
-// A TracedWorld has a store, a Wire that leads to it, and an executor in virtual time
-// (testkit/mvcc/mvcc_world.hpp). world.run() runs a task to its end. wire.on_request decides
-// whether each request arrives, or meets a fault such as a lost answer. subject::Transaction is
-// your Transaction behind a pointer, which keeps builds short.
+// A TracedWorld has a store, a Wire (a simulated connection to the store), and an executor in
+// virtual time (testkit/mvcc/mvcc_world.hpp). world.run() runs a task to its end. wire.on_request
+// decides whether each request arrives, or meets a fault such as a lost answer.
+// subject::Transaction wraps a pointer to your Transaction, which keeps compile times short.
 #include <testkit/catch.hpp>
 #include <testkit/mvcc/checks.hpp>
 #include <testkit/mvcc/mvcc_world.hpp>

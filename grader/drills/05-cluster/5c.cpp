@@ -6,9 +6,9 @@
 //
 // A ScriptedNode is a Raft node whose Ready the test fills in (testkit/cluster/scripted_node.hpp).
 // next() returns that Ready, so that you can add messages or a hard state. on_disk() lists each
-// Ready that your code has reported to the node as persisted. The functions that recover from the
-// log or track its use need no fixture: pass them LogRecords, such as the records that a turn
-// writes.
+// Ready that your code has reported to the node as persisted. You need no ScriptedNode to test the
+// functions that recover from the log or track which parts of it are still needed. Pass them
+// LogRecords, such as the `write` field of the result of Turns::take().
 #include <testkit/catch.hpp>
 #include <testkit/cluster/scripted_node.hpp>
 

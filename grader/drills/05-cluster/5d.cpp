@@ -4,9 +4,9 @@
 // Write your tests of task 5d in this file. Give each test a unique title and a unique tag, such as
 // [5d.my7] or [5d.my-idea].
 //
-// TimestampWindow and RegionMap have no clock or log of their own. The test passes in the time, in
-// milliseconds, and calls applied() as the log would. So a test can make the clock jump back, or
-// apply an entry late.
+// TimestampWindow and RegionMap have no clock or Raft log of their own. The test passes in the
+// time, in milliseconds, and calls applied() to simulate that a log entry has been applied. So a
+// test can make the clock jump back, or apply an entry late.
 #include <testkit/catch.hpp>
 
 #include <patina/cluster/region_map.hpp>

@@ -17,7 +17,8 @@
 
 using namespace testkit;
 
-// The macro declares Counter safe to share. The explorer still reports a race on its cell.
+// PATINA_UNSAFE_SYNC claims that threads can safely share a Counter. The explorer does not trust
+// that claim, and still reports any data race on `count`.
 struct Counter {
   mutable patina::rt::cell<int> count{0};
   PATINA_UNSAFE_SYNC(Counter, true);
