@@ -116,8 +116,9 @@ class TimedLearner {
   LearnerCopy copy_;
 };
 
-// The whole task is timed last. The grader then has a record that the final files pass, and does
-// not judge them again when the next task is measured.
+// Times single tests first, and a run of the whole task last. That last run records that the task's
+// final files pass. Without the record, the grader would judge this task again while the next task
+// is being timed.
 TaskWaits measure_task(const Course& course, const Task& task, TimedLearner& learner) {
   TaskWaits waits;
   waits.task = task.id;

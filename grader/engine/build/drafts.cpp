@@ -25,7 +25,7 @@ void Drafter::find_files(const std::vector<WantedTest>& tests) {
   for (const auto& [test, code] : tests) {
     const Task& task = course_.task_of(*test);
     tasks.insert(&task);
-    // A program of the reference may hold the tests of its whole lab.
+    // With the reference, one program may contain all tests of a lab, so scan all of its tasks.
     if (code == Code::solutions_on_solutions)
       for (const Task& other : course_.lab_of(task).tasks) tasks.insert(&other);
   }
@@ -80,8 +80,8 @@ std::list<Draft> Drafter::draft(const std::vector<WantedTest>& tests) {
   return drafts;
 }
 
-// If the whole lab or task has been built before, widens the draft to those files. The cached
-// objects are then reused, and running a few of the tests needs no compilation.
+// If the objects for all test files of the lab or task are already cached, adds all those files to
+// the draft. The program is then linked from the cached objects, and nothing has to be compiled.
 void Drafter::widen_to_what_is_built(Draft& draft, const WantedTest& first) {
   const auto is_built = [&](UnitPlanner& planner, const std::vector<fs::path>& folders) {
     Draft wider = draft;

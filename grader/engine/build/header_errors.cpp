@@ -59,8 +59,8 @@ std::optional<std::string> HeaderErrors::failure_of(const Unit& unit) {
   if (!error_ || error_->is_in_instantiation) return std::nullopt;
   if (unit.kind != UnitKind::tests && unit.kind != UnitKind::given) return std::nullopt;
   if (std::ranges::count(unit.closure, error_->path, &SourceFile::path) == 0) return std::nullopt;
-  // A unit that joins several files is failed without a check. That is safe, because the build then
-  // retries its files one by one.
+  // If the unit joins several files, report it as failed without confirming the error. That is
+  // safe, because the build then retries the unit's files one by one.
   if (!unit.is_one_file()) return error_->line;
   const Prelude* const prelude = unit.task != nullptr ? unit.task : unit.base;
   std::string text;

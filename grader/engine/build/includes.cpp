@@ -47,8 +47,8 @@ void scan_directive(std::string_view directive, int& depth, SourceFile& file) {
   std::optional<Include> found;
   if (directive.starts_with(include))
     found = include_at(after_blanks(directive.substr(include.size())), depth > 0);
-  // #else and #endif never prevent wrapping by themselves: the matching #if has already decided
-  // that.
+  // #else and #endif are always accepted here. If their #if is not about PATINA_TWIN, that #if has
+  // already cleared can_be_wrapped.
   const bool is_of_twin = directive == "ifdef PATINA_TWIN" || directive == "ifndef PATINA_TWIN" ||
                           directive.starts_with("else") || directive.starts_with("endif");
   if (found ? found->is_quoted || found->is_conditional : !is_of_twin) file.can_be_wrapped = false;

@@ -68,8 +68,8 @@ std::string scoped_test(const std::string& path, const std::string& text) {
   static constexpr std::string_view byte_order_mark = "\xef\xbb\xbf";
   const std::vector<std::string> lines =
       lines_of(text.substr(text.starts_with(byte_order_mark) ? byte_order_mark.size() : 0));
-  // The code begins after the last #include. An included .txt file is data inside a test, so it
-  // does not count.
+  // The test namespace opens after the last #include of a header. An #include of a .txt file is
+  // ignored, because it inserts data in the middle of a test.
   std::size_t code_begins = 0;
   for (std::size_t at = 0; at < lines.size(); ++at)
     if (lines[at].starts_with("#include") && !has(lines[at], ".txt\"")) code_begins = at + 1;
@@ -91,7 +91,8 @@ std::string without_test_namespaces(const std::string& output) {
     rest.append(output, from, at - from);
     if (rest.ends_with(testkit_scope)) rest.resize(rest.size() - testkit_scope.size());
     from = at + size;
-    // `size` assumes that "::" follows the namespace's name. If not, keep those two characters.
+    // `size` includes the "::" after the namespace's name. If no "::" follows here, step back, so
+    // that the next two characters are not dropped.
     if (from <= output.size() && output[from - 1] != ':') from -= 2;
   }
   return rest;

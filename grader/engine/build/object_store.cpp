@@ -285,8 +285,8 @@ bool ObjectStore::has_strong_symbol_of_header(const Unit& unit, const fs::path& 
                                              [this](const auto& words) { return run(words); });
 }
 
-// Folders less than an hour old are kept, because a `prove` may be working in them without holding
-// the lock. `prove` never runs in a sandbox, so a sandboxed build can safely remove all folders.
+// Outside a sandbox, folders less than an hour old are kept, because `./grade prove` may be using
+// them without the lock. `prove` never runs in a sandbox, so a sandboxed build removes them all.
 void ObjectStore::forget_unfinished() const {
   const auto recently = fs::file_time_type::clock::now() - std::chrono::hours(1);
   std::error_code ignored;

@@ -36,7 +36,8 @@ CompileCommand ObjectStore::command_as_original(const Unit& unit) const {
   return command;
 }
 
-// Each store keeps a copy of its own, because either may be trimmed or emptied at any time.
+// Copies an entry from one store to another. The stores cannot share a single file, because either
+// store may be trimmed or emptied at any time.
 void ObjectStore::copy_entry(const fs::path& source, const fs::path& target) {
   const fs::path draft = target.parent_path() / unique_entry_name();
   std::error_code error;

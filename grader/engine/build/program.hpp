@@ -19,7 +19,7 @@
 namespace grader {
 
 struct Program {
-  std::string target;  // empty for a variant of the solution
+  std::string target;  // the program's name; empty for a mutant or an alternate solution
   Code code = Code::labs_on_labs;
   Built built;
   std::vector<const Test*> tests;

@@ -54,7 +54,8 @@ void TestPrograms::fail(const SourceFile* file, const std::string& output) {
   outcomes_[file].output = output;
 }
 
-// Fails a draft if one of `checked_headers` has an error, even if the draft does not include it.
+// Checks the syntax of each header in `checked_headers` that a draft (a planned program) does not
+// include. If such a header has an error, all tests of the draft fail with that error.
 void TestPrograms::check_headers() {
   drafts_.remove_if([&](Draft& draft) {
     drafter_.plan(draft);
@@ -70,10 +71,10 @@ void TestPrograms::check_headers() {
   });
 }
 
-// Returns true if all units have compiled. Otherwise it splits the failed units or fails their
-// tests, for the next attempt. Given code is handled before tests: an error in a learner's header
-// usually breaks the given code too, and then the test files need not be compiled one by one just
-// to find the same error.
+// Returns true if all units have compiled. Otherwise it prepares the next attempt: a failed unit of
+// several files is split, and the tests that need a failed single file are marked as failed. Given
+// code is handled before tests. An error in a learner's header usually breaks the given code too,
+// and then the test files need not be compiled one by one just to find the same error.
 bool TestPrograms::sort_out_failures(Draft& draft) {
   for (const bool is_given : {true, false}) {
     bool is_whole = true;

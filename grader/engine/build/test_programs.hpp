@@ -41,14 +41,15 @@ struct TestBuild {
   bool wants_variables = false;   // debug info for variables too, not just functions and lines
   bool checks_library = false;    // the task's code gets the standard library's assertions
   bool tells_errors = false;      // report the first error early, as the stage "error" of Progress
-  bool is_preview = false;        // a compiler stops at its first error, and bin/ stays as it is
+  bool is_preview = false;        // stop at the first compiler error; don't update links in bin/
   ShortCuts short_cuts;
   // Headers that get a syntax check even if no program includes them.
   std::vector<std::filesystem::path> checked_headers;
   // If set, CMake is not run as long as these file states show that its libraries are up to date
   // (built_libraries.hpp). Null in judge mode.
   FileStates* given_files = nullptr;
-  // Entries used after this time are not evicted, even by a second build with these options.
+  // The time at which these options were created. Cache entries that were used after this time are
+  // not evicted, even if the same options are used for a second build.
   std::filesystem::file_time_type began = std::filesystem::file_time_type::clock::now();
   // Precompiled headers and objects used since this time are not evicted (Request::kept_since).
   std::filesystem::file_time_type kept_since = std::filesystem::file_time_type::max();

@@ -38,7 +38,8 @@ void UnitCompiler::add_precompiling(const std::vector<const Unit*>& units,
                          bytes_of_sources(unit->task->closure) >=
                              bytes_of_sources(unit->base->closure) + precompiled_bytes_min;
     const Prelude* const prelude = has_own ? unit->task : unit->base;
-    // Precompiling is not worth it for a single unit of given code that is compiled only once.
+    // Precompile a prelude only if it will be used at least twice. A unit of tests, or a unit that
+    // edits affect, counts as two uses, because it is likely to be compiled again.
     const int before = users[prelude->key];
     users[prelude->key] += unit->sees_task || unit->kind == UnitKind::tests ? 2 : 1;
     if (before < 2 && users[prelude->key] >= 2)

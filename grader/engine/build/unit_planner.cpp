@@ -119,9 +119,9 @@ Toolchain& UnitPlanner::toolchain(Flavour flavour, bool has_overlay) {
     words.insert(words.begin() + 1, "-I" + options_.short_cuts.declarations.string());
   if (!options_.variant.empty()) {
     words.insert(words.begin() + 1, "-I" + options_.variant.string());
-    words.emplace_back("-Wno-error");  // as for a submission; mutants may cause warnings
+    words.emplace_back("-Wno-error");  // mutants may cause warnings, as a learner's code may
   }
-  // With DWARF 5, addr2line 2.40 mistakes the first header that has code for the unit's own file.
+  // Use DWARF 4. With DWARF 5, addr2line 2.40 attributes a header's code to the unit's .cpp file.
   words.emplace_back("-gdwarf-4");
   words.emplace_back(options_.wants_variables ? "-g2" : "-g1");
   return toolchains_.try_emplace(key, std::move(recipe), files_).first->second;
@@ -165,9 +165,9 @@ SourceList UnitPlanner::given_for(Flavour flavour, const SourceList& tests,
   return roots;
 }
 
-// Returns the given sources for `tests`, plus extra ones so that other programs can reuse the
-// units. For a whole lab, these are whole folders; for a task, what its other tests need. If only
-// some tests run, extra sources are left out if they would add to what an edit recompiles.
+// Returns the given sources for `tests`, plus extras that let other programs reuse the same units.
+// A lab's build adds whole folders. A task's build adds the sources for the task's other tests.
+// If only some tests run, an extra is dropped if it would make each edit recompile more files.
 SourceList UnitPlanner::shared_given_for(Flavour flavour, const SourceList& tests) {
   SourceList wanted;
   if (toolchain(flavour).recipe.has_given) return wanted;
@@ -202,7 +202,7 @@ Unit UnitPlanner::unit_of(UnitKind kind, Flavour flavour, SourceList files) {
     return plugin_unit(flavour, *files.front());
   const bool is_edited = std::any_of(files.begin(), files.end(),
                                      [&](auto* file) { return sees_task(flavour, *file); });
-  // Given code that no edit affects is compiled once, in the sim flavour, and then shared.
+  // Compile given code that no edit affects as `sim`, so that all flavours but `explore` share it.
   if (kind == UnitKind::given && !is_edited && flavour != Flavour::explore) flavour = Flavour::sim;
   const bool has_prelude = is_edited && kind != UnitKind::added && flavour != Flavour::compile;
   const bool has_overlay = !without_overlay_.contains(files.front());
@@ -224,14 +224,14 @@ Unit UnitPlanner::unit_of(UnitKind kind, Flavour flavour, SourceList files) {
   return unit;
 }
 
-// The source may be for another task, and the overlay gave it the reference's headers of that task.
+// The .cpp file may need the learner's header of another task, but the overlay hides that header.
 bool UnitPlanner::retry_without_overlay(Flavour flavour, const Unit& unit) {
   if (unit.kind != UnitKind::added || unit.toolchain != &toolchain(flavour)) return false;
   without_overlay_.insert(unit.files.front());
   return true;
 }
 
-// Ignores file extensions, because a preview may have moved the header's code into a .cpp file.
+// Compares names without extensions, as a preview may have moved a header's code to a .cpp file.
 std::optional<Unit> UnitPlanner::unit_of_unused(Flavour flavour, const fs::path& header,
                                                 const std::vector<Unit>& units) {
   const auto is_it = [&](const SourceFile* file) {
@@ -248,7 +248,7 @@ std::optional<Unit> UnitPlanner::unit_of_unused(Flavour flavour, const fs::path&
 std::vector<SourceList> UnitPlanner::join(UnitKind kind, Flavour flavour, const SourceList& files,
                                           const Joining& joining) {
   std::vector<SourceList> lists;
-  std::map<std::string, std::pair<std::size_t, std::size_t>> open;  // a list's index and bytes
+  std::map<std::string, std::pair<std::size_t, std::size_t>> open;  // group -> {last list, bytes}
   const auto components = toolchain(flavour).graph.components(files, edited_);
   for (const SourceFile* file : files) {
     const bool is_test = kind == UnitKind::tests;
@@ -284,7 +284,7 @@ std::vector<Unit> UnitPlanner::plan(Flavour flavour, const SourceList& tests,
     given = given_for(flavour, tests);
   for (SourceList& files : join(UnitKind::given, flavour, given, joining))
     units.push_back(unit_of(UnitKind::given, flavour, std::move(files)));
-  // Add a second unit with the given code's #include lines, so the linker finds a missing `inline`.
+  // A second unit includes the same headers, so a function that lacks `inline` fails to link.
   std::erase_if(given, [&](const SourceFile* file) {
     return !sees_task(flavour, *file) || std::count(subjects_.begin(), subjects_.end(), file) > 0;
   });

@@ -150,7 +150,8 @@ class AnswerWriter {
     }
     repeated_.insert(repeated);
     std::string markup;
-    // Questions are matched in order. One that the learner has moved further down is not dimmed.
+    // Dim the blocks that repeat a question. The questions are searched for in their original
+    // order, so a question that the learner has moved below a later one is not dimmed.
     auto next = asked.begin();
     for (const MarkdownBlock& block : blocks) {
       const auto same = std::find_if(next, asked.end(),
