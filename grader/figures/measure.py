@@ -110,7 +110,7 @@ def judge(lab: str) -> float:
     shutil.rmtree(submission, ignore_errors=True)
     shutil.copytree(next(ROOT.glob(f"solutions/{lab}-*/src")), submission)
     command = ("./grade", "run", lab, "--mode", "judge", "--submission", submission)
-    output(*command)  # builds the given code
+    output(*command)  # a first, untimed run builds the code that the course provides
     for file in submission.rglob("*.hpp"):
         file.write_text(f"{file.read_text()}static_assert({time.time_ns()} > 0);\n")
     began = time.monotonic()

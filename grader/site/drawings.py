@@ -19,7 +19,7 @@ RUNS = {
     "3b": ("3b-commits-old-term", "3b.48"),
 }
 
-# A shorter table leaves space in the frame for the slider below it.
+# Limits the height of the run's table, so that the slider below the table also fits into the embedded page.
 STYLE = ".scroll:has(.run) { max-height: 26rem; }"
 
 

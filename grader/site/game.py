@@ -80,7 +80,8 @@ def compile_raft(into: Path) -> None:
     # count of entries to size_t.
     run("-std=c++20", "-Oz", "-Wno-c++11-narrowing", *(f"-I{folder}" for folder in INCLUDES), "-c", "-xc++", "-",
         "-o", f"{into}/raft.o", source="".join(f'#include "{file}"\n' for file in SOURCES))
-    # Linking with -O needs a newer binaryen than conda-forge's package brings.
+    # The link step has no -O option, because that needs a newer binaryen (the WebAssembly optimiser) than conda-forge's
+    # package provides.
     run(f"{into}/raft.o", "--no-entry", "-sMODULARIZE", "-sEXPORT_ES6", "-sEXPORTED_FUNCTIONS=_view",
         "-sEXPORTED_RUNTIME_METHODS=ccall", "-sFILESYSTEM=0", "-sDYNAMIC_EXECUTION=0", "-sALLOW_MEMORY_GROWTH",
         "-sSTACK_SIZE=1MB", "-o", f"{into}/raft.js")

@@ -4,11 +4,12 @@
 // Turns one learner's uploads into a submission.
 //
 // Interface:
-//   take_in_one(course, tests, assignment, from)   the submission in the uploads `from`.
-//                                                  `assignment` may be null. If it asks for a
-//                                                  written answer, text typed into the platform's
-//                                                  editor counts too, and `tests` may be empty
-//   store_copies(files, folder)                    moves the bytes of written files into `folder`
+//   take_in_one(course, tests, assignment, from)
+//       builds a submission from the uploads in `from`. `assignment` may be null. If the assignment
+//       asks for a written answer, text typed into the platform's editor counts as an answer too,
+//       and `tests` may be empty
+//   store_copies(files, folder)
+//       saves the files of a written answer in `folder`, and clears their `bytes`
 //
 // A problem with one submission is reported in that learner's row, and does not stop the others.
 // Thread rule: no lock is taken, so two calls at the same time must not write the same files.

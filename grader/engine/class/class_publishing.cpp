@@ -52,8 +52,9 @@ ClassRows ClassFolder::rows_of(const std::vector<JudgedHandedIn>& judged,
     notes_.push_back(std::move(note));
   for (auto& [key, row] : rows) {
     if (row.decision.word != "keep" || !ledger_.rows.contains(key)) continue;
-    // With `keep`, the stored copy of the earlier upload was judged. That copy has only the code,
-    // so the record of hints taken and the written files come from the published row.
+    // The teacher's decision `keep` means that the learner's earlier upload counts, so the grader
+    // has judged its stored copy of that upload. The copy has only the code. The list of hints that
+    // the learner took and the files of the written answer therefore come from the published row.
     row.hints = ledger_.rows.at(key).hints;
     row.files = ledger_.rows.at(key).files;
   }

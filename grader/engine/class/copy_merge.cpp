@@ -51,9 +51,9 @@ class CopyMerger {
   }
 
  private:
-  // Did our own decisions.csv ever hold this text? For results from version 0.5.0, the only
-  // evidence is the published rows and the backups. A backup's rows begin with the key, the name
-  // and the id.
+  // Did the teacher's own decisions.csv (not the co-teacher's copy) ever hold this text in this
+  // cell? For results from version 0.5.0, the only evidence is the published rows and the backups.
+  // In a backup, a row's decisions follow three other cells: the key, the name and the id.
   [[nodiscard]] bool was_ours_before(const std::string& subject, std::size_t column,
                                      const std::string& text) const {
     const std::string name = is_test_id(subject) ? subject : key_mark + subject;
@@ -113,8 +113,9 @@ class CopyMerger {
   const Decisions& copy_;
   const Ledger& ledger_;
   Decisions& decisions_;
-  // For a copy from version 0.6.0: the number of the state of decisions.csv that the current row
-  // was copied from (OlderHistory in ledger.hpp). Otherwise 0.
+  // Version 0.6.0 numbered the successive states of decisions.csv (OlderHistory in ledger.hpp). If
+  // that version wrote the copy, this is the number of the state that the row being merged was
+  // copied from. Otherwise it is 0.
   std::size_t older_state_ = 0;
   CsvTable backed_up_;
   bool is_restoring_ = false;

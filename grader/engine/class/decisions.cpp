@@ -182,8 +182,9 @@ std::vector<EnteredCell> Decisions::entered(const std::string& subject, bool is_
   if (column_in(table_.front(), origin_heading) == table_.front().size()) origin = unknown_origin;
   if (is_recent) origin.clear();
   const Decision decision = of(subject);
-  // `says_keep` means that the person who entered these cells could see the decision `keep`. That
-  // is not so if the `keep` has only just been merged from a co-teacher's copy.
+  // The decision `keep` rejects a learner's newer upload. `says_keep` means that the row already
+  // said `keep` in the file where these cells were entered. It is false if the `keep` has only just
+  // been merged from a co-teacher's copy.
   const bool says_keep = decision.word == "keep" && !taken_.contains({subject, word_column});
   std::vector<EnteredCell> cells;
   for (std::size_t column = 0; column < written_column + written_parts_; ++column) {

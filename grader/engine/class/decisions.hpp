@@ -51,8 +51,8 @@ class Decisions {
   void set(const std::string& subject, std::size_t column, const std::string& text);
   void take(const std::string& subject, std::size_t column, EnteredCell cell);
   [[nodiscard]] Decision of(const std::string& subject) const;
-  // The subject's cells, indexed by column. With `is_recent`, the row's origin is ignored, and the
-  // row counts as written by the last run.
+  // Returns the cells of the subject's row, indexed by column. With `is_recent`, each cell gets an
+  // empty origin. The cells then count as edits of the newest version of the row.
   [[nodiscard]] std::vector<EnteredCell> entered(const std::string& subject,
                                                  bool is_recent = false) const;
   [[nodiscard]] std::vector<std::string> subjects() const;

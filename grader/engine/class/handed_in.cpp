@@ -61,8 +61,10 @@ bool supersedes(const ExportEntry& later, const ExportEntry& entry) {
          without_canvas_number(later.file) == without_canvas_number(entry.file);
 }
 
-// Canvas gives a feedback file the name of the submitted file, so the feedback for an archive must
-// be a zip. Before 4.1, Moodle wrote and expected an underscore at the end of a folder's name.
+// Returns the ending that the feedback file's name needs, so that the platform delivers the file to
+// this student. Canvas renames a feedback file after the submitted file, so the feedback for an
+// archive must be a zip. Moodle before version 4.1 wrote and expected an underscore at the end of a
+// folder's name.
 std::string reply_for(const ExportEntry& entry) {
   if (!entry.is_importable) return "";
   if (entry.platform == "moodle") {

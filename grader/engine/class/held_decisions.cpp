@@ -106,7 +106,8 @@ DecidedCells settled_cells(DecidedCells cells, const std::string& held, const st
   return cells;
 }
 
-// If a cell refers to work that is not published yet, the published row keeps its earlier value.
+// Copies each decision in `cells` into both rows, unless it is held. A decision about work that is
+// not published yet goes only into `latest`, and `published` keeps its earlier decision.
 void apply_cells(const DecidedCells& cells, ClassRow& published, ClassRow& latest) {
   const bool had_grade = !published.needs_review();
   if (published.decision.word == "keep") published.decision.word.clear();

@@ -44,9 +44,10 @@ struct Ledger {
   CsvTable worksheet;
   CsvTable roster;
 
-  // The comments that the grader has written into Moodle's grading worksheet. Each comment states a
-  // grade, so two comments under one key mean that the grade has changed since the worksheet was
-  // first filled in. The key is "download/learner", where "download" is a hash of the worksheet.
+  // The feedback comments that the grader has written into Moodle's grading worksheet. The key is
+  // "HASH/LEARNER": a hash of the worksheet that the teacher downloaded, and the learner's key.
+  // Each comment states a grade. So two comments under one key mean that the learner's grade has
+  // changed since that worksheet was first filled in.
   std::map<std::string, std::set<std::string>> filled;
 };
 

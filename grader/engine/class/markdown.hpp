@@ -4,9 +4,10 @@
 // Converts the subset of Markdown that written answers may use to HTML (docs/decisions/0081).
 //
 // Interface:
-//   markdown_blocks(text)           headings, paragraphs, list items, quotes, code, tables, rules
-//   html_of_blocks(blocks, picture) their HTML. Also renders `code`, **bold**, one *emphasised*
-//                                   word, and pictures
+//   markdown_blocks(text)           splits the text into blocks: headings, paragraphs, list items,
+//                                   quotes, code, tables and horizontal rules
+//   html_of_blocks(blocks, picture) the blocks as HTML. Inside a block it renders `code`, **bold**,
+//                                   *emphasis* around a single word, and pictures
 //
 // Invariant: everything else, including HTML and links, is shown as the text that was typed, so
 // Box<T> and *this survive. The only markup from outside this module is what `picture` returns.

@@ -49,7 +49,8 @@ class BlockReader {
     blocks_.back().text += "\n" + line;
   }
 
-  // Text after the opening fence is the first line of the code, unless it is a language's name.
+  // Starts a code block at its opening fence, such as ```. Any text after the fence becomes the
+  // first line of the code, unless that text is a language's name, such as "cpp".
   void begin_fence(const std::string& words) {
     constexpr std::string_view languages =
         " asm bash c c++ cc cmake console cpp cxx diff go h hpp java json plain plaintext py "

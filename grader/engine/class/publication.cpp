@@ -47,9 +47,10 @@ bool brings_late_work(const ClassRow& from, const ClassRow& to) {
 bool needs_consent(const ClassRow& from, const ClassRow& to) {
   if (brings_late_work(from, to)) return true;
   if (from.is_provisional()) return false;
-  // If the assignment's written parts have changed, a row that already has a grade needs the
-  // teacher's consent. So does a row that was waiting for the points of a part that has now been
-  // removed. That row would get its first grade, and the teacher has to see the new maximum first.
+  // The assignment's written parts have changed. The teacher must then consent in two cases:
+  // - the row already has a grade;
+  // - the row was only waiting for the points of a part that has now been removed. It would get
+  //   its first grade, and the teacher has to see the new maximum first.
   if (from.written_maxima != to.written_maxima)
     return !from.needs_review() ||
            (!to.needs_review() && to.written_parts().size() < from.written_parts().size());

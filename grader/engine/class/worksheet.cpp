@@ -61,7 +61,7 @@ CsvTable read_worksheet(const std::filesystem::path& file, const std::string& co
     if (number == 0 && !cells[0].empty() && column_in(table.front(), "Identifier") == 0)
       cells[0].insert(0, "Participant ");
   }
-  for (std::size_t i = 1; i < headings.size(); ++i)  // skips the --column heading
+  for (std::size_t i = 1; i < headings.size(); ++i)  // headings[0] is the value of --column
     if (const std::size_t at = column_in(table.front(), headings[i]); at < table.front().size())
       table.front()[at] = headings[i];
   return table;

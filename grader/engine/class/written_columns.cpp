@@ -15,9 +15,10 @@ namespace {
 
 constexpr int likeness_max = 3;
 
-// How well a column matches a part, from 0 to 3. Equal questions count more than an equal file
-// name, because files get renumbered when one is removed. A part that was removed and comes back
-// gets its old column only if its questions and its maximum are unchanged.
+// Rates from 0 to 3 how likely it is that this column holds the points of this written part. The
+// same questions count more than the same file name, because the files of the other parts get
+// renumbered when a part is removed. A part that was removed and comes back gets its old column
+// only if its questions and its maximum are unchanged.
 int likeness(const WrittenColumn& column, const WrittenPart& part) {
   const bool asks_alike = column.checksum == part.checksum;
   if (column.position < 0 && (!asks_alike || column.points != part.points)) return 0;

@@ -75,7 +75,8 @@ class DrillRun {
     return results;
   }
 
-  // Returns the tests that pass on the reference, quickest first, with their timeouts for bugs.
+  // Returns the tests that pass on the reference, quickest first. Each returned test has the
+  // timeout that applies when it runs against a bug (see limit_on_bugs_s).
   DrilledTests try_on_reference(const DrilledTests& tests) {
     FileStates given_files;
     TestBuild options;
@@ -105,8 +106,9 @@ class DrillRun {
     return passed;
   }
 
-  // In the shared build, a C++ template contains the code of all its bugs, and one of them may not
-  // compile with a type that the learner's test uses. Such a test is built separately for each bug.
+  // Runs the tests in the shared build with all bugs switched off. A test may fail to compile
+  // there: a C++ template then contains the code of all its bugs, and one bug's code may not
+  // compile with a type that the test uses. Such a test is later built separately for each bug.
   void try_on_shared_build(const DrilledTests& tests) {
     progress_("drill-build", 0, 0, "");
     shared_ = bugs_.build_shared(tests, jobs_);

@@ -9,9 +9,9 @@
 // tests.
 //
 // Invariants: a learner's test counts only if it passes twice: on the reference, and in the shared
-// build with all bugs switched off. A bug is caught if such a test fails on it. No progress is
-// recorded, and the learner's src/ is neither read nor written. A fault of the machine throws
-// MachineError.
+// build with all bugs switched off. A bug is caught if such a test fails on it. A drill does not
+// change the learner's recorded progress, and neither reads nor writes the learner's src/. A fault
+// of the machine throws MachineError.
 // Thread rule: the same as for judge().
 #pragma once
 

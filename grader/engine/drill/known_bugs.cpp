@@ -24,9 +24,9 @@ bool is_out_of_reach(const Course& course, const Mutant& mutant) {
          std::ranges::all_of(mutant.killed_by, must_not_compile);
 }
 
-// Returns an empty folder for the source files of a bug. ObjectStore puts their object files into
-// store/ next to that folder. The folder is therefore directly in the build folder, so that the
-// objects go to the ordinary store, which has a size limit and is kept after the drill.
+// Returns an empty folder for the source files of a bug. ObjectStore caches the object files in a
+// folder store/ next to the source folder. By placing the source folder directly in the build
+// folder, we get the build's ordinary store/, which has a size limit and is kept after the drill.
 std::filesystem::path emptied_variant_folder(const Course& course, const std::string& id) {
   std::filesystem::path folder = build_folder(course.root, Sanitize::none) / ("drill-" + id);
   std::filesystem::remove_all(folder);

@@ -24,7 +24,8 @@ constexpr std::size_t rejection_line_bytes_max = 400;
 constexpr std::size_t quoted_bytes_min = 12;
 constexpr std::size_t quoted_bytes_max = 24;
 
-// The start of each string literal of several words in the reference, up to and including this lab.
+// Collects the reference's string literals that have several words, from all labs up to and
+// including `last`. Each is cut to its first quoted_bytes_max bytes.
 std::vector<std::string> phrases_of_reference(const Course& course, const Lab& last) {
   std::vector<std::string> phrases;
   for (const Lab& lab : course.labs) {

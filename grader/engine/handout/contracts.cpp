@@ -12,13 +12,14 @@
 namespace grader {
 namespace {
 
-// One comment of the newer starter, with its earlier versions. Texts are normalised by
-// comment_words().
+// One comment of the newer starter, with its earlier versions. The texts `now` (the comment in the
+// newer starter), `base` and `earlier` are normalised by comment_words().
 struct Contract {
   const SourceComment* newer = nullptr;
   std::vector<std::string> lines;  // the lines to write into the learner's file
   std::string now;
-  // The text in the starter that the learner began with; nullopt if that starter had no such place.
+  // The comment's text in the starter that the learner began with. It is nullopt if that starter
+  // lacked the comment's place, which is its declaration and its position there (outline.hpp).
   std::optional<std::string> base;
   std::set<std::string> earlier;  // all earlier texts that differ from `now`
   bool is_added = false;          // true if some earlier starter lacked this comment's place
@@ -42,8 +43,8 @@ const SourceComment* comment_at(const Outline& from, const SourceComment& commen
   return nullptr;
 }
 
-// Drops a comment's last line if it is in parentheses. Such a line is a stub, which the learner
-// replaces with code.
+// Drops a comment's last line if it is in parentheses, as in "(Forbid it here: both operators.)".
+// Such a line is a placeholder, which the learner replaces with code.
 std::vector<std::string> without_stub(std::vector<std::string> lines) {
   if (lines.size() > 1 && lines.back().starts_with("// (") && lines.back().ends_with(')'))
     lines.pop_back();
@@ -94,8 +95,9 @@ bool is_interrupted_earlier(const SourceComment& comment, const Contract& contra
   return !known.empty() && contract.earlier.contains(comment_words(known));
 }
 
-// Should this comment be replaced, although it contains no version of the contract in full? If the
-// learner has rewritten or removed a contract, it is restored only when the course changes it.
+// Should this comment in the learner's file be replaced, although it contains no version of the
+// contract in full? A contract that the learner has rewritten or removed is put back only if the
+// course has changed that contract.
 bool is_outdated(const SourceComment& comment, const Contract& contract) {
   if (comment.is_trailing) return false;
   // The learner has removed a "To do:" comment, so that work is done.

@@ -17,8 +17,9 @@ namespace fs = std::filesystem;
 
 namespace {
 
-// Is this a path that the course itself uses? Needed for a course that was downloaded as a zip,
-// where git's history does not show which files the teacher added.
+// Is this one of the course's own top-level files, or inside one of its folders? Any other file
+// must have been added by the teacher. This check is needed for a course that was downloaded as a
+// zip, where git's history does not show which files the teacher added.
 bool is_in_place_of_course(const std::string& path) {
   static const Pattern place(
       R"(^(docs|grader|labs|solutions|\.(ci|devcontainer|github|vscode))/)"

@@ -66,7 +66,8 @@ MergedSource merge_plain_text(const fs::path& scratch, const std::string& mine,
   const Outline comes = outline_of(newer);
   MergedSource merged =
       with_contracts(with_stub_sentences(mine, older.front(), newer), outlines, comes);
-  // Update the comments in the base too, so that git sees only the remaining changes.
+  // Give the base (the starter that the learner began with) the newer comments too. git's three-way
+  // merge then sees only the course's other changes.
   const std::string reworded = with_stub_sentences(older.front(), older.front(), newer);
   const std::string base = with_contracts(reworded, outlines, comes).text;
   if (base == newer) return merged;

@@ -39,7 +39,8 @@ struct SourceComment {
 };
 
 struct Outline {
-  std::vector<std::string> tokens;  // without comments, and without the texts of stubs
+  // All tokens except comments and the messages in not_implemented("...") calls.
+  std::vector<std::string> tokens;
   std::vector<Declaration> declarations;
   std::vector<SourceComment> comments;
 };

@@ -63,9 +63,10 @@ TestResult with_allocation(TestResult plain, const TestResult& sanitized) {
   return plain;
 }
 
-// A task is built on either the learner's code or the reference for each earlier task. This makes
-// the rerun repeat the choice that `run` made. To choose again, the grader would first have to
-// judge every earlier task under the sanitizer, which is slow.
+// A task's tests also need code for the earlier tasks, and for each of those the grader chooses the
+// learner's code or the reference. This function makes the rerun use the same choices as `run`. To
+// choose again, the grader would first have to judge every earlier task under the sanitizer, which
+// is slow.
 void keep_base_of(const Course& course, const RunResult& run, Request& request) {
   const Lab& lab = course.lab_of(course.task_of(*request.tests.front()));
   if (request.base != Base::automatic || !has_solutions(course, lab)) return;
@@ -75,8 +76,9 @@ void keep_base_of(const Course& course, const RunResult& run, Request& request) 
 }
 
 // Did the rerun find undefined behaviour? A failed library assertion counts only if it is in the
-// learner's files. For example, the test itself may read an empty optional that the learner's code
-// returned. The original report of a wrong answer explains that better.
+// learner's files. It may instead be in the test, for example if the test reads an empty optional
+// that the learner's code returned. In that case the first run's report of a wrong answer is the
+// better explanation.
 bool explain_undefined(TestResult& test, Recheck check) {
   if (!test.failure) return false;
   if (check == Recheck::address_sanitizer) return test.verdict == Verdict::ub;

@@ -30,8 +30,9 @@ namespace grader {
 
 void attach_warnings(const Course& course, const Program& program);
 
-// The rerun needs a compilation, so unless `is_asked` it is done only for CRASH and MEMORY. A test
-// that has measured a leak is rerun under LeakSanitizer instead, which shows the allocation.
+// The rerun needs another compilation, so by default it is done only for the verdicts CRASH and
+// MEMORY. `is_asked` lifts that restriction. A test that has measured a leak is rerun under
+// LeakSanitizer instead, which shows where the leaked memory was allocated.
 void check_library_use(const Course& course, Request request, RunResult& run,
                        const Progress& progress, bool is_asked = false);
 

@@ -37,10 +37,11 @@ bool fails_alike(const Json& row, const Symptom& seen) {
   return sign.empty() || (sign == seen.sign && row_entry(row, "values", seen.test) == seen.value);
 }
 
-// Should this test be ignored when a row is matched? Tests with real threads, and campaigns (runs
-// with many random seeds), find a mistake only by chance. They are ignored unless the mutant's note
-// lists them in `killed_by`. The exception is a row without "marks" (see mark_of): it has too
-// little other evidence, so campaigns still count there.
+// Should this test be ignored when the learner's results are compared with a mutant's row of the
+// kill matrix? Tests with real threads, and campaigns (runs with many random seeds), find a mistake
+// only by chance. They are ignored unless the mutant's note lists them in `killed_by`. If the row
+// has no "marks" (digests of its failures, see mark_of), there is too little other evidence, so
+// campaigns are not ignored.
 bool is_by_luck(const Course& course, const Json& row, const Symptom& seen) {
   if (!row_entry(row, "signs", seen.test).empty()) return false;
   const Test* const entry = course.test(seen.test);
@@ -70,8 +71,9 @@ bool fits_row(const Course& course, const Json& row, const std::string& mode,
   });
 }
 
-// Matching needs all tests of the task, because a subset matches too many mistakes. Projects are
-// excluded, because their mutants fit only the reference's design.
+// Can these results be matched with a mutant? All tests of the task must have been run, because the
+// results of a few tests fit too many mistakes. Project tasks are excluded: there the learner
+// designs the solution, and the mutants fit only the reference's design.
 bool can_be_matched(const Course& course, const TaskResult& task) {
   const Task& entry = *course.task(task.id);
   if (entry.is_project || task.tests.size() < course.tests_of(entry).size()) return false;
@@ -104,8 +106,9 @@ std::string value_of(const TestResult& test) {
 
 std::string mark_of(const TestResult& test) {
   std::string text = sign_of(test);
-  // Add the failing step, unless the test searches through schedules or simulated runs. Those steps
-  // depend on the design of the learner's code, and on how the failing run was shrunk.
+  // Add the text of the failing step to the digest. Tests that search through schedules or
+  // simulated runs are an exception, because their steps depend on the design of the learner's
+  // code, and on how the failing run was shrunk.
   if (test.failure && test.choices.empty() && test.moments.empty() && test.threads.empty()) {
     for (const Step& step : test.failure->steps)
       if (step.number == test.failure->failing_step) text += " " + step.text;

@@ -6,8 +6,9 @@
 namespace grader {
 namespace {
 
-// --tree goes before the script argument, because a report may wrap the line in or after the
-// script.
+// Adds the option --tree to the command `./grade play 03 step` in `text`, if there is one. The
+// option goes directly after `step` and not at the end, because a report may break the line inside
+// or after the script argument that follows.
 void name_tree_in(std::string& text, const std::string& tree) {
   constexpr std::string_view command = "./grade play 03 step ";
   const std::size_t at = text.find(command);

@@ -43,8 +43,9 @@ bool has_failure(const TaskResult& task) {
   });
 }
 
-// The later attempt is better if more tests have run. It is also better if the compiler reached a
-// different error in the task's own files, because that is the error that the learner sees locally.
+// Should the later attempt to build the task replace the earlier one? It should if it loses no
+// points and more tests have run. If equally many have run, it should if the compiler has reached a
+// different error in the task's own files, because the learner sees that error locally.
 bool is_improvement(const Task& task, const TaskResult& later, const TaskResult& earlier) {
   if (later.score.rounded() < earlier.score.rounded()) return false;
   if (count_never_run(later) != count_never_run(earlier))
@@ -57,8 +58,10 @@ bool is_improvement(const Task& task, const TaskResult& later, const TaskResult&
 
 }  // namespace
 
-// The smallest set comes first, because the learner's other tasks may contain a mistake that has
-// already cost points.
+// Returns up to three sets of tasks whose code is taken from the learner: the earlier tasks of this
+// lab that have not failed, all earlier tasks that have not failed, and all other tasks handed in.
+// The smallest set comes first, so that a mistake in another task is less likely to cost points a
+// second time.
 std::vector<TaskIds> own_bases(const TaskIds& handed, const std::string& task,
                                const TaskIds& failed) {
   std::vector<TaskIds> bases(3);

@@ -4,9 +4,10 @@
 // Cancels a run whose result is no longer wanted.
 //
 // Interface: while an Interruption lives, its own thread calls `what_to_stop` fifty times a second.
-// After any result but Stop::nothing, running tests are killed, and supervise(), run_on_workers()
-// and a waiting FileLock throw Interrupted. Each compiler's Command::stopped_with says which level
-// of Stop kills it too (os.hpp). If a compiler is killed, run_process() throws.
+// Once that returns anything but Stop::nothing, running tests are killed, and supervise(),
+// run_on_workers() and a waiting FileLock throw Interrupted. A running compiler is killed only if
+// the returned level is at least the compiler's Command::stopped_with (os.hpp). Its run_process()
+// then throws Interrupted too.
 // Thread rule: one Interruption at a time.
 #pragma once
 

@@ -43,7 +43,8 @@ struct MutantProof {
   // (trial.hpp).
   std::string detail;
   std::int64_t duration_ms = 0;
-  std::set<std::string> tests_run;  // the matrix keeps its old results for all other tests
+  // The tests that were run. For all other tests, the kill matrix keeps its old results.
+  std::set<std::string> tests_run;
 };
 
 struct AlternateProof {

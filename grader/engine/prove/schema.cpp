@@ -105,7 +105,8 @@ CutSource cut_at_bodies(const std::string& text) {
   return cut;
 }
 
-// Is this a coroutine's body? All branches of one function must be coroutines, or none of them.
+// Is this a coroutine's body? A schema puts all versions of a body into one function, and a single
+// co_await makes that whole function a coroutine. So all versions must be coroutines, or none.
 bool may_suspend(const FunctionBody& body) {
   return has(body.text, "co_return") || has(body.text, "co_await") || has(body.text, "co_yield");
 }

@@ -108,7 +108,8 @@ std::vector<std::string> separated_words(const std::string& text) {
   return words;
 }
 
-// A short name in GBK may happen to be valid UTF-8 too, consisting of two-byte characters.
+// Is this word, although it is valid UTF-8, more likely to be in the double-byte code page `page`?
+// For example, the bytes of a short name in GBK may happen to form two-byte characters of UTF-8.
 bool is_utf8_by_chance(const std::string& word, const CodePage* page) {
   const auto begins_three_bytes = [](unsigned char c) { return c >= 0xE0; };
   return page != nullptr && page->lead_min != 0 && has_usual_pairs(word, *page) &&

@@ -69,7 +69,8 @@ bool FileName::is_renamed(const FileName& original) const {
   const auto at =
       std::find_end(words.begin(), words.end(), original.words.begin(), original.words.end());
   if (at == words.end()) return false;
-  // A platform may have added a prefix, which ends with a number: an id or a time.
+  // A course platform may have put a prefix before the original name, as in "ada_104_9001_box.hpp".
+  // Such a prefix ends with a number, which is an id or a time.
   const bool is_prefixed = at != words.begin() && is_number_word(*(at - 1));
   return (is_prefixed || std::all_of(words.begin(), at, is_decoration)) &&
          std::all_of(at + static_cast<std::ptrdiff_t>(original.words.size()), words.end(),

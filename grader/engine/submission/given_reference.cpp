@@ -45,8 +45,9 @@ std::set<std::string> statements_of(const std::string& text) {
   return statements;
 }
 
-// The line of given_code_file for a partly given file. Empty if too little of the file is given
-// away.
+// Returns the line for given_code_file that records a partly solved file of a handout: the file's
+// path, and the checksums of the statements that the starter lacks. Returns "" if there are too few
+// such statements.
 std::string line_of_given_part(const Starter& starter, const std::string& handed) {
   std::set<std::string> given = statements_of(handed);
   for (const std::string& statement : statements_of(starter.text)) given.erase(statement);

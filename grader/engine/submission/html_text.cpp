@@ -181,8 +181,8 @@ class HtmlReader {
   std::size_t at_ = 0;
   std::vector<Element> open_;
   std::string text_;
-  // Where the current line's leading marks, such as "- ", end. A paragraph that starts right there
-  // stays on the same line.
+  // The position in the output just after the current line's prefix, such as a list item's "- ". A
+  // paragraph that starts at this position stays on the same line as the prefix.
   std::size_t line_marks_end_ = 0;
 };
 

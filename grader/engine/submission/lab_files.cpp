@@ -77,8 +77,9 @@ class Chooser {
                        [&](const auto& one) { return one.second == &file; });
   }
 
-  // The submission's folder that corresponds to src/. Empty unless the file has the same path below
-  // src/ as in the course.
+  // Returns the folder of the submission that corresponds to the lab's src/. For example, the file
+  // "hw/src/patina/box.hpp" gives "hw/src/". Returns "" unless the file has the same path below
+  // src/ as `place`, its path in the course.
   [[nodiscard]] std::string src_of(const std::string& place, const HandedFile& file) const {
     const std::string inside = place.substr(place.find("/src/") + 5);
     const std::string& path = file.location.path;
@@ -86,9 +87,9 @@ class Chooser {
     return path.substr(0, path.size() - inside.size());
   }
 
-  // Ranks one version of a task's file; the highest rank is chosen. A backup in a folder like
-  // "src/patina/old/" has the correct name, but the learner's own build ignores it. So it gets no
-  // credit for its name.
+  // Ranks one version of a task's file; the highest rank is chosen. Having the correct file name
+  // normally raises the rank. A backup in a folder like "src/patina/old/" is the exception, because
+  // the learner's own build ignores that file.
   [[nodiscard]] int rank_of(const std::string& place, const HandedFile& file) const {
     const bool is_work = file.entry.kind != Entry::Kind::file ||
                          (!is_same_code(file.entry.text, "") &&

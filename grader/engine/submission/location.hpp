@@ -3,8 +3,9 @@
 
 // Works out where in the course a submitted file belongs, from the folder names in its path.
 //
-// Interface: locate(course, name). A whole course folder may be handed in, so most names are
-// `is_foreign`: the course's own files, and what tools and operating systems leave behind.
+// Interface: locate(course, name). A learner may hand in a whole course folder, in which most files
+// are not the learner's work. These are marked `is_foreign`: the course's own files, and the files
+// that tools and operating systems leave behind.
 // Thread rule: any thread. Files are only read, never written.
 #pragma once
 

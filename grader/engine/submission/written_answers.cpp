@@ -19,7 +19,9 @@ namespace {
 constexpr std::size_t texts_shown_max = 8;  // further texts only get a link
 constexpr std::size_t files_listed_max = 200;
 
-// Files are sorted in this order on answers.html.
+// The kinds of submitted files: the answer under its expected name, any other file that may be part
+// of the answer, a file that is not part of it (such as C++ code), and a file from the course or a
+// tool. answers.html lists the first three kinds in this order. The last kind is only counted.
 enum class Authorship { expected, own, beside_the_answer, course_or_tool };
 
 // Classifies the files of a submission, which may be a whole course folder with the course's pages

@@ -11,8 +11,8 @@
 //                                                            the answer first
 //
 // Learners may rename, export or photograph an answer, so all their documents and pictures are
-// shown. Other files are listed by name. Any of those except C++ files counts as a possible part of
-// the answer.
+// shown. Other files are only listed by name, but they too count as possible parts of the answer,
+// unless they are C++ files.
 // Invariant: no entry is dropped silently. Each is either judged as code, or listed, or included in
 // a count of the files that come from the course or from a tool.
 // Thread rule: any thread. Files are only read, never written.

@@ -108,9 +108,10 @@ ProgramSources choose_sources(const Course& course, const Lab& lab,
   return sources;
 }
 
-// The overlay gets a forwarding header for every task, even if the program does not use the task.
-// If such a header were added only later, it would hide a header further down the include path. A
-// compiler cache would not notice that, and would return an outdated object.
+// The overlay is a folder early in the include path, whose headers forward to the chosen code. It
+// gets a header for every task, even if the program does not use the task. If such a header were
+// added only later, it would hide a header further down the include path. A compiler cache would
+// not notice that, and would return an outdated object.
 void lay_sources(const Course& course, const fs::path& build_folder, const Lab& lab,
                  const ProgramSources& sources) {
   std::map<std::string, std::string> trees;

@@ -16,8 +16,8 @@
 //     reference, or if `may_lend` is false, which forbids using the reference;
 //   - tasks that share a file come from the same tree (labs or solutions);
 //   - `passes` is called only where its result matters, and in the order of the tasks;
-//   - the program includes only those learner's files that belong to `own` and `stubbed`, so no
-//     other edit rebuilds the program or breaks its build.
+//   - the program includes a learner's file only if its task is in the list `own` or `stubbed` of
+//     ProgramSources. An edit of any other file neither rebuilds the program nor breaks its build.
 // Thread rule: no lock is taken, so two calls at the same time must not write the same files.
 #pragma once
 

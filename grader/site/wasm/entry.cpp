@@ -8,7 +8,8 @@
 #include <testkit/attack/script_view.hpp>
 #include <testkit/check.hpp>
 
-// The browser has no test runner to report a broken rule to, so it fails an assertion instead.
+// In the browser there is no test runner that could report a broken rule, so this function fails an
+// assertion instead.
 void testkit::broke_rule_in_step(std::string_view sentence) { patina::fail_assertion(sentence); }
 
 // The answer is valid until the next call.

@@ -55,7 +55,9 @@ class FaultyRaft final : public Node {
 
   Ready ready() override {
     if (!reads_.empty()) {
-      Ready answers;  // this Ready has the number 0, which the wrapped node never uses
+      // A Ready that only answers reads. It has the number 0, which the wrapped node never uses, so
+      // persisted() knows not to pass that number on.
+      Ready answers;
       answers.reads = std::exchange(reads_, {});
       return answers;
     }

@@ -32,7 +32,7 @@ class FilmedRun final : public WatchedRun {
 
   std::vector<Record> records_;
   int frames_ = 0;
-  std::size_t left_in_wave_ = 0;  // the messages of the last frame that are still in flight
+  std::size_t left_in_wave_ = 0;  // how many messages in the last frame are still in flight
   std::map<std::pair<raft::NodeId, raft::Term>, std::set<raft::NodeId>> votes_;
 };
 

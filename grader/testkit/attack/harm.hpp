@@ -16,7 +16,10 @@
 namespace testkit::attack {
 
 struct Harm {
-  std::string kind;  // "leaders", "lost", "replaced" or "stale"; in a view also "rule" or "unfair"
+  // "leaders" (two in one term), "lost" or "replaced" (a committed entry), or "stale" (a read). Two
+  // more kinds are made elsewhere: "rule" if a rule of search_rules.hpp is broken, and "unfair" if
+  // the script harms the correct Raft too (script_view.cpp).
+  std::string kind;
   std::string text;
   raft::NodeId node;
   raft::Index index = {};   // the index of the affected entry

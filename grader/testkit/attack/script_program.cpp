@@ -63,7 +63,8 @@ bool print_run(const GivenScript& script, std::ostream& out) {
     if (is_command(line) || line.empty() || line.starts_with('#')) out << line << '\n';
     std::istringstream commands(is_command(line) ? line.substr(2) : "");
     for (std::string command; std::getline(commands, command, ';');) {
-      out.flush();  // an assertion may end the program in any command
+      // Flush now, because a failed assertion in the next command would lose buffered output.
+      out.flush();
       const bool was_safe = !run.harm();
       out << joined(run.play(command));
       const std::string verb = raft::Command(command).verb;

@@ -55,7 +55,8 @@ class LeaseSequence {
     } else {
       check(may_skip, "reads.lease-span", "a read without a lease asks the others");
     }
-    // Sometimes let time pass, so that consecutive reads also start overlapping rounds.
+    // Sometimes let time pass after a read. A series of reads can then start its confirmation
+    // rounds at different times, while earlier rounds are still unanswered.
     if (dice.one_in(3)) wait(dice);
   }
 

@@ -28,7 +28,9 @@ std::string tell_reply(const patina::cluster::Reply& reply) {
 
 std::string tell_raft(std::string_view payload) {
   using namespace patina::cluster;
-  static constexpr int told_max = 3;  // a node with many regions sends many messages in a frame
+  // Only this many of the frame's messages are described. A node with many regions sends many
+  // messages in one frame.
+  static constexpr int told_max = 3;
   std::string text;
   int told = 0;
   for (ByteReader reader(payload); !reader.is_at_end(); ++told) {

@@ -85,7 +85,9 @@ bool Scene::is_for_balance(const Instruction& given) const {
 }
 
 void Scene::expect(const std::string& expected, std::source_location where) const {
-  std::string rest;  // the instructions, except for unexpected leader transfers and replica moves
+  // `rest` lists the instructions, leaving out any balancing instruction (a leader transfer or a
+  // replica move) that is not in `expected`.
+  std::string rest;
   for (const Instruction& each : instructions())
     if (!is_for_balance(each) || expected.find(text_of(each)) != std::string::npos)
       rest += (rest.empty() ? "" : "; ") + text_of(each);

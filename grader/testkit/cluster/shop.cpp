@@ -56,8 +56,9 @@ class ShopNode final : public mvcc::Service {
   }
 
  private:
-  // Uses the file sizes of a real node. With these, a run never has to create another file, so an
-  // injected disk error never hits the directory.
+  // Uses a real node's limits for flushing and for the size of a log segment. A simulated run never
+  // reaches these limits, so it never has to create another file. An injected disk error therefore
+  // never hits an operation on the directory.
   static patina::cluster::NodeConfig config(cluster::NodeId id) {
     const patina::cluster::NodeConfig real;
     patina::cluster::NodeConfig config = cluster::config_of(id, shop_nodes);

@@ -67,8 +67,8 @@ class Customer {
     if (outcome != TransactionOutcome::committed) ++all_.usage.hot_conflicts;
   }
 
-  // Views the cart before editing it. Otherwise the new version could hide that the last saved
-  // version was lost.
+  // Views the cart before editing it, which checks that the last saved version is still there.
+  // Otherwise the edit would overwrite the cart, and a lost version could go unnoticed.
   Task<void> edit_cart() {
     const int views = views_;
     co_await view_cart();

@@ -63,7 +63,9 @@ std::string no_restart(sim::Run& run, Shop& shop) {
   return "Gain: no node has stopped for an error of its disk.\n";
 }
 
-using Day = std::string(sim::Run&, Shop&);  // returns the gain that it has measured
+// A Day simulates one day of the shop. It returns a line for the report that states the measured
+// gain: the benefit of a layer's optimisation, which the learner's fix must preserve.
+using Day = std::string(sim::Run&, Shop&);
 
 struct PostMortem {
   const char* summary;

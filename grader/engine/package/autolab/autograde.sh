@@ -12,4 +12,4 @@ fail() {
 
 [ -f "$judge" ] || fail "This image lacks the course. Your teacher has to make it from the Dockerfile of this lab."
 sh "$judge" autolab "$1" report.txt @WHAT@ --time-limit @SECONDS@ || fail "The grader has failed."
-cat report.txt  # its last line is for Autolab
+cat report.txt  # Autolab reads the scores from the last line
