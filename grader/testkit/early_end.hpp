@@ -17,8 +17,9 @@ namespace testkit::detail {
 // many tests in one process.
 void allow_early_end();
 
-// These count a failed check and a step. Each ends the process once the test has reached its limit
-// of failed checks, or of steps after the first failure.
+// count_failure() counts a failed check, and ends the process if too many checks have failed.
+// count_step() counts a step of the test, and ends the process if too many steps have followed the
+// first failure.
 void count_failure();  // call it after the failure's record has been sent
 void count_step();
 

@@ -65,7 +65,8 @@ std::string text_of(const std::optional<Suspect>& suspect) {
 Case draw_case(Random& random) {
   Case drawn;
   const std::uint64_t count = 3 + random.below(3);
-  const std::uint64_t cause = random.below(4);  // 0: no node is slow, 1: a disk, else a function
+  // 0: no node is slow. 1: one node has a slow disk. 2 or 3: one node is slow in one function.
+  const std::uint64_t cause = random.below(4);
   if (cause > 0) {
     const patina::raft::NodeId node{1 + random.below(count)};
     const std::string function =

@@ -62,11 +62,11 @@ void add_series(Scrape& scrape, const std::string& metric, LabelMap labels, cons
   }
 }
 
-// Draws the events of the first scrape for a node that restarts between two scrapes. `events` holds
-// the events of the second scrape. After a restart, some buckets have a lower count than before,
-// but perhaps not all. A solution treats each bucket as a separate counter, so it sees the restart
-// only in the buckets that have decreased. Therefore this function may change `events` to the
-// events that such a solution computes.
+// Draws the events that a node had counted before it restarted between two scrapes. `events` holds
+// the events counted since the restart. A solution notices the restart only in a bucket whose count
+// has decreased. In any other bucket it subtracts the old count, and so sees too few events. This
+// function either makes every bucket decrease, or changes `events` to the smaller counts that a
+// solution computes.
 Events draw_events_before_restart(Events& events, Random& random, std::uint64_t size) {
   const Events after = cumulated(events);
   Events old = draw_events(random, random.below(3 + 3 * size));

@@ -20,7 +20,8 @@
 
 namespace testkit::explore {
 
-// The rule that was named when the last execution ended (testkit/rule.hpp).
+// The id of the contract's rule that the test was checking when the last execution ended
+// (testkit/rule.hpp). The report of a failure names this rule.
 inline std::string_view rule_at_end;
 
 void begin_exploration(const Options& options);

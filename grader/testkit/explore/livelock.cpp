@@ -11,7 +11,9 @@
 namespace testkit::explore {
 namespace {
 
-constexpr Epoch overtime_epoch_max = 32'000;  // an Epoch has 16 bits
+// The overtime also ends when a thread's own counter in its vector clock exceeds this value. That
+// counter is an Epoch, which has only 16 bits and must not overflow.
+constexpr Epoch overtime_epoch_max = 32'000;
 constexpr std::uint32_t period_steps = 256;
 
 [[noreturn]] void fail_livelock() {

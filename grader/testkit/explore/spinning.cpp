@@ -12,13 +12,20 @@ namespace testkit::explore {
 namespace {
 
 constexpr std::size_t visits_max = 128;
-constexpr int idle_repeats_max = 3;  // of a loop that neither yields nor changes anything
+// A thread counts as waiting (spinning.hpp) once it has repeated a step this many times. The first
+// limit is for a loop that neither yields nor changes anything. The other two are for a loop that
+// changes something, with and without a yield.
+constexpr int idle_repeats_max = 3;
 constexpr int yielding_repeats_max = 3;
 constexpr int busy_repeats_max = 8;
-constexpr std::uint32_t busy_spins_max = 2000;  // a loop that changes things may also allocate
+// The step limit for a spin that changes something. It is low, since each round may allocate.
+constexpr std::uint32_t busy_spins_max = 2000;
 constexpr int vain_spins_max = 16;
-constexpr Epoch spinning_epoch_max = 20'000;  // an Epoch has 16 bits; leave room for steps_max
-constexpr std::uint32_t plain_accesses_max = 500'000;  // between two steps; takes a few ms
+// A spin also ends when the thread's own counter in its vector clock reaches this value. That
+// counter is a 16-bit Epoch, and needs room for up to Options::steps_max further steps.
+constexpr Epoch spinning_epoch_max = 20'000;
+// A thread is interrupted after this many non-atomic accesses within one step (a few milliseconds).
+constexpr std::uint32_t plain_accesses_max = 500'000;
 // A loop's state is compared between rounds only in the first `compared_spins` steps of a spin.
 constexpr std::uint32_t compared_spins = 256;
 
@@ -35,8 +42,9 @@ struct {
   std::uint64_t key;
   std::uint32_t own_changes;
   bool had_alternative;
-  std::uint64_t state;  // the state_of() hash of its latest round
-  bool is_stuck;        // two rounds began in the same state, so all later ones do
+  std::uint64_t state;  // the state_of() hash at the start of the loop's latest round
+  // True if two rounds in a row began in the same state, which proves that the loop is endless.
+  bool is_stuck;
 } spin_start;
 
 // Hashes the thread's registers, its stack, and the number of its writes outside of the stack. The
@@ -98,7 +106,8 @@ void end_spinning() {
 }
 
 void give_up_spinning() {
-  // A loop that changes something has already been recorded as Gap::busy_loop.
+  // Gap::long_spin is only for a loop that changes nothing. For any other loop, keeps_spinning()
+  // has already recorded Gap::busy_loop.
   const bool is_idle = me().own_changes == spin_start.own_changes;
   if (runtime != nullptr && is_idle && !spin_start.is_stuck) note_gap(Gap::long_spin);
   if (!is_known_endless(spin_start.key)) world.endless_keys.push_back(spin_start.key);

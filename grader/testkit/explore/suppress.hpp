@@ -3,8 +3,9 @@
 
 // Suppresses the data races that a project knows about and accepts (Options::accepted_races).
 //
-// Interface: accept_race(program, finding), right after the execution that failed. Returns true iff
-// the finding is an accepted race; later executions then ignore the races of that access.
+// Interface: call accept_race(program, finding) right after an execution has failed. It returns
+// true iff the finding is a race in which one of the two memory accesses is on the accepted list.
+// Later executions then ignore all races that involve this access.
 // Looking up source lines is slow, so it is done only for accesses that race, and once for each.
 // Thread rule: call it only between two executions.
 #pragma once

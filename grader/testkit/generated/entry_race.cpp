@@ -51,8 +51,8 @@ void run_race(Race& race, const WayIn& enter, std::uint64_t block) {
   const auto let_rival_overtake = [&] {
     start_rival(race, enter);
     for (int polls = 0; polls < polls_max && !race.is_rival_inside; ++polls) ::usleep(poll_us);
-    // If the rival has not got in, it waits for a lock that this thread holds. The same would
-    // happen in the later races, so this one is the last.
+    // If the rival has not got in by now, it must be waiting for a lock that this thread holds. It
+    // would also have to wait if this thread were interrupted at a later block, so stop here.
     if (!race.is_rival_inside) race.is_last = true;
   };
   const auto go_in = [&] { enter(inside); };

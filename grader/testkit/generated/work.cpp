@@ -45,8 +45,9 @@ void Meter::all(const char* operation, const std::function<void()>& call,
   readings_.push_back({operation, where, blocks_run / items, bytes_touched / items});
 }
 
-// The measured figures depend on the compiler, and the kill matrix must not. That matrix records
-// the text of the last step before a failure, so the last step here contains no figures.
+// The kill matrix (the record of which tests catch which mutants) stores the text of the last step
+// before a failure. That text must be the same with every compiler, but the measured figures are
+// not. So the figures go into earlier steps, and the last step has none.
 void check_work(const std::function<void(Meter&)>& scenario, int size, std::source_location where) {
   const NotesPaused paused;
   Meter small(size);

@@ -100,7 +100,8 @@ class AsyncClientModel : TracedWorld {
     // the reader, which was handled above. A transaction must be rolled back if one of its keys has
     // no lock and its time to live is over.
     CheckStatus::State expected = before.primary_lock ? live : unknown;
-    // A service may stop checking keys at the first key that has no lock, or an ordinary lock.
+    // A service may stop checking keys at the first missing or ordinary lock, and so miss a
+    // rollback.
     const bool is_async = before.primary_lock && before.ordinary_locks + before.missing == 0;
     if (was_overdue || before.is_primary_rolled_back || (is_async && before.rollbacks > 0))
       expected = rolled_back;
@@ -257,8 +258,8 @@ class AsyncClientModel : TracedWorld {
           "the outcome that is told is also written to the primary key");
   }
 
-  // Heartbeats extend only the primary lock, so `asked.is_overdue` counts only if there is no such
-  // lock.
+  // Returns true iff the transaction has expired. The primary lock decides that, as heartbeats
+  // extend only its time to live. Without that lock, the caller's `asked.is_overdue` decides.
   bool is_overdue(const AsyncFate& fate, const CheckStatus& asked) {
     return fate.primary_lock ? age_now_ms() > fate.primary_lock->ttl_ms : asked.is_overdue;
   }

@@ -19,8 +19,8 @@ using namespace patina::mvcc;
 // Measures which functions of task 4h are tested in which kinds of state (reach.hpp). kinds_of() in
 // drawn_history.cpp lists the kinds of state.
 const Reach async_rules_reach("4h rules", {"prewrite_async", "check_secondaries"},
-                              // This pair cannot occur: such a request sets `for_update`, so the
-                              // code of task 4g handles it.
+                              // This pair cannot occur: a Prewrite over its own pessimistic lock
+                              // sets `for_update`, so task 4g's code handles it.
                               {{"prewrite_async", "own pessimistic lock"}});
 
 // Draws a history as for the core tasks, and then turns most of the transaction's locks into
@@ -95,8 +95,8 @@ void prewrite_async_on(const DrawnHistory& rows, Dice& dice) {
     const KeyHistory& key = rows.keys[index];
     request.mutations.push_back(key.mutation());
     findings.add(key, rows.start);
-    // This lock stands for an earlier attempt of the same request, so its min_commit cannot be
-    // later than the request's max_commit.
+    // An existing async-commit lock of this transaction must come from an earlier attempt of the
+    // same request. So raise max_commit, if needed, to keep that lock's min_commit within it.
     if (key.is_locked_by(rows.start) && key.is_async)
       request.max_commit = std::max(request.max_commit, key.lock->min_commit);
   }

@@ -45,8 +45,8 @@ class StoreProgram final : public machine::Program {
   }
 
  private:
-  // Starting takes at least a millisecond. The store relies on that to keep its timestamps
-  // increasing across a restart.
+  // Opens the database after a pause of one millisecond. The store's timestamps keep increasing
+  // across a restart only if the restart takes at least that long.
   patina::Task<> open() {
     co_await patina::sleep_for(1ms);
     patina::storage::SqliteOptions options;

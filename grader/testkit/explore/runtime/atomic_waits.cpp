@@ -2,8 +2,9 @@
 // Copyright The Patina Authors
 
 // Since GCC 16, atomic waits, latches, barriers and semaphores block inside libstdc++.so, whose
-// loads and stores the explorer does not see. These functions take the place of its entry points.
-// They only sleep and wake: the instrumented header loads the value, in the caller's memory order.
+// loads and stores the explorer does not see. This file replaces the functions of that library that
+// wait and notify. The replacements only put threads to sleep and wake them. The load that has the
+// caller's memory order is in libstdc++'s header, which is instrumented.
 #include <atomic>
 
 #if defined(_GLIBCXX_RELEASE) && _GLIBCXX_RELEASE >= 16
@@ -28,7 +29,8 @@ AtomicAt proxy_word(const void* caller) { return {&wait_proxy, sizeof wait_proxy
 
 WaitResult await_change(const WaitArguments& arguments, Nanoseconds deadline, const void* caller) {
   const AtomicAt word{arguments._M_obj, arguments._M_obj_size, caller};
-  const Bits old = arguments._M_old & ((Bits{1} << 8 * word.size) - 1);  // it may be sign-extended
+  // `_M_old` may be sign-extended, so keep only as many bytes as the atomic has.
+  const Bits old = arguments._M_old & ((Bits{1} << 8 * word.size) - 1);
   const bool only_looks = arguments & std::__detail::__wait_flags::__spin_only;
   WaitResult result{};
   result._M_timeout = only_looks ? word.load(Order::relaxed) == old : !word.sleep(old, deadline);

@@ -17,7 +17,8 @@ using namespace testkit::explore;
 
 namespace {
 
-// What happens if a thread locks a lock that it already holds.
+// What happens if a thread locks a lock that it already holds: it is a bug in the program
+// (`misuse`), the lock counts one more hold (`counts`), or the call returns EDEADLK (`error`).
 enum class Again { misuse, counts, error };
 
 struct Request {

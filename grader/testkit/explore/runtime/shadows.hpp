@@ -45,7 +45,8 @@ struct AtomicAt {
   [[nodiscard]] Bits load(Order order) const;
   void store(Bits bits, Order order) const;
   bool compare_exchange(Bits& expected, const Exchange& exchange) const;
-  [[nodiscard]] bool sleep(Bits expected, Nanoseconds deadline) const;  // as park_on
+  // Sleeps if the atomic holds `expected`. Returns false iff it slept and the deadline passed.
+  [[nodiscard]] bool sleep(Bits expected, Nanoseconds deadline) const;
   void wake(bool all) const;
 
   template <class Change>

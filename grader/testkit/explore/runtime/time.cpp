@@ -14,7 +14,9 @@ namespace {
 
 constexpr std::int64_t billion = 1'000'000'000;
 constexpr std::int64_t calendar_start_s = 1'704'067'200;  // 1 January 2024, as Unix time
-constexpr std::int64_t span_s_max = 4 * billion;          // twice this still fits in Nanoseconds
+// A longer time span, in seconds, counts as infinite. The sum of two spans of this length still
+// fits in Nanoseconds.
+constexpr std::int64_t span_s_max = 4 * billion;
 
 std::int64_t readings = 0;
 std::uint32_t readings_execution = 0;

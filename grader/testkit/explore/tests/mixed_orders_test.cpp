@@ -23,7 +23,7 @@ void store_forwarding() {
   seen(a, b);
 }
 
-void readers_that_acquire_first() {  // IRIW-acq-sc
+void readers_that_acquire_first() {  // the litmus test known as IRIW-acq-sc
   Atomic x(0), y(0);
   int a = 0, b = 0, c = 0, d = 0;
   threads([&] { x.store(1); }, [&] { y.store(1); }, [&] { a = x.load(acquire), b = y.load(); },
@@ -31,7 +31,7 @@ void readers_that_acquire_first() {  // IRIW-acq-sc
   seen(a, b, c, d);
 }
 
-void release_in_a_cycle() {  // Z6.U
+void release_in_a_cycle() {  // the litmus test known as Z6.U
   Atomic x(0), y(0);
   int a = 0, b = 0, c = 0;
   threads([&] { x.store(1), y.store(1, release); },

@@ -28,7 +28,9 @@ namespace testkit::explore {
 
 struct StepMove {
   int thread = 0;
-  std::vector<int> outcomes = {};  // Trail::branches of this step, without the zeros at their end
+  // For each choice that the step makes, the number of the outcome to take (as in Trail::branches).
+  // Trailing zeros are left out, because 0 is the default outcome.
+  std::vector<int> outcomes = {};
 };
 using StepMoves = std::vector<StepMove>;
 
@@ -48,10 +50,10 @@ enum class Tracing { nothing, last_move, everything };
 
 struct PlayedMoves {
   std::size_t fitting = 0;          // the number of moves before the first impossible one
-  Mask offered = 0;                 // threads that may move next; none after the end
+  Mask offered = 0;                 // threads that may move next; 0 if the execution is over
   std::vector<int> choices;         // how many outcomes each choice of the last move has
   std::vector<std::size_t> starts;  // for each move, the size of the trace before it
-  std::vector<std::size_t> spurious_failures;  // indices of such events in the trace
+  std::vector<std::size_t> spurious_failures;  // the trace index of each spurious failure
 };
 
 // After the given moves, the function makes `steps_ahead` more steps at random.

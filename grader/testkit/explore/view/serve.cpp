@@ -24,7 +24,7 @@
 namespace testkit::explore {
 namespace {
 
-constexpr suseconds_t watchdog_tick_us = 100'000;  // of CPU time
+constexpr suseconds_t watchdog_tick_us = 100'000;  // the watchdog's period, in CPU time
 constexpr int stuck_ticks_max = 4;
 
 void on_watchdog_tick(int) {

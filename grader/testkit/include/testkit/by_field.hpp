@@ -22,7 +22,8 @@ namespace detail {
 template <class Value>
 struct ByField {
   const Value& value;
-  mutable std::string text;  // Catch2 prints each side after it has compared them
+  // Set by operator==, and printed by Catch2 afterwards if the comparison has failed.
+  mutable std::string text;
 
   bool operator==(const ByField& other) const {
     if (value == other.value) return true;

@@ -30,8 +30,8 @@ namespace testkit {
 class ChannelLedger {
  public:
   struct Side {
-    int calls = 0;  // in progress
-    int done = 0;   // calls that have moved a message
+    int calls = 0;  // calls that are in progress
+    int done = 0;   // calls that have sent or received a message
     int ends = 0;   // senders or receivers whose destruction has not begun
     int drops = 0;  // destructions in progress
 

@@ -71,7 +71,7 @@ struct Link {
 };
 
 // A timer channel from after(), tick() or never(). The times are chosen so that no tick is ever
-// exactly one period late.
+// received exactly one period late. In that case, the contract allows two times for the next tick.
 struct Clock {
   std::optional<patina::Receiver<patina::Tick>> receiver;
   std::optional<rt::clock::time_point> due;

@@ -71,7 +71,8 @@ patina::Rc<T> new_cyclic(F&& make) {
                               [&] { return patina::new_cyclic<T>(std::forward<F>(make)); });
 }
 
-// The return type is spelled out, so that a test can ask whether a call compiles.
+// The return type is written with decltype so that a call with wrong arguments fails in overload
+// resolution (SFINAE), not in the body. A test can then check whether a call compiles.
 inline constexpr auto project = []<class Whole, class Part>(Whole&& whole, Part&& part)
     -> decltype(patina::project(std::forward<Whole>(whole), std::forward<Part>(part))) {
   const char* const kind = std::is_member_pointer_v<std::decay_t<Part>> ? "member" : "part_of";

@@ -32,7 +32,8 @@
 namespace Catch::Detail {
 template <typename T>
 std::string stringify(const T& e);
-// In the runner's file, Catch2 itself prints a char by converting it to a signed char.
+// The overloads are left out of the file that compiles Catch2's implementation (the runner). There
+// Catch2 prints a plain char by converting it to a signed char, and that must stay a character.
 #ifndef CATCH_CONFIG_RUNNER
 inline std::string stringify(unsigned char number) { return std::to_string(number); }
 inline std::string stringify(signed char number) { return std::to_string(number); }

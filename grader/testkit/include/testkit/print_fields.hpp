@@ -55,7 +55,8 @@ constexpr int field_count() {
   TESTKIT_COUNT(4, {}, {}, {}, {})
   TESTKIT_COUNT(3, {}, {}, {})
   TESTKIT_COUNT(2, {}, {})
-  if constexpr (std::is_empty_v<T>) return 0;  // T{{}} is a copy, and proves no field
+  // An empty T accepts T{{}} as a copy, so the test below would wrongly count one field.
+  if constexpr (std::is_empty_v<T>) return 0;
   else
   TESTKIT_COUNT(1, {})
   return 0;

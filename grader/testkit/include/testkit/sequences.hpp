@@ -59,9 +59,9 @@ class Dice {
 
   std::uint64_t next();
   bool one_in(std::size_t count);
-  // Less than `bound`, and often the first or the last. REQUIRES: bound > 0.
+  // Returns a number less than `bound`, often 0 or bound - 1. REQUIRES: bound > 0.
   std::size_t below(std::size_t bound);
-  // At most `max`: small numbers, powers of two and their neighbours are likely.
+  // Returns a number up to `max`. Small numbers, powers of two and their neighbours are likely.
   std::size_t size(std::size_t max);
 
  private:

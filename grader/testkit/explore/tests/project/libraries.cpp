@@ -66,7 +66,7 @@ void body() {
   boost::lockfree::spsc_queue<int> queue(4);
   const int numbers[] = {1, 2, 3};
   int taken[3];
-  std::thread producer([&] { queue.push(numbers, 3); });  // by memmove
+  std::thread producer([&] { queue.push(numbers, 3); });  // copies the array with memmove
   const std::size_t count = queue.pop(taken, 3);
   assert(count == 0 || taken[2] == 3);
   producer.join();

@@ -25,16 +25,17 @@ struct Script {
   std::vector<ScriptCommand> commands;
   bool is_stub = false;
   std::string error;  // why the script cannot be played; empty if it can
-  int line = 1;       // the line of the error or the stub, or of the script's name
+  // The line of the error or the stub. If there is neither, the line of the script's name.
+  int line = 1;
 
-  std::size_t length() const;  // `nodes` and `start` do not count
+  std::size_t length() const;  // the number of commands other than `nodes` and `start`
 };
 
 Script read_script(const std::string& file_text, int raft);
 
-// Builds a Script from a list of commands, and checks each command. If `task` is one of 3a to 3i,
-// the list is not limited as an attack is: it may have any command that the Raft of that task
-// supports.
+// Builds a Script from a list of commands, and checks each command. An attack (task 3j) may use
+// only some of the commands. If `task` is one of 3a to 3i, the list may use any command that the
+// Raft of that task supports.
 Script check_script(const std::vector<std::string>& commands, const std::string& task);
 
 }  // namespace testkit::attack

@@ -20,8 +20,8 @@ struct GivenScript {
 // throws std::invalid_argument with a message for the user.
 GivenScript take_script(const std::string& argument, std::string task);
 
-// Prints each command with its effects, and the first harm or broken rule below its command.
-// Returns true iff no harm was done and no rule was broken.
+// Prints each command with its effects. If a command makes Raft misbehave (does harm) or break a
+// rule, the first such failure is printed below that command. Returns true iff there was none.
 bool print_run(const GivenScript& script, std::ostream& out);
 
 }  // namespace testkit::attack

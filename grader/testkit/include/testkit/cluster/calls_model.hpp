@@ -174,6 +174,7 @@ struct CallsModel : WiredNode {
     expect_closed();
   }
 
+  // A request arrives whose handler calls close(). The node may answer or refuse this request:
   // "If a handler itself calls close(), its answer may still be sent."
   // REQUIRES: the node has a request handler, and is not already serving a request with this key.
   void closing_question_arrives(Key key, Closer part) {
@@ -204,6 +205,7 @@ struct CallsModel : WiredNode {
     if (takes_messages) must_send.insert({FrameKind::message, Key{from, 0}, text});
   }
 
+  // A malformed frame arrives. The node may then cancel its handlers for that sender's requests:
   // "Bytes that are no frame may also end the work on all questions of their sender."
   void garbage_arrives(NodeId from, const std::string& bytes) {
     step(numbered("bytes that are no frame arrive from node ", from.value()));

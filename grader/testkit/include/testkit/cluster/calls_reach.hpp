@@ -69,7 +69,8 @@ inline void count_input(std::string_view input, const CallsModel& model) {
   reach.count(input, NodeState{model});
 }
 
-// The pairs that cannot occur here: a call cannot be dropped before it begins or after it ends.
+// Counts an input that concerns the call `key`. The Reach's last argument lists the pairs that
+// cannot occur: a call cannot be dropped before it begins or after it ends.
 inline void count_input(std::string_view input, const CallsModel& model, CallsModel::Key key) {
   static const Reach reach("5a ids", {"answer", "refusal", "question", "cancel", "drop", "close"},
                            {{"drop", "a new id"}, {"drop", "its call has ended"}});

@@ -45,7 +45,7 @@ struct DrawnMap {
       if (!dice.one_in(2)) learn(half, draw_node(dice));
   }
 
-  // The map loses a route, and now and then all of them.
+  // Makes the map forget the route of one region or, one time in eight, all of its routes.
   void forget(Dice& dice) {
     if (dice.one_in(8)) {
       step("the map forgets all regions");

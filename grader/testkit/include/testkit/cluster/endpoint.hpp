@@ -55,7 +55,7 @@ class Endpoint final : private patina::cluster::Transport {
   ~Endpoint() override {
     const NotesPaused paused;
     asked_.clear();
-    pass(std::chrono::seconds(2));  // until all handlers have ended
+    pass(std::chrono::seconds(2));  // lets all running handlers finish
     executor_.reset();
   }
 

@@ -21,8 +21,10 @@ inline constexpr std::uint64_t no_segment = UINT64_MAX;
 // The state that the log holds for one group, and the segments that hold each part of it.
 struct GroupModel {
   Restored state;
-  Index base;       // the index of the snapshot
-  Index after_gap;  // recovery may have discarded the entries before this index
+  Index base;  // the index of the snapshot
+  // The index of the first entry after the latest gap in the log's indexes. Recovery is allowed to
+  // discard the entries before that gap.
+  Index after_gap;
   std::uint64_t state_segment = no_segment;
   std::uint64_t snapshot_segment = no_segment;
   std::map<Index, std::uint64_t> segments;  // where each index was written last

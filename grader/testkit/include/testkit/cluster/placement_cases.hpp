@@ -39,7 +39,8 @@ struct RequestsCase {
 };
 RequestsCase draw_requests_case(patina::base::Random& random, std::uint64_t size);
 
-// An instruction of any kind for a region. In half of the cases, the region must refuse it.
+// A case for members_after(): an instruction of any kind, and the region that receives it. In half
+// of the cases, the region must refuse the instruction.
 struct MembersCase {
   patina::cluster::Instruction given;
   patina::cluster::Epoch epoch;

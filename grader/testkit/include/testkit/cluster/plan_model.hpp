@@ -39,8 +39,8 @@ class PlanDraws {
   patina::cluster::Cell cell(Dice& dice) const;
 
  private:
-  // A case draws its cells either from a short range of a fixed list of values, or from many
-  // different integers, which gives many groups.
+  // If true, cells are drawn from many different integers, so a query that groups rows finds many
+  // groups. If false, cells come from a part of a fixed list of edge-case values.
   bool has_many_values_;
   std::size_t first_cell_;
   std::size_t cell_count_;

@@ -35,7 +35,7 @@ struct WiredNode : patina::cluster::Transport {
   using FrameKind = patina::cluster::FrameKind;
   using NodeId = patina::cluster::NodeId;
   using Time = patina::Time;
-  using Key = std::pair<NodeId, std::uint64_t>;  // the other node, and an id
+  using Key = std::pair<NodeId, std::uint64_t>;  // the other node, and the id of a call
   using Event = std::tuple<FrameKind, Key, std::string>;
   struct Work {
     Time deadline, finish;

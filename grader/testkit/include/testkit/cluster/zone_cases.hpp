@@ -22,14 +22,17 @@ struct ZoneCase {
   using NodeId = patina::cluster::NodeId;
 
   patina::cluster::Sites sites;
-  patina::raft::Configuration members;  // may be joint
+  patina::raft::Configuration members;  // may be a joint configuration
   NodeId leader, from, to;              // `from` is a living voter, and `to` a living learner
   std::string preferred;
-  std::vector<NodeId> removable;  // the voters, with at most one dead follower
+  // All voters, except that only the first of several dead followers is included.
+  std::vector<NodeId> removable;
 
   bool outlives = true, is_worth_moving = false;
   NodeId place, goes_first, next_leader;
-  patina::raft::Configuration exchanged;  // if the region is not joint
+  // The expected result of exchange(): `to` has replaced `from` as a voter. The old voters of a
+  // joint configuration are ignored.
+  patina::raft::Configuration exchanged;
 
   std::string story() const;
   // Any dead follower is a right answer of goes_first(). So this returns the expected answer,

@@ -120,6 +120,8 @@ static const bool is_explorers_reporter = testkit::explore::set_reporter(report_
 }  // namespace Catch
 
 // Each of Catch2's assertions begins with `Catch::AssertionHandler catchAssertionHandler(...)`.
+// This macro turns that declaration into one of an unused pointer, and then declares an
+// ExploredHandler under the name that Catch2 expects.
 #define catchAssertionHandler(...) \
   *catchUnused = nullptr;          \
   static_cast<void>(catchUnused);  \

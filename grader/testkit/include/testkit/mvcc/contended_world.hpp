@@ -73,8 +73,9 @@ class ContendedWorld : public MvccWorld {
   Obstacles obstacles(const Rows& writes, Timestamp start);
   Kinds kinds(const Keys& keys);
 
-  Rows committed;          // the newest values
-  bool is_silent = false;  // from some request of this call on, the client gets no answers
+  Rows committed;  // the newest values
+  // If true, one request of the current call and all later ones get no answer.
+  bool is_silent = false;
 
  private:
   struct Other {

@@ -65,11 +65,11 @@ struct KeyHistory {
 
   std::string name;
   Value written;                                 // what the transaction writes to this key
-  std::optional<patina::mvcc::Lock> lock;        // without `secondaries`, like decode_lock()'s
-  bool is_async = false;                         // the stored lock has task 4h's extra field
+  std::optional<patina::mvcc::Lock> lock;        // its `secondaries` field is left empty
+  bool is_async = false;                         // the lock is an async-commit lock (task 4h)
   std::vector<Entry> records;                    // the newest first
   std::map<Timestamp, std::string> long_values;  // keyed by their transaction's start timestamp
-  // The secondary keys that task 4h's extra field lists in the lock of the primary key.
+  // The secondary keys that are stored in the primary key's async-commit lock (task 4h).
   std::vector<std::string> secondaries = {"other"};
 };
 
@@ -105,7 +105,7 @@ class DrawnHistory {
   const patina::storage::View& view() const { return *view_; }
   void expect(const patina::storage::Batch& batch, const Keys& after) const;
   void expect_rows(const patina::storage::Batch& batch, const Keys& after) const;
-  // A new engine with these rows, to which the batch was written.
+  // Returns a new engine that holds the drawn rows with `batch` applied to them.
   std::unique_ptr<patina::storage::Engine> engine_after(const patina::storage::Batch& batch) const;
   static std::optional<patina::mvcc::Lock> lock_in(const patina::storage::Batch& batch,
                                                    const std::string& key);

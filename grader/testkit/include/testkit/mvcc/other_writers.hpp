@@ -41,7 +41,8 @@ class OtherWriters {
     bool has_live_lock = false;
     bool has_committed_lock = false;
     bool has_rolled_back_lock = false;
-    // Locks that cannot be resolved yet, because their transaction has not locked its primary key.
+    // Whether there is a lock that cannot be resolved yet, because its owner has not locked its
+    // primary key. The owner began before (older) or after (younger) the serializable transaction.
     bool has_older_lock = false;
     bool has_younger_lock = false;
   };
@@ -59,8 +60,8 @@ class OtherWriters {
   // them commits after that transaction's start, or never.
   std::vector<Timestamp> older_starts() const;
   Effect effect_on(const Reads& reads) const;
-  // Tries to commit, at `at`, a transaction that has locked a key in `reads`. Returns true iff such
-  // a commit succeeds.
+  // Tries to commit one of the other transactions that has locked a key in `reads`, with the commit
+  // timestamp `at`. Returns true iff such a commit succeeds.
   bool can_commit_on(const Reads& reads, Timestamp at);
   // Records that the serializable transaction has committed this mutation.
   void note_commit(const patina::mvcc::Mutation& mutation);

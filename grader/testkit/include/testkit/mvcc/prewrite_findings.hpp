@@ -6,7 +6,8 @@
 //
 // Interface:
 //   findings.add(key, start)       for each key, in the order of the mutations
-//   findings.nearest_to(given)     the correct answer (there may be several) most like `given`
+//   findings.nearest_to(given)     several answers may be correct; returns the one that is most
+//                                  like the solution's answer `given`
 //   add_ordinary_lock(key, request, batch)    adds the Prewrite's lock to `key`, a KeyHistory
 // Thread rule: value types.
 #pragma once

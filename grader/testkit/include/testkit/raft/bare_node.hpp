@@ -5,7 +5,8 @@
 // only later tasks produce. For instance, it can be the leader without being a member, as happens
 // to a leader that is being removed (3f).
 //
-// If Features::snapshots is off, compact() does the work of task 3d by itself.
+// If Features::snapshots is off, compact() shortens the log without calling the learner's code of
+// task 3d.
 // labs/03-raft/tests/subject.cpp defines make_bare_node, so a learner's edit recompiles no test.
 // Thread rule: one thread.
 #pragma once

@@ -117,7 +117,8 @@ struct DiskModel {
     const std::size_t count = 1 + dice.below(4);
     disk_reach.count(kept < writers.size() ? "replace" : "append", *this);
     if (kept < writers.size() || term() == 0) change_term(dice);
-    // A leader also sends entries of earlier terms, so "an entry that is replaced comes back".
+    // A leader also sends entries of earlier terms, so the new entries may have an old term. This
+    // covers the case of an entry that is replaced and then comes back (the ABA problem).
     const std::uint64_t lowest =
         std::max<std::uint64_t>(log.state.log.known_term(Index{kept}).value(), 1);
     std::uint64_t their_term = dice.one_in(2) ? lowest : term();
@@ -167,7 +168,8 @@ struct DiskModel {
     confirmed = std::max(confirmed, number);
   }
 
-  // "Messages wait as in 3c, but the term counts only once it is on disk."
+  // Checks whether a message of this type is held back until the disk write has finished. The rule
+  // is: "Messages wait as in 3c, but the term counts only once it is on disk."
   void check_waiting(MessageType type, bool waits) const {
     if (patina::raft::waits_for_write(log.state, message(type, 1, term())) == waits) return;
     check(false, "raft.async-says-what-is-written",

@@ -32,7 +32,8 @@ struct DrawnState {
   std::unique_ptr<patina::raft::State> state;
   HardState handed;
   Term durable_term;
-  Index handed_last;  // up to this index, the log is unchanged since Readies handed it out
+  // The last index up to which the log still has the entries that earlier Readies asked to write.
+  Index handed_last;
   Index durable;
   Index committed;  // the last committed index that a Ready has handed out
   patina::raft::SnapshotPtr new_snapshot;

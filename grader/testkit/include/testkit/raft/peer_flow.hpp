@@ -50,8 +50,8 @@ struct PeerFlow {
   bool is_replicating = false;
   bool is_probe_out = false;
   bool is_snapshot_out = false;
-  // After a late acknowledgement, the code of task 3b may have ended the probe, and may send
-  // another.
+  // True if an out-of-date acknowledgement has arrived while a probe was in flight. The code of
+  // task 3b may take it for the answer to that probe, so the leader may send a second probe.
   bool may_probe_again = false;
 
   Kinds kinds(const Solo& node) const {
@@ -84,7 +84,8 @@ struct PeerFlow {
   // Returns true iff the rejection is not out of date, so that the leader must act on it.
   bool take_refusal(Solo& node, const Message& reply) {
     const Index index = reply.log_index;
-    // The contract does not say how to treat the next two cases, so they are not delivered.
+    // Two rejections are not delivered, because the contract does not say how to treat them: one
+    // for an index at or after `next`, and one for an earlier probe while `may_probe_again` is set.
     if (index >= next) return false;
     if (may_probe_again && index + 1 != next) return false;
     const bool counts = index > match && (!is_probe_out || index + 1 == next);

@@ -34,7 +34,8 @@ struct Clients {
   linearizable::KvHistory history = {};
   // The last value seen for each key. A compare-and-swap (cas) uses it as the expected value.
   std::map<std::string, std::string> last_seen = {};
-  sim::ActorId last_replier = 1;                          // the leader, if the design has one
+  // The node that replied to a client last. If the store has a leader, this is taken to be it.
+  sim::ActorId last_replier = 1;
   std::vector<sim::Duration> latencies = {};              // time until each reply or timeout
   std::map<std::uint64_t, std::uint64_t> completed = {};  // the number of requests, for each client
 };

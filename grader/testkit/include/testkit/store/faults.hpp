@@ -14,8 +14,8 @@ namespace testkit::store {
 void busy_clients(Deployment& store);
 void lossy_network(Deployment& store);
 void minority_down(Deployment& store);   // different minorities of the nodes are down in turn
-void partitions(Deployment& store);      // between nodes: clients still reach all of them
-void power_failures(Deployment& store);  // of all nodes; a bare majority comes back first
+void partitions(Deployment& store);      // cuts links between nodes; clients still reach every node
+void power_failures(Deployment& store);  // all nodes crash; a bare majority restarts first
 void mixed_faults(Deployment& store);    // the faults of testkit/sim/swarm.hpp
 
 }  // namespace testkit::store

@@ -16,7 +16,8 @@ struct PluginEntry {
   std::unique_ptr<Server> (*start_server)(Host&);
 };
 
-// This is not extern "C", because judge mode refuses such symbols in a learner's code.
+// This function is not extern "C", because the grader in judge mode refuses unmangled symbols in a
+// learner's code: they could redefine a system function. So it is looked up by its mangled name.
 [[gnu::visibility("default")]] PluginEntry plugin_entry();
 inline constexpr const char* plugin_entry_symbol = "_ZN6patina5store12plugin_entryEv";
 
