@@ -34,7 +34,7 @@ constexpr suseconds_t describe_cpu_us = 300'000;
 constexpr unsigned describe_limit_s = 2;
 
 struct Note {
-  std::string label;  // a state's name, or an event's step
+  std::string label;  // for a state, its name; for an event, the test step in which it happened
   Describe describe;
 };
 
@@ -44,7 +44,7 @@ struct KeptNotes {
   std::deque<Note> states;  // the newest first
   std::deque<Note> events;  // the newest first
   std::string step;
-  std::uint64_t newest = 0;  // counts steps and events
+  std::uint64_t newest = 0;  // the number of the latest step or event; both share this counter
 };
 
 thread_local bool is_noting_thread = false;

@@ -51,7 +51,9 @@ def pytest_runtest_setup(item):
 
 
 def pytest_runtest_logreport(report):
-    """Saves each result at once, so that an interrupted stage can resume, and keeps the reports of its failures."""
+    """Records each passed test at once, so that an interrupted stage can resume. Also saves the report of each failed
+    test to a file.
+    """
     outcomes = OUTCOMES.setdefault(report.nodeid, [])
     outcomes.append(report.outcome)
     if outcomes == ["passed", "passed", "passed"]:

@@ -6,7 +6,8 @@
 # stage.sh reads. Exits with 77 (skipped) if pytest is not installed.
 set -eu
 cd "${PATINA_ROOT:-$(dirname -- "$0")/../..}/grader/tests"
-export PYTHONPATH="$PWD/support:$PWD/../carry"  # pytest.ini says so too, but only from pytest 7 on
+# pytest.ini sets the same path, but pytest reads that setting only from version 7 on.
+export PYTHONPATH="$PWD/support:$PWD/../carry"
 export PATINA_LANG=en  # whatever the locale
 export PATINA_RECHECK=0  # the recheck compiles each wrong answer again; commands/test_causes.py turns it on
 PATINA_ORIGINAL=$(cd ../.. && pwd -P)  # copies of the course reuse this clone's compiled given code

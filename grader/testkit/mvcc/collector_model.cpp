@@ -53,8 +53,8 @@ class CollectorModel final : TracedWorld, public Service {
     rows_per_page_ = std::array<std::uint64_t, 4>{1024, 1, 2, 3}[dice.below(4)];
     closes_in_two_pages_ = dice.one_in(2);
     const bool waits = has(LeftLock::expiring) || has(LeftLock::lasting);
-    // A solution may apply one time limit to a whole step, so the limit is long enough for a wait
-    // for a lock and an outage together.
+    // A solution may count its wait for a lock and its retries during an outage against one time
+    // limit. So the collector's limit is long enough for both together.
     limit_ = milliseconds(dice.one_in(2) && !waits ? 20'000 : 1200);
     leave_rows();
   }
@@ -103,7 +103,7 @@ class CollectorModel final : TracedWorld, public Service {
     check(has(LeftLock::lasting) || (fault_ == Fault::lasting_outage && is_down()),
           "it gives up only if a lock or an outage lasts for its whole limit");
     const auto limit_ms = limit_.count();
-    REQUIRE(waited_ms >= limit_ms - 300);  // the last pause may be left out
+    REQUIRE(waited_ms >= limit_ms - 300);  // the collector may skip its last backoff
     REQUIRE(waited_ms <= 5 * limit_ms + 1000);
   }
 
@@ -122,9 +122,10 @@ class CollectorModel final : TracedWorld, public Service {
     serve(Prewrite{store.timestamp_now(), key, {{LockKind::put, key, value}}, 0, true});
   }
 
-  // Leaves a lock on key number `index`. Its primary key sorts before or after all other keys. A
-  // committed primary key is then overwritten, so the record with the transaction's outcome is
-  // garbage, and a collector that removes it before resolving the lock loses the outcome.
+  // Leaves a transaction's lock on key number `index`. The transaction's primary key sorts before
+  // or after all other keys. If the transaction has committed, its primary key is then overwritten,
+  // which turns its commit record into garbage. A collector that removes this record before it
+  // resolves the lock can no longer find out that the transaction has committed.
   void leave_lock(std::size_t index, std::uint64_t ttl_ms) {
     const LeftLock lock = locks_[index];
     const std::string key = key_of(index);

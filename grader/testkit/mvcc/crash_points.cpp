@@ -30,7 +30,7 @@ bool CrashPoint::play(CrashAt at, std::uint64_t nth) {
   const auto is_due = [&] { return is_over() || (at == CrashAt::event && ++events >= nth); };
   testkit::check(world.run_until(is_due, 60s), "client.progress",
                  "the transactions of two clients end within a minute if nothing fails");
-  world.crash_at_write(id, 0);  // cancels a crash that has not happened yet
+  world.crash_at_write(id, 0);  // cancels the planned crash, if it has not happened yet
   world.crash_at_sync(id, 0);
   if (*first && *second) return false;
   testkit::step(std::string(name_of(victim_)) + " crashes");

@@ -208,7 +208,8 @@ void DrawnHistory::expect_rows(const Batch& batch, const Keys& after) const {
   const std::string stored_rows = rows_words(*stored.peek());
   const std::string expected_rows = rows_words(*expected.peek());
   REQUIRE(by_field(stored_rows) == by_field(expected_rows));
-  static_cast<void>(engine_->view());  // a later failure shows the drawn rows again
+  // Opening a view puts this engine's rows back into the report, in case a later check fails.
+  static_cast<void>(engine_->view());
 }
 
 std::unique_ptr<patina::storage::Engine> DrawnHistory::engine_after(const Batch& batch) const {

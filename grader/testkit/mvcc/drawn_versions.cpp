@@ -38,8 +38,8 @@ void draw_record(const DrawnHistory& rows, KeyHistory& key, std::size_t slot, st
   if (roll == 8) key.add_commit(early_start, commit, "");
 }
 
-// May add a lock, whose transaction starts at slot + 6. No other transaction can commit on a locked
-// key, so the lock's min_commit is later than every commit of the key.
+// May add a lock, whose transaction starts 6 after the time of a random slot. No other transaction
+// can commit on a locked key, so the lock's min_commit is later than every commit of the key.
 void draw_lock(const DrawnHistory& rows, KeyHistory& key, Dice& dice) {
   const std::size_t kind = dice.below(10);
   const Timestamp start = slot_at(rows, dice.below(slot_count)) + 6;

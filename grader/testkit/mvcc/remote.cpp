@@ -42,7 +42,7 @@ patina::Task<RemoteStore::Served<patina::mvcc::Answer>> RemoteStore::call(
 
 void RemoteStore::deliver(const Reply& reply) {
   const auto asked = waiting_.find(reply.number);
-  if (asked == waiting_.end()) return;  // nobody waits for it any more
+  if (asked == waiting_.end()) return;  // no request is waiting for this reply any more
   patina::OneshotSender<Told> sender = std::move(asked->second);
   waiting_.erase(asked);
   static_cast<void>(std::move(sender).send(reply.told));

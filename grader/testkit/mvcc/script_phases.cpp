@@ -14,7 +14,7 @@ std::string prewrite(ScriptStore& store, const Command& command) {
       store.apply(patina::mvcc::prewrite(*store.view(), request, store.newest_read));
   if (answer.committed) return "committed at " + to_string(*answer.committed);
   if (answer.conflict && answer.conflict->with == request.start)
-    // no key is shown, because the answer may name any of them
+    // The text names no key, because a correct answer may name any key of the request.
     return "refused: it was rolled back";
   if (answer.conflict)
     return "refused: " + to_string(answer.conflict->with) + " has committed " +

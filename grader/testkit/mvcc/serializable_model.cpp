@@ -169,8 +169,9 @@ class SerializableModel : TracedWorld {
     return std::get<typename Read::Answer>(run(service_.call(read)).value());
   }
 
-  // Prewrites the transaction's keys. The transaction has read something, so the service must clear
-  // `is_whole`, which would let the store commit without validating those reads.
+  // Prewrites the transaction's keys. The request may set `is_whole`, which lets the store commit
+  // in one phase, without validating the transaction's reads. This transaction has read something,
+  // so the service must clear that flag.
   bool lock_own_keys(Dice& dice) {
     const std::string value = "own" + to_string(start_);
     Prewrite request{start_, "w", {{LockKind::put, "w", value}}, 3'600'000, dice.one_in(2)};
@@ -206,8 +207,8 @@ class SerializableModel : TracedWorld {
     const Commit::Outcome outcome = std::get<Commit::Answer>(*answer).outcome;
 
     // The service may forward the Commit only if no other transaction has changed a key that was
-    // read. If such a key is locked, the transaction waits for a younger holder, and aborts for an
-    // older holder.
+    // read. If such a key is locked by a younger transaction, this transaction waits. If it is
+    // locked by an older transaction, this transaction aborts.
     if (effect.changed) {
       step_about("serial.no-skew", "the transaction has read \"" + printable(*effect.changed) +
                                        "\", which has changed");
@@ -225,8 +226,9 @@ class SerializableModel : TracedWorld {
     return outcome;
   }
 
-  // Checks that the primary key has the outcome that the service has reported. After a commit, it
-  // also checks that no live transaction can still change a read key before that commit's time.
+  // Checks that the primary key has the outcome that the service has reported. If the transaction
+  // has committed, also checks that its reads stay valid: no other transaction that holds a lock on
+  // one of the keys that it read can still commit at an earlier timestamp.
   void check_outcome(const Commit& request, Commit::Outcome outcome, Timestamp just_before) {
     const Timestamp fresh = store.timestamp_now();
     const Answer stored =

@@ -67,7 +67,8 @@ patina::Task<Held> read_accounts(Client& client, Ledger& ledger,
   std::string text;
   std::int64_t sum = 0;
   for (const patina::mvcc::Pair& row : *rows) {
-    // A client that ignores a lock reads an empty value, and the sum shows that.
+    // A buggy client that ignores a lock may read an empty value. That value counts as 0, so that
+    // the check of the sum below reports the bug.
     sum += held.emplace_back(row.value.empty() ? 0 : std::stoll(row.value));
     text += " " + row.key + "=" + row.value;
   }

@@ -20,7 +20,8 @@ struct DiskChange {
 
 void make(std::string& image, const DiskChange& change);
 
-// Describes how much of an unsynced change has survived a crash. A truncation counts as one byte.
+// Describes how much of an unsynced change has survived a crash. For a write, `kept_bytes` is the
+// number of bytes that survived. For a truncation, pass 1 if it survived and 0 if it was lost.
 std::string fate_text(const DiskChange& change, std::uint64_t kept_bytes);
 
 // Imitates a torn write: applies a random subset of the change's sectors to `image`. The file may

@@ -23,8 +23,8 @@ namespace {
 namespace core = patina::raft;
 using SharedPicture = std::shared_ptr<const NodePicture>;
 
-// One input of a node, and the state changes and outputs that it caused before the next event or
-// step.
+// One input of a node, together with the state changes and outputs that the input caused. They are
+// collected until the next event or test step is noted.
 struct NodeReaction {
   static constexpr std::size_t outputs_max = 5;
 

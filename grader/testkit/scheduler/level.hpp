@@ -77,7 +77,9 @@ struct plain {
     return *this;
   }
 
-  patina::rt::cell<char> accesses;  // declared first, so that it has the variable's address
+  // Reports each read and write to the explorer, which detects data races. This member is declared
+  // first, so that its address is the address of the whole plain<T>.
+  patina::rt::cell<char> accesses;
   T value;
 };
 

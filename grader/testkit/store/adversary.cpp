@@ -57,7 +57,7 @@ void Adversary::begin_phase() {
     resume(phase_.group);
 }
 
-// Leaves the node's round half done, with its messages or all answers to them in flight.
+// Interrupts the node's round by holding back the messages that it sent, or all answers to them.
 void Adversary::stall(sim::ActorId node) {
   favour(node);
   phase_.rival = node;
@@ -90,7 +90,7 @@ void Adversary::cut_off(sim::ActorId node) {
   drain();
   if (dice_.percent(odds::resume_at_cut)) resume(minority);
   if (dice_.percent(weights_.echo)) echo(node);
-  // If a client has got a reply, go on without the minority: the others may contradict that reply.
+  // After a reply, leave the minority out, to see whether the other nodes contradict that reply.
   if (progress_.replies > 0 || dice_.percent(odds::exclude_minority)) phase_.shunned = minority;
   if (phase_.rival == 0 || dice_.percent(odds::replace_rival)) phase_.rival = node;
 }
@@ -165,7 +165,7 @@ void Adversary::urge() {
 
 void Adversary::time_out() {
   if (++progress_.timeouts > phase_.timeouts_max) return;
-  // Switch favourites if needed: this node's log may be too old, or others must time out too.
+  // Try another favourite: this one's log may be too old to win, or its peers may need timeouts.
   if (progress_.timeouts_of_favourite >= 3 ||
       (progress_.is_ignored && dice_.percent(odds::replace_ignored_favourite)))
     favour(dice_.other_member_of(phase_.group, phase_.favourite));
@@ -232,8 +232,8 @@ NodeSet Adversary::unobserved_receivers(sim::ActorId sender) const {
 }
 
 // May swap an outside node into the group, so that it gets the sender's current round of messages
-// without having seen the previous round. This is done only while links are stalled, because a node
-// that joined later would repair the inconsistency before any client could see it.
+// without having seen the previous round. This is done only while links are stalled. At other
+// times, a newly joined node would repair an inconsistency before any client could see it.
 void Adversary::maybe_change_quorum(sim::ActorId sender, NodeSet receivers) {
   if (!traffic_.has_stalled() || !phase_.group[sender] || progress_.cut_at != 0) return;
   if (!dice_.percent(weights_.new_quorum)) return;

@@ -9,8 +9,9 @@
 // one member, the favourite, to act: it sends that node a request or fires its timeout. Random
 // steps of any kind are mixed in.
 //
-// In a duel, it stalls one node's round of messages, lets a rival node finish a newer round, and
-// then resumes the first round.
+// A duel is a kind of walk in which two nodes compete. The adversary holds back (stalls) one node's
+// round of messages, lets a rival node finish a newer round, and then delivers the stalled
+// messages.
 // Thread rule: one thread.
 #pragma once
 
@@ -32,7 +33,7 @@ class Adversary {
   struct Progress {
     sim::ActorId client = 0;  // the client whose request this phase follows
     NodeSet told;             // the nodes to which that request's value has been sent
-    sim::ActorId cut_at = 0;  // the node at which a message has met the phase's goal
+    sim::ActorId cut_at = 0;  // the node to cut off or stall; 0 until the phase's goal is reached
     std::uint32_t replies = 0;
     std::uint32_t timeouts = 0;  // since the last reply
     std::uint32_t timeouts_of_favourite = 0;
@@ -78,7 +79,8 @@ class Adversary {
   std::uint32_t steps_ = 0;
   std::size_t observed_ = 0;  // how many of the walk's messages observe() has seen
   sim::ActorId last_replier_ = 0;
-  // True once a node has acted only after sending several heartbeats.
+  // True once any node has acted in a time_out step that skipped heartbeats. From then on, the
+  // adversary skips heartbeats more often, because the design seems to need that.
   bool has_needed_heartbeats_ = false;
   bool is_echoing_ = false;
 };

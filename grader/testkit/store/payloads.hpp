@@ -31,7 +31,7 @@ struct ClientPayload final : sim::Payload {
   Request request;
   std::optional<Reply> reply;
   sim::ActorId redirect_to = 0;
-  mutable bool has_arrived = false;  // a client's connection drops duplicates
+  mutable bool has_arrived = false;  // set at the first delivery, so that duplicates are dropped
 };
 
 }  // namespace testkit::store

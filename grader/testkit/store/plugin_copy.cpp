@@ -86,7 +86,8 @@ void load_first(PluginCopy& copy, patina::store::NodeId node) {
   tell_plugin_frames();
   copy.path = attachment_path("plugin-" + std::to_string(node) + ".so");
   load(copy, RTLD_NOW);  // lazy binding would later write to the plugin's memory
-  // AddressSanitizer forbids reading the gaps between variables.
+  // Take no snapshot of the plugin's memory under AddressSanitizer, which forbids reading the gaps
+  // between variables. Without a snapshot, the copy is reloaded at every restart.
   if (::dlsym(RTLD_DEFAULT, "__asan_init") == nullptr) ::dl_iterate_phdr(note_segments, &copy);
   if (copy.writable.empty() || std::ranges::any_of(copy.writable, points_to_heap))
     copy.has_state = true;

@@ -41,8 +41,8 @@ constexpr Percent keep_member = 35;
 constexpr Percent keep_favourite = 15;
 // The chance that a node which was cut off earlier (the rival) rejoins, with its unfinished work.
 constexpr Percent rival_returns = 60;
-// The returning rival becomes the favourite more often if it was in the last group, because then it
-// has caught up.
+// The chances that the returning rival becomes the favourite. The first applies if the rival was in
+// the previous phase's group, and is higher because the rival has then caught up.
 constexpr Percent informed_rival_leads = 80;
 constexpr Percent absent_rival_leads = 40;
 // A phase with all nodes lets stragglers catch up, so that any of them can win the next election.
@@ -112,14 +112,14 @@ constexpr Percent replace_ignored_favourite = 70;
 // The chance that a timeout skips heartbeats. Skipping lets a failure detector time out, but it
 // also drops a leader's retransmissions, so it is not always done.
 constexpr Percent skip_heartbeats = 50;
-// Usually a node's batch timer fires right after a request. Otherwise the next request joins the
-// batch.
+// The chance that a node's batch timer fires right after a request arrives. If the timer does not
+// fire, the next request joins the same batch.
 constexpr Percent flush_batch = 60;
-// Hold back a redirect to a node outside the group, because the group would have no request to work
-// on if the client followed it.
+// The chance of holding back a redirect that points to a node outside the group. If the client
+// followed that redirect, the group would have no request to work on.
 constexpr Percent hold_redirect = 80;
-// An old message is, with this probability, one that was held back. Otherwise it is any earlier
-// message, and so usually a duplicate.
+// When the adversary delivers an old message, the chance that it picks one that was held back.
+// Otherwise it picks any earlier message, which is usually a duplicate.
 constexpr Percent old_message_was_held = 40;
 // The chance that an echo, which redelivers a node's recent messages, includes a given message.
 // Some are skipped, because the newer of two duplicates often repairs what the older one broke.
@@ -165,8 +165,8 @@ constexpr Percent write_between_lives = 20;
 // The chance that the node is cut off from all peers in its second life. Then only the redelivered
 // old answers can complete its rounds.
 constexpr Percent second_life_alone = 55;
-// Redeliver the old answers even if the node has peers: they may complete one round, and new
-// answers the next.
+// The chance that the old answers are redelivered although the node is connected to peers in its
+// second life. The old answers may then complete one round, and the peers' new answers the next.
 constexpr Percent repeat_answers_in_group = 30;
 
 }  // namespace testkit::store::odds

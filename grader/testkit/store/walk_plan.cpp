@@ -38,7 +38,9 @@ WalkPhase draw_group(Dice& dice, std::uint32_t nodes, std::uint32_t size, const 
   return phase;
 }
 
-// A duel has few other faults, since a crash or a stray message would end the stalled round.
+// In a duel, one node's round of messages is held back (stalled) while a rival node finishes a
+// newer round. Crashes, stray messages and most other random faults are turned off in a duel,
+// because they would end the stalled round before its messages are delivered.
 WalkWeights draw_duel_weights(Dice& dice, bool has_cas) {
   return {.effort = duel_effort,
           .clients = 9,
@@ -121,7 +123,8 @@ WalkPhase draw_phase(Dice& dice, const WalkWeights& weights, std::uint32_t nodes
     phase.goal = dice.percent(odds::cut_at_proposal) ? WalkGoal::proposal : WalkGoal::broadcast;
   } else {
     phase.replies = dice.one_to(weights.replies_max);
-    // Without new requests, a leader has only the unfinished work of its predecessors.
+    // A phase may have no new requests, so that its leader can commit only the entries that earlier
+    // leaders have left unfinished.
     phase.has_requests = last.goal == WalkGoal::replies || dice.percent(weights.requests);
   }
   if (!phase.has_requests) phase.timeouts_max = 4;

@@ -58,7 +58,7 @@ struct WalkWeights {
 enum class WalkGoal : std::uint8_t {
   replies,    // a client has just been answered
   proposal,   // the value of a write has just left a node
-  broadcast,  // a node has heard something, such as a vote, and now addresses all others
+  broadcast,  // in reaction to a message, such as a vote, a node sends to all other nodes
   answer,     // a node has sent the favourite an answer, which has not arrived yet
 };
 

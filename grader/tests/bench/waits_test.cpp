@@ -101,7 +101,8 @@ TEST_CASE("bench waits runs a task, one public test of each flavour, and the tas
         Lines{"run 1a", "run 1a.01", "run 1a", "run 1b", "run 1b.01", "run 1b.04", "run 1b"});
   REQUIRE(result.tasks.size() == 2);
   CHECK(result.tasks[0].error.empty());
-  CHECK(result.tasks[1].error.empty());  // 1b.03 runs only under asan, so it needs no verdict
+  // 1b.03 runs only under AddressSanitizer, so it is no error that the run has no verdict for it.
+  CHECK(result.tasks[1].error.empty());
   CHECK(result.tasks[1].tests.size() == 2);
 }
 

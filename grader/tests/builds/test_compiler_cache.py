@@ -8,8 +8,8 @@ import re
 
 from course_files import write_script
 
-# A compiler that imitates a user who saves the header twice: once after ccache has preprocessed the source, and again
-# just before the real compilation.
+# A compiler wrapper that imitates a user who saves the header twice during one compilation. The second text is saved
+# after ccache has preprocessed the source, and the third text just before the real compilation.
 COMPILER = """
 save() { [ ! -e "$1" ] || mv "$1" answer.hpp; }
 case " $* " in *" -E "*) ;; *) save third.hpp ;; esac

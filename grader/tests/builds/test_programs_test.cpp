@@ -180,7 +180,7 @@ TEST_CASE("An error in a header fails only the tests that would fail by themselv
   course.folder.write(learners_file, value_header("Needed::one"));
   course.folder.write("labs/01-a/include/patina/needed.hpp",
                       "struct Needed { enum { one = 1 }; };\n");
-  // 1a.h01 is a hidden test, because a public test's includes are precompiled for all tests.
+  // Only 1a.h01 includes needed.hpp. If it were public, that would be precompiled for all tests.
   course.add_test("1a.h01", "needed", "value()", "#include <patina/value.hpp>\n");
   course.add_test("1a.05", "value", "value()");
   CHECK(course.run({"1a.h01", "1a.01", "1a.05"}) == 1);

@@ -106,7 +106,8 @@ def test_every_node_shows_a_replica_that_is_behind_and_wait_outlasts_it(patina, 
         assert nodes.metric(1, "patina_under_replicated_regions") == 1
         for number in range(24):
             nodes.client(1)("SET", f"k{number:02}", b"v" * (1 << 20))
-        nodes.client(1)("SPLIT", "k11-")  # no row has this key, so no automatic split can have happened here
+        # No row has the key "k11-", so the cluster cannot have split at this key by itself.
+        nodes.client(1)("SPLIT", "k11-")
         missed = nodes.metric(1, 'patina_region_applied{region="1"}')
         with subprocess.Popen([patina, "wait", third, "--timeout=120"]) as waiting:
             nodes.launch(3, nodes.command(3))

@@ -46,7 +46,9 @@ def test_run_names_the_line_below_its_unchanged_report(course, grade, rechecks):
 
 
 def test_run_finds_the_memory_error_behind_a_crash(course, grade, rechecks):
-    """A copied Borrow does not increment the count. The plain build crashes later, outside the learner's code."""
+    """After the edit, copying a Borrow does not increment the count of holders. The build without sanitizers then
+    crashes later, outside the learner's code.
+    """
     slip(course, "1d", "owner.hpp", r"\+\+shared_->holders;  // 64.*", "")
     done = grade("run", "1d", course=course, status=1)
     print(done.stdout, done.stderr)

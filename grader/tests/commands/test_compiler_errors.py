@@ -27,7 +27,9 @@ def test_the_error_says_what_to_do(course, grade, test, file, pattern, replaceme
 
 
 def test_an_error_that_stops_only_some_tests_says_what_to_do(course, grade):
-    """With `auto` in place of `auto&`, one half of the split is copied. That compiles unless this half is const."""
+    """With `auto` in place of `auto&`, the learner's code copies the second half of the split value. The mistake
+    compiles unless that half is const, so only some of the tests fail to build.
+    """
     slip(course, "1h", "ref_split.hpp", r"auto& second = ", "auto second = ")
     done = grade("run", "1h.07", "1h.17", course=course, status=None)
     print(done.stdout, done.stderr)

@@ -13,7 +13,8 @@ from course_files import BOX, ROOT, TASKS, TESTS, append, edit, results_of, slip
 from watching import PREVIEW, Watching, until
 
 COMPARED = ["1a", "1b", "2b", "2c", "3b", "4c", "4e", "5c"]
-SPLIT = ["3b", "4c", "4d"]  # as in 3a, the first header of these tasks contains only functions
+# Tasks whose first header contains only functions, like that of 3a. A preview can compile such a header separately.
+SPLIT = ["3b", "4c", "4d"]
 # GCC takes minutes to compile this code.
 SLOW_TO_COMPILE = """
 constexpr long count_up(long to) { long sum = 0; for (long i = 0; i < to; ++i) sum += i; return sum; }

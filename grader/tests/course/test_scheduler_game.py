@@ -79,10 +79,11 @@ def test_clicks_win_every_level_of_an_export_in_firefox(exported, win):
 
 
 def positions_of(graph):
-    """Returns the positions to test, each as the string of moves that leads to it. Together they make every move from
-    every state of the graph. When a player misses the bug, the page explains why, and that text depends on the earlier
-    moves as well as on the state. So for a level with at most 100 schedules, the result has every prefix of every
-    schedule.
+    """Returns the positions to test, each as the string of moves that leads to it. These positions cover every move
+    from every state of the graph.
+
+    A level with at most 100 schedules gets more positions: every prefix of every schedule. The reason is the text that
+    the page shows when a player misses the bug, which depends on the earlier moves as well as on the state.
     """
     schedules = schedules_of(graph)
     scripts = {}

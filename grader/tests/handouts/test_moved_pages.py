@@ -29,7 +29,7 @@ def old(git, scratch):
 @pytest.fixture(params=["today", pytest.param("released", marks=pytest.mark.full)])
 def old_grade(request, old, git, grade, run):
     """The grader that runs in the old clone. A real learner has the release's own grader, but that takes minutes to
-    build, so the short run uses today's.
+    build. So only the variant marked `full` uses it, and the other variant uses today's grader.
     """
     if request.param == "released":
         return lambda *words, course: run(course / "grade", *words, cwd=course, env={"PATINA_ROOT": course})

@@ -60,7 +60,9 @@ def tasks_with(files, tree):
 
 
 def renew_project(course, task):
-    """If the release had this project, gives the project today's tests and the files that an update would add."""
+    """Gives a project task, such as 3k, today's tests and the files that an update would add. Does nothing if the
+    release did not have that task.
+    """
     lab = TASKS[task]["lab"]
     tests = f"labs/{lab}/tests/{task}"
     if not (course / tests).exists():
@@ -143,8 +145,8 @@ def comments_of(text):
 
 
 def corrected_lines(old, new, mine):
-    """Returns the lines of the `old` starter that the `new` starter has replaced. The learner's file `mine` may lose
-    these lines only in exchange for all the new lines, so the result is empty if it lacks one of those.
+    """Returns the lines that an update may remove from the learner's file `mine`: those of the `old` starter that the
+    `new` starter has replaced. The result is empty unless `mine` has received every line that the new starter adds.
     """
     before, after = set(code_of(old)), set(code_of(new))
     added = after - before
@@ -214,8 +216,8 @@ def clone(git, release, scratch):
 
 
 def test_an_old_clone_by_the_commands_of_the_guide(clone, run):
-    """The learner has barely changed send.hpp. A plain git merge would add the newly given lines to that file, but not
-    the trait that they need.
+    """The learner has barely changed send.hpp. Since the release, that file has gained given code, which needs a trait.
+    A plain git merge would add the given code without the trait, so the update has to leave the file's code alone.
     """
     begun = re.sub(r"//.*\nPATINA_TODO.*\n", "", clone.starters[SEND])
     clone.work[SEND] = re.sub(r"(?m)^((?:concept|#define) .*)true", r"\1mine", begun)

@@ -19,8 +19,9 @@ TABLES = {line for line in LISTED if " needs none: " not in line}
 
 @pytest.mark.parametrize("kind", KINDS)
 def test_the_reference_passes_in_joined_units(root, grade_at_length, kind):
-    """If joined sources fail to compile, the grader falls back to compiling them one by one. The verdicts are still
-    right, but every run is much slower, so this test fails.
+    """The grader joins several sources into one translation unit. If such a unit fails to compile, the grader compiles
+    its sources one by one. The verdicts are then still right, but every run is much slower, so this test treats that
+    fallback as a failure.
     """
     unjoined = root / "build/plain/unjoined"
     shutil.rmtree(unjoined, ignore_errors=True)

@@ -37,8 +37,8 @@ def test_a_sample(grade, task):
 @pytest.mark.parametrize("lab", [folder[:2] for folder in LABS])
 @pytest.mark.parametrize("base", ["auto", "labs"])
 def test_a_whole_lab(grade_at_length, base, lab):
-    """The base `solutions` needs no run of its own: no task passes on the starter, so `auto` also takes every earlier
-    task from the solutions.
+    """There is no case for `--base solutions`, because it would repeat `--base auto`: no task passes on the starter, so
+    `auto` also takes every earlier task from the solutions.
     """
     check_undone(grade_at_length, lab, "--base", base)
 

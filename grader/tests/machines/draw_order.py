@@ -92,7 +92,9 @@ class Source:
         self.learn(set())
 
     def learn(self, helpers):
-        """Adds `helpers`, the functions of other files that draw. Then adds every function of this file that draws."""
+        """Extends the set of functions that are known to make random draws. Adds `helpers`, which come from other
+        files, and then every function of this file that draws, directly or through another function.
+        """
         self.helpers |= helpers
         while found := self.own_helpers() - self.helpers:
             self.helpers |= found
@@ -101,7 +103,7 @@ class Source:
         return {name for name, body in self.definitions if any(self.is_draw(*call) for call in body)}
 
     def is_draw(self, receiver, name, arguments):
-        # a container's method, even if a helper has this name
+        # x.begin(), x.end() and x.size() are a container's methods, even if a drawing function has the same name.
         if receiver is not None and name in ("begin", "end", "size"):
             return False
         return (receiver in self.generators or name in self.generators or name in self.helpers

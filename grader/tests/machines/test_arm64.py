@@ -65,8 +65,9 @@ def courses(root, run, copy_course):
 
 @pytest.fixture(params=SAMPLES)
 def mutant(request, courses):
-    """Applies one mutant and reverts it afterwards, because a mutant that stayed could also break later tasks. The
-    grader caches object files by the content of their sources, so it reuses them after the revert.
+    """Applies one mutant and reverts it afterwards, because a mutant that stayed could also break later tasks.
+    Reverting is cheap: the grader caches object files by the content of their sources, so it reuses the earlier
+    objects.
     """
     for course in courses.values():
         course.apply(request.param)

@@ -54,7 +54,9 @@ def test_lint_needs_nothing_more(container):
 
 
 def test_bench_measures_every_row(container):
-    """A busy machine may miss a goal, which gives the same exit code as a row that was not measured."""
+    """Exit code 1 can mean that a row was not measured, or only that a busy machine has missed a goal. So the test
+    accepts that code, and looks in the report for rows that were not measured.
+    """
     done = container.type("./grade bench 01 --tree solutions --format json", network=False, status=None)
     assert done.returncode in (0, 1), done.stderr
     rows = json.loads(done.stdout)["rows"]

@@ -17,9 +17,11 @@ SIBLINGS = "systemd systemd-sysv locales sqlite3 openssl" + (" libc6-i386" if pl
 
 
 def age(status):
-    """Makes glibc and SQLite look outdated in dpkg's status file, including in dependencies on their exact versions. An
-    old Debian alone is not enough: a mirror keeps no versions from before its last point release, so such a system may
-    be outdated only in packages that the install never touches.
+    """Makes glibc and SQLite look outdated, by editing their versions in dpkg's status file, including where other
+    packages depend on these exact versions.
+
+    Installing an old Debian would not be enough. A mirror keeps no versions from before the last point release, so that
+    system might be outdated only in packages that the course's installation never touches.
     """
     text = status.read_text()
     for name in ("libc6", "libsqlite3-0"):

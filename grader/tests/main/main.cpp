@@ -5,7 +5,8 @@
 // checks nothing fails, and the testkit's checks count like Catch2's assertions. The exit code is 1
 // if a test fails, breaks a rule or has no assertion, or if no test matches the arguments. It is 77
 // if every test was skipped.
-#ifdef PATINA_CATCH2_IS_COMPILED  // by the distribution, and with a main function (catch2.cmake)
+// Defined if the distribution ships Catch2 precompiled, with its own main function (catch2.cmake).
+#ifdef PATINA_CATCH2_IS_COMPILED
 #define CATCH_CONFIG_EXTERNAL_INTERFACES
 extern "C" int catch2_main(int count, char** arguments);
 #else

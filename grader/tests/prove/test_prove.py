@@ -47,8 +47,8 @@ def test_the_check_of_the_matrix_is_also_json(grade, copy_course, tmp_path):
 
 
 def test_three_mutants_of_each_lab(grade, record_property):
-    """A lab's three mutants belong to one task and need no sanitizer, so they share a build. Edited tasks are
-    preferred.
+    """The three mutants of a lab are picked from one task and need no sanitizer, so that they can share a build. The
+    pick prefers mutants that were recently edited or whose recorded results are outdated.
     """
     outdated = set(re.findall(r"^(\S+)  tests to run", grade("prove", "--check", status=None).stdout, re.M))
     edited = outdated | set(touched())

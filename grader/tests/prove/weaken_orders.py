@@ -41,7 +41,9 @@ class Weakening:
 
 
 def weaker_orders(order: str, text_before: str) -> list[str]:
-    """Returns the orders that are one step weaker. A test that detects such a step also detects any weaker order."""
+    """Returns the memory orders that are one step weaker than `order`. Still weaker orders need not be tried: a test
+    that fails after one step would fail with them too.
+    """
     if order == "seq_cst":
         operation = re.findall(r"(load|store|exchange|fetch|fence)\w*\(", text_before)[-1]
         return [{"load": "acquire", "store": "release"}.get(operation, "acq_rel")]
@@ -84,7 +86,9 @@ def with_switches(file: Path, of_task: list[Weakening]) -> str:
 
 
 def joined_tests(task: str) -> str:
-    """Public tests only, since a learner must be able to see each failure. Each file gets a namespace."""
+    """Joins the task's explorer tests into one source text, with a namespace for each file. It takes only public tests,
+    because a learner must be able to see each failure.
+    """
     unit = SELECTOR
     for file in sorted(ROOT.glob(f"labs/02-concurrency/tests/{task}/explore/*.cpp")):
         text = file.read_text()

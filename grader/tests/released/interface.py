@@ -41,7 +41,8 @@ def is_offered(cursor: Cursor) -> bool:
 
 
 def spell(type_: Type) -> str:
-    return re.sub(r" at /[^)]*", "", type_.get_canonical().spelling)  # an unnamed type is spelled with its place
+    # libclang's name for an unnamed type contains the type's source location, which is removed here.
+    return re.sub(r" at /[^)]*", "", type_.get_canonical().spelling)
 
 
 def default_of(cursor: Cursor) -> str:

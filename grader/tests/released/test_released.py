@@ -25,7 +25,7 @@ PYTHON = "/usr/bin/python3"  # this Python finds the distribution's bindings for
 LIBRARIES = [f"patina_{lab}_solutions_on_solutions_given" for lab in ("04", "05")]
 LIBRARIES.append("patina_05_solutions_on_solutions_given_core")
 FOLDERS = ["labs/*/include", "solutions/*/src", "labs/05-cluster", "grader/testkit/include", "build/plain/moved"]
-# The names of these fixtures clash with those of others.
+# These headers declare names that other fixture headers declare too, so they cannot be compiled with those.
 CLASHING = ("testkit/cluster/stage.hpp", "testkit/cluster/scripted_node.hpp")
 # Each part is one translation unit. The headers of 0.1.0 to 0.3.0 do not compile as a single one.
 PARTS = {
@@ -105,7 +105,9 @@ def with_indirect_bases(interface):
 
 
 def waived_facts(accepted, old, latest):
-    """The lost facts that `accepted` excuses. It can excuse only facts that the latest release had already lost."""
+    """Returns the facts of the `old` release whose loss is allowed, because they contain a text from the list
+    `accepted`. Only facts that the `latest` release had already lost qualify, so the list cannot hide a new break.
+    """
     return {fact for fact in lost_facts(old, latest) if any(text in fact for text in accepted)}
 
 

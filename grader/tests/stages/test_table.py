@@ -41,8 +41,8 @@ def selects(selection, file):
 
 
 def test_every_test_belongs_to_a_stage(run):
-    """A file that some stage runs whole is covered. pytest lists only the tests of the other files, from which stages
-    select by a mark or by a name.
+    """If a stage runs a whole file, all tests of that file belong to a stage. So pytest is asked to list only the tests
+    of the other files, from which stages select tests by a mark or by a name.
     """
     def collected(*words):
         listed = run("sh", ROOT / "grader/tests/pytest.sh", "--collect-only", *words).stdout

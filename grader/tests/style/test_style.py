@@ -33,7 +33,7 @@ def test_no_file_has(what):
 
 
 def test_no_two_types_of_the_grader_share_a_name():
-    """The linker would treat them as one type and merge their inline functions, which corrupts memory."""
+    """The linker would treat two types of one name as the same, merge their inline functions and corrupt memory."""
     seen = {}
     for file in sources(r"^grader/(cli|course|engine|gradebook|report)/.*(?<!doctor_programs)\.hpp$"):
         for name in re.findall(r"^(?:struct|class|enum class) ([A-Z][A-Za-z]*) [:{]", read(file), re.M):
@@ -41,8 +41,9 @@ def test_no_two_types_of_the_grader_share_a_name():
 
 
 def test_a_given_source_first_includes_a_header_of_its_own_room():
-    """The grader links a given source, with all that it needs, into every test program that includes the source's first
-    header. A first header from another module would pull the source into unrelated programs.
+    """The grader uses the first #include of a given .cpp file to decide where to link that file: into every test
+    program that includes the same header. If that header belonged to another module, the file and all that it needs
+    would be linked into unrelated programs.
     """
     files = sources(r"^(labs/[^/]+/(given|server)/(?!tests/)[^/]+|grader/testkit/(mvcc|cluster))/[^/]+\.cpp$")
     assert files

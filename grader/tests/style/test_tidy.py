@@ -160,7 +160,7 @@ def test_a_folder_counts_as_changed_if_its_code_is(git, tmp_path):
 def test_clang_tidy(run, linter, build, record_property, pytestconfig, extent):
     tidy = Tidy(run, linter("clang-tidy"), uses_cache=extent != "all_without_cache")
     if not (ROOT / "build/plain/moved").exists():
-        build("testkit")  # CMake writes the headers that forward to moved ones
+        build("testkit")  # the build writes the forwarding headers that keep old include paths working
     WORK.mkdir(exist_ok=True)
     RECORDS.mkdir(parents=True, exist_ok=True)
     folders = {}

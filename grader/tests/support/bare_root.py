@@ -8,7 +8,8 @@ import shutil
 
 import pytest
 
-# With chroot alone, the kernel would refuse the user namespace of judge mode's sandbox.
+# A script that runs a command inside the root folder. It uses pivot_root, because after a plain chroot the kernel would
+# refuse to create the user namespace that judge mode's sandbox needs.
 ENTER = """
 mount --rbind "$1" "$1"
 mount -t proc proc "$1/proc"

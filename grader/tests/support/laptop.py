@@ -87,7 +87,7 @@ def check_only_paths_are_translated(mac, command, help_text):
             for each in filter(None, (name, short)):
                 words += [(each, each), ("8000", given)]
             words.append((f"{name}=8000", f"{name}={given}"))
-        else:  # a flag must not take the next word
+        else:  # an option without a value must not consume the next argument
             words += [(name, name), ("--out", "--out"), ("8000", path)]
     for operand in re.findall(r"(?mi)^positionals:\n((?: .*\n)+)", help_text)[:1]:
         is_path = re.search(r"\A +\w+ \[?(FILE|DIR|FOLDER|SCRIPT|FROM)|or a capsule", operand)

@@ -17,7 +17,9 @@ COMMANDS = [line.split("#")[0].strip() for line in BLOCK.splitlines()]
 
 
 def type_command(type_line, command):
-    """`type_line` runs a line in the course's folder, and checks its exit code. Returns the output."""
+    """Runs one of the README's commands, checks its output, and returns that output. The caller supplies `type_line`, a
+    function that runs a shell line in the course's folder and checks its exit code.
+    """
     assert command in COMMANDS, "the README no longer opens with this command"
     keys = (ROOT / "labs/05-cluster/apps/patina/tour.txt").read_text() if command == "./grade demo" else ""
     printed = type_line(command, input=keys, merged=True).stdout

@@ -44,7 +44,8 @@ ClassRow graded_row(const std::string& platform, const std::string& name, const 
   return row;
 }
 
-// A class with one ordinary score, an ordinary zero, and three rows that no gradebook may receive.
+// A class with one ordinary score, an ordinary zero, and three rows that must not be exported to a
+// gradebook: one awaits a review, one has no score, and one belongs to no student.
 ClassRows graded_class(const std::string& platform) {
   load_catalogue(PATINA_ROOT);
   ClassRows rows = {{"a", graded_row(platform, "=A, \"a\"", "1", "66.67")},

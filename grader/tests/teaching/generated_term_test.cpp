@@ -64,7 +64,8 @@ class TermGenerator {
             [=](Term& term, TermModel&) { term.uploads[learner] = work; }};
   }
 
-  // The teacher changes a maximum or the tests. Playing the same step again undoes the change.
+  // The teacher changes the points of a written part or of the task, or changes the tests. Playing
+  // the same step again undoes the change.
   TermStep correction() {
     const std::size_t what = below(4);
     if (what < 2)

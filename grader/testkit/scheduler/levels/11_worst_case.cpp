@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Lost updates without a bound: however often both threads add 1, the counter may end at 2.
+// Lost updates at their worst: two threads each add 1 three times, and the counter may end at 2.
 #include "../level.hpp"
 
 namespace testkit::scheduler {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// A data race: one line is two operations, so two threads may write the same plain variable.
+// A data race: `last = last + 1` is not atomic, so two threads may write the same row of `score`.
 #include "../level.hpp"
 
 namespace testkit::scheduler {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// A stale read: relaxed operations let a thread see the flag, and not yet what it announces.
+// A stale read: with relaxed operations, a thread may see the flag set but still read old data.
 #include "../level.hpp"
 
 namespace testkit::scheduler {

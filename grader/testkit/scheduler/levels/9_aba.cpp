@@ -7,7 +7,7 @@
 namespace testkit::scheduler {
 namespace {
 
-// A node is a number, and 0 is none. Only B pushes, so an empty stack stays empty until it does.
+// Nodes are numbers, and 0 is null. Only thread B pushes, so only B can refill an empty stack.
 struct NodeStack {
   atomic<int> top = 1;
   std::array<atomic<int>, 4> next = {0, 2, 0, 0};
