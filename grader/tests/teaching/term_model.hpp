@@ -160,9 +160,9 @@ class TermModel {
     return {published.code, published.answer, now.max, now.written_points};
   }
 
-  // Returns a cell's value together with the work that it refers to. A value that decisions.csv had
-  // in the last run still refers to the same work. A value that is entered together with `keep`
-  // refers to the kept upload.
+  // Returns the value of a cell in `from`, together with the work that the value was entered for.
+  // If decisions.csv had the same value after the last run, it still refers to the same work. A
+  // value that is entered together with `keep` refers to the kept upload.
   Value arrival(std::size_t learner, const Line& from, std::size_t column) {
     Value value = from.values[column];
     const Line& last = last_[learner];
@@ -223,7 +223,7 @@ class TermModel {
                  const TermOptions& options) {
     const auto texts = texts_in(row);
     bool is_held = false;
-    bool has_news = false;  // true if a changed decision applies, which may change the grade
+    bool has_news = false;  // true if a new or changed decision takes effect in this run
     for (std::size_t column = 0; column < column_count; ++column) {
       const Value& value = line.values[column];
       const std::string cell = name_of(learner) + ", " + headings[column] + " " + value.text;
@@ -253,7 +253,7 @@ class TermModel {
   Sheet last_;                   // decisions.csv after the last run
   Sheet counted_;                // the decisions in the published rows
   ClassRows rows_;               // published by the last run
-  std::set<std::string> known_;  // each learner, column and value that a run has read
+  std::set<std::string> known_;  // each (learner, column, value) that any run has read so far
   std::string summary_;
 };
 

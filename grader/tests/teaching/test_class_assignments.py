@@ -32,7 +32,8 @@ def test_a_named_task_counts_whatever_its_kind(judge, grade, small_course, lab, 
     assert "Points 15/15" in report("github")
     assert json.loads(report("json"))["labs"][0]["bonus"] == 15
 
-    # Whether a task is core or stretch is read from the current manifest, even if its verdicts are stored.
+    # The grader reads from the current lab.json whether a task is core or stretch, even when it reuses stored verdicts
+    # and judges nothing.
     words = ("class", write(tmp_path / "none", {"a/notes.md": ""}), "--lab", "01")
     for top in ("85", "100"):
         results = Results(tmp_path / "none-01", grade(*words, course=small_course).stdout)

@@ -43,7 +43,9 @@ def clone(copy_course, run, need, tmp_path_factory):
 
 @pytest.mark.full
 def test_the_page_for_a_first_class_leads_to_its_grade(copy_course, git, run, sandbox, tmp_path):
-    """The page's ./grade is replaced by the built grader, because ./grade would build a new grader in each folder."""
+    """Runs the page's commands with the prebuilt grader in place of ./grade, which would build a new grader in each
+    folder.
+    """
     course = copy_course(tmp_path / "course")
     git(course, "init", "-q")
     git(course, "add", "-A")

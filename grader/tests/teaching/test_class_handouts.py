@@ -40,7 +40,9 @@ def test_the_reference_of_an_evening_needs_review(judge, hand_out, tmp_path, eve
 
 @pytest.mark.parametrize("way", ["file", "option"])
 def test_feedback_names_no_known_mistake_if_hints_are_withheld(judge, hand_out, teacher, tmp_path, way):
-    """The small course has no mutants, so the mistake is written into the stored verdicts."""
+    """A known mistake is recognized by comparison with mutants, and the small course has none. So this test writes the
+    mistake's description into the stored verdicts itself.
+    """
     source = write(tmp_path / "in", {"a_101_5001_box.hpp": TAKES_NULL})
     record = next(judge(source, "--for", "canvas").folder.glob("records/????????????????.json"))
     verdicts = json.loads(record.read_text())
@@ -54,6 +56,6 @@ def test_feedback_names_no_known_mistake_if_hints_are_withheld(judge, hand_out, 
         hand_out("--through", "01", "--withhold", "hints")
         shutil.rmtree(tmp_path / "mine")
         (teacher.parent / ".grader/withheld-hints.txt").unlink()
-        hand_out("--through", "01")  # a later handout with hints must not turn them on in the feedback
+        hand_out("--through", "01")  # this later handout has hints, but the feedback must still omit them
     feedback = judge(source).feedback()["101"]
     assert "It takes null." not in feedback and "./grade hint" not in feedback

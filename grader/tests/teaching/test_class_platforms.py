@@ -1,7 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""The exports of Canvas, Moodle and Blackboard, and the files that go back to them."""
+"""Tests `class` with the submissions that Canvas, Moodle and Blackboard export, and checks the grades and feedback that
+it writes for upload to these platforms.
+"""
 
 import zipfile
 

@@ -1,7 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""Rosters, decisions and worksheets as people save them. Nobody hands in code, so nothing is compiled."""
+"""Tests that `class` reads rosters, decisions and worksheets in the formats in which people really save them. Nobody
+hands in code, so nothing is compiled.
+"""
 
 import csv
 import io

@@ -114,8 +114,8 @@ def test_a_score_that_is_entered_anew_waits_and_is_not_scaled(again, results, es
 
 
 def test_points_stay_with_their_questions(graded, teacher, tmp_path):
-    """Parts are removed, restored and reordered in every way. They have 1, 2 and 4 points, so a sum identifies its
-    parts.
+    """Removes, restores and reorders the written questions in every way. The learner's answers have 1, 2 and 4 points,
+    so the total shows which answers were counted.
     """
     points = {"a": 1, "b": 2, "c": 4}
 

@@ -34,8 +34,8 @@ def on_platform(root, run, need, machine, tmp_path):
         --setenv HOME /root --setenv PATH /usr/sbin:/usr/bin:/sbin:/bin --setenv CI true --setenv CCACHE_DIR /ccache"""
 
     def run_line(folder, line, has_sandbox=False, status=0):
-        # If the imitated machine has its own /proc, as a container does, the grader cannot start its sandbox there. So
-        # `has_sandbox` gives the machine the host's /proc.
+        # `has_sandbox` says whether the grader can start its own sandbox on the imitated machine. It can if that
+        # machine uses the host's /proc. It cannot if the machine has its own /proc, as a container does.
         proc = "--bind /proc /proc" if has_sandbox else "--unshare-pid --proc /proc"
         return run("bwrap", "--bind", machine, "/", "--ro-bind", "/usr", "/usr", "--bind", tmp_path / "local",
                    "/usr/local", "--bind", cache, "/ccache", *system.split(), *proc.split(), "--chdir", folder,

@@ -30,7 +30,7 @@ def test_the_verdicts_are_the_same_at_home_and_for_the_teacher(git, grade, sandb
 
 def test_a_report_is_written_at_the_time_limit(root, grade, sandbox, tmp_path):
     with open(write(root / "build/judge/lock", "")) as lock:
-        fcntl.flock(lock, fcntl.LOCK_EX)  # the grader blocks on this lock, however fast the machine is
+        fcntl.flock(lock, fcntl.LOCK_EX)  # the grader waits for this lock, so it always hits its time limit
         done = grade("run", "1a", "--mode", "judge", "--submission", write(tmp_path / BOX, GOOD),
                      "--time-limit", 1, "--format", "gradescope", status=1)
     assert "stopped at the limit of 1 s" in done.stdout

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""Every page in Chromium, under axe-core. The screenshots stay in build/browser."""
+"""Opens every page in Chromium, and checks its accessibility with axe-core. Screenshots are saved in build/browser."""
 
 import http.server
 import json

@@ -131,7 +131,7 @@ def test_watch_fits_80_by_24(language, guest, request):
     (guest / "grade").write_text(f'#!/bin/sh\nstty rows 24 cols 80\nexec "{ROOT}/build/grader/grader" "$@"\n')
     watch = Typed(guest, ["watch"], {"PATINA_LANG": language, "TERM": "xterm", "NO_COLOR": "1"})
     request.addfinalizer(watch.kill)
-    for count, key in enumerate(["", *"nnnnnnl"], 2):  # the first screen is a preview
+    for count, key in enumerate(["", *"nnnnnnl"], 2):  # count from 2, since a preview screen is printed first
         os.write(watch.terminal, key.encode())
         until(lambda: len(re.findall(r"   q \w+\n", watch.printed)) == count, 300)
         lines = watch.printed.split("\033[2J")[-1].splitlines()

@@ -62,7 +62,7 @@ class Guests:
         self.starters = {file: (folder / "labs" / lab / file).read_text() for file in self.files}
         self.right, self.given = self.split(ROOT)
         self.killed = 0
-        self.wrong = []  # each one's name and bodies
+        self.wrong = []  # the name and the function bodies of each wrong guest
 
     def split(self, course):
         """Returns the function bodies that guests write, keyed by their stubs, and all the other code of these files.

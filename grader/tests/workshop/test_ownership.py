@@ -94,7 +94,7 @@ def test_next_prints_each_contract_when_its_function_is_due(type_with):
     written, due = {}, []
     for _ in range(len(BOX) + len(RC)):
         report = type_with(written, "next", status=None)
-        if "not_implemented in" not in report:  # the finale is shown once, before the bonus
+        if "not_implemented in" not in report:  # `next` showed the finale in place of a stub, so run it again
             report = type_with(written, "next", status=None)
         place, number, function = re.search(r"not_implemented in (\S+):(\d+)\n\n  (\S+)\n    \w", report).groups()
         stub = (WORK / "ownership/evening" / place).read_text().splitlines()[int(number) - 1]
@@ -111,7 +111,7 @@ def test_a_mistake_first_fails_the_test_of_its_row(test, mistake, type_with):
     report = type_with(BOX | mistake, "next")
     chinese = type_with(BOX | mistake, "next", "--lang", "zh")
     assert re.search(r"^FAIL (\S+)", report, re.M)[1] == test
-    # A rule's source, a checked value and what other programs print stay English.
+    # Three things are not translated: a rule's source, the actual value in a check, and other programs' output.
     assert not english_in(re.sub(r"(\bown\.\S+|  实际|    \|).*", "", chinese))
 
 

@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""./grade step, without a browser. In course/, test_scheduler_game.py uses browsers, and test_stepper.py uses mutants.
+"""Tests ./grade step without a browser. course/test_scheduler_game.py tests it in browsers, and course/test_stepper.py
+tests it on mutants.
 """
 
 import gzip
@@ -45,8 +46,8 @@ def test_each_level_has_its_bug_and_needs_a_choice(graphs):
 
 
 def chance_to_win(graph, weight_of, state=-1):
-    """The probability of finding the bug for a player who picks each move at random, weighted by weight_of(offer,
-    offers).
+    """The probability that a player who picks each move at random finds the bug. `offers` are the moves that are
+    possible in a state, and weight_of(offer, offers) gives the relative probability of picking one of them.
     """
     offers = graph["states"][state]["offers"]
     if not offers:

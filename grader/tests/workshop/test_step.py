@@ -1,7 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""./grade play 03 step and script, without a browser. course/test_game.py has the browsers."""
+"""Tests `./grade play 03 step` and `./grade play 03 script` without a browser. The tests that use a browser are in
+course/test_game.py.
+"""
 
 import json
 import re

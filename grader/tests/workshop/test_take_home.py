@@ -131,5 +131,5 @@ def test_a_guest_types_what_the_closing_screen_says(evening, room, chromium, git
     screen = re.search(r'(?s)id="way-home">(.*?)</div>', page(f"http://127.0.0.1:{room.port}/#{room.code}"))[1]
     typed = run("bash", "-ec", BUILT_GRADE + re.sub("<.*?>", "", screen), cwd=evening, status=1, merged=True)
     assert re.search(r"(?s)contracts were simplified.*FAIL", typed.stdout)
-    assert "3a.17 " in typed.stdout and "WRONG" in typed.stdout, typed.stdout  # the guest's own slip
+    assert "3a.17 " in typed.stdout and "WRONG" in typed.stdout, typed.stdout  # the guest's mistake was copied too
     assert set(git(evening.parent / "patina-course", "diff", "--name-only").split()) == TONIGHT

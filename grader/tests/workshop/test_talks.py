@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""Each lab's room serves only its own talk. Also tests the scheduler game, the bonus tests, and folders of release
-0.4.0.
+"""Tests that each lab's room serves only that lab's talk. Also tests the scheduler game, the bonus tests, and a guest
+or host whose course folder is from release 0.4.0.
 """
 
 import html

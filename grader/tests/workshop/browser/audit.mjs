@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Opens pages on a projector and a phone, light and dark, and leaves a screenshot of each in the current folder.
+// Checks the accessibility and layout of pages, at the screen sizes of a projector and a phone, in the light and the
+// dark theme. Saves a screenshot of each combination in the current folder.
 // Usage: node audit.mjs CHROMIUM < [{name, url, click, taps, text, visible, once}]. Prints a line for each finding.
 import { readFileSync } from "node:fs";
 import axe from "axe-core";

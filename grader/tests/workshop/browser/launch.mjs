@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Starts the Chromium that the command line names. It reaches only loopback.
+// Starts Chromium, whose path is the first command-line argument. The browser can connect only to 127.0.0.1.
 import puppeteer from "puppeteer-core";
 
 export const browser = await puppeteer.launch({
