@@ -67,7 +67,8 @@ Json Board::most_stuck(const Roster& roster) const {
           {"hint", hint_for(*course_.test(test))}};
 }
 
-// A test that a host has added to the path has no workshop hint, so it gets its task's first hint.
+// Returns the workshop's hint for this test. A host may have added a test to the workshop that has
+// no such hint. Then the result is the first hint of the test's task.
 std::string Board::hint_for(const Test& test) const {
   if (has_sentence("evening.hint-" + test.id)) return say("evening.hint-" + test.id);
   const auto rungs = hints_.find(test.task);

@@ -6,11 +6,11 @@
 // Interface: classic_script("slides.js", read) returns a script with that module and all that it
 // imports. `read` returns a module's text, given its file name.
 //
-// It knows only the forms that pages/ uses, each at the start of a line:
+// It supports only the forms of import and export that pages/ uses, each at the start of a line:
 //   import { a, b } from "./name.js";      import a from "./name.json" with { type: "json" };
 //   export const a      export function a      export class A
 // No module may await at its top level, or import itself through others.
-// Thread rule: the same as for `read`.
+// Thread rule: may be called from any thread from which `read` may be called.
 #pragma once
 
 #include <functional>

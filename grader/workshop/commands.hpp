@@ -57,7 +57,9 @@ int take_home(const Course& course, const std::filesystem::path& clone, bool may
 
 struct LiveOptions {
   std::string program;
-  std::string task;  // if empty, the last task whose code runs
+  // The nodes use the Raft features up to this task. If it is empty, the last task that the learner
+  // has implemented is used.
+  std::string task;
   std::uint64_t seed = 1;
   int port = live_port;
   std::string open, replay;  // paths of capsules (recorded runs)

@@ -45,7 +45,7 @@ void Finale::deal() {
   for (const std::size_t size : cluster_sizes(here.size(), !options_.reference.empty())) {
     std::vector<std::int64_t> ids(next, next + static_cast<std::ptrdiff_t>(size));
     next += static_cast<std::ptrdiff_t>(size);
-    // Fill up the cluster. The id 0 stands for a node of the reference.
+    // Fill the cluster up to 5 or 7 nodes. The id 0 means a node that runs the reference solution.
     if (!options_.reference.empty()) ids.resize(size <= 5 ? 5 : 7, 0);
     clusters.push_back(ids);
   }

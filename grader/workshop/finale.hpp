@@ -11,7 +11,8 @@
 //   finale.deal()                       forms clusters of the nodes that are connected now; throws
 //                                       a Refusal if they are too few
 //   finale.hold(body, true)             stops the node `id` of `cluster`; false restarts it
-//   finale.show()                       shows the screen of a finale that needs no clusters
+//   finale.show()                       removes any clusters, and shows the finale's screen without
+//                                       them, for a lab whose finale has no Raft nodes
 //   finale.end(), dismiss()             remove the clusters, and show the closing screen (end) or
 //                                       the board (dismiss)
 //   finale.cut(), heal()                partition every cluster, and end the partitions

@@ -30,8 +30,8 @@ namespace grader::workshop {
 namespace {
 
 constexpr const char* room_folder = ".grader/room";
-// Guests behind a NAT share one address. This factor on the limits of an address allows enough
-// connections for a hundred nodes.
+// Guests behind a NAT share one IP address. So the server's limits for each address are multiplied
+// by this factor, which allows enough connections for a hundred nodes.
 constexpr int sharers_behind_nat = 4;
 
 class Room {

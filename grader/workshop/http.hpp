@@ -15,7 +15,8 @@
 // A handler answers by calling `respond`, at once or later. If it throws a Refusal, that is sent as
 // the answer. Limits: the headers may have 8 KiB and the body 64 KiB, and they must arrive within
 // ten seconds. One address may have 32 connections and send 300 requests a second. A port accepts
-// 900 connections in all. For guests behind a proxy, `sharers` multiplies the limits of an address.
+// 900 connections in all. Guests behind a proxy share one address, so listen() takes an optional
+// factor, `sharers`, by which it multiplies the limits for each address.
 // Thread rule: one thread.
 #pragma once
 

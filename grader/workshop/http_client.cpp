@@ -30,7 +30,8 @@ struct HttpClient::State {
     };
   }
 
-  // Runs the operation that was begun. Returns true iff it succeeded in time.
+  // Waits up to four seconds for the asynchronous operation that the caller has started. Returns
+  // true iff it succeeded in that time.
   bool finish() {
     io.restart();
     io.run_for(std::chrono::seconds(4));

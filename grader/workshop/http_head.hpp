@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The head of an HTTP request or response. Thread rule: pure functions.
+// Parses the head of an HTTP request or response, which is its first line and its headers.
+// Thread rule: pure functions.
 #pragma once
 
 #include <cstddef>

@@ -109,7 +109,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
   }
 
   void write(const HttpResponse& response, bool goes_on) {
-    // Browsers refuse to stream WebAssembly whose type has a parameter.
+    // Browsers refuse to stream WebAssembly if its Content-Type has a parameter, such as a charset.
     const char* const charset = response.type == "application/wasm" ? "" : "; charset=utf-8";
     const char* const scripts =
         response.may_run_webassembly ? "; script-src 'self' 'wasm-unsafe-eval'" : "";

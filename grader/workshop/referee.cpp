@@ -75,7 +75,8 @@ std::optional<BrokenRule> NodeReferee::judge(const NodeInput& input, const NodeR
 
 std::optional<BrokenRule> NodeReferee::judge_term(const NodeInput& input,
                                                   const NodeReport& report) {
-  // After a restart, the node may have a stored term that it never reported.
+  // A restarted node may report a higher term than before, because it may have stored a term that
+  // it never reported. Its term must not go down.
   if (input.kind == NodeInput::Kind::start) {
     ticks_ = 0;
     supporters_.clear();

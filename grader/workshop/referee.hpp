@@ -7,8 +7,8 @@
 // Interface:
 //   NodeReferee referee(id, nodes)   judges node `id` in a cluster of `nodes` nodes
 //   referee.judge(input, report)     returns the rule that the report breaks, if any
-//   may_relay(input, message)        true iff this input justifies sending the message. Other
-//                                    messages are dropped, as they only add traffic
+//   may_relay(input, message)        true iff a correct node may send such a message after this
+//                                    input. Other messages only add traffic, and are dropped
 //   report_of(json, id, nodes)       parses a report; throws a Refusal if it is malformed
 //
 // Two leaders in one term would need two majorities, and these share a node. So either a node has

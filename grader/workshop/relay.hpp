@@ -11,7 +11,7 @@
 //   relay.hear(id, reports, now)   takes one report for each input that was taken. If a report is
 //                                  malformed or breaks a rule, the node is stopped, and that
 //                                  report's messages are dropped
-//   relay.hold(id, true)           stops the node for the host; it stays down until hold(id, false)
+//   relay.hold(id, true)           stops the node on the host's request, until hold(id, false)
 //   relay.cut(minority)            cuts these nodes off; an empty set heals the partition
 //   relay.choose_minority()        picks a minority that includes the leader, unless the other side
 //                                  would then lack a quorum

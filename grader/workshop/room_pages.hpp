@@ -8,7 +8,7 @@
 //   open_at(address)   builds the talk's pages, which show the room's address
 //   get(request)       returns the page; throws a Refusal if there is no such page
 //   has_game()         has the host built or copied Break Raft into build/game?
-//   has_scheduler()    is You Are the Scheduler in build/scheduler?
+//   has_scheduler()    does build/scheduler hold the game "You Are the Scheduler"?
 //   has_qr_codes()     does the lab have a talk, and is qrencode installed?
 //
 // The games are static files. They are read at each request, so the host can add a game while the

@@ -13,7 +13,7 @@
 namespace grader::workshop {
 namespace {
 
-// This file marks a folder as an export, and lists the exported files.
+// A file with this name marks a folder as an export, and lists the exported files.
 constexpr const char* export_list = ".scheduler-files";
 
 }  // namespace

@@ -69,7 +69,9 @@ TestOpening opening_of(StoppedTest& program, const std::string& schedule) {
   for (int call = 1; call <= explorations_max; ++call) {
     Json trail = program.ask(call, "trail none");
     if (!trail.contains("moves")) break;
-    trail["fits"] = 0;  // this value remains if the schedule crashes the program
+    // If the schedule crashes the program, the answer has no field "fits" (is the schedule valid
+    // for this call?). It then stays 0.
+    trail["fits"] = 0;
     if (!schedule.empty()) trail.update(program.ask(call, "trail " + schedule));
     if (call == 1 || rank(trail) > rank(opening.trail)) opening = {call, call, trail};
     opening.calls = call;
@@ -77,7 +79,8 @@ TestOpening opening_of(StoppedTest& program, const std::string& schedule) {
   return opening;
 }
 
-// Returns the id of the message that both the page and the terminal show.
+// Returns the id of the message that says whether the test's schedule still makes it fail, or that
+// there is no schedule. Both the page and the terminal show that message.
 std::string notice_on(const SteppedTest& test, const Json& trail) {
   if (test.schedule.empty()) return test.has_failed ? "step.no-schedule" : "step.passes";
   if (trail.value("fails", 0) != 0) return "step.opened";

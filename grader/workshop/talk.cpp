@@ -72,7 +72,9 @@ GameFiles qr_codes(const Lab& lab, const Venue& venue) {
 }
 
 void fill_in_venue(std::string& page, const Lab& lab, const Venue& venue, bool has_codes) {
-  keep_if(page, "qr", has_codes);  // first, because an "if qr" may be nested in another "if"
+  // Handle "qr" first. An "if qr" block may be nested in another block, and keep_if() ends a block
+  // at the first <!-- end --> that it finds.
+  keep_if(page, "qr", has_codes);
   keep_if(page, "room", !venue.join_address.empty());
   keep_if(page, "scheduler", venue.has_scheduler);
   keep_if(page, "game", lab.id == "03");

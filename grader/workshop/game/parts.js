@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The small parts that the board and the panels share.
+// Helpers that the board and the panels share: icons, and functions that draw, describe and identify a message.
 import { html, iconOf, say } from "./shell.js";
 
 /** @import {Message} from "./view.js" */

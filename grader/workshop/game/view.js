@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Reads the records of a view (testkit/attack/script_view.hpp). Nothing here needs a browser.
+// Parses the records that the C++ code writes about a cluster's state (testkit/attack/script_view.hpp) into a view.
+// Nothing here needs a browser.
 
 /**
  * @typedef {{id: number, role: string, term: number, vote: number, votes: number, snapshot: number, log: string,

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The sentences of these pages' scripts. The server translates them (../translated_page.hpp).
+// The English texts that the scripts in this folder display. The server translates this file before it sends it
+// (../translated_page.hpp).
 
 /** @type {Record<string, string>} */
 const sentences = {

@@ -45,7 +45,8 @@ function drawValues(position) {
  * first word.
  * @type {(view: View, events: Event[]) => (Node | string)[]} */
 function toldEvents(view, allEvents) {
-  // A level describes the outcome of its check with its own text.
+  // In a level, leave out the event "check", because the level has its own text for the outcome of the check. When the
+  // user steps through a test, keep it.
   const events = allEvents.filter(({ name }) => isStepper() || name !== "check");
   if (events.length === 0) return ["…"];
   const told = events.length > toldEventsMax ? [events[0], ...events.slice(1 - toldEventsMax)] : events;

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The interface that a game implements for the shell. Level "0" is the lesson. A command is one move, as text.
+// The interface that a game implements for the shell, which is the code that all games share. Level "0" is the tutorial
+// (the lesson). A command is the text of one move.
 
 /** A level, its commands, how many of them are played, and the view after those. Redo plays the next command.
  * @template [View=any]

@@ -120,8 +120,8 @@ const actions = {
 /** Opens the position in the URL. If its script is invalid, the level opens at its start, and the script is put into
  * the editor. */
 async function openAddress() {
-  // When the page is served locally, its address may be left over from an earlier ./grade command that served another
-  // test.
+  // When the page is served locally, its URL may be left over from an earlier ./grade command that served another test.
+  // The URL then names a level that does not exist now, so drop that part of it.
   if (setup.native && history.state === "own" && !game.isLevel(fieldsOf(location.hash).level ?? "0"))
     history.replaceState(null, "", location.pathname);
   const fields = fieldsOf(location.hash);
@@ -135,8 +135,8 @@ async function openAddress() {
   try {
     if (!game.isLevel(level)) throw new Error(say("trouble.level"));
     arrive(await (script || history.state === "own" ? game.open(level, script, fields.at) : resume(level)));
-    // When the page is served locally, leave an empty address empty. A reload then opens the level and script that the
-    // ./grade command has named, which may have changed.
+    // When the page is served locally and its URL names no position, do not write one into it. A reload then opens the
+    // level and script that the ./grade command has named, which may have changed.
     if (!script && (isNamed || !setup.native)) writeAddress("replaceState");
   } catch (error) {
     arrive({ ...await game.open(game.isLevel(level) ? level : "0", "", Infinity), trouble: troubleOf(error) });

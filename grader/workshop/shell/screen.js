@@ -60,7 +60,7 @@ function showVerdict(position, isNew) {
   byId("game").className = game.isWon(position) ? "won" : "failed";
   if (!isNew) return;
   verdict.focus({ preventScroll: true });
-  // Shows as much of the verdict as fits with the whole stage in view.
+  // Scroll down to show as much of the verdict as possible, but keep the top of the stage on the screen.
   const overhang = verdict.getBoundingClientRect().bottom + byId("bar").offsetHeight - innerHeight;
   const top = Math.min(overhang, byId("stage").getBoundingClientRect().top);
   scrollBy({ top, behavior: prefersStillness ? "instant" : "smooth" });

@@ -8,7 +8,7 @@
 // and ../pages/dom.js, so none of its files may have the name of one of those. It consists of:
 //   shell.js          the line `export * from "../shell/shell.js"`, for the type checker. This file takes its place
 //   a module          calls startGame() with a Game (game.js describes each field), and imports only "./shell.js"
-//   en.json, zh.json  its sentences. They add to shell.en.json and shell.zh.json, and may replace theirs. The shell
+//   en.json, zh.json  its sentences. They extend or override those in shell.en.json and shell.zh.json. The shell
 //                     needs title, about.site, about.native, trouble.server, win.above, win.all, win.boast,
 //                     win.course, mission.new and N.title for each level; for drawLesson() also lesson.step,
 //                     lesson.N, lesson.N.title and lesson.N.do

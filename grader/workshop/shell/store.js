@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Wins and positions in the browser's storage, which all tabs share.
+// Saves the player's wins and positions in the browser's storage, which all tabs share.
 //
 // All wins are stored as one item, {level: moves}, under the game's key. A tab merges the stored wins with its own
 // before it writes, and again when another tab has written. Each level's position is a separate item. If the browser
