@@ -202,8 +202,8 @@ constexpr Operation kOperations[] = {
     {"let an exception destroy it, and make a new Box", &BoxModel::unwind, false},
     {"assign a Box of a derived type", &BoxModel::assign_derived, false}};
 
-// Lists the operations for measuring coverage. Each can occur in every state: if the Box has no
-// value, an operation that needs the value must assert.
+// Records which operations the test performs in which states. No combination is excluded: even on a
+// Box without a value, the test calls operations that need the value, and expects an assertion.
 const Reach reach("1a", names_of(kOperations));
 
 // The contract: "Functions that take the value out of a Box note the line, and a later use of that

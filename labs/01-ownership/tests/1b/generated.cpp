@@ -246,7 +246,7 @@ constexpr Operation kOfWeaks[] = {{"upgrade it into owner #", &RcModel::upgrade}
                                   {"move it into a Weak that dies", &RcModel::drop_weak},
                                   {"assign it to itself", &RcModel::assign_weak_to_itself}};
 
-// Coverage tables. They exclude nothing: on a moved-from Rc, a call that needs the value asserts.
+// These record which calls the test makes in which states. Even calls that must assert are made.
 const Reach owner_reach("1b Rc", names_of(kOfOwners));
 const Reach weak_reach("1b Weak", names_of(kOfWeaks));
 

@@ -238,10 +238,10 @@ constexpr Operation kOfCells[] = {
     {"destroy it, and make a new cell", &BorrowModel::destroy, true},
     {"borrow into Ref #", &BorrowModel::borrow, false}};
 
-// This coverage table excludes nothing: a conflict or an overflow of the reader count must assert.
+// Records which calls the test makes in which states. Even calls that must assert are made.
 const Reach cell_reach("1c RefCell", names_of(kOfCells));
 
-// Checking an assertion forks a process, so only rarely does this try all operations in a row.
+// Makes a random call. Rarely, it tries all calls, even those that assert: each needs a slow fork.
 void BorrowModel::call_cell(Dice& dice) {
   const std::size_t index = dice.below(2);
   const Known& known = cells[index];

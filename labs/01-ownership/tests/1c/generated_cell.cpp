@@ -26,9 +26,9 @@ struct Resident : Reentrant {
   ~Resident() { check(this != cells[0] && this != cells[1], "no value is destroyed in its Cell"); }
 };
 
-// Lists the operations for measuring coverage. Each can occur in every state, because the contract
-// says: "T's own code (a destructor, a move) may use this same cell at any time, and always finds a
-// live value in it." get() is not in the list, because a Cell of such a type has no get().
+// Records which operations the test performs in which states. No combination is excluded, because
+// the contract says: "T's own code (a destructor, a move) may use this same cell at any time, and
+// always finds a live value in it." get() is not listed, because a Cell<Resident> has no get().
 const Reach reach("1c Cell", {"set", "replace", "take", "swap", "swap with itself"});
 
 struct CellModel {

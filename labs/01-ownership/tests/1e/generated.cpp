@@ -227,8 +227,9 @@ struct ResultModel {
       {"assign a new error", &M::assign_error}};
 
   void call(Dice& dice) {
-    // Lists the operations for measuring coverage. Each can occur in every state: reading the value
-    // of a Result that holds an error, or the reverse, must assert.
+    // Records which operations the test performs in which states. No combination is excluded: the
+    // test even reads the value of a Result that holds an error, or the reverse, and expects an
+    // assertion.
     static const Reach reach(kIsVoid ? "1e void" : "1e", names_of(kOperations));
     const Operation& operation = kOperations[dice.below(std::size(kOperations))];
     const std::size_t index = dice.below(2);

@@ -164,7 +164,7 @@ static testkit::Kinds kinds(const Part& part) {
   return all;
 }
 
-// The coverage table excludes nothing: every way to build a type works with every kind of T.
+// Records which combinations the test covers. Every way to build a type must meet every kind of T.
 const testkit::Reach reach("1f", testkit::names_of(kWholes<Colour>));
 
 TEST_CASE("1f.36 Each row of the table holds for each kind of part", "[1f.36]") {
@@ -172,7 +172,8 @@ TEST_CASE("1f.36 Each row of the table holds for each kind of part", "[1f.36]") 
     for (std::size_t i = 0; i < std::size(kWholes<Colour>); ++i) {
       const Whole& whole = part.wholes[i];
       reach.count(whole.name, kinds(part));
-      // The contract: the table under "The rules. const and volatile change nothing."
+      // The expected answers come from the contract's table, which is under the heading "The rules.
+      // const and volatile change nothing."
       const std::string answer = whole.answer.text();
       const std::string expected = whole.row->of_whole(part.traits).text();
       // Log a step only for a type with a wrong result, so that the report stays short.

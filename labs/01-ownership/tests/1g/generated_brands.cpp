@@ -55,8 +55,8 @@ using EnterBrand = void (*)(std::size_t way, const Inside& inside);
 constexpr EnterBrand kEnterBrand[] = {enter_brand<Branded<0, void>>, enter_brand<Branded<1, int>>,
                                       enter_brand<Branded<2, int&>>};
 
-// Lists the operations for measuring coverage. Each can occur in every state: if the brand is in
-// use, with_token must assert.
+// Records which ways to call with_token the test uses in which states. No combination is excluded:
+// the test even calls it while the brand is in use, and expects an assertion.
 const Reach brand_reach("1g brands", {std::begin(kWaysToPass), std::end(kWaysToPass)});
 
 struct BrandModel {

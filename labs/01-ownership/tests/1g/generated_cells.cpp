@@ -8,7 +8,9 @@
 #include <testkit/reach.hpp>
 #include <testkit/rule.hpp>
 #include <testkit/sequences.hpp>
-#include <testkit/work.hpp>  // So the grader builds this file and token_rules.cpp together.
+// This include makes the grader put this file into the same test program as token_rules.cpp. Files
+// that include work.hpp are built separately from those that do not.
+#include <testkit/work.hpp>
 
 #include <patina/token.hpp>
 
@@ -20,7 +22,8 @@
 
 using namespace testkit;
 
-// All objects of this type have the same brand, so a cell can be used with later tokens too.
+// A token's brand is the type of the function passed to with_token. Wrapping each function in this
+// one type gives all tokens the same brand, so a cell can be used with later tokens too.
 struct WithCells {
   std::function<void(patina::Token<WithCells>&)> body;
   void operator()(patina::Token<WithCells>& token) const { body(token); }
@@ -72,7 +75,7 @@ struct AwkwardValues {
 constexpr const char* kOfCells[] = {"write # through borrow_mut", "replace its value with #",
                                     "swap it with cell #", "swap it with itself",
                                     "into_inner, and make a new cell of #"};
-// Lists the operations for measuring coverage. Each can occur in every state.
+// Records which operations the test performs in which states. No combination is excluded.
 const Reach cell_reach("1g cells", {std::begin(kOfCells), std::end(kOfCells)});
 
 template <class Values>

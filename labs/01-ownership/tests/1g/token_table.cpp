@@ -4,7 +4,9 @@
 // 1g: calls each function of a cell with each kind of argument in place of the token.
 #include <testkit/catch.hpp>
 #include <testkit/rule.hpp>
-#include <testkit/work.hpp>  // So the grader builds this file and token_rules.cpp together.
+// This include makes the grader put this file into the same test program as token_rules.cpp. Files
+// that include work.hpp are built separately from those that do not.
+#include <testkit/work.hpp>
 
 #include <patina/token.hpp>
 

@@ -165,7 +165,8 @@ struct GuardModel {
       // The rule own.guard-handed-on: a function that fails "leaves the guard as it is".
       has_thrown = true;
     }
-    if (part == nullptr) return;  // the call should have asserted
+    // A call on a moved-from guard should have asserted. The caller reports that it did not.
+    if (part == nullptr) return;
     const RuleScope rule("own.called-once");
     check(used.calls == 1, "the function itself is called, and only once");
     check(used.argument == part, "the function gets the guard's own value, and no copy");

@@ -147,7 +147,8 @@ static void check_guard_is_used_up(const RefCell<Range>& cell, const Borrow& bor
 template <class Guard>
 static bool check_at_full_count(Guard guard, const std::string& kind, int guards = 1) {
   const auto another = [&] { return patina::RefAccess::another(guard, *guard); };
-  if (guards > 256) return false;  // the count has wrapped, which 1h.22 reports
+  // An 8-bit count cannot hold this many guards, so it has wrapped around. Test 1h.22 reports that.
+  if (guards > 256) return false;
   if (guards > 120 && death_of([&] { static_cast<void>(another()); }).asserted()) {
     // If map from task 1c also asserts at a full count, skip the check: 1h is not at fault.
     const auto low = [](auto& range) -> auto& { return range.low; };

@@ -197,7 +197,8 @@ class TaskCalls {
     if (has_ended) spawned.handle.reset();
   }
 
-  // Tasks may still be queued when block_on returns.
+  // Calls block_on with a future that yields a few times. It does not check that the queue is empty
+  // afterwards, because tasks may still be queued when block_on returns.
   void block_on(std::size_t counted, Dice& dice) {
     const std::size_t yields = dice.size(4);
     step(numbered("block_on a future; its yields: ", yields));

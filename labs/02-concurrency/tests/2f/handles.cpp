@@ -81,7 +81,9 @@ TEST_CASE("2f.55 A task that drops its own handle is destroyed after this poll, 
   std::optional<JoinHandle<void>> handle;
   int alive_in_poll = 0;
   handle.emplace(executor.spawn(polls([&, held = Tracked("held")](Context&) {
-    int& noted = alive_in_poll;  // handle.reset() may wrongly destroy the captures
+    // A wrong solution may destroy this lambda and its captures in handle.reset(). So copy the
+    // reference to a local variable first.
+    int& noted = alive_in_poll;
     handle.reset();
     noted = lives().alive;
     return false;

@@ -87,7 +87,7 @@ Opening open_script(Lines words) {
     words.pop_back();
   }
   if (words.empty() || words.size() > 2 || until == 0) throw std::invalid_argument(usage);
-  // The only argument is a task, such as "3b", so the script is empty.
+  // If the only argument is a task, such as "3b", insert an empty script before it.
   if (words.size() == 1 && words[0].size() == 2) words.emplace(words.begin());
   const GivenScript given = take_script(words[0], words.size() == 2 ? words[1] : "");
   Lines commands = commands_in(given.transcript);

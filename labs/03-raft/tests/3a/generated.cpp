@@ -125,8 +125,8 @@ struct ElectionModel {
       known.leader = {};
   }
 
-  // Starts an election by a direct call. Pre-vote (3e), leadership transfer (3i) and the removal of
-  // a member (3f) also start elections without the election timer.
+  // Starts an election by a direct call, without waiting for the election timer. Later tasks do
+  // that too: for pre-vote (3e), a leadership transfer (3i) and the removal of a member (3f).
   void stand(Dice& dice) {
     if (known.role == Role::leader) return step_down();
     if (dice.one_in(3)) {
@@ -161,7 +161,8 @@ struct ElectionModel {
     MessageType type = types[dice.one_in(2) ? dice.below(types.size()) : 3 * dice.below(2)];
     const std::uint64_t term = std::max<std::uint64_t>(near(dice, known.term.value()), 1);
     std::uint64_t from = 1 + stride * (1 + dice.size(41));
-    // A term has only one leader.
+    // A term has only one leader. If the node knows the leader of this term, do not send it a
+    // leader's message from any other node.
     const bool is_from_leader = type == append_entries || type == install_snapshot;
     if (is_from_leader && Term{term} == known.term && known.leader != NodeId{}) {
       if (known.role == Role::leader) type = request_vote;

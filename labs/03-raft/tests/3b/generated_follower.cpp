@@ -12,7 +12,8 @@
 using namespace testkit;
 using namespace testkit::raft;
 
-// The only operation is on_append_entries, so the coverage table lists kinds of message instead.
+// Records which kinds of message the follower gets in which states. Other tests list their
+// operations here, but this test has only one, on_append_entries.
 static const Reach follower_reach(
     "3b follower",
     {"a heartbeat", "known entries", "new entries", "a conflict", "a gap", "another previous term",

@@ -49,7 +49,8 @@ struct PlayedFollower {
 
 struct LeaderModel {
   DrivenNode node;
-  // The terms of the leader's log. They are even, so odd terms can belong to other leaders.
+  // The terms of the leader's log entries. All are even, so that the test can use odd terms for
+  // entries that only a follower has.
   LogTerms terms = {0};
   std::map<NodeId, PlayedFollower> followers;
   std::deque<Message> network;

@@ -146,7 +146,8 @@ TEST_CASE("3c.65 A snapshot without its segment, or a segment without its snapsh
     trial.install({20, 1}, "state");
     REQUIRE(trial.sync());
     const std::vector<std::string> names = trial.disk.names();
-    if (names.size() != 2) continue;  // a store may have another layout
+    // This check assumes exactly two files. Skip it for a store with another layout.
+    if (names.size() != 2) continue;
     step("after a snapshot from the leader, the file " + names[lost] + " is lost");
     trial.disk.lose(names[lost]);
     trial.load();
@@ -159,7 +160,8 @@ TEST_CASE("3c.66 A new segment begins only when the last one is larger than segm
   const std::string first = "0000000001.log";
   StoreTrial large(segments_of(1 << 20));
   REQUIRE(large.play({StoreCall::append(log(1, {1})), StoreCall::sync()}));
-  if (large.disk.names().front() == first) {  // a store may have another layout
+  // This check assumes the name of the first segment. Skip it for a store that uses other names.
+  if (large.disk.names().front() == first) {
     const std::uint64_t size = large.disk.bytes(first).size();
     step(
         "after one entry the first segment has exactly segment_bytes, so it takes the next entry "

@@ -17,7 +17,8 @@ using namespace testkit;
 using namespace testkit::raft;
 using patina::raft::SegmentStore;
 
-// StoreTrial compares what each load() returns with what was written.
+// Makes a long sequence of calls on one store. Its StoreTrial compares what each load() returns
+// with what was written.
 struct LongLife {
   std::uint64_t segment_bytes;
   StoreTrial trial{
@@ -77,7 +78,8 @@ struct LongLife {
     REQUIRE((trial.hard_state(++term, 0, base) && trial.sync()));
     const std::string name = trial.disk.names()[dice.below(trial.disk.names().size())];
     const std::size_t size = trial.disk.bytes(name).size();
-    if (size <= 100) return;  // damage at the end of a file may look like a torn write
+    // Leave the last 100 bytes alone, because a store may take damage there for a torn write.
+    if (size <= 100) return;
     const std::size_t byte = dice.below(size - 100);
     step_about("raft.damage-is-reported", numbered("flip byte ", byte) + " of " + name);
     trial.disk.flip(name, byte, 0);

@@ -147,7 +147,8 @@ struct CrashModel {
     is_fault_due = true;
   }
 
-  // A killed process leaves its unsynced data in the kernel's cache, where load() sees it.
+  // Simulates a crash of the machine, or a kill of the process alone. A killed process leaves its
+  // unsynced data in the kernel's cache, where load() sees it.
   void end_process(Dice& dice) {
     const std::size_t way = dice.below(6);
     const bool is_killed = way == 1 || way == 2;

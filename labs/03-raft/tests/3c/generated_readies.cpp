@@ -18,8 +18,8 @@ using namespace testkit::raft;
 static const Reach ready_reach("3c Ready",
                                {"waits_for_disk", "has_work", "take_ready", "on_persisted",
                                 "durable_index"},
-                               // The contract: "There is only one Ready at a time; Raft makes sure
-                               // of that."
+                               // These combinations cannot occur. The contract: "There is only one
+                               // Ready at a time; Raft makes sure of that."
                                {{"has_work", "a Ready is out"},
                                 {"take_ready", "a Ready is out"},
                                 {"has_work", "entries of the Ready that is out are replaced"},

@@ -39,8 +39,8 @@ struct Shelf {
   }
   std::size_t owners(int page) const { return count(owned, page); }
   std::size_t weaks(int page) const { return count(watched, page); }
-  // Do the model's counts for this page have to equal the real ones? They do unless other threads
-  // may still be changing them.
+  // Returns true iff the real reference counts of this page must equal the model's. They need not
+  // while other threads may still be changing them.
   bool is_exact(int page) const { return is_joined || page != first_page; }
 
   int add_page() {

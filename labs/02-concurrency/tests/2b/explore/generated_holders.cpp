@@ -184,7 +184,7 @@ class Visitor {
     added == 1 ? counter_.changed.notify_one() : counter_.changed.notify_all();
   }
 
-  // Without the lock, call this only if no thread may throw. Otherwise the model could go wrong.
+  // A caller without the lock must be sure that no thread throws, or the model may miss a poison.
   void clear_poison() {
     begin("clear_poison");
     counter_.tickets.clear_poison();

@@ -24,7 +24,9 @@ TEST_CASE("2c.38 A message is received before its memory is used for another one
       for (int i = 0; i < burst; ++i)
         check(channel.receiver.recv().value_or(-1) == i, "the messages arrive in order");
     });
-    explore::await_sleep_of_others();  // unlike a join, this creates no happens-before edge
+    // Wait until the receiver has finished or sleeps. A join would create a happens-before edge,
+    // which could hide a data race on the reused memory.
+    explore::await_sleep_of_others();
     send_burst();
     receiver.join();
   });

@@ -114,8 +114,9 @@ class Visits {
       if (writes && seconds == 0) ++writer_changes_;
     }
     announce(call, text);
-    // The contract: "A waiting writer keeps new readers out." Once another writer has got the lock
-    // or timed out, the order of the waiting threads is not defined.
+    // The contract: "A waiting writer keeps new readers out." This is checked only if no writer has
+    // got the lock or timed out since a writer was seen waiting. After either event, the order of
+    // the waiting threads is not defined.
     const bool is_behind_writer = !writes && writer_first_at_ == writer_changes_;
     Visit& visit = visits_.emplace_back();
     visit.call = call;

@@ -13,8 +13,8 @@
 
 namespace {
 
-// Builds a log tail in which `heads` places look like the header of a long record of this kind,
-// each with its correct offset. Returns what the search costs per header.
+// Builds the end of a log from `heads` fake record headers of this kind. Each has its correct
+// offset, but a wrong checksum. Returns the cost of is_synced() per header, in basic blocks.
 std::uint64_t search_work_per_head(int heads, patina::raft::RecordKind kind) {
   std::string tail;
   for (int i = 0; i < heads; ++i) {

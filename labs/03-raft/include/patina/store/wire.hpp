@@ -54,7 +54,7 @@ std::string pack(const Fields&... fields) {
 class Unpacker {
  public:
   explicit Unpacker(std::string_view bytes) : rest_(bytes) {}
-  explicit Unpacker(std::string&&) = delete;  // the view would dangle: no bytes are copied
+  explicit Unpacker(std::string&&) = delete;  // a view of a temporary string would dangle
 
   bool is_done() const { return rest_.empty(); }
   std::uint64_t number() { return to_number(take(rest_.find(' '))); }
