@@ -18,7 +18,8 @@ static const Reach machine_reach("3d KvMachine",
                                   "a command without a session", "bytes that are no command",
                                   "query", "restore", "restore over another state",
                                   "restore of damaged bytes"},
-                                 // These commands need a session.
+                                 // These pairs of a command and a state cannot occur, because the
+                                 // commands need a session.
                                  {{"get", "no session"},
                                   {"put", "no session"},
                                   {"append", "no session"},

@@ -23,7 +23,8 @@ static const Reach snapshot_reach(
      {"send_snapshot", "a log without a snapshot"},
      {"send_snapshot", "an install is not handed out"},
      {"send_snapshot", "just restarted"},
-     // These operations need an entry after the base. For compact_log, it must also be applied.
+     // These operations need an entry after the log's snapshot. For compact_log, that entry must
+     // also be applied.
      {"compact_log", "an install is not handed out"},
      {"compact_log", "a snapshot and no entries"},
      {"compact_log", "just restarted"},

@@ -15,7 +15,7 @@ using namespace testkit::raft;
 static const Reach quorum_reach("3e quorum",
                                 {"tick", "start_pre_election", "on_pre_vote", "a yes", "a no",
                                  "request_vote"},
-                                // A leader has no election timer.
+                                // This pair cannot occur, because a leader has no election timer.
                                 {{"start_pre_election", "leader"}});
 
 struct QuorumModel {
@@ -180,8 +180,8 @@ struct QuorumModel {
     tick(dice);
   }
 
-  // Calls start_pre_election directly, because a removed node has an election timer only once task
-  // 3f is solved.
+  // Calls start_pre_election directly instead of waiting for the election timer. A node that was
+  // removed from the configuration has no such timer until task 3f is solved.
   void stand(Dice& dice) {
     if (node.role() == Role::leader) return;
     if (dice.one_in(3)) {
@@ -201,8 +201,8 @@ struct QuorumModel {
     const Glance before = node.glance();
     const bool is_yes = !dice.one_in(4);
     const NodeId from = draw_peer(dice);
-    // If `has_odd_term` is true, the response has an unusual term: a yes answers an earlier
-    // pre-vote, and a no comes from a newer term.
+    // Normally a yes carries the node's next term, and a no its current term. `has_odd_term` swaps
+    // the two: the yes then answers an earlier pre-vote, and the no comes from a newer term.
     const bool has_odd_term = dice.one_in(4);
     const std::uint64_t term = before.term.value() + (is_yes == has_odd_term ? 0 : 1);
     Message it = answer(MessageType::pre_vote_response, from.value(), term, is_yes);

@@ -125,8 +125,8 @@ struct ReadModel {
     is_machine_slow = false;
     const std::set<NodeId> peers = bare_majority();
     for (int i = 0; i < 3; ++i) {
-      // A single voter receives no responses, and may check its waiting reads only when it applies
-      // an entry. So give it an entry.
+      // A single voter receives no responses, so a solution might check its waiting reads only when
+      // it applies an entry. So give the node an entry to apply.
       if (peers.empty()) propose(dice);
       for (const NodeId peer : peers) echo(peer, round, node.glance().last.index);
       compare();

@@ -20,7 +20,7 @@ const Reach follower_reach("3f follower",
                            {"commands", "a configuration", "a commit", "replace entries",
                             "undo a whole change", "compact", "restart", "a snapshot", "time out"});
 
-// Node 2 always votes. Each of the nodes 1, 3 and 4 is a voter, a learner, or outside.
+// Node 2 is always a voter. Each of the nodes 1, 3 and 4 is a voter, a learner, or not a member.
 Configuration drawn_members(Dice& dice) {
   Configuration members;
   for (const std::uint64_t id : {1, 2, 3, 4}) {

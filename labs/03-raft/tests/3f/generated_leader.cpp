@@ -19,7 +19,7 @@ namespace {
 
 constexpr std::uint64_t nodes = 5;
 
-// Excluded: an old session needs a removal, which needs a committed entry of the leader's term.
+// The last pair cannot occur: to remove a peer, a leader must first commit an entry of its term.
 const Reach change_reach("3f leader",
                          {"a valid change", "an invalid change", "a command", "an acknowledgement",
                           "an answer of an earlier session", "a heartbeat", "compact", "depose"},
@@ -37,7 +37,7 @@ struct ChangeModel {
   struct Member {
     Index match;
     std::optional<std::uint64_t> session;  // from the first message to this peer
-    bool is_owed_entry = false;            // it must get the new configuration at once
+    bool is_owed_entry = false;            // the peer must be sent the new configuration now
   };
   Solo node;
   NodeId self = node.config().id;
@@ -100,7 +100,7 @@ struct ChangeModel {
     compare();
   }
 
-  // Re-elects this node after another leader, which may change members and re-adds it if removed.
+  // Another leader may change the members, and re-adds this node if removed. Then this node leads.
   void lead_again(Dice& dice) {
     const bool is_removed = !members.is_voter(self) && changed_at <= commit;
     const Configuration wanted =
@@ -136,7 +136,7 @@ struct ChangeModel {
     change_reach.count("a valid change", *this);
     step_about("raft.one-change-at-a-time", "ask for '" + text_of(wanted) + "'");
     const Proposed result = ask(node, wanted);
-    // Requesting the configuration that is already being changed to may be refused as a no-op.
+    // If a change to `wanted` is already in progress, the leader may refuse this one as a no-op.
     if (members.is_joint() && wanted == next_towards({}) && !result.is_taken()) return;
     REQUIRE(result.refusal == (is_busy() ? Refusal::busy : Refusal::none));
     if (is_busy()) return;

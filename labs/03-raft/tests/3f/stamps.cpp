@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 3f: stamp_session and is_of_this_session, called on a State.
+// 3f: calls stamp_session and is_of_this_session directly, on a State that the test has built.
 #include <testkit/catch.hpp>
 #include <testkit/raft/changing.hpp>
 #include <testkit/raft/print.hpp>

@@ -43,7 +43,8 @@ struct RoomModel {
             {"the log is compacted", now.base.index > Index{}}};
   }
 
-  // Often the commands reach the limit exactly, or exceed it by one byte.
+  // Proposes commands. Their total size is often chosen to reach the limit on uncommitted data
+  // exactly, or to exceed it by one byte.
   void propose(Dice& dice) {
     const std::uint64_t room = limit() - std::min(limit(), uncommitted_bytes);
     const std::uint64_t bytes = dice.one_in(2) ? room + dice.below(2) : dice.size(limit() + 5);

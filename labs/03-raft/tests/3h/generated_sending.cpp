@@ -194,8 +194,8 @@ struct SendingModel {
     const Message piece = it.sent[old - 1 - dice.size(old - 1)];
     const std::uint64_t bytes = piece.offset + (dice.one_in(3) ? 0 : piece.chunk.size());
     const bool is_of_last_transfer = piece.snapshot->index == it.sent.back().snapshot->index;
-    // Only its round number would show that this late response is old, and a solution need not use
-    // round numbers. Such a solution would take the response for progress, so skip it.
+    // Skip a late response that only its round number marks as old. A solution need not use round
+    // numbers, and would then mistake this response for progress.
     if (is_of_last_transfer && bytes > it.offset) return;
     if (is_of_last_transfer) it.repeat_offsets.insert(bytes);
     count("an old answer", peer);

@@ -16,8 +16,8 @@ namespace {
 
 const std::vector<Message> no_messages;
 
-// As sending_leader(4), but among five voters and with a heartbeat each third tick. Nodes 2 and 5
-// have the whole log.
+// Returns a leader like that of sending_leader(4), but in a cluster of five voters, and with a
+// heartbeat every third tick. Nodes 2 and 5 have the whole log.
 Solo leader_of_five() {
   Config config = sending_leader(4).config();
   config.configuration = voters_up_to(5);

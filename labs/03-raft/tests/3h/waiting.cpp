@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 3h: what a node starts with, and which messages wait for which Ready.
+// 3h: a node's state just after it starts, and which outgoing messages must wait until an earlier
+// Ready is on disk.
 #include <testkit/catch.hpp>
 #include <testkit/raft/messages.hpp>
 #include <testkit/raft/noted_readies.hpp>
@@ -37,7 +38,7 @@ State started() {
   return state;
 }
 
-// Hands out a Ready with this term, and returns its number.
+// Sets the node's term to `term`, takes a Ready as the host would, and returns the Ready's number.
 std::uint64_t hand_out(State& state, std::uint64_t term) {
   state.current_term = Term{term};
   const Ready ready = take_ready(state);

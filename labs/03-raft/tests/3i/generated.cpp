@@ -21,8 +21,9 @@ namespace {
 
 constexpr std::uint64_t nodes = 5;
 
-// "read before applying" is excluded for a single voter. There, the ReadIndex code of task 3e
-// answers as soon as the entries are applied, so a test can't tell whether the lease was used.
+// The operation "read before applying" is not tested on a single voter. On a single voter, the
+// ReadIndex code of task 3e answers as soon as the entries are applied, so a test can't tell
+// whether the lease was used.
 const Reach lease_reach("3i leader",
                         {"tick", "an echo", "an echo in a refusal", "read", "read before applying",
                          "propose", "hand over", "depose"},

@@ -15,7 +15,8 @@ using patina::raft::Ticks;
 
 namespace {
 
-// Vote requests to a leader are excluded: the rules of 3e already make it ignore them.
+// This test sends no vote requests to a leader, because the rules of task 3e already make a leader
+// ignore them.
 const Reach promise_reach("3i promise",
                           {"tick", "hear a leader", "learn a newer term", "restart", "support",
                            "request_vote", "pre_vote", "request_vote of a transfer", "timeout_now"},

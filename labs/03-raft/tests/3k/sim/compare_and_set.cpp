@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 3k: clients that also compare and set. Every run checks linearizability and progress.
+// 3k: simulations whose clients use compare-and-set as well as get and put. Every run checks
+// linearizability and progress.
 #include <testkit/catch.hpp>
 #include <testkit/store/faults.hpp>
 
