@@ -144,7 +144,8 @@ Task<> LockingTransaction::let_go() {
 
 namespace {
 
-// Why a LockingTransaction ended without an outcome. insist() retries unless `is_final` is set.
+// Why one attempt at a LockingTransaction failed, for example because of a deadlock. insist() makes
+// another attempt unless `is_final` is set.
 struct LockingSetback {
   bool is_final = false;
   std::string contested_key;

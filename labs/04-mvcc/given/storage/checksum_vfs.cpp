@@ -25,7 +25,7 @@ class ChecksumVfs::ShimFile final : public sqlite3_file {
   static constexpr int file_header_size = 100;
   static constexpr int reserved_bytes_offset = 20;
   static constexpr int salts_offset = 16;
-  static constexpr std::size_t pending_bytes_max = 120'000;  // the unix VFS writes under 128 KiB
+  static constexpr std::size_t pending_bytes_max = 120'000;  // unix VFS: under 128 KiB per write
 
   // Returns the number (from 1) of the WAL frame that begins at `offset`, or 0 if none does.
   static std::uint32_t frame_at(Offset offset) {
@@ -156,7 +156,7 @@ class ChecksumVfs::ShimFile final : public sqlite3_file {
     const std::uint32_t frame = frame_at(offset - header_size);
     if (const int code = salt_ ? SQLITE_OK : read_salt(); code != SQLITE_OK) return code;
     std::uint32_t number = announced_page_;
-    if (frame != announced_frame_) {  // a large transaction overwrites a frame of its own
+    if (frame != announced_frame_) {  // a large transaction may rewrite one of its earlier frames
       const int code = read_below(frame_.data(), header_size, offset - header_size);
       if (code != SQLITE_OK) return code;
       number = big_endian_at(frame_.data());

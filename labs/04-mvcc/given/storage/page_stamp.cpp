@@ -74,8 +74,9 @@ bool is_edited_by_other(PageBytes first_page) {
   const std::uint32_t counter = big_endian_at(&first_page[change_counter_offset]);
   if (counter != big_endian_at(&first_page[valid_for_offset])) return false;
   if (stamp == PageStamp{}) return true;  // VACUUM builds new pages, with an all-zero stamp
-  // If the page is intact once the stamp's copy of the counter is repaired, then that copy was
-  // damaged, and no other program has edited the page.
+  // The header's change counter differs from the stamp's copy if another program has edited the
+  // page, but also if that copy is damaged. To tell which, put the header's counter into the stamp.
+  // If the checksum then matches, the copy was damaged.
   std::array<char, page_bytes> repaired{};
   std::memcpy(repaired.data(), first_page.data(), page_bytes);
   std::memcpy(&repaired[stamp_offset + offsetof(PageStamp, change_counter)], &counter, 4);

@@ -15,7 +15,8 @@ int SqliteLocks::lock(Held& held, int level) {
   }
   const bool is_taken = highest_ != SQLITE_LOCK_NONE && held.level <= SQLITE_LOCK_SHARED;
   if (is_taken) return SQLITE_BUSY;
-  // PENDING keeps new readers out until the old ones have left.
+  // A writer gets the EXCLUSIVE lock only once all readers have left. Until then it holds the
+  // PENDING lock, which keeps new readers out.
   const bool must_wait = level == SQLITE_LOCK_EXCLUSIVE && holders_ > 1;
   highest_ = held.level = must_wait ? SQLITE_LOCK_PENDING : level;
   return must_wait ? SQLITE_BUSY : SQLITE_OK;

@@ -107,13 +107,15 @@ static void check_scan(const Scan& scan, const Scan::Answer& answer,
   if (rows_in_range != scan.limit) REQUIRE(answer.has_more == (rows_in_range > scan.limit));
 }
 
-// Lists the operations for measuring coverage. drawn_history.cpp lists the kinds of state, and
-// Reading::count() adds the kind "failed view", which means that the disk failed during the call.
+// Coverage: records which of these operations the random tests run in which kinds of state
+// (testkit/reach.hpp). drawn_history.cpp defines the kinds. Reading::count() adds the kind "failed
+// view", which means that the disk failed during the call.
 static const Reach reach("4b",
                          {"get", "scan", "scan backwards", "lock_on", "is_in_the_way",
                           "seek_version", "versions_since", "value_of"},
-                         // is_in_the_way needs a lock and value_of needs a record, so both need
-                         // rows. is_in_the_way takes no view, so no view can fail in it.
+                         // These pairs cannot occur. is_in_the_way needs a lock and value_of needs
+                         // a record, so both need rows. is_in_the_way takes no view, so no view can
+                         // fail in it.
                          {{"is_in_the_way", "no rows"},
                           {"value_of", "no rows"},
                           {"is_in_the_way", "failed view"}});

@@ -130,10 +130,11 @@ static void check_commit(DrawnTable& rows) {
   }
 }
 
-// Lists the operations for measuring coverage. drawn_history.cpp lists the kinds of state.
+// Coverage: records which of these operations the random tests run in which kinds of state
+// (testkit/reach.hpp). drawn_history.cpp defines the kinds.
 static const Reach reach("4c", {"prewrite", "prewrite in one phase", "commit"},
-                         // Excluded: a transaction with pessimistic locks sets `for_update`, which
-                         // task 4g handles.
+                         // These pairs are not tested here. A transaction with pessimistic locks
+                         // sets `for_update` in its Prewrite, and task 4g handles that case.
                          {{"prewrite", "own pessimistic lock"},
                           {"prewrite in one phase", "own pessimistic lock"}});
 

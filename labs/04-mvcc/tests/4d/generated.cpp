@@ -105,12 +105,13 @@ static void check_resolve(DrawnTable& rows, DrawnTable::Fate fate) {
   rows.expect(resolve(*rows.table.view(), request).batch, {DrawnTable::locked}, fate);
 }
 
-// Lists the operations for measuring coverage. drawn_history.cpp lists the kinds of state.
+// Coverage: records which of these operations the random tests run in which kinds of state
+// (testkit/reach.hpp). drawn_history.cpp defines the kinds.
 static const Reach reach("4d",
                          {"outcome_on", "rollback", "is_expired", "check_status", "heartbeat",
                           "resolve as committed", "resolve as rolled back"},
-                         // Excluded pairs: is_expired needs a lock, so it needs rows. A pessimistic
-                         // lock "can't be committed".
+                         // These pairs cannot occur. is_expired needs a lock, so it needs rows. The
+                         // contract says that a pessimistic lock "can't be committed".
                          {{"is_expired", "no rows"},
                           {"resolve as committed", "own pessimistic lock"}});
 
@@ -183,7 +184,7 @@ static void check_status_on(const DrawnHistory& rows, Dice& dice) {
   CheckStatus asked{key.name, rows.start, {}, draw_now(dice, rows.start, rows.ttl_ms)};
   asked.reader = std::array{Timestamp(), moment, newest, moment}[dice.below(4)];
   asked.is_overdue = dice.one_in(2);
-  asked.is_two_phase = key.is_async;  // otherwise the code of task 4h would decide
+  asked.is_two_phase = key.is_async;  // keeps the request away from task 4h's check_async
   if (!DrawnHistory::is_needed(dice)) return;
   step("on these rows, a reader at " + DrawnHistory::show_time(asked.reader) +
        " checks the status at " + DrawnHistory::show_time(asked.now) +

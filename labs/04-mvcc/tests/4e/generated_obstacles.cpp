@@ -43,8 +43,9 @@ TEST_CASE("4e.61 A reader asks once about each of many transactions", "[4e.61]")
   }
 }
 
-// Lists the operations for measuring coverage. ContendedWorld::kinds() lists the kinds of state,
-// and ClientModel::count() adds the client's states. Random calls of settle() are in test 4e.43.
+// Coverage: records which of these operations the random tests run in which kinds of state
+// (testkit/reach.hpp). ContendedWorld::kinds() and ClientModel::count() define the kinds. settle()
+// is not listed, because test 4e.43 covers it.
 static const Reach reach("4e",
                          {"put or erase", "rollback", "get", "scan", "scan backwards", "commit",
                           "drop a commit", "transact"},
@@ -205,8 +206,8 @@ struct ClientModel : ContendedWorld {
       co_return {};
     };
     const auto result = run(subject::transact(wire, body, options));
-    // If transact() returns Unreachable, even one that came from `body`, the contract says that
-    // "nothing has happened". So the model treats that result like a conflict.
+    // The contract says that "nothing has happened" if transact() returns Unreachable, even if
+    // `body` returned that error. A conflict writes nothing either, so the model treats both alike.
     const auto outcome = result.has_value() ? *result : TransactionOutcome::conflict_on("");
     check_answered(result.has_value() && outcome.kind != TransactionOutcome::undetermined);
     if (!may_give_up) REQUIRE(outcome.kind == TransactionOutcome::committed);
@@ -247,8 +248,8 @@ TEST_CASE("4e.62 A client stays alive and tries again for as long as it has pati
     const auto outcome = world.run(subject::transact(world.wire, body, {600ms, 1h}));
     REQUIRE(outcome.has_value());
     REQUIRE(outcome->kind == TransactionOutcome::committed);
-    // A resent Prewrite may keep its old time to live, so its lock may be expired on arrival. The
-    // body then runs again.
+    // A resent Prewrite may keep its old time to live, so its lock may be expired on arrival.
+    // transact() then runs `body` again, so do not count the runs for those two obstacles.
     if (obstacle != "writer" && obstacle != "lost Prewrite") REQUIRE(runs == 1);
   }
   if (broken_rules() > 0) return;

@@ -78,7 +78,7 @@ struct ScriptedService final : Service {
 };
 
 const testkit::Reach reach("4e settle", {"settle for a reader", "settle for a writer"},
-                           // Excluded, because a writer has no read timestamp.
+                           // This pair cannot occur, because a writer has no read timestamp.
                            {{"settle for a writer", "live, after the reader"}});
 
 // A transaction whose two locks block the caller, and the status that its primary key reports.

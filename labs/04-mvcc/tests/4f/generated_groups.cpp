@@ -83,8 +83,9 @@ struct CommitModel : LastWriteWorld {
     if (!is_dropped) groups.back().tasks.push_back(std::move(task));
   }
 
-  // The contract does not say whether a group that has only empty batches is written, so the model
-  // never leaves such a group waiting.
+  // Writes an empty batch. The contract does not say whether a group that has only empty batches is
+  // written, so the model could not predict the next disk write. To avoid that case, this function
+  // adds a non-empty batch to the waiting group, or finishes all writes.
   void add_empty(Dice& dice) {
     if (!open()) return;
     step("write an empty batch");

@@ -35,7 +35,7 @@ struct LinesModel {
     std::size_t number;
     Timestamp transaction;
     std::optional<patina::JoinHandle<void>> turn{};
-    bool is_woken = false;  // its turn() ends when the tasks run
+    bool is_woken = false;  // its turn() will finish when the executor next runs
     Kept kept = Kept::no_call;
   };
   using Line = std::list<Place>;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 4h: single requests to AsyncCommits, about a transaction whose primary key is a.
+// 4h: how AsyncCommits answers single requests about a transaction whose primary key is "a".
 #include <testkit/catch.hpp>
 #include <testkit/mvcc/checks.hpp>
 #include <testkit/mvcc/mvcc_world.hpp>

@@ -82,7 +82,7 @@ TEST_CASE("4i.26 A commit passes all live transactions, also if it meets them on
 
 static std::string letter(std::size_t index) { return std::string(1, "abcdefgh"[index]); }
 
-// Returns true iff the transaction has read `key` by this Get or Scan.
+// Makes the transaction send a random Get or Scan. Returns true iff that read has covered `key`.
 static bool read_something(RereadWorld& world, Dice& dice, const std::string& key) {
   const std::size_t first = dice.below(7);
   if (dice.one_in(3)) {

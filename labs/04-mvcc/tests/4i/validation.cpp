@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 4i: single requests to Serializable. The transaction reads a, and writes w.
+// 4i: how Serializable answers single requests of a transaction that reads key "a" and writes key
+// "w".
 #include <testkit/catch.hpp>
 #include <testkit/mvcc/checks.hpp>
 #include <testkit/mvcc/mvcc_world.hpp>
@@ -49,8 +50,9 @@ struct ValidationWorld : TracedWorld {
         store.execute_now(Prewrite{other, key, {{LockKind::put, key, to_string(other)}}, 0, true}));
   }
 
-  // Another transaction locks key a, but has not locked its primary key p yet. To skip the lock on
-  // a, a reader would have to raise min_commit in the lock on p, so no reader can skip it.
+  // Another transaction locks key "a", but has not locked its primary key "p" yet. To skip the lock
+  // on "a", a reader would have to raise min_commit in the lock on "p". That lock does not exist,
+  // so no reader can skip the lock on "a".
   void lock_a(Timestamp other) {
     step(std::string(other < start ? "an older" : "a younger") +
          " transaction locks a for 2000 ms, but not yet its primary key p");

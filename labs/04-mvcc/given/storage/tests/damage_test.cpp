@@ -59,8 +59,9 @@ Maps rows_after(int batches) {
   return maps;
 }
 
-// Writes three batches, and then a transaction without rows. Damage to the last transaction looks
-// like a crash and loses it silently, so it must hold no rows that the tests expect.
+// Writes three batches, and then a transaction without rows. If the WAL's last transaction is
+// damaged, recovery takes that for a crash, and silently drops the transaction. So the last
+// transaction must hold no rows that the tests expect.
 void fill(TrialDisk& disk, bool keeps_wal) {
   const Process process(disk);
   REQUIRE(process.error().empty());

@@ -38,7 +38,7 @@ using PageBytes = std::span<const char, page_bytes>;
 // into the database file.
 struct PageOrigin {
   std::uint32_t position = 0;       // the frame's number, from 1, plus the WAL's salt_at()
-  std::uint32_t synced_frames = 0;  // how many frames were committed and durable by then
+  std::uint32_t synced_frames = 0;  // frames that were committed and synced before this one
   friend bool operator==(const PageOrigin&, const PageOrigin&) = default;
 };
 
