@@ -56,7 +56,7 @@ inline void measure_growth(benchmark::State& state, const char* program) {
   const CommandCost first = run_to(200'000, cluster, writing, sets);
   run_to(keys - 400'000, cluster, writing, sets);
   const CommandCost last = run_to(keys, cluster, writing, sets);
-  std::this_thread::sleep_for(5s);  // for the last flush
+  std::this_thread::sleep_for(5s);  // lets the nodes finish their last flush
 
   row.operation = Operation::get;
   Tally gets;

@@ -74,7 +74,7 @@ class Campaign {
     if (!cluster_.wait_for(10min, is_checked)) {
       if (!cluster_.is_over()) report("The steps at the size limits take more than ten minutes.");
       large_.interrupt();
-      cluster_.kill_all();  // so that no step waits for its reply
+      cluster_.kill_all();  // ends any step that is still waiting for a reply
     }
     checked.wait();
     report(large_.finding());
@@ -167,7 +167,7 @@ class Campaign {
   Load load_;
   LargeLoad large_;
   Faults faults_;
-  std::optional<ModeLoad> modes_;  // the clients of the current round, which is called a page
+  std::optional<ModeLoad> modes_;  // the clients of the current round (`page`)
   std::map<std::string, int> mode_counts_;
   int mode_pages_ = 0;
   int histories_ = 0;

@@ -56,7 +56,7 @@ class Connection {
 
  private:
   const ClientPorts& source_;
-  std::vector<std::uint16_t> ports_;  // node_ refers to these
+  std::vector<std::uint16_t> ports_;  // node_ holds a reference to this vector
   app::AnyNode node_;
 };
 

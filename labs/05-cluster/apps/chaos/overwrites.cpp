@@ -24,7 +24,7 @@ constexpr std::uint64_t written_bytes_min = 256 * mebibyte;
 // proportional to the rate.
 constexpr std::uint64_t bytes_per_ms_max = 8 * mebibyte / 1000;
 
-struct Footprint {  // the largest of any node, in MiB
+struct Footprint {  // the peak usage of any one node, in MiB
   std::uint64_t disk = 0;
   std::uint64_t memory = 0;
 };

@@ -125,8 +125,9 @@ void WatchedCluster::stop(int node) {
   if (code != app::exit_done) fail(node, "exited with " + std::to_string(code) + " on SIGTERM.");
 }
 
-// Adds a node. The new node announces the address that its --peers flag gives for its own id. All
-// other nodes therefore connect to it through the same link.
+// Adds a node. A joining node announces the address that its --peers flag gives for its own id.
+// That address is set to one of chaos's links here, so all other nodes connect to the new node
+// through that link.
 int WatchedCluster::join() {
   const int node = nodes_.add_node(members_);
   nodes_.lead(node, node, links_.open(Links::anyone, node, nodes_.port(node)));

@@ -10,7 +10,8 @@
 
 namespace patina::cluster {
 
-// How often a waiting RPC checks its node.
+// How often an RPC that waits for its answer checks whether the called node is down or has
+// restarted.
 constexpr std::chrono::milliseconds health_check_period{40};
 
 const KeyRange* unread_keys(const Reply& reply) {

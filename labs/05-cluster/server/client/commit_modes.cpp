@@ -14,7 +14,7 @@ namespace patina::cluster {
 
 namespace {
 
-constexpr std::uint64_t timestamp_jump_ms_max = 3000;  // the window of task 5d
+constexpr std::uint64_t timestamp_jump_ms_max = 3000;  // the size of 5d's timestamp window
 constexpr std::chrono::milliseconds grace_backoff{20};
 
 // Returns the time to live (TTL) that makes a lock last as long after `now` as a new lock would. A
@@ -49,8 +49,9 @@ Task<CommitModes::Served> CommitModes::roll_back(mvcc::Request request) {
   co_return co_await direct_->call(std::move(request));
 }
 
-// A client computes its TTL from its own clock, which does not see jumps of the timestamps. So the
-// TTL is recomputed here from a fresh timestamp.
+// Extends a lock's TTL. The client has computed the TTL from its own clock, but locks expire by the
+// placement driver's timestamps, which can jump ahead. So the TTL is recomputed here from a fresh
+// timestamp.
 Task<CommitModes::Served> CommitModes::heartbeat(mvcc::Request request) {
   const auto now = co_await direct_->timestamp();
   if (!now.has_value()) co_return unexpected(now.error());
@@ -60,8 +61,9 @@ Task<CommitModes::Served> CommitModes::heartbeat(mvcc::Request request) {
   co_return co_await async_->call(std::move(request));
 }
 
-// If the timestamps may have jumped ahead, a grace period begins. In it, locks count as younger
-// than they are, so that each owner has time to send a heartbeat.
+// If the timestamps may have jumped ahead, live locks could look expired. So this function then
+// starts a grace period, in which locks count as younger than they are. That gives each lock's
+// owner time to send a heartbeat.
 Task<CommitModes::Served> CommitModes::check_status(mvcc::Request request) {
   using std::chrono::milliseconds;
   auto& asked = std::get<mvcc::CheckStatus>(request);

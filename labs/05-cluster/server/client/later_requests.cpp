@@ -16,7 +16,8 @@ void join_async(mvcc::Prewrite::Answer& all, const mvcc::Prewrite::Answer& piece
   if (!piece.min_commit) all.min_commit.reset();
 }
 
-// Divides the request's keys by region, by reusing the rule that divides a Resolve.
+// Splits the request into one request per region. divide() can already do that for a Resolve, so
+// the keys are passed to it in a temporary Resolve.
 template <class Asked>
 Division divide_keys(Asked request, const RegionMap& map) {
   Division division =

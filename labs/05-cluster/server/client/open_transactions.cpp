@@ -45,8 +45,8 @@ Poll<bool> OpenTransaction::NodeStops::poll(Context& context) const {
   return Pending{};
 }
 
-// Until begun(), the entry's key is an odd timestamp. Start timestamps are even, so find() never
-// has to skip entries that have not begun.
+// Until begun() is called, the entry's key in `entries_` is an odd timestamp. Real start timestamps
+// are even, so this key never equals one, and find() need not step over such entries.
 OpenTransaction::OpenTransaction(OpenTransactions& all)
     : all_(all),
       entry_(all.entries_.emplace(mvcc::computed_after(all.latest_), this)),

@@ -86,8 +86,8 @@ class OpenTransaction {
   bool is_keys_only = false;   // its scans return empty values
   std::size_t scan_bytes = 0;  // bytes that its scans have returned; reset for each command
 
-  // The ClusterService sets these. A Transaction also reports a failed RPC as a conflict, so the
-  // session needs them to tell the client the real cause.
+  // The ClusterService sets these. A Transaction reports "conflict" both for a real conflict and
+  // for a failed RPC. The session reads these fields to tell the client which of the two happened.
   bool has_met_other = false;  // a prewrite met another transaction's lock or commit
   std::string error;           // why the transaction's latest failed RPC failed
   bool is_error_final = false;

@@ -37,7 +37,7 @@ Task<Result<ClusterService::ScannedPage, ClusterService::Lost>> ClusterService::
   const Time deadline = asker_.deadline();
   Attempt attempt;
   while (asker_.is_before(deadline)) {
-    // Backward, the scan begins in the region that holds the keys before `end`.
+    // A backward scan begins in the region that holds the keys just before `end`.
     FindRegion first{scan.is_backward ? scan.end.value_or("") : scan.begin, scan.is_backward};
     const Route* const found =
         scan.is_backward ? asker_.map().find_before(first.key) : asker_.map().find(first.key);

@@ -26,7 +26,7 @@ std::size_t clients_max(std::size_t wanted) {
 
 ConnectionLimits connection_limits(std::size_t clients, std::size_t nodes) {
   ConnectionLimits limits;
-  // Each client may need a spool file too.
+  // Each client may need two descriptors: its socket, and a temporary (spool) file for its input.
   limits.clients = std::min(clients, clients_max(2 * clients));
   rlimit limit{};
   static_cast<void>(::getrlimit(RLIMIT_NOFILE, &limit));

@@ -9,8 +9,8 @@ namespace {
 
 using ReplicaNotes = std::map<GroupId, ReplicaNote>;
 
-// Reads the regions' notes into `regions`. It starts from the first region, which holds all keys in
-// a new cluster, and has no note until a flush writes one.
+// Reads the regions' metadata records ("notes") into `regions`. The first region has no note until
+// a flush writes one, so it gets a default entry: all keys, as in a new cluster.
 std::optional<NodeError> read_region_notes(const storage::Notes& notes,
                                            const raft::Configuration& first,
                                            ReplicaNotes& regions) {

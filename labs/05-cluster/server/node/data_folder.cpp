@@ -146,9 +146,10 @@ raft::LastEntry last_entry_of(const raft::Restored& log) {
                       : raft::LastEntry{};
 }
 
-// Handles a new, empty rows.db beside an existing log: writes a tombstone for each region. It also
-// records each region's last log entry in the identity file. The log will drop that entry, and the
-// tombstone is in rows.db, which may be lost again before the snapshots arrive.
+// Handles a new, empty rows.db beside an existing log: writes a tombstone for each region. A
+// tombstone holds the index and term of the region's last log entry, which the log will drop. The
+// identity file gets a copy of both, because rows.db, and the tombstone with it, may be lost again
+// before the snapshots arrive.
 Refusal write_tombstones(const NodeConfig& config, DataFolder& data, storage::Notes& notes) {
   const auto first = data.recovered.find(first_region);
   const bool is_only_region = data.recovered.size() == 1 + data.recovered.count(map_group);
@@ -181,8 +182,8 @@ void begin_boot(const NodeConfig& config, DataFolder& data) {
   if (!state.boots.empty()) state.boots.back().log_position = position;
   const std::uint64_t number = state.boots.empty() ? 1 : state.boots.back().number + 1;
   state.boots.push_back({number, config.boot_id, position});
-  // A refused folder keeps its oldest boot records, however often it is restarted, because they
-  // prove that it is an outdated copy.
+  // Only the latest boot records are kept. But if the cluster has refused this folder, its oldest
+  // records are kept too, because they prove that the folder is an outdated copy.
   const std::ptrdiff_t kept = state.refusal.empty() ? 0 : boots_max;
   while (std::ssize(state.boots) > kept + boots_max) state.boots.erase(state.boots.begin() + kept);
 }

@@ -92,7 +92,8 @@ Task<Reply> LockWaits::wait_one_round(Waiter& waiter) {
     const auto* const served = std::get_if<mvcc::Answer>(&reply);
     if (served == nullptr) co_return reply;
     const auto& answer = std::get<mvcc::Hold::Answer>(*served);
-    // The previous holder has committed. Try again at that commit, to lock the value that it wrote.
+    // The key has a commit that is newer than `for_update`. Retry with `for_update` set to that
+    // commit's timestamp, to lock the newly committed value.
     if (answer.outcome == mvcc::Hold::Outcome::changed && answer.committed > asked.for_update) {
       asked.for_update = answer.committed;
       continue;

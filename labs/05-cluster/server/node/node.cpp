@@ -20,8 +20,9 @@
 
 namespace patina::cluster {
 
-// A member holds references only to members declared before it. Calls in the other direction go
-// through this struct: its GroupsPort, and the callbacks that it hands out.
+// The components of a node. Each holds references only to components that are declared before it.
+// To call a later component, it goes through this struct: either through the GroupsPort interface,
+// or through a callback that this struct has given it.
 struct Node::Parts final : GroupsPort {
   Parts(NodeConfig node_config, const Surroundings& env, Executor& executor,
         storage::SqliteEngine& sqlite, DataFolder& folder)

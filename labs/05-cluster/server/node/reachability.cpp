@@ -19,8 +19,8 @@ void Reachability::note_outage() {
     context_.client.asker().health().on_outage(context_.driver.now());
 }
 
-// Every command needs a timestamp, so the check fetches one. Most elections end within its time
-// limit of one second.
+// Every command needs a timestamp, so the health check fetches one. The check waits for up to one
+// second, which is long enough for most elections to finish.
 Task<std::string> Reachability::check_health() {
   constexpr std::chrono::seconds time_max{1};
   const Time deadline = context_.driver.now() + time_max;
@@ -49,7 +49,8 @@ Reachability::Losses Reachability::losses_here() const {
   return lost;
 }
 
-// For a region without a replica here, this node knows only the last leader, so it has to estimate.
+// Might a region without a replica on this node lack a reachable quorum or leader? This is an
+// estimate, because this node knows only such a region's last leader, and not its members.
 bool Reachability::may_have_loss_elsewhere() const {
   const bool may_lack_quorum = 2 * transport_.silent().size() >= context_.config.limits.replicas;
   return std::ranges::any_of(map_server_.routes(), [&](const Route& route) {

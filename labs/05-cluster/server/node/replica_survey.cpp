@@ -49,7 +49,8 @@ bool is_among(const std::vector<NodeId>& nodes, NodeId node) {
   return std::ranges::count(nodes, node) > 0;
 }
 
-// In a joint configuration, a new voter cannot replace an old one yet.
+// Does the node count as a voter? During a joint configuration only the old voters count, because a
+// majority of them is still needed, whatever the new voters do.
 bool has_full_vote(const raft::Configuration& members, NodeId node) {
   return members.is_joint() ? is_among(members.old_voters, node) : members.is_voter(node);
 }

@@ -111,8 +111,9 @@ Task<Reply> RpcDispatcher::ask_leader(Replica& replica, AskRegion question) {
   }
   auto* const status = std::get_if<mvcc::CheckStatus>(&request);
   if (status != nullptr && pushed_.contains(status->start)) status->reader = {};
-  // commit() may stop readers from pushing a lock's min_commit. Use it only with async commit (4h),
-  // because only then are readers sure to wait for a live lock that they could not push.
+  // RpcDispatcher::commit(), below, can stop readers from raising ("pushing") a lock's min_commit.
+  // That is used only with async commit (4h), because only then are readers sure to wait for a live
+  // lock that they could not push.
   if (std::holds_alternative<mvcc::Commit>(request) && context_.client.has_async_commit())
     return commit(replica, std::move(question));
   return replica.ask(std::move(question));

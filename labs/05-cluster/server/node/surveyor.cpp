@@ -19,8 +19,9 @@ namespace patina::cluster {
 
 namespace {
 
-// Each form of the RPC has a tag. The request consists of the tag alone, and the answer begins with
-// it. A tag cannot be mistaken for an encoded Question or Reply, which never begins with 0xff.
+// Each version of the survey RPC has a tag. The request is the tag alone, and the answer begins
+// with the tag. A tag begins with 0xff, which no encoded Question or Reply does, so the two cannot
+// be confused.
 constexpr std::string_view survey_tag = "\xff survey 1";
 constexpr std::chrono::milliseconds survey_lag_max{500};
 constexpr std::string_view survey_with_factor_tag = "\xff survey 2";
@@ -183,8 +184,8 @@ Task<void> Surveyor::ask_outdated_leaders(GroupReports& goals, const NodeReports
   }
 }
 
-// Adds goals for the regions that no node has reported, because only outdated nodes hold them so
-// far. Without a planner, all nodes should hold them.
+// Adds goals for the regions that no node has reported, because only nodes whose version is too old
+// to report hold them so far. Without a planner, every node should hold every such region.
 void Surveyor::add_unreported(GroupReports& goals, const std::vector<RegionSeen>& placement) const {
   const auto add = [&goals](GroupId group, const raft::Configuration& members) {
     const auto [goal, is_new] = goals.try_emplace(group);

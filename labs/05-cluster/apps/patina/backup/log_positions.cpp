@@ -15,7 +15,7 @@ namespace patina::app {
 namespace {
 
 constexpr const char* positions_attribute = "user.patina.positions";
-constexpr std::size_t positions_bytes_max = 2000;  // ext4 has one block for all attributes
+constexpr std::size_t positions_bytes_max = 2000;  // ext4 fits a file's xattrs in one block
 
 std::map<std::uint64_t, std::uint64_t> commits_by_group(const std::string& positions) {
   std::map<std::uint64_t, std::uint64_t> commits;

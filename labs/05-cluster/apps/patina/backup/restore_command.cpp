@@ -82,7 +82,8 @@ class Restore {
     }
   }
 
-  // Returns true iff the cluster has this backup's marker key.
+  // Sends BEGIN, and reads the marker key. Returns true if the marker names this backup, and false
+  // if there is no marker. A marker that names another backup is an error.
   Result<bool, CommandFailure> begin_transaction() {
     PATINA_TRY(nodes_.run({"BEGIN"}));
     PATINA_TRY(const resp::Reply mark, nodes_.run({"GET", restore_mark}));

@@ -45,7 +45,8 @@ bool is_option_word(std::string_view word) {
   return word[1] == '-' || std::isdigit(static_cast<unsigned char>(name[digit])) == 0;
 }
 
-// CLI11 2.1 silently converts -1, and any number that is too large, to the largest unsigned value.
+// Rejects a number that is negative or too large. Without this check, CLI11 2.1 would silently
+// convert -1, and any number that is too large, to the largest unsigned value.
 std::string check_unsigned(const std::string& value) {
   errno = 0;
   static_cast<void>(std::strtoull(value.c_str(), nullptr, 0));
@@ -77,7 +78,7 @@ class CommandLine {
  private:
   void split(const std::vector<std::string>& words) {
     bool has_options_ended = false;
-    bool is_list_open = false;  // as in "--peers 1=a 2=b"
+    bool is_list_open = false;  // the last option takes a list, as in "--peers 1=a 2=b"
     for (auto word = words.begin(); word != words.end(); ++word) {
       if (!has_options_ended && *word == "--") {
         has_options_ended = true;
@@ -161,7 +162,7 @@ class CommandLine {
     }
   }
 
-  // The first source that sets an option wins.
+  // Gives `option` the values from `source`, unless an earlier source has already set the option.
   void offer(CLI::Option& option, const std::vector<std::string>& values,
              const std::string& source) {
     if (!sources_.try_emplace(&option, source).second) return;

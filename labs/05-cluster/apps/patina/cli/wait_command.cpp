@@ -66,8 +66,9 @@ std::chrono::milliseconds time_for_one(WaitClock::time_point end, std::size_t no
   return std::min(left, std::clamp(share, milliseconds(1500), milliseconds(10'000)));
 }
 
-// Tries the nodes in turn. It prefers the answer of a node that checks the quorum to that of an
-// older node that does not. If all nodes fail, it prefers a temporary failure (exit_unreachable).
+// Sends READY to the nodes in turn, and returns the best answer. Older versions do not check the
+// quorum, so their answer is used only if no newer node answers. If all nodes fail, a temporary
+// failure (exit_unreachable) is returned in preference to other failures.
 ReadyAnswer ask_any_ready(const WaitOptions& options, const access::Guards& guards,
                           WaitClock::time_point end) {
   ReadyAnswer best = unexpected(CommandFailure{exit_usage, "--server is HOST:PORT,HOST:PORT,..."});

@@ -59,7 +59,7 @@ class LogQueue {
   }
 
   std::atomic<std::uint64_t> dropped = 0;
-  std::atomic<std::uint64_t> unreported = 0;  // dropped for a full queue, and not logged yet
+  std::atomic<std::uint64_t> unreported = 0;  // lines lost to a full queue, not yet reported
 
  private:
   static constexpr std::size_t bytes_max = 1 << 20;

@@ -25,7 +25,7 @@ namespace patina::cluster {
 // One run of a node's process on its data folder.
 struct Boot {
   std::uint64_t number = 0;        // 1, 2, ...
-  std::uint64_t id = 0;            // random: a folder restored from a copy would reuse `number`
+  std::uint64_t id = 0;            // random, since a restored folder would repeat `number`
   std::uint64_t log_position = 0;  // how far the WAL was durable in this boot
 };
 inline auto fields(Boot& b) { return std::tie(b.number, b.id, b.log_position); }

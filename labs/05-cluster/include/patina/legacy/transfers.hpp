@@ -32,8 +32,9 @@ namespace patina::cluster {
 
 inline constexpr std::size_t page_bytes_max = 1 << 20;
 
-// `message` is Raft's install_snapshot message, or a similar one. This function adds a snapshot to
-// it, with the index and term (`applied`) at which the rows were read.
+// Splits the region's rows into pages. The last page carries `message`, which is Raft's
+// install_snapshot message or a similar one. The message gets a snapshot without data, which has
+// the index and term (`applied`) at which the rows were read.
 inline std::vector<TakePage> pages_out(const storage::View& view, const Region& region,
                                        Applied applied, raft::Message message,
                                        const raft::Configuration& members, std::uint64_t transfer) {
