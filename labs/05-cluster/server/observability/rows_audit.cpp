@@ -23,7 +23,9 @@ RowsPage walk(const storage::View& view, std::string_view from, mvcc::Timestamp*
       page.next = std::move(key);
       break;
     }
-    if (version != nullptr && *key != from) *version = mvcc::newest;  // GC removed key `from`
+    // `*version` is a position within the key `from`. If GC has removed that key, begin the next
+    // key at its newest version.
+    if (version != nullptr && *key != from) *version = mvcc::newest;
     if (version != nullptr && (*version != mvcc::newest || walk.has_more_than(*key, rows_max))) {
       const KeyRows part = walk.take_part(*key, *version, rows_max);
       page.rows += part.count;

@@ -33,8 +33,9 @@ Task<void> GcWorker::run() {
   }
 }
 
-// Fetches the timestamp before it asks the nodes. A transaction that begins too late to be in a
-// node's answer then starts after that timestamp.
+// Computes the next safepoint. It fetches a timestamp first, and then asks each node for its oldest
+// open transaction. In this order, any transaction that an answer misses starts after that
+// timestamp, and so after the safepoint.
 Task<std::optional<mvcc::Timestamp>> GcWorker::next_safepoint() {
   const NodeConfig& config = context_.config;
   if (term_ != pd_.glance().term) leases_.clear();

@@ -181,7 +181,7 @@ Task<Reply> MapServer::take_report(Route reported) {
 Task<Reply> MapServer::new_group() {
   const Result<Place, Trouble> place = door_.propose(entry_of(TakeGroup{}));
   if (!place.has_value()) co_return place.error();
-  // A request that is cancelled at its deadline leaves its entry in the map, so drop old entries.
+  // A request that is cancelled at its deadline stays in groups_taken_, so drop old entries.
   std::erase_if(groups_taken_, [this](const auto& each) { return each.first + 1024 < applied_; });
   groups_taken_.insert_or_assign(place.value().index, GroupId{});
   const Fate fate = co_await door_.applied(place.value());

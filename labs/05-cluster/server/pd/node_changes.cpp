@@ -64,8 +64,8 @@ std::optional<raft::Configuration> NodeChanges::next_members(GroupId group,
   if (next != members) return next;
   std::erase_if(next.voters, leaves);
   const bool needs_heir = next != members && next.voters.size() < voters_min(group);
-  // If there is a planner, it picks the replacement nodes for a region. It can do so only once the
-  // leader is a voter that stays, so if no voter stays, a replacement is added here.
+  // A planner, if there is one, picks the replacement nodes for a region. But it acts only on a
+  // region whose leader is not leaving. So if all voters are leaving, add a replacement here.
   if (group == map_group || !context_.config.planner || next.voters.empty())
     if (auto larger = with_newcomer(group, status, needs_heir)) return larger;
   if (next == members || needs_heir) return std::nullopt;

@@ -45,7 +45,8 @@ Task<void> Roster::name_cluster() {
   is_naming_ = false;
 }
 
-// The answer does not matter: update() asks again until this node's own replica has the label.
+// Sends this node's zone to the placement driver. The answer is ignored, because update() sends the
+// zone again until it appears in this node's own replica of the placement driver.
 Task<void> Roster::declare(DeclareZone own) {
   Question question = std::move(own);
   static_cast<void>(co_await context_.client.ask_map(std::move(question)));

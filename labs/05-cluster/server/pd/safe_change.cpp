@@ -64,7 +64,8 @@ Task<NodeSet> healthy_voters(const StoreContext& context, const RollCall& call) 
   co_return healthy;
 }
 
-// The new voters are asked last, so that their answers are fresh when the change is proposed.
+// Is it safe to change the group's voters to `voters`? The new set is probed after the old one, so
+// that its answers are fresh when the change is proposed.
 Task<bool> is_safe(const StoreContext& context, GroupId group, const raft::Status& status,
                    const std::vector<NodeId>& voters, std::size_t copies) {
   const std::vector<NodeId>& old_voters = status.configuration.voters;

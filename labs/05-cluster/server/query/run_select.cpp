@@ -21,7 +21,8 @@ std::string too_large() {
          " bytes of memory: ask for fewer rows or groups, with WHERE or LIMIT";
 }
 
-// Sees each page, and ends a query that has become too large or too old.
+// A callback for each page of a query's result. It fails the query if the result has become too
+// large, or if the query has run for too long.
 class PageWatch {
  public:
   PageWatch(const cluster::Plan& plan, const cluster::OpenTransaction& entry,

@@ -32,7 +32,8 @@ void narrow(cluster::KeyRange& keys, cluster::Comparison comparison, const std::
     const std::string& end = comparison == less ? key : behind;
     if (!keys.end || end < *keys.end) keys.end = end;
   }
-  // A request's range must not be empty, so keep one key. The plan's conditions then filter it out.
+  // The conditions may leave no key at all, but a request's range must not be empty. So keep a
+  // range of one key, which the plan's conditions then filter out.
   if (keys.end && *keys.end <= keys.begin) keys.end = keys.begin + '\0';
 }
 
@@ -87,7 +88,7 @@ class SelectPlanner {
   // Can this condition on the key be checked by comparing the stored keys as text?
   bool compares_as_text(const Predicate& predicate) const {
     using enum cluster::Comparison;
-    // '4.0' may mean the key 4, so the regions look at every key.
+    // A text such as '4.0' may mean the integer key 4, which a text comparison would miss.
     if (table_.key_digits > 0 && cluster::is_number_in_text(table_.key_cell(predicate.with)))
       return false;
     if (predicate.comparison == equal || predicate.comparison == unequal) return true;

@@ -28,7 +28,7 @@ std::size_t width_of(const std::string& text) {
 }
 
 void widen(std::vector<TextColumn>& columns, const resp::Reply& row) {
-  constexpr std::size_t width_max = 40;  // a longer cell disturbs only its own line
+  constexpr std::size_t width_max = 40;  // a longer cell overflows, and does not widen its column
   columns.resize(std::max(columns.size(), row.list.size()));
   for (std::size_t i = 0; i < row.list.size(); ++i) {
     columns[i].width = std::clamp(width_of(cell_text(row.list[i])), columns[i].width, width_max);

@@ -37,7 +37,7 @@ void PeerGate::tick() {
   const Time now = context_.driver.now();
   if (!waits_until_) waits_until_ = now + 2 * config.tick * config.election_ticks;
   has_waited_ = has_waited_ || now >= *waits_until_;
-  std::erase_if(peers_, [&](const auto& each) {  // forget non-members until they call again
+  std::erase_if(peers_, [&](const auto& each) {  // forget non-members until they send again
     return each.second.next_greet != Time{} &&
            !std::binary_search(config.nodes.begin(), config.nodes.end(), each.first) &&
            now >= each.second.next_greet;
@@ -151,7 +151,8 @@ Task<Reply> PeerGate::answer(NodeId from, Greet greet) {
     co_return trouble_of(Trouble::Kind::not_ready);
   const FolderState& state = identity_.state();
   Greeting greeting{judge(from, greet), {}, state.folder, state.cluster_id};
-  // Greet the member with this id at once: it may be running too, besides the stranger.
+  // A stranger has sent this greeting. The real member with the same node id may be running too, so
+  // greet it at once.
   if (greeting.verdict == Verdict::other_cluster || greeting.verdict == Verdict::emptied)
     if (strangers_.insert(from).second) peers_[from].next_greet = {};
   if (greeting.verdict != Verdict::admitted) co_return co_await refuse(std::move(greeting));
@@ -159,7 +160,8 @@ Task<Reply> PeerGate::answer(NodeId from, Greet greet) {
   Witness* const known = find(from);
   if (Peer& peer = peers_[from]; !peer.has_admitted || is_stranger(from)) {
     peer.next_greet = {};
-    // This folder has no cluster id yet. Record nothing until the peer's cluster has admitted it.
+    // This node has no cluster id yet, so the peer may belong to another cluster. Record nothing
+    // about the peer until the peer has admitted this node.
     if (known == nullptr && state.cluster_id == 0 && greet.cluster_id != 0)
       co_return trouble_of(Trouble::Kind::not_ready);
   }
@@ -210,8 +212,9 @@ Task<void> PeerGate::greet(NodeId peer) {
     peers_[peer].has_admitted = false;
 }
 
-// Should this node believe a refusal? If nodes have run on copied folders, two histories conflict,
-// and the one with a running majority wins. A peer of version 0.3.0 does not name its boot.
+// Should this node believe a refusal? If a majority has admitted this node, it ignores a peer that
+// runs another boot than the one witnessed here: that peer may be on a copied folder. Version 0.3.0
+// does not name its boot, and is believed.
 bool PeerGate::is_credible(NodeId peer, const Greeting& greeting) const {
   const auto is_ally = [&](NodeId node) {
     return node == context_.config.id || (node != peer && is_open(node));
@@ -223,7 +226,7 @@ bool PeerGate::is_credible(NodeId peer, const Greeting& greeting) const {
          known->boot.id == greeting.witnessed.front().boot.id;
 }
 
-// The refusing peer may have joined after this folder was copied, so config.nodes may lack it.
+// Also awaits the refusing peer: config.nodes lacks it if it joined after this folder was copied.
 NodeId PeerGate::first_awaited() const {
   for (const NodeId node : context_.config.nodes)
     if (node != context_.config.id && !has_admitted(node)) return node;

@@ -29,7 +29,7 @@ bool is_well_formed(GroupId group, const raft::Message& message) {
 }  // namespace
 
 void RaftTransport::send(std::vector<Outgoing> messages) {
-  // A batch of this size is sent, and a new one begins.
+  // Once a batch reaches this size, it is sent and a new one begins.
   const std::size_t batch_bytes_max = 2 * context_.config.rpc.batch_bytes;
   std::map<NodeId, ByteWriter> batches;
   for (Outgoing& each : messages) {
@@ -93,7 +93,8 @@ void RaftTransport::receive(NodeId from, const std::string& batch) {
   context_.work.set();
 }
 
-// Is this node asked for its vote in a region that it has never held? Regions that it has left are
+// Is this a request for a pre-vote in a region that this node has never held? The answer
+// no_such_group then makes the sender send a snapshot. Regions that this node has left are
 // excluded, because two removed replicas could otherwise recreate each other forever.
 bool RaftTransport::lacks_replica_to_vote(GroupId group, const raft::Message& message) const {
   return message.type == raft::MessageType::pre_vote && !context_.groups.left().contains(group);

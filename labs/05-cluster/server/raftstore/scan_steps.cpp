@@ -75,8 +75,8 @@ std::optional<KeyRange> narrow_scan(const NodeStore& store, mvcc::Scan& scan, st
     else
       scan.end = rest->begin = *cut;
   }
-  // has_failed() reports a read error, which stops the node. Its result can be ignored here,
-  // because the scan is correct wherever its range was cut.
+  // Called for its side effect: after a read error, has_failed() stops the node. Its result can be
+  // ignored here, because the scan is correct wherever its range was cut.
   static_cast<void>(store.has_failed(*view));
   return rest;
 }
@@ -112,7 +112,8 @@ Task<Reply> ScanSteps::answer(AskRegion question, Ask ask) {
 
 void ScanSteps::remember(const ScanId& id, const KeyRange& unread) {
   constexpr std::size_t scans_max = 256;
-  // A scan at `newest` has no fixed snapshot, so the range that it has passed may get new rows.
+  // A scan at `newest` has no fixed snapshot: a range that it found empty may get rows later. So
+  // its progress must not be remembered.
   if (id.first == mvcc::newest) return;
   if (unread_.size() == scans_max && !unread_.contains(id)) unread_.erase(unread_.begin());
   unread_[id] = unread;

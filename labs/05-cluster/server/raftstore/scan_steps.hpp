@@ -43,7 +43,8 @@ class ScanSteps {
   Task<Reply> answer(AskRegion question, Ask ask);  // REQUIRES: its request is a Scan
 
  private:
-  // The timestamp and the encoded scan, so the oldest scan sorts first.
+  // Identifies a scan by its timestamp and its encoded request. The timestamp comes first, so that
+  // the oldest scan sorts first and is evicted first.
   using ScanId = std::pair<mvcc::Timestamp, std::string>;
 
   void remember(const ScanId& id, const KeyRange& unread);

@@ -42,7 +42,8 @@ void SnapshotSender::send(GroupId group, NodeId to, raft::Message message) {
   context_.executor.spawn(transfer(target, std::move(message))).detach();
 }
 
-// A group keeps its place for as long as it asks again within an election timeout.
+// Queues the group for a transfer to the target node, and returns true iff the group is first in
+// that queue. A group loses its place if it does not ask again within an election timeout.
 bool SnapshotSender::is_first_in_line(Target target) {
   const auto [group, to] = target;
   const Time now = context_.driver.now();

@@ -72,7 +72,8 @@ void Splitter::forget(GroupId group) {
 
 void Splitter::create_child(ReplicaNote child, bool is_leader) {
   const GroupId group = child.region.group;
-  // The child arrived by a snapshot before this split was applied, and has left the node again.
+  // This node got the child by a snapshot before it applied this split, and has been removed from
+  // the child since. So do not recreate the child, and only delete its rows.
   if (context_.groups.left().count(group) > 0) {
     context_.flusher.ingest(deletion_of(child.region.keys), {}, {});
     return;
@@ -92,8 +93,8 @@ Task<void> Splitter::campaign(GroupId group) {
   const NodeConfig& config = context_.config;
   co_await sleep_for(config.tick * (config.heartbeat_ticks + 1));
   raft::Node* const node = context_.groups.find(group);
-  // A group with entries beyond index 1 has had a leader. This forced election could break that
-  // leader's lease (3i).
+  // Do not campaign if the child has a leader, or has had one (its log goes beyond index 1). A
+  // forced election could break that leader's lease (3i).
   if (node == nullptr || node->glance().leader != raft::no_node ||
       node->glance().last.index > raft::Index{1})
     co_return;

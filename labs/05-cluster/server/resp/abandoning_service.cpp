@@ -70,7 +70,8 @@ Task<AbandoningService::Answered> AbandoningService::call(mvcc::Request request)
   return cluster_.call(std::move(request));
 }
 
-// Calls gives_up() after the answer too, because this may be the command's last request.
+// Fetches a timestamp, unless the command is given up. It calls gives_up() again after the answer,
+// so that a long wait marks the command as abandoned even if the command sends no more requests.
 Task<AbandoningService::Stamped> AbandoningService::timestamp_for(
     std::shared_ptr<Abandonment> abandonment) {
   const Time asked = co_await time_now();

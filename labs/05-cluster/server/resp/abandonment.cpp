@@ -17,8 +17,9 @@ void Abandonment::on_wait(Time::duration time) {
   if (time > wait_max) step_.is_overdue = true;
 }
 
-// Counts the time from `since` to the latest outage as waiting. An outage is recorded only after a
-// second of silence, so a command that began before the outage has waited all that time.
+// An outage is a moment at which a Raft group was waiting for unreachable voters. The time from
+// `since` to the latest outage counts as waiting. An outage is recorded only after a second of
+// silence, so a command that began before the outage has waited all that time.
 void Abandonment::on_pending(Time since) {
   if (health_ != nullptr) on_wait(health_->last_outage() - since);
 }

@@ -66,8 +66,9 @@ Task<void> Batch::run_commands(DataScope& scope, Borrowed rest, Stop& stop) {
     const bool reads = needs_values(*command.row, command.words);
     const bool is_misplaced =
         reads && written < command.keys.size() && (is_at_commit || written > 0);
-    // A command on one key may still try to run. If it writes that key, it counts as happening at
-    // the commit. If it does not, it has had no effect, and its reply is dropped below.
+    // A misplaced command must happen at the commit, but reads a key that the batch has not
+    // written. It waits for the next batch, unless it may write its only key. Such a command runs
+    // now. If it then writes nothing, it has had no effect, and its reply is dropped below.
     if (is_misplaced && !(command.row->writes && command.keys.size() == 1)) co_return;
     const auto is_missing = [this](std::string_view key) { return is_unread(key); };
     while (reads && std::ranges::any_of(command.keys, is_missing)) {

@@ -49,7 +49,8 @@ Batcher::~Batcher() = default;
 
 Task<void> Batcher::run_shared(SharedSubmission shared) {
   const Time now = co_await time_now();
-  // This pointer is used after the borrow ends. That is safe, because a Batch never touches `done`.
+  // The pointer `done` is used after the borrow below has ended, when a Batch may have borrowed the
+  // submission. That is safe, because a Batch never touches this field.
   cluster::Signal* done = nullptr;
   {
     const auto submission = shared.borrow_mut();
@@ -272,7 +273,7 @@ void Batcher::wait_for_key(Round& round, const SharedSubmission& shared, Submiss
   if (!submission.contended_since)
     submission.contended_since = lane == round.lane ? submission.arrived : round.now;
   if (submission.contended_keys.insert(key).second && submission.contended_keys.size() > 1)
-    submission.contended_since = round.now;  // a newly contended key counts as progress
+    submission.contended_since = round.now;  // a conflict on a new key restarts the timeout
   if (round.now - *submission.contended_since >= context_.options.patience) {
     submission.replies.push_back(last_error);
     submission.done.set();

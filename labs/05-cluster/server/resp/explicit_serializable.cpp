@@ -28,7 +28,8 @@ class ReadSetWatch final : public mvcc::Service {
     const auto* const scan = std::get_if<mvcc::Scan>(&request);
     if (scan != nullptr && scan->since) return validate(std::move(request));
     if (get == nullptr && scan == nullptr) return service_.call(std::move(request));
-    // A scan's page may end at any key, so reserve memory for two keys of the largest size.
+    // Reserve memory for the two bounds of the range that is read. A scan's page may end at any
+    // key, so assume the largest key size for a scan.
     const std::size_t bytes = get != nullptr ? 2 * get->key.size() : 2 * key_bytes_max;
     if (reads_ == validated_reads_max)
       return refuse("a serializable transaction makes at most " +
@@ -39,7 +40,8 @@ class ReadSetWatch final : public mvcc::Service {
     return service_.call(std::move(request));
   }
 
-  // The row of a key that has changed since it was read, or whose writer may have been committing.
+  // The row of a key that failed the validation at COMMIT. Either the key has changed since it was
+  // read, or another transaction holds a lock on it (`blocker`) and may be about to change it.
   [[nodiscard]] const std::optional<mvcc::Scan::Row>& stale() const { return stale_; }
 
  private:

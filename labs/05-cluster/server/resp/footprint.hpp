@@ -53,7 +53,7 @@ class Footprint {
   [[nodiscard]] Refusal keep_commands() const;
   [[nodiscard]] Refusal add_writes(const Writes& writes);
   [[nodiscard]] Refusal add_reply(std::size_t bytes);
-  Task<bool> wait_for_reply(std::size_t bytes);  // makes room for a later add_reply
+  Task<bool> wait_for_reply(std::size_t bytes);  // waits until add_reply(bytes) has room
   void end_command(std::size_t queued_bytes);
   void clear_writes();
   void clear_reply();

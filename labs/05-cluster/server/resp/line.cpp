@@ -59,7 +59,7 @@ std::size_t Line::backlog() {
 std::string_view Line::hear_backlog(std::size_t bytes) {
   if (tls_ || is_discarding_ || (spool_ && spool_->size() > 0)) return {};
   large_room_.resize(bytes);
-  asio::error_code ignored;  // the next hear() gets the same error
+  asio::error_code ignored;  // a read error shows up again in the next hear()
   return std::string_view(large_room_)
       .substr(0, socket_.read_some(asio::buffer(large_room_), ignored));
 }
@@ -174,7 +174,7 @@ Task<void> Line::end() {
 }
 
 // Reads into `room`, and returns the number of bytes. `part` identifies the handshake or command
-// that the client has begun to send; each has its own deadline. 0 means that the client is idle,
+// that the client has begun to send; each has its own deadline. If `part` is 0, the client is idle,
 // and there is no deadline.
 Task<std::optional<std::size_t>> Line::read(std::uint64_t part, asio::mutable_buffer room) {
   if (is_discarding_ || (spool_ && spool_->size() > 0)) co_return co_await read_spool(room);

@@ -113,7 +113,8 @@ Task<Pipeline::Replies> Pipeline::run_alone() {
   ParsedCommand command = pop(queue_.borrow_mut());
   const bool reads = command.row != nullptr;
   Words words = std::move(command.words);
-  // The session reserves the command's bytes first, so that no waiting client can take them.
+  // Move the command's memory reservation from this pipeline to the session. The session reserves
+  // before the pipeline releases, so that no waiting client can take the memory in between.
   session_.take_over(words);
   share_.resize(bytes_);
   Replies replies;

@@ -32,8 +32,8 @@ Task<void> RetryLocks::acquire(const std::set<std::string>& keys, Time deadline)
   for (bool is_done = false; !is_done;) is_done = co_await lock_in_order(order, deadline);
 }
 
-// Returns false after a deadlock. The key that caused it moves to the front, so that the next try
-// locks it first, as the other transaction did.
+// Locks the keys in the given order, and returns false after a deadlock. The key that caused the
+// deadlock moves to the front, so that the next try locks it first, as the other transaction did.
 Task<bool> RetryLocks::lock_in_order(std::vector<std::string>& keys, Time deadline) {
   auto [sender, receiver] = oneshot<bool>();
   lifeline_.emplace(std::move(sender));

@@ -34,7 +34,8 @@ Task<ScanPlace> find_scan_place(DataScope& scope, std::uint64_t cursor) {
   co_return place;
 }
 
-// COUNT is a hint, as in Redis: a reply also ends when its keys have taken enough bytes or time.
+// Runs one SCAN from the key `place`. COUNT is only a hint, as in Redis: the reply ends earlier if
+// the keys visited are too large in total, or too costly to match against the pattern.
 Task<DataReply> scan_from(DataScope& scope, std::string place, const detail::ScanWords& options) {
   mvcc::Range range(std::move(place));
   std::vector<std::string> keys;

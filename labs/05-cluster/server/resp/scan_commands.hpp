@@ -27,8 +27,8 @@ inline constexpr std::size_t match_steps_max = 16 << 20;  // a pattern must not 
 
 using ScanPage = Result<std::vector<mvcc::Pair>, mvcc::Unreachable>;
 
-// Reads one page. It resets the command's count of scanned bytes, so the caller has to limit the
-// total size of its pages.
+// Reads one page. It resets the count for the limit on the bytes that one command may scan. That
+// limit then applies to each page alone, so the caller has to limit the total size of its pages.
 Task<ScanPage> read_scan_page(DataScope& scope, const mvcc::Range& range, bool is_keys_only);
 
 // Like matches(), except for the empty key: in Redis it matches "*", but not "**".

@@ -124,9 +124,9 @@ Task<bool> Server::converse(Line& line, Drain::Member& member) {
   co_return is_closing_;
 }
 
-// Reserves memory for the command that has partly arrived. A client waits for memory only if little
-// of its command has arrived, so half-read commands never wait for each other. Returns false iff
-// the connection cannot go on.
+// Reserves memory for the command that has partly arrived. A client may wait for memory only while
+// it holds little. Otherwise clients with large, half-read commands could block each other. Returns
+// false iff the connection cannot go on.
 Task<bool> Server::reserve_input(Connection& client) {
   const std::size_t wanted = client.parser.bytes_held();
   if (client.input.try_resize(wanted)) co_return true;

@@ -112,7 +112,8 @@ std::string Session::reject(const Words& words, const std::string& sentence) {
 
 // Returns an error reply. Inside MULTI the later EXEC will fail, so the queue is freed now.
 std::string Session::refuse(const std::string& sentence) {
-  // The server has skipped this command unread, so it may have been a write.
+  // TRYAGAIN means that the server has skipped the command without reading it. The command may have
+  // been a write, so the open transaction must fail.
   if (explicit_.is_open() && sentence.starts_with("TRYAGAIN"))
     return explicit_.fail(error(sentence));
   if (queue_) {

@@ -129,8 +129,9 @@ Task<std::string> Session::get(const std::string& key) {
   }
 }
 
-// Reads at a fresh timestamp, so any write that the GET misses commits after everything that
-// finished before the GET began. A full Transaction is needed only to resolve a lock on the key.
+// Runs a GET as one read. Its timestamp is fresh, which preserves real-time order: if the GET
+// misses a write, that write commits after everything that finished before the GET began. A full
+// Transaction is needed only to resolve a lock on the key.
 Task<DataReply> Session::get_once(const std::string& key) {
   register_transaction();
   const auto now = co_await service_.timestamp();

@@ -65,8 +65,8 @@ Task<std::string> run_snapshot(const Words& words, ClusterCommands& commands, Fo
   if (holds) co_return simple("OK");
   if (words[3].size() > key_bytes_max + 1) co_return error(detail::too_long("key", key_bytes_max));
 
-  // A read at a future timestamp would push all later commits past that timestamp, and readers
-  // would not see those commits.
+  // Refuse a timestamp in the future. A read at it would push all later commits past that
+  // timestamp, and readers at the current time would not see those commits.
   const auto now = co_await service.timestamp();
   if (!now.has_value()) co_return unreachable_reply(commands, now.error());
   if (at > now.value()) co_return error("ERR this timestamp is in the future: use SNAPSHOT OPEN");

@@ -66,9 +66,9 @@ Task<Result<bool, mvcc::Unreachable>> WatchedService::has_changed(mvcc::Transact
   co_return watch_.has_failed_ || now >= watch_.deadline_;
 }
 
-// Looks for a commit to the key between `since` and the transaction's start. If it meets a lock,
-// the transaction reads the key. A lock that remains after that read can only commit after the
-// start, so it is skipped.
+// Looks for a commit to the key between `since` and the transaction's start. If the key is locked,
+// the transaction first reads the key. The owner of a lock that remains after that read can only
+// commit after the transaction's start, so the search then skips that lock.
 Task<Result<bool, mvcc::Unreachable>> WatchedService::has_changed(mvcc::Transaction& transaction,
                                                                   const std::string& key,
                                                                   mvcc::Timestamp since) {

@@ -238,8 +238,8 @@ TEST_CASE("5a.32 In any sequence, each call and each question ends once, and in 
   std::vector operations = {&Draw::ask,     &Draw::question, &Draw::poll,        &Draw::reply,
                             &Draw::drop,    &Draw::cancel,   &Draw::burst,       &Draw::message,
                             &Draw::garbage, &Draw::wait,     &Draw::set_handler, &Draw::close};
-  // Long sequences begin by repeating the first operation. The swap makes that an outgoing call in
-  // the first round, and an incoming request in the second.
+  // check_sequences() begins its long sequences by repeating operations[0]. Because of the swap,
+  // that is an outgoing call in the first round, and an incoming request in the second.
   for (int round = 0; round < 2; ++round) {
     check_sequences(operations, 6000, Shrink::numbers);
     if (broken_rules() > 0) return;

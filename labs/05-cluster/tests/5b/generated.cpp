@@ -33,7 +33,8 @@ struct Situation {
   }
 };
 
-// Excluded combinations: divide() takes no epoch, and the test gives no key for a write.
+// Measures which operations the test runs in which kinds of state. The pairs cannot occur: divide()
+// takes no epoch, and the test gives no key for a write.
 static const Reach reach("5b",
                          {"divide", "apply a split", "apply a write", "request no key",
                           "request one key", "request a range", "request without an end"},

@@ -110,7 +110,8 @@ struct GroupInLog {
   }
 };
 
-// Only a group that has entries can replace entries, or take a snapshot before its last entry.
+// The pairs of an operation and a state that cannot occur, for measuring coverage: a group without
+// entries can neither replace entries nor take a snapshot before its last entry.
 static Reach::Pairs pairs_that_need_entries() {
   Reach::Pairs pairs;
   for (const char* const operation :
@@ -225,7 +226,8 @@ struct LogGenerator {
     next_recovery = 0;
   }
 
-  // Records a query for coverage. A query concerns every group, including one without records.
+  // Counts a query in the coverage measurement. A query concerns every group, even one without
+  // records, so it is counted once for each of the first three groups.
   void count_query(const char* query) const {
     for (std::size_t n = 0; n < std::min<std::size_t>(groups_max, 3); ++n)
       count(query, GroupId{ids[n] - 1});

@@ -167,8 +167,8 @@ struct GroupState {
   }
 };
 
-// The operations from "must_sync" to "nothing" each mean a call of take() that finds the named
-// field in the group's next Ready.
+// Measures which operations the test runs in which kinds of state. Each name from "must_sync" on is
+// a call of take() that finds this field set in the group's next Ready ("nothing": no field).
 static const Reach reach("5c turns", {"synced", "synced for an earlier turn", "synced again",
                                       "take without the group", "take with the group", "must_sync",
                                       "snapshot", "is_install", "append", "hard_state", "committed",
@@ -206,8 +206,8 @@ struct TurnGenerator {
     group.readys.push_back({ready});
   }
 
-  // A replica is removed and recreated. "Nothing stays of a Ready that was released", so the new
-  // node must get the calls of persisted(), and its Readys are numbered from 1 again.
+  // Simulates a replica that is removed and recreated. The contract says "Nothing stays of a Ready
+  // that was released". So persisted() must go to the new node, whose Readys are numbered from 1.
   void replace_node(GroupId id) {
     const auto found = model.groups.find(id);
     if (found == model.groups.end() || found->second.is_waiting()) return;

@@ -75,7 +75,8 @@ static const Reach map_reach("5d map", {"report", "forget", "find", "find_before
 static const Reach report_reach("5d reports", {"report a leader", "report no leader"});
 
 struct MapModel {
-  static constexpr std::size_t second_group = 1000;  // offset in `ids` of a border's second group
+  // Two groups may begin at borders[i]. Their ids are ids[i] and ids[i + second_group].
+  static constexpr std::size_t second_group = 1000;
 
   RegionMap map;
   std::vector<Route> routes;
@@ -150,7 +151,8 @@ struct MapModel {
     routes.insert(std::ranges::partition_point(routes, is_before), route);
   }
 
-  // The group may be in the map, or have been replaced, or never have been reported.
+  // Makes the map forget a random group. That group may be in the map, may have been replaced by
+  // another group, or may never have been reported.
   void forget(Dice& dice) {
     const std::size_t begin = draw_border(dice);
     const GroupId group{ids[begin + second_group * dice.below(2)]};

@@ -11,7 +11,8 @@ using namespace patina::cluster;
 using namespace testkit;
 using patina::mvcc::make_timestamp;
 
-// Only a leader hands out timestamps and proposes a new end.
+// Measures which operations the test runs in which kinds of state. The two pairs cannot occur,
+// because only a leader hands out timestamps and proposes a new end.
 static const Reach reach("5d window", {"lead", "applied", "take", "next_end", "end"},
                          {{"take", "has never led"}, {"next_end", "has never led"}});
 

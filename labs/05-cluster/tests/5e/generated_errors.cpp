@@ -152,7 +152,8 @@ struct AskedRange {
   }
 };
 
-// The first seven operations are the names of the values of Trouble::Kind.
+// Measures which operations the test runs in which kinds of state. The first seven operations are
+// region errors, one for each value of Trouble::Kind.
 static const Reach reach("5e troubles",
                          {"not leader", "epoch changed", "unknown region", "not ready",
                           "overloaded", "lost", "failed", "not leader, without a name",

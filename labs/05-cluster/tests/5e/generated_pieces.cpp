@@ -101,7 +101,8 @@ struct KeysInMap {
   }
 };
 
-// A request with one key has no later key, and no second region.
+// The pairs of a request and a state that cannot occur, for measuring coverage: these requests have
+// one key, and these states need several.
 static Reach::Pairs pairs_that_need_two_keys() {
   Reach::Pairs pairs;
   for (const char* const request : {"Get", "CheckStatus", "Heartbeat"})
@@ -116,7 +117,7 @@ static const Reach divide_reach("5e divide",
                                  "Heartbeat"},
                                 pairs_that_need_two_keys());
 
-// The answers of the pieces. A piece objects if its answer is not the plain success.
+// The pieces' answers, for measuring coverage. A piece "objects" if it does not simply succeed.
 template <class Reply>
 struct PieceAnswers {
   const std::vector<Reply>& pieces;
@@ -136,8 +137,9 @@ struct PieceAnswers {
   }
 };
 
-// The answer of a Resolve has no fields, so it never objects. Get, CheckStatus and Heartbeat are
-// not listed: they are never divided, and request() tests join on their single answers.
+// Measures the coverage of join(). A Resolve never objects, because its answer has no fields. Get,
+// CheckStatus and Heartbeat are not listed, because they are never divided. For them, request()
+// checks that join() leaves a single answer unchanged.
 static const Reach join_reach("5e join", {"Prewrite", "Commit", "Rollback", "Resolve"},
                               {{"Resolve", "only the first objects"},
                                {"Resolve", "only an inner one objects"},

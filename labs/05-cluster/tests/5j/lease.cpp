@@ -25,7 +25,7 @@ class Reader {
   Reader& operator=(const Reader&) = delete;
   ~Reader() { stage.pass(1s); }  // waits until all rounds have ended
 
-  // Begins a read, and does not wait for its end.
+  // Begins a read without waiting for its end. The result says whether the read used the lease.
   std::string read() {
     const int before = office.rounds;
     stage.executor.spawn(lease.still_leads(office)).detach();

@@ -147,7 +147,7 @@ TEST_CASE("The reply to a client that has left is true, whenever an outage begin
         const auto& gone = cluster.begin(cluster.distant, script, 0s);
         run.world().run_for(moment);
         for (const NodeId id : cluster.nearby) run.world().cut(actor(id), actor(cluster.distant));
-        cluster.run_for(12s);  // longer than a request waits for its answer
+        cluster.run_for(12s);  // longer than the timeout of a request
         run.world().heal();
         const std::string reply = cluster.last_reply(gone);
         const int times = cluster.count("a") - before;

@@ -20,8 +20,8 @@ void write_through(FaultyCluster& cluster, NodeId id, int times = 1) {
     cluster.finish(id, [&](Host& host) { return write_everything(cluster, host); });
 }
 
-// Node 3 misses a commit, node 1 goes down, and node 2 comes back with `copy`. If 2 and 3 elected a
-// leader, the commit would be lost.
+// Node 3 misses a commit, node 1 goes down, and node 2 restarts on `copy`, an older copy of its
+// data folder. Neither 2 nor 3 has the commit now, so it would be lost if they elected a leader.
 void meet_stale_peer(FaultyCluster& cluster, const FolderCopy& copy) {
   cluster.world().isolate(actor(node_three));
   write_through(cluster, node_one);
@@ -110,7 +110,8 @@ TEST_CASE("Damaged rows are repaired from the other replicas") {
 }
 
 TEST_CASE("A snapshot whose install outlasts its RPC still takes effect") {
-  // A snapshot is one page here, so the first or the second background job is its install.
+  // With these options a snapshot fits into one page. The receiver then installs it in its first or
+  // its second background job, so the test stalls each of the two in turn.
   const auto one_page = [](NodeConfig& config) {
     config.rpc.batch_rows = 2048;
     config.memory.log_bytes = 0;
@@ -143,7 +144,7 @@ TEST_CASE("A far node that has missed many splits gets the snapshot of their par
     write_through(cluster, node_one);  // a flush compacts the logs
     cluster.run_for(2s);
     run.world().heal();
-    sim::NetworkOptions far;  // without jitter, so that it keeps the order as TCP does
+    sim::NetworkOptions far;  // no jitter, so that messages stay in order, as with TCP
     far.delay_min = far.delay_max = 100ms;
     for (const NodeId near : {node_one, node_two}) {
       run.world().set_link(actor(near), actor(node_three), far);

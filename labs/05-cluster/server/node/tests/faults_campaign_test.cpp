@@ -122,7 +122,8 @@ class FaultRounds {
     return must_be_refused_ = true;
   }
 
-  // Has some leader received an acknowledgment from the victim for an entry that the copy lacks?
+  // Is there a witness: a leader to which the victim has acknowledged an entry that the copy of its
+  // data folder lacks? `copied` is the victim's status at the time of the copy.
   bool has_witness(const patina::cluster::NodeStatus& copied) const {
     for (const NodeId id : cluster_.members()) {
       if (id == victim_ || cluster_.node(id) == nullptr) continue;
@@ -136,8 +137,8 @@ class FaultRounds {
     return false;
   }
 
-  // A rollback is detected only if a witness is reachable within two election timeouts
-  // (peer_gate.hpp), so the test lets that time pass without faults.
+  // Restarts the victim on an older copy of its data folder. This is detected only if a witness is
+  // reachable within two election timeouts (peer_gate.hpp), so that time passes without faults.
   bool roll_back() {
     const FolderCopy copy = copy_folder(cluster_.host(victim_)->files());
     const patina::cluster::NodeStatus copied = cluster_.node(victim_)->status();
@@ -149,7 +150,8 @@ class FaultRounds {
     return must_be_refused_ = true;
   }
 
-  // A flipped bit in the last record looks like a torn write, so the log seems to be rolled back.
+  // Flips a bit in the victim's log. The cluster may then refuse the victim: damage in the last
+  // record looks like a torn write, so the node drops that record and seems to be rolled back.
   bool flip_log() {
     bool has_flipped = false;
     tamper([&](Directory& files) {
@@ -180,7 +182,8 @@ class FaultRounds {
     return true;
   }
 
-  // The victim falls behind first, so the background jobs that stall are those of a snapshot.
+  // Makes the victim fall behind so that it needs a snapshot, and stalls the background jobs that
+  // handle that snapshot.
   bool stall_lagging() {
     cluster_.calm_since.reset();
     run_.world().isolate(actor(victim_));

@@ -19,8 +19,8 @@ constexpr std::size_t frame_bytes_max = 2 * small_message_bytes;
 // once as rows. So the backlog may exceed that limit.
 constexpr std::size_t backlog_bytes_max = 2 * small_backlog_bytes + 4 * small_message_bytes;
 
-// Records the largest frame that was sent. An observer must outlive the world, so all runs share
-// one.
+// Records the largest frame that was sent. It is global, because an observer must outlive the
+// simulated world that it watches.
 struct LargestFrame final : sim::Observer {
   void before(const sim::Event& event) override {
     if (event.kind != sim::EventKind::send || (*event.payload)->bytes() <= bytes) return;
@@ -63,7 +63,7 @@ FaultyCluster::FaultyCluster(sim::Run& run, std::uint64_t founders, Tune tune,
   tell_payload = tell_node_payload;
   largest_frame.bytes = 0;
   world().watch(largest_frame);
-  // A node greets its peers as it starts, so all actors have to exist first.
+  // Create all nodes, but keep them down: a node that starts greets its peers, which must exist.
   for (std::uint64_t i = 0; i < founders; ++i) world().crash(actor(nodes_.add()));
   for (const NodeId id : nodes_.ids()) machines_[id].peers = nodes_.ids();
   for (std::uint64_t i = 1; i <= (started == 0 ? founders : started); ++i) restart(NodeId{i});
@@ -100,7 +100,8 @@ NodeId FaultyCluster::join() {
   return nodes_.add();
 }
 
-// A leader cannot know that a node died just after its probe, so allow changes for 200 ms more.
+// Crashes the node. The invariants count it as dead only 200 ms later, because a leader that probed
+// it just before the crash may still make a membership change that relies on it.
 void FaultyCluster::lose(NodeId id) {
   world().crash(actor(id));
   run_for(200ms);
@@ -116,7 +117,7 @@ void FaultyCluster::restart(NodeId id, std::function<void(Directory&)> change) {
     world().crash_at_sync(actor(id), 0);
     machine(id).before_start = std::move(change);
   }
-  world().run_for(1ms);  // RPC ids come from the clock, so each start needs its own time
+  world().run_for(1ms);  // RPC ids come from the clock, so two starts must differ in time
   world().restart(actor(id));
   world().run_for(0ms);
 }

@@ -78,7 +78,7 @@ Host::Host(Surroundings& around, Executor& executor, const NodeConfig& config, M
   if (const auto change = std::exchange(machine.before_start, nullptr)) change(around.files);
   patina::storage::SqliteOptions options;
   options.vfs = &vfs_;
-  options.checkpoint_pages = 32;  // so that rows reach rows.db itself
+  options.checkpoint_pages = 32;  // checkpoint early, so rows move from the WAL to rows.db
   options.young_table_from_pages = 12;
   auto rows = patina::cluster::open_rows(config, around.files, "rows.db", options);
   if (!rows.has_value()) {

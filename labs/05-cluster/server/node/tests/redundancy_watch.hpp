@@ -20,8 +20,8 @@ class RedundancyWatch {
  public:
   void check(sim::Run& run, const patina::cluster::NodeStatus& status, std::size_t copies);
 
-  // Nodes that the checks count as dead. Add a node only if it died before every membership change
-  // that check() has not seen yet.
+  // Nodes that the checks count as dead. Call check() on all earlier membership changes before
+  // adding a node: the next check() assumes that the node was dead when the changes were made.
   std::set<NodeId> dead;
 
  private:

@@ -33,7 +33,7 @@ void remove_two_of_five(sim::Run& run, std::size_t replicas, bool has_zones) {
   });
   for (const char* const key : {"c", "h", "p"}) cluster.split(key);
   cluster.finish(NodeId{1}, [&](Host& host) { return write_everything(cluster, host); });
-  cluster.run_for(15s);  // the regions shed their spare replicas
+  cluster.run_for(15s);  // the regions drop replicas beyond the replication factor
   for (const NodeId id : {NodeId{1}, NodeId{5}}) {
     cluster.retire(id);
     cluster.run_until("the node is removed", [&] { return cluster.machine(id).is_removed; });
@@ -43,8 +43,8 @@ void remove_two_of_five(sim::Run& run, std::size_t replicas, bool has_zones) {
   judge(cluster.notes);
 }
 
-// Runs the scenario twice, and the second time the node dies half a second later. Leaders change
-// members once a second, so in one of the runs the node dies shortly before a change.
+// Removes one node while another node dies. Leaders change members once a second, so the scenario
+// runs twice, half a second apart. In one of the runs the node dies shortly before a change.
 void remove_beside_a_death(std::uint64_t nodes) {
   for (const auto wait : {0ms, 500ms})
     sim::simulate([&](sim::Run& run) {

@@ -106,7 +106,7 @@ TEST_CASE("A stopped node delays other clients by 300 ms, or by two election tim
       at.serve_all(is_killed ? kill_bound : sigterm_bound,
                    [&] { is_killed ? at.kill() : at.terminate(); });
       at.cluster.run_for(is_killed ? kill_bound : 0s);
-      idle.send("DBSIZE");  // all its routes are stale
+      idle.send("DBSIZE");  // this client's node has stale routes for the regions
       at.expect(idle, 20, run.world().now(), sigterm_bound);
     });
 }

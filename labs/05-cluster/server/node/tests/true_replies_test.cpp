@@ -40,7 +40,8 @@ struct Outage {
     cluster.world().resume(actor(victim));
   }
 
-  // Each transaction adds 1 to a, and to `other`.
+  // Checks that `reply` matches the effect of a transaction that adds 1 to the keys a and `other`.
+  // Both keys had the value `before`.
   void check_effect(const std::string& reply, const std::string& other, int before) {
     const auto count = [&](const std::string& key) {
       return std::stoi(near.run("INCRBY " + key + " 0").substr(1)) - before;

@@ -130,7 +130,9 @@ TEST_CASE("A copy that has run elsewhere stops, and stops nobody else") {
     const FolderSets sets(cluster);
     for (const NodeId id : {NodeId{2}, NodeId{3}}) start_on(cluster, id, sets.originals.at(id));
     cluster.run_for(3s);
-    // The nodes on original folders greet every 300 ms. The copy answers only until it is refused.
+    // Node 1, on a forked folder, answers greetings only in the short time before it is refused.
+    // The other nodes greet every 300 ms, so start it every 302 ms to try each moment of that
+    // period.
     for (int start = 0; start < 150; ++start) {
       run.world().run_for(2ms);
       start_on(cluster, NodeId{1}, sets.forks.at(NodeId{1}));
@@ -155,14 +157,15 @@ TEST_CASE("One start on empty folders does the true ones no harm") {
 
 TEST_CASE("A cluster serves no node of another one, even if they have never met") {
   sim::simulate([](sim::Run& run) {
-    // With fast failover, the stranger would consider the others dead and send them no requests.
+    // Turn fast failover off. With it, node 1 (the stranger, whose folder is from another cluster)
+    // would consider the others dead and send them no requests.
     FaultyCluster cluster(run, 3, [](NodeConfig& its) { its.patience.fails_over_fast = false; });
     const Folders folders = fill_and_stop(cluster);
     for (const NodeId id : {NodeId{2}, NodeId{3}}) start_on(cluster, id, {});
     cluster.run_for(5s);
     const NodeId leader = cluster.node(NodeId{2})->status().groups.front().raft.leader;
     const NodeId follower{5 - leader.value()};
-    run.world().cut(actor(NodeId{1}), actor(follower));  // so that node 1 is not outnumbered
+    run.world().cut(actor(NodeId{1}), actor(follower));  // so no majority can refuse node 1
     start_on(cluster, NodeId{1}, folders.at(NodeId{1}),
              [](FolderState& state) { state.witnessed.clear(); });
     cluster.run_for(200ms);

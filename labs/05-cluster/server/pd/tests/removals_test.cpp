@@ -47,8 +47,8 @@ TEST_CASE("With zones too, regions remove their spare replicas from different no
   CHECK(nodes == std::vector<std::uint64_t>{2, 3, 4});
 }
 
-// A move would be undone: the new replica would be removed again, because the old one is the
-// leader.
+// Moving such a replica would achieve nothing. After adding the new replica, the planner would have
+// to drop one of the two. It would drop the new one, because the old one is the leader.
 TEST_CASE("A region whose only voter is its leader starts no move") {
   Picture picture = one_voter_too_many();
   for (RegionSeen& region : picture.regions) region.members.voters = {region.leader};

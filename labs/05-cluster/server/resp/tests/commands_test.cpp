@@ -163,7 +163,7 @@ TEST_CASE("Each batchable command reads and writes no more than its row says") {
     world.cluster.on_call = [&](const mvcc::Request& request) {
       if (const auto* const get = std::get_if<mvcc::Get>(&request))
         CHECK((row.reads && std::ranges::count(keys, get->key) == 1));
-      else if (!resp::may_skew(row, words))  // such a command validates its reads, in two phases
+      else if (!resp::may_skew(row, words))  // may_skew: also sends validations and a Commit
         CHECK((row.writes && std::holds_alternative<mvcc::Prewrite>(request)));
       return Failure();
     };
