@@ -28,13 +28,6 @@ file(GLOB sources CONFIGURE_DEPENDS "${PATINA_TESTKIT}/generated/*.cpp")
 add_library(testkit_generated STATIC EXCLUDE_FROM_ALL ${sources})
 target_link_libraries(testkit_generated PUBLIC testkit PRIVATE patina_strict)
 
-# What every test program is linked with (lab_tests.cmake).
-set(PATINA_TEST_LINK "$<TARGET_OBJECTS:testkit_runner>" "$<TARGET_FILE:testkit>")
-if(PATINA_CATCH2_LIBRARY)
-  list(APPEND PATINA_TEST_LINK "${PATINA_CATCH2_LIBRARY}")
-endif()
-file(GENERATE OUTPUT "${CMAKE_BINARY_DIR}/testkit.link" CONTENT "\"$<JOIN:${PATINA_TEST_LINK},\"\n\">\"\n")
-
 # The library with the schedule explorer and its fibers. It is optimised in every mode. It is never built with a
 # sanitizer, because it is not judged code and because its stack switches would confuse the sanitizer. (The explorer
 # itself reports each switch to ASan.) A program that links this library gets the explorer's version of patina/rt. A
