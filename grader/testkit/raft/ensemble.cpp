@@ -94,11 +94,12 @@ void Ensemble::lose(std::uint64_t from, std::uint64_t to) { take(from, to); }
 
 std::uint64_t Ensemble::stabilize(std::uint64_t limit, Solo::Where where) {
   std::uint64_t count = 0;
-  for (; !tray_.empty() && count < limit; ++count) {
-    const Message next = std::move(tray_.front());
-    tray_.erase(tray_.begin());
+  for (; count < tray_.size() && count < limit; ++count) {
+    const Message next = std::move(tray_[count]);
     hand_over(next);
   }
+  // Erasing each message by itself would take quadratic time if the nodes flood each other.
+  tray_.erase(tray_.begin(), tray_.begin() + static_cast<std::ptrdiff_t>(count));
   check(tray_.empty(),
         "nodes stop sending at some point, but after " + std::to_string(limit) +
             " messages they still send",
