@@ -31,19 +31,21 @@ TEST_CASE("2h.17 A select gathers what two threads send, with a buffer and witho
   bool is_in_order = true;
   bool is_one_over = false;
   bool is_other_over = false;
-  while (!is_one_over || !is_other_over) {
-    select(on_recv(receiver,
-                   [&](const Result<int, Disconnected>& m) {
-                     is_one_over = !m;
-                     sum += m.value_or(0);
-                   }),
-           on_recv(other_receiver, [&](const Result<int, Disconnected>& m) {
-             is_other_over = !m;
-             sum += m.value_or(0);
-             is_in_order = is_in_order && (!m || *m == last + 1);
-             last = m.value_or(0);
-           }));
-  }
+  const auto from_one = [&](const Result<int, Disconnected>& m) {
+    is_one_over = !m;
+    sum += m.value_or(0);
+  };
+  const auto from_other = [&](const Result<int, Disconnected>& m) {
+    is_other_over = !m;
+    sum += m.value_or(0);
+    is_in_order = is_in_order && (!m || *m == last + 1);
+    last = m.value_or(0);
+  };
+  while (!is_one_over && !is_other_over)
+    select(on_recv(receiver, from_one), on_recv(other_receiver, from_other));
+  // A disconnected channel is always ready, so a select that still included it would spin.
+  while (!is_one_over) select(on_recv(receiver, from_one));
+  while (!is_other_over) select(on_recv(other_receiver, from_other));
   one.join();
   other.join();
   CHECK(is_in_order);
