@@ -86,7 +86,7 @@ class Finale {
 
   Roster& roster_;
   FinaleOptions options_;
-  std::string deal_;  // identifies this assignment to clusters; part of the nodes' file names
+  std::string deal_;  // names the current division into clusters; part of the nodes' file names
   std::list<Relay> relays_;
   std::map<std::int64_t, Remote> remotes_;
   std::vector<Local> locals_;

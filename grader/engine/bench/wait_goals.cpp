@@ -37,9 +37,9 @@ void add_goals(const std::string& id, const std::vector<double>& seconds, bool i
   goals.insert(goals.end(), {median, max});
 }
 
-// Adds two goals for the time until the next failure is shown: the median, and the worst case. Each
-// task has its own limit, which is a multiple of the time of its preview. The worst case is the
-// task whose time is highest relative to that limit.
+// Adds two goals for the time until the next failure is shown: the median, and the worst case. For
+// the worst case, each task's limit is a multiple of the time that it takes to report a wrong edit
+// (wrong_edit_s, also called the preview). The task with the highest ratio of time to limit counts.
 void add_next_failure_goals(const std::vector<TaskWaits>& tasks, bool is_complete,
                             std::vector<WaitGoal>& goals) {
   std::vector<double> seconds;

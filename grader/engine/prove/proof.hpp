@@ -59,7 +59,7 @@ struct ProveRequest {
   std::vector<Mutant> mutants;
   std::vector<Alternate> alternates;
   bool is_full = false;       // run all tests of the task; for an alternate, with sanitizers too
-  bool counts_seeds = false;  // also run the task's simulated tests, without a sanitizer
+  bool counts_seeds = false;  // count the seeds that simulated tests need to catch each mutant
   int jobs = 0;
   int seeds = 0;  // if > 0, alternates run with this `--seeds` in the plain build
   // For a mutant in this map, only the listed tests and the tests in its note are run.

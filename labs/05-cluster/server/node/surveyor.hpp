@@ -13,8 +13,9 @@
 //                                                    unless `is_trusted`
 //   surveyor.slow_sync_ms()               this node's value of NodeStatus::slow_sync_ms
 //
-// This RPC is not an alternative of the variant Question, because that variant is part of the
-// released interface. The RPC has three forms, and older versions handle it as follows:
+// This RPC is encoded separately, because adding it to the std::variant `Question` would change
+// the released interface. The RPC has three forms, and this version knows all of them. Older
+// versions handle it as follows:
 //   - a node before 0.5.0 refuses it as malformed. If such a node leads a region, it is asked for
 //     its read index (5j) instead;
 //   - 0.5.0 knows only the first form, whose answer lacks the node's replication factor;

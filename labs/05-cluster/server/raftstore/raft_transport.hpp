@@ -13,8 +13,9 @@
 //   transport.silent()               the nodes that have sent none for two election timeouts
 //
 // A batch is a sequence of items. An item is a byte (raft_message or no_such_group), the group, and
-// then the message if there is one. A boot_stamp, the sender's boot id and log position, may come
-// first (peer_gate.hpp). A goodbye is a batch of that one byte: the sender is stopping.
+// then the message if there is one. A batch may begin with the byte `boot_stamp`, followed by the
+// sender's boot id and log position (peer_gate.hpp). A batch that holds only the byte `goodbye`
+// means that the sender is stopping.
 //
 // A node answers no_such_group if it has no replica of the group. A leader then sends it a
 // snapshot. A replica that knows no leader sends one too, with term 0. The reason: a voter that has
