@@ -15,8 +15,8 @@
 //   - a stamp shows that more frames had been synced than recovery has kept; or
 //   - a checkpoint has already copied the last dropped frames into the database file. The kept
 //     frames would then hide newer pages with older ones.
-// One case goes undetected: damage to the last synced transaction, before it is checkpointed, looks
-// like a crash, and that transaction is lost.
+// Damage to the last synced transaction, before it is checkpointed, looks like a crash. Such damage
+// goes undetected, and that transaction is lost.
 // REQUIRES: the connection has read from the file, and has not written.
 // Thread rule: call these only on the thread that uses the connection.
 #pragma once
