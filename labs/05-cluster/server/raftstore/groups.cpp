@@ -186,7 +186,7 @@ void Groups::write_anew(GroupId group) {
   const auto left = left_.find(group);
   if (left != left_.end() && left->second.is_forgotten) return write_vote(group, left->second.vote);
   const auto found = nodes_.find(group);
-  if (found == nodes_.end()) return;  // the group is being removed, so write no new records for it
+  if (found == nodes_.end()) return;  // the group does not run here, so its old records must stay
   const raft::Node& node = *found->second;
   const raft::Status status = node.status();
   const auto snapshot = snapshots_.find(group);

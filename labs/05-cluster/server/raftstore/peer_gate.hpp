@@ -36,8 +36,8 @@
 //     never gets an answer, and the cluster never records its boots;
 //   - a folder that its own cluster has refused exchanges nothing but greetings, even after a
 //     restart, until every other member admits it;
-//   - once a majority has admitted this node, it ignores a refusal from a peer whose boot it has
-//     not admitted itself.
+//   - once a majority has admitted this node, it ignores a refusal from a peer that runs a
+//     different boot from the one witnessed here.
 // If a folder is replaced by an older copy, only a reachable peer that has seen a later state can
 // detect that.
 // Thread rule: the executor's thread.

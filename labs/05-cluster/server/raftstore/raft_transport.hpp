@@ -17,9 +17,10 @@
 // sender's boot id and log position (peer_gate.hpp). A batch that holds only the byte `goodbye`
 // means that the sender is stopping.
 //
-// A node answers no_such_group if it has no replica of the group. A leader then sends it a
-// snapshot. A replica that knows no leader sends one too, with term 0. The reason: a voter that has
-// missed the split that created the region has no replica, and cannot vote until it gets one.
+// A node that has no replica of the group answers no_such_group to AppendEntries, and also to a
+// pre-vote unless it has left that group. A leader then sends it a snapshot. A replica that knows
+// no leader sends one too, with term 0. The reason: a voter that has missed the split that created
+// the region has no replica, and cannot vote until it gets one.
 // Invariants: a message never creates a group; only a snapshot or a split does. A node whose
 // flushes lag drops new entries, which slows down their leaders.
 // Thread rule: the executor's thread.

@@ -14,13 +14,13 @@
 //   co_await it.expire_in_time()   waits until the transaction is too old or the node is stopping,
 //                                  and then ends the transaction. Call it between commands
 //   it.start()                     its start timestamp; 0 unless can_expire()
-//   it.fail(reply)                 fails the transaction, because a BEGIN or a write has failed
-//                                  with this error. Returns `reply`
+//   it.fail(reply)                 fails the transaction, because this error has kept a BEGIN or a
+//                                  write from running. Returns `reply`
 // Destroying it, as the end of a connection does, rolls the transaction back.
 //
-// Invariants: after a BEGIN or a write has failed (see fail()), every data command fails until
-// COMMIT, ROLLBACK or a new BEGIN. The client may have pipelined more commands, and no part of its
-// transaction may commit alone.
+// Invariants: after a BEGIN or a write could not run (UNREACHABLE or TRYAGAIN, for example), every
+// data command fails until COMMIT, ROLLBACK or a new BEGIN. The client may have pipelined more
+// commands, and no part of its transaction may commit alone.
 // Lifetime: everything that Env refers to outlives it.
 // Thread rule: the executor's thread, one command at a time.
 #pragma once

@@ -104,8 +104,8 @@ Task<bool> Line::write_in_time(std::string_view bytes) {
 }
 
 // Moves the client's input into the spool while a write is blocked. It waits 20 ms first, so a
-// client that is reading its replies never needs the spool. Bytes are removed from the socket only
-// once the spool has stored them.
+// client that reads its replies promptly does not need the spool. Bytes are removed from the socket
+// only once the spool has stored them.
 Task<void> Line::spool_input() {
   is_spool_full_ = false;
   if (!spool_) co_return;

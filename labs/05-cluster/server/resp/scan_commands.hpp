@@ -9,7 +9,7 @@
 //                                      for interactive use
 //
 // If a node does not remember a cursor (scan_cursors.hpp), it searches the first cursor_search_keys
-// keys for the key whose hash is that cursor. If there is no such key, the cursor is refused.
+// keys for the key from which the cursor was made. If that key is not there, it refuses the cursor.
 // Invariant: a scan never skips a key that exists throughout, and never returns one twice.
 // REQUIRES: both arguments outlive the task. Thread rule: the executor's thread.
 #pragma once

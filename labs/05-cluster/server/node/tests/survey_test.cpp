@@ -58,7 +58,8 @@ bool is_healthy(FaultyCluster& cluster, NodeId id) {
   return obstacle.empty();
 }
 
-// Waits for a survey that is ready. Also checks that the alert metrics fire iff it is not ready.
+// Waits for a survey that is ready. Whenever all nodes have answered and every group has a leader,
+// it also checks that the alert metrics fire iff the survey is not ready.
 ReplicaSurvey first_ready_survey(FaultyCluster& cluster, NodeId id) {
   for (const sim::Time end = cluster.world().now() + 60s;; cluster.run_for(100ms)) {
     ReplicaSurvey survey = survey_by(cluster, id);
