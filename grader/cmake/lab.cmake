@@ -60,8 +60,8 @@ function(patina_lab_code name id tree base)
     target_link_libraries(${target} ${kind} patina_mode patina_lenient)
   endif()
   # An adapter is a simple replacement for a task's code, such as a Mutex that wraps std::mutex. Only a build with an
-  # overlay knows which tasks the learner has finished. Any other build uses the adapters, so that the server works even
-  # if those tasks are not done.
+  # overlay knows which tasks the learner has finished. Any other build of the learner's code uses the adapters, so that
+  # the server works even if those tasks are not done.
   if(tree STREQUAL "labs" AND EXISTS "${folder}/adapters")
     target_include_directories(${target} ${kind} "${folder}/adapters")
   endif()

@@ -71,7 +71,8 @@ struct Link {
 };
 
 // A timer channel from after(), tick() or never(). The times are chosen so that no tick is ever
-// received exactly one period late. In that case, the contract allows two times for the next tick.
+// received exactly one period late, because the contract does not settle when the tick after such a
+// tick is due.
 struct Clock {
   std::optional<patina::Receiver<patina::Tick>> receiver;
   std::optional<rt::clock::time_point> due;

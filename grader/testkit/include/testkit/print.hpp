@@ -11,8 +11,8 @@
 //   a plain struct                 Route{region: ..., leader: 2}
 //
 // Any other value prints as the name of its type, by cannot_print<T>(). That is not a compile
-// error, because the type may be a learner's. But the CI stage `solution` fails if the tests of the
-// reference solution use cannot_print.
+// error, because the type may be a learner's. But the stage `solution` of ./test fails if the tests
+// of the reference solution use cannot_print.
 // The templates only collect values; the text is put together in print.cpp.
 // Thread rule: pure functions.
 #pragma once

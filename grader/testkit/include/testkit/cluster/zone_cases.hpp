@@ -4,8 +4,8 @@
 // Draws random cases of 5i for check_answers. A case has a region whose nodes are in random zones,
 // and the expected result of each function of 5i.
 //
-// Node ids have gaps, and the ids in one zone are not consecutive. The larger cases also have many
-// nodes, and ids beyond 32 bits. Only goes_first() may have more than one right answer.
+// Node ids have gaps, and the ids in one zone need not be consecutive. The larger cases also have
+// many nodes, and ids beyond 32 bits. Only goes_first() may have more than one right answer.
 // Thread rule: a value type.
 #pragma once
 
