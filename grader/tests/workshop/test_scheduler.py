@@ -150,7 +150,7 @@ def test_an_export_leaves_other_folders_and_files_alone(step, tmp_path):
     (["3a.43"], "./grade show 3a.43"),
     (["2a.my9"], "2a.my9"),
     (["2a.01", "--export", "game"], "takes no test"),
-    *((["2a.01", schedule], "no schedule") for schedule in
+    *((["2a.01", schedule], "not a schedule") for schedule in
       ["abab", "weak; 0x1", "weak; 16x1;", "weak; 0x99999 1x99999;", "weak; 0x1; x", "sim; call 1; seed 1",
        "weak; 0x1;\n", "weak;" + " 0x1" * 20000 + ";"]),
 ], ids=lambda value: str(value)[:30])
