@@ -43,32 +43,35 @@ void Meter::all(const char* operation, const std::function<void()>& call,
   call();
   const auto items = static_cast<std::uint64_t>(size_);
   readings_.push_back({operation, where, blocks_run / items, bytes_touched / items});
+  if (smaller_ != nullptr) compare_last_reading();
 }
 
 // The kill matrix (the record of which tests catch which mutants) stores the text of the last step
 // before a failure. That text must be the same with every compiler, but the measured figures are
 // not. So the figures go into earlier steps, and the last step has none.
+void Meter::compare_last_reading() {
+  const Reading& few = smaller_->readings().at(readings_.size() - 1);
+  const Reading& many = readings_.back();
+  if (many.blocks <= growth_max * few.blocks + slack_blocks &&
+      many.bytes <= growth_max * few.bytes + slack_bytes)
+    return;
+  step(describe(few, smaller_->size()), few.where);
+  step(describe(many, size_), few.where);
+  step(std::string("compare the work of: ") + few.operation, few.where);
+  check(false, "with ten times as many items, the work per item at most triples", few.where);
+  smaller_ = nullptr;
+  ask_rule();  // ends the failed test, whose remaining operations could take many seconds
+}
+
 void check_work(const std::function<void(Meter&)>& scenario, int size, std::source_location where) {
   const NotesPaused paused;
   Meter small(size);
-  Meter large(10 * size);
+  Meter large(10 * size, small);
   for (Meter* meter : {&small, &large}) {
     step("count the work with n = " + std::to_string(meter->size()), where);
     scenario(*meter);
   }
   check(blocks_run > 0, "the test is compiled with -fsanitize-coverage=trace-pc", where);
-  for (std::size_t i = 0; i < small.readings().size(); ++i) {
-    const Meter::Reading& few = small.readings()[i];
-    const Meter::Reading& many = large.readings().at(i);
-    if (many.blocks <= growth_max * few.blocks + slack_blocks &&
-        many.bytes <= growth_max * few.bytes + slack_bytes)
-      continue;
-    step(describe(few, small.size()), few.where);
-    step(describe(many, large.size()), few.where);
-    step(std::string("compare the work of: ") + few.operation, few.where);
-    return check(false, "with ten times as many items, the work per item at most triples",
-                 few.where);
-  }
 }
 
 void interrupt_at_block(std::uint64_t block, const std::function<void()>& call,

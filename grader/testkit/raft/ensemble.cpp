@@ -104,6 +104,8 @@ std::uint64_t Ensemble::stabilize(std::uint64_t limit, Solo::Where where) {
         "nodes stop sending at some point, but after " + std::to_string(limit) +
             " messages they still send",
         where);
+  // ask_rule() ends the failed test. Otherwise each later call would run up to the limit too.
+  if (!tray_.empty()) ask_rule();
   return count;
 }
 

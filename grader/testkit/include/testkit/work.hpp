@@ -35,6 +35,8 @@ class Meter {
   };
 
   explicit Meter(int size) : size_(size) {}
+  // Compares each operation, as soon as it has been measured, with the same operation of `smaller`.
+  Meter(int size, const Meter& smaller) : size_(size), smaller_(&smaller) {}
 
   int size() const { return size_; }
   void each(const char* operation, const std::function<void(int)>& call,
@@ -44,7 +46,10 @@ class Meter {
   const std::vector<Reading>& readings() const { return readings_; }
 
  private:
+  void compare_last_reading();
+
   int size_;
+  const Meter* smaller_ = nullptr;  // null if there is nothing to compare with
   std::vector<Reading> readings_;
 };
 
