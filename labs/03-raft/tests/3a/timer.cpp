@@ -23,12 +23,14 @@ namespace {
 std::vector<std::uint64_t> waits_of(Solo& node, int times) {
   std::vector<std::uint64_t> waits;
   node.become_candidate();
-  for (int i = 0; i < times; ++i) {
+  while (std::ssize(waits) < times) {
     const Term before = node.term();
     std::uint64_t ticks = 0;
     for (; node.term() == before && ticks < 1000; ++ticks) node.tick();
     waits.push_back(ticks);
     node.sent();
+    // If the timer did not fire, the remaining waits would end the same way, so they are not run.
+    if (node.term() == before) waits.resize(static_cast<std::size_t>(times), ticks);
   }
   return waits;
 }

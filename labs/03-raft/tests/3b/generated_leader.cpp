@@ -183,6 +183,13 @@ struct LeaderModel {
     if (fate != 1) deliver(it);
   }
 
+  // Has every follower confirmed the leader's whole log?
+  bool is_replicated() const {
+    return std::ranges::all_of(followers, [&](const auto& each) {
+      return each.second.confirmed == Index{terms.size() - 1};
+    });
+  }
+
   void heal(Dice& dice) {
     if (network.empty() || !dice.one_in(3)) return;
     step("three heartbeats, and all messages arrive");
@@ -191,10 +198,13 @@ struct LeaderModel {
       for (compare(); !network.empty() && --left > 0; compare()) {
         deliver(network.front());
         network.pop_front();
+        // From now on, each message may cause a few more, but not an endless exchange.
+        if (is_replicated()) left = std::min(left, 1000 + 10 * static_cast<int>(network.size()));
       }
     }
     for (const auto& [id, follower] : followers)
       check(follower.terms == terms, "node " + to_string(id) + " has the leader's log");
+    check(network.empty(), "raft.few-messages", "the leader stops sending when the logs are equal");
     if (dice.one_in(2)) compact(dice);
     if (dice.one_in(2)) repeat_answers(dice);
   }

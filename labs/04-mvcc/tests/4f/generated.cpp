@@ -49,5 +49,7 @@ TEST_CASE("4f.32 A store keeps nothing of released keys and written batches", "[
   check_no_growth("write a batch", [&](int i) {
     writes.put(i);
     if (i % 3 == 2) writes.finish_all();
+    // Checked at once, because a batch that grows in each round takes quadratic time.
+    REQUIRE(writes.written.size() <= 3);
   });
 }

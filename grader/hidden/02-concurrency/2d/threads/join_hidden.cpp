@@ -24,11 +24,13 @@ using patina::Pool;
 struct Place {
   mutable patina::rt::atomic<int> here{0};
   mutable patina::rt::atomic<int> left{0};
+  mutable patina::rt::atomic<bool> has_timed_out{false};  // then later callers do not wait again
   PATINA_UNSAFE_SYNC(Place, true);
 
   bool meet(int people) const {
     ++here;
-    return eventually([&] { return here >= people; });
+    if (!eventually([&] { return here >= people || has_timed_out; })) has_timed_out = true;
+    return !has_timed_out;
   }
 };
 

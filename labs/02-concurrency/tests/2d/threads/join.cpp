@@ -27,11 +27,13 @@ struct Place {
   mutable patina::rt::atomic<int> here{0};
   mutable patina::rt::atomic<int> left{0};
   mutable patina::rt::atomic<int> first{0};
+  mutable patina::rt::atomic<bool> has_timed_out{false};  // then later callers do not wait again
   PATINA_UNSAFE_SYNC(Place, true);
 
   bool meet() const {
     ++here;
-    return eventually([this] { return here >= 2; });
+    if (!eventually([this] { return here >= 2 || has_timed_out; })) has_timed_out = true;
+    return !has_timed_out;
   }
 };
 
