@@ -4,9 +4,9 @@
 // Measures how long `watch`, running in a real terminal, takes to redraw its screen after a save.
 //
 // Interface: measure_watch(course, task, copy, grader) times two saves: a wrong edit and a typo.
-// The wrong edit applies the task's first mutant that fails a plain public test (in task 2d, an
-// explorer test). That test is on the screen of `watch` when the edit is saved. The typo is a line
-// that does not compile, inserted where the mutant differs from the solution.
+// `watch` starts on the task's first mutant that fails a plain public test (in task 2d, an explorer
+// test), and shows that test. The wrong edit saves the mutant again, with a new comment. The typo
+// is a line that does not compile, inserted where the mutant differs from the solution.
 //
 // After a save, `watch` runs only the test on screen (the preview), and then the whole task. Each
 // timed save comes one second after a preview, so the time includes cancelling the run of the whole

@@ -76,8 +76,8 @@ BuildResult build_preview(const Course& course, const WantedTest& wanted, TestBu
   options.is_preview = true;
   try {
     options.short_cuts = short_cuts_for(course, task, *wanted.test);
-    // Go on without short cuts. If the cause is a full disk, the build below reports that.
   } catch (const CourseError&) {
+    // Go on without short cuts. If the cause is a full disk, the build below reports that.
   }
   for (const std::string& name : task.files)
     if (const fs::path header = path_in_lab(course, task, name);

@@ -169,8 +169,8 @@ void TestPrograms::conclude(Draft& draft, std::list<Draft>& again) {
       }
     } else if (draft.files.size() == 1) {
       fail(file, draft.program.output);
-      // The link failed. Retry with one program per test file, because some of those may link.
     } else if (drafter_.is_wanted(file)) {
+      // The link failed. Retry with one program per test file, because some of those may link.
       again.push_back(draft);
       again.back().files = {file};
     }

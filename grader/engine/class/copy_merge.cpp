@@ -51,9 +51,9 @@ class CopyMerger {
   }
 
  private:
-  // Did the teacher's own decisions.csv (not the co-teacher's copy) ever hold this text in this
-  // cell? For results from version 0.5.0, the only evidence is the published rows and the backups.
-  // In a backup, a row's decisions follow three other cells: the key, the name and the id.
+  // Has the teacher's own decisions.csv held this text in this cell since the copy was made? For
+  // results from version 0.5.0, the only evidence is the published rows and the backups. In that
+  // version's backups, a row's decisions follow three other cells: the key, the name and the id.
   [[nodiscard]] bool was_ours_before(const std::string& subject, std::size_t column,
                                      const std::string& text) const {
     const std::string name = is_test_id(subject) ? subject : key_mark + subject;

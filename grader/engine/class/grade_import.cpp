@@ -79,8 +79,8 @@ GradeImport grade_import(const ImportPlan& plan, const ClassRows& rows) {
   GradedRows graded;
   const std::string max = maximum_of_column(rows);
   for (const ClassRow* row : rows_by_name(rows)) {
-    // A row that lacks only the points for its written answer is skipped without a message, because
-    // the summary reports the number of such rows separately.
+    // A row that waits only for written points, or for a held decision to be settled, is skipped
+    // without a message, because the summary reports such rows separately.
     if (row->needs_review() && !row->is_provisional()) continue;
     const std::string why = why_not_imported(plan, *row, max);
     if (why.empty())

@@ -14,7 +14,7 @@
 //
 // Invariant: a mutant is named only if the same tests fail, every detail in its row matches, the
 // row records more than just verdicts, and no other row matches.
-// Thread rule: no lock is taken, so two calls at the same time must not write the same files.
+// Thread rule: any thread. Files are only read, never written.
 #pragma once
 
 #include <grader/course/mutants/kill_matrix.hpp>

@@ -6,7 +6,7 @@
 // "tests 1a 3f0c...". Since 0.7.0, further lines list the parts of each digest, and the assigned
 // tasks:
 //
-//   code 1a 77be...           a digest of all source files that the task's tests use
+//   code 1a 77be...           a digest of the test files, their fixtures and their testkit parts
 //   file 1a/box.cpp 09c1...   a digest of one test file
 //   test 1a.01 5 asan         a test's timeout in seconds, and its modes
 //   assigned boxes 1a         the tasks of the assignment "boxes"
