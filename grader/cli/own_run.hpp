@@ -28,7 +28,7 @@ struct OwnRun {
 
   Course course;                   // a copy that also has the learner's own tests
   std::vector<const Test*> tests;  // these point into `course`
-  std::string mistakes;            // one line for each mistake in the learner's test files
+  std::string mistakes;            // one line for each mistake that affects the requested tests
 };
 
 }  // namespace grader

@@ -120,8 +120,8 @@ fs::path pack_work(const Texts& files, const std::string& stamp, const fs::path&
   return packed;
 }
 
-// The learner is judging their own code, so no sandbox is required. On a machine without a sandbox
-// and bsdtar, the folder is judged in place of the archive.
+// The learner is judging their own code, so no sandbox is required. If the machine lacks a working
+// sandbox or lacks bsdtar, the folder is judged in place of the archive.
 int judge_package(Context& context, const Request& request, const fs::path& folder,
                   const fs::path& packed) {
   const Course& course = context.course();

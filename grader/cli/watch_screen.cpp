@@ -63,7 +63,7 @@ void WatchScreen::stand_at(const Task& task) {
 }
 
 // Picks the first test whose last run failed, or the first test if none did. Tests with no saved
-// result are skipped: a test that needs a sanitizer never has one, and would be picked every time.
+// result are skipped, because an ordinary run saves none for a test that needs a sanitizer.
 void WatchScreen::choose_first_test() {
   const auto known = LearnerProgress(course_.root).tests();
   const auto failed = std::ranges::find_if(tests_, [&](const Test* test) {

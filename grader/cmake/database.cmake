@@ -31,7 +31,7 @@ function(patina_database)
 
   # We avoid find_package, because its targets and variables could clash with those of the user's project.
   find_path(PATINA_SQLITE_HEADERS sqlite3.h)
-  find_path(PATINA_ASIO_HEADERS asio/cancellation_signal.hpp)  # since asio 1.22
+  find_path(PATINA_ASIO_HEADERS asio/cancellation_signal.hpp)  # asio 1.18, which is too old, lacks it
   find_path(PATINA_OPENSSL_HEADERS openssl/provider.h)         # since OpenSSL 3
   find_library(PATINA_SQLITE_LIBRARY sqlite3)
   find_library(PATINA_SSL_LIBRARY ssl)

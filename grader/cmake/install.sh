@@ -88,7 +88,7 @@ patina_missing() {  # $1 is a column of packages.txt, and $2 lists the kinds to 
   done
 }
 
-# Any asio from 1.22 on will do, even one that was installed by hand. This header first appeared in 1.22 (given.cmake).
+# An asio that was installed by hand will do. Ubuntu 22.04's asio 1.18 is too old, and lacks this header (lab.cmake).
 patina_finds_asio() {
   printf '#if !__has_include(<asio/cancellation_signal.hpp>)\n#error\n#endif\n' |
     "${CXX:-g++}" -E -x c++ - >/dev/null 2>&1

@@ -19,8 +19,8 @@
 include(given)
 include(lab_tests)
 
-# Detects asio 1.22 or newer by a header that older versions lack. Every build repeats the search, so asio is also found
-# if the user installs it after the first build.
+# Detects asio by a header that Ubuntu 22.04's asio 1.18, which is too old, lacks. Every build repeats the search, so
+# asio is also found if the user installs it after the first build.
 list(TRANSFORM CMAKE_CXX_IMPLICIT_INCLUDE_DIRECTORIES APPEND /asio/cancellation_signal.hpp OUTPUT_VARIABLE places)
 file(GLOB PATINA_ASIO_HEADERS CONFIGURE_DEPENDS ${places})
 find_package(OpenSSL 3 QUIET)

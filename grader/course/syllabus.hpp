@@ -77,7 +77,7 @@ struct Syllabus {
   std::vector<PrivateTest> tests;
   std::set<std::string> without_hints;  // the ids of the tasks whose hints are withheld
   // The next two fields are filled only in the teacher's clone.
-  std::map<std::string, std::string> hidden_files;  // contents of private test files, by path
+  std::map<std::string, std::string> hidden_files;  // private tests and their helpers, by path
   std::set<std::string> without_answers;
 
   // Each of these returns null if there is no match.

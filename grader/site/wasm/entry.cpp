@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The functions that the WebAssembly module exports to the game's page. ../game.py compiles this
+// The function that the WebAssembly module exports to the game's page. ../game.py compiles this
 // file together with the sources of task 3j.
 // Thread rule: one thread.
 #include <patina/base/assert.hpp>
