@@ -57,8 +57,8 @@ int take_home(const Course& course, const std::filesystem::path& clone, bool may
 
 struct LiveOptions {
   std::string program;
-  // The nodes use the Raft features up to this task. If it is empty, the last task that the learner
-  // has implemented is used.
+  // The nodes use the Raft features up to this task, one of 3a to 3e. If it is empty, they use the
+  // features up to the last of these tasks that runs without reaching a stub.
   std::string task;
   std::uint64_t seed = 1;
   int port = live_port;

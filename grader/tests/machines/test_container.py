@@ -207,7 +207,7 @@ def test_a_learners_containers_get_no_linters_of_contributors(root):
 @pytest.mark.parametrize("leader, can_stop", [("", False), ("docker-init", False), ("podman-init", False),
                                               ("tini", False), ("dash", True)])
 def test_ctrl_z_works_only_where_a_shell_can_resume_the_command(tmp_path, leader, can_stop):
-    """A renamed shell imitates an init process. The script ./grade exits at the point where it would start the grader.
+    """A renamed shell imitates an init process. A fake bootstrap.sh ends ./grade before it builds the grader.
     """
     copy_into(tmp_path, "grade")
     write_script(tmp_path / "grader/cmake/bootstrap.sh", "exit 0")

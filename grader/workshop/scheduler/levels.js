@@ -13,7 +13,7 @@ export const puzzles = ["9", "10", "11"];
 export const numbered = ["1", "2", "3", "4", "5", "6", "7", "8", ...puzzles];
 export const lesson = ["a", "b", "a", "b"];
 
-/** Each level's two graphs: first for the buggy program, and then for the fixed program.
+/** Each level's graphs: first for the buggy program, and then for the fixed program. The lesson has only the first.
  * @type {Graph[][]} */
 let graphs = [];
 
