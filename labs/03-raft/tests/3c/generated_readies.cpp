@@ -64,9 +64,9 @@ struct ReadyModel : DrawnState {
     become_leader(*state);
   }
 
-  // The contract of waits_for_disk: all responses and RequestVote must wait for the disk. A
-  // leader's messages wait only while its term is not durable. Pre-votes change nothing, so they
-  // never wait.
+  // The contract of waits_for_disk: responses and RequestVote must wait for the disk. A leader's
+  // messages wait only while its term is not durable. Pre-votes change nothing, so they never wait,
+  // and the responses to them may wait or not.
   void send_message(Dice& dice) {
     using enum MessageType;
     const std::array types = {append_response, vote_response,  pre_vote,

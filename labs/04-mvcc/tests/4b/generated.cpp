@@ -162,8 +162,8 @@ struct Reading {
     return std::find(passes.begin(), passes.end(), key.lock->start) == passes.end();
   }
 
-  // Is the result unspecified for this key? The contract does not say whether a pessimistic lock
-  // blocks any read other than a Get at `newest`.
+  // Is the result unspecified for this key? A pessimistic lock blocks no read before `newest`. At
+  // `newest`, a Get must ignore the lock, and the test does not check Scan or is_in_the_way.
   bool is_open(const KeyHistory& key) const { return is_blocked(key) && is_held(*key.lock); }
 
   void get(std::size_t index) {

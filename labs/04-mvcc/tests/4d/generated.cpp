@@ -184,7 +184,7 @@ static void check_status_on(const DrawnHistory& rows, Dice& dice) {
   CheckStatus asked{key.name, rows.start, {}, draw_now(dice, rows.start, rows.ttl_ms)};
   asked.reader = std::array{Timestamp(), moment, newest, moment}[dice.below(4)];
   asked.is_overdue = dice.one_in(2);
-  asked.is_two_phase = key.is_async;  // keeps the request away from task 4h's check_async
+  asked.is_two_phase = key.is_async;  // otherwise execute() would give this request to task 4h
   if (!DrawnHistory::is_needed(dice)) return;
   step("on these rows, a reader at " + DrawnHistory::show_time(asked.reader) +
        " checks the status at " + DrawnHistory::show_time(asked.now) +

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 5h: tests rules 1 to 3 of placement.hpp, which add, promote and remove a region's replicas. There
-// is a check for each sentence of these rules.
+// 5h: tests rules 1 to 3 of placement.hpp, which add, promote and remove a region's replicas. The
+// tests take these rules one sentence at a time.
 #include <patina/cluster/placement.hpp>
 #include <testkit/catch.hpp>
 #include <testkit/cluster/scene.hpp>
