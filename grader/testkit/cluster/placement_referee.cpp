@@ -29,7 +29,7 @@ const Rulings no_rule{Ruling{}};
 
 // `rule_names` is indexed by the rule's number. `placement_reach` records the test's coverage:
 // which rule has applied to a region in which state. The pairs listed below are left out of that
-// coverage. They cannot occur, because an earlier rule would apply first.
+// coverage. They cannot occur, because of the order and the conditions of the rules.
 const std::vector<std::string_view> rule_names{"no rule", "rule 1", "rule 2", "rule 3",
                                                "rule 4",  "rule 5", "rule 6"};
 const Reach placement_reach("5h", rule_names,
@@ -255,7 +255,7 @@ class Referee {
   std::map<NodeId, Node> nodes_;
   bool may_move_ = true;
   // True if a solution is allowed to postpone moving a replica (rule 6). That is so if some region
-  // is in a joint configuration, or lacks voters but gets no instruction now.
+  // is in a joint configuration, or lacks voters while it has no leader that is well.
   bool may_wait_ = false;
   // How many of the solution's instructions belong to the regions that have been checked so far.
   std::size_t found_count_ = 0;

@@ -190,7 +190,7 @@ void drill_commits(const Layers& layers, std::source_location where) {
     client.executor.block_on(patina::sleep_for(10s));
   };
   // Warm up: bytes_leaked_by() calls `traffic` about 1,000 times. The resulting 10,000 transactions
-  // with a read and 10,000 without one fill any table of bounded size that the layer has.
+  // with a read and 10,000 without one must be enough to fill any table that the layer has.
   bytes_leaked_by(traffic);
   check(bytes_leaked_by(traffic) < 8, "oncall.gain",
         "the layer's memory stops growing within 10,000 transactions", where);

@@ -110,8 +110,8 @@ constexpr std::array<Incident, 3> incidents{{
 }};
 
 // Simulates a day of the shop with several seeds, and returns true iff all runs pass. After a
-// failure it prints the logs and metrics of the last run in this process, because the failure
-// report describes that run.
+// failure it prints the metrics of the last run in this process, because the failure report
+// describes that run. If the test runs without the grader, it prints that run's log too.
 bool simulate_days(const Layers& layers, std::uint64_t seeds, const std::function<Day>& day,
                    std::source_location where) {
   Monitor monitor;

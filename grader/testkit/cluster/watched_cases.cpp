@@ -29,8 +29,8 @@ constexpr std::array bounds{"2.5e-05", "0.001", "0.005", "0.0099", "0.01", "0.09
 constexpr std::array profiled{"parse",     "sort", "encode",    "apply",
                               "sort_keys", "main", "Node::turn"};
 
-// Draws `count` events. The result is not cumulative: each event counts only in the bucket with the
-// lowest bound that it does not exceed.
+// The number of events in each bucket. These numbers are not cumulative: each event counts only in
+// the bucket with the lowest bound that it does not exceed.
 using Events = std::array<std::uint64_t, bounds.size()>;
 
 Events draw_events(Random& random, std::uint64_t count, std::uint64_t weight = 1) {

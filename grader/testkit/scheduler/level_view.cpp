@@ -40,8 +40,8 @@ explore::StepValue labelled(const ValueLabel& label, const std::vector<explore::
 
 }  // namespace
 
-// Reads the code of both threads from the level's source file. The fixed variant is the second
-// struct in the file. If it does not redefine a thread, the first struct's code is used.
+// Reads the code of both threads from the level's source file. The fixed variant is the last struct
+// in the file. If it does not redefine a thread, the code of its base struct is used.
 LevelView::LevelView(const GameLevel& level, std::size_t variant)
     : file_name_(level.file.substr(level.file.rfind('/') + 1)),
       program_(level.programs.at(variant)) {
