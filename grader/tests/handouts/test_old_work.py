@@ -21,9 +21,10 @@ SHORT_TASKS = ["1a", "1b", "1c", "2a", "3a", "4a", "4b", "5b"]
 # The tests of these projects only call checking code in the testkit. Old work is always built with today's testkit, so
 # these projects are judged with today's tests too.
 PROJECTS = ["3k", "5k"]
-# Version 0.2.0 added these tests to catch bugs in the reference of 0.1.0, so that reference fails them. A released
-# reference must pass all of today's other tests.
-KNOWN_BUGS = {"0.1.0": {"2h.23", "2i.13", "5h.24", "5h.27"}}
+# The reference of 0.1.0 broke its own contracts: it repeated a missed tick (2h), lost an item if a comparison threw
+# (2i), and still counted a removed replica (5h). These tests find those bugs, which 0.2.0 fixed. A released reference
+# must pass all of today's other tests.
+KNOWN_BUGS = {"0.1.0": {"2h.23", "2h.29", "2i.13", "2i.19", "5h.24", "5h.27"}}
 FOLDERS_OF_TESTS = [":(glob)labs/*/tests/[0-9][a-z]/**", ":(glob)grader/hidden/*/[0-9][a-z]/**"]
 FOLLOWING = dict(zip(RELEASES.values(), [*list(RELEASES.values())[1:], "HEAD"]))
 
