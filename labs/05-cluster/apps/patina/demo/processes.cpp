@@ -5,8 +5,10 @@
 
 #include <patina/storage/posix.hpp>
 
+#include <cerrno>
 #include <chrono>
 #include <csignal>
+#include <cstddef>
 #include <cstring>
 #include <fstream>
 #include <numeric>
@@ -18,6 +20,7 @@
 #include <netinet/in.h>
 #include <sys/prctl.h>
 #include <sys/socket.h>
+#include <sys/un.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -41,6 +44,22 @@ std::pair<storage::detail::Descriptor, std::uint16_t> free_port(std::uint16_t wa
   socklen_t size = sizeof at;
   ::getsockname(socket.get(), reinterpret_cast<sockaddr*>(&at), &size);
   return {std::move(socket), ntohs(at.sin_port)};
+}
+
+// Reserves a port for as long as the returned socket is open. Returns nothing if another cluster
+// has reserved it. The reservation is a socket name in Linux's abstract namespace (see unix(7)), so
+// it does not keep a node from binding the port, and it disappears when this process ends.
+// If the system refuses such a socket for any other reason, the port is used without a reservation.
+std::optional<storage::detail::Descriptor> reserve(std::uint16_t port) {
+  storage::detail::Descriptor socket(::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0));
+  const std::string name = '\0' + ("patina-port-" + std::to_string(port));
+  sockaddr_un at{};
+  at.sun_family = AF_UNIX;
+  const std::size_t size = offsetof(sockaddr_un, sun_path) + name.copy(at.sun_path, name.size());
+  const auto* address = reinterpret_cast<const sockaddr*>(&at);
+  if (::bind(socket.get(), address, static_cast<socklen_t>(size)) != 0 && errno == EADDRINUSE)
+    return std::nullopt;
+  return socket;
 }
 
 // Signals that end a program. They wait while a child is made: one that came between fork and exec
@@ -121,9 +140,18 @@ void Processes::add_nodes(int count, const std::vector<int>& peers) {
     for (const auto& [port, wanted] :
          {std::pair(&process.port, 7100 + node), std::pair(&process.redis_port, 6380 + node),
           std::pair(&process.http_port, 8180 + node)}) {
-      auto [socket, number] = free_port(static_cast<std::uint16_t>(wanted + port_offset_));
-      held.push_back(std::move(socket));
-      *port = number;
+      // If another cluster has reserved a port, the next try asks for any free port (0).
+      auto next = static_cast<std::uint16_t>(wanted + port_offset_);
+      while (true) {
+        auto [socket, number] = free_port(std::exchange(next, 0));
+        held.push_back(std::move(socket));
+        *port = number;
+        if (number == 0) break;  // the system has no free port to give
+        if (auto reservation = reserve(number)) {
+          reservations_.push_back(std::move(*reservation));
+          break;
+        }
+      }
     }
     nodes_.push_back(process);
   }

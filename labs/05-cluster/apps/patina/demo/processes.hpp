@@ -22,8 +22,11 @@
 //   pid_of(node), data_of(node), last_log_line(node)
 //
 // Invariants: when this process ends, in whatever way, its nodes end too (PR_SET_PDEATHSIG).
+// No two Processes objects on a machine choose the same port, even while their nodes are down.
 // Thread rule: one thread starts and ends nodes; others may ask, but not during add_node().
 #pragma once
+
+#include <patina/storage/posix.hpp>
 
 #include <cstdint>
 #include <map>
@@ -90,6 +93,7 @@ class Processes {
   std::string program_;
   int port_offset_;
   std::vector<Process> nodes_;
+  std::vector<storage::detail::Descriptor> reservations_;  // one for each port of each node
 };
 
 }  // namespace patina::app

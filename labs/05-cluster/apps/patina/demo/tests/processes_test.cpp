@@ -11,6 +11,7 @@
 #include <filesystem>
 #include <fstream>
 #include <iterator>
+#include <set>
 #include <string>
 #include <thread>
 
@@ -80,6 +81,21 @@ TEST_CASE("A node that is added names its peers and itself, and the others' flag
   };
   CHECK(output_of_run(nodes, 3).ends_with("--peers" + peer(2) + peer(3) + " [set]\n"));
   CHECK(output_of_run(nodes, 1).ends_with("--peers" + peer(1) + peer(2) + " []\n"));
+}
+
+// A node does not listen before it has started, or after it was killed. Its ports then look free.
+TEST_CASE("Two clusters get different ports, even while none of their nodes listens") {
+  const ScriptedNode script("true");
+  patina::app::Processes first(script.folder, 3, script.program);
+  patina::app::Processes second(script.folder, 3, script.program);
+  std::set<int> ports;
+  for (patina::app::Processes* nodes : {&first, &second}) {
+    REQUIRE(nodes->add_node({1}) == 4);
+    for (int node = 1; node <= nodes->count(); ++node)
+      ports.insert({nodes->port(node), nodes->redis_port(node), nodes->http_port(node)});
+  }
+  CHECK(ports.size() == 2 * 4 * 3);
+  CHECK_FALSE(ports.contains(0));
 }
 
 TEST_CASE("A node's death by a signal is told once") {
