@@ -14,7 +14,7 @@ if(NOT DEFINED PATINA_MODE AND NOT PATINA_LIBRARY AND CMAKE_CURRENT_SOURCE_DIR S
   include(grader/cmake/by_hand_setup.cmake)  # for a plain `cmake -B build`, without ./grade
 endif()
 
-project(patina VERSION 0.7.0 LANGUAGES CXX)
+project(patina VERSION 0.8.0 LANGUAGES CXX)
 
 if(PATINA_LIBRARY OR NOT PROJECT_IS_TOP_LEVEL)
   include(grader/cmake/library.cmake)

@@ -7,7 +7,7 @@ import pytest
 from sampling import git_lines
 
 RELEASES = {"0.1.0": "1e25337a", "0.2.0": "65f659ff", "0.3.0": "8b667669", "0.4.0": "bbab760e", "0.5.0": "67196f1e",
-            "0.6.0": "907f757d"}
+            "0.6.0": "907f757d", "0.7.0": "a24482d4"}
 LATEST = list(RELEASES)[-1]
 WITH_OWN_TESTS = list(RELEASES)[2:]  # Since 0.3.0, users can write tests on the labs' fixtures.
 
