@@ -7,7 +7,7 @@
 #include "ending.hpp"
 
 #include <patina/base/random.hpp>
-#include <server/resp/client.hpp>
+#include <server/resp/client_transaction.hpp>
 
 #include <algorithm>
 #include <map>
@@ -42,7 +42,8 @@ struct Transfer {
 std::string receipt_of(int client) { return "receipt/" + std::to_string(client); }
 
 // One transaction: read both accounts, write both.
-Moved move_money(Client& bank, const Transfer& transfer) {
+Moved move_money(Client& client, const Transfer& transfer) {
+  resp::ClientTransaction bank(client);
   const auto& [from, to, money, receipt] = transfer;
   const std::optional<Reply> begun = bank.run({"BEGIN"});
   if (!begun || begun->is_error()) return Moved::nothing;
@@ -51,7 +52,7 @@ Moved move_money(Client& bank, const Transfer& transfer) {
   const bool is_known =
       has && gets && has->kind == Reply::Kind::text && gets->kind == Reply::Kind::text;
   if (!is_known || amount(has) < money) {
-    if (bank.is_open()) static_cast<void>(bank.run({"ROLLBACK"}));
+    static_cast<void>(bank.run({"ROLLBACK"}));
     return Moved::nothing;
   }
   static_cast<void>(bank.run({"SET", from, std::to_string(amount(has) - money)}));

@@ -102,6 +102,7 @@ bool Prompt::wait_until_ready() {
 void Prompt::tell(const std::optional<Reply>& reply) {
   if (!reply) return complain("no node answers: start one with start N");
   if (reply->is_error()) {
+    at_->has_error = true;
     const std::size_t blank = reply->text.starts_with("ERR ") ? 4 : 0;
     return complain(reply->text.substr(blank));
   }

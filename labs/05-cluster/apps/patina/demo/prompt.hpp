@@ -49,9 +49,10 @@ class Prompt {
 
   struct Terminal {
     resp::Client client;
-    int connected_to = 0;  // node; 0: none
-    bool is_open = false;  // is there a transaction between begin and commit?
-    bool is_lost = false;  // its node has gone, and the user has not begun anew
+    int connected_to = 0;     // node; 0: none
+    std::string transaction;  // its id, between begin and commit; otherwise empty
+    bool has_error = false;   // a command has failed since begin
+    std::string loss;         // why the user's transaction is gone, until begin or rollback
     Show show = nullptr;
     std::future<Answer> reply;  // valid: of a command that waits for a lock
   };
@@ -62,10 +63,12 @@ class Prompt {
   bool run_command(char terminal, const Words& words, std::string_view text);
   bool run_on_cluster(const Words& words);  // false: it is no such command, as in the next one
 
-  bool run_on_data(Words words, std::string_view text);  // prompt_data.cpp, as the next eight
+  bool run_on_data(Words words, std::string_view text);  // prompt_data.cpp, as the next ten
   bool connect();
   Answer ask(const Words& words);
   bool has_lost_transaction(const std::string& verb);  // true: `verb` is answered by that
+  void begin_transaction(Words words);
+  void end_transaction(const std::string& verb);
   void show_value(const Answer& reply);
   void show_deleted(const Answer& reply);
   void show_keys(const Answer& reply);

@@ -6,13 +6,17 @@
 
 #include <patina/shell/words.hpp>
 #include <server/query/table_text.hpp>
+#include <server/resp/client_transaction.hpp>
 
 #include <chrono>
 #include <string>
+#include <utility>
 
 namespace patina::app {
 
 using resp::Reply;
+
+constexpr std::size_t scanned_keys_max = 100;  // the help text has this number too
 
 // Keeps the current connection if it is open. Otherwise it connects to the next node that is up.
 bool Prompt::connect() {
@@ -36,24 +40,47 @@ std::optional<Reply> Prompt::ask(const Words& words) {
 // commands were meant for that transaction, so they must not run outside it. They are refused until
 // the user types begin or rollback.
 bool Prompt::has_lost_transaction(const std::string& verb) {
-  if (at_->is_open && !at_->client.is_open()) {
-    at_->is_open = false;
-    at_->is_lost = true;
+  if (!at_->transaction.empty() && !at_->client.is_open()) {
+    at_->transaction.clear();
+    at_->loss = "node " + std::to_string(at_->connected_to) + " is down";
   }
-  if (!at_->is_lost) return false;
+  if (at_->loss.empty()) return false;
   if (verb == "begin" || verb == "rollback") {
-    at_->is_lost = false;
+    at_->loss.clear();
     if (verb == "rollback") say("OK");
     return verb == "rollback";
   }
   for (const char* const part : {"get", "put", "del", "scan", "query", "commit"}) {
     if (verb != part) continue;
-    complain("node " + std::to_string(at_->connected_to) +
-             " is down, so your transaction was aborted and wrote nothing. Type begin to "
+    complain(at_->loss +
+             ", so your transaction was aborted and wrote nothing. Type begin to "
              "try again, or rollback to go on without it");
     return true;
   }
   return false;
+}
+
+// After an error the user may begin again at once, without a rollback.
+void Prompt::begin_transaction(Words words) {
+  if (!at_->transaction.empty()) {
+    if (!at_->has_error) return complain("a transaction is open already");
+    static_cast<void>(ask(resp::in_transaction(std::exchange(at_->transaction, {}), {"ROLLBACK"})));
+  }
+  words.insert(words.begin(), "TXN");
+  const Answer reply = ask(words);
+  if (!reply || reply->is_error()) {
+    at_->loss = "begin has failed";
+    return tell(reply);
+  }
+  at_->transaction = reply->text;
+  at_->has_error = false;
+  say("OK");
+}
+
+void Prompt::end_transaction(const std::string& verb) {
+  if (at_->transaction.empty()) return complain("no transaction is open: type begin to start one");
+  send(resp::in_transaction(std::exchange(at_->transaction, {}), {verb}),
+       verb == "commit" ? &Prompt::show_commit : &Prompt::tell);
 }
 
 bool Prompt::run_on_data(Words words, std::string_view text) {
@@ -63,25 +90,30 @@ bool Prompt::run_on_data(Words words, std::string_view text) {
   const auto is = [&](std::string_view name, std::size_t count) {
     return verb == name && words.size() == count;
   };
+  const bool is_alone = at_->transaction.empty();
+  const auto with_id = [&](const Words& command) {
+    return is_alone ? command : resp::in_transaction(at_->transaction, command);
+  };
   if (is("get", 2) || is("get", 4)) {
-    send(words, &Prompt::show_value);
+    send(with_id(words), &Prompt::show_value);
   } else if (is("put", 3)) {
-    send({"SET", words[1], words[2]}, &Prompt::tell);
+    send(with_id({"SET", words[1], words[2]}), &Prompt::tell);
   } else if (is("del", 2)) {
-    send(words, &Prompt::show_deleted);
+    send(with_id(words), &Prompt::show_deleted);
   } else if (verb == "scan" && words.size() <= 3) {
     words.front() = "RANGE";
-    send(words, &Prompt::show_keys);
+    words.resize(3);
+    words.push_back(std::to_string(scanned_keys_max + 1));  // the last one shows that more follow
+    send(with_id(words), &Prompt::show_keys);
+  } else if (verb == "query" && !is_alone) {
+    complain("a query is a transaction of its own: end this one first");
   } else if (verb == "query" && words.size() > 1) {
     text.remove_prefix(text.find(verb) + verb.size());  // as it was typed, with SQL's own quotes
     send({verb, words.size() == 2 ? words[1] : std::string(text)}, &Prompt::show_table);
-  } else if (is("begin", 1) || is("begin", 2)) {
-    const Answer reply = ask(words);
-    if (reply && !reply->is_error()) at_->is_open = true;
-    tell(reply);
+  } else if (verb == "begin") {
+    begin_transaction(words);
   } else if (is("commit", 1) || is("rollback", 1)) {
-    at_->is_open = false;
-    send(words, verb == "commit" ? &Prompt::show_commit : &Prompt::tell);
+    end_transaction(verb);
   } else {
     return false;
   }
@@ -100,8 +132,11 @@ void Prompt::show_deleted(const Answer& reply) {
 
 void Prompt::show_keys(const Answer& reply) {
   if (!reply || reply->is_error()) return tell(reply);
-  for (std::size_t i = 0; i + 1 < reply->list.size(); i += 2)
-    say(shell::quoted(reply->list[i].text) + " = " + shell::quoted(reply->list[i + 1].text));
+  for (std::size_t i = 0; i + 1 < reply->list.size(); i += 2) {
+    const std::string key = shell::quoted(reply->list[i].text);
+    if (i == 2 * scanned_keys_max) return say("(more keys follow: scan from " + key + ")");
+    say(key + " = " + shell::quoted(reply->list[i + 1].text));
+  }
   if (reply->list.empty()) say("(no keys)");
 }
 

@@ -55,7 +55,7 @@ bool Prompt::is_blocked(std::chrono::steady_clock::duration waited) {
   bool is_other_open = false;
   for (const auto& [name, each] : terminals_) {
     if (each.connected_to == node && each.reply.valid() && !has_come(each.reply, 0)) ++waiting;
-    if (&each != at_ && each.is_open) is_other_open = true;
+    if (&each != at_ && !each.transaction.empty()) is_other_open = true;
   }
   if (waiting == 0 || !is_other_open) return false;
   return blocked >= waiting || (is_typed_ && waited > std::chrono::seconds(2));
