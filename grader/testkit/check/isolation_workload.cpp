@@ -43,6 +43,22 @@ void replay_job(const ModeJob& job, IsolationHistory& history) {
   if (job.has_succeeded(commit)) told.commit(last);
 }
 
+// Adds a MULTI to `history`. What it has read is known only from the reply to EXEC.
+void replay_multi(const ModeJob& job, IsolationHistory& history) {
+  const std::size_t exec = job.commands.size() - 1;
+  if (!job.has_succeeded(exec - 1)) return;  // EXEC was never sent
+  Transaction told = history.begin(job.client, job.begins);
+  std::size_t reads = 0;
+  for (const ModeWorkload::Words& words : job.commands) {
+    if (words[0] == "SET") told.put(words[1], std::stoll(words[2]));
+    if (words[0] != "GET" || !job.has_succeeded(exec)) continue;
+    const Value value = job.replies[exec].numbers.at(reads++);
+    told.get(words[1], value == 0 ? std::nullopt : std::optional(value));
+  }
+  if (job.has_failed(exec)) told.abort(job.replies[exec].at);
+  if (job.has_succeeded(exec)) told.commit(job.replies[exec].at);
+}
+
 }  // namespace
 
 bool ModeWorkload::Job::has_failed(std::size_t i) const {
@@ -76,6 +92,14 @@ ModeJob& ModeWorkload::draw(std::uint32_t client, patina::base::Random& random) 
   } else {
     fill_transaction(job, random);
   }
+  return job;
+}
+
+ModeJob& ModeWorkload::draw_multi(std::uint32_t client, patina::base::Random& random) {
+  Job& job = add(Job::Kind::serializable, client);
+  fill_transaction(job, random);
+  job.commands.front() = {"MULTI"};
+  job.commands.back() = {"EXEC"};
   return job;
 }
 
@@ -152,7 +176,11 @@ std::string ModeWorkload::check_transactions(Job::Kind kind, Level level) const 
       }
       job.kind = kind;
     }
-    if (job.kind == kind) replay_job(job, history);
+    if (job.kind != kind) continue;
+    if (job.commands.front().front() == "MULTI")
+      replay_multi(job, history);
+    else
+      replay_job(job, history);
   }
   const std::optional<Violation> violation = check_isolation(history, level);
   return violation ? text_of(*violation) : "";
@@ -234,7 +262,7 @@ std::map<std::string, int> ModeWorkload::counts() const {
       const std::string& name = job.commands[i].front();
       if (job.replies[i].error.starts_with("DEADLOCK")) ++counts["deadlocks told"];
       if (!job.has_succeeded(i)) continue;
-      if (name == "COMMIT") ++counts["commits of " + job.commands.front().back()];
+      if (name == "COMMIT" || name == "EXEC") ++counts["commits of " + job.commands.front().back()];
       if (job.is_pipeline()) ++counts["pipelined " + name + "s"];
       if (name == "MGET") ++counts["snapshots of pipelines"];
     }

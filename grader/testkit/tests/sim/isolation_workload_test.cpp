@@ -61,5 +61,34 @@ TEST_CASE("The workload of all modes accepts a serial store, and finds each bug"
   CHECK_THAT(objection_to(Bug::late_set), Contains("earlier SET"));
 }
 
+// Runs MULTIs in pairs that overlap in time. Under snapshot isolation, the second of a pair reads
+// the same snapshot as the first, unless both write the same key.
+std::string objection_to_multis(bool is_serial) {
+  ModeWorkload workload({"a/", "b/", "c/"});
+  patina::base::Random random(1);
+  std::map<std::string, Value> rows;
+  for (int round = 0; round < 50; ++round) {
+    auto snapshot = rows;
+    for (auto* job : {&workload.draw_multi(1, random), &workload.draw_multi(2, random)}) {
+      const auto conflicts = [&](const ModeWorkload::Words& words) {
+        return words[0] == "SET" && rows[words[1]] != snapshot[words[1]];
+      };
+      if (is_serial || std::ranges::any_of(job->commands, conflicts)) snapshot = rows;
+      ModeWorkload::Reply all;
+      for (const ModeWorkload::Words& words : job->commands) {
+        if (words[0] == "GET") all.numbers.push_back(snapshot[words[1]]);
+        if (words[0] == "SET") rows[words[1]] = std::stoll(words[2]);
+        workload.on_reply(*job, words[0] == "EXEC" ? all : ModeWorkload::Reply{});
+      }
+    }
+  }
+  return workload.objection();
+}
+
+TEST_CASE("The workload finds write skew between two MULTIs") {
+  CHECK(objection_to_multis(true).empty());
+  CHECK_THAT(objection_to_multis(false), Catch::Matchers::Contains("Write skew"));
+}
+
 }  // namespace
 }  // namespace mode_workload

@@ -35,7 +35,7 @@ inline constexpr KindRow kind_table[] = {
     {"gc", "nodes keep old versions for 1 s, and some transactions take longer"},
     {"membership", "a node joins, and a live node leaves"},
     {"real-time", "blind writes overlap, and BEGIN and COMMIT must keep real-time order"},
-    {"modes", "pessimistic and serializable transactions, deadlocks, pipelines, counters"},
+    {"modes", "transactions of each mode, MULTI with reads, deadlocks, pipelines, counters"},
 };
 
 using Kinds = std::set<std::string, std::less<>>;

@@ -5,6 +5,7 @@
 
 #include <patina/base/random.hpp>
 #include <server/client/size_limits.hpp>
+#include <server/resp/client_transaction.hpp>
 #include <server/resp/data_commands.hpp>
 #include <server/resp/footprint.hpp>
 
@@ -128,7 +129,8 @@ bool LargeLoad::is_refused(Answer answer) {
 
 LargeLoad::Answer LargeLoad::transact(const Writes& writes) {
   const std::uint64_t version = ++version_;
-  if (const Answer begun = run({"BEGIN"}); begun != Answer::done) return begun;
+  if (const Answer begun = run({"TXN", "BEGIN"}); begun != Answer::done) return begun;
+  const std::string id = reply_.text;
   resp::Words command = {"MSET"};
   std::size_t bytes = 0;
   for (const auto& write : writes) {
@@ -136,11 +138,11 @@ LargeLoad::Answer LargeLoad::transact(const Writes& writes) {
     command.push_back(value_of(version, write.second));
     bytes += write.second;
     if (bytes < resp::value_bytes_max / 2 && &write != &writes.back()) continue;
-    if (const Answer set = run(command); set != Answer::done) return set;
+    if (const Answer set = run(resp::in_transaction(id, command)); set != Answer::done) return set;
     command.resize(1);
     bytes = 0;
   }
-  const Answer answer = run({"COMMIT"});
+  const Answer answer = run(resp::in_transaction(id, {"COMMIT"}));
   for (const auto& [key, size] : writes) {
     if (answer == Answer::done) ledger_.acknowledge(key, {version, size});
     if (answer == Answer::interrupted) ledger_.allow(key, {version, size});

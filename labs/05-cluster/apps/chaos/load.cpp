@@ -14,6 +14,7 @@ namespace {
 
 using namespace std::chrono_literals;
 using resp::Client;
+using resp::ClientTransaction;
 using resp::Reply;
 using testkit::isolation::IsolationHistory;
 using testkit::isolation::Operation;
@@ -30,29 +31,32 @@ std::string register_name(int page, std::uint64_t number) {
   return list_name(page, number * (lists / registers)) + "/register";
 }
 
-bool read_page(Client& client, int page, TransactionRecord& record) {
+bool read_page(ClientTransaction& transaction, int page, TransactionRecord& record) {
   for (std::uint64_t number = 0; number < lists; ++number)
-    if (!read_key(client, list_name(page, number), Operation::Kind::read, record)) return false;
+    if (!read_key(transaction, list_name(page, number), Operation::Kind::read, record))
+      return false;
   for (std::uint64_t number = 0; number < registers; ++number)
-    if (!read_key(client, register_name(page, number), Operation::Kind::get, record)) return false;
+    if (!read_key(transaction, register_name(page, number), Operation::Kind::get, record))
+      return false;
   return true;
 }
 
-bool is_set(Client& client, const std::string& key, const std::string& text) {
-  const std::optional<Reply> reply = client.run({"SET", key, text});
+bool is_set(ClientTransaction& transaction, const std::string& key, const std::string& text) {
+  const std::optional<Reply> reply = transaction.run({"SET", key, text});
   return reply && !reply->is_error();
 }
 
 // Writes each key's value again. Readers pass a lock that never expires, but writers do not.
 bool rewrite_page(Client& client, const TransactionRecord& reader) {
+  ClientTransaction transaction(client);
   const auto rewrite = [&](const Operation& read) {
     TransactionRecord unused;
-    const auto text = read_key(client, read.key, read.kind, unused);
-    return text && is_set(client, read.key, *text);
+    const auto text = read_key(transaction, read.key, read.kind, unused);
+    return text && is_set(transaction, read.key, *text);
   };
   const std::vector<Operation>& reads = reader.operations;
-  return begin_and(client, [&] { return std::all_of(reads.begin(), reads.end(), rewrite); }) &&
-         outcome_of(client.run({"COMMIT"})) == Outcome::committed;
+  return begin_and(transaction, [&] { return std::all_of(reads.begin(), reads.end(), rewrite); }) &&
+         outcome_of(transaction.run({"COMMIT"})) == Outcome::committed;
 }
 
 // Returns true iff `attempt` succeeded within a minute.
@@ -106,20 +110,21 @@ void Load::work(std::uint32_t client) {
       const std::lock_guard lock(mutex_);
       page = busy_[client] = page_;
     }
+    ClientTransaction transaction(connection);
     TransactionRecord record;
     record.client = client;
     record.begins = tick();
-    const bool is_asked = begin_and(connection, [&] {
+    const bool is_asked = begin_and(transaction, [&] {
       if (shape_.checks_real_time) record.began = tick();
       if (shape_.has_long_readers && client == 1 && random.chance(1, 100))
-        return read_slowly(connection, page, record);
+        return read_slowly(transaction, page, record);
       if (shape_.checks_real_time && random.chance(1, 4))
-        return write_blindly(connection, page, random, record);
-      return add_and_read(connection, page, random, record);
+        return write_blindly(transaction, page, random, record);
+      return add_and_read(transaction, page, random, record);
     });
     if (is_asked) {
       if (shape_.checks_real_time) record.committing = tick();
-      record.outcome = outcome_of(connection.run({"COMMIT"}));
+      record.outcome = outcome_of(transaction.run({"COMMIT"}));
       record.ends = tick();
       keep(page, std::move(record));
     }
@@ -132,14 +137,15 @@ void Load::work(std::uint32_t client) {
   }
 }
 
-bool Load::add_and_read(Client& connection, int page, base::Random& random, Record& record) {
+bool Load::add_and_read(ClientTransaction& transaction, int page, base::Random& random,
+                        Record& record) {
   for (std::uint64_t left = 1 + random.below(4); left > 0; --left) {
     const std::string key = list_name(page, random.below(lists));
-    const auto list = read_key(connection, key, Operation::Kind::read, record);
+    const auto list = read_key(transaction, key, Operation::Kind::read, record);
     if (!list) return false;
     if (random.below(2) == 0) continue;
     const Value value = ++values_;
-    if (!is_set(connection, key, *list + " " + std::to_string(value))) return false;
+    if (!is_set(transaction, key, *list + " " + std::to_string(value))) return false;
     record.operations.push_back({Operation::Kind::append, key, {value}});
   }
   return true;
@@ -147,21 +153,22 @@ bool Load::add_and_read(Client& connection, int page, base::Random& random, Reco
 
 // One key and no read before the pause, which lets others commit: such a transaction commits in one
 // phase, and the region has not seen its start timestamp.
-bool Load::write_blindly(Client& connection, int page, base::Random& random, Record& record) {
+bool Load::write_blindly(ClientTransaction& transaction, int page, base::Random& random,
+                         Record& record) {
   const std::string key = register_name(page, random.below(registers));
   std::this_thread::sleep_for(std::chrono::milliseconds(random.between(0, 40)));
   if (random.chance(1, 3))
-    return read_key(connection, key, Operation::Kind::get, record).has_value();
+    return read_key(transaction, key, Operation::Kind::get, record).has_value();
   const Value value = ++values_;
   record.operations.push_back({Operation::Kind::put, key, {value}});
-  return is_set(connection, key, std::to_string(value));
+  return is_set(transaction, key, std::to_string(value));
 }
 
 // The second reads need versions that only this transaction keeps from the garbage collector.
-bool Load::read_slowly(Client& connection, int page, Record& record) {
-  if (!read_page(connection, page, record)) return false;
+bool Load::read_slowly(ClientTransaction& transaction, int page, Record& record) {
+  if (!read_page(transaction, page, record)) return false;
   std::this_thread::sleep_for(4s);
-  if (!read_page(connection, page, record)) return false;
+  if (!read_page(transaction, page, record)) return false;
   const std::lock_guard lock(mutex_);
   ++counts_.long_readers;
   return true;
@@ -208,10 +215,11 @@ std::optional<IsolationHistory> Load::close_page(int page) {
   Connection node(ports_, static_cast<std::size_t>(page), patience);
   Record last;
   const auto read_all = [&](Client& client) {
+    ClientTransaction transaction(client);
     last = {};
     last.begins = tick();
-    return begin_and(client, [&] { return read_page(client, page, last); }) &&
-           outcome_of(client.run({"COMMIT"})) == Outcome::committed;
+    return begin_and(transaction, [&] { return read_page(transaction, page, last); }) &&
+           outcome_of(transaction.run({"COMMIT"})) == Outcome::committed;
   };
   if (!insist(node, read_all)) return std::nullopt;
   last.outcome = Outcome::committed;
@@ -241,7 +249,11 @@ std::string Load::find_loss() const {
     const std::vector<Value>& late = each.second.late;
     Record record;
     const auto read = [&](Client& client) {
-      return read_key(client, then.key, then.kind, record).has_value();
+      ClientTransaction transaction(client);
+      const auto read_once = [&] {
+        return read_key(transaction, then.key, then.kind, record).has_value();
+      };
+      return begin_and(transaction, read_once) && transaction.run({"ROLLBACK"}).has_value();
     };
     if (!insist(node, read)) return "For a minute nobody could read " + then.key + ".";
     const std::vector<Value>& now = record.operations.back().values;

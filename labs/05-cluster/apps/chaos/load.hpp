@@ -21,6 +21,7 @@
 #include "connection.hpp"
 
 #include <patina/base/random.hpp>
+#include <server/resp/client_transaction.hpp>
 #include <testkit/check/isolation_history.hpp>
 
 #include <atomic>
@@ -77,9 +78,11 @@ class Load {
   };
 
   void work(std::uint32_t client);
-  bool add_and_read(resp::Client& connection, int page, base::Random& random, Record& record);
-  bool write_blindly(resp::Client& connection, int page, base::Random& random, Record& record);
-  bool read_slowly(resp::Client& connection, int page, Record& record);
+  bool add_and_read(resp::ClientTransaction& transaction, int page, base::Random& random,
+                    Record& record);
+  bool write_blindly(resp::ClientTransaction& transaction, int page, base::Random& random,
+                     Record& record);
+  bool read_slowly(resp::ClientTransaction& transaction, int page, Record& record);
   void keep(int page, Record record);
   std::optional<testkit::isolation::IsolationHistory> close_page(int page);
   std::uint64_t tick() { return ++ticks_; }

@@ -5,6 +5,8 @@
 
 #include "load.hpp"
 
+#include <server/resp/client_transaction.hpp>
+
 #include <algorithm>
 #include <cstdlib>
 #include <deque>
@@ -33,9 +35,10 @@ void add_to_workload_reply(const resp::Reply& reply, ModeWorkload::Reply& told) 
 }
 
 // Runs the commands in order. Returns the first error, or "OK" if there is none.
-std::string run_until_error(resp::Client& client, const std::vector<resp::Words>& commands) {
+std::string run_until_error(resp::ClientTransaction& transaction,
+                            const std::vector<resp::Words>& commands) {
   for (const resp::Words& words : commands) {
-    const std::optional<resp::Reply> reply = client.run(words);
+    const std::optional<resp::Reply> reply = transaction.run(words);
     if (!reply) return "no reply to " + words.front();
     if (reply->is_error()) return reply->text;
   }
@@ -58,7 +61,8 @@ void ModeLoad::work(std::uint32_t client, base::Random random) {
     resp::Client& connection = node.client();
     if (!connection.is_open()) continue;
     std::unique_lock lock(mutex_);
-    Workload::Job& job = workload_.draw(client, random);
+    Workload::Job& job =
+        random.chance(1, 3) ? workload_.draw_multi(client, random) : workload_.draw(client, random);
     lock.unlock();
     run(connection, job);
     std::this_thread::sleep_for(std::chrono::milliseconds(random.between(0, 30)));
@@ -68,15 +72,21 @@ void ModeLoad::work(std::uint32_t client, base::Random random) {
 // Returns true iff the job has run to its end.
 bool ModeLoad::run(resp::Client& connection, Workload::Job& job) {
   if (job.is_pipeline() && !connection.submit(job.commands)) return false;
+  resp::ClientTransaction transaction(connection);
+  const bool has_id = job.commands.front().front() == "BEGIN";
+  const auto reply_to = [&](const resp::Words& words) {
+    if (job.is_pipeline()) return connection.receive();
+    return has_id ? transaction.run(words) : connection.run(words);
+  };
   for (const resp::Words& words : job.commands) {
-    const auto reply = job.is_pipeline() ? connection.receive() : connection.run(words);
+    const std::optional<resp::Reply> reply = reply_to(words);
     if (!reply) return false;
     Workload::Reply told;
     add_to_workload_reply(*reply, told);
     std::unique_lock lock(mutex_);
     if (workload_.on_reply(job, std::move(told))) continue;
     lock.unlock();
-    static_cast<void>(connection.run({"ROLLBACK"}));
+    static_cast<void>(reply_to({has_id ? "ROLLBACK" : "DISCARD"}));
     return false;
   }
   return true;
@@ -103,15 +113,17 @@ std::string ModeLoad::finish() {
 std::string check_deadlock(const ClientPorts& ports) {
   const ModeWorkload::Prefixes keys = prefixes_of(0);
   std::deque<Connection> nodes;
+  std::deque<resp::ClientTransaction> transactions;
   for (const std::string& key : keys) {
     resp::Client& client = nodes.emplace_back(ports, nodes.size(), 4 * mode_patience).client();
-    const std::string reply = run_until_error(client, {{"BEGIN", "PESSIMISTIC"}, {"INCR", key}});
+    const std::string reply = run_until_error(transactions.emplace_back(client),
+                                              {{"BEGIN", "PESSIMISTIC"}, {"INCR", key}});
     if (reply != "OK") return "The faults have ended, and a client cannot lock a key: " + reply;
   }
   std::vector<std::future<std::string>> ends;
   for (std::size_t i = 0; i < keys.size(); ++i)
     ends.push_back(std::async(std::launch::async, [&, i] {
-      return run_until_error(nodes[i].client(),
+      return run_until_error(transactions[i],
                              {{"INCR", keys.at((i + 1) % keys.size())}, {"COMMIT"}});
     }));
   std::vector<std::string> replies;

@@ -2,7 +2,7 @@
 // Copyright The Patina Authors
 
 // ModeLoad: clients that run a ModeWorkload (testkit/check/isolation_workload.hpp) over sockets.
-// The workload uses every transaction mode, and also pipelines and counters.
+// The workload uses every transaction mode, and also MULTI, pipelines and counters.
 //
 // Interface:
 //   ModeLoad load(ports, page, seed)   starts the clients. Each `page` (round) has its own keys

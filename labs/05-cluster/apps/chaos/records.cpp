@@ -34,20 +34,20 @@ void replay(const isolation::Operation& operation, isolation::Transaction& trans
 
 }  // namespace
 
-std::optional<std::string> read_key(resp::Client& client, const std::string& key,
+std::optional<std::string> read_key(resp::ClientTransaction& transaction, const std::string& key,
                                     isolation::Operation::Kind kind,
                                     isolation::TransactionRecord& record) {
   using Kind = resp::Reply::Kind;
-  const std::optional<resp::Reply> reply = client.run({"GET", key});
+  const std::optional<resp::Reply> reply = transaction.run({"GET", key});
   if (!reply || (reply->kind != Kind::text && reply->kind != Kind::nothing)) return std::nullopt;
   record.operations.push_back({kind, key, numbers_in(reply->text)});
   return reply->text;
 }
 
-bool begin_and(resp::Client& client, const std::function<bool()>& body) {
-  const std::optional<resp::Reply> begun = client.run({"BEGIN"});
+bool begin_and(resp::ClientTransaction& transaction, const std::function<bool()>& body) {
+  const std::optional<resp::Reply> begun = transaction.run({"BEGIN"});
   if (begun && !begun->is_error() && body()) return true;
-  if (client.is_open()) static_cast<void>(client.run({"ROLLBACK"}));
+  static_cast<void>(transaction.run({"ROLLBACK"}));
   return false;
 }
 

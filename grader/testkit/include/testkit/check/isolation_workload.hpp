@@ -3,23 +3,25 @@
 
 // ModeWorkload generates commands for a server that speaks RESP (the Redis protocol), and checks
 // the replies. It checks each transaction mode against that mode's isolation level. The simulator
-// and the chaos test only deliver the commands and the replies.
+// and the chaos test only deliver the commands and the replies. If a job starts with BEGIN, they
+// add TXN and the transaction's id to its commands.
 //
 // Interface:
 //   ModeWorkload workload(prefixes)   all keys begin with these prefixes, which should lie in
 //                                     different regions
 //   workload.draw(client, random)     the next job of a client, which runs one job at a time
+//   workload.draw_multi(client, random)  the same, but the job is a MULTI that reads and writes
 //   workload.last_reads()             a job for the end, which reads all registers and counters
 //   workload.on_reply(job, reply)     call it for each reply, in order. If it returns false, send
-//                                     ROLLBACK instead of the job's remaining commands. A job may
-//                                     also get no replies at all
+//                                     ROLLBACK (after MULTI, DISCARD) instead of the job's
+//                                     remaining commands. A job may also get no replies at all
 //   workload.objection()              the violation that the replies prove; empty if there is none
 //   workload.counts()                 counts of successes, and of reported deadlocks
 //
 // The workload checks these properties, and uses separate keys for each:
 //   - transactions of all three modes together have snapshot isolation, so no update is lost. The
 //     pessimistic ones lock all that they read, in any order, and none waits until it times out;
-//   - SERIALIZABLE transactions are strictly serializable;
+//   - SERIALIZABLE transactions and MULTIs together are strictly serializable;
 //   - no two INCRs of a counter return the same value, and a later INCR returns a higher value. The
 //     final value is at least the number of acknowledged INCRs, and at most that number plus the
 //     number of INCRs whose outcome is unknown;
@@ -71,6 +73,7 @@ class ModeWorkload {
   explicit ModeWorkload(Prefixes prefixes) : prefixes_(std::move(prefixes)) {}
 
   Job& draw(std::uint32_t client, patina::base::Random& random);
+  Job& draw_multi(std::uint32_t client, patina::base::Random& random);
   Job& last_reads();
   bool on_reply(Job& job, Reply reply);
 
