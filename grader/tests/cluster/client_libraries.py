@@ -17,20 +17,32 @@ def debians_python(run, need):
     return python
 
 
+def from_conda_forge(run, need, package, program):
+    if not program.exists() and run(need("micromamba"), "create", "--yes", "--prefix", program.parents[1],
+                                    "--override-channels", "--channel", "conda-forge", package,
+                                    status=None).returncode != 0:
+        pytest.skip(f"micromamba cannot install {package}")
+    return program
+
+
 def conda_forges_python(run, need):
-    python = CLIENTS / "conda/bin/python"
-    if not python.exists() and run(need("micromamba"), "create", "--yes", "--prefix", CLIENTS / "conda",
-                                   "--override-channels", "--channel", "conda-forge", "redis-py=7",
-                                   status=None).returncode != 0:
-        pytest.skip("micromamba cannot install redis-py 7")
-    return python
+    return from_conda_forge(run, need, "redis-py=7", CLIENTS / "conda/bin/python")
+
+
+def go_module(run, need, folder):
+    """Makes the folder a Go module that requires go-redis, and returns the program `go`. Debian 12's is too old."""
+    go = from_conda_forge(run, need, "go-nocgo>=1.24", CLIENTS / "go/bin/go")
+    run(go, "mod", "init", "transfers", cwd=folder)
+    if run(go, "get", "github.com/redis/go-redis/v9@v9.22.0", cwd=folder, status=None).returncode != 0:
+        pytest.skip("go cannot install go-redis 9")
+    return go
 
 
 def npm_modules(run, need):
-    """Returns the folder with the npm packages ioredis, redis (node-redis 6) and redis-4 (node-redis 4)."""
+    """Returns the folder with the npm packages ioredis and redis (node-redis)."""
     if int(run(need("node"), "-p", "parseInt(process.versions.node)").stdout) < 20:
         pytest.skip("npm's redis and ioredis need Node.js 20")
     if run(need("npm"), "install", "--prefix", CLIENTS, "--ignore-scripts", "--no-audit", "--prefer-offline",
-           "redis@6", "ioredis@6", "redis-4@npm:redis@4", status=None).returncode != 0:
+           "redis@6", "ioredis@6", status=None).returncode != 0:
         pytest.skip("npm cannot install redis and ioredis")
     return CLIENTS / "node_modules"

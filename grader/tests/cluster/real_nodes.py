@@ -4,6 +4,7 @@
 """Nodes of the program `patina` as processes on loopback."""
 
 import contextlib
+import functools
 import socket
 import subprocess
 import time
@@ -47,6 +48,10 @@ class Client:
         if text == "-1":
             return None
         return self.replies.read(int(text) + 2)[:-2] if kind == b"$" else [self.read() for _ in range(int(text))]
+
+    def begin(self, *mode):
+        """Begins a transaction, and returns a function that sends a command in it."""
+        return functools.partial(self, "TXN", self("TXN", "BEGIN", *mode))
 
     def fill(self, rows):
         items = list(rows.items())

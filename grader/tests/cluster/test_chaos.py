@@ -30,3 +30,15 @@ def test_reads_that_pass_locks_are_found(root, run, grade, need, copy_course, sc
     assert re.search(r"^WRONG:.*reads list/", done.stdout, re.M | re.S), "it names no transaction with a wrong read"
     shutil.rmtree(course)
     shutil.rmtree(tmp_path)
+
+
+@pytest.mark.full
+def test_write_skew_in_multi_is_found(root, run, grade, need, copy_course, scratch, tmp_path):
+    course = copy_course(scratch("chaos-multi"))
+    mutant = root / "labs/05-cluster/server/tests/mutants/exec-skips-validation.diff"
+    run(need("patch"), "-p1", "-d", course, "-i", mutant)
+    done = grade("play", "05", "chaos", "--tree", "solutions", "--", "--only", "modes", "--minutes", 3,
+                 course=course, status=1, env={"TMPDIR": tmp_path})
+    assert re.search(r"^WRONG:.*Write skew", done.stdout, re.M | re.S)
+    shutil.rmtree(course)
+    shutil.rmtree(tmp_path)

@@ -128,7 +128,8 @@ def test_a_node_tells_its_version_and_outlives_sighup_under_nohup(patina, lone, 
 def test_the_end_of_its_input_abandons_only_a_client_that_waits(lone):
     lone.start_all()
     holder, waiting, free = (lone.client(1) for _ in range(3))
-    assert holder("BEGIN", "PESSIMISTIC") == holder("SET", "n", 5) == "OK"
+    transaction = holder.begin("PESSIMISTIC")
+    assert transaction("SET", "n", 5) == "OK"
     for client, key in ((waiting, "n"), (free, "m")):
         client.link.sendall(packed("INCR", key) + packed("MULTI") + packed("INCR", "m") + packed("EXEC"))
         client.link.shutdown(socket.SHUT_WR)
@@ -136,7 +137,7 @@ def test_the_end_of_its_input_abandons_only_a_client_that_waits(lone):
     for _ in range(4):
         with pytest.raises(ReplyError, match=r"^ABANDONED"):
             waiting.read()
-    holder("ROLLBACK")
+    transaction("ROLLBACK")
     assert [holder("INCR", key) for key in "nm"] == [1, 3]
 
 
@@ -199,7 +200,7 @@ def test_tls_ends_with_close_notify_and_a_client_checks_the_cluster(patina, lone
     for context.maximum_version in (ssl.TLSVersion.TLSv1_2, ssl.TLSVersion.TLSv1_3):
         first, second = (Client(context.wrap_socket(lone.connect(1), server_hostname="localhost",
                                                     suppress_ragged_eofs=False)) for _ in range(2))
-        assert first("BEGIN", "PESSIMISTIC") == first("SET", "k", 1) == "OK"
+        assert first.begin("PESSIMISTIC")("SET", "k", 1) == "OK"
         first.link.unwrap()
         assert second("SET", "k", 2) == second("QUIT") == "OK"
         assert second.link.recv(1) == b""
