@@ -4,7 +4,6 @@
 #include <server/resp/command_table.hpp>
 
 #include <algorithm>
-#include <array>
 #include <initializer_list>
 
 namespace patina::resp {
@@ -95,18 +94,6 @@ bool is_word(std::string_view word, std::string_view capitals) {
   return std::ranges::equal(word, capitals, {}, to_capital);
 }
 
-std::span<const CommandRow> all_commands() {
-  static constexpr auto rows = [] {
-    std::array<CommandRow, std::size(command_table) + 3> all{};
-    std::ranges::copy(command_table, all.begin());
-    all.at(std::size(command_table)) = {"READY", CommandKind::cluster, 1, 2};
-    all.at(std::size(command_table) + 1) = {"HEALTH", CommandKind::cluster, 1, 1};
-    all.back() = {"SNAPSHOT", CommandKind::cluster, 2, 4};
-    return all;
-  }();
-  return rows;
-}
-
 const CommandRow* find_command(std::string_view name) {
   for (const CommandRow& row : all_commands())
     if (is_word(name, row.name)) return &row;
@@ -122,6 +109,16 @@ std::optional<std::string> complaint(const Words& words) {
     return subcommand_complaint(*row, words);
   if (has_expiry_option(*row, words)) return std::string(no_expiry);
   return std::nullopt;
+}
+
+bool is_locking_read(const Words& words) {
+  return words.size() == 4 && is_word(words[0], "GET") && is_word(words[2], "FOR") &&
+         is_word(words[3], "UPDATE");
+}
+
+bool uses_keys(const CommandRow& row) {
+  return row.kind == CommandKind::data || row.name == "WATCH" || row.name == "QUERY" ||
+         row.name == "SNAPSHOT";
 }
 
 std::string wrong_arity(std::string_view name) {

@@ -112,9 +112,7 @@ inline constexpr CommandRow command_rows[] = {
     {"DISCARD", CommandKind::session, 1, 1},
     {"WATCH", CommandKind::session, 2, 0, all_keys},
     {"UNWATCH", CommandKind::session, 1, 1},
-    {"BEGIN", CommandKind::session, 1, 2},
-    {"COMMIT", CommandKind::session, 1, 1},
-    {"ROLLBACK", CommandKind::session, 1, 1},
+    {"TXN", CommandKind::session, 2, 0},
     {"PING", CommandKind::session, 1, 0},
     {"ECHO", CommandKind::session, 2, 2},
     {"QUIT", CommandKind::session, 1, 0},
@@ -132,13 +130,14 @@ inline constexpr CommandRow command_rows[] = {
     {"LEADER", CommandKind::cluster, 2, 2},
     {"REMOVE", CommandKind::cluster, 2, 2},
     {"QUERY", CommandKind::cluster, 2, 0},
+    {"READY", CommandKind::cluster, 1, 2},
+    {"HEALTH", CommandKind::cluster, 1, 1},
+    {"SNAPSHOT", CommandKind::cluster, 2, 4},
 };
 
 }  // namespace detail
 
-// The length of this array is part of its released type, so later commands are in all_commands().
-inline constexpr const auto& command_table = detail::command_rows;
-std::span<const CommandRow> all_commands();
+inline std::span<const CommandRow> all_commands() { return detail::command_rows; }
 
 std::string upper(std::string_view word);
 std::string lower(std::string_view word);
@@ -149,6 +148,9 @@ bool is_word(std::string_view word, std::string_view capitals);
 const CommandRow* find_command(std::string_view name);
 
 std::optional<std::string> complaint(const Words& words);
+
+bool is_locking_read(const Words& words);  // GET key FOR UPDATE
+bool uses_keys(const CommandRow& row);     // may it read or write the client's data?
 
 std::string wrong_arity(std::string_view name);  // Redis' sentence
 

@@ -82,9 +82,7 @@ ConnectionState::ConnectionState(const access::Password* password)
     : admission_(password), id_(next_client_id()) {}
 
 std::optional<std::string> ConnectionState::refusal(const CommandRow& row) const {
-  const bool uses_keys = row.kind == CommandKind::data || row.name == "WATCH" ||
-                         row.name == "QUERY" || row.name == "SNAPSHOT";
-  if (has_database_ || !uses_keys) return std::nullopt;
+  if (has_database_ || !uses_keys(row)) return std::nullopt;
   return "ERR this connection has asked for another database, and Patina has only database 0: "
          "send SELECT 0, or set the client's database to 0";
 }

@@ -4,6 +4,8 @@
 #include <server/resp/explicit_mode.hpp>
 
 #include <patina/mvcc/transaction.hpp>
+#include <server/client/cluster_service.hpp>
+#include <server/resp/session.hpp>
 #include <server/resp/transaction_errors.hpp>
 
 namespace patina::resp {
@@ -11,12 +13,13 @@ namespace {
 
 class SnapshotMode final : public TransactionMode {
  public:
-  using TransactionMode::TransactionMode;
+  SnapshotMode(const Env& shared, mvcc::Service& service)
+      : TransactionMode(shared), service_(service) {}
 
   Task<Begun> begin() override {
     mvcc::TransactionOptions options;
     options.background = &env().executor;
-    auto begun = co_await mvcc::Transaction::begin(env().service, options);
+    auto begun = co_await mvcc::Transaction::begin(service_, options);
     if (!begun.has_value()) co_return unexpected(begun.error());
     transaction_ = std::make_unique<mvcc::Transaction>(std::move(begun.value()));
     co_return {};
@@ -24,26 +27,30 @@ class SnapshotMode final : public TransactionMode {
   mvcc::Transaction& transaction() override { return *transaction_; }
 
  private:
+  mvcc::Service& service_;
   std::unique_ptr<mvcc::Transaction> transaction_;
 };
 
 }  // namespace
 
-std::unique_ptr<TransactionMode> mode_of(const Words& words, const TransactionMode::Env& env) {
-  if (words.size() == 1) return std::make_unique<SnapshotMode>(env);
-  const std::string name = words.size() == 2 ? upper(words[1]) : "";
-  if (name == "PESSIMISTIC") return pessimistic_mode(env);
-  if (name == "SERIALIZABLE") return serializable_mode(env);
+std::unique_ptr<TransactionMode> mode_of(std::string_view name, const TransactionMode::Env& env,
+                                         Footprint& footprint) {
+  if (name.empty()) return std::make_unique<SnapshotMode>(env, env.service);
+  if (is_word(name, "PESSIMISTIC")) return pessimistic_mode(env, footprint);
+  if (is_word(name, "SERIALIZABLE")) return serializable_mode(env);
+  // `patina restore` writes while the cluster refuses all other clients.
+  if (cluster::ClusterService* const ungated = env.cluster.cluster_service())
+    if (is_word(name, "RESTORE")) return std::make_unique<SnapshotMode>(env, *ungated);
   return nullptr;
 }
 
 std::string misplaced_locking_read() {
-  return error("ERR FOR UPDATE needs a transaction that has begun with BEGIN PESSIMISTIC");
+  return error("ERR FOR UPDATE needs a transaction that has begun with TXN BEGIN PESSIMISTIC");
 }
 
-Task<std::optional<TransactionMode::Refusal>> TransactionMode::prepare(const Words& words) {
+Task<std::optional<std::string>> TransactionMode::prepare(const Words& words) {
   if (!is_locking_read(words)) co_return std::nullopt;
-  co_return Refusal{misplaced_locking_read()};
+  co_return misplaced_locking_read();
 }
 
 Task<mvcc::TransactionOutcome> TransactionMode::commit() { return transaction().commit(); }

@@ -1,19 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// TransactionMode: the behaviour that differs between BEGIN, BEGIN PESSIMISTIC and BEGIN
-// SERIALIZABLE. docs/transactions.md describes the guarantees of each mode.
+// TransactionMode: the behaviour that differs between the modes of TXN BEGIN.
+// docs/transactions.md describes the guarantees of each mode.
 //
 // Interface:
-//   mode_of(words, env)             the mode that a BEGIN asks for; null: there is no such mode
+//   mode_of(name, env, footprint)   "" names snapshot isolation; null: there is no such mode
 //   co_await mode.begin()           takes the start timestamp. Call it before any of the following
 //   mode.transaction()              data commands run in it
-//   co_await mode.prepare(words)    call it before a data command or a locking read. Returns a
-//                                   refusal if the command must not run
+//   co_await mode.prepare(words)    call it before a data command or a locking read. Returns an
+//                                   error reply if the command must not run
 //   co_await mode.commit(), rollback()
 //   mode.failure(outcome, entry)    the reply to a COMMIT that has failed
 // Destroying a mode releases its locks in the background.
-// Lifetime: the Env outlives it. Thread rule: the executor's thread.
+// Lifetime: the Env and the Footprint outlive it. Thread rule: the executor's thread.
 #pragma once
 
 #include <patina/mvcc/client.hpp>
@@ -29,17 +29,11 @@ namespace patina::resp {
 
 inline constexpr std::chrono::seconds lock_wait_max{30};  // for one key
 inline constexpr std::size_t locks_max = 1024;            // each needs a heartbeat per second
-inline constexpr std::size_t validated_reads_max = 4096;  // each costs an RPC at COMMIT
 
 class TransactionMode {
  public:
   using Env = ExplicitTransaction::Env;
   using Begun = Result<void, mvcc::Unreachable>;
-
-  struct Refusal {
-    std::string reply;
-    bool aborts = false;  // the transaction has to be rolled back
-  };
 
   explicit TransactionMode(const Env& env) : env_(env) {}
   TransactionMode(const TransactionMode&) = delete;
@@ -51,7 +45,8 @@ class TransactionMode {
   virtual Task<Begun> begin() = 0;
   virtual mvcc::Transaction& transaction() = 0;
   // REQUIRES: the words outlive the task.
-  virtual Task<std::optional<Refusal>> prepare(const Words& words);
+  virtual Task<std::optional<std::string>> prepare(const Words& words);
+  [[nodiscard]] virtual bool has_locked(const std::string& /*key*/) const { return false; }
   virtual Task<mvcc::TransactionOutcome> commit();
   virtual Task<void> rollback();
   [[nodiscard]] virtual std::string failure(const mvcc::TransactionOutcome& outcome,
@@ -64,8 +59,10 @@ class TransactionMode {
   const Env& env_;
 };
 
-std::unique_ptr<TransactionMode> mode_of(const Words& words, const TransactionMode::Env& env);
-std::unique_ptr<TransactionMode> pessimistic_mode(const TransactionMode::Env& env);
+std::unique_ptr<TransactionMode> mode_of(std::string_view name, const TransactionMode::Env& env,
+                                         Footprint& footprint);
+std::unique_ptr<TransactionMode> pessimistic_mode(const TransactionMode::Env& env,
+                                                  Footprint& footprint);
 std::unique_ptr<TransactionMode> serializable_mode(const TransactionMode::Env& env);
 
 // The error reply to GET key FOR UPDATE outside a pessimistic transaction.

@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// BEGIN PESSIMISTIC: a LockingTransaction (4g) that locks the keys of each command that writes.
+// TXN BEGIN PESSIMISTIC: a LockingTransaction (4g) that locks the keys of each command that writes.
 #include <server/resp/explicit_mode.hpp>
 
 #include <patina/mvcc/locking.hpp>
 #include <patina/oneshot.hpp>
 #include <server/resp/transaction_errors.hpp>
 
+#include <bitset>
+#include <functional>
 #include <set>
 
 namespace patina::resp {
@@ -21,7 +23,7 @@ std::string deadlock_reply(const std::vector<mvcc::Hold::Wait>& cycle) {
     text += is_own ? "this transaction (" + name(wait.waiter) + ")" : "; " + name(wait.waiter);
     text += " waits for \"" + wait.key.substr(0, 128) + "\", locked by " + name(wait.holder);
   }
-  return error(text + ". It is rolled back: end it, and begin again");
+  return error(text + ". It is rolled back: begin again");
 }
 
 // Sends heartbeats until the mode is destroyed, and then releases the locks that are left.
@@ -33,7 +35,8 @@ Task<void> keep_locks(std::shared_ptr<mvcc::LockingTransaction> locking,
 
 class PessimisticMode final : public TransactionMode {
  public:
-  using TransactionMode::TransactionMode;
+  PessimisticMode(const Env& shared, Footprint& footprint)
+      : TransactionMode(shared), footprint_(footprint) {}
 
   // Uses no background executor: tasks there could outlive the service that LockingTransaction
   // owns.
@@ -52,8 +55,12 @@ class PessimisticMode final : public TransactionMode {
   Task<mvcc::TransactionOutcome> commit() override { return locking_->commit(); }
   Task<void> rollback() override { return locking_->rollback(); }
 
+  [[nodiscard]] bool has_locked(const std::string& key) const override {
+    return locking_->held().contains(key);
+  }
+
   // Locks the command's keys in sorted order, so that two single commands cannot deadlock.
-  Task<std::optional<Refusal>> prepare(const Words& words) override {
+  Task<std::optional<std::string>> prepare(const Words& words) override {
     const CommandRow& row = *find_command(words.front());
     std::set<std::string> keys;
     if (is_locking_read(words)) {
@@ -61,19 +68,23 @@ class PessimisticMode final : public TransactionMode {
     } else if (row.writes) {
       for (const auto& key : keys_of(row, words)) keys.emplace(key);
       if (keys.empty())
-        co_return Refusal{error("ERR " + std::string(row.name) +
-                                " names no keys to lock: run it outside BEGIN PESSIMISTIC")};
+        co_return error("ERR " + std::string(row.name) +
+                        " names no keys to lock: run it outside a pessimistic transaction");
+    } else {
+      note_plain_read(keys_of(row, words));
     }
     std::erase_if(keys, [this](const std::string& key) {
       // Do not lock a key that is too long: the command itself will reject it.
-      return key.size() > key_bytes_max || locking_->held().contains(key);
+      return key.size() > key_bytes_max || has_locked(key);
     });
     if (locking_->held().size() + keys.size() > locks_max)
-      co_return Refusal{error("ERR a pessimistic transaction locks at most " +
-                              std::to_string(locks_max) + " keys: use several transactions")};
+      co_return error("ERR a pessimistic transaction locks at most " + std::to_string(locks_max) +
+                      " keys: use several transactions");
     for (const std::string& key : keys) {
-      std::optional<std::string> failure = co_await lock(key);
-      if (failure) co_return Refusal{std::move(*failure), true};
+      const bool was_read = row.writes && plain_reads_[bit_of(key)];
+      auto locking = was_read ? lock_if_unchanged(key) : lock(key);
+      std::optional<std::string> failure = co_await std::move(locking);
+      if (failure) co_return failure;
     }
     co_return std::nullopt;
   }
@@ -85,23 +96,53 @@ class PessimisticMode final : public TransactionMode {
   }
 
  private:
+  [[nodiscard]] std::size_t bit_of(std::string_view key) const {
+    return std::hash<std::string_view>()(key) % plain_reads_.size();
+  }
+
+  void note_plain_read(const std::vector<std::string_view>& keys) {
+    if (keys.empty()) plain_reads_.set();  // a scan may have read any key
+    for (const std::string_view key : keys) plain_reads_.set(bit_of(key));
+  }
+
+  // Locks a key that the client may have read from the snapshot. If the key has another value by
+  // now, a write that is based on that read would lose the other client's update.
+  Task<std::optional<std::string>> lock_if_unchanged(std::string key) {
+    const auto seen = co_await transaction().get(key);
+    if (!seen.has_value()) co_return unreachable_reply(env().cluster, seen.error());
+    std::optional<std::string> failure = co_await lock(key);
+    if (failure) co_return failure;
+    const auto newest = co_await transaction().get(key);
+    if (newest.has_value() && newest.value() == seen.value()) co_return std::nullopt;
+    co_return error("CONFLICT " + key +
+                    " has changed since the snapshot that this transaction has read: begin again, "
+                    "and read it with GET key FOR UPDATE");
+  }
+
   // Locks one key. Returns an error reply if that fails. COMMIT writes each locked key, so the
   // key's value counts toward the transaction's size.
   Task<std::optional<std::string>> lock(std::string key) {
+    // A connection runs one command at a time, so the holder could not end while this one waits.
+    if (env().is_locked(key))
+      co_return error("DEADLOCK another transaction of this connection has locked \"" +
+                      key.substr(0, 128) +
+                      "\". This one is rolled back: begin again, on a connection of its own");
     const auto value = co_await locking_->get_for_update(key);
     if (value.has_value()) {
       const std::size_t bytes = value.value() ? value.value()->size() : 0;
-      const Footprint::Refusal refusal = env().footprint.add_writes({{key, bytes}});
+      const Footprint::Refusal refusal = footprint_.add_writes({{key, bytes}});
       if (!refusal) co_return std::nullopt;
       co_return error(*refusal);
     }
     const mvcc::NotHeld& why = value.error();
     if (why.is_deadlock()) co_return deadlock_reply(why.cycle);
     if (why.is_unreachable) co_return unreachable_reply(env().cluster, {why.why});
-    co_return error("CONFLICT " + why.why +
-                    ". The transaction is rolled back: end it, and begin again");
+    co_return error("CONFLICT " + why.why + ". The transaction is rolled back: begin again");
   }
 
+  Footprint& footprint_;
+  // A Bloom filter of the keys that were read without a lock. A false hit costs at most a conflict.
+  std::bitset<16'384> plain_reads_;
   std::shared_ptr<mvcc::LockingTransaction> locking_;
   // Destroying it makes keep_locks() release the locks.
   std::optional<OneshotSender<bool>> lifeline_;
@@ -109,8 +150,9 @@ class PessimisticMode final : public TransactionMode {
 
 }  // namespace
 
-std::unique_ptr<TransactionMode> pessimistic_mode(const TransactionMode::Env& env) {
-  return std::make_unique<PessimisticMode>(env);
+std::unique_ptr<TransactionMode> pessimistic_mode(const TransactionMode::Env& env,
+                                                  Footprint& footprint) {
+  return std::make_unique<PessimisticMode>(env, footprint);
 }
 
 }  // namespace patina::resp

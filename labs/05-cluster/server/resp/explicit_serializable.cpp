@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// BEGIN SERIALIZABLE: a Transaction on top of Serializable (4i), which validates its reads.
+// TXN BEGIN SERIALIZABLE: a Transaction on top of Serializable (4i), which validates its reads.
 #include <server/resp/explicit_mode.hpp>
 
 #include <patina/mvcc/serializable.hpp>
 #include <patina/mvcc/transaction.hpp>
+#include <server/resp/validating_service.hpp>
 
 namespace patina::resp {
 namespace {

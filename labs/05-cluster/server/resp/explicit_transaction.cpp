@@ -3,6 +3,8 @@
 
 #include <server/resp/explicit_transaction.hpp>
 
+#include <patina/async/patience.hpp>
+#include <patina/base/assert.hpp>
 #include <patina/mvcc/transaction.hpp>
 #include <server/resp/explicit_mode.hpp>
 #include <server/resp/session.hpp>
@@ -10,119 +12,100 @@
 
 namespace patina::resp {
 
-bool is_locking_read(const Words& words) {
-  return words.size() == 4 && upper(words[0]) == "GET" && upper(words[2]) == "FOR" &&
-         upper(words[3]) == "UPDATE";
+ExplicitTransaction::ExplicitTransaction(const Env& env)
+    : env_(env), footprint_(env.budget), share_(env.budget) {
+  share_.resize(MemoryBudget::tiny_bytes);
 }
 
-struct ExplicitTransaction::Running {
-  std::unique_ptr<cluster::OpenTransaction> entry;
-  std::unique_ptr<TransactionMode> mode;
-  Time deadline{};
-};
+ExplicitTransaction::~ExplicitTransaction() { env_.ids->erase(id_); }
 
-ExplicitTransaction::ExplicitTransaction(Env env) : env_(std::move(env)) {}
-ExplicitTransaction::~ExplicitTransaction() = default;
-
-mvcc::Timestamp ExplicitTransaction::start() const {
-  return running_ ? running_->mode->transaction().start() : mvcc::Timestamp{};
+bool ExplicitTransaction::has_locked(const std::string& key) const {
+  return is_running() && mode_->has_locked(key);
 }
 
-Task<std::string> ExplicitTransaction::begin(Words words) {
-  if (running_) co_return error("ERR a transaction is open already");
-  auto running = std::make_unique<Running>();
-  running->mode = mode_of(words, env_);
-  if (!running->mode)
-    co_return error("ERR syntax error: try BEGIN, BEGIN PESSIMISTIC or BEGIN SERIALIZABLE");
-  end();
+Task<std::string> ExplicitTransaction::begin(std::string mode) {
+  std::unique_ptr<TransactionMode> chosen = mode_of(mode, env_, footprint_);
+  if (!chosen) co_return error(transaction_syntax_error);
   if (cluster::OpenTransactions* const all = env_.cluster.open_transactions())
-    running->entry = std::make_unique<cluster::OpenTransaction>(*all);
+    entry_ = std::make_unique<cluster::OpenTransaction>(*all);
   const Time now = co_await time_now();
-  running->deadline = now + cluster::transaction_age_max;
-  const TransactionMode::Begun begun = co_await running->mode->begin();
-  if (!begun.has_value()) co_return fail(unreachable_reply(env_.cluster, begun.error()));
-  running_ = std::move(running);
-  if (running_->entry) {
-    running_->entry->begun(start());
-    running_->entry->is_explicit = true;
+  deadline_ = now + cluster::transaction_age_max;
+  const TransactionMode::Begun begun = co_await chosen->begin();
+  if (!begun.has_value()) co_return unreachable_reply(env_.cluster, begun.error());
+  mode_ = std::move(chosen);
+  start_ = mode_->transaction().start();
+  if (entry_) {
+    entry_->begun(start_);
+    entry_->is_explicit = true;
   }
-  co_return simple("OK");
+  id_ = env_.ids->add(*this);
+  co_return bulk(id_);
 }
 
 Task<std::string> ExplicitTransaction::run(Words words) {
   expire_if_due(co_await time_now());
   if (failure_) co_return *failure_;
-  if (!running_) co_return misplaced_locking_read();
-  TransactionMode& mode = *running_->mode;
-  const std::optional<TransactionMode::Refusal> refusal = co_await mode.prepare(words);
-  if (refusal && refusal->aborts) {
-    co_await mode.rollback();
-    end();
-    failure_ = refusal->reply;
-  }
-  if (refusal) co_return refusal->reply;
-  if (is_locking_read(words)) words.resize(2);
-  DataReply reply = co_await env_.run_data(mode.transaction(), running_->entry.get(), words);
+  const bool writes = is_locking_read(words) || find_command(words.front())->writes;
+  activity_ = Activity::command;
+  std::string reply = co_await execute(std::move(words));
+  activity_ = Activity::none;
+  release_if_failed();
   expire_if_due(co_await time_now());  // GC may have removed versions during the read
   if (failure_) co_return *failure_;
-  const bool is_lost = !reply.has_value() || reply.value().starts_with("-TRYAGAIN");
-  std::string text =
-      reply.has_value() ? std::move(reply.value()) : unreachable_reply(env_.cluster, reply.error());
-  if (is_lost && find_command(words.front())->writes) co_return fail(std::move(text));
-  co_return text;
-}
-
-std::string ExplicitTransaction::fail(std::string reply) {
-  end();
-  failure_ = aborted_reply(reply);
-  return reply;
-}
-
-Task<std::string> ExplicitTransaction::commit() {
-  if (!is_open()) co_return error("ERR COMMIT without BEGIN");
-  expire_if_due(co_await time_now());
-  std::string reply = failure_.value_or(simple("OK"));
-  if (running_) {
-    if (running_->entry) running_->entry->begun(start());  // forgets the errors of earlier reads
-    const mvcc::TransactionOutcome outcome = co_await running_->mode->commit();
-    if (outcome.kind != mvcc::TransactionOutcome::committed)
-      reply = running_->mode->failure(outcome, running_->entry.get());
-  }
-  end();
+  if (writes && reply.starts_with('-')) fail(reply);
   co_return reply;
 }
 
+Task<std::string> ExplicitTransaction::execute(Words words) {
+  std::optional<std::string> refusal = co_await mode_->prepare(words);
+  if (refusal) co_return std::move(*refusal);
+  if (is_locking_read(words)) words.resize(2);
+  DataScope scope{mode_->transaction(), env_.cursors, footprint_, entry_.get()};
+  scope.protocol = env_.connection.protocol();
+  DataReply reply = co_await run_data(scope, words);
+  if (!reply.has_value()) co_return unreachable_reply(env_.cluster, reply.error());
+  co_return std::move(reply.value());
+}
+
+Task<std::string> ExplicitTransaction::commit() {
+  expire_if_due(co_await time_now());
+  if (failure_) co_return *failure_;
+  if (entry_) entry_->begun(start_);  // forgets the errors of earlier reads
+  activity_ = Activity::commit;
+  const mvcc::TransactionOutcome outcome = co_await mode_->commit();
+  if (outcome.kind == mvcc::TransactionOutcome::committed) co_return simple("OK");
+  co_return mode_->failure(outcome, entry_.get());
+}
+
 Task<std::string> ExplicitTransaction::rollback() {
-  if (!is_open()) co_return error("ERR ROLLBACK without BEGIN");
-  if (running_) co_await running_->mode->rollback();
-  end();
+  activity_ = Activity::command;
+  if (mode_) co_await mode_->rollback();
   co_return simple("OK");
 }
 
-Task<void> ExplicitTransaction::expire_in_time() {
-  if (!running_) co_return;
-  const Time deadline = running_->deadline;
-  if (running_->entry) {
-    const Time now = co_await time_now();
-    const auto stops = co_await timeout(deadline - now, running_->entry->node_stops());
-    if (stops.has_value()) fail(error("UNREACHABLE this node is stopping"));
-  } else {
-    co_await sleep_until(deadline);
-  }
-  expire_if_due(deadline);
+void ExplicitTransaction::fail(const std::string& cause) {
+  PATINA_ASSERT(!is_committing(), "nobody calls a transaction failed that may still commit");
+  if (!failure_) failure_ = aborted_reply(cause);
+  release_if_failed();
 }
 
 void ExplicitTransaction::expire_if_due(Time now) {
-  if (!running_) return;
-  if (now < running_->deadline && !(running_->entry && running_->entry->is_too_old())) return;
-  end();
+  if (!is_running() || (now < deadline_ && !(entry_ && entry_->is_too_old()))) return;
   failure_ = expired_reply();
+  release_if_failed();
 }
 
-void ExplicitTransaction::end() {
-  running_.reset();
-  failure_.reset();
-  env_.footprint.clear_writes();
+bool ExplicitTransaction::is_node_stopping(Context& context) {
+  return entry_ && entry_->node_stops().poll(context).is_ready();
+}
+
+// A command that is in progress still uses the mode, and calls this again when it has ended.
+void ExplicitTransaction::release_if_failed() {
+  if (!failure_ || activity_ != Activity::none) return;
+  mode_.reset();
+  entry_.reset();
+  footprint_.clear_writes();
+  share_.resize(0);
 }
 
 }  // namespace patina::resp

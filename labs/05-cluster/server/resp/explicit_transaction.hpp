@@ -1,35 +1,31 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// ExplicitTransaction: one connection's transaction from BEGIN to COMMIT or ROLLBACK.
+// ExplicitTransaction: one transaction from TXN BEGIN to its COMMIT or ROLLBACK.
 //
 // Interface:
-//   co_await it.begin(words), commit(), rollback()   the replies to these commands, in any state
-//   co_await it.run(words)         the reply to a data command while is_open(), or to a locking
-//                                  read in any state
-//   is_locking_read(words)         is it GET key FOR UPDATE?
-//   it.is_open()                   the client has begun a transaction and not ended it. The
-//                                  transaction may have failed
-//   it.can_expire()                it is open and has not failed
-//   co_await it.expire_in_time()   waits until the transaction is too old or the node is stopping,
-//                                  and then ends the transaction. Call it between commands
-//   it.start()                     its start timestamp; 0 unless can_expire()
-//   it.fail(reply)                 fails the transaction, because this error has kept a BEGIN or a
-//                                  write from running. Returns `reply`
+//   co_await it.begin(mode)     the reply to TXN BEGIN: the id, or an error. Call it first
+//   co_await it.run(words)      the reply to a data command or a locking read
+//   co_await it.commit(), rollback()   their replies. Destroy the transaction afterwards
+//   it.fail(cause)              rolls it back because of this error reply. It may be called while
+//                               run() is in progress, but not while is_committing()
+//   it.is_running()             it has begun, and has neither failed nor ended
+//   it.expire_if_due(now)       fails it if it is too old
+//   it.is_node_stopping(context)   if not, the context is woken when the node stops
 // Destroying it, as the end of a connection does, rolls the transaction back.
 //
-// Invariants: after a BEGIN or a write could not run (UNREACHABLE or TRYAGAIN, for example), every
-// data command fails until COMMIT, ROLLBACK or a new BEGIN. The client may have pipelined more
-// commands, and no part of its transaction may commit alone.
-// Lifetime: everything that Env refers to outlives it.
-// Thread rule: the executor's thread, one command at a time.
+// Invariant: after a write has got any error, each later command fails, COMMIT too. The client may
+// have pipelined more commands, and no part of its transaction may commit alone.
+// Lifetime: the Env outlives it. Thread rule: the executor's thread, one command at a time.
 #pragma once
 
 #include <patina/async/driver.hpp>
 #include <patina/executor.hpp>
 #include <patina/mvcc/service.hpp>
 #include <server/resp/data_commands.hpp>
+#include <server/resp/transaction_ids.hpp>
 
+#include <cstdint>
 #include <functional>
 #include <memory>
 #include <optional>
@@ -38,52 +34,65 @@
 namespace patina::resp {
 
 class ClusterCommands;
-
-bool is_locking_read(const Words& words);
+class ConnectionState;
+class TransactionMode;
 
 class ExplicitTransaction {
  public:
-  // Runs one data command. The OpenTransaction may be null. All three arguments outlive the task.
-  using RunData =
-      std::function<Task<DataReply>(mvcc::Transaction&, cluster::OpenTransaction*, const Words&)>;
-
+  // What the transactions of one connection share.
   struct Env {
     mvcc::Service& service;
     Executor& executor;
     ClusterCommands& cluster;
-    Footprint& footprint;
+    ScanCursors& cursors;
+    const ConnectionState& connection;
     std::shared_ptr<MemoryBudget> budget;  // may be null
-    RunData run_data;
+    std::shared_ptr<TransactionIds> ids;   // shared: a client's task may outlive its server
+    // Has one of the connection's transactions locked this key?
+    std::function<bool(const std::string&)> is_locked = nullptr;
+    std::string client = {};  // its address, for operators
   };
 
-  explicit ExplicitTransaction(Env env);
+  explicit ExplicitTransaction(const Env& env);
   ExplicitTransaction(const ExplicitTransaction&) = delete;
   ExplicitTransaction& operator=(const ExplicitTransaction&) = delete;
   ExplicitTransaction(ExplicitTransaction&&) = delete;
   ExplicitTransaction& operator=(ExplicitTransaction&&) = delete;
   ~ExplicitTransaction();
 
-  [[nodiscard]] bool is_open() const { return running_ || failure_; }
-  [[nodiscard]] bool can_expire() const { return running_ != nullptr; }
-  [[nodiscard]] mvcc::Timestamp start() const;
+  [[nodiscard]] bool belongs_to(const Env& env) const { return &env == &env_; }
+  [[nodiscard]] bool is_running() const { return mode_ != nullptr && !failure_; }
+  [[nodiscard]] bool is_committing() const { return activity_ == Activity::commit; }
+  [[nodiscard]] bool has_locked(const std::string& key) const;
+  [[nodiscard]] mvcc::Timestamp start() const { return start_; }
+  [[nodiscard]] Time deadline() const { return deadline_; }
+  [[nodiscard]] std::size_t bytes() const { return share_.bytes() + footprint_.bytes(); }
+  Footprint& footprint() { return footprint_; }
 
-  Task<std::string> begin(Words words);
+  Task<std::string> begin(std::string mode);
   Task<std::string> run(Words words);
   Task<std::string> commit();
   Task<std::string> rollback();
-  Task<void> expire_in_time();
-  std::string fail(std::string reply);
+  void fail(const std::string& cause);
+  void expire_if_due(Time now);
+  bool is_node_stopping(Context& context);
 
  private:
-  struct Running;
+  enum class Activity : std::uint8_t { none, command, commit };
 
-  void expire_if_due(Time now);
-  void end();
+  Task<std::string> execute(Words words);
+  void release_if_failed();
 
-  Env env_;
-  std::unique_ptr<Running> running_;
-  // Once the transaction has failed: the reply to each command.
-  std::optional<std::string> failure_;
+  const Env& env_;
+  Footprint footprint_;
+  Reservation share_;  // what it may hold even on a full node
+  std::string id_;
+  mvcc::Timestamp start_;
+  Time deadline_{};
+  std::unique_ptr<cluster::OpenTransaction> entry_;
+  std::unique_ptr<TransactionMode> mode_;
+  std::optional<std::string> failure_;  // once it has failed: the reply to each command
+  Activity activity_ = Activity::none;
 };
 
 }  // namespace patina::resp

@@ -50,6 +50,12 @@ Task<std::optional<std::string_view>> Line::hear(std::uint64_t part, std::size_t
   }
 }
 
+std::string Line::peer() const {
+  asio::error_code ignored;
+  const asio::ip::tcp::endpoint peer = socket_.remote_endpoint(ignored);
+  return peer.address().to_string() + ":" + std::to_string(peer.port());
+}
+
 std::size_t Line::backlog() {
   if (spool_ && spool_->size() > 0) return std::min(spool_->size(), piece_bytes);
   asio::error_code ignored;

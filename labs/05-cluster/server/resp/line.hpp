@@ -71,6 +71,7 @@ class Line {
   bool is_settled();
   bool has_input_ended();
 
+  std::string peer() const;  // the client's address and port
   const std::string& trouble() const { return trouble_; }
 
  private:

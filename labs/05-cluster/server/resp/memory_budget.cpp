@@ -69,7 +69,7 @@ Task<bool> Reservation::wait_for(std::size_t bytes) {
 
 std::string Reservation::refusal(std::size_t bytes) const {
   if (fits_alone(bytes))
-    return "TRYAGAIN other clients hold this node's memory, and the command has not run: send it "
+    return "NOMEMORY other clients hold this node's memory, and the command has not run: send it "
            "again later";
   return "ERR one client may hold at most " + std::to_string(budget_->limit_for(bytes)) +
          " bytes of this node's memory: use smaller commands and transactions";

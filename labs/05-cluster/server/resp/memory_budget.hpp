@@ -14,7 +14,7 @@
 //   share.refusal(bytes)                the error for a client that needs `bytes` in total
 //
 // Invariants:
-//   - a share of up to tiny_bytes always fits, so COMMIT, ROLLBACK and PING run on a full node;
+//   - a share of up to tiny_bytes always fits, so PING and a COMMIT run on a full node;
 //   - shares above small_bytes cannot use the last sixteenth of the budget, which is reserved for
 //     smaller shares;
 //   - every wait ends, so holders that wait for each other cannot deadlock.

@@ -8,6 +8,7 @@
 #include <server/resp/explicit_mode.hpp>
 #include <server/resp/retry_locks.hpp>
 #include <server/resp/transaction_errors.hpp>
+#include <server/resp/validating_service.hpp>
 
 #include <set>
 
@@ -26,10 +27,35 @@ Task<void> wait_unless_abandoned(Task<void> waiting, Abandonment* abandonment) {
   }
 }
 
+// Adds the keys that have caused this conflict. Returns true iff that is progress.
+bool add_contended(std::set<std::string>& contended, const Retries& retries,
+                   const std::string& key) {
+  const auto add = [&](const std::string& each) {
+    return contended.size() < locks_max && contended.insert(each).second;
+  };
+  bool is_progress = add(key);
+  if (retries.validating == nullptr) return is_progress;
+  for (const std::string& stale : retries.validating->stale())
+    if (add(stale) && retries.validating->has_read_by_name(stale)) is_progress = true;
+  return is_progress;
+}
+
+std::string last_failure(const Retries& retries, const mvcc::TransactionOutcome& outcome) {
+  const bool is_final = retries.entry != nullptr && retries.entry->is_error_final;
+  if (outcome.kind == mvcc::TransactionOutcome::conflict && !is_final &&
+      retries.validating != nullptr && !retries.validating->stale().empty())
+    return error(
+        "CONFLICT others changed what this transaction had read, each time, and nothing is "
+        "committed. The last change was to " +
+        *retries.validating->stale().begin());
+  return failure_reply(retries.commands, retries.entry, outcome,
+                       "CONFLICT others were faster, each time: " + outcome.key);
+}
+
 }  // namespace
 
 Task<ErrorReply> commit_with_retries(const Retries& retries, const RunAttempt& attempt) {
-  std::set<std::string> contended(retries.validated.begin(), retries.validated.end());
+  std::set<std::string> contended;
   mvcc::Patience backoff(cluster::transaction_age_max);
   Time deadline{};
   for (int conflicts = 0;; ++conflicts) {
@@ -46,12 +72,11 @@ Task<ErrorReply> commit_with_retries(const Retries& retries, const RunAttempt& a
     const mvcc::TransactionOutcome outcome = co_await transaction->commit();
     if (outcome.kind == mvcc::TransactionOutcome::committed) co_return std::nullopt;
     const Time now = co_await time_now();
-    const bool is_new = contended.size() < locks_max && contended.insert(outcome.key).second;
-    if (conflicts == 0 || is_new) deadline = now + retries.options.patience;
+    const bool is_progress = add_contended(contended, retries, outcome.key);
+    if (conflicts == 0 || is_progress) deadline = now + retries.options.patience;
     if (outcome.kind == mvcc::TransactionOutcome::undetermined || now >= deadline ||
         (retries.entry != nullptr && retries.entry->is_error_final))
-      co_return failure_reply(retries.commands, retries.entry, outcome,
-                              "CONFLICT others were faster, each time: " + outcome.key);
+      co_return last_failure(retries, outcome);
   }
 }
 

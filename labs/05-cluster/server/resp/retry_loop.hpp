@@ -9,7 +9,8 @@
 // commits.
 //
 // From the second conflict on, the loop first locks the keys that have conflicted
-// (retry_locks.hpp). A conflict on a new key counts as progress, and extends the deadline.
+// (retry_locks.hpp). A conflict on a new key counts as progress, and extends the deadline. A new
+// key in a range that was read does not: locks cover no ranges, so there may always be another.
 // Lifetime: both arguments outlive the task. Thread rule: the executor's thread.
 #pragma once
 
@@ -19,7 +20,6 @@
 
 #include <functional>
 #include <optional>
-#include <span>
 #include <string>
 
 namespace patina::cluster {
@@ -30,6 +30,7 @@ namespace patina::resp {
 
 class Abandonment;
 class ClusterCommands;
+class ValidatingService;
 
 struct Retries {
   mvcc::Service& service;
@@ -38,9 +39,8 @@ struct Retries {
   const ClusterCommands& commands;
   cluster::ClusterService* cluster = nullptr;       // null: it takes no locks
   const cluster::OpenTransaction* entry = nullptr;  // records why an RPC has failed
-  // Keys that are only read, but whose change is a conflict too.
-  std::span<const std::string_view> validated{};
-  Abandonment* abandonment = nullptr;  // may end the wait for locks
+  const ValidatingService* validating = nullptr;    // `service`, if that validates reads
+  Abandonment* abandonment = nullptr;               // may end the wait for locks
 };
 
 using ErrorReply = std::optional<std::string>;

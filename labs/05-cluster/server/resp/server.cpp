@@ -29,10 +29,11 @@ struct Server::Connection {
         abandonment(std::make_shared<Abandonment>([&own] { return own.has_input_ended(); },
                                                   health_of(server.cluster_))),
         session(server.abandoning_, server.executor_, server.cursors_, server.cluster_,
-                server.guards_->password(), server.budget_),
+                server.guards_->password(), server.budget_, server.transaction_ids_),
         pipeline(session, server.batcher_, server.budget_),
         input(server.budget_),
         output(server.budget_) {
+    session.name_client(own.peer());
     pipeline.on_served(server.hear_served_);
     pipeline.abandon_by(abandonment, server.abandoning_);
   }

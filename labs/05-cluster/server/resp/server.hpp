@@ -114,6 +114,7 @@ class Server {
   std::function<void(const Served&)> hear_served_;
   std::size_t clients_max_ = 10'000;
   const std::shared_ptr<MemoryBudget> budget_ = std::make_shared<MemoryBudget>();
+  const std::shared_ptr<TransactionIds> transaction_ids_ = std::make_shared<TransactionIds>();
   access::RateLimit strangers_{10}, http_requests_{1};
   std::size_t clients_ = 0;
   std::uint64_t connections_received_ = 0;

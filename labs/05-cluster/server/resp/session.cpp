@@ -3,10 +3,12 @@
 
 #include <server/resp/session.hpp>
 
+#include <server/resp/explicit_mode.hpp>
 #include <server/resp/keyspace_commands.hpp>
 #include <server/resp/snapshot_command.hpp>
 #include <server/resp/transaction_errors.hpp>
 
+#include <algorithm>
 #include <charconv>
 
 namespace patina::resp {
@@ -15,9 +17,18 @@ namespace {
 // These commands control a transaction or the connection, so they run at once even inside MULTI.
 bool is_never_queued(std::string_view name) {
   return name == "MULTI" || name == "EXEC" || name == "DISCARD" || name == "WATCH" ||
-         name == "BEGIN" || name == "COMMIT" || name == "ROLLBACK" || name == "QUIT" ||
-         name == "RESET";
+         name == "QUIT" || name == "RESET";
 }
+
+// The letters that a command begins with, in capitals: "BEGIN" for "begin;" or "BEGIN WORK".
+std::string first_verb(const Words& words) {
+  const std::string word = upper(std::string_view(words.front()).substr(0, 16));
+  const std::size_t begin = std::min(word.find_first_not_of(" \t"), word.size());
+  return word.substr(begin, word.find_first_not_of("ABCDEFGHIJKLMNOPQRSTUVWXYZ", begin) - begin);
+}
+
+constexpr const char* transaction_form =
+    "TXN BEGIN replies with an id. Then send TXN id SET key value, and so on, and TXN id COMMIT";
 
 }  // namespace
 
@@ -45,40 +56,50 @@ Task<std::string> ClusterCommands::query(const Words&, mvcc::Service&, Footprint
 
 Session::Session(mvcc::Service& service, Executor& executor, ScanCursors& cursors,
                  ClusterCommands& cluster, const access::Password* password,
-                 std::shared_ptr<MemoryBudget> budget)
+                 std::shared_ptr<MemoryBudget> budget, std::shared_ptr<TransactionIds> ids)
     : service_(service),
       cursors_(cursors),
       cluster_(cluster),
+      budget_(std::move(budget)),
       connection_(password),
-      footprint_(budget),
-      explicit_({service, executor, cluster, footprint_, std::move(budget),
-                 std::bind_front(&Session::run_in, this)}) {
+      footprint_(budget_),
+      explicit_({service, executor, cluster, cursors, connection_, budget_, std::move(ids)},
+                footprint_) {
   options_.background = &executor;
 }
 
 Task<std::string> Session::run(Words words) {
   if (queue_ && !has_expired_) expire_if_due(co_await time_now());
   take_over(words);
-  transaction_ = explicit_.start();
+  transaction_ = {};
   note_select(words);
   if (auto refusal = connection_.admission().refusal(words)) co_return *refusal;
-  if (auto refusal = database_refusal(words)) co_return *refusal;
-  if (is_locking_read(words) && !queue_) co_return co_await explicit_.run(std::move(words));
+  if (is_word(words.front(), "TXN")) co_return co_await run_explicit(std::move(words));
+  const CommandRow* const known = find_command(words.front());
+  if (auto refusal = known != nullptr ? key_refusal(*known) : std::nullopt) co_return *refusal;
+  if (is_locking_read(words) && !queue_) co_return misplaced_locking_read();
   if (auto trouble = complaint(words)) co_return reject(words, *trouble);
-  const CommandRow& row = *find_command(words.front());
+  const CommandRow& row = *known;
   if ((row.name == "QUERY" || row.name == "SNAPSHOT") && !is_autocommit())
-    co_return refuse("ERR " + std::string(row.name) +
-                     " is a transaction of its own: end this one first");
+    co_return abort_multi("ERR " + std::string(row.name) +
+                          " is a transaction of its own: end this one first");
   if (queue_ && (row.name == "SPLIT" || row.name == "REMOVE"))  // EXEC could not undo them
-    co_return refuse("ERR Command not allowed inside a transaction");
+    co_return abort_multi("ERR Command not allowed inside a transaction");
   if (queue_ && !is_never_queued(row.name))
     co_return has_expired_ ? expired_reply() : queue(std::move(words));
   if (row.kind == CommandKind::session) co_return co_await run_session(row.name, std::move(words));
   if (row.kind == CommandKind::cluster) co_return co_await run_cluster(row.name, words, protocol());
-  if (explicit_.is_open()) co_return co_await explicit_.run(std::move(words));
   if (row.name == "GET") co_return co_await get(words[1]);
   if (row.name.starts_with("FLUSH") && is_valid_flush(words)) co_return co_await flush_all();
   co_return co_await run_alone(words);
+}
+
+Task<std::string> Session::run_explicit(Words words) {
+  if (queue_)
+    co_return explicit_.refuse(
+        words, abort_multi("ERR TXN is not allowed inside MULTI: use a pipeline without MULTI"));
+  if (words.size() > 1 && is_word(words[1], "BEGIN")) has_bare_begin_ = false;
+  co_return co_await explicit_.run(std::move(words), transaction_);
 }
 
 // Many clients ignore a failed SELECT, and would then use the wrong database. So any SELECT of a
@@ -90,32 +111,47 @@ void Session::note_select(const Words& words) {
   has_queued_select_0_ = queue_ && words[1] == "0";
 }
 
-// The refusal fails the whole transaction, so that no part of it commits.
-std::optional<std::string> Session::database_refusal(const Words& words) {
-  if (connection_.has_database() || has_queued_select_0_) return std::nullopt;
-  const CommandRow* const row = find_command(words.front());
-  const auto sentence = row != nullptr ? connection_.refusal(*row) : std::nullopt;
+// Refuses a command on keys while the client is mistaken about the state of its connection. The
+// refusal fails a whole MULTI, so that no part of it commits.
+std::optional<std::string> Session::key_refusal(const CommandRow& row) {
+  std::optional<std::string> sentence =
+      has_queued_select_0_ ? std::nullopt : connection_.refusal(row);
+  if (has_bare_begin_ && uses_keys(row))
+    sentence =
+        "ERR this connection's BEGIN was refused, so the command has not run: send ROLLBACK, or "
+        "begin with TXN BEGIN";
   if (!sentence) return std::nullopt;
-  if (explicit_.is_open()) return explicit_.fail(error(*sentence));
-  if (row->name == "WATCH") watch_.fail();
-  return refuse(*sentence);
+  if (row.name == "WATCH") watch_.fail();
+  return abort_multi(*sentence);
 }
 
-// Refuses a malformed command. An EXEC with arguments is refused too, but still ends its
-// transaction.
+// Refuses an unknown or malformed command. An EXEC with arguments is refused too, but still ends
+// its transaction.
 std::string Session::reject(const Words& words, const std::string& sentence) {
-  if (!is_word(words.front(), "EXEC") || explicit_.is_open()) return refuse(sentence);
+  const std::string verb = first_verb(words);
+  if (verb == "BEGIN" || verb == "START") {
+    has_bare_begin_ = has_bare_begin_ || !queue_;
+    return abort_multi(std::string("ERR no transaction has begun: ") + transaction_form);
+  }
+  if (verb == "COMMIT" || verb == "ROLLBACK") {
+    if (!queue_ && std::exchange(has_bare_begin_, false) && verb == "ROLLBACK") return simple("OK");
+    return abort_multi("ERR " + verb +
+                       " needs a transaction's id, and has done nothing: " + transaction_form);
+  }
+  if (!is_word(words.front(), "EXEC")) return abort_multi(sentence);
   end_transaction();
   watch_.clear();
   return error("EXECABORT Transaction discarded because of:" + sentence.substr(sentence.find(' ')));
 }
 
-// Returns an error reply. Inside MULTI the later EXEC will fail, so the queue is freed now.
+// The command may have been a write of any transaction of this connection, so all of them fail.
 std::string Session::refuse(const std::string& sentence) {
-  // TRYAGAIN means that the server has skipped the command without reading it. The command may have
-  // been a write, so the open transaction must fail.
-  if (explicit_.is_open() && sentence.starts_with("TRYAGAIN"))
-    return explicit_.fail(error(sentence));
+  explicit_.fail_all(error(sentence));
+  return abort_multi(sentence);
+}
+
+// Returns an error reply. Inside MULTI the later EXEC will fail, so the queue is freed now.
+std::string Session::abort_multi(const std::string& sentence) {
   if (queue_) {
     is_queue_bad_ = true;
     queue_.emplace();
@@ -136,10 +172,7 @@ Task<std::string> Session::run_session(std::string_view name, Words words) {
     co_return simple("OK");
   }
   if (name == "WATCH") co_return co_await watch(words);
-  if (name == "BEGIN") co_return co_await begin(std::move(words));
-  if (name == "COMMIT") co_return co_await explicit_.commit();
-  if (name == "ROLLBACK") co_return co_await explicit_.rollback();
-  if (name == "RESET") co_return co_await reset();
+  if (name == "RESET") co_return reset();
   if (name == "QUIT") {
     is_over_ = true;
     co_return simple("OK");
@@ -147,12 +180,13 @@ Task<std::string> Session::run_session(std::string_view name, Words words) {
   co_return connection_.run(name, words);
 }
 
-Task<std::string> Session::reset() {
-  if (explicit_.is_open()) static_cast<void>(co_await explicit_.rollback());
+std::string Session::reset() {
+  explicit_.clear();
   end_transaction();
   watch_.clear();
   connection_.reset();
-  co_return simple("RESET");
+  has_bare_begin_ = false;
+  return simple("RESET");
 }
 
 Task<std::string> Session::run_cluster(std::string_view name, const Words& words,

@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Session: the conversation with one client of a node. It works for Redis' clients, and for people:
-// BEGIN, COMMIT and ROLLBACK hold a transaction open between commands.
+// Session: the conversation with one client of a node.
 //
 // Interface:
-//   Session session(service, executor, cursors, cluster, password)     null: there is no password
+//   Session session(service, executor, cursors, cluster, password, budget, ids)
+//                                    a null password or budget: there is none. The sessions of a
+//                                    node share `ids`
 //   co_await session.run(words)      the reply to one command
 //   session.is_over()                the client has sent QUIT
-//   session.is_autocommit()          admitted, on database 0, and in neither MULTI nor BEGIN
+//   session.is_autocommit()          a data command would run at once, as a transaction of its own
 //   session.protocol()               RESP2, until HELLO chooses another
 //   session.transaction()            the start timestamp of the last command's; 0: it had none
 //   session.refuse(sentence)         the reply to a command that the server could not read in
@@ -18,17 +19,20 @@
 //   session.abandon_by(abandonment)  its retries stop waiting for locks once that gives up
 //   ClusterCommands                  answers the commands about the cluster, such as STATUS
 //
-// Each single command is a transaction, and so are all commands between MULTI and EXEC. After a
-// conflict these run again, because the client has not seen any result yet. Between BEGIN and
-// COMMIT the client sees results, so only the client can begin again. Errors that Redis does not
-// have begin with a word of their own:
+// Each single command is a serializable transaction, and so is everything from MULTI to EXEC.
+// After a conflict these run again, because the client has not seen any result yet. In a TXN
+// (explicit_transactions.hpp) the client sees results, so only the client can begin again. Errors
+// that Redis does not have begin with a word that no client library retries by itself:
 //   CONFLICT       nothing has happened: begin again
 //   UNDETERMINED   no answer came: it may have happened, or may still happen
 //   UNREACHABLE    nothing has happened: too few nodes answer
-//   TRYAGAIN       nothing has happened: the node is short of memory (memory_budget.hpp)
+//   NOMEMORY       nothing has happened: the node is short of memory (memory_budget.hpp)
+//   NOTXN          nothing has happened: this connection has no transaction with that id
+//   RESTORING      nothing has happened: a restore is unfinished
 //   ABANDONED      nothing has happened: the client has ended its input (abandonment.hpp)
-// A transaction of BEGIN or MULTI expires after transaction_age_max. Its commands then fail until
-// the client ends it, so that none of them commits by itself.
+// A MULTI expires after transaction_age_max. Its commands then fail until the client ends it, so
+// that none of them commits by itself. For the same reason, commands on keys fail after a BEGIN
+// without TXN, until the client sends ROLLBACK, COMMIT, RESET or TXN BEGIN.
 // A WATCH expires as well, and its EXEC then replies with null.
 // Thread rule: the executor's thread.
 #pragma once
@@ -37,13 +41,12 @@
 #include <server/client/open_transactions.hpp>
 #include <server/resp/connection_state.hpp>
 #include <server/resp/data_commands.hpp>
-#include <server/resp/explicit_transaction.hpp>
+#include <server/resp/explicit_transactions.hpp>
 #include <server/resp/watch.hpp>
 
 #include <functional>
 #include <memory>
 #include <optional>
-#include <span>
 #include <string>
 #include <utility>
 #include <vector>
@@ -90,7 +93,8 @@ class Session {
  public:
   Session(mvcc::Service& service, Executor& executor, ScanCursors& cursors,
           ClusterCommands& cluster, const access::Password* password = nullptr,
-          std::shared_ptr<MemoryBudget> budget = nullptr);
+          std::shared_ptr<MemoryBudget> budget = nullptr,
+          std::shared_ptr<TransactionIds> ids = std::make_shared<TransactionIds>());
 
   bool is_over() const { return is_over_; }
   mvcc::Timestamp transaction() const { return transaction_; }
@@ -98,12 +102,10 @@ class Session {
   Protocol protocol() const { return connection_.protocol(); }
   bool is_admitted() const { return connection_.admission().is_admitted(); }
   bool is_autocommit() const {
-    return is_admitted() && connection_.has_database() && !queue_ && !explicit_.is_open();
+    return is_admitted() && connection_.has_database() && !queue_ && !has_bare_begin_;
   }
-  bool can_expire() const {
-    return explicit_.can_expire() || (queue_ && !has_expired_) || watch_.bytes() > 0;
-  }
-  std::size_t bytes_held() const { return footprint_.bytes(); }
+  bool can_expire() const { return next_deadline().has_value(); }
+  std::size_t bytes_held() const { return footprint_.bytes() + explicit_.bytes(); }
 
   void take_over(const Words& words) { footprint_.begin_command(kept_bytes() + bytes_of(words)); }
   Task<std::string> run(Words words);
@@ -111,6 +113,7 @@ class Session {
   void release() { footprint_.end_command(kept_bytes()); }
 
   Task<void> expire_in_time();
+  void name_client(std::string address) { explicit_.name_client(std::move(address)); }
   void abandon_by(Abandonment* abandonment) { abandonment_ = abandonment; }
 
  private:
@@ -125,37 +128,38 @@ class Session {
   };
 
   std::size_t kept_bytes() const { return queued_bytes_ + watch_.bytes(); }
+  std::optional<Time> next_deadline() const;
   std::string unreachable(const mvcc::Unreachable& why) const;
+  std::string abort_multi(const std::string& sentence);
   std::string reject(const Words& words, const std::string& sentence);
   void note_select(const Words& words);
-  std::optional<std::string> database_refusal(const Words& words);
+  std::optional<std::string> key_refusal(const CommandRow& row);
   void register_transaction();
   void end_transaction();
   void expire_if_due(Time now);
-  Task<DataReply> run_in(mvcc::Transaction& transaction, cluster::OpenTransaction* entry,
-                         const Words& words);
   Task<std::string> get(const std::string& key);
   Task<DataReply> get_once(const std::string& key);
-  // `validated`: keys whose change fails the commit, although the body may not write them.
-  Task<Failure> transact(mvcc::Service& service, const Body& body,
-                         std::span<const std::string_view> validated = {});
-  Task<Failure> attempt(mvcc::Transaction& transaction, const Body& body);
+  // With `validating`, the transaction runs on that service.
+  Task<Failure> transact(const Body& body, ValidatingService* validating = nullptr);
+  Task<Failure> attempt(mvcc::Transaction& transaction, const Body& body,
+                        ValidatingService* validating);
   Task<std::string> run_alone(const Words& words);
   Task<std::string> flush_all();
   Task<std::string> run_session(std::string_view name, Words words);
+  Task<std::string> run_explicit(Words words);
   Task<std::string> watch(const Words& words);
   std::string multi(Time now);
   std::string queue(Words words);
   Task<std::string> exec();
   Task<Outcome> run_queue(DataScope& scope, const std::vector<Words>& commands,
-                          WatchedService* watched, Replies& replies);
-  Task<std::string> begin(Words words);
-  Task<std::string> reset();
+                          ValidatingService& validating, Replies& replies);
+  std::string reset();
   Task<std::string> run_cluster(std::string_view name, const Words& words, Protocol protocol);
 
   mvcc::Service& service_;
   ScanCursors& cursors_;
   ClusterCommands& cluster_;
+  std::shared_ptr<MemoryBudget> budget_;
   Abandonment* abandonment_ = nullptr;
   ConnectionState connection_;
   mvcc::TransactionOptions options_;
@@ -164,7 +168,7 @@ class Session {
   std::optional<cluster::OpenTransaction> entry_;  // of the transaction that runs
   Footprint footprint_;
   Watch watch_;
-  ExplicitTransaction explicit_;  // between BEGIN and COMMIT
+  ExplicitTransactions explicit_;
   Time deadline_{};               // of queue_
   std::size_t queued_bytes_ = 0;  // in memory
   std::size_t queued_payload_bytes_ = 0;
@@ -172,6 +176,7 @@ class Session {
   bool has_expired_ = false;
   bool is_queue_bad_ = false;
   bool has_queued_select_0_ = false;  // and no other SELECT since
+  bool has_bare_begin_ = false;
   bool is_over_ = false;
 };
 

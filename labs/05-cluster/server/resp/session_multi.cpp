@@ -14,8 +14,6 @@ namespace patina::resp {
 // EXEC fails too.
 Task<std::string> Session::watch(const Words& words) {
   if (queue_) co_return error("ERR WATCH inside MULTI is not allowed");
-  if (explicit_.is_open())
-    co_return error("ERR a transaction is open: COMMIT or ROLLBACK it first");
   Footprint::Refusal refusal = footprint_.keep_commands();
   if (std::ranges::any_of(words, [](const auto& key) { return key.size() > key_bytes_max; }))
     refusal = detail::too_long("key", key_bytes_max);
@@ -28,7 +26,6 @@ Task<std::string> Session::watch(const Words& words) {
 
 std::string Session::multi(Time now) {
   if (queue_) return error("ERR MULTI calls can not be nested");
-  if (explicit_.is_open()) return error("ERR a transaction is open: COMMIT or ROLLBACK it first");
   queue_.emplace();
   deadline_ = now + cluster::transaction_age_max;
   return simple("OK");
@@ -37,9 +34,10 @@ std::string Session::multi(Time now) {
 std::string Session::queue(Words words) {
   for (const std::string& word : words) queued_payload_bytes_ += word.size();
   if (queued_payload_bytes_ > Parser::bytes_max)
-    return refuse("ERR a transaction has at most " + std::to_string(Parser::bytes_max) + " bytes");
+    return abort_multi("ERR a transaction has at most " + std::to_string(Parser::bytes_max) +
+                       " bytes");
   if (is_queue_bad_) return simple("QUEUED");
-  if (const Footprint::Refusal refusal = footprint_.keep_commands()) return refuse(*refusal);
+  if (const Footprint::Refusal refusal = footprint_.keep_commands()) return abort_multi(*refusal);
   queued_bytes_ += sizeof(Words) + bytes_of(words);
   queue_->push_back(std::move(words));
   return simple("QUEUED");
@@ -52,14 +50,13 @@ Task<std::string> Session::exec() {
   if (is_queue_bad_) failure = error("EXECABORT Transaction discarded because of previous errors.");
   if (has_expired_) failure = expired_reply();
   end_transaction();
-  std::optional<WatchedService> watched;
-  if (watch_.is_active()) watched.emplace(service_, watch_);
+  ValidatingService validating(service_, *options_.background, budget_);
   Replies replies{"", connection_};
   const Body body = [&](DataScope& scope) {
-    return run_queue(scope, commands, watched ? &*watched : nullptr, replies);
+    return run_queue(scope, commands, validating, replies);
   };
-  mvcc::Service& service = watched ? *watched : service_;
-  if (!failure && (watched || !commands.empty())) failure = co_await transact(service, body);
+  if (!failure && (watch_.is_active() || !commands.empty()))
+    failure = co_await transact(body, &validating);
   watch_.clear();
   if (failure) co_return std::move(*failure);
   if (replies.is_watch_broken) co_return no_list(protocol());
@@ -68,10 +65,10 @@ Task<std::string> Session::exec() {
 }
 
 Task<Session::Outcome> Session::run_queue(DataScope& scope, const std::vector<Words>& commands,
-                                          WatchedService* watched, Replies& replies) {
+                                          ValidatingService& validating, Replies& replies) {
   replies = {"", connection_};
-  if (watched != nullptr) {
-    const auto has_changed = co_await watched->has_changed(scope.transaction);
+  if (watch_.is_active()) {
+    const auto has_changed = co_await watch_.has_changed(scope.transaction, service_, validating);
     if (!has_changed.has_value()) co_return unexpected(has_changed.error());
     replies.is_watch_broken = has_changed.value();
     if (replies.is_watch_broken) co_return {};

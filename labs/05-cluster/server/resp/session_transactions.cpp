@@ -5,16 +5,13 @@
 #include <server/resp/session.hpp>
 
 #include <patina/async/patience.hpp>
-#include <patina/mvcc/serializable.hpp>
 #include <patina/mvcc/transaction.hpp>
 #include <server/client/cluster_service.hpp>
-#include <server/resp/explicit_mode.hpp>
 #include <server/resp/keyspace_commands.hpp>
 #include <server/resp/retry_loop.hpp>
 #include <server/resp/transaction_errors.hpp>
 
 #include <algorithm>
-#include <set>
 
 namespace patina::resp {
 namespace {
@@ -90,20 +87,24 @@ void Session::expire_if_due(Time now) {
   release();
 }
 
+std::optional<Time> Session::next_deadline() const {
+  std::optional<Time> next = explicit_.deadline();
+  if (watch_.bytes() > 0) next = std::min(next.value_or(Time::max()), watch_.deadline());
+  if (queue_ && !has_expired_) next = std::min(next.value_or(Time::max()), deadline_);
+  return next;
+}
+
 Task<void> Session::expire_in_time() {
-  if (explicit_.can_expire()) {
-    co_await explicit_.expire_in_time();
+  while (const std::optional<Time> deadline = next_deadline()) {
+    const Time before = co_await time_now();
+    const auto stops = co_await timeout(*deadline - before, explicit_.node_stops());
+    const Time now = co_await time_now();
+    if (stops.has_value()) explicit_.fail_all(error("UNREACHABLE this node is stopping"));
+    explicit_.expire_due(now);
+    if (watch_.bytes() > 0 && now >= watch_.deadline()) watch_.fail();
+    if (queue_ && !has_expired_) expire_if_due(now);
     release();
-    co_return;
   }
-  if (watch_.bytes() > 0) {
-    co_await sleep_until(watch_.deadline());
-    watch_.fail();
-    release();
-  }
-  if (!queue_) co_return;
-  co_await sleep_until(deadline_);
-  if (can_expire()) expire_if_due(deadline_);
 }
 
 // A value's size is known only after it has been read. If it does not fit into the memory budget,
@@ -155,32 +156,38 @@ Task<DataReply> Session::get_once(const std::string& key) {
   co_return maybe(value.value(), protocol());
 }
 
-Task<Session::Failure> Session::transact(mvcc::Service& service, const Body& body,
-                                         std::span<const std::string_view> validated) {
+Task<Session::Failure> Session::transact(const Body& body, ValidatingService* validating) {
   register_transaction();
+  mvcc::Service& service = validating != nullptr ? *validating : service_;
   mvcc::TransactionOptions options = options_;
-  if (&service != &service_) options.background = nullptr;  // no task may outlive that service
+  if (validating != nullptr) options.background = nullptr;  // no task may outlive that service
   Retries retries{service, options, *options_.background, cluster_, cluster_.cluster_service()};
   if (entry_) retries.entry = &*entry_;
-  retries.validated = validated;
+  retries.validating = validating;
   retries.abandonment = abandonment_;
-  const RunAttempt run_body = [&](mvcc::Transaction& each) { return attempt(each, body); };
+  const RunAttempt run_body = [&](mvcc::Transaction& each) {
+    return attempt(each, body, validating);
+  };
   Failure failure = co_await commit_with_retries(retries, run_body);
   end_transaction();
   co_return failure;
 }
 
 // If one command exceeds a limit, the whole attempt fails, so that EXEC never commits only a part.
-Task<Session::Failure> Session::attempt(mvcc::Transaction& transaction, const Body& body) {
+Task<Session::Failure> Session::attempt(mvcc::Transaction& transaction, const Body& body,
+                                        ValidatingService* validating) {
   footprint_.clear_writes();
   footprint_.clear_reply();
   transaction_ = transaction.start();
   if (entry_) entry_->begun(transaction_);
+  if (validating != nullptr) validating->begin(transaction_);
   DataScope scope{transaction, cursors_, footprint_, entry_ ? &*entry_ : nullptr};
   scope.protocol = protocol();
   const Outcome outcome = co_await body(scope);
   if (!outcome.has_value()) co_return unreachable(outcome.error());
   if (entry_ && entry_->is_too_old()) co_return expired_reply();
+  if (!scope.refusal && validating != nullptr)
+    scope.refusal = co_await validating->prepare(footprint_);
   if (scope.refusal) co_return scope.refused();
   co_return std::nullopt;
 }
@@ -188,16 +195,13 @@ Task<Session::Failure> Session::attempt(mvcc::Transaction& transaction, const Bo
 Task<std::string> Session::run_alone(const Words& words) {
   std::string reply;
   const CommandRow& row = *find_command(words.front());
-  std::vector<std::string_view> validated;
-  if (may_skew(row, words)) validated = keys_of(row, words);
-  const bool erases_all = validated.size() > validated_keys_max;
-  if (erases_all) validated.clear();
+  const bool erases_all = may_skew(row, words) && keys_of(row, words).size() > validated_keys_max;
   const Body body = [&](DataScope& scope) {
     return erases_all ? run_and_erase_all(scope, words, reply) : run_into(scope, words, reply);
   };
-  mvcc::Serializable validating(service_);
-  mvcc::Service& service = validated.empty() ? service_ : validating;
-  Failure failure = co_await transact(service, body, validated);
+  ValidatingService validating(service_, *options_.background, budget_);
+  const bool validates = may_skew(row, words) && !erases_all;
+  Failure failure = co_await transact(body, validates ? &validating : nullptr);
   co_return std::move(failure ? *failure : reply);
 }
 
@@ -207,7 +211,7 @@ Task<std::string> Session::flush_all() {
   FlushProgress progress;
   const Body body = [&](DataScope& scope) { return progress.step(scope); };
   for (bool is_first = true; !progress.is_done; is_first = false) {
-    const Failure failure = co_await transact(service_, body);
+    const Failure failure = co_await transact(body);
     if (failure && is_first) co_return *failure;
     if (failure)
       co_return error("ERR only some keys were deleted, so send the command again: " +
@@ -215,22 +219,6 @@ Task<std::string> Session::flush_all() {
     progress.on_commit();
   }
   co_return simple("OK");
-}
-
-Task<std::string> Session::begin(Words words) {
-  if (queue_) co_return error("ERR a transaction is open already");
-  if (watch_.is_active())
-    co_return explicit_.fail(error("ERR WATCH works with MULTI, not BEGIN: UNWATCH first"));
-  std::string reply = co_await explicit_.begin(std::move(words));
-  transaction_ = explicit_.start();
-  co_return reply;
-}
-
-Task<DataReply> Session::run_in(mvcc::Transaction& transaction, cluster::OpenTransaction* entry,
-                                const Words& words) {
-  DataScope scope{transaction, cursors_, footprint_, entry};
-  scope.protocol = protocol();
-  co_return co_await run_data(scope, words);
 }
 
 }  // namespace patina::resp

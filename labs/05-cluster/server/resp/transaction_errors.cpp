@@ -8,6 +8,7 @@
 namespace patina::resp {
 
 std::string unreachable_reply(const ClusterCommands& cluster, const mvcc::Unreachable& why) {
+  if (why.why.starts_with("RESTORING ")) return error(why.why);
   if (why.is_final) return error("ERR " + why.why);
   const std::string missing = cluster.missing();
   return error("UNREACHABLE " + (missing.empty() ? why.why : missing));
@@ -25,9 +26,8 @@ std::string failure_reply(const ClusterCommands& cluster, const cluster::OpenTra
 }
 
 std::string aborted_reply(const std::string& cause) {
-  return error(
-      cause.substr(1, cause.find(' ')) +
-      "the transaction has failed, and nothing of it is committed: end it, and begin again");
+  return error(cause.substr(1, cause.find(' ')) +
+               "the transaction has failed, and nothing of it is committed: begin again");
 }
 
 std::string expired_reply() {

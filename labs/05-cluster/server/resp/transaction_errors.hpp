@@ -18,10 +18,15 @@
 #include <server/client/open_transactions.hpp>
 
 #include <string>
+#include <string_view>
 
 namespace patina::resp {
 
 class ClusterCommands;
+
+inline constexpr std::string_view transaction_syntax_error =
+    "ERR syntax error: TXN BEGIN [PESSIMISTIC|SERIALIZABLE] replies with an id. Then send TXN id "
+    "COMMAND for each command, and TXN id COMMIT or TXN id ROLLBACK";
 
 std::string unreachable_reply(const ClusterCommands& cluster, const mvcc::Unreachable& why);
 std::string failure_reply(const ClusterCommands& cluster, const cluster::OpenTransaction* entry,

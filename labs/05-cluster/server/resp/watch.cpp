@@ -4,17 +4,40 @@
 #include <server/resp/watch.hpp>
 
 #include <patina/async/patience.hpp>
-#include <patina/mvcc/serializable.hpp>
 #include <patina/mvcc/transaction.hpp>
-
-#include <algorithm>
-#include <utility>
-#include <variant>
 
 namespace patina::resp {
 namespace {
 
 constexpr std::size_t watched_key_overhead_bytes = 96;  // the overhead of one map node
+
+// Looks for a commit to the key between `since` and the transaction's start. If the key is locked,
+// the transaction first reads the key. The owner of a lock that remains after that read can only
+// commit after the transaction's start, so the search then skips that lock.
+Task<Result<bool, mvcc::Unreachable>> has_key_changed(mvcc::Transaction& transaction,
+                                                      mvcc::Service& service,
+                                                      const std::string& key,
+                                                      mvcc::Timestamp since) {
+  const mvcc::TransactionOptions defaults;
+  mvcc::Patience patience(defaults.patience);
+  mvcc::Scan changes{key, key + '\0', transaction.start(), 2, false, {}, since};
+  const auto ask = [&] { return mvcc::ask(service, changes); };
+  for (bool has_read = false;; has_read = true) {
+    const auto answer = co_await insist(patience, ask);
+    // A final error means that garbage collection has removed the key's history. Assume a change.
+    if (!answer.has_value() && answer.error().is_final) co_return true;
+    if (!answer.has_value()) co_return unexpected(answer.error());
+    if (answer->rows.empty()) co_return false;
+    const std::optional<mvcc::Blocker>& blocker = answer->rows.front().blocker;
+    if (!blocker) co_return true;
+    if (has_read) {
+      changes.passes.push_back(blocker->lock.start);
+      continue;
+    }
+    const auto value = co_await transaction.get(key);
+    if (!value.has_value()) co_return unexpected(value.error());
+  }
+}
 
 }  // namespace
 
@@ -54,62 +77,16 @@ void Watch::clear() {
   has_failed_ = false;
 }
 
-WatchedService::WatchedService(mvcc::Service& inner, const Watch& watch)
-    : inner_(inner), watch_(watch), validating_(std::make_unique<mvcc::Serializable>(inner)) {}
-
-Task<Result<bool, mvcc::Unreachable>> WatchedService::has_changed(mvcc::Transaction& transaction) {
-  for (const auto& watched : watch_.since_) {
-    auto is_changed = co_await has_changed(transaction, watched.first, watched.second);
+Task<Result<bool, mvcc::Unreachable>> Watch::has_changed(mvcc::Transaction& transaction,
+                                                         mvcc::Service& service,
+                                                         ValidatingService& validating) const {
+  for (const auto& watched : since_) {
+    validating.watch(watched.first);
+    auto is_changed = co_await has_key_changed(transaction, service, watched.first, watched.second);
     if (!is_changed.has_value() || is_changed.value()) co_return is_changed;
   }
   const Time now = co_await time_now();
-  co_return watch_.has_failed_ || now >= watch_.deadline_;
-}
-
-// Looks for a commit to the key between `since` and the transaction's start. If the key is locked,
-// the transaction first reads the key. The owner of a lock that remains after that read can only
-// commit after the transaction's start, so the search then skips that lock.
-Task<Result<bool, mvcc::Unreachable>> WatchedService::has_changed(mvcc::Transaction& transaction,
-                                                                  const std::string& key,
-                                                                  mvcc::Timestamp since) {
-  const mvcc::TransactionOptions defaults;
-  mvcc::Patience patience(defaults.patience);
-  mvcc::Scan changes{key, key + '\0', transaction.start(), 2, false, {}, since};
-  const auto ask = [&] { return mvcc::ask(*validating_, changes); };
-  for (bool has_read = false;; has_read = true) {
-    const auto answer = co_await insist(patience, ask);
-    // A final error means that garbage collection has removed the key's history. Assume a change.
-    if (!answer.has_value() && answer.error().is_final) co_return true;
-    if (!answer.has_value()) co_return unexpected(answer.error());
-    if (answer->rows.empty()) co_return false;
-    const std::optional<mvcc::Blocker>& blocker = answer->rows.front().blocker;
-    if (!blocker) co_return true;
-    if (has_read) {
-      changes.passes.push_back(blocker->lock.start);
-      continue;
-    }
-    const auto value = co_await transaction.get(key);
-    if (!value.has_value()) co_return unexpected(value.error());
-  }
-}
-
-Task<Result<mvcc::Timestamp, mvcc::Unreachable>> WatchedService::timestamp() {
-  return inner_.timestamp();
-}
-
-// The usual check-and-set writes every key that it watches. It then needs no validation, and can
-// still commit in one phase.
-Task<Result<mvcc::Answer, mvcc::Unreachable>> WatchedService::call(mvcc::Request request) {
-  const auto* const prewrite = std::get_if<mvcc::Prewrite>(&request);
-  if (prewrite != nullptr) {
-    const auto is_watched = [&](const mvcc::Mutation& write) {
-      return watch_.since_.contains(write.key);
-    };
-    writes_all_ =
-        std::ranges::count_if(prewrite->mutations, is_watched) == std::ssize(watch_.since_);
-  }
-  const bool commits = prewrite != nullptr || std::holds_alternative<mvcc::Commit>(request);
-  return (commits && !writes_all_ ? *validating_ : inner_).call(std::move(request));
+  co_return has_failed_ || now >= deadline_;
 }
 
 }  // namespace patina::resp

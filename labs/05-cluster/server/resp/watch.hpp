@@ -10,14 +10,12 @@
 //   watch.clear()                   UNWATCH, and the end of EXEC
 //   watch.bytes(), deadline()       the watch's memory; the time at which to call fail(), if any
 //                                   key is watched
-//   WatchedService service(inner, watch)
-//                                   the Service on which EXEC's transaction runs
-//   co_await service.has_changed(transaction)
-//                                   was a watched key written? Call it at the start of each attempt
+//   co_await watch.has_changed(transaction, service, validating)
+//                                   was a watched key written? Call it first in each attempt.
+//                                   The transaction runs on `validating`, which wraps `service`
 //
-// has_changed() detects writes between each WATCH and the transaction's start. Between the start
-// and the commit, a write conflict protects each watched key that the transaction writes, and the
-// validation of task 4i protects the others. Either kind of conflict starts a new attempt, in which
+// has_changed() detects writes between each WATCH and the transaction's start. A write between the
+// start and the commit is a conflict (validating_service.hpp). That starts a new attempt, in which
 // has_changed() finds the write.
 // Invariant: until the deadline, garbage collection keeps the versions that the oldest snapshot
 // needs.
@@ -27,11 +25,11 @@
 #include <patina/mvcc/service.hpp>
 #include <server/client/open_transactions.hpp>
 #include <server/resp/data_commands.hpp>
+#include <server/resp/validating_service.hpp>
 
 #include <cstddef>
 #include <functional>
 #include <map>
-#include <memory>
 #include <optional>
 #include <string>
 
@@ -49,35 +47,16 @@ class Watch {
                                             cluster::OpenTransactions* open);
   void fail();
   void clear();
+  Task<Result<bool, mvcc::Unreachable>> has_changed(mvcc::Transaction& transaction,
+                                                    mvcc::Service& service,
+                                                    ValidatingService& validating) const;
 
  private:
-  friend class WatchedService;
-
   std::map<std::string, mvcc::Timestamp, std::less<>> since_;
   std::optional<cluster::OpenTransaction> entry_;  // holds back GC at the oldest snapshot
   Time deadline_{};
   std::size_t bytes_ = 0;
   bool has_failed_ = false;
-};
-
-// Lifetime: `inner` and `watch` outlive the WatchedService.
-class WatchedService final : public mvcc::Service {
- public:
-  WatchedService(mvcc::Service& inner, const Watch& watch);
-
-  Task<Result<bool, mvcc::Unreachable>> has_changed(mvcc::Transaction& transaction);
-
-  Task<Result<mvcc::Timestamp, mvcc::Unreachable>> timestamp() override;
-  Task<Result<mvcc::Answer, mvcc::Unreachable>> call(mvcc::Request request) override;
-
- private:
-  Task<Result<bool, mvcc::Unreachable>> has_changed(mvcc::Transaction& transaction,
-                                                    const std::string& key, mvcc::Timestamp since);
-
-  mvcc::Service& inner_;
-  const Watch& watch_;
-  std::unique_ptr<mvcc::Service> validating_;  // validates reads of watched keys, and no others
-  bool writes_all_ = false;                    // did the latest attempt write all watched keys?
 };
 
 }  // namespace patina::resp

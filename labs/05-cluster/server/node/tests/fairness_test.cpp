@@ -32,7 +32,7 @@ void check_writers_get_through(const std::string& rival) {
                     [&](Host& host) { return repeat_script(cluster, host, rival, rivals_done); });
     for (const std::string script :
          {"INCR a", "MSET a 1 k 1", "COPY a d REPLACE", "MULTI; INCR a; INCR k; EXEC",
-          "BEGIN PESSIMISTIC; INCR a; COMMIT"}) {
+          "MULTI; MGET a k; INCR d; EXEC", "BEGIN PESSIMISTIC; INCR a; COMMIT"}) {
       const FaultyCluster::Client write = [&](Host& host) -> Task<void> {
         written = co_await cluster.send(host, script);
       };

@@ -4,6 +4,7 @@
 #include <server/node/tests/mode_clients.hpp>
 
 #include <server/resp/pipeline.hpp>
+#include <server/resp/tests/kept_id.hpp>
 
 #include <sstream>
 
@@ -31,14 +32,15 @@ ModeWorkload::Reply parse_workload_reply(const std::string& bytes) {
 Task<bool> run_mode_job(Host& host, ModeWorkload& workload, ModeWorkload::Job& job) {
   patina::resp::Pipeline pipeline(host.front().session(static_cast<int>(job.client)),
                                   host.front().batcher());
+  patina::KeptId kept;
   for (std::size_t sent = 0; job.replies.size() < job.commands.size();) {
     const std::size_t end = job.is_pipeline() ? job.commands.size() : job.replies.size() + 1;
-    while (sent < end && pipeline.wants_more()) pipeline.push(job.commands[sent++]);
+    while (sent < end && pipeline.wants_more()) pipeline.push(kept.command(job.commands[sent++]));
     const patina::resp::Pipeline::Replies replies = co_await pipeline.step();
     pipeline.release();
     for (const std::string& reply : replies) {
-      if (workload.on_reply(job, parse_workload_reply(reply))) continue;
-      pipeline.push({"ROLLBACK"});
+      if (workload.on_reply(job, parse_workload_reply(kept.reply(reply)))) continue;
+      pipeline.push(kept.command({"ROLLBACK"}));
       static_cast<void>(co_await pipeline.step());
       pipeline.release();
       co_return false;

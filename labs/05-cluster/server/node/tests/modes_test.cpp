@@ -7,6 +7,7 @@
 #include <server/node/tests/mode_clients.hpp>
 #include <server/resp/explicit_mode.hpp>
 #include <server/resp/inline_command.hpp>
+#include <server/resp/tests/kept_id.hpp>
 
 #include <testkit/catch.hpp>
 
@@ -51,7 +52,8 @@ class Terminal {
     std::istringstream lines(script);
     for (std::string line; std::getline(lines, line, ';'); session.release()) {
       auto words = patina::resp::split_inline(line).value_or(patina::resp::Words{"unbalanced"});
-      replies += co_await session.run(std::move(words));
+      std::string reply = co_await session.run(kept_.command(std::move(words)));
+      replies += kept_.reply(std::move(reply));
     }
     std::erase(replies, '\r');
     std::erase(replies, '+');
@@ -64,6 +66,7 @@ class Terminal {
 
   FaultyCluster& cluster_;
   NodeId node_;
+  patina::KeptId kept_;
   std::optional<std::string> replies_;
   sim::Time answered_{};
 };
@@ -178,16 +181,20 @@ TEST_CASE("An optimistic COMMIT gives way to a pessimistic lock at once") {
   });
 }
 
-TEST_CASE("A command that does not fit the mode is refused, and the transaction goes on") {
+TEST_CASE("A command that does not fit the mode is refused, and its transaction fails") {
   at_three_terminals([](Terminals& at) {
     std::string many = "DEL";
     for (std::size_t i = 0; i < patina::resp::locks_max; ++i) many += " x" + std::to_string(i);
-    at.ann.run("BEGIN SOON; GET a FOR UPDATE", "-ERR syntax .* -ERR FOR UPDATE needs .*");
-    at.ann.run("BEGIN; GET a FOR UPDATE; COMMIT", "OK -ERR FOR UPDATE needs .* OK");
-    at.ann.run("begin pessimistic; get new for update; FLUSHALL", "OK #-1 -ERR FLUSHALL names .*");
-    at.ann.run(many, "-ERR a pessimistic transaction locks at most 1024 .*");
-    at.ann.run("GET " + std::string(5000, 'k') + " FOR UPDATE", "-ERR a key has at most .*");
-    at.ann.run("SET new 1; COMMIT; DBSIZE", "OK OK :4");
+    at.ann.run("TXN BEGIN SOON; GET a FOR UPDATE", "-ERR syntax .* -ERR FOR UPDATE needs .*");
+    const auto refuses = [&](const std::string& mode, const std::string& command,
+                             const std::string& why) {
+      at.ann.run("BEGIN " + mode + "; SET new 1; " + command, "OK OK -ERR " + why + ".*");
+      at.ann.run("COMMIT; DBSIZE", "-ERR the transaction has failed.* :3");
+    };
+    refuses("", "get a for update", "FOR UPDATE needs");
+    refuses("pessimistic", "FLUSHALL", "FLUSHALL names");
+    refuses("PESSIMISTIC", many, "a pessimistic transaction locks at most 1024");
+    refuses("PESSIMISTIC", "GET " + std::string(5000, 'k') + " FOR UPDATE", "a key has at most");
   });
 }
 

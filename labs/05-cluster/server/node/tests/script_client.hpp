@@ -15,6 +15,7 @@
 #include <server/node/tests/faulty_cluster.hpp>
 #include <server/resp/inline_command.hpp>
 #include <server/resp/pipeline.hpp>
+#include <server/resp/tests/kept_id.hpp>
 
 #include <sstream>
 
@@ -53,9 +54,10 @@ class ScriptClient {
     patina::resp::Pipeline pipeline(front.session(connection_), front.batcher());
     std::istringstream lines(script);
     for (std::string line; std::getline(lines, line, ';'); pipeline.release()) {
-      pipeline.push(patina::resp::split_inline(line).value_or(patina::resp::Words{"unbalanced"}));
+      auto words = patina::resp::split_inline(line).value_or(patina::resp::Words{"unbalanced"});
+      pipeline.push(kept_.command(std::move(words)));
       const patina::resp::Pipeline::Replies replies = co_await pipeline.step();
-      replies_.push_back(replies.front());
+      replies_.push_back(kept_.reply(replies.front()));
     }
     answered = cluster_.world().now();
   }
@@ -63,6 +65,7 @@ class ScriptClient {
   FaultyCluster& cluster_;
   NodeId node_;
   int connection_;
+  patina::KeptId kept_;
   std::vector<std::string> replies_;
 };
 

@@ -5,6 +5,7 @@
 
 #include <server/resp/inline_command.hpp>
 #include <server/resp/pipeline.hpp>
+#include <server/resp/tests/kept_id.hpp>
 
 #include <algorithm>
 #include <sstream>
@@ -61,6 +62,7 @@ Task<ScriptedCluster::Exchange> ScriptedCluster::send(Host& host, std::string sc
     pipeline.abandon_by(std::make_shared<patina::resp::Abandonment>(has_ended, &health),
                         host.front().abandoning());
   }
+  patina::KeptId kept;
   Exchange exchange;
   exchange.sent = world().now();
   std::istringstream lines(script + "; SLEEP 0");
@@ -68,15 +70,16 @@ Task<ScriptedCluster::Exchange> ScriptedCluster::send(Host& host, std::string sc
     auto words = patina::resp::split_inline(line).value_or(patina::resp::Words{"unbalanced"});
     const bool sleeps = words.front() == "SLEEP";
     while (sleeps ? !pipeline.is_empty() : !pipeline.wants_more()) {
-      const std::vector<std::string> replies = co_await pipeline.step();
+      std::vector<std::string> replies = co_await pipeline.step();
       pipeline.release();
+      if (pipeline.is_empty()) replies.back() = kept.reply(replies.back());
       exchange.replies.insert(exchange.replies.end(), replies.begin(), replies.end());
       exchange.answered = world().now();
     }
     if (sleeps)
       co_await patina::sleep_for(std::chrono::milliseconds(std::stoi(words[1])));
     else
-      pipeline.push(exchange.commands.emplace_back(std::move(words)));
+      pipeline.push(kept.command(exchange.commands.emplace_back(std::move(words))));
   }
   host.front().disconnect(connection);
   co_return exchange;

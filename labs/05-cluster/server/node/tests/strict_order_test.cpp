@@ -36,6 +36,18 @@ std::string model_reply(RaceModel& values, const patina::resp::Words& words) {
   return resp::simple("OK");
 }
 
+// The replies to one transaction, if it runs alone.
+std::vector<std::string> model_replies(RaceModel& values,
+                                       const std::vector<patina::resp::Words>& commands) {
+  std::vector<std::string> replies;
+  for (const auto& words : commands) replies.push_back(model_reply(values, words));
+  if (commands.empty() || commands.front()[0] != "MULTI") return replies;
+  const std::string results = patina::resp::list({replies.begin() + 1, replies.end() - 1});
+  std::fill(replies.begin() + 1, replies.end(), patina::resp::simple("QUEUED"));
+  replies.back() = results;
+  return replies;
+}
+
 bool has_serial_order(const RaceHistory& history, const RaceModel& before) {
   for (auto first = history.begin(); first != history.end(); ++first) {
     RaceHistory rest = history;
@@ -43,9 +55,8 @@ bool has_serial_order(const RaceHistory& history, const RaceModel& before) {
     if (std::ranges::any_of(rest, [&](const auto& each) { return each.answered < first->sent; }))
       continue;
     RaceModel values = before;
-    std::vector<std::string> replies;
-    for (const auto& words : first->commands) replies.push_back(model_reply(values, words));
-    if (replies == first->replies && has_serial_order(rest, values)) return true;
+    if (model_replies(values, first->commands) == first->replies && has_serial_order(rest, values))
+      return true;
   }
   return history.empty();
 }
@@ -105,6 +116,12 @@ TEST_CASE("A command that writes one key and only reads another shows no write s
   check_races("MSET a 1 k 2", {{{"COPY a k REPLACE"}, {"COPY k a REPLACE"}, {}}}, 1200);
   check_races("SET k 2", {{{"DEL a k"}, {"SET a 1", "MGET a k"}, {}}}, 1200);
   check_races("SET k 2", {{{}, {long_delete}, {"SET a 1", "MGET a k"}}}, 100);
+}
+
+TEST_CASE("An EXEC that writes one key and only reads another shows no write skew") {
+  check_races("SET d 0", {{{"MULTI; SET a 1; GET k; EXEC"}, {"MULTI; SET k 1; GET a; EXEC"}, {}}},
+              1200);
+  check_races("SET d 0", {{{"MULTI; GET a; SET k 1; EXEC"}, {"SET a 2", "GET k"}, {}}}, 1200);
 }
 
 }  // namespace testkit::cluster

@@ -110,8 +110,9 @@ TEST_CASE("A pipelined transaction commits whole or not at all, whichever comman
         }
         at.check_effect(at.far.run("COMMIT"), "k", 0);
       }
-      at.check_effect(at.far.run("BEGIN; INCR a; INCRBY a x; INCR; INCR k; COMMIT"), "k", 0);
-      check(at.far.run("GET a") == "$1\r\n1\r\n", "errors of syntax and type end no transaction");
+      at.check_effect(at.far.run("begin; INCR a; INCR k; commit"), "k", 0);
+      at.check_effect(at.far.run("BEGIN; INCR a; INCRBY k x; COMMIT"), "k", 0);
+      at.check_effect(at.far.run("BEGIN; INCR a; INCR; COMMIT"), "k", 0);
     });
 }
 

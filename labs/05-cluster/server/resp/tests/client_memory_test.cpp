@@ -3,6 +3,7 @@
 
 // Tests a node's limits on its clients' memory, and which input it refuses to run. The tests use
 // real sockets on loopback.
+#include "kept_id.hpp"
 #include "local_cluster.hpp"
 
 #include <server/resp/server.hpp>
@@ -37,8 +38,10 @@ struct Caller {
   tcp::socket socket;
   std::string unsent = {}, heard = {};
   bool is_closed = false, is_reading = true;
+  KeptId kept = {};
 
-  void say(const resp::Words& words) {
+  void say(const resp::Words& command) {
+    const resp::Words words = kept.command(command);
     unsent += "*" + std::to_string(words.size()) + "\r\n";
     for (const std::string& word : words) unsent += resp::bulk(word);
   }
@@ -81,7 +84,7 @@ struct Port {
   }
   std::string reply_to(Caller& caller) {
     until([&] { return caller.heard.ends_with('\n') || caller.is_closed; });
-    return std::exchange(caller.heard, {});
+    return caller.kept.reply(std::exchange(caller.heard, {}));
   }
   std::string ask(Caller& caller, const resp::Words& words) {
     caller.say(words);
@@ -136,7 +139,7 @@ TEST_CASE("On a full node a large command waits, while small ones go on") {
   }
   SECTION("or it is refused, and its connection goes on") {
     port.driver.ahead += resp::MemoryBudget::wait_max;
-    CHECK_THAT(port.reply_to(large), StartsWith("-TRYAGAIN"));
+    CHECK_THAT(port.reply_to(large), StartsWith("-NOMEMORY"));
     CHECK(port.ask(large, {"EXISTS", "large"}) == ":0\r\n");
   }
 }
@@ -157,11 +160,11 @@ TEST_CASE("Small writes and queued commands cannot add up beyond the budget") {
   Caller& caller = port.call();
   port.ask(caller, {GENERATE("BEGIN", "MULTI")});
   for (int i = 0; i < 200; ++i) caller.say({"SET", std::to_string(i), std::string(1000, 'v')});
-  CHECK(port.until([&] { return caller.heard.find("-TRYAGAIN") != std::string::npos; }));
+  CHECK(port.until([&] { return caller.heard.find("-NOMEMORY") != std::string::npos; }));
   CHECK(port.server.memory_used() <= 1 << 20);
 }
 
-TEST_CASE("A transaction does not commit without a write that got TRYAGAIN") {
+TEST_CASE("A transaction does not commit without a write that got NOMEMORY") {
   Port port;
   port.hog();
   Caller& caller = port.call();
@@ -169,8 +172,8 @@ TEST_CASE("A transaction does not commit without a write that got TRYAGAIN") {
   std::string reply;
   for (int i = 0; i < 200 && !reply.starts_with('-'); ++i)
     reply = port.ask(caller, {"SET", std::to_string(i), std::string(1000, 'v')});
-  CHECK_THAT(reply, StartsWith("-TRYAGAIN"));
-  CHECK_THAT(port.ask(caller, {"COMMIT"}), StartsWith("-TRYAGAIN the transaction has failed"));
+  CHECK_THAT(reply, StartsWith("-NOMEMORY"));
+  CHECK_THAT(port.ask(caller, {"COMMIT"}), StartsWith("-NOMEMORY the transaction has failed"));
 }
 
 TEST_CASE("A client that is silent in a transaction, or reads no replies, loses its memory") {

@@ -113,8 +113,8 @@ TEST_CASE("KEYS, DBSIZE, RANDOMKEY and FLUSHALL see all keys, and fetch no value
 TEST_CASE("FLUSHALL empties a store that is too large for one transaction") {
   TwoClients world;
   fill(world, 3500, std::string(4000, 'k'));
-  CHECK_THAT(world.ann("BEGIN; FLUSHALL; DBSIZE; ROLLBACK"),
-             Contains("-ERR a transaction writes at most") && EndsWith(":3500 +OK"));
+  CHECK_THAT(world.ann("BEGIN; FLUSHALL; ROLLBACK; DBSIZE"),
+             Contains("-ERR a transaction writes at most") && EndsWith("+OK :3500"));
   int prewrites = 0;
   world.cluster.on_call = [&](const mvcc::Request& request) {
     const bool fails = std::holds_alternative<mvcc::Scan>(request) && prewrites == 2;

@@ -2,6 +2,7 @@
 // Copyright The Patina Authors
 
 // Tests a session's limits, errors and cursors, on a store in memory and in virtual time.
+#include "kept_id.hpp"
 #include "local_cluster.hpp"
 
 #include <catch2/catch.hpp>
@@ -18,7 +19,9 @@ using Catch::Matchers::StartsWith;
 using Failure = std::optional<mvcc::Unreachable>;
 
 struct World {
-  std::string say(resp::Words words) { return say_to(session, std::move(words)); }
+  std::string say(resp::Words words) {
+    return kept.reply(say_to(session, kept.command(std::move(words))));
+  }
   std::string say_to(resp::Session& to, resp::Words words) {
     return executor.block_on(to.run(std::move(words)));
   }
@@ -34,6 +37,7 @@ struct World {
   LocalCluster cluster{time};
   resp::ScanCursors cursors;
   resp::Session session{cluster, executor, cursors, cluster};
+  KeptId kept;
 };
 
 constexpr const char* okay = "+OK\r\n";
@@ -45,17 +49,17 @@ std::string cursor_in(const std::string& reply) {
 
 }  // namespace
 
-TEST_CASE("A write beyond the transaction's limit changes nothing, and the transaction goes on") {
+TEST_CASE("A write beyond the transaction's limit fails the transaction") {
   World world;
   world.say({"BEGIN"});
   for (const char* const key : {"a", "a", "a", "b", "c", "d", "e"})
     REQUIRE(world.say({"SET", key, largest_value()}) == okay);
-  CHECK_THAT(world.say({"MSET", "small", "1", "f", largest_value()}),
-             StartsWith("-ERR a transaction writes at most 25165824 bytes"));
-  CHECK(world.say({"EXISTS", "small", "f"}) == ":0\r\n");
-  CHECK(world.say({"DEL", "a", "a", "b", "c", "d", "e"}) == ":5\r\n");
+  CHECK(world.say({"DEL", "a", "a"}) == ":1\r\n");
   CHECK(world.say({"SET", "f", largest_value()}) == okay);
-  CHECK(world.say({"COMMIT"}) == okay);
+  CHECK_THAT(world.say({"MSET", "small", "1", "g", largest_value()}),
+             StartsWith("-ERR a transaction writes at most 25165824 bytes"));
+  CHECK_THAT(world.say({"COMMIT"}), StartsWith("-ERR the transaction has failed"));
+  CHECK(world.say({"DBSIZE"}) == ":0\r\n");
 }
 
 TEST_CASE("Each write counts the primary key, which is the smallest one") {

@@ -122,7 +122,7 @@ TEST_CASE("A check-and-set that writes all of its watched keys commits in one ph
   CHECK(world.ann(set_x) == has_run);
 }
 
-TEST_CASE("A watched EXEC leaves no task behind that could use its service") {
+TEST_CASE("A watched EXEC releases its other locks after its reply, when its service is gone") {
   TwoClients world;
   int resolves = 0;
   world.cluster.on_call = [&](const mvcc::Request& request) {
@@ -130,22 +130,21 @@ TEST_CASE("A watched EXEC leaves no task behind that could use its service") {
     return std::optional<mvcc::Unreachable>();
   };
   CHECK_THAT(world.ann("WATCH k; MULTI; MSET a 1 b 2; EXEC"), EndsWith("*1 +OK"));
+  CHECK(resolves == 0);
+  world.executor.block_on(sleep_for(std::chrono::seconds(1)));
   CHECK(resolves == 1);
 }
 
 TEST_CASE("A command that was skipped for lack of memory fails its transaction") {
   TwoClients world;
   world.ann("BEGIN; SET j 1");
-  world.first.refuse("TRYAGAIN no memory");
+  world.first.refuse("NOMEMORY no memory");
   CHECK_THAT(world.ann("COMMIT; GET j"), EndsWith("begin again $-1"));
 }
 
-TEST_CASE("WATCH is refused inside MULTI, and does not mix with BEGIN") {
+TEST_CASE("WATCH is refused inside MULTI") {
   TwoClients world;
   CHECK(world.ann("MULTI; WATCH k; EXEC") == "+OK -ERR WATCH inside MULTI is not allowed *0");
-  CHECK_THAT(world.ann("BEGIN; WATCH k; COMMIT"), StartsWith("+OK -ERR a transaction is open"));
-  CHECK_THAT(world.ann("WATCH k; BEGIN"), EndsWith("UNWATCH first"));
-  CHECK_THAT(world.ann("SET j 1; ROLLBACK; GET j"), EndsWith("begin again +OK $-1"));
 }
 
 }  // namespace patina::watching
