@@ -235,6 +235,6 @@ PROMPT = [
 
 def test_the_demos_prompt_writes_nothing_outside_the_users_transaction(run, patina, tmp_path):
     (tmp_path / "script").write_text("".join(f"{line}\n" for line, _ in PROMPT))
-    exchanges = run(patina, "demo", tmp_path / "script", timeout=120).stdout.split("patina> ")[1:]
+    exchanges = run(patina, "demo", "--script", tmp_path / "script", timeout=120).stdout.split("patina> ")[1:]
     for exchange, (line, ending) in zip(exchanges, PROMPT, strict=True):
         assert exchange.startswith(f"{line}\n") and exchange.endswith(f"{ending}\n")
