@@ -121,7 +121,7 @@ class SelectPlanner {
       condition = {condition.column | cluster::null_test, cluster::Comparison::equal, 1};
     if (table_.column(lower(predicate.with.unquoted)).has_value())
       fail("a column is compared with a constant, not with the column " + predicate.with.unquoted +
-           ". A text needs single quotes; in redis-cli, put the whole statement in double quotes");
+           ". A text needs single quotes");
     const std::optional<std::string> key = table_.key_of(predicate.with);
     if (condition.column == 0 && key && !compares_as_text(predicate)) {
       condition.column = integer_key() | (table_.key_digits == 0 ? cluster::text_order : 0);

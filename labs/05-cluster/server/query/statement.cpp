@@ -79,21 +79,12 @@ SortKey read_sort_key(TokenReader& reader) {
   return key;
 }
 
-Literal read_operand(TokenReader& reader) {
-  Literal operand = reader.literal();
-  if (cluster::is_null(operand.cell) && reader.may_lack_quotes())
-    reader.fail(
-        "a comparison with NULL never holds: write IS NULL. If that is the text 'null', put the "
-        "whole statement in double quotes");
-  return operand;
-}
-
 void read_condition(TokenReader& reader, std::vector<Predicate>& where) {
   const std::string column = read_column(reader);
   if (reader.take("between")) {
-    where.push_back({column, Comparison::at_least, read_operand(reader)});
+    where.push_back({column, Comparison::at_least, reader.literal()});
     reader.expect("and");
-    where.push_back({column, Comparison::at_most, read_operand(reader)});
+    where.push_back({column, Comparison::at_most, reader.literal()});
     return;
   }
   if (reader.take("is")) {
@@ -106,7 +97,7 @@ void read_condition(TokenReader& reader, std::vector<Predicate>& where) {
     return;
   }
   for (const auto& [sign, comparison] : comparisons)
-    if (reader.take(sign)) return where.push_back({column, comparison, read_operand(reader)});
+    if (reader.take(sign)) return where.push_back({column, comparison, reader.literal()});
   reader.fail_expecting("one of = != < <= > >=, BETWEEN, IS NULL or IS NOT NULL");
 }
 
@@ -180,9 +171,13 @@ Statement read_statement(TokenReader& reader) {
 }  // namespace
 
 Result<Statement, std::string> parse(const std::vector<std::string>& words) {
-  auto tokens = tokenize(words);
+  // A shell or redis-cli that has split the statement has also removed its quotes.
+  if (words.size() != 2)
+    return unexpected(
+        std::string("QUERY takes the statement as one argument: put it in double quotes"));
+  auto tokens = tokenize(words[1]);
   if (!tokens.has_value()) return unexpected(tokens.error());
-  TokenReader reader(std::move(tokens.value()), words.size() > 2);
+  TokenReader reader(std::move(tokens.value()));
   Statement statement = read_statement(reader);
   reader.take(";");
   if (reader.next().kind != Token::Kind::end) reader.fail_expecting("the end of the statement");

@@ -51,13 +51,12 @@ Literal TokenReader::literal() {
   if (take("null")) return {};
   const Token& token = next();
   if (is_at_number()) return {integer(), token.text};
-  const bool is_bare = token.kind == Token::Kind::word && allows_bare_texts_;
-  if (token.kind != Token::Kind::text && !is_bare) {
+  if (token.kind != Token::Kind::text) {
     fail_expecting("an integer, a text in single quotes, or NULL");
     return {};
   }
   ++at_;
-  return {token.text, is_bare || token.may_be_name ? token.text : std::string()};
+  return {token.text, token.may_be_name ? token.text : std::string()};
 }
 
 std::uint64_t TokenReader::count() {
@@ -77,8 +76,7 @@ std::int64_t TokenReader::integer() {
     fail(excerpt(digits) + " is not an integer, and QUERY has no fractions: use whole numbers " +
          "of a smaller unit, such as cents");
   else if (error != std::errc() || stop != end)
-    fail(excerpt(digits) + " is not an integer. A text needs single quotes; in redis-cli, put " +
-         "the whole statement in double quotes to keep them");
+    fail(excerpt(digits) + " is not an integer. A text needs single quotes");
   return number;
 }
 
@@ -93,9 +91,7 @@ void TokenReader::fail_expecting(std::string_view what) {
     return each.kind == Token::Kind::word && lower(each.text) == "where";
   };
   const bool is_in_where = std::ranges::any_of(std::span(tokens_).first(at_), is_where);
-  std::string_view advice = advice_on(lower(next().text), is_in_where);
-  if (advice.empty() && is_in_where && allows_bare_texts_)
-    advice = ". redis-cli removes quotes: put the whole statement in double quotes";
+  const std::string_view advice = advice_on(lower(next().text), is_in_where);
   fail("syntax error " + (is_end ? "at the end" : "near " + excerpt(next().text)) + ": expected " +
        std::string(what) + std::string(advice));
 }

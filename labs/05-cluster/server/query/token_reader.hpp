@@ -32,13 +32,10 @@ namespace patina::sql {
 
 class TokenReader {
  public:
-  // `allows_bare_texts`: accept texts without quotes, because redis-cli may have removed them.
-  TokenReader(std::vector<Token> tokens, bool allows_bare_texts)
-      : tokens_(std::move(tokens)), allows_bare_texts_(allows_bare_texts) {}
+  explicit TokenReader(std::vector<Token> tokens) : tokens_(std::move(tokens)) {}
 
   [[nodiscard]] const Token& next() const { return tokens_[at_]; }
   [[nodiscard]] bool is_at_number() const;
-  [[nodiscard]] bool may_lack_quotes() const { return allows_bare_texts_; }
   [[nodiscard]] const std::optional<std::string>& error() const { return error_; }
 
   bool take(std::string_view word);
@@ -55,7 +52,6 @@ class TokenReader {
 
   std::vector<Token> tokens_;
   std::size_t at_ = 0;
-  bool allows_bare_texts_;
   std::optional<std::string> error_;
 };
 

@@ -49,30 +49,12 @@ Token take_unquoted(std::string_view& rest) {
   return token;
 }
 
-bool has_lost_quotes(const std::string& before, const std::string& word) {
-  return !before.empty() && is_among(before.back(), comparison_signs) && !word.starts_with('\'') &&
-         (word.empty() || word.find(' ') != std::string::npos);
-}
-
-std::string with_quotes(const std::string& word) {
-  std::string text = "'";
-  for (const char c : word) text.append(c == '\'' ? 2 : 1, c);
-  return text + "'";
-}
-
 }  // namespace
 
-Result<std::vector<Token>, std::string> tokenize(const std::vector<std::string>& words) {
-  std::string statement;
-  std::size_t bytes = 0;
-  for (std::size_t i = 1; i < words.size(); ++i) {
-    bytes += words[i].size() + (i > 1 ? 1 : 0);
-    if (bytes > statement_bytes_max)
-      return unexpected("a statement has at most " + std::to_string(statement_bytes_max) +
-                        " bytes: insert fewer rows at a time");
-    statement += ' ';
-    statement += has_lost_quotes(words[i - 1], words[i]) ? with_quotes(words[i]) : words[i];
-  }
+Result<std::vector<Token>, std::string> tokenize(std::string_view statement) {
+  if (statement.size() > statement_bytes_max)
+    return unexpected("a statement has at most " + std::to_string(statement_bytes_max) +
+                      " bytes: insert fewer rows at a time");
   std::vector<Token> tokens;
   for (std::string_view rest = statement; !rest.empty();) {
     const bool may_be_name = rest.starts_with('"');

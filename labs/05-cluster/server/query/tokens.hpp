@@ -1,15 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Tokens: splits the arguments of a QUERY command into SQL tokens.
+// Tokens: splits an SQL statement into tokens.
 //
 // Interface:
-//   tokenize(words)      the tokens after the command's name, or what is wrong
+//   tokenize(statement)  its tokens, or what is wrong
 //   excerpt(text)        the beginning of a user's text, in quotes, for an error
 //
-// A statement arrives as one argument, or as the arguments into which redis-cli has split a line.
-// redis-cli removes the quotes when it splits. So an argument that contains a space and follows a
-// comparison is treated as one quoted text.
 // Invariants: the last token, and no other, has the kind `end`.
 // Thread rule: pure functions.
 #pragma once
@@ -38,8 +35,7 @@ struct Token {
   bool may_be_name = false;  // it was in double quotes, which in SQL may also name a column
 };
 
-[[nodiscard]] Result<std::vector<Token>, std::string> tokenize(
-    const std::vector<std::string>& words);
+[[nodiscard]] Result<std::vector<Token>, std::string> tokenize(std::string_view statement);
 
 [[nodiscard]] std::string lower(std::string_view word);
 [[nodiscard]] std::string excerpt(std::string_view text);
