@@ -19,7 +19,7 @@ from pathlib import Path
 import pytest
 from bank import ACCOUNTS, TOTAL, running_bank
 from old_backups import OLD_ROWS
-from real_nodes import Nodes, wait_until
+from real_nodes import Nodes, ReplyError, wait_until
 
 ODD_ROWS = {b"": b"no name", b"\0\r\n\xff": b"", b"l" * 4096: b"\0", b"large": random.Random(1).randbytes(4 << 20),
             b"\xff\xff": b"last"}
@@ -38,30 +38,63 @@ def cluster(patina, tmp_path_factory):
         yield start
 
 
-def test_a_restore_that_was_killed_is_shown_and_finished(patina, run, cluster, tmp_path):
-    source, target, file = cluster(1), cluster(1), tmp_path / "shop"
+def begin(client, mode):
+    transaction = client("TXN", "BEGIN", mode)
+    return lambda *words: client("TXN", transaction, *words)
+
+
+@contextlib.contextmanager
+def stalled_restore(patina, file, nodes, key):
+    """Yields a restore that waits for the lock on `key`, and the transaction that holds the lock."""
+    obstacle = begin(nodes.client(1), "PESSIMISTIC")
+    obstacle("SET", key, "in the way")
+    assert re.search(r"transaction @\d+ holds locks: open for \d+ s .* 127.0.0.1:\d+", nodes.ask(1, "STATUS"))
+    with subprocess.Popen([patina, "restore", file, nodes.servers()], stderr=subprocess.PIPE, text=True) as restore:
+        try:
+            wait_until(lambda: "unfinished restore" in nodes.ask(1, "STATUS"))
+            yield restore, obstacle
+        finally:
+            restore.kill()
+
+
+def assert_closed(nodes, node):
+    client = nodes.client(node)
+    for command in ("GET k0", "SET k0 x", "INCR n", "MGET a b", "SCAN 0", "DBSIZE", "WATCH a", "TXN BEGIN", "HEALTH",
+                    "SNAPSHOT OPEN"):
+        assert nodes.ask(node, command).startswith("RESTORING")
+    assert [client("MULTI"), client("SET", "k0", "x")] == ["OK", "QUEUED"]
+    for words in (["EXEC"], ["QUERY", "select count(*)"]):
+        with pytest.raises(ReplyError, match="^RESTORING"):
+            client(*words)
+    assert nodes.health_status(node) == 503
+
+
+def test_a_restore_that_was_killed_keeps_clients_out_until_it_is_finished(patina, run, cluster, tmp_path):
+    source, target, file = cluster(1), cluster(3), tmp_path / "shop"
     run(patina, "backup", tmp_path / "empty", source.servers())
     rows = {**ODD_ROWS, **{b"k%d" % number: b"v" for number in range(5000)}}
     source.client(1).fill(rows)
     assert "5005 keys" in run(patina, "backup", source.servers(), file).stdout
     assert "not empty" in run(patina, "restore", file, source.servers(), status=1).stderr
     assert "0 keys" in run(patina, "restore", tmp_path / "empty", target.servers()).stdout
+    assert [target.ask(node, "DBSIZE") for node in target.ids] == ["0"] * 3
 
-    obstacle = target.client(1)
-    obstacle("BEGIN", "PESSIMISTIC")
-    obstacle("SET", b"\xff\xff", "in the way")
-    with subprocess.Popen([patina, "restore", file, target.servers()]) as restore:
-        wait_until(lambda: target.ask(1, "GET k0") == "v")
-        restore.kill()
+    with stalled_restore(patina, file, target, b"\xff\xff") as (_, obstacle):
+        wait_until(lambda: begin(target.client(1), "RESTORE")("GET", "k0") == b"v")
     obstacle("ROLLBACK")
-    assert "unfinished restore" in target.ask(1, "STATUS")
+    target.stop(3)
+    target.launch(3, target.command(3))
+    assert "RESTORING" in run(patina, "wait", target.servers(), status=1).stderr
+    for node in target.ids:
+        assert_closed(target, node)
     assert "unfinished restore" in run(patina, "restore", tmp_path / "empty", target.servers(), status=1).stderr
     assert "unfinished restore" in run(patina, "backup", file, target.servers(), status=1).stderr
     assert sorted(each.name for each in tmp_path.iterdir()) == ["empty", "shop"]
 
     run(patina, "restore", file, target.servers())
-    assert target.client(1).everything() == rows
+    assert target.client(2).everything() == rows
     assert "restore" not in target.ask(1, "STATUS")
+    assert [target.health_status(node) for node in target.ids] == [200] * 3
 
 
 def test_any_cut_or_flipped_byte_is_refused_before_a_write(patina, run, cluster, tmp_path):
@@ -195,21 +228,29 @@ def test_an_old_backup_restores_whole(patina, run, cluster, tmp_path, archive):
 def test_a_restore_that_has_lost_its_mark_says_why(patina, run, cluster, tmp_path, is_flushed):
     nodes, file = cluster(1), tmp_path / "shop"
     file.write_bytes(lzma.decompress(OLD_BACKUPS[0].read_bytes()))
-    obstacle = nodes.client(1)
-    obstacle("BEGIN", "PESSIMISTIC")
-    obstacle("SET", "k0", "in the way")
-    with subprocess.Popen([patina, "restore", file, nodes.servers()], stderr=subprocess.PIPE, text=True) as second:
-        wait_until(lambda: nodes.ask(1, "GET patina:unfinished-restore"))
+    with stalled_restore(patina, file, nodes, "k0") as (second, obstacle):
         second.send_signal(signal.SIGSTOP)
-        try:
-            obstacle("ROLLBACK")
+        obstacle("ROLLBACK")
+        if is_flushed:
+            assert nodes.ask(1, "FLUSHALL") == "OK"
+        else:
             run(patina, "restore", file, nodes.servers())
-            if is_flushed:
-                obstacle("FLUSHALL")
-        finally:
-            second.send_signal(signal.SIGCONT)
+        second.send_signal(signal.SIGCONT)
         assert ("unfinished: run it again" if is_flushed else "has finished first") in second.stderr.read()
-    assert second.returncode == 1
+        assert second.wait() == 1
+    assert nodes.client(1).everything() == ({} if is_flushed else OLD_ROWS)
+
+
+def test_a_restore_of_0_7_0_is_resumed_and_overwrites_no_write_of_a_client(patina, run, cluster, tmp_path):
+    nodes, file = cluster(1), tmp_path / "shop"
+    file.write_bytes(lzma.decompress(OLD_BACKUPS[0].read_bytes()))
+    marker = "the backup of 2026-12-31T12:22:28.184Z, checksum 1519672026"  # as 0.7.0 wrote it for this file
+    nodes.client(1)("MSET", "patina:unfinished-restore", marker, "k0", "by a client", "k1", OLD_ROWS[b"k1"])
+    nodes.stop(1)
+    nodes.launch(1, nodes.command(1))
+    assert_closed(nodes, 1)
+    assert "wrote 1 of the backup's keys" in run(patina, "restore", file, nodes.servers(), status=1).stderr
+    assert nodes.client(1).everything() == {**OLD_ROWS, b"k0": b"by a client"}
 
 
 def run_while_nodes_die(command, nodes, flags):

@@ -70,6 +70,7 @@ class Asker {
   RegionMap& map() { return *map_; }
   const RegionMap& map() const { return *map_; }
   void set_nodes(std::vector<NodeId> nodes);  // when one has joined or left
+  const std::vector<NodeId>& nodes() const { return nodes_; }
   NodeHealth& health() { return health_; }
   void call_only(std::function<bool(NodeId)> is_allowed) { is_allowed_ = std::move(is_allowed); }
   bool may_call(NodeId node) const { return !is_allowed_ || is_allowed_(node); }
@@ -89,14 +90,16 @@ class Asker {
   Task<std::optional<Reply>> ask_replica(NodeId node, Question question, Time deadline,
                                          Attempt& attempt);
 
+  // One RPC. Nothing: no answer came.
+  Task<std::optional<Reply>> ask_node(NodeId node, const Question& question, Time deadline,
+                                      Attempt& attempt);
+
  private:
   bool is_hurried(const Attempt& attempt) const;
   bool avoids(NodeId node, const Attempt& attempt) const;
   Task<void> pause(Attempt& attempt, bool is_overloaded = false);
   NodeId choose(NodeId leader, Attempt& attempt);
   Time end_of_attempt(Time deadline) const;
-  Task<std::optional<Reply>> ask_node(NodeId node, const Question& question, Time deadline,
-                                      Attempt& attempt);
 
   Calls& calls_;
   Driver& driver_;

@@ -16,7 +16,6 @@ namespace patina::cluster {
 Task<ClusterService::Values> ClusterService::batch_get(std::vector<std::string_view> keys,
                                                        mvcc::Timestamp at, std::size_t bytes) {
   Values values;
-  if (reads_from_ != raft::no_node) co_return values;  // follower reads (5j) are not batched
   std::map<GroupId, std::vector<std::string_view>> by_region;
   for (const std::string_view key : keys)
     if (const Route* const route = asker_.map().find(key))

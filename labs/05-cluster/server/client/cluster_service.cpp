@@ -6,8 +6,19 @@
 #include <patina/cluster/reading.hpp>
 #include <patina/cluster/region_map.hpp>
 #include <server/client/batches.hpp>
+#include <server/client/read_ahead.hpp>
 
 namespace patina::cluster {
+namespace {
+
+mvcc::Timestamp writer_of(const mvcc::Request& request) {
+  if (const auto* const prewrite = std::get_if<mvcc::Prewrite>(&request)) return prewrite->start;
+  if (const auto* const commit = std::get_if<mvcc::Commit>(&request)) return commit->start;
+  if (const auto* const hold = std::get_if<mvcc::Hold>(&request)) return hold->start;
+  return {};
+}
+
+}  // namespace
 
 ClusterService::ClusterService(Calls& calls, Executor& executor, Driver& driver,
                                std::vector<NodeId> nodes, Patience patience)
@@ -54,11 +65,15 @@ Task<Result<mvcc::Answer, ClusterService::Lost>> ClusterService::send(mvcc::Requ
   if (auto* const collect = std::get_if<mvcc::Collect>(&request)) {
     co_return co_await collect_region(std::move(*collect));
   }
+  if (const auto* const get = std::get_if<mvcc::Get>(&request)) {
+    const OpenTransaction* const reader = open_.find(get->at);
+    if (reader != nullptr && reader->read_ahead != nullptr) {
+      auto known = co_await reader->read_ahead->answer(*this, *get);
+      if (known) co_return mvcc::Answer(std::move(*known));
+    }
+  }
   const auto* const prewrite = std::get_if<mvcc::Prewrite>(&request);
-  const auto* const commit = std::get_if<mvcc::Commit>(&request);
-  const mvcc::Timestamp start = prewrite ? prewrite->start
-                                : commit ? commit->start
-                                         : mvcc::Timestamp{};
+  const mvcc::Timestamp start = writer_of(request);
   std::vector<mvcc::Request> batches = cut_into_batches(request, limits_);
   Result<mvcc::Timestamp, Lost> fresh = mvcc::Timestamp{};
   if (prewrite != nullptr && (prewrite->is_whole || prewrite->secondaries)) {
@@ -69,20 +84,17 @@ Task<Result<mvcc::Answer, ClusterService::Lost>> ClusterService::send(mvcc::Requ
     if (entry != nullptr && entry->is_explicit) fresh = co_await timestamp();
   }
   if (!fresh.has_value()) co_return unexpected(std::move(fresh.error()));
+  if (prewrite != nullptr && restore_gate_.is_before_restore(start)) {
+    const Lost refusal{std::string(restoring_error) + "a restore began during the transaction",
+                       true};
+    open_.note_outcome(start, unexpected(refusal));
+    co_return unexpected(refusal);
+  }
   auto work = batches.empty() ? ask_batch(std::move(request), fresh.value())
                               : ask_batches(std::move(batches));
   Result<mvcc::Answer, Lost> answer = co_await std::move(work);
-  note_outcome(start, answer);
+  open_.note_outcome(start, answer);
   co_return answer;
-}
-
-void ClusterService::note_outcome(mvcc::Timestamp start, const Result<mvcc::Answer, Lost>& answer) {
-  OpenTransaction* const entry = open_.find(start);
-  if (entry == nullptr) return;
-  entry->has_met_other = answer.has_value() && !lets_continue(answer.value());
-  if (answer.has_value()) return;
-  entry->error = answer.error().why;
-  entry->is_error_final = answer.error().is_final;
 }
 
 Task<Result<mvcc::Answer, ClusterService::Lost>> ClusterService::ask_batch(mvcc::Request request,
@@ -147,14 +159,14 @@ Task<void> ClusterService::fetch_timestamps() {
     asking.swap(waiting_);  // callers that arrive from now on wait for the next RPC
     Question question = TakeTimestamps{asking.size()};
     Result<Reply, Lost> reply = co_await ask_map(std::move(question));
-    const auto* const first =
-        reply.has_value() ? std::get_if<mvcc::Timestamp>(&reply.value()) : nullptr;
-    if (first != nullptr) open_.on_timestamp(*first);
+    const std::optional<mvcc::Timestamp> first =
+        reply.has_value() ? restore_gate_.on_timestamps(reply.value()) : std::nullopt;
+    if (first) open_.on_timestamp(*first);
     std::uint64_t ahead = 0;
     for (auto& sender : asking) {
       Result<mvcc::Timestamp, Lost> answer =
           unexpected(reply.has_value() ? Lost{"the map group gave no timestamp"} : reply.error());
-      if (first != nullptr) answer = *first + 2 * ahead++;
+      if (first) answer = *first + 2 * ahead++;
       static_cast<void>(std::move(sender).send(std::move(answer)));
     }
   }

@@ -13,9 +13,10 @@
 //                                                   if they can (5j); no_node: leaders do
 //   service.enable_async_commit()                   from now on each request passes CommitModes.
 //                                                   All nodes of a cluster do so, or none
-//   co_await service.batch_get(keys, at, bytes)     reads many keys, with one RPC for each region
+//   co_await service.batch_get(keys, at, bytes)     reads many keys, with one RPC to each leader
 //   service.pass_locks(holder, heir)                the prewrites of `heir` take the place of the
 //                                                   pessimistic locks of `holder`
+//   service.restore_gate()                          this service as clients get it
 //   service.open_transactions()                     where sessions register their transactions
 //
 // A large request travels in batches (batches.hpp). A region returns a scan in pages of limited
@@ -33,6 +34,7 @@
 #include <server/client/commit_modes.hpp>
 #include <server/client/get_batcher.hpp>
 #include <server/client/open_transactions.hpp>
+#include <server/client/restore_gate.hpp>
 #include <server/client/routing.hpp>
 #include <server/client/send_window.hpp>
 #include <server/client/size_limits.hpp>
@@ -60,9 +62,11 @@ class ClusterService final : public mvcc::Service {
   Asker& asker() { return asker_; }  // for requests beyond those of transactions
   Executor& executor() { return executor_; }
   void read_from(NodeId node) { reads_from_ = node; }
+  bool has_follower_reads() const { return reads_from_ != raft::no_node; }
   void set_limits(const RpcLimits& limits) { limits_ = limits; }
   OpenTransactions& open_transactions() { return open_; }
   GetBatcher& get_batcher() { return get_batcher_; }
+  RestoreGate& restore_gate() { return restore_gate_; }
   void enable_async_commit();
   bool has_async_commit() const { return modes_.has_value(); }
   void pass_locks(mvcc::Timestamp holder, mvcc::Timestamp heir) { holders_[heir] = holder; }
@@ -104,8 +108,6 @@ class ClusterService final : public mvcc::Service {
   Task<std::optional<Result<mvcc::Answer, Lost>>> ask_piece(RegionRequest piece, Time deadline,
                                                             Attempt& attempt,
                                                             KeyRange* covered = nullptr);
-  // Tells the transaction's session why its commit may fail.
-  void note_outcome(mvcc::Timestamp start, const Result<mvcc::Answer, Lost>& answer);
 
   // Each piece goes its own way from here: its region may split, and it may be divided again.
   Task<Result<mvcc::Answer, Lost>> ask_side_by_side(std::vector<mvcc::Request> pieces,
@@ -127,6 +129,7 @@ class ClusterService final : public mvcc::Service {
   RpcLimits limits_;
   SendWindow window_;
   GetBatcher get_batcher_{*this};
+  RestoreGate restore_gate_{*this};
   std::vector<OneshotSender<Result<mvcc::Timestamp, Lost>>> waiting_;
   std::map<mvcc::Timestamp, mvcc::Timestamp> holders_;  // by their heirs
   bool is_fetching_ = false;

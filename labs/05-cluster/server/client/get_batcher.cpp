@@ -22,7 +22,7 @@ OneshotReceiver<GetBatcher::Value> GetBatcher::get(const std::string& key,
 Task<void> GetBatcher::read_region(GroupId group) {
   constexpr std::size_t bytes_per_read = 4096;
   std::vector<Read> reads = std::move(waiting_.extract(group).mapped());
-  if (reads.size() == 1) co_return;
+  if (reads.size() == 1 || service_.has_follower_reads()) co_return;
   std::vector<std::string_view> keys;
   mvcc::Timestamp at;
   for (const Read& read : reads) {

@@ -3,6 +3,8 @@
 
 #include <server/client/open_transactions.hpp>
 
+#include <server/client/batches.hpp>
+
 #include <algorithm>
 #include <utility>
 
@@ -34,9 +36,45 @@ bool OpenTransactions::lease(mvcc::Timestamp at) {
   return true;
 }
 
+// The oldest come first, since a forgotten transaction is among them.
+std::string OpenTransactions::lock_holders() const {
+  constexpr std::size_t lines_max = 100;
+  std::string text;
+  std::size_t count = 0;
+  for (const auto& [start, entry] : entries_) {
+    if (!entry->is_explicit || !entry->has_pessimistic_locks || ++count > lines_max) continue;
+    const auto age = std::chrono::floor<std::chrono::seconds>(driver_.now() - entry->opened_);
+    text += "transaction @" + std::to_string(start.value()) + " holds locks: open for " +
+            std::to_string(age.count()) + " s on this node, for the client " + entry->client + "\n";
+  }
+  if (count > lines_max)
+    text += std::to_string(count - lines_max) + " younger transactions hold locks too\n";
+  return text;
+}
+
 void OpenTransactions::stop() {
   is_stopping_ = true;
   for (const auto& [start, entry] : entries_) std::exchange(entry->on_stop_, {}).wake();
+}
+
+void OpenTransactions::note_outcome(mvcc::Timestamp start,
+                                    const Result<mvcc::Answer, mvcc::Unreachable>& answer) const {
+  OpenTransaction* const entry = find(start);
+  if (entry == nullptr) return;
+  entry->blocker.reset();
+  if (!answer.has_value()) {
+    entry->has_met_other = false;
+    entry->error = answer.error().why;
+    entry->is_error_final = answer.error().is_final;
+  } else if (const auto* const hold = std::get_if<mvcc::Hold::Answer>(&answer.value())) {
+    if (hold->blocker) entry->blocker = hold->blocker->lock.start;
+    if (hold->outcome == mvcc::Hold::Outcome::held) entry->has_pessimistic_locks = true;
+  } else {
+    entry->has_met_other = !lets_continue(answer.value());
+    const auto* const prewrite = std::get_if<mvcc::Prewrite::Answer>(&answer.value());
+    if (prewrite != nullptr && !prewrite->conflict && !prewrite->blockers.empty())
+      entry->blocker = prewrite->blockers.front().lock.start;
+  }
 }
 
 Poll<bool> OpenTransaction::NodeStops::poll(Context& context) const {
@@ -63,6 +101,13 @@ void OpenTransaction::begun(mvcc::Timestamp start) {
   has_met_other = false;
   error.clear();
   is_error_final = false;
+  blocker.reset();
+}
+
+std::string OpenTransaction::blocker_text() const {
+  if (!blocker) return "";
+  return ". Transaction @" + std::to_string(blocker->value()) +
+         " holds the lock: `patina status` on each node finds its client";
 }
 
 bool OpenTransaction::is_too_old() const {

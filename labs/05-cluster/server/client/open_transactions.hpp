@@ -11,11 +11,13 @@
 //   entry.begun(start)            call it after each begin, including retries. It sets the entry's
 //                                 start timestamp, and resets its counters and errors
 //   entry.is_too_old()            it has been open for transaction_age_max
+//   entry.blocker_text()          for an error: names the transaction whose lock was in the way
 //   open.find(start)              the entry of a request's transaction; null if it has none
 //   open.oldest()                 a timestamp at or before the start of every open transaction that
 //                                 is not too old, and of every lease
 //   open.lease(at)                holds back garbage collection at `at` for snapshot_lease, as an
 //                                 open transaction does. False: there are too many leases
+//   open.lock_holders()           for STATUS: a line for each transaction with pessimistic locks
 //   open.stop()                   the node is stopping, so idle sessions release their locks
 //   co_await entry.node_stops()   waits until stop() is called
 //
@@ -26,6 +28,7 @@
 
 #include <patina/async/context.hpp>
 #include <patina/async/driver.hpp>
+#include <patina/mvcc/service.hpp>
 #include <patina/mvcc/timestamp.hpp>
 
 #include <chrono>
@@ -40,6 +43,7 @@ inline constexpr std::chrono::minutes transaction_age_max{10};
 inline constexpr std::chrono::seconds snapshot_lease{30};
 
 class OpenTransaction;
+class ReadAhead;
 
 class OpenTransactions {
  public:
@@ -50,7 +54,11 @@ class OpenTransactions {
   [[nodiscard]] OpenTransaction* find(mvcc::Timestamp start) const;
   [[nodiscard]] std::optional<mvcc::Timestamp> oldest() const;
   [[nodiscard]] bool lease(mvcc::Timestamp at);
+  [[nodiscard]] std::string lock_holders() const;
   void stop();
+  // Tells a transaction's session why its commit or its request for a lock may fail.
+  void note_outcome(mvcc::Timestamp start,
+                    const Result<mvcc::Answer, mvcc::Unreachable>& answer) const;
 
  private:
   friend class OpenTransaction;
@@ -80,17 +88,22 @@ class OpenTransaction {
 
   void begun(mvcc::Timestamp start);
   [[nodiscard]] bool is_too_old() const;
+  [[nodiscard]] std::string blocker_text() const;
 
   // The session sets these.
-  bool is_explicit = false;    // a client sent BEGIN, so it must commit in real-time order
+  bool is_explicit = false;    // a client began it, so it must commit in real-time order
   bool is_keys_only = false;   // its scans return empty values
   std::size_t scan_bytes = 0;  // bytes that its scans have returned; reset for each command
+  std::string client;          // the address of the client that began it
+  ReadAhead* read_ahead = nullptr;
 
   // The ClusterService sets these. A Transaction reports "conflict" both for a real conflict and
   // for a failed RPC. The session reads these fields to tell the client which of the two happened.
   bool has_met_other = false;  // a prewrite met another transaction's lock or commit
   std::string error;           // why the transaction's latest failed RPC failed
   bool is_error_final = false;
+  bool has_pessimistic_locks = false;
+  std::optional<mvcc::Timestamp> blocker;  // whose lock its latest prewrite or lock request met
 
  private:
   friend class OpenTransactions;

@@ -10,10 +10,10 @@ std::string_view kind_of(const Question& question) {
       "get",     "scan",      "prewrite",          "commit", "rollback", "check-status",
       "resolve", "heartbeat", "check-secondaries", "hold",   "release",  "collect"};
   static constexpr std::string_view others[] = {
-      "request",         "split",        "timestamps", "find-region", "report-region",
-      "new-group",       "page",         "plan",       "read-point",  "members",
-      "describe-region", "greet",        "join-node",  "remove-node", "oldest-transaction",
-      "report-wait",     "declare-zone", "placement"};
+      "request",         "split",        "timestamps", "find-region",     "report-region",
+      "new-group",       "page",         "plan",       "read-point",      "members",
+      "describe-region", "greet",        "join-node",  "remove-node",     "oldest-transaction",
+      "report-wait",     "declare-zone", "placement",  "announce-restore"};
   static_assert(std::size(requests) == std::variant_size_v<mvcc::Request>);
   static_assert(std::size(others) == std::variant_size_v<Question>);
   const auto* const asked = std::get_if<AskRegion>(&question);

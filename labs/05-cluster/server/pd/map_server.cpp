@@ -32,6 +32,8 @@ Task<Reply> MapServer::answer(Question question) {
     co_return co_await take_report(report->route);
   }
   if (const auto* label = std::get_if<DeclareZone>(&question)) co_return co_await take_zone(*label);
+  if (const auto* announcement = std::get_if<AnnounceRestore>(&question))
+    co_return co_await count_restore(*announcement);
   co_return co_await new_group();
 }
 
@@ -63,10 +65,12 @@ std::string MapServer::note() const {
   writer.number(next_group_.value());
   writer.text(to_bytes(regions));
   // Empty fields at the end of the record are left out.
-  const bool has_zones = !zones_.is_empty() || cluster_id_ != 0;
+  const bool has_id = cluster_id_ != 0 || restores_ > 0;
+  const bool has_zones = !zones_.is_empty() || has_id;
   if (!nodes_.empty() || has_zones) writer.text(to_bytes(nodes_));
   if (has_zones) writer.text(to_bytes(zones_));
-  if (cluster_id_ != 0) writer.number(cluster_id_);
+  if (has_id) writer.number(cluster_id_);
+  if (restores_ > 0) writer.number(restores_);
   return std::move(writer).take();
 }
 
@@ -80,10 +84,12 @@ bool MapServer::restore(std::string_view note) {
                                         : from_bytes<std::vector<NodeRecord>>(reader.text());
   const auto zones = reader.is_at_end() ? Zoning() : from_bytes<Zoning>(reader.text());
   const std::uint64_t cluster_id = reader.is_at_end() ? 0 : reader.number();
+  const std::uint64_t restores = reader.is_at_end() ? 0 : reader.number();
   if (!reader.is_whole() || !regions || !nodes || !zones) return false;
   nodes_ = *nodes;
   zones_ = *zones;
   cluster_id_ = cluster_id;
+  restores_ = restores;
   applied_ = applied;
   window_.applied(end);
   next_group_ = next;
@@ -117,14 +123,8 @@ std::uint64_t MapServer::now_ms() const {
   return std::max(day < plausible_ms_max ? day : 0, first_ms_ + passed - passed / 16);
 }
 
-Task<bool> MapServer::commit(NodeRecord record) {
-  return commit_entry(entry_of(std::move(record)));
-}
-
-Task<bool> MapServer::commit_name(NameCluster name) { return commit_entry(entry_of(name)); }
-
-Task<bool> MapServer::commit_entry(raft::Bytes entry) {
-  const Result<Place, Trouble> place = door_.propose(entry);
+Task<bool> MapServer::commit(MapEntry entry) {
+  const Result<Place, Trouble> place = door_.propose(entry_of(std::move(entry)));
   if (!place.has_value()) co_return false;
   const Fate fate = co_await door_.applied(place.value());
   co_return fate == Fate::done;
@@ -144,7 +144,7 @@ Task<Reply> MapServer::timestamps(std::uint64_t count) {
   const std::optional<Timestamp> end = window_.next_end(now_ms());
   if (first) {
     if (end) static_cast<void>(move_end(*end));
-    co_return *first;
+    co_return timestamps_from(*first);
   }
   const std::optional<Place> place = move_end(end.value_or(window_.end()));
   if (!place) co_return not_ready();
@@ -152,7 +152,12 @@ Task<Reply> MapServer::timestamps(std::uint64_t count) {
   if (fate != Fate::done || door_.glance().term != term) co_return door_.why_not();
   const std::optional<Timestamp> later = window_.take(count, now_ms());
   if (!later) co_return not_ready();
-  co_return *later;
+  co_return timestamps_from(*later);
+}
+
+Reply MapServer::timestamps_from(Timestamp first) const {
+  if (restores_ == 0) return first;
+  return TimestampsAfterRestore{first, restores_};
 }
 
 std::optional<Place> MapServer::move_end(Timestamp end) {
@@ -199,6 +204,13 @@ Task<Reply> MapServer::take_zone(DeclareZone label) {
   co_return Noted{};
 }
 
+Task<Reply> MapServer::count_restore(AnnounceRestore announcement) {
+  if (announcement.is_trial) co_return Noted{};
+  const bool is_applied = co_await commit(CountRestore{});
+  if (!is_applied) co_return door_.why_not();
+  co_return Noted{};
+}
+
 void MapServer::apply(const DeclareZone& label) {
   for (const NodeRecord& record : nodes_)
     if (record.id == label.node && record.state == NodeRecord::State::removed) return;
@@ -218,6 +230,8 @@ void MapServer::apply(const raft::Entry& entry) {
     apply(*label);
   } else if (const auto* name = std::get_if<NameCluster>(&*command)) {
     if (cluster_id_ == 0) cluster_id_ = name->id;
+  } else if (std::holds_alternative<CountRestore>(*command)) {
+    ++restores_;
   } else if (const auto* move = std::get_if<MoveEnd>(&*command)) {
     window_.applied(move->end);
     if (entry.index >= moving_.index) is_moving_end_ = false;

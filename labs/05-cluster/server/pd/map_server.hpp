@@ -5,12 +5,12 @@
 // new ones (5d).
 //
 // Interface:
-//   co_await server.answer(question)   TakeTimestamps, FindRegion, ReportRegion, NewGroup or
-//                                      DeclareZone
+//   co_await server.answer(question)   TakeTimestamps, FindRegion, ReportRegion, NewGroup,
+//                                      DeclareZone or AnnounceRestore
 //   server.apply(committed)            applies what the group has committed
 //   server.note(), restore(note)       the whole state as a few bytes
 //   server.routes()                    the map as this node knows it
-//   server.nodes(), commit(record)     the nodes that have joined or left (roster.hpp)
+//   server.nodes(), commit(entry)      the nodes that have joined or left (roster.hpp)
 //   server.zones()                     the zones that nodes have declared
 //
 // Only the leader answers. A timestamp needs no log entry, but the other nodes must confirm that
@@ -45,9 +45,10 @@ struct NameCluster {
   std::uint64_t id = 0;  // random
 };
 inline auto fields(NameCluster& n) { return std::tie(n.id); }
-using MapEntry = std::variant<MoveEnd, TakeGroup, Region, NodeRecord, DeclareZone, NameCluster>;
-// The entries of version 0.2.0, for programs that visit them.
-using MapCommand = std::variant<MoveEnd, TakeGroup, Region, NodeRecord, DeclareZone>;
+struct CountRestore {};
+inline auto fields(CountRestore&) { return std::tuple<>(); }
+using MapEntry =
+    std::variant<MoveEnd, TakeGroup, Region, NodeRecord, DeclareZone, NameCluster, CountRestore>;
 
 // Adds the record, or advances the state of a known node. Returns true iff that changes anything.
 bool merge_record(std::vector<NodeRecord>& records, const NodeRecord& record);
@@ -66,8 +67,7 @@ class MapServer {
   bool is_stuck() const { return is_stuck_; }  // at an entry or snapshot that it cannot read
 
   Task<Reply> answer(Question question);
-  Task<bool> commit(NodeRecord record);  // returns true iff it is applied
-  Task<bool> commit_name(NameCluster name);
+  Task<bool> commit(MapEntry entry);  // returns true iff it is applied
   void apply(const std::vector<raft::Entry>& entries);
   // All that a turn has for the group: its snapshot, entries and reads. `node` is told.
   void apply(const Committed& committed, raft::Node& node);
@@ -77,11 +77,11 @@ class MapServer {
 
  private:
   static Trouble not_ready();
-  Task<bool> commit_entry(raft::Bytes entry);
   void begin_term();
   std::uint64_t now_ms() const;
   Reply route(const FindRegion& find) const;
   Task<Reply> timestamps(std::uint64_t count);
+  Reply timestamps_from(Timestamp first) const;
 
   // One entry is under way at a time; who comes meanwhile waits for the same.
   std::optional<Place> move_end(Timestamp end);
@@ -89,6 +89,7 @@ class MapServer {
   Task<Reply> take_report(Route reported);
   Task<Reply> new_group();
   Task<Reply> take_zone(DeclareZone label);
+  Task<Reply> count_restore(AnnounceRestore announcement);
   void apply(const DeclareZone& label);
   static raft::Bytes entry_of(MapEntry command);
   void apply(const raft::Entry& entry);
@@ -106,6 +107,7 @@ class MapServer {
   std::vector<NodeRecord> nodes_;
   Zoning zones_;
   std::uint64_t cluster_id_ = 0;
+  std::uint64_t restores_ = 0;  // how many were announced (client/restore_gate.hpp)
   bool is_stuck_ = false;
   bool is_moving_end_ = false;
   Place moving_;  // the entry that moves the end

@@ -41,7 +41,7 @@ void Roster::update() {
 // Proposes an id for the cluster. Several leaders may do so, and the first id in the log wins.
 Task<void> Roster::name_cluster() {
   const NameCluster name{context_.config.boot_id};
-  static_cast<void>(co_await pd_.commit_name(name));
+  static_cast<void>(co_await pd_.commit(name));
   is_naming_ = false;
 }
 

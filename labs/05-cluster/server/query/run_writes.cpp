@@ -4,6 +4,7 @@
 #include <server/query/run_writes.hpp>
 
 #include <server/client/cluster_service.hpp>
+#include <server/client/read_ahead.hpp>
 #include <server/query/catalog.hpp>
 #include <server/query/sample.hpp>
 #include <server/query/tokens.hpp>
@@ -20,7 +21,7 @@ namespace {
 
 using Writes = std::map<std::string, std::string>;
 using Prepared = Result<Writes, mvcc::Unreachable>;
-using Prepare = std::function<Task<Prepared>(mvcc::Transaction&)>;
+using Prepare = std::function<Task<Prepared>(mvcc::Transaction&, cluster::OpenTransaction&)>;
 
 // Runs one transaction, which writes the keys and values that `prepare` returns.
 class Writer {
@@ -44,7 +45,7 @@ class Writer {
  private:
   Task<resp::ErrorReply> attempt(mvcc::Transaction& transaction) {
     entry_.begun(transaction.start());
-    const Prepared writes = co_await prepare_(transaction);
+    const Prepared writes = co_await prepare_(transaction, entry_);
     if (!writes.has_value()) co_return resp::unreachable_reply(context_.commands, writes.error());
     resp::Footprint::Writes sizes;
     for (const auto& [key, value] : writes.value()) sizes[key] = value.size();
@@ -116,7 +117,26 @@ Prepared rows_of(const Insert& insert, const Table& table) {
   return writes;
 }
 
-Task<Prepared> prepare_insert(mvcc::Transaction& transaction, const Insert& insert) {
+// Returns `writes`, unless one of their keys exists. With `may_repeat`, a key may exist if it has
+// the value that is to be written.
+Task<Prepared> unless_overwriting(mvcc::Transaction& transaction, cluster::OpenTransaction& entry,
+                                  Writes writes, bool may_repeat) {
+  std::vector<std::string_view> keys;
+  for (const auto& write : writes) keys.emplace_back(write.first);
+  cluster::ReadAhead ahead(&entry, std::move(keys));
+  for (const auto& write : writes) {
+    const auto old = co_await transaction.get(write.first);
+    if (!old.has_value()) co_return unexpected(old.error());
+    if (!old.value() || (may_repeat && old.value() == write.second)) continue;
+    const char* const advice = may_repeat ? " with another value than the sample's: DEL it first"
+                                          : ": REPLACE INTO overwrites it";
+    co_return unexpected(refusal("the key " + excerpt(write.first) + " exists" + advice));
+  }
+  co_return std::move(writes);
+}
+
+Task<Prepared> prepare_insert(mvcc::Transaction& transaction, cluster::OpenTransaction& entry,
+                              const Insert& insert) {
   const auto found = co_await look_up(transaction, insert.table);
   if (!found.has_value()) co_return unexpected(found.error());
   if (!found->is_defined) co_return unexpected(no_such_table(insert.table));
@@ -134,20 +154,14 @@ Task<Prepared> prepare_insert(mvcc::Transaction& transaction, const Insert& inse
   }
   Prepared writes = rows_of(whole.value(), table);
   if (!writes.has_value() || insert.replaces) co_return writes;
-  for (const auto& write : writes.value()) {
-    const auto old = co_await transaction.get(write.first);
-    if (!old.has_value()) co_return unexpected(old.error());
-    if (old.value())
-      co_return unexpected(
-          refusal("the key " + excerpt(write.first) + " exists: REPLACE INTO overwrites it"));
-  }
-  co_return writes;
+  co_return co_await unless_overwriting(transaction, entry, std::move(writes.value()), false);
 }
 
 constexpr std::size_t sample_batch_rows = 500;
 static_assert(sample_rows % sample_batch_rows == 0);
 
-Task<Prepared> prepare_sample(mvcc::Transaction& transaction, std::size_t first) {
+Task<Prepared> prepare_sample(mvcc::Transaction& transaction, cluster::OpenTransaction& entry,
+                              std::size_t first) {
   const Table table = sample_table();
   const auto found = co_await look_up(transaction, table.name);
   if (!found.has_value()) co_return unexpected(found.error());
@@ -159,19 +173,20 @@ Task<Prepared> prepare_sample(mvcc::Transaction& transaction, std::size_t first)
   if (!found->is_defined) writes[definition_key(table.name)] = table.definition();
   for (std::size_t i = first; i < first + sample_batch_rows; ++i)
     writes[table.prefix() + sample_key(i)] = cluster::encode_value(sample_cells(i));
-  co_return writes;
+  co_return co_await unless_overwriting(transaction, entry, std::move(writes), true);
 }
 
 }  // namespace
 
 Task<std::string> run_create(const CreateTable& create, QueryContext context) {
-  Writer writer(context, [&](mvcc::Transaction& each) { return prepare_create(each, create); });
+  Writer writer(context, [&](auto& each, auto&) { return prepare_create(each, create); });
   const std::optional<std::string> error = co_await writer.commit();
   co_return error.value_or(resp::simple("OK"));
 }
 
 Task<std::string> run_insert(const Insert& insert, QueryContext context) {
-  Writer writer(context, [&](mvcc::Transaction& each) { return prepare_insert(each, insert); });
+  Writer writer(context,
+                [&](auto& each, auto& entry) { return prepare_insert(each, entry, insert); });
   const std::optional<std::string> error = co_await writer.commit();
   co_return error.value_or(resp::number(static_cast<std::int64_t>(insert.rows.size())));
 }
@@ -179,7 +194,7 @@ Task<std::string> run_insert(const Insert& insert, QueryContext context) {
 Task<std::string> load_sample(QueryContext context) {
   for (std::size_t first = 0; first < sample_rows; first += sample_batch_rows) {
     Writer writer(context,
-                  [first](mvcc::Transaction& each) { return prepare_sample(each, first); });
+                  [first](auto& each, auto& entry) { return prepare_sample(each, entry, first); });
     const std::optional<std::string> error = co_await writer.commit();
     if (error) co_return *error;
   }

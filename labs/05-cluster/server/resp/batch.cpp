@@ -21,13 +21,7 @@ Batch::Batch(const BatchContext& context, std::size_t reads_ahead)
       service_(context.service, context.executor, context.options),
       locks_(context.cluster.cluster_service(), context.executor) {}
 
-Task<void> Batch::run(Submissions submissions) {
-  std::vector<Submission*> borrowed;
-  for (const std::shared_ptr<Submission>& each : submissions) borrowed.push_back(each.get());
-  co_await run_borrowed(borrowed);
-}
-
-Task<void> Batch::run_borrowed(Borrowed submissions) {
+Task<void> Batch::run(Borrowed submissions) {
   stops_.resize(submissions.size());
   if (cluster::OpenTransactions* const all = context_.cluster.open_transactions())
     entry_.emplace(*all);
@@ -102,7 +96,8 @@ Task<void> Batch::run_commands(DataScope& scope, Borrowed rest, Stop& stop) {
 // left, a few at a time, with one RPC for each key.
 Task<void> Batch::read(Borrowed rest, mvcc::Timestamp at) {
   cluster::ClusterService* const cluster = context_.cluster.cluster_service();
-  const bool is_first = !std::exchange(has_read_, true) && cluster != nullptr;
+  const bool is_first =
+      !std::exchange(has_read_, true) && cluster != nullptr && !cluster->has_follower_reads();
   std::vector<std::string_view> keys = keys_to_read(rest, is_first ? keys_max : reads_ahead_);
   if (!is_first || keys.size() == 1) co_return co_await service_.read_ahead(std::move(keys), at);
   auto values = co_await cluster->batch_get(std::move(keys), at, 2 * bytes_max);
@@ -185,8 +180,9 @@ void Batch::conclude(const mvcc::TransactionOutcome& outcome) {
   contended_keys_ = has_met_lock() ? service_.locked_keys() : std::vector{outcome.key};
   const std::string cause = has_met_lock() ? "CONFLICT another transaction keeps its lock on "
                                            : "CONFLICT others were faster, each time: ";
+  const std::string holder = entry_ && has_met_lock() ? entry_->blocker_text() : "";
   error_ = failure_reply(context_.cluster, entry_ && !has_met_lock() ? &*entry_ : nullptr, outcome,
-                         cause + contended_keys_.front());
+                         cause + contended_keys_.front() + holder);
   may_have_committed_ = outcome.kind == mvcc::TransactionOutcome::undetermined;
   if (may_have_committed_) {
     outcome_ = Outcome::failed;

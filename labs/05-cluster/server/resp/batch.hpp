@@ -7,7 +7,7 @@
 //   Batch batch(context)
 //   batch.locks()                       the locks that the caller may acquire before the batch
 //                                       runs, if it has conflicted repeatedly
-//   co_await batch.run_borrowed(all)    runs the submissions in order. Afterwards:
+//   co_await batch.run(all)             runs the submissions in order. Afterwards:
 //   batch.stop(i)                       why submission i stopped before its remaining commands
 //   batch.outcome()                     unless it is `committed`, all replies are void
 //
@@ -33,7 +33,6 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <memory>
 #include <optional>
 #include <span>
 #include <string>
@@ -57,7 +56,6 @@ struct BatchContext {
 
 class Batch {
  public:
-  using Submissions = std::span<const std::shared_ptr<Submission>>;
   using Borrowed = std::span<Submission* const>;
 
   // A batch ends with the command that reaches either of these two limits.
@@ -85,8 +83,7 @@ class Batch {
   Batch(const BatchContext& context, std::size_t reads_ahead);
 
   RetryLocks& locks() { return locks_; }
-  Task<void> run_borrowed(Borrowed submissions);
-  Task<void> run(Submissions submissions);  // the same, for callers written against 0.2.0
+  Task<void> run(Borrowed submissions);
 
   [[nodiscard]] Outcome outcome() const { return outcome_; }
   [[nodiscard]] const Stop& stop(std::size_t i) const { return stops_[i]; }

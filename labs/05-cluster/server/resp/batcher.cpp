@@ -26,7 +26,7 @@ Task<void> borrow_and_run(Batch& batch, const std::vector<SharedSubmission>& tak
   borrowed.reserve(taken.size());
   for (const SharedSubmission& shared : taken)
     borrowed.push_back(&*guards.emplace_back(shared.borrow_mut()));
-  co_await batch.run_borrowed(borrowed);
+  co_await batch.run(borrowed);
 }
 
 }  // namespace
@@ -44,10 +44,9 @@ struct Batcher::Round {
 Batcher::Batcher(mvcc::Service& service, Executor& executor, ScanCursors& cursors,
                  ClusterCommands& cluster)
     : context_{service, executor, cursors, cluster} {}
-Batcher::Batcher(const Batcher& other) = default;
 Batcher::~Batcher() = default;
 
-Task<void> Batcher::run_shared(SharedSubmission shared) {
+Task<void> Batcher::run(SharedSubmission shared) {
   const Time now = co_await time_now();
   // The pointer `done` is used after the borrow below has ended, when a Batch may have borrowed the
   // submission. That is safe, because a Batch never touches this field.
@@ -69,13 +68,6 @@ Task<void> Batcher::run_shared(SharedSubmission shared) {
       context_.executor.spawn(sweep_lanes()).detach();
   }
   co_await done->wait();
-}
-
-Task<void> Batcher::run(std::shared_ptr<Submission> submission) {
-  const SharedSubmission shared(std::move(*submission));
-  co_await run_shared(shared);
-  const auto answered = shared.borrow_mut();
-  *submission = std::move(*answered);
 }
 
 // The id of the lane that all multi-region pipelines share. It cannot collide with another lane's

@@ -7,7 +7,7 @@
 // Interface:
 //   Batcher batcher(service, executor, cursors, cluster)
 //   batcher.route_by(function)          the region of a key, as far as the node knows it
-//   co_await batcher.run_shared(queue)  waits until the submission has replies, its first command
+//   co_await batcher.run(queue)         waits until the submission has replies, its first command
 //                                       turns out to need running alone, or it is abandoned
 //                                       (abandonment.hpp)
 //
@@ -32,7 +32,6 @@
 #include <cstdint>
 #include <functional>
 #include <map>
-#include <memory>
 #include <optional>
 #include <set>
 #include <string>
@@ -49,12 +48,12 @@ class Batcher {
 
   Batcher(mvcc::Service& service, Executor& executor, ScanCursors& cursors,
           ClusterCommands& cluster);
-  Batcher(const Batcher& other);
+  Batcher(const Batcher&) = delete;
+  Batcher& operator=(const Batcher&) = delete;
   ~Batcher();
 
   void route_by(RegionOf region_of) { region_of_ = std::move(region_of); }
-  Task<void> run_shared(SharedSubmission shared);
-  Task<void> run(std::shared_ptr<Submission> submission);  // for callers written against 0.2.0
+  Task<void> run(SharedSubmission shared);
 
  private:
   using Queue = std::vector<SharedSubmission>;

@@ -118,10 +118,12 @@ bool DataScope::may_reply(std::size_t bytes) {
   return !refusal;
 }
 
-Task<DataReply> run_data(mvcc::Transaction& transaction, Words words, ScanCursors& cursors) {
-  Footprint footprint;
-  DataScope scope{transaction, cursors, footprint};
-  co_return co_await run_data(scope, words);
+std::vector<std::string_view> keys_read_by(const Words& words) {
+  const CommandRow& row = *find_command(words.front());
+  if (!needs_values(row, words)) return {};
+  std::vector<std::string_view> keys = keys_of(row, words);
+  std::erase_if(keys, [](std::string_view key) { return key.size() > key_bytes_max; });
+  return keys;
 }
 
 Task<DataReply> run_data(DataScope& scope, const Words& words) {

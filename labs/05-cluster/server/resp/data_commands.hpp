@@ -4,9 +4,9 @@
 // Commands on keys. Each runs in a transaction, so it is atomic, as it is in Redis.
 //
 // Interface:
-//   co_await run_data(transaction, words, cursors)   the reply; Unreachable: no answer came
-//   co_await run_data(scope, words)                  the same for a command of a session, whose
-//                                                    limits span all commands of the transaction
+//   co_await run_data(scope, words)   the reply; Unreachable: no answer came. The limits span all
+//                                     commands of the scope's transaction
+//   keys_read_by(words)               for a ReadAhead (client/read_ahead.hpp)
 // REQUIRES: complaint(words) has none, and the command is of kind data.
 // Limits: key_bytes_max (also of patterns and range bounds), value_bytes_max, and those of
 // footprint.hpp.
@@ -79,7 +79,8 @@ std::string too_long(std::string_view what, std::size_t bytes_max);  // the sent
 
 }  // namespace detail
 
-Task<DataReply> run_data(mvcc::Transaction& transaction, Words words, ScanCursors& cursors);
+// The keys whose values a command reads, in this order. The views point into `words`.
+std::vector<std::string_view> keys_read_by(const Words& words);
 
 // REQUIRES: both arguments outlive the task.
 Task<DataReply> run_data(DataScope& scope, const Words& words);

@@ -4,12 +4,14 @@
 #include <server/resp/key_commands.hpp>
 
 #include <patina/mvcc/transaction.hpp>
+#include <server/client/read_ahead.hpp>
 
 #include <utility>
 
 namespace patina::resp {
 
 Task<DataReply> run_del(DataScope& scope, const Words& words) {
+  cluster::ReadAhead ahead(scope.entry, keys_read_by(words));
   Footprint::Writes erased;
   for (std::size_t i = 1; i < words.size(); ++i) {
     const auto value = co_await scope.transaction.get(words[i]);
@@ -23,6 +25,7 @@ Task<DataReply> run_del(DataScope& scope, const Words& words) {
 
 // A key that is named twice counts twice.
 Task<DataReply> run_exists(DataScope& scope, const Words& words) {
+  cluster::ReadAhead ahead(scope.entry, keys_read_by(words));
   std::int64_t found = 0;
   for (std::size_t i = 1; i < words.size(); ++i) {
     const auto value = co_await scope.transaction.get(words[i]);
@@ -33,6 +36,7 @@ Task<DataReply> run_exists(DataScope& scope, const Words& words) {
 }
 
 Task<DataReply> run_mget(DataScope& scope, const Words& words) {
+  cluster::ReadAhead ahead(scope.entry, keys_read_by(words));
   std::string values;
   for (std::size_t i = 1; i < words.size(); ++i) {
     const auto value = co_await scope.transaction.get(words[i]);
@@ -48,6 +52,7 @@ Task<DataReply> run_mget(DataScope& scope, const Words& words) {
 // So the rest of a MULTI still runs.
 Task<DataReply> run_mset(DataScope& scope, const Words& words) {
   if (words.size() % 2 == 0) co_return error(wrong_arity(words.front()));
+  cluster::ReadAhead ahead(scope.entry, keys_read_by(words));
   const bool wants_new = is_word(words.front(), "MSETNX");
   for (std::size_t i = 1; wants_new && i < words.size(); i += 2) {
     const auto value = co_await scope.transaction.get(words[i]);

@@ -85,7 +85,7 @@ Task<Pipeline::Replies> Pipeline::step() {
     queue->count = count;
     queue->protocol = session_.protocol();
   }
-  co_await batcher_.run_shared(queue_);
+  co_await batcher_.run(queue_);
   const Time ended = co_await time_now();
   Replies replies = take_replies(count, ended);
   if (replies.empty()) co_return co_await run_alone();

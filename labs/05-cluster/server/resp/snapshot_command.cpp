@@ -6,6 +6,7 @@
 #include <patina/async/patience.hpp>
 #include <patina/mvcc/settle.hpp>
 #include <server/client/cluster_service.hpp>
+#include <server/resp/restore_commands.hpp>
 #include <server/resp/transaction_errors.hpp>
 
 namespace patina::resp {
@@ -41,15 +42,17 @@ std::string snapshot_reply(const SnapshotPage& page, Footprint& footprint, Proto
 
 Task<std::string> run_snapshot(const Words& words, ClusterCommands& commands, Footprint& footprint,
                                Protocol protocol) {
-  constexpr std::string_view too_many = "TRYAGAIN too many snapshots are open";
+  constexpr std::string_view too_many = "NOMEMORY too many snapshots are open";
   if (commands.cluster_service() == nullptr) co_return error("ERR this cluster has no snapshots");
   cluster::ClusterService& service = *commands.cluster_service();
   cluster::OpenTransactions& open = service.open_transactions();
   if (is_word(words[1], "POSITIONS") && words.size() == 2)
     co_return co_await commands.log_positions();
+  if (is_word(words[1], "RESTORE") && words.size() == 3)
+    co_return co_await begin_restore(words[2], commands);
   if (is_word(words[1], "OPEN") && words.size() == 2) {
     const cluster::OpenTransaction until_leased(open);
-    const auto now = co_await service.timestamp();
+    const auto now = co_await service.restore_gate().timestamp();
     if (!now.has_value()) co_return unreachable_reply(commands, now.error());
     if (!open.lease(now.value())) co_return error(too_many);
     co_return bulk(std::to_string(now.value().value()));
@@ -59,7 +62,8 @@ Task<std::string> run_snapshot(const Words& words, ClusterCommands& commands, Fo
   const bool reads = is_word(words[1], "READ") && words.size() == 4;
   const std::int64_t given = holds || reads ? detail::integer(words[2]).value_or(0) : 0;
   if (given <= 0)
-    co_return error("ERR SNAPSHOT takes OPEN, HOLD TIMESTAMP, READ TIMESTAMP KEY or POSITIONS");
+    co_return error(
+        "ERR SNAPSHOT takes OPEN, HOLD TIMESTAMP, READ TIMESTAMP KEY, POSITIONS or RESTORE NAME");
   const mvcc::Timestamp at{static_cast<std::uint64_t>(given)};
   if (!open.lease(at)) co_return error(too_many);
   if (holds) co_return simple("OK");
@@ -67,7 +71,7 @@ Task<std::string> run_snapshot(const Words& words, ClusterCommands& commands, Fo
 
   // Refuse a timestamp in the future. A read at it would push all later commits past that
   // timestamp, and readers at the current time would not see those commits.
-  const auto now = co_await service.timestamp();
+  const auto now = co_await service.restore_gate().timestamp();
   if (!now.has_value()) co_return unreachable_reply(commands, now.error());
   if (at > now.value()) co_return error("ERR this timestamp is in the future: use SNAPSHOT OPEN");
   const mvcc::Scan scan{words[3], std::nullopt, at, UINT32_MAX, false, {}};

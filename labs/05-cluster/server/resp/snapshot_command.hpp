@@ -8,6 +8,7 @@
 //   SNAPSHOT READ TS FROM   returns one page, starting at the key FROM: first the FROM of the next
 //                           page (null after the last page), then keys and values
 //   SNAPSHOT POSITIONS      each Raft group's commit index, to detect a later rollback of the data
+//   SNAPSHOT RESTORE NAME   begins or resumes a restore (restore_commands.hpp)
 //
 // OPEN and READ renew the lease too. A snapshot is only a timestamp, so any node can continue
 // reading it. If the leases have expired and its versions are collected, READ fails; it never skips

@@ -9,9 +9,9 @@
 #include "copy_progress.hpp"
 #include "failover_client.hpp"
 #include "node/guards.hpp"
-#include "restore_mark.hpp"
 
 #include <patina/try.hpp>
+#include <server/client/restore_gate.hpp>
 
 #include <condition_variable>
 #include <csignal>
@@ -42,7 +42,7 @@ BackupStep copy_page(const std::vector<resp::Reply>& page, BackupWriter& file,
   if (page.size() % 2 != 1)
     return unexpected(CommandFailure{exit_failed, "the node's reply is no page of a snapshot"});
   for (std::size_t i = 1; i < page.size(); i += 2) {
-    if (page[i].text == restore_mark)
+    if (page[i].text == cluster::restore_marker)
       return unexpected(
           CommandFailure{exit_failed, "this cluster holds an unfinished restore: finish it first"});
     PATINA_TRY(file.add(page[i].text, page[i + 1].text));

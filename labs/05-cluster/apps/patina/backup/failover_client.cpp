@@ -59,10 +59,11 @@ FailoverClient::Answer FailoverClient::run(const resp::Words& words) {
     return unexpected(CommandFailure{exit_failed, server() + ": " + client_->trouble()});
   if (!reply) return unexpected(CommandFailure{exit_unreachable, server() + " has not answered"});
   if (!reply->is_error()) return std::move(*reply);
-  if (reply->text.starts_with("ERR unknown command"))
-    return unexpected(CommandFailure{exit_unreachable, server() + " is too old: upgrade it first"});
+  if (reply->text.starts_with("ERR SNAPSHOT takes"))
+    return unexpected(CommandFailure{exit_failed, server() + " is too old: upgrade it first"});
   CommandFailure failure = failure_of(*reply);
-  for (const char* const word : {"CONFLICT", "TRYAGAIN", "UNDETERMINED", "ERR max number"})
+  for (const char* const word :
+       {"CONFLICT", "NOMEMORY", "UNDETERMINED", "RESTORING a restore began", "ERR max number"})
     if (reply->text.starts_with(word)) failure.code = exit_unreachable;
   is_worth_waiting_ = true;
   return unexpected(std::move(failure));

@@ -1,24 +1,27 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// `patina restore`: verifies the whole backup, sets a marker key in the empty cluster
-// (restore_mark.hpp), and then writes the backup, one block per transaction.
+// `patina restore`: verifies the whole backup, sets a marker key in the empty cluster, which keeps
+// other clients out (server/client/restore_gate.hpp), and then writes the backup, one block per
+// transaction.
 //
-// Each transaction first checks that the marker is still there. A node that seemed dead may still
-// commit its transaction late, after the block was retried on another node. That late commit
-// conflicts with the retry, so it cannot overwrite what clients have written after the restore.
+// Each transaction checks that the marker is still there, and writes it again. A node that seemed
+// dead may still try to commit its transaction late, after the block was retried on another node.
+// That late commit conflicts on the marker. A transaction never overwrites a key: a client's write
+// that was already on its way when the restore began may commit after all.
 #include "backup_file.hpp"
 #include "cli/stubs.hpp"
 #include "copy_progress.hpp"
 #include "failover_client.hpp"
 #include "node/guards.hpp"
-#include "restore_mark.hpp"
 
 #include <patina/shell/words.hpp>
 #include <patina/try.hpp>
+#include <server/client/restore_gate.hpp>
 
 #include <csignal>
 #include <iostream>
+#include <utility>
 
 namespace patina::app {
 
@@ -37,7 +40,7 @@ class Restore {
     const std::uint32_t checksum = file_.checksum();
     name_ = "the backup of " + time + ", checksum " + std::to_string(checksum);
 
-    PATINA_TRY(nodes_.retry([this] { return set_mark(); }));
+    PATINA_TRY(nodes_.insist({"SNAPSHOT", "RESTORE", name_}));
     has_begun_ = true;
     CopyProgress restored("restored", checked.keys());
     PATINA_TRY(file_.rewind());
@@ -45,12 +48,21 @@ class Restore {
     if (file_.checksum() != checksum)
       return refuse(file_.name() + " has changed during the restore");
     PATINA_TRY(nodes_.retry([this] { return clear_mark(); }));
+    has_ended_ = true;
+    if (kept_keys_ > 0)
+      return refuse("clients wrote " + std::to_string(kept_keys_) +
+                    " of the backup's keys as the " + "restore began, such as " +
+                    shell::quoted(kept_example_.substr(0, 100)) +
+                    ". These keys keep the clients' values");
     std::cout << "restored " << restored.text() << ", as of " << time << "\n";
     return {};
   }
 
   // Returns what the user should do after a failure.
   const char* advice() const {
+    if (has_ended_)
+      return "All other keys are restored. To get exactly the backup, send FLUSHALL, and run the "
+             "restore again.";
     if (is_overtaken_)
       return "Do not run it again, unless the keys were deleted with FLUSHALL meanwhile.";
     return has_begun_ ? "The restore is unfinished: run it again." : "Nothing was restored.";
@@ -64,7 +76,7 @@ class Restore {
   // Explains why the marker is gone. Only two things remove it: FLUSHALL, and the end of another
   // restore of the same backup.
   BackupStep lost_mark() {
-    PATINA_TRY(const resp::Reply first, nodes_.run({"RANGE", "", "", "1"}));
+    PATINA_TRY(const resp::Reply first, in_transaction({"RANGE", "", "", "1"}));
     is_overtaken_ = !first.list.empty();
     return refuse(is_overtaken_ ? "another restore of this backup has finished first"
                                 : "another client has flushed the cluster");
@@ -74,59 +86,81 @@ class Restore {
   // cluster.
   BackupStep read_blocks(CopyProgress& progress) {
     for (;;) {
-      PATINA_TRY(resp::Words words, file_.next());
+      PATINA_TRY(const resp::Words words, file_.next());
       if (words.empty()) return {};
-      words.insert(words.begin(), "MSET");
       if (has_begun_) PATINA_TRY(nodes_.retry([&] { return write_block(words); }));
-      for (std::size_t i = 1; i < words.size(); i += 2) progress.add(words[i], words[i + 1]);
+      for (std::size_t i = 0; i < words.size(); i += 2) progress.add(words[i], words[i + 1]);
     }
   }
 
-  // Sends BEGIN, and reads the marker key. Returns true if the marker names this backup, and false
-  // if there is no marker. A marker that names another backup is an error.
-  Result<bool, CommandFailure> begin_transaction() {
-    PATINA_TRY(nodes_.run({"BEGIN"}));
-    PATINA_TRY(const resp::Reply mark, nodes_.run({"GET", restore_mark}));
-    if (mark.kind == resp::Reply::Kind::nothing) return false;
-    if (mark.text == name_) return true;
-    return refuse("this cluster holds an unfinished restore of " +
-                  shell::quoted(mark.text.substr(0, 100)) +
-                  ": restore that file, or empty the cluster with FLUSHALL");
+  FailoverClient::Answer in_transaction(resp::Words words) {
+    words.insert(words.begin(), {"TXN", transaction_id_});
+    return nodes_.run(words);
   }
 
-  BackupStep commit_with(const resp::Words& command) {
-    PATINA_TRY(nodes_.run(command));
-    PATINA_TRY(nodes_.run({"COMMIT"}));
+  // Begins a transaction, and reads the marker key. Returns true if the marker names this backup,
+  // and false if there is no marker. Any other marker is an error.
+  Result<bool, CommandFailure> begin_transaction() {
+    PATINA_TRY(const resp::Reply id, nodes_.run({"TXN", "BEGIN", "RESTORE"}));
+    transaction_id_ = id.text;
+    PATINA_TRY(const resp::Reply mark, in_transaction({"GET", cluster::restore_marker}));
+    if (mark.kind == resp::Reply::Kind::nothing) return false;
+    if (mark.text == name_) return true;
+    return refuse("another client has flushed the cluster");
+  }
+
+  BackupStep commit_with(resp::Words command) {
+    PATINA_TRY(in_transaction(std::move(command)));
+    PATINA_TRY(in_transaction({"COMMIT"}));
     return {};
   }
 
-  BackupStep set_mark() {
-    PATINA_TRY(const bool is_marked, begin_transaction());
-    PATINA_TRY(const resp::Reply first, nodes_.run({"RANGE", "", "", "1"}));
-    if (!is_marked && !first.list.empty())
-      return refuse("this cluster is not empty: it has the key " +
-                    shell::quoted(first.list.front().text.substr(0, 100)) +
-                    ". Check --server, or start nodes on new folders");
-    return commit_with({"SET", restore_mark, name_});
+  // Writes those of the keys that do not exist. Returns the keys that have another value.
+  Result<resp::Words, CommandFailure> write_missing(const resp::Words& pairs) {
+    resp::Words command{"MSETNX"}, kept;
+    command.insert(command.end(), pairs.begin(), pairs.end());
+    PATINA_TRY(const resp::Reply are_new, in_transaction(std::move(command)));
+    if (are_new.number == 1) return kept;
+    resp::Words read{"MGET"}, write{"MSET"};
+    for (std::size_t i = 0; i < pairs.size(); i += 2) read.push_back(pairs[i]);
+    PATINA_TRY(const resp::Reply values, in_transaction(std::move(read)));
+    if (2 * values.list.size() != pairs.size()) return refuse("the node's reply lacks values");
+    for (std::size_t i = 0; i < pairs.size(); i += 2) {
+      const resp::Reply& value = values.list[i / 2];
+      if (value.kind == resp::Reply::Kind::nothing)
+        write.insert(write.end(), {pairs[i], pairs[i + 1]});
+      else if (value.text != pairs[i + 1])
+        kept.push_back(pairs[i]);
+    }
+    if (write.size() > 1) PATINA_TRY(in_transaction(std::move(write)));
+    return kept;
   }
 
-  BackupStep write_block(const resp::Words& command) {
+  BackupStep write_block(const resp::Words& pairs) {
     PATINA_TRY(const bool is_marked, begin_transaction());
     if (!is_marked) return lost_mark();
-    return commit_with(command);
+    PATINA_TRY(const resp::Words kept, write_missing(pairs));
+    PATINA_TRY(commit_with({"SET", cluster::restore_marker, name_}));
+    if (kept_keys_ == 0 && !kept.empty()) kept_example_ = kept.front();
+    kept_keys_ += kept.size();
+    return {};
   }
 
   BackupStep clear_mark() {
     PATINA_TRY(const bool is_marked, begin_transaction());
     if (!std::exchange(may_have_cleared_, true) && !is_marked) return lost_mark();
-    return commit_with({"DEL", restore_mark});
+    return commit_with({"DEL", cluster::restore_marker});
   }
 
   const std::string path_;
   FailoverClient nodes_;
   BackupReader file_;
   std::string name_;  // the value of the marker key
+  std::string transaction_id_;
+  std::size_t kept_keys_ = 0;  // that clients have written
+  std::string kept_example_;
   bool has_begun_ = false;
+  bool has_ended_ = false;
   bool may_have_cleared_ = false;
   bool is_overtaken_ = false;
 };

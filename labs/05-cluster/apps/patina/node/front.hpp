@@ -13,7 +13,7 @@
 // Thread rule: the executor's thread.
 #pragma once
 
-#include "backup/restore_mark.hpp"
+#include "backup/restore_status.hpp"
 #include "blocked_clients.hpp"
 #include "key_count.hpp"
 #include "measures.hpp"
@@ -47,11 +47,14 @@ class Commands final : public resp::ClusterCommands {
   void on_served() { ++served_; }
 
   Task<std::string> status() override {
-    const std::string restore = co_await restore_status(node_.service());
+    // The time is short, because `patina status` has to answer even if there is no quorum.
+    const Obstacle restore = co_await restore_obstacle(node_, std::chrono::milliseconds(500));
+    std::string remarks = node_.service().open_transactions().lock_holders();
+    if (restore && restore->is_final) remarks += restore->why + "\n";
     std::vector<cluster::RegionSeen> placement = co_await ask_placement(node_);
     const cluster::ReplicaSurvey survey = co_await node_.survey(placement);
     const cluster::NodeStatus status = placed_status(node_, std::move(placement));
-    co_return status_text(status, node_.silent(), survey) + restore;
+    co_return status_text(status, node_.silent(), survey) + remarks;
   }
   Task<std::string> ready() override {
     const std::string reply = co_await explain_ready();
@@ -61,15 +64,18 @@ class Commands final : public resp::ClusterCommands {
     const cluster::ReplicaSurvey survey = co_await survey_cluster(node_);
     if (!survey.is_ready())
       co_return resp::error("PENDING " + unready_text(survey, node_.silent()));
+    const Obstacle restore = co_await restore_obstacle(node_);
+    if (restore) co_return resp::error((restore->is_final ? "" : "PENDING ") + restore->why);
     co_return survey.fragile > 0 ? resp::bulk(fragile_text(survey)) : resp::simple("OK");
   }
   Task<std::string> health() override {
-    const std::string obstacle = co_await node_.check_health();
-    co_return obstacle.empty() ? resp::simple("OK") : resp::error("UNREACHABLE " + obstacle);
+    const Obstacle obstacle = co_await health_obstacle(node_);
+    if (!obstacle) co_return resp::simple("OK");
+    co_return resp::error((obstacle->is_final ? "" : "UNREACHABLE ") + obstacle->why);
   }
   Task<std::string> log_positions() override {
     const cluster::ReplicaSurvey survey = co_await survey_cluster(node_);
-    if (survey.leaderless > 0 || !survey.outdated.empty())
+    if (survey.leaderless > 0)
       co_return resp::error("UNREACHABLE not every leader has told its commit index");
     co_return resp::bulk(positions_text(survey));
   }
@@ -168,7 +174,7 @@ class Front {
 
   Front(asio::io_context& io, Executor& executor, cluster::Node& node, Measures& measures,
         Offload& offload, const std::string& data_folder)
-      : service_(node.service()),
+      : service_(node.service().restore_gate()),
         commands_(node, executor, service_),
         clients_(io, executor, service_, commands_),
         site_(node, clients_, measures, offload, data_folder),

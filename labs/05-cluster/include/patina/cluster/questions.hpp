@@ -10,6 +10,7 @@
 //   AskMembers    which nodes have replicas of a region
 //   DescribeRegion  what a leader sees of its region, for the leader of the map group (5h)
 //   TakeTimestamps, FindRegion, ReportRegion, NewGroup      of the leader of the map group (5d)
+//   AnnounceRestore   makes that leader tell all nodes, with its timestamps, of a restore
 //   ReportWait    who waits for whose pessimistic lock, for the deadlock detector at that leader
 //   Greet, JoinNode, RemoveNode, AskOldest                  about nodes (node_questions.hpp)
 //
@@ -258,10 +259,23 @@ struct ReportWait {
 };
 inline auto fields(ReportWait& r) { return std::tie(r.wait); }
 
+// The answer is Noted. A trial changes nothing: it only shows whether a node knows this question.
+struct AnnounceRestore {
+  bool is_trial = false;
+};
+inline auto fields(AnnounceRestore& a) { return std::tie(a.is_trial); }
+
+// The answer to TakeTimestamps once a restore has been announced.
+struct TimestampsAfterRestore {
+  mvcc::Timestamp first;
+  std::uint64_t restores = 0;  // how many have been announced
+};
+inline auto fields(TimestampsAfterRestore& t) { return std::tie(t.first, t.restores); }
+
 using Question =
     std::variant<AskRegion, SplitRegion, TakeTimestamps, FindRegion, ReportRegion, NewGroup,
                  TakePage, AskPlan, AskReadPoint, AskMembers, DescribeRegion, Greet, JoinNode,
-                 RemoveNode, AskOldest, ReportWait, DeclareZone, AskPlacement>;
+                 RemoveNode, AskOldest, ReportWait, DeclareZone, AskPlacement, AnnounceRestore>;
 
 struct Noted {};
 inline auto fields(Noted&) { return std::tuple<>(); }
@@ -271,7 +285,7 @@ inline auto fields(Noted&) { return std::tuple<>(); }
 // a ReadPoint. AskMembers: a raft::Configuration. DescribeRegion: an Advice.
 using Reply = std::variant<Trouble, mvcc::Answer, std::vector<Region>, mvcc::Timestamp, Route,
                            Noted, GroupId, PlanPage, ReadPoint, raft::Configuration, Advice,
-                           Greeting, NodeList, std::vector<RegionSeen>>;
+                           Greeting, NodeList, std::vector<RegionSeen>, TimestampsAfterRestore>;
 
 // Their codecs are large, so they are compiled once (given/cluster/questions.cpp).
 extern template std::string to_bytes(const Question&);

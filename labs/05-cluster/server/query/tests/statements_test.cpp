@@ -103,22 +103,17 @@ TEST_CASE("No sequence of tokens trips the parser or the planner") {
   CHECK(planned > 100);
 }
 
-TEST_CASE("A row that is inserted can be read back, also in the words that redis-cli sends") {
+TEST_CASE("A row that is inserted can be read back") {
   with_query_cluster([](QueryCluster& cluster) {
     create_pets(cluster);
     const std::string rex = "*1\r\n*3\r\n$3\r\nrex\r\n$9\r\nguide dog\r\n:3\r\n";
     const std::string reply = cluster.ask("SELECT * FROM pets WHERE Name = 'rex'");
     expect_in(reply, "*3\r\n$4\r\nname\r\n$4\r\nkind\r\n$3\r\nage\r\n" + rex);
     testkit::check(figure_in(reply, "rows_read") == 1, "a condition on the key narrows the range");
-    const auto where = [&](const char* column, const char* word) {
-      return cluster.ask_words(
-          {"query", "select", "*", "from", "pets", "where", column, "=", word});
-    };
-    expect_in(where("name", "rex"), rex);
-    expect_in(where("kind", "guide dog"), rex);
-    expect_in(where("name", "7"), "$3\r\ncat\r\n$-1\r\n");
-    expect_in(where("kind", "age"), "not with the column age");
-    expect_in(where("kind", "null"), "write IS NULL");
+    expect_in(cluster.ask("select * from pets where kind = 'guide dog'"), rex);
+    expect_in(cluster.ask("select * from pets where name = 7"), "$3\r\ncat\r\n$-1\r\n");
+    expect_in(cluster.ask_words({"query", "select * from pets where kind =", "01234"}),
+              "-ERR QUERY takes the statement as one argument");
     expect_in(cluster.ask("insert into pets (name) values ('007')"), ":1");
     expect_in(cluster.ask("select name from pets order by 1"), "7\r\n*1\r\n$3\r\n007\r\n");
   });
@@ -201,6 +196,10 @@ TEST_CASE("The sample is the same every time, and an aggregate moves little of i
     expect_in(cluster.ask("select id from orders where id = 42"), "*1\r\n*1\r\n$5\r\n00042\r\n");
     expect_in(cluster.ask("select count(1) from orders where id < 100"), "*1\r\n*1\r\n:99\r\n");
     expect_in(cluster.ask("select id from orders where id < '00100'"), "rows_read\r\n:99\r\n");
+    testkit::step("load it again after a row has changed");
+    expect_in(cluster.ask("replace into orders (id, price) values (700, 1)"), ":1");
+    expect_in(cluster.ask("load sample"), "-ERR the key 'orders/00700' exists with another value");
+    expect_in(cluster.ask("select price from orders where id = 700"), "*1\r\n*1\r\n:1\r\n");
     testkit::step("a node is short of memory");
     cluster.budget->limit(256 << 10);
     expect_in(cluster.ask("select * from orders"), "memory");
