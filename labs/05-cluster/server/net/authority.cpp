@@ -154,10 +154,6 @@ std::vector<std::string> certificate_files(const std::string& folder) {
 }  // namespace
 }  // namespace detail
 
-std::string certify(const std::string& folder, const std::string& file, const std::string& name) {
-  return certify(folder, file, name, {});
-}
-
 std::string certify(const std::string& folder, const std::string& file, const std::string& name,
                     const std::vector<std::string>& hosts) {
   const std::string own = folder + "/authority";

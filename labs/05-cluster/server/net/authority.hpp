@@ -34,9 +34,8 @@ namespace patina::access {
 inline constexpr long days_valid = 825;
 inline constexpr long authority_days_valid = 7305;  // 20 years
 
-std::string certify(const std::string& folder, const std::string& file, const std::string& name);
 std::string certify(const std::string& folder, const std::string& file, const std::string& name,
-                    const std::vector<std::string>& hosts);
+                    const std::vector<std::string>& hosts = {});
 
 Result<std::vector<std::string>, std::string> renew(const std::string& folder,
                                                     const std::vector<std::string>& hosts);

@@ -6,6 +6,7 @@
 #include <patina/mvcc/execute.hpp>
 #include <server/raftstore/answer_plan.hpp>
 #include <server/raftstore/key_span.hpp>
+#include <server/raftstore/scan_steps.hpp>
 
 namespace patina::cluster {
 
@@ -86,7 +87,8 @@ void RpcDispatcher::count_load(const AskRegion& question) {
 Task<Reply> RpcDispatcher::ask_region(AskRegion question) {
   if (!std::holds_alternative<mvcc::Scan>(question.request) || question.batch_get)
     return ask_replica(std::move(question));
-  return scans_.answer(std::move(question), std::bind_front(&RpcDispatcher::ask_replica, this));
+  return scan_in_steps(context_, std::move(question),
+                       std::bind_front(&RpcDispatcher::ask_replica, this));
 }
 
 Task<Reply> RpcDispatcher::ask_replica(AskRegion question) {

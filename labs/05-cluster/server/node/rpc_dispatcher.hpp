@@ -19,7 +19,6 @@
 #include <server/pd/region_heartbeats.hpp>
 #include <server/pd/scheduler.hpp>
 #include <server/raftstore/peer_gate.hpp>
-#include <server/raftstore/scan_steps.hpp>
 
 #include <set>
 #include <string>
@@ -64,7 +63,6 @@ class RpcDispatcher {
   const Handlers handlers_;
   LockWaits lock_waits_;
   DeadlockDetector deadlocks_;
-  ScanSteps scans_{context_};
   // Transactions whose Commit failed as too_early, because a reader pushed their min_commit.
   std::set<mvcc::Timestamp> pushed_;
   QuestionWatch::Hear on_served_;

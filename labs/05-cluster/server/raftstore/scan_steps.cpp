@@ -81,42 +81,30 @@ std::optional<KeyRange> narrow_scan(const NodeStore& store, mvcc::Scan& scan, st
   return rest;
 }
 
-Task<Reply> ScanSteps::answer(AskRegion question, Ask ask) {
-  const Time deadline = context_.driver.now() + context_.config.patience.attempt / 4;
+Task<Reply> scan_in_steps(const StoreContext& context, AskRegion question,
+                          std::function<Task<Reply>(AskRegion)> ask) {
+  const Time deadline = context.driver.now() + context.config.patience.attempt / 4;
   auto& scan = std::get<mvcc::Scan>(question.request);
-  const ScanId id(scan.at, to_bytes(scan));
   std::optional<KeyRange> unread = KeyRange{scan.begin, scan.end};
-  if (const auto known = unread_.find(id); known != unread_.end()) unread = known->second;
 
-  for (std::uint64_t keys = first_step_keys(scan);; keys = context_.config.rpc.batch_rows) {
+  for (std::uint64_t keys = first_step_keys(scan);; keys = context.config.rpc.batch_rows) {
     scan.begin = unread->begin;
     scan.end = unread->end;
-    unread = narrow_scan(context_.store, scan, keys);
+    unread = narrow_scan(context.store, scan, keys);
     Task<Reply> step = ask(question);
     Reply reply = co_await std::move(step);
     auto* const page = std::get_if<mvcc::Scan::Answer>(std::get_if<mvcc::Answer>(&reply));
     if (page == nullptr) co_return reply;
     if (!page->rows.empty() || page->has_more || !unread) {
       page->has_more = page->has_more || unread.has_value();
-      unread_.erase(id);
       co_return reply;
     }
-    remember(id, *unread);
-    if (context_.driver.now() >= deadline) break;
+    if (context.driver.now() >= deadline) break;
     co_await sleep_for(std::chrono::milliseconds(1));
   }
   Trouble unfinished = trouble_of(Trouble::Kind::not_ready, "it is still skipping deleted keys");
   unfinished.regions.push_back({question.group, *unread, question.epoch});
   co_return unfinished;
-}
-
-void ScanSteps::remember(const ScanId& id, const KeyRange& unread) {
-  constexpr std::size_t scans_max = 256;
-  // A scan at `newest` has no fixed snapshot: a range that it found empty may get rows later. So
-  // its progress must not be remembered.
-  if (id.first == mvcc::newest) return;
-  if (unread_.size() == scans_max && !unread_.contains(id)) unread_.erase(unread_.begin());
-  unread_[id] = unread;
 }
 
 }  // namespace patina::cluster

@@ -53,26 +53,19 @@ Task<void> scan_both_ways(ClusterService& service, LiveKeys live) {
   check(rows.value().size() == live.size(), "a query finds each live key");
 }
 
-// Behaves like a node of version 0.3.0: repeats the same request until it gets a page.
-Task<void> repeat_until_page(ClusterService& service, std::string wanted) {
+Task<void> scan_in_one_rpc(ClusterService& service) {
   const auto now = co_await service.timestamp();
   const patina::cluster::Route route = *service.map().find("k1");
   const Scan scan{"k101", std::nullopt, now.value(), 1, false, {}};
   const patina::cluster::Question question =
       patina::cluster::AskRegion{route.region.group, route.region.epoch, scan};
   patina::cluster::Asker& asker = service.asker();
-  std::optional<patina::cluster::Reply> reply;
-  int questions = 0;
-  for (patina::cluster::Attempt attempt; !reply && questions < 100; ++questions)
-    reply = co_await asker.ask_replica(route.leader, question, asker.deadline(), attempt);
-  check(questions > 1, "the leader takes many steps");
-  check(reply.has_value(), "the leader goes on where it has stopped");
-  if (!reply) co_return;
-  const auto& page = std::get<Scan::Answer>(std::get<patina::mvcc::Answer>(*reply));
-  check(page.rows.size() == 1 && page.rows[0].key == wanted, "the page is not empty");
+  patina::cluster::Attempt attempt;
+  const auto reply = co_await asker.ask_replica(route.leader, question, asker.deadline(), attempt);
+  check(!reply, "the leader takes many steps");
 }
 
-TEST_CASE("Scans and queries of old and new nodes find the keys behind deleted ones") {
+TEST_CASE("Scans and queries find the keys behind deleted ones") {
   sim::simulate([](sim::Run& run) {
     FaultyCluster cluster(run, 3, keep_all_versions);
     cluster.settle();
@@ -80,8 +73,7 @@ TEST_CASE("Scans and queries of old and new nodes find the keys behind deleted o
     leave_only(cluster, live);
     const auto scan = [&](Host& host) { return scan_both_ways(host.node()->service(), live); };
     cluster.finish(NodeId{1}, scan);
-    cluster.finish(NodeId{1},
-                   [](Host& host) { return repeat_until_page(host.node()->service(), "k450"); });
+    cluster.finish(NodeId{1}, [](Host& host) { return scan_in_one_rpc(host.node()->service()); });
     cluster.split("k400");
     cluster.node(NodeId{2})->service().read_from(NodeId{2});
     cluster.finish(NodeId{2}, scan);
