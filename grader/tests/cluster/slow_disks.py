@@ -37,12 +37,12 @@ class SlowDisks:
         self.folder, self.library = folder, folder / "slow_syncs.so"
         run(compiler, "-shared", "-fPIC", "-xc", "-", "-o", self.library, input=LIBRARY)
 
-    def start(self, nodes):
+    def start(self, nodes, *flags):
         """The log of node N goes to the file logN."""
         for node in nodes.ids:
             variables = {"LD_PRELOAD": str(self.library), "SYNC_MS_FILE": str(self.folder / f"sync_ms{node}")}
             with open(self.folder / f"log{node}", "w") as log:
-                nodes.launch(node, nodes.command(node), env={**os.environ, **variables}, stderr=log)
+                nodes.launch(node, [*nodes.command(node), *flags], env={**os.environ, **variables}, stderr=log)
 
     def set_sync_ms(self, node, sync_ms):
         (self.folder / f"sync_ms{node}").write_text(str(sync_ms))

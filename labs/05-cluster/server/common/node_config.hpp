@@ -95,6 +95,9 @@ struct NodeStatus {
   std::vector<NodeId> strangers{};     // peers on a data folder that is not of this cluster
   NodeId accuser{};  // this folder was refused, and waits for that node to admit it (peer_gate.hpp)
   std::uint64_t slow_sync_ms = 0;  // of a sync, while that keeps elections from finishing; else 0
+  bool is_disk_hung = false;       // as node/disk_watch.hpp says
+  std::vector<NodeId> outdated{};  // peers that are refused, because their release is too old
+  std::string cluster_name{};
 };
 
 std::uint64_t count_repairs(const NodeStatus& status, const NodeConfig& config);

@@ -36,7 +36,8 @@ std::string objection(const std::optional<Hello>& hello, const Identity& own) {
   if (!hello) return "the caller is no node of Patina";
   if (hello->version != protocol_version)
     return "the caller speaks version " + std::to_string(hello->version) +
-           " of the protocol, and this node version " + std::to_string(protocol_version);
+           " of the protocol, and this node version " + std::to_string(protocol_version) +
+           ". Stop all nodes, and start them all with the newer release";
   if (hello->caller.cluster != own.cluster)
     return "the caller is of cluster \"" + hello->caller.cluster + "\", and this node of \"" +
            own.cluster + "\"";

@@ -3,6 +3,8 @@
 
 #include <server/node/bootstrap.hpp>
 
+#include <server/raftstore/disk_error.hpp>
+
 namespace patina::cluster {
 
 namespace {
@@ -82,13 +84,7 @@ Result<ReplayedLog, NodeError> replay_log(storage::Directory& files, std::uint64
     use.note(record, segment);
   };
   auto log = NodeLog::open(files, visit, segment_bytes);
-  if (!log.has_value()) {
-    if (log.error().cause == storage::Errno::no_space)
-      return unexpected(NodeError{NodeError::Kind::full, log.error().what});
-    const bool is_damaged = log.error().cause == storage::Errno::none;
-    return unexpected(
-        NodeError{is_damaged ? NodeError::Kind::damaged : NodeError::Kind::io, log.error().what});
-  }
+  if (!log.has_value()) return unexpected(disk_error(log.error()));
   std::optional<Recovery::Groups> recovered = std::move(recovery).finish();
   if (!recovered)
     return unexpected(NodeError{NodeError::Kind::damaged, "the log lacks entries of a group"});

@@ -6,6 +6,7 @@
 #include <patina/mvcc/safepoint.hpp>
 #include <server/node/bootstrap.hpp>
 #include <server/pd/roster.hpp>
+#include <server/raftstore/disk_error.hpp>
 #include <server/raftstore/refusal.hpp>
 
 #include <algorithm>
@@ -40,7 +41,7 @@ NodeError why_not_opened(const storage::EngineError& error, storage::Directory& 
   if (result == Errno::none) result = probe->write(0, std::string(probe_bytes, 'x'));
   probe.reset();
   static_cast<void>(files.remove(name));
-  if (result == Errno::no_space) return disk_error(result, "open rows.db");
+  if (storage::is_full(result) || result == Errno{EFBIG}) return disk_error(result, "open rows.db");
   const bool is_io = error.what.find("disk I/O error") != std::string::npos;
   return {is_io ? NodeError::Kind::io : NodeError::Kind::foreign, error.what};
 }
@@ -234,9 +235,9 @@ Result<std::unique_ptr<storage::SqliteEngine>, NodeError> open_rows(
 Result<DataFolder, NodeError> open_data_folder(NodeConfig& config, const Surroundings& env,
                                                storage::SqliteEngine& sqlite) {
   DataFolder data;
-  auto identity = config.boot_id != 0
-                      ? IdentityFile::open(env.files, env.background)
-                      : IdentityFile::Opened(IdentityFile::in_memory(env.background));
+  data.disk = std::make_unique<DiskWatch>(env.background);
+  auto identity = config.boot_id != 0 ? IdentityFile::open(env.files, *data.disk)
+                                      : IdentityFile::Opened(IdentityFile::in_memory(*data.disk));
   if (!identity.has_value()) return unexpected(std::move(identity.error()));
   data.identity = std::move(identity.value());
   auto notes = sqlite.notes();

@@ -28,6 +28,7 @@
 #include <patina/cluster/recovery.hpp>
 #include <patina/storage/sqlite_engine.hpp>
 #include <server/common/node_config.hpp>
+#include <server/node/disk_watch.hpp>
 #include <server/node/surroundings.hpp>
 #include <server/raftstore/groups.hpp>
 #include <server/raftstore/identity_file.hpp>
@@ -38,6 +39,7 @@
 namespace patina::cluster {
 
 struct DataFolder {
+  std::unique_ptr<DiskWatch> disk;
   std::unique_ptr<IdentityFile> identity;
   std::unique_ptr<NodeLog> log;
   LogUse use;

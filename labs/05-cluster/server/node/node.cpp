@@ -14,6 +14,7 @@
 #include <server/node/surveyor.hpp>
 #include <server/pd/gc_worker.hpp>
 #include <server/pd/node_changes.hpp>
+#include <server/raftstore/disk_error.hpp>
 #include <server/raftstore/log_compactor.hpp>
 #include <server/raftstore/ready_loop.hpp>
 #include <server/raftstore/scrubber.hpp>
@@ -29,7 +30,7 @@ struct Node::Parts final : GroupsPort {
       : config(std::move(node_config)),
         day(env.clock, env.driver),
         files(env.files),
-        background(env.background),
+        disk(std::move(folder.disk)),
         identity(std::move(folder.identity)),
         log(std::move(folder.log)),
         rows(sqlite),
@@ -37,7 +38,7 @@ struct Node::Parts final : GroupsPort {
         groups(*log, std::move(folder.use), first_raft_config(config, identity->state().founders),
                env.offload, *this),
         map_server(groups, work, day),
-        flusher(rows, sqlite, *log, env.background, [this] { return compactor.begin_flush(); }),
+        flusher(rows, sqlite, *log, *disk, [this] { return compactor.begin_flush(); }),
         calls(env.transport, executor, env.driver),
         client(calls, executor, env.driver, config.nodes, config.patience),
         context{config, executor, env.driver, work, rows, store, groups, flusher, calls, client} {
@@ -61,8 +62,8 @@ struct Node::Parts final : GroupsPort {
 
   void run() {
     calls.on_question([this](NodeId from, std::string question, Time) {
-      if (Surveyor::is_request(question)) return surveyor.answer(question, !gate.is_stranger(from));
-      if (!gate.may_ask(from, question)) return PeerGate::turn_away();
+      if (question == survey_tag) return surveyor.answer(!gate.is_stranger(from));
+      if (!gate.may_ask(from, question)) return gate.probes().turn_away(from);
       return dispatcher.serve(from, std::move(question));
     });
     calls.on_message([this](NodeId from, std::string batch) {
@@ -97,8 +98,8 @@ struct Node::Parts final : GroupsPort {
       roster.update();
       gate.tick();
       if (config.scrub_bytes > 0) scrubber.step(config.scrub_bytes);
-      backlogged_ticks = store.is_backlogged() ? backlogged_ticks + 1 : 0;
-      if (backlogged_ticks % stall_ticks == stall_ticks - 1) ready_loop.transfer_leaders();
+      disk->tick(groups.syncs(), store.is_backlogged());
+      if (disk->must_hand_over()) ready_loop.transfer_leaders();
       if (ticks % config.election_ticks == 0) transport.ping_all();
       if (ticks % outage_period_ticks == 0) reachability.note_outage();
       if (ticks % members_period_ticks == 0) tick_members();
@@ -142,10 +143,7 @@ struct Node::Parts final : GroupsPort {
     work.set();
   }
 
-  void failed(const StorageError& error) override {
-    const bool is_full = error.cause == storage::Errno::no_space;
-    fail({is_full ? NodeError::Kind::full : NodeError::Kind::io, error.what});
-  }
+  void failed(const StorageError& error) override { fail(disk_error(error)); }
 
   void on_flushed() {
     if (const auto& error = flusher.failure()) return fail(*error);
@@ -186,7 +184,7 @@ struct Node::Parts final : GroupsPort {
   SteadyDay day;
   Signal work;
   storage::Directory& files;
-  Offload& background;
+  std::unique_ptr<DiskWatch> disk;
   std::unique_ptr<IdentityFile> identity;
   std::unique_ptr<NodeLog> log;
   storage::LayeredEngine rows;
@@ -200,7 +198,7 @@ struct Node::Parts final : GroupsPort {
 
   ReplicaSet replicas{context};
   SnapshotSender sender{context, replicas};
-  SnapshotReceiver receiver{context, replicas, files, background};
+  SnapshotReceiver receiver{context, replicas, files, *disk};
   Membership membership{context, replicas, receiver,
                         [this](GroupId group) { on_replica_removed(group); }};
   Splitter splitter{context, replicas};
@@ -208,19 +206,18 @@ struct Node::Parts final : GroupsPort {
   PeerGate gate{context, *identity, *log, [this](const NodeError& error) { fail(error); }};
   RaftTransport transport{context, sender, membership, gate};
   LogCompactor compactor{context, replicas, sender};
-  ReadyLoop ready_loop{context, replicas, splitter, map_server.door()};
+  ReadyLoop ready_loop{context, replicas, splitter, map_server.door(), transport};
   Roster roster{context, config.nodes, *identity, map_server, transport};
   NodeChanges node_changes{context, roster, map_server, transport};
   GcWorker gc_worker{context, map_server.door()};
   Scheduler scheduler{context, map_server.door(), transport, roster};
   RegionHeartbeats heartbeats{context, replicas, membership, splitter};
-  Surveyor surveyor{context, replicas, map_server, transport, roster};
-  Reachability reachability{context, map_server, transport};
+  Surveyor surveyor{context, replicas, *disk, gate, transport, roster};
+  Reachability reachability{context, map_server, transport, *disk};
   RpcDispatcher::Handlers handlers{replicas,  splitter,   receiver, membership, heartbeats,
                                    scheduler, map_server, gate,     roster};
   RpcDispatcher dispatcher{context, handlers};
 
-  std::uint64_t backlogged_ticks = 0;
   std::optional<NodeError> failure;
   std::function<void(const NodeError&)> on_failure;
 };
@@ -254,6 +251,8 @@ std::unique_ptr<storage::View> Node::view() const { return parts_->rows.view(); 
 std::vector<NodeId> Node::silent() const { return parts_->transport.silent(); }
 const std::optional<NodeError>& Node::failure() const { return parts_->failure; }
 void Node::on_served(QuestionWatch::Hear hear) { parts_->dispatcher.on_served(std::move(hear)); }
+LogExtent Node::log_extent() const { return parts_->log->extent(); }
+void Node::fail(const NodeError& error) { parts_->fail(error); }
 Task<std::string> Node::check_health() { return parts_->reachability.check_health(); }
 
 Task<void> Node::hand_over() {
@@ -264,8 +263,8 @@ Task<void> Node::hand_over() {
 
 Task<Result<bool, mvcc::Unreachable>> Node::remove(NodeId id) { return parts_->roster.remove(id); }
 
-Task<ReplicaSurvey> Node::survey(const std::vector<RegionSeen>& placement) {
-  return parts_->surveyor.survey(placement);
+Task<ReplicaSurvey> Node::survey(const std::vector<RegionSeen>&) {
+  return parts_->surveyor.survey();
 }
 
 void Node::on_address(std::function<void(NodeId, const std::string&)> hear) {
@@ -280,6 +279,7 @@ NodeStatus Node::status() const {
   const Parts& parts = *parts_;
   NodeStatus status;
   status.id = parts.config.id;
+  status.cluster_name = parts.config.cluster;
   status.routes = parts.map_server.routes();
   status.zones = parts.map_server.zones();
   status.log_segments = parts.log->segment() - parts.log->first_segment() + 1;
@@ -287,6 +287,7 @@ NodeStatus Node::status() const {
   status.clock_ahead_ms = parts.day.drift_ms();
   status.safepoint = parts.store.safepoint;
   status.slow_sync_ms = parts.surveyor.slow_sync_ms();
+  status.is_disk_hung = parts.disk->is_hung();
   status.backlog_bytes = parts.backlog_bytes();
   status.groups = group_statuses(parts.groups, parts.replicas, parts.map_server, parts.compactor);
   status.repairing = count_repairs(status, parts.config);

@@ -18,6 +18,8 @@
 //   node.on_address(function)      calls it for each node that has joined, now and later
 //   node.failure()                 why it has stopped by itself. After damaged_rows, here or from
 //                                  start(), open the rows anew (data_folder.hpp) and start again
+//   node.fail(error)               stops it, as if it had found the error itself
+//   node.log_extent()              which files the WAL has, and where it was last written
 //   node.on_failure(function)      calls the function when this happens
 //   node.on_served(function)       calls it for each question that this node has served. Set it
 //                                  before the executor runs; it must outlive the executor's tasks
@@ -35,6 +37,7 @@
 #include <server/node/replica_survey.hpp>
 #include <server/node/served_question.hpp>
 #include <server/node/surroundings.hpp>
+#include <server/wal/log_extent.hpp>
 
 #include <functional>
 #include <memory>
@@ -65,6 +68,8 @@ class Node final {
   Task<Result<bool, mvcc::Unreachable>> remove(NodeId id);
   void on_address(std::function<void(NodeId, const std::string&)> hear);
 
+  LogExtent log_extent() const;
+  void fail(const NodeError& error);
   const std::optional<NodeError>& failure() const;
   void on_failure(std::function<void(const NodeError&)> hear);
   void on_served(QuestionWatch::Hear hear);

@@ -18,5 +18,9 @@ constexpr std::uint64_t witness_period_ticks = 200;   // the peers' log position
 // If the write backlog lasts this long, the disk has stalled, and the node hands over its
 // leaderships.
 constexpr std::uint64_t stall_ticks = 60;
+// The disk hangs if one sync of the WAL, or one background job, takes this long. A background job
+// may write many megabytes.
+constexpr std::uint64_t hung_sync_ticks = 100;
+constexpr std::uint64_t hung_job_ticks = 300;
 
 }  // namespace patina::cluster

@@ -4,6 +4,7 @@
 #include <server/node/reachability.hpp>
 
 #include <patina/timer.hpp>
+#include <server/node/disk_watch.hpp>
 #include <server/pd/map_server.hpp>
 #include <server/raftstore/raft_transport.hpp>
 
@@ -22,6 +23,7 @@ void Reachability::note_outage() {
 // Every command needs a timestamp, so the health check fetches one. The check waits for up to one
 // second, which is long enough for most elections to finish.
 Task<std::string> Reachability::check_health() {
+  if (disk_.is_hung()) co_return "the disk of this node hangs";
   constexpr std::chrono::seconds time_max{1};
   const Time deadline = context_.driver.now() + time_max;
   const auto stamped = co_await timeout(time_max, context_.client.timestamp());

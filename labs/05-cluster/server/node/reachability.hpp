@@ -8,9 +8,10 @@
 //   co_await reachability.check_health() returns, within a second, why this node cannot serve
 //                                        clients; an empty string if it can
 //
-// Both functions look only at which nodes are silent. A node with a slow disk still sends pings, so
-// it counts as reachable. A region that has lost its quorum does not fail the health check: the
-// check would then fail on every node, and a load balancer would stop using all of them.
+// Both functions look at which nodes are silent. A node with a slow disk still sends pings, so it
+// counts as reachable; only its own health check fails, while its disk hangs. A region that has
+// lost its quorum does not fail the health check: the check would then fail on every node, and a
+// load balancer would stop using all of them.
 // Thread rule: the executor's thread.
 #pragma once
 
@@ -20,14 +21,15 @@
 
 namespace patina::cluster {
 
+class DiskWatch;
 class MapServer;
 class RaftTransport;
 
 class Reachability {
  public:
   Reachability(const StoreContext& context, const MapServer& map_server,
-               const RaftTransport& transport)
-      : context_(context), map_server_(map_server), transport_(transport) {}
+               const RaftTransport& transport, const DiskWatch& disk)
+      : context_(context), map_server_(map_server), transport_(transport), disk_(disk) {}
 
   void note_outage();
   Task<std::string> check_health();
@@ -44,6 +46,7 @@ class Reachability {
   const StoreContext& context_;
   const MapServer& map_server_;
   const RaftTransport& transport_;
+  const DiskWatch& disk_;
 };
 
 }  // namespace patina::cluster

@@ -9,21 +9,12 @@ namespace patina::cluster {
 
 namespace {
 
-struct ReportedLeader {
-  bool is_reported = false;               // some node has reported a replica of the group
-  bool has_leader = false;                // the group's leader has answered
-  const ReplicaReport* report = nullptr;  // the leader's report; null if its version is too old
-};
-
-ReportedLeader reported_leader(GroupId group, const NodeReports& reports) {
-  ReportedLeader found;
+// Returns the report of the group's leader, or null if no leader has answered.
+const ReplicaReport* leader_report(GroupId group, const NodeReports& reports) {
+  const ReplicaReport* found = nullptr;
   for (const auto& [node, groups] : reports.current) {
     const auto replica = groups.find(group);
-    if (replica == groups.end()) continue;
-    const NodeId leader = replica->second.leader;
-    found.is_reported = true;
-    found.has_leader = found.has_leader || leader == node || reports.outdated.contains(leader);
-    if (leader == node) found.report = &replica->second;
+    if (replica != groups.end() && replica->second.leader == node) found = &replica->second;
   }
   return found;
 }
@@ -31,18 +22,17 @@ ReportedLeader reported_leader(GroupId group, const NodeReports& reports) {
 // A replica may apply an entry before it has synced it, but only synced entries count toward a
 // quorum. So this checks both the applied index and the leader's match index.
 // REQUIRES: the node has answered.
-bool is_behind_goal(NodeId node, const ReplicaReport& goal, const ReportedLeader& lead,
+bool is_behind_goal(NodeId node, const ReplicaReport& goal, const ReplicaReport* leader,
                     const NodeReports& reports) {
   const auto lags = [&](const FollowerMatch& follower) {
     return follower.node == node && follower.index < goal.commit;
   };
-  if (lead.report != nullptr && std::ranges::any_of(lead.report->followers, lags)) return true;
-  if (reports.outdated.contains(node)) return false;
+  if (leader != nullptr && std::ranges::any_of(leader->followers, lags)) return true;
   const GroupReports& groups = reports.current.at(node);
   const auto replica = groups.find(goal.group);
   if (replica == groups.end() || replica->second.applied < goal.commit) return true;
-  if (lead.report != nullptr && replica->second.members != lead.report->members) return true;
-  return lead.has_leader && replica->second.leader == raft::no_node;
+  if (leader == nullptr) return false;
+  return replica->second.members != leader->members || replica->second.leader == raft::no_node;
 }
 
 bool is_among(const std::vector<NodeId>& nodes, NodeId node) {
@@ -63,8 +53,6 @@ class VoteTargets {
       : own_factor_(replication_factor(config)),
         has_zones_(shape.has_zones),
         has_fixed_voters_(!config.voters.empty()),
-        are_flags_known_(reports.outdated.empty() &&
-                         reports.replicas.size() == reports.current.size()),
         staying_(config.nodes) {
     for (const NodeId node : shape.leaving) std::erase(staying_, node);
     voters_min_ = voters_for(own_factor_);
@@ -72,7 +60,6 @@ class VoteTargets {
       voters_min_ = std::min(voters_min_, voters_for(factor));
       do_flags_agree_ = do_flags_agree_ && factor == own_factor_;
     }
-    if (!are_flags_known_) voters_min_ = std::min(voters_min_, voters_for(tolerant_voters));
     if (has_fixed_voters_) voters_min_ = 0;
   }
 
@@ -90,7 +77,7 @@ class VoteTargets {
       return !has_fixed_voters_ && (!has_zones_ || !members.has(node) ||
                                     members.voters.size() < voters_for(tolerant_voters));
     if (members.has(node)) return do_flags_agree_;
-    return own_factor_ == 0 && !has_fixed_voters_ && are_flags_known_ && do_flags_agree_;
+    return own_factor_ == 0 && !has_fixed_voters_ && do_flags_agree_;
   }
 
   [[nodiscard]] bool is_fragile(const raft::Configuration& members) const {
@@ -105,7 +92,7 @@ class VoteTargets {
   }
 
   std::uint64_t own_factor_;
-  bool has_zones_, has_fixed_voters_, are_flags_known_;
+  bool has_zones_, has_fixed_voters_;
   bool do_flags_agree_ = true;
   std::vector<NodeId> staying_;
   std::size_t voters_min_ = 0;
@@ -149,11 +136,8 @@ GroupReports goals_of(const NodeReports& reports) {
 
 ReplicaSurvey judge_replicas(const GroupReports& goals, const NodeReports& reports,
                              const NodeConfig& config, const ClusterShape& shape) {
-  const auto has_answered = [&reports](NodeId node) {
-    return reports.current.contains(node) || reports.outdated.contains(node);
-  };
+  const auto has_answered = [&reports](NodeId node) { return reports.current.contains(node); };
   ReplicaSurvey survey;
-  survey.outdated.assign(reports.outdated.begin(), reports.outdated.end());
   for (const auto& [node, sync_ms] : reports.slow_sync_ms)
     if (sync_ms > 0) survey.slow_sync_ms[node] = sync_ms;
   for (const NodeId node : config.nodes) {
@@ -162,12 +146,12 @@ ReplicaSurvey judge_replicas(const GroupReports& goals, const NodeReports& repor
   }
   const VoteTargets targets(reports, config, shape);
   for (const auto& [group, goal] : goals) {
-    const ReportedLeader lead = reported_leader(group, reports);
-    const bool is_leaderless = lead.is_reported && !lead.has_leader;
+    const ReplicaReport* const leader = leader_report(group, reports);
+    const bool is_leaderless = leader == nullptr;
     std::size_t fit_voters = 0;
     for (const NodeId node : config.nodes) {
       if (!has_answered(node)) continue;
-      if (goal.members.has(node) && is_behind_goal(node, goal, lead, reports))
+      if (goal.members.has(node) && is_behind_goal(node, goal, leader, reports))
         ++survey.behind[node];
       else if (targets.awaits(node, goal))
         ++survey.without_vote[node];
@@ -178,6 +162,7 @@ ReplicaSurvey judge_replicas(const GroupReports& goals, const NodeReports& repor
     if (group != map_group && fit_voters < targets.wanted(goal.members)) ++survey.under_replicated;
     if (targets.is_fragile(goal.members)) ++survey.fragile;
     survey.commits[group] = goal.commit;
+    survey.placement[group] = {is_leaderless ? raft::no_node : leader->leader, goal.members};
   }
   return survey;
 }

@@ -15,8 +15,8 @@
 //
 // Under load, a follower always trails its leader a little. So a replica counts as behind only if
 // it has not stored and applied what was committed a moment ago, does not exist yet, or does not
-// hear from its leader. If the nodes' replication factors differ or are unknown, the survey
-// requires only as many replicas as all nodes agree on.
+// hear from its leader. If the nodes' replication factors differ, the survey requires only as
+// many replicas as all nodes agree on.
 // Thread rule: value types and pure functions.
 #pragma once
 
@@ -24,16 +24,20 @@
 
 #include <cstdint>
 #include <map>
-#include <set>
 #include <tuple>
 #include <vector>
 
 namespace patina::cluster {
 
+struct GroupPlacement {
+  NodeId leader;  // no_node: no node that has answered leads the group
+  raft::Configuration members;
+};
+
 struct ReplicaSurvey {
   std::map<NodeId, std::uint64_t> behind;  // for each node, in how many Raft groups it is behind
   std::vector<NodeId> unanswered;          // nodes that did not answer, or are silent
-  std::vector<NodeId> outdated;            // nodes whose version is too old to report
+  std::vector<NodeId> outdated;            // of these, the ones whose release is too old
   std::uint64_t leaderless = 0;            // Raft groups without a leader
   std::uint64_t under_replicated = 0;      // regions with too few voters that are up and not behind
   // For each node, the number of groups in which it is still waiting to become a voter.
@@ -41,6 +45,7 @@ struct ReplicaSurvey {
   std::uint64_t fragile = 0;  // groups that would lose their quorum if one voter failed
   std::map<GroupId, raft::Index> commits;
   std::map<NodeId, std::uint64_t> slow_sync_ms{};  // nodes whose disks are too slow for elections
+  std::map<GroupId, GroupPlacement> placement{};   // of each group that some node has reported
 
   // The number of groups in which the node is behind or has no vote.
   [[nodiscard]] std::uint64_t lagging(NodeId node) const;
@@ -71,11 +76,9 @@ using GroupReports = std::map<GroupId, ReplicaReport>;
 
 struct NodeReports {
   std::map<NodeId, GroupReports> current;
-  // Nodes whose version is too old to report. Only a group's leader knows their progress.
-  std::set<NodeId> outdated;
-  // Each node's replication factor, if it has reported one. 0: every node holds every region.
+  // Each node's replication factor. 0: every node holds every region.
   std::map<NodeId, std::uint64_t> replicas{};
-  std::map<NodeId, std::uint64_t> slow_sync_ms{};  // each node's NodeStatus::slow_sync_ms, if known
+  std::map<NodeId, std::uint64_t> slow_sync_ms{};  // each node's NodeStatus::slow_sync_ms
 };
 
 struct ClusterShape {

@@ -4,22 +4,11 @@
 // Surveyor: asks all nodes, on demand, how far their replicas have caught up.
 //
 // Interface:
-//   co_await surveyor.survey(placement)   returns the survey. If a replica is behind, it waits up
-//                                         to half a second for that replica to catch up.
-//                                         `placement` is the answer to AskPlacement, and may be
-//                                         empty
-//   Surveyor::is_request(question)        is this RPC another node's survey?
-//   co_await surveyor.answer(question, is_trusted)   this node's encoded report; an empty string
-//                                                    unless `is_trusted`
-//   surveyor.slow_sync_ms()               this node's value of NodeStatus::slow_sync_ms
-//
-// This RPC is encoded separately, because adding it to the std::variant `Question` would change
-// the released interface. The RPC has three forms, and this version knows all of them. Older
-// versions handle it as follows:
-//   - a node before 0.5.0 refuses it as malformed. If such a node leads a region, it is asked for
-//     its read index (5j) instead;
-//   - 0.5.0 knows only the first form, whose answer lacks the node's replication factor;
-//   - 0.6.0 also knows the second form, whose answer lacks slow_sync_ms.
+//   co_await surveyor.survey()             returns the survey. If a replica is behind, it waits up
+//                                          to half a second for that replica to catch up
+//   co_await surveyor.answer(is_trusted)   the answer to the RPC survey_tag (peer_probes.hpp): this
+//                                          node's report, or an empty string unless `is_trusted`
+//   surveyor.slow_sync_ms()                this node's value of NodeStatus::slow_sync_ms
 // Thread rule: the executor's thread.
 #pragma once
 
@@ -27,43 +16,41 @@
 #include <server/raftstore/store_context.hpp>
 
 #include <string>
-#include <string_view>
 #include <vector>
 
 namespace patina::cluster {
 
-class MapServer;
+class DiskWatch;
+class PeerGate;
 class RaftTransport;
 class ReplicaSet;
 class Roster;
 
 class Surveyor {
  public:
-  Surveyor(const StoreContext& context, ReplicaSet& replicas, const MapServer& map_server,
-           const RaftTransport& transport, const Roster& roster)
+  Surveyor(const StoreContext& context, ReplicaSet& replicas, const DiskWatch& disk,
+           const PeerGate& gate, const RaftTransport& transport, const Roster& roster)
       : context_(context),
         replicas_(replicas),
-        map_server_(map_server),
+        disk_(disk),
+        gate_(gate),
         transport_(transport),
         roster_(roster) {}
 
-  Task<ReplicaSurvey> survey(std::vector<RegionSeen> placement);
-  static bool is_request(std::string_view question);
-  Task<std::string> answer(std::string question, bool is_trusted);
+  Task<ReplicaSurvey> survey();
+  Task<std::string> answer(bool is_trusted);
   [[nodiscard]] std::uint64_t slow_sync_ms() const;
 
  private:
   [[nodiscard]] raft::Index synced_index(GroupId group, const raft::Status& status) const;
   std::vector<ReplicaReport> own_report();
-  Task<std::string> ask(NodeId node, std::string question);
   Task<std::string> ask_for_report(NodeId node);
   Task<void> collect(NodeReports& reports, std::vector<NodeId> nodes);
-  Task<void> ask_outdated_leaders(GroupReports& goals, const NodeReports& reports);
-  void add_unreported(GroupReports& goals, const std::vector<RegionSeen>& placement) const;
 
   const StoreContext& context_;
   ReplicaSet& replicas_;
-  const MapServer& map_server_;
+  const DiskWatch& disk_;
+  const PeerGate& gate_;
   const RaftTransport& transport_;
   const Roster& roster_;
 };

@@ -65,10 +65,9 @@ Task<void> RegionHeartbeats::execute(Directive directive, raft::Index earlier_co
   if (!next || members.is_joint()) co_return;
   if (given.kind == Kind::lead) {
     if (context_.client.asker().health().is_down(given.node)) co_return;
-    // The planner moves leaders to the preferred zone as soon as that zone is back up, when its
-    // replicas may still lag. A transfer blocks writes until its target has caught up. So with
-    // zones, transfer only to a target that has caught up already.
-    if (context_.config.zone.empty() || has_caught_up(node.status(), given.node, earlier_commit))
+    // A transfer blocks writes until its target has caught up, and the planner does not know who
+    // lags: a zone that has just come back, or a node that leads nothing because its disk hangs.
+    if (has_caught_up(node.status(), given.node, earlier_commit))
       here->door().hand_over(given.node);
   } else if (given.kind == Kind::split) {
     SplitRegion request{given.group, given.epoch, given.at};

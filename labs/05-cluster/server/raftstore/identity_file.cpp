@@ -5,13 +5,13 @@
 
 #include <patina/cluster/codec.hpp>
 #include <patina/storage/crc32c.hpp>
+#include <server/raftstore/disk_error.hpp>
 
 namespace patina::cluster {
 
 namespace {
 
-// The contents of an identity file. If there is no refusal cause, the file ends after the state, so
-// that version 0.3.0 can still read it.
+// The contents of an identity file.
 struct StoredIdentity {
   FolderState state;
   std::optional<RefusalCause> cause;
@@ -24,7 +24,7 @@ std::optional<StoredIdentity> decode_identity(std::string_view bytes) {
   const std::uint64_t checksum = reader.number();
   const std::string_view state = reader.text();
   if (!reader.is_whole() || storage::crc32c(state) != checksum) return std::nullopt;
-  // Older versions lack the last fields: 0.3.0 the cause, and 0.2.0 also the cluster id.
+  // Files of 0.7.0 and earlier may lack the cause, and those of 0.2.0 also the cluster id.
   for (const std::size_t missing : {0, 1, 2})
     if (auto stored = from_bytes<StoredIdentity>(std::string(state) + std::string(missing, '\0')))
       return stored;
@@ -32,11 +32,6 @@ std::optional<StoredIdentity> decode_identity(std::string_view bytes) {
 }
 
 }  // namespace
-
-NodeError disk_error(storage::Errno cause, const std::string& what) {
-  return {cause == storage::Errno::no_space ? NodeError::Kind::full : NodeError::Kind::io,
-          "could not " + what + ": " + std::string(storage::name_of(cause))};
-}
 
 IdentityFile::Opened IdentityFile::open(storage::Directory& files, Offload& background) {
   static constexpr std::uint64_t bytes_max = 16 << 20;
@@ -78,7 +73,7 @@ storage::Errno IdentityFile::write(const Copies& copies, const std::string& byte
 
 std::string IdentityFile::encode() {
   ++state_.version;
-  const std::string state = to_bytes(state_) + (refusal_cause_ ? to_bytes(refusal_cause_) : "");
+  const std::string state = to_bytes(StoredIdentity{state_, refusal_cause_});
   ByteWriter writer;
   writer.number(storage::crc32c(state));
   writer.text(state);

@@ -107,6 +107,4 @@ class IdentityFile {
   std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);
 };
 
-NodeError disk_error(storage::Errno cause, const std::string& what);
-
 }  // namespace patina::cluster

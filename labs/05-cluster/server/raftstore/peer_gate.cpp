@@ -53,7 +53,7 @@ void PeerGate::tick() {
 bool PeerGate::is_open(NodeId peer) const {
   if (!is_enabled()) return true;
   if (!identity_.state().refusal.empty() || is_stranger(peer)) return false;
-  return has_waited_ && !is_refused_ && has_admitted(peer);
+  return has_waited_ && !is_refused_ && has_admitted(peer) && !probes_.is_outdated(peer);
 }
 
 bool PeerGate::has_admitted(NodeId peer) const {
@@ -63,7 +63,7 @@ bool PeerGate::has_admitted(NodeId peer) const {
 
 bool PeerGate::may_call(NodeId peer) {
   if (!is_enabled() || peer == context_.config.id) return true;
-  if (reached_.contains(peer)) return identity_.state().refusal.empty();
+  if (probes_.is_reached(peer)) return identity_.state().refusal.empty();
   on_heard(peer);
   return false;
 }
@@ -78,13 +78,9 @@ bool PeerGate::may_ask(NodeId peer, std::string_view question) const {
           !is_stranger(peer));
 }
 
-Task<std::string> PeerGate::turn_away() {
-  const Reply reply = trouble_of(Trouble::Kind::unknown_region);
-  co_return to_bytes(reply);
-}
-
 void PeerGate::describe(NodeStatus& status) const {
   status.cluster_id = identity_.state().cluster_id;
+  status.outdated = probes_.outdated_members();
   if (!identity_.state().refusal.empty()) status.accuser = first_awaited();
   for (const NodeId node : context_.config.nodes)
     if (is_stranger(node)) status.strangers.push_back(node);
@@ -145,7 +141,7 @@ Verdict PeerGate::judge(NodeId from, const Greet& greet) const {
 }
 
 Task<Reply> PeerGate::answer(NodeId from, Greet greet) {
-  if (is_enabled() && !reached_.contains(from) && peers_.contains(from))
+  if (is_enabled() && !probes_.is_reached(from) && peers_.contains(from))
     peers_.at(from).next_greet = {};
   if (!is_enabled() || is_refused_ || greet.boots.empty())
     co_return trouble_of(Trouble::Kind::not_ready);
@@ -166,6 +162,8 @@ Task<Reply> PeerGate::answer(NodeId from, Greet greet) {
       co_return trouble_of(Trouble::Kind::not_ready);
   }
   if (known == nullptr || known->boot.id != seen.boot.id) {
+    probes_.on_restart(from);
+    peers_[from].next_greet = {};
     (known != nullptr ? *known : identity_.state().witnessed.emplace_back()) = seen;
     identity_.save();
   }
@@ -185,17 +183,16 @@ Task<Greeting> PeerGate::refuse(Greeting greeting) {
 }
 
 Task<void> PeerGate::greet(NodeId peer) {
+  const bool has_passed = co_await probes_.probe(peer);
+  if (const auto error = probes_.lack_of_quorum()) co_return stop_(*error);
+  if (!has_passed) co_return;
   const FolderState& state = identity_.state();
   Greet own{state.folder, state.boots, state.founders, state.cluster_id};
   own.boots.back().log_position = log_.position();
   const bool was_joining = own.founders.empty();
-  const bool is_probe = !reached_.contains(peer);
-  if (is_probe) own.boots.clear();
   std::string question = to_bytes(Question(std::move(own)));
   const Time deadline = context_.driver.now() + context_.config.patience.request;
   const auto answer = co_await context_.calls.call(peer, std::move(question), deadline);
-  if (answer.has_value() && reached_.insert(peer).second)
-    context_.executor.spawn(greet(peer)).detach();
   const auto reply = answer.has_value() ? from_bytes<Reply>(answer.value()) : std::nullopt;
   const auto* const greeting = reply ? std::get_if<Greeting>(&*reply) : nullptr;
   if (greeting == nullptr || is_refused_) co_return;
@@ -213,8 +210,7 @@ Task<void> PeerGate::greet(NodeId peer) {
 }
 
 // Should this node believe a refusal? If a majority has admitted this node, it ignores a peer that
-// runs another boot than the one witnessed here: that peer may be on a copied folder. Version 0.3.0
-// does not name its boot, and is believed.
+// runs another boot than the one witnessed here: that peer may be on a copied folder.
 bool PeerGate::is_credible(NodeId peer, const Greeting& greeting) const {
   const auto is_ally = [&](NodeId node) {
     return node == context_.config.id || (node != peer && is_open(node));
@@ -222,8 +218,8 @@ bool PeerGate::is_credible(NodeId peer, const Greeting& greeting) const {
   const std::vector<NodeId>& nodes = context_.config.nodes;
   if (2 * std::ranges::count_if(nodes, is_ally) <= std::ssize(nodes)) return true;
   const Witness* const known = find(peer);
-  return greeting.witnessed.empty() || known == nullptr ||
-         known->boot.id == greeting.witnessed.front().boot.id;
+  const auto is_known = [known](const Witness& each) { return each.boot.id == known->boot.id; };
+  return known == nullptr || std::ranges::any_of(greeting.witnessed, is_known);
 }
 
 // Also awaits the refusing peer: config.nodes lacks it if it joined after this folder was copied.

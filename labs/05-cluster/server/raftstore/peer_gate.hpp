@@ -17,7 +17,7 @@
 //   gate.tick()                        sends a greeting to each peer for which one is due
 //   co_await gate.answer(from, greet)  the answer to Greet
 //   gate.is_open(peer)                 may this node exchange Raft messages with the peer?
-//   gate.may_ask(peer, question)       is this RPC served? If not, it gets turn_away()
+//   gate.may_ask(peer, question)       is this RPC served?
 //   gate.may_call(peer)                may this node send it RPCs and pings?
 //   gate.boot()                        this boot's id and log position, to stamp on a batch; none
 //                                      if the folder has no identity
@@ -31,9 +31,11 @@
 //   - no gate opens until all peers have answered, or two election timeouts have passed, because
 //     the first peer to answer may be the stale one;
 //   - nothing that a stranger says is stored;
-//   - a peer gets only greetings without boots until it has answered an RPC of this node. Peers
-//     send answers to a member's known address. So a copy of a node that listens on another address
-//     never gets an answer, and the cluster never records its boots;
+//   - a peer gets no greeting until it has answered a probe (peer_probes.hpp). Peers send answers
+//     to a member's known address. So a copy of a node that listens on another address never gets
+//     an answer, and the cluster never records its boots;
+//   - the gate to a peer whose release is too old is closed. This node stops only if the other
+//     members are too few for a quorum, so that one old node cannot stop an upgraded cluster;
 //   - a folder that its own cluster has refused exchanges nothing but greetings, even after a
 //     restart, until every other member admits it;
 //   - once a majority has admitted this node, it ignores a refusal from a peer that runs a
@@ -44,6 +46,7 @@
 #pragma once
 
 #include <server/raftstore/identity_file.hpp>
+#include <server/raftstore/peer_probes.hpp>
 #include <server/raftstore/refusal.hpp>
 #include <server/raftstore/store_context.hpp>
 
@@ -68,7 +71,7 @@ class PeerGate {
   bool is_stranger(NodeId peer) const { return strangers_.contains(peer); }
   bool may_ask(NodeId peer, std::string_view question) const;
   bool may_call(NodeId peer);
-  static Task<std::string> turn_away();
+  const PeerProbes& probes() const { return probes_; }
   void describe(NodeStatus& status) const;
   std::optional<Boot> boot() const;
   [[nodiscard]] bool witness(NodeId from, std::uint64_t boot_id, std::uint64_t log_position);
@@ -102,7 +105,7 @@ class PeerGate {
   Stop stop_;
   std::map<NodeId, Peer> peers_;
   std::set<NodeId> strangers_;
-  std::set<NodeId> reached_;  // peers that have answered an RPC of this node
+  PeerProbes probes_{context_};
   // The end of the wait for all peers to answer; set by the first greeting.
   std::optional<Time> waits_until_;
   bool has_waited_ = false;

@@ -69,6 +69,7 @@ void RaftTransport::receive(NodeId from, const std::string& batch) {
       const std::uint64_t boot_id = reader.number();
       if (!gate_.witness(from, boot_id, reader.number())) return;
       health.on_boot(from, boot_id);
+      last_raft_batch_[from] = last_heard_[from];
       continue;
     }
     const GroupId group{reader.number()};
@@ -114,9 +115,12 @@ void RaftTransport::on_missing_group(NodeId from, GroupId group) {
   snapshots_.send(group, from, std::move(install));
 }
 
+// An outdated peer gets pings too. Otherwise it would tell its clients that this node is
+// unreachable, and not why it is refused.
 void RaftTransport::ping_all() {
   for (const NodeId node : context_.config.nodes)
-    if (node != context_.config.id && gate_.may_call(node)) context_.calls.tell(node, {});
+    if (node != context_.config.id && (gate_.may_call(node) || gate_.probes().is_outdated(node)))
+      context_.calls.tell(node, {});
 }
 
 bool RaftTransport::is_alive(NodeId node) const {
@@ -125,6 +129,12 @@ bool RaftTransport::is_alive(NodeId node) const {
   const Time past = context_.driver.now() - 2 * config.tick * config.election_ticks;
   const auto heard = last_heard_.find(node);
   return node == config.id || (heard != last_heard_.end() && heard->second >= past);
+}
+
+bool RaftTransport::takes_part(NodeId peer) const {
+  const Time past = context_.driver.now() - context_.config.tick * context_.config.election_ticks;
+  const auto batch = last_raft_batch_.find(peer);
+  return batch != last_raft_batch_.end() && batch->second >= past;
 }
 
 std::vector<NodeId> RaftTransport::silent() const {

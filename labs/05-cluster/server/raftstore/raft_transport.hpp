@@ -65,6 +65,9 @@ class RaftTransport {
   std::vector<NodeId> silent() const;
   // True for this node, and for a peer that is neither silent nor stopping.
   bool is_alive(NodeId node) const;
+  // Has the peer sent Raft messages within an election timeout? A peer that this node has not
+  // admitted yet sends only pings.
+  bool takes_part(NodeId peer) const;
 
  private:
   bool lacks_replica_to_vote(GroupId group, const raft::Message& message) const;
@@ -75,6 +78,7 @@ class RaftTransport {
   Membership& membership_;
   PeerGate& gate_;
   std::map<NodeId, Time> last_heard_;
+  std::map<NodeId, Time> last_raft_batch_;
 };
 
 }  // namespace patina::cluster

@@ -105,7 +105,8 @@ void ReadyLoop::transfer_leader(GroupId group, const raft::Status& status) {
   if (status.role != raft::Role::leader || status.peers.empty()) return;
   const auto fitness = [&](const raft::PeerStatus& peer) {
     const bool is_up = !context_.client.asker().health().is_down(peer.id);
-    return std::tuple(status.configuration.is_voter(peer.id), is_up, peer.match_index);
+    return std::tuple(status.configuration.is_voter(peer.id), is_up, transport_.takes_part(peer.id),
+                      peer.match_index);
   };
   const auto best =
       std::max_element(status.peers.begin(), status.peers.end(),

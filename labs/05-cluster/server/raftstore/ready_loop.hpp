@@ -20,6 +20,7 @@
 #pragma once
 
 #include <server/raftstore/failover.hpp>
+#include <server/raftstore/raft_transport.hpp>
 #include <server/raftstore/splitter.hpp>
 
 #include <set>
@@ -29,8 +30,13 @@ namespace patina::cluster {
 class ReadyLoop {
  public:
   // `pd` is the group of the placement driver, the only one without a region.
-  ReadyLoop(const StoreContext& context, ReplicaSet& replicas, Splitter& splitter, GroupDoor& pd)
-      : context_(context), replicas_(replicas), splitter_(splitter), pd_(pd) {}
+  ReadyLoop(const StoreContext& context, ReplicaSet& replicas, Splitter& splitter, GroupDoor& pd,
+            const RaftTransport& transport)
+      : context_(context),
+        replicas_(replicas),
+        splitter_(splitter),
+        pd_(pd),
+        transport_(transport) {}
 
   Task<void> run();
   void stop();
@@ -49,6 +55,7 @@ class ReadyLoop {
   ReplicaSet& replicas_;
   Splitter& splitter_;
   GroupDoor& pd_;
+  const RaftTransport& transport_;
   Failover failover_{context_};
   std::set<GroupId> starting_;  // new leaders that wait for their timestamp
   bool is_stopped_ = false;

@@ -27,6 +27,7 @@ NodeLog::Done NodeLog::write(const std::vector<LogRecord>& records) {
   buffer_.clear();
   if (synced_ > marked_) append_mark(buffer_, marked_ = synced_);
   for (const LogRecord& record : records) append_frame(buffer_, encode_record(record));
+  last_write_ = {segment_, end_, buffer_.substr(0, detail::frame_head_bytes)};
   const std::uint64_t end = end_ + buffer_.size();
   if (end > room_end_) {
     // Preallocate space with zeros. Syncing a file that has grown is slower, because it also

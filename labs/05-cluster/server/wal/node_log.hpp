@@ -31,6 +31,7 @@
 
 #include <patina/cluster/log_record.hpp>
 #include <patina/raft/store_files.hpp>
+#include <server/wal/log_extent.hpp>
 #include <server/wal/log_file.hpp>
 
 #include <cstdint>
@@ -88,6 +89,7 @@ class NodeLog {
 
   std::uint64_t segment() const { return segment_; }
   std::uint64_t first_segment() const { return first_; }
+  LogExtent extent() const { return {first_, segment_, last_write_}; }
   // How far the log is durable, as one number that only grows, across restarts too.
   std::uint64_t position() const { return (segment_ << 40) + synced_; }
 
@@ -126,6 +128,7 @@ class NodeLog {
   std::uint64_t synced_ = 0;    // of what is written, what is durable
   std::uint64_t marked_ = 0;    // up to which a mark says so
   std::string buffer_;
+  LogLandmark last_write_;
 };
 
 }  // namespace patina::cluster

@@ -6,7 +6,8 @@
 // Interface:
 //   Directory   open, remove, rename, read_names (list), sync
 //   File        read, write, truncate, size, sync
-//   Errno       none, or the error of the system: not_found, no_space, io
+//   Errno       none, or the system's errno. The usual ones have names: not_found, no_space, io. A
+//               real disk returns others too, such as Errno{EACCES}
 //
 // Contract: POSIX says little about crashes (Pillai et al., OSDI 2014), so rely only on this:
 //   - written data is durable only when File::sync has returned without an error. A crash before
@@ -24,7 +25,9 @@
 // Thread rule: each directory belongs to one thread.
 #pragma once
 
+#include <cerrno>
 #include <cstdint>
+#include <cstring>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -32,12 +35,20 @@
 
 namespace patina::storage {
 
-enum class Errno : std::uint8_t { none, not_found, no_space, io };
+enum class Errno : int { none = 0, not_found = ENOENT, no_space = ENOSPC, io = EIO };
 
 inline std::string_view name_of(Errno error) {
-  static constexpr std::string_view names[] = {"none", "not found", "no space", "input/output"};
-  return names[static_cast<int>(error)];
+  switch (error) {
+    case Errno::none: return "none";
+    case Errno::not_found: return "not found";
+    case Errno::no_space: return "no space";
+    case Errno::io: return "input/output";
+  }
+  return std::strerror(static_cast<int>(error));
 }
+
+// Is the disk full, or its user's quota?
+inline bool is_full(Errno error) { return error == Errno::no_space || error == Errno{EDQUOT}; }
 
 class File {
  public:

@@ -34,11 +34,7 @@ namespace patina::storage {
 
 namespace detail {
 
-inline Errno errno_now() {
-  if (errno == ENOENT) return Errno::not_found;
-  if (errno == ENOSPC || errno == EDQUOT || errno == EFBIG) return Errno::no_space;
-  return Errno::io;
-}
+inline Errno errno_now() { return Errno{errno}; }
 inline Errno errno_of(int result) { return result == 0 ? Errno::none : errno_now(); }
 
 // Repeats the call until no signal interrupts it.

@@ -6,6 +6,7 @@
 //
 // Interface:
 //   watch_members(node, log)    a task for as long as the node runs; both must outlive it
+//   watch_releases(node, log)   the same; it names the members whose release is too old
 // Thread rule: the executor's thread.
 #pragma once
 
@@ -15,6 +16,7 @@
 #include <patina/task.hpp>
 #include <patina/timer.hpp>
 #include <server/node/node.hpp>
+#include <server/raftstore/peer_probes.hpp>
 
 #include <chrono>
 #include <map>
@@ -37,6 +39,15 @@ inline Task<void> watch_members(const cluster::Node& node, const Log& log) {
                                                : "region " + to_string(group.group)) +
             " has its replicas on " + nodes_text(members.voters) + " now");
     }
+  }
+}
+
+inline Task<void> watch_releases(const cluster::Node& node, const Log& log) {
+  for (std::vector<cluster::NodeId> named;;) {
+    co_await sleep_for(std::chrono::seconds(1));
+    const std::vector<cluster::NodeId> outdated = node.status().outdated;
+    if (outdated != named && !outdated.empty()) log(cluster::outdated_text(outdated));
+    named = outdated;
   }
 }
 

@@ -10,7 +10,7 @@
 #include "disk_log.hpp"
 #include "distance.hpp"
 #include "drill.hpp"
-#include "explained_directory.hpp"
+#include "folder_watch.hpp"
 #include "front.hpp"
 #include "guards.hpp"
 #include "log.hpp"
@@ -30,7 +30,7 @@
 #include <server/pd/zone_aware_planner.hpp>
 
 #include <chrono>
-#include <cstring>
+#include <filesystem>
 #include <memory>
 #include <optional>
 #include <random>
@@ -100,9 +100,7 @@ std::string objection_to(const std::optional<Peers>& peers, const NodeOptions& o
 
 int exit_code_of(const cluster::NodeError& error) {
   if (error.kind == cluster::NodeError::Kind::removed) return exit_done;
-  const bool is_disk =
-      error.kind == cluster::NodeError::Kind::full || error.kind == cluster::NodeError::Kind::io;
-  return is_disk ? exit_disk : exit_data;
+  return error.kind == cluster::NodeError::Kind::io ? exit_disk : exit_data;
 }
 
 std::string warning_about(const NodeOptions& options, const std::string& address,
@@ -120,7 +118,7 @@ struct Setup {
   Peers peers;
   asio::ip::tcp::endpoint listen, redis, http;
   const access::Guards& guards;
-  ExplainedDirectory& files;
+  storage::Directory& files;
   const Log& log;
   int& kept_port;  // the clients' port stays open between two boots; -1: it is not
 };
@@ -190,15 +188,19 @@ Outcome serve(const Setup& setup, cluster::NodeConfig config, storage::SqliteEng
     return end_log(exit_port, addresses.error());
   }
   StopRequest ending(io, node, log);
+  FolderWatch folder(std::filesystem::absolute(options.data), node);
   log("this is patina " PATINA_VERSION);
   log("node " + std::to_string(options.id) + " is up: " + addresses.value());
+  executor->spawn(folder.run()).detach();
   executor->spawn(measures.watch_loop()).detach();
   executor->spawn(watch_members(node, log)).detach();
+  executor->spawn(watch_releases(node, log)).detach();
   executor->spawn(watch_disk(node, log)).detach();
   executor->spawn(watch_certificates(options, log)).detach();
   executor->spawn(tell_of_joining(node, log)).detach();
   executor->spawn(run_drill(options.drill)).detach();
   executor->block_on(end_in_order(ending, node, front, setup.kept_port));
+  folder.check();
   stop();
   if (node.failure()) return unexpected(*node.failure());
   return exit_done;
@@ -221,7 +223,9 @@ int serve_and_repair(const Setup& setup) {
     const Clock::time_point began = Clock::now();
     const Outcome outcome = open_and_serve(setup);
     if (outcome.has_value()) return end_log(outcome.value());
-    const cluster::NodeError error = setup.files.explained(outcome.error());
+    const cluster::NodeError& error = outcome.error();
+    if (error.kind == cluster::NodeError::Kind::full)
+      return end_log(exit_disk, error.what + ". Make room, then start this node again.");
     if (Clock::now() - began > std::chrono::seconds(10)) in_a_row = 1;
     if (error.kind != cluster::NodeError::Kind::damaged_rows || in_a_row > 5)
       return end_log(exit_code_of(error), error.what);
@@ -255,20 +259,19 @@ int run_node(const NodeOptions& options) {
 
   std::unique_ptr<storage::PosixDirectory> files;
   const storage::Errno opened = storage::PosixDirectory::open(options.data, files);
-  const std::string cause = std::strerror(errno);
-  if (opened == storage::Errno::no_space)
+  const std::string cause(storage::name_of(opened));
+  if (storage::is_full(opened))
     return complain(exit_disk, "the disk is full: make room for the data folder " + options.data);
   if (opened != storage::Errno::none)
     return complain(exit_data, "cannot open the data folder " + options.data + " (" + cause +
                                    "): make it first, or let --data name another one");
   hide_rows(options.data);
-  ExplainedDirectory folder(*files);
   const Log log(options.is_log_json);
   if (const std::string why = warning_about(options, config.address, ports[0]); !why.empty())
     log(why);
   int kept_port = -1;
   return serve_and_repair({options, config, *peers, ports[0], ports[1], ports[2], guards.value(),
-                           folder, log, kept_port});
+                           *files, log, kept_port});
 }
 
 }  // namespace patina::app

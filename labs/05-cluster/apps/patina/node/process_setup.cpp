@@ -8,7 +8,6 @@
 
 #include <patina/base/hooks.hpp>
 
-#include <fcntl.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -68,10 +67,6 @@ void flush_log_at_abort() {
 }  // namespace
 
 void set_up_process() {
-  // Open /dev/null for any standard stream that is closed. Otherwise a data file could get the
-  // descriptor of standard error, and the log would be written into that file.
-  for (int stream = STDIN_FILENO; stream <= STDERR_FILENO; ++stream)
-    if (::fcntl(stream, F_GETFD) < 0) ::open("/dev/null", O_RDWR);
   ::umask(S_IRWXG | S_IRWXO);
   std::signal(SIGPIPE, SIG_IGN);
   std::signal(SIGXFSZ, SIG_IGN);

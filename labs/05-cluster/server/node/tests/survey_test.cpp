@@ -111,7 +111,7 @@ TEST_CASE("A follower that applies entries but cannot sync them is behind") {
   });
 }
 
-TEST_CASE("Nodes whose flags differ or are unknown are not asked for votes that may never come") {
+TEST_CASE("Nodes whose flags differ are not asked for votes that may never come") {
   using patina::raft::Index;
   const patina::cluster::GroupId group = patina::cluster::first_region;
   NodeConfig config;
@@ -127,8 +127,6 @@ TEST_CASE("Nodes whose flags differ or are unknown are not asked for votes that 
   CHECK(survey().lagging(NodeId{4}) == 1);
   CHECK(judge_replicas(goals_of(reports), reports, config, {{NodeId{4}}, false}).is_ready());
   reports.replicas[NodeId{2}] = 3;
-  CHECK(survey().is_ready());
-  reports.replicas.erase(NodeId{2});
   CHECK(survey().is_ready());
   for (auto& [node, groups] : reports.current) groups[group].members.voters.pop_back();
   CHECK(survey().under_replicated == 1);
@@ -188,7 +186,7 @@ TEST_CASE("A distant replica that keeps up with a steady load is not behind") {
   });
 }
 
-TEST_CASE("A node that makes no report is judged by its leader, and one without a leader waits") {
+TEST_CASE("A replica is behind if its leader says so, or if it knows no leader") {
   using patina::raft::Index;
   const NodeId one{1}, two{2}, three{3};
   const patina::cluster::GroupId group = patina::cluster::first_region;
@@ -196,8 +194,8 @@ TEST_CASE("A node that makes no report is judged by its leader, and one without 
   config.nodes = {one, two, three};
   patina::cluster::ReplicaReport follower{group, {}, one, Index{9}, Index{9}, {}, {}};
   follower.members.voters = config.nodes;
-  patina::cluster::NodeReports reports{{{one, {{group, follower}}}, {two, {{group, follower}}}},
-                                       {three}};
+  patina::cluster::NodeReports reports;
+  for (const NodeId node : config.nodes) reports.current[node] = {{group, follower}};
   const auto survey = [&] { return judge_replicas(goals_of(reports), reports, config); };
   reports.current[one][group].followers = {{two, Index{9}}, {three, Index{8}}};
   CHECK(survey().behind[three] == 1);
