@@ -22,6 +22,7 @@ dependencies:
   - libboost-devel
   # the demo and the room
   - asio >=1.22
+  - tomlplusplus >=3.3
   - libedit
   - openssl >=3
   # judge mode

@@ -31,8 +31,8 @@ case $1 in
     exec 9>&-
     mkdir -p "$3"
     ln -sf "$PATINA_ROOT/grade" "$3/grade"
-    { [ -d "$PATINA_ROOT/solutions/05-cluster" ] && patina_finds_asio; } ||
-      patina_fail 0 "The grader is built. The program patina needs lab 05's solution and asio 1.22."
+    { [ -d "$PATINA_ROOT/solutions/05-cluster" ] && patina_finds_asio && patina_finds_toml; } ||
+      patina_fail 0 "The grader is built. The program patina needs lab 05's solution, asio 1.22 and toml++ 3.3."
     program=$(cd "$PATINA_ROOT" && "$patina_grader" demo --build-only)
     ln -sf "$program" "$3/patina"
     patina_say "Built $3/grade and $3/patina" ;;

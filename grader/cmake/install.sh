@@ -8,6 +8,7 @@
 #                        possible, it offers conda-forge. It also chooses the compiler, and exports CXX if that is not
 #                        plain g++
 #   patina_require_asio  does the same for asio, which the demo and the workshop room need (exit 75 if it stays missing)
+#   patina_require_toml  does the same for toml++, which the demo needs
 #
 # Invariants: no package is ever removed. A missing package stops a run only if packages.txt marks it as `needed`.
 
@@ -88,20 +89,30 @@ patina_missing() {  # $1 is a column of packages.txt, and $2 lists the kinds to 
   done
 }
 
-# An asio that was installed by hand will do. Ubuntu 22.04's asio 1.18 is too old, and lacks this header (lab.cmake).
-patina_finds_asio() {
-  printf '#if !__has_include(<asio/cancellation_signal.hpp>)\n#error\n#endif\n' |
-    "${CXX:-g++}" -E -x c++ - >/dev/null 2>&1
+# A library that was installed by hand will do.
+patina_finds_header() {
+  printf '#if !__has_include(<%s>)\n#error\n#endif\n' "$1" | "${CXX:-g++}" -E -x c++ - >/dev/null 2>&1
 }
 
-patina_require_asio() {
+# Ubuntu 22.04's asio 1.18 is too old, and lacks this header (lab.cmake).
+patina_finds_asio() { patina_finds_header asio/cancellation_signal.hpp; }
+patina_finds_toml() { patina_finds_header toml++/toml.h; }
+
+patina_require_asio() { patina_require patina_finds_asio asio.hpp "asio 1.22 or newer" asio; }
+patina_require_toml() { patina_require patina_finds_toml toml++/toml.h "toml++ 3.3 or newer" tomlplusplus; }
+
+# $1 is the function that finds a library, $2 its header in packages.txt, $3 its name, and $4 its conda package.
+patina_require() {
   patina_examine_conda
-  ! patina_finds_asio || return 0
+  ! "$1" || return 0
+  # shellcheck disable=SC2154  # set by conda.sh
+  ! patina_use_conda || patina_fail 75 "This command needs $3. This adds it to the course's conda environment:" "" \
+                                       "  micromamba install -p $patina_conda -c conda-forge $4"
   patina_examine_owner
   patina_lock
-  patina_needs debian | grep -qx 'wanted header:asio.hpp -' || patina_install
-  if ! patina_finds_asio; then
-    patina_say "This command needs asio 1.22 or newer, which this system lacks. The labs and their tests work without it."
+  patina_needs debian | grep -qxF "wanted header:$2 -" || patina_install
+  if ! "$1"; then
+    patina_say "This command needs $3, which this system lacks. The labs and their tests work without it."
     patina_offer_conda || exit 75
   fi
   exec 9>&-

@@ -19,8 +19,10 @@ case $1 in
   -print-file-name=*) echo "$HOME/${1#*=}" ;;
   *) case $(cat):$0 in
        *__GNUC__*) echo "PATINA g++ 12" ;;
+       *toml.h*'#error'*.conda*) [ -z "$OLD_ENVIRONMENT" ] ;;
        *.conda*) ;;
        *cancellation_signal*) [ -z "$OLD_ASIO" ] ;;
+       *toml.h*'#error'*) [ -e "$HOME/installed" ] || [ "$ABSENT" != toml++/toml.h ] ;;
        *) [ -e "$HOME/installed" ] || echo "PATINA $ABSENT" ;;
      esac ;;
 esac
@@ -87,7 +89,8 @@ def machine(tmp_path, root, run):
 
 
 @pytest.mark.parametrize("has_apt", [True, False])
-@pytest.mark.parametrize("need", ["mold", "ninja", "ccache", "jemalloc/jemalloc.h", "editline/readline.h", "asio.hpp"])
+@pytest.mark.parametrize("need", ["mold", "ninja", "ccache", "jemalloc/jemalloc.h", "editline/readline.h", "asio.hpp",
+                                  "toml++/toml.h"])
 def test_an_optional_package_never_stops_a_run(machine, need, has_apt):
     if "." not in need:
         machine.remove(need)
@@ -103,6 +106,14 @@ def test_needed_packages_come_although_apt_lacks_an_optional_one(machine):
     installs = [line for line in (machine.home / "apt.log").read_text().splitlines() if line.startswith("install")]
     assert installs[-1].endswith("libfmt-dev")
     assert all("--no-remove" in line for line in installs)
+
+
+def test_the_demo_says_how_to_get_a_missing_toml_library(machine):
+    said = machine.grade("demo", status=75, ABSENT="toml++/toml.h")
+    assert "needs toml++" in said and "install micromamba" in said
+    machine.add("micromamba", CONDA)
+    assert "/build/.conda/bin/g++" in machine.grade("demo", PATINA_INSTALL="conda", ABSENT="toml++/toml.h")
+    assert "-c conda-forge tomlplusplus" in machine.grade("demo", status=75, OLD_ENVIRONMENT=1)
 
 
 def test_fedora_is_told_of_the_sanitizers_libraries(machine):

@@ -123,8 +123,8 @@ def test_a_larger_program_is_built_on_demand_and_used_until_the_course_changes(c
 
 
 def test_a_demo_that_comes_first_builds_only_its_own_program(course):
-    if course.type(". grader/cmake/install.sh; patina_finds_asio || echo absent"):
-        pytest.skip("the demo needs asio 1.22 or newer")
+    if course.type(". grader/cmake/install.sh; patina_finds_asio && patina_finds_toml || echo absent"):
+        pytest.skip("the demo needs asio 1.22 and toml++")
     assert "; demo demo" in course.type("./grade demo")
     assert not (course.folder / "build/grader/everyday").exists()
     assert "everyday demo --tree labs" in course.type("./grade demo --tree labs")

@@ -34,5 +34,7 @@ fuzzer(frames given/cluster/command.cpp given/cluster/log_record.cpp given/clust
        given/cluster/raft_codec.cpp server/net/hello.cpp ../04-mvcc/given/storage/batch.cpp)
 fuzzer(http server/http/request.cpp server/http/url.cpp)
 fuzzer(options apps/patina/cli/config_file.cpp server/common/zoning.cpp server/net/asio_address.cpp)
+find_package(tomlplusplus 3.3 REQUIRED)
+target_link_libraries(options PRIVATE tomlplusplus::tomlplusplus)
 fuzzer(resp server/resp/command_table.cpp server/resp/data_commands.cpp server/resp/glob.cpp
        server/resp/inline_command.cpp server/resp/parser.cpp server/resp/reply.cpp)
