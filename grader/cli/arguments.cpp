@@ -46,6 +46,9 @@ std::string at_least_one(const std::string& word) {
   return is_whole && number > 0 ? std::string() : say("usage.at-least-one", word);
 }
 
+// A command would take an empty path, such as a script's unset variable, for no path at all.
+std::string not_empty(const std::string& word) { return word.empty() ? say("usage.empty") : ""; }
+
 // The verb's options and operands, and then the options that every verb has.
 std::vector<const CLI::Option*> options_of(const CLI::App& app, const CLI::App& verb) {
   std::vector<const CLI::Option*> options = verb.get_options();
@@ -161,7 +164,9 @@ Verb& Verb::option(const char* names, int& value, const std::string& about, bool
 }
 
 Verb& Verb::path(const char* names, std::string& value, const std::string& about) {
-  add_valued(*app_, names, value, about)->option_text(say("arguments.path"));
+  add_valued(*app_, names, value, about)
+      ->check(CLI::Validator(not_empty, ""))
+      ->option_text(say("arguments.path"));
   return *this;
 }
 

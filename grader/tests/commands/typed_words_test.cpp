@@ -74,9 +74,12 @@ TEST_CASE("arguments: a value arrives as typed, however it is joined to its opti
   load_catalogue(PATINA_ROOT);
   for (const std::string& word : generated_words()) {
     INFO(word);
-    std::vector<CommandWords> lines = {
-        {"--out", word, "a", "-v"}, {"-v", "--out=" + word, "a"}, {"-vo", word, "a"}};
-    if (!word.empty()) lines.insert(lines.end(), {{"-vo" + word, "a"}, {"-o" + word, "-v", "a"}});
+    if (word.empty()) continue;
+    const std::vector<CommandWords> lines = {{"--out", word, "a", "-v"},
+                                             {"-v", "--out=" + word, "a"},
+                                             {"-vo", word, "a"},
+                                             {"-vo" + word, "a"},
+                                             {"-o" + word, "-v", "a"}};
     for (const CommandWords& line : lines) {
       const Received received = receive(line);
       CHECK(received.out == word);
@@ -90,5 +93,7 @@ TEST_CASE("arguments: an unknown option and a missing value are refused") {
   load_catalogue(PATINA_ROOT);
   CHECK_THROWS_WITH(receive({"a", "-x"}), Catch::Contains("not expected: -x"));
   CHECK_THROWS_WITH(receive({"a", "--out"}), Catch::Contains("--out"));
+  CHECK_THROWS_WITH(receive({"a", "--out", ""}), Catch::Contains("--out: is empty"));
+  CHECK_THROWS_WITH(receive({"--out=", "a"}), Catch::Contains("--out: is empty"));
   CHECK_THROWS_WITH(receive({"--"}), Catch::Contains("first is required"));
 }
