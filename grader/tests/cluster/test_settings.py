@@ -8,6 +8,7 @@ The versions of CLI11 differ in this. PATINA_PROGRAM=FILE tests a program that w
 
 import contextlib
 import itertools
+import json
 import lzma
 import os
 import re
@@ -18,8 +19,9 @@ import pytest
 from real_nodes import Nodes, wait_until
 
 PIECES = ["", "[", "]", "a,b", "{}", "%%", "++", "-", "--", "=", '"', " ", "\x01", "get", "[aa]"]
+FLAGS = ["--help", "--config", "--server=x"]
 WORDS = sorted({*(left + right for left in PIECES for right in PIECES), *(f"[{piece}]" for piece in PIECES),
-                "[42]", '["admin"]', "[1,2]", "[a]", "-x", "--help", "--config", "--server=x", "get.x"} - {""})
+                "[42]", '["admin"]', "[1,2]", "[a]", "-x", *FLAGS, "get.x"} - {""})
 NODE = {"--id": "1", "--data": "d", "--peers": "1=127.0.0.1:0", "--redis": "127.0.0.1:0"}
 
 
@@ -50,7 +52,14 @@ def test_keys_and_values_arrive_as_typed(patina, run, lone):
     for words in (["k", "--", "-x"], ["k", "-5"], ["k", "-.5"], ["k", ""], ["--", "k", "--"], ["{}", "%%"]):
         run(patina, "put", lone.servers(), *words)
         assert client("GET", "{}" if "{}" in words else "k") == words[-1].encode()
-    assert "not expected: -x" in run(patina, "put", "k", "-x", lone.servers(), status=2).stderr
+
+
+@pytest.mark.parametrize("words", [
+    "put k -x", "put k -hello", "put k -h3Xk9", "put k -h", "put k --help", "put k v --help", "put --help=k v",
+    "del -h", "del k --help", "del --server=127.0.0.1:0 --help", "--version put k v", "-h put k v", "backup -hourly"])
+def test_a_word_that_looks_like_a_flag_is_refused_and_not_taken_for_help(patina, run, words):
+    done = run(patina, *words.split(), env={"PATINA_SERVER": "127.0.0.1:0"}, status=2)
+    assert done.stdout == "" and "put -- before it" in done.stderr
 
 
 def test_a_single_value_arrives_as_typed_from_each_source(patina, run, lone, tmp_path):
@@ -62,10 +71,12 @@ def test_a_single_value_arrives_as_typed_from_each_source(patina, run, lone, tmp
     expected = complaint(*get, "--password-file", "NAME")
     assert "NAME" in expected
     for word in WORDS:
-        (tmp_path / "file").write_text(f"password_file = '{word}'")
-        said = {complaint(*get, "--password-file", word), complaint(*get, f"--password-file={word}"),
-                complaint(*get, "--config=file"), complaint(*get, env={"PATINA_PASSWORD_FILE": word})}
+        (tmp_path / "file").write_text(f"password_file = {json.dumps(word)}")
+        said = {complaint(*get, f"--password-file={word}"), complaint(*get, "--config=file"),
+                complaint(*get, env={"PATINA_PASSWORD_FILE": word})}
         assert said == {expected.replace("NAME", word)}
+        apart = complaint(*get, "--password-file", word)
+        assert "the value is missing" in apart if word in FLAGS else apart in said
         assert word == "-" or f"cannot open {word}" in complaint("verify", "--", word)
 
 
@@ -80,14 +91,15 @@ def test_lists_keep_their_syntax(patina, run, tmp_path):
 @pytest.mark.parametrize("text", [
     "server = {other}\n[backup]\nserver = {own}\n[wait]\nserver = {own}\n[get]\nserver = {own}",
     "server = [{other}, {other}]\nbackup.server = [{own}]\nwait.server = {own}\nget.server = {own}",
-    "[backup]\nserver = {own}\n[wait]\nserver = {own}\n[get]\nserver = {own}\n[default]\nserver = {other}",
+    "server = {other}\nbackup = {{server = {own}}}\n'wait' = {{server = {own}}}\n[ get ]\n\"server\" = {own}",
     "server = {own}\n[restore]\nserver = {other}",
 ])
 def test_a_commands_table_overrides_the_top(patina, run, lone, tmp_path, tmp_path_factory, text):
     with Nodes(patina, tmp_path_factory.mktemp("other"), 1) as other:
         other.start_all()
         lone.client(1)("MSET", "k", "own", "second", 2)
-        (tmp_path / "file").write_text(text.format(own=lone.address("redis", 1), other=other.address("redis", 1)))
+        own, wrong = (repr(nodes.address("redis", 1)) for nodes in (lone, other))
+        (tmp_path / "file").write_text(text.format(own=own, other=wrong))
         assert "2 keys" in run(patina, "backup", "b", "--config=file", cwd=tmp_path, merged=True).stdout
         assert run(patina, "get", "k", "--config=file", cwd=tmp_path).stdout == "own\n"
         lone.stop(1)
@@ -97,7 +109,8 @@ def test_a_commands_table_overrides_the_top(patina, run, lone, tmp_path, tmp_pat
 @pytest.mark.parametrize("flag, value", [
     ("--keep-versions", "24h"), ("--keep-versions", "0"), ("--zone", "eu/west"), ("--memory", "1G"),
     ("--replicas", "9"), ("--dead-after", "1"), ("--reads", "any"), ("--slow", "-1"), ("--slow", "9" * 30),
-    ("--slow", "{}"), ("--id", "-1"), ("--id", "one"), ("--join", "perhaps"), ("--leases", "of"), ("--delay", ",")])
+    ("--slow", "{}"), ("--slow", "0x10"), ("--delay", "1=0,,2=0"),
+    ("--id", "-1"), ("--id", "one"), ("--join", "perhaps"), ("--leases", "of"), ("--delay", ",")])
 def test_an_invalid_value_is_refused_and_its_source_is_named(patina, run, tmp_path, flag, value):
     variable = "PATINA_" + flag[2:].upper().replace("-", "_")
     (tmp_path / "file").write_text(f"# a comment\n{flag[2:]} = '{value}'")
@@ -109,26 +122,51 @@ def test_an_invalid_value_is_refused_and_its_source_is_named(patina, run, tmp_pa
         assert flag in said and source in said
 
 
-def test_an_empty_flag_keeps_its_meaning_and_warns(patina, run, lone):
-    live = {"PATINA_SERVER": lone.address("redis", 1)}
-    assert run(patina, "put", "k", "v", env={**live, "PATINA_PASSWORD_FILE": ""}).stderr == ""
-    for flag, variables, instead in [
-        ("--config", {}, f"no file is read. In use: --server {live['PATINA_SERVER']} from PATINA_SERVER"),
-        ("--password-file", {"PATINA_PASSWORD_FILE": "missing"}, "no password is used"),
-        ("--cert", {"PATINA_CERT": "missing"}, "no certificate is used"),
-        ("--cluster", {"PATINA_CLUSTER": "other"}, "a node of any cluster is accepted"),
-    ]:
-        for words in ([flag, "", "k"], [flag + "=", "k"]):
-            done = run(patina, "get", *words, env={**live, **variables})
-            assert (done.stdout, done.stderr) == ("v\n", f"warning: {flag} is empty, so {instead}\n")
-    assert "give it once" in run(patina, "--config=", "get", "k", "--config=", env=live, status=2).stderr
-    assert "not readable" in run(patina, "get", "k", "--config=missing", env=live, status=2).stderr
+def test_every_empty_setting_is_refused(patina, run, tmp_path):
+    def is_refused(*words, env=None):
+        said = run(patina, *words, env=env, cwd=tmp_path, status=2, timeout=30).stderr
+        return "is empty" in said or "has no value" in said
+
+    count = 0
+    for command, variables in commands_and_settings(patina, run).items():
+        flags = re.findall(r"^ +(--[a-z-]+)", run(patina, command, "--help").stdout, re.M)
+        for flag in set(flags) - {"--help"}:
+            (tmp_path / "file").write_text(f"{flag[2:]} = ''")
+            assert is_refused(command, flag + "=") and is_refused(command, flag, "")
+            assert flag == "--config" or is_refused(command, "--config=file")
+            assert flag not in variables or is_refused(command, env={variables[flag]: ""})
+            count += 1
+    assert count > 100
+    for words in (["certify"], ["backup"], ["restore"], ["verify"], ["kv", "--db=d"], ["node", "--peers", "1=a:1"]):
+        assert is_refused(*words, "")
+    assert [path.name for path in tmp_path.iterdir()] == ["file"]
+
+
+def test_a_missing_file_or_value_is_refused(patina, run, tmp_path):
+    for words, complaint in [("--config=a get k --config=b", "give it once"), ("get k --config=none", "not readable"),
+                             ("demo --keep --zones", "value is missing"), ("demo --keep", "value is missing"),
+                             ("demo --script .", "is a folder"), ("kv --db=d .", "is a folder")]:
+        assert complaint in run(patina, *words.split(), cwd=tmp_path, status=2, timeout=30).stderr
+
+
+def test_a_number_with_a_leading_zero_is_decimal(patina, run, tmp_path):
+    with Nodes(patina, tmp_path, 1) as nodes:
+        nodes.launch(1, [patina, "node", "--id=010", "--data=d", "--peers=10=" + nodes.address("peer", 1),
+                         "--redis", nodes.address("redis", 1)])
+        assert "patina_node:10\r" in nodes.ask(1, "INFO")
+
+
+def test_a_client_refuses_a_node_of_another_cluster_without_tls_too(patina, run, lone, tmp_path):
+    run(patina, "put", "k", "v", "--cluster=patina", lone.servers())
+    for words in (["del", "k"], ["backup", tmp_path / "b"], ["wait"]):
+        assert "not in the cluster pat" in run(patina, *words, "--cluster=pat", lone.servers(), status=1).stderr
+    assert lone.ask(1, "GET k") == "v"
 
 
 @pytest.mark.parametrize("encoding, table, words", [
     ("utf-8", "", "node --config file"),
     ("utf-16-le", "[node]  # the first", "--config file node"),
-    ("utf-16-be", "[top]\nwhy\n[node]", "node --config=file"),
+    ("utf-16-be", "[top]\nwhy = true\n[node]", "node --config=file"),
 ])
 def test_files_are_read_as_editors_save_them(patina, run, tmp_path, encoding, table, words):
     def save(name, text):
@@ -136,8 +174,8 @@ def test_files_are_read_as_editors_save_them(patina, run, tmp_path, encoding, ta
 
     with Nodes(patina, tmp_path, 1) as nodes:
         save("secret", "sé密🔑\n")
-        save("file", f"{table}\nid = 1\ndata = 'my #1'\npassword_file = secret\njoin = false\nredis = 'overruled'\n"
-                     f'peers = [  # all\n  "1={nodes.address("peer", 1)}",\n]\n')
+        save("file", f"{table}\nid = 1\ndata = 'my #1'\npassword_file = \"s\\u0065cret\"\njoin = false\n"
+                     f'redis = "overruled"\npeers = [  # all\n  "1={nodes.address("peer", 1)}",\n]\n')
         nodes.launch(1, [patina, *words.split(), "--redis", nodes.address("redis", 1)])
         assert nodes.ask(1, "GET k").startswith("NOAUTH")
         assert nodes.ask(1, "AUTH sé密🔑") == "OK"
@@ -146,23 +184,33 @@ def test_files_are_read_as_editors_save_them(patina, run, tmp_path, encoding, ta
 
 
 @pytest.mark.parametrize("text, complaint", [
-    ("id = 1\npasword-file = p", "line 2: unknown key pasword-file"),
-    ("password-file: p", "unknown key password-file: p"),
-    ("[nodes]\nid = 1", "[nodes] is no command"),
-    ('password_file = ""', "password_file has no value"),
-    ("password-file = # later", "has no value"),
-    ("password-file", "has no value"),
+    ("id = 1\npasword-file = 'p'", "line 2: unknown key pasword-file"),
+    ("[get]\nsever = 'a'", "line 2: unknown key sever"),
+    ("[del]\nwords = ['k']", "unknown key words"),
+    ("[node.tls]\ncert = 'c'", "unknown key tls"),
+    ("[nodes]", "nodes. is no command"),
+    ("[default]\nid = 1", "default. is no command"),
+    ("[[node]]\nid = 1", "unknown key node"),
+    ("password_file = 'a'\npassword-file = 'b'", "sets --password-file again"),
     ("password-file = []", "takes one value"),
     ("delay = []", "is an empty list"),
-    ("id = 1\ndata = d\nid = 2", "line 3: id takes one value"),
-    ("node.id = 1\n[node]\nid = 2", "takes one value"),
-    ('data = "d', "quote is not closed"),
-    ("peers = [1", "lacks its closing ]"),
-    pytest.param("#" * 70_000, "at most 64 KiB", id="long"),
+    ("delay = [['1=0']]", "takes a string or a whole number"),
+    ("data = false", "takes a string or a whole number"),
+    ("data = 1.10", "takes a string or a whole number"),
+    ("data = 2026-01-02", "takes a string or a whole number"),
+    ('data = "a\\u0000b"', "has a zero byte"),
+    *((f"id = 1\n{line}", "line 2: .*\nThe file is TOML") for line in [
+        "id = 2", "[node] data = 'd'", "data = d", "data: 'd'", "data", "data = # later", 'data = "d', "; a comment",
+        'data = "C:\\data"', "data = “d”", "data = 'd'\rslow = 1"]),
+    ("peers = [1", "The file is TOML"),
+    ("# caf\udce9\n", "utf-8"),
+    pytest.param("a." * 8000 + "a = 1", "no command", id="deep"),
+    pytest.param("#" * 17_000, "at most 16 KiB", id="long"),
 ])
 def test_a_mistake_in_the_config_is_named(patina, run, tmp_path, text, complaint):
-    (tmp_path / "file").write_text(text)
-    assert complaint in run(patina, "node", "--config", "file", cwd=tmp_path, status=2).stderr
+    (tmp_path / "file").write_bytes(text.encode(errors="surrogateescape"))
+    said = run(patina, "node", "--config", "file", cwd=tmp_path, status=2).stderr
+    assert re.search(complaint, said)
 
 
 def commands_and_settings(patina, run):
@@ -202,7 +250,7 @@ def test_only_the_running_commands_unset_flags_read_the_environment(patina, run,
     assert len(wrong) >= 20
     assert "cannot open none" in run(patina, "verify", "none", env=wrong, cwd=tmp_path, status=2).stderr
     with Nodes(patina, tmp_path, 1) as nodes:
-        (tmp_path / "file").write_text("delay = 1=0\njoin = false\ncluster = shop\nmemory = 256\n")
+        (tmp_path / "file").write_text("delay = '1=0'\njoin = false\ncluster = 'shop'\nmemory = 256\n")
         overruled = ["ID", "PEERS", "DATA", "REDIS", "HTTP", "DELAY", "JOIN", "MEMORY", "PAGES"]
         environment = {**os.environ, **{f"PATINA_{name}": "1" for name in overruled}, "PATINA_ZONE": "north"}
         nodes.launch(1, [*nodes.command(1), "--config=file"], env=environment)

@@ -4,11 +4,11 @@
 #include "command_line.hpp"
 
 #include "config_file.hpp"
-#include "empty_flags.hpp"
 
 #include <algorithm>
 #include <cctype>
-#include <cerrno>
+#include <charconv>
+#include <cstdint>
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
@@ -22,6 +22,7 @@ namespace {
 // Prefixing an argument with this byte stops CLI11 from interpreting it, as an option or a list for
 // example. The byte is removed again before the value is checked.
 constexpr char literal_mark = '\x01';
+constexpr const char* command_line_source = "the command line";
 
 std::string without_mark(std::string word) {
   if (word.starts_with(literal_mark)) word.erase(0, 1);
@@ -45,21 +46,35 @@ bool is_option_word(std::string_view word) {
   return word[1] == '-' || std::isdigit(static_cast<unsigned char>(name[digit])) == 0;
 }
 
-// Rejects a number that is negative or too large. Without this check, CLI11 2.1 would silently
-// convert -1, and any number that is too large, to the largest unsigned value.
-std::string check_unsigned(const std::string& value) {
-  errno = 0;
-  static_cast<void>(std::strtoull(value.c_str(), nullptr, 0));
-  if (errno != ERANGE && value.find('-') == std::string::npos) return "";
-  return value + " is negative or too large";
+// Accepts only a decimal number, and drops its leading zeros. CLI11 would read 010 as 8, and CLI11
+// 2.1 would convert -1, and any number that is too large, to the largest unsigned value.
+std::string make_decimal(std::string& value) {
+  std::uint64_t number = 0;
+  const char* const end = value.data() + value.size();
+  const auto [stop, error] = std::from_chars(value.data(), end, number);
+  if (error != std::errc() || stop != end) return value + " is not a whole number, or out of range";
+  value = std::to_string(number);
+  return "";
+}
+
+// CLI11 would skip the empty item of a list such as "a,,b" or "[]".
+void refuse_empty(const CLI::Option& option, const std::string& value, const std::string& source) {
+  const bool has_empty_item =
+      is_list(option) && (("," + value + ",").find(",,") != std::string::npos ||
+                          value.find_first_not_of("[,]") == std::string::npos);
+  if (!value.empty() && !has_empty_item) return;
+  const std::string what = value.empty() ? "the value" : "an item of the list";
+  throw CLI::ValidationError(option.get_name(),
+                             what + " is empty (from " + source + "). Fill it in, or leave it out");
 }
 
 class CommandLine {
  public:
   explicit CommandLine(CLI::App& app) : app_(app), command_(&app) {}
 
-  std::vector<std::string> parse(const std::vector<std::string>& words) {
+  void parse(const std::vector<std::string>& words) {
     split(words);
+    if (asks_for_text_ && words.size() > 2 && operands_max() > 0) refuse_help_among_words();
     prepare_options();
     if (command_ != &app_ && !asks_for_text_) {
       take_file();
@@ -72,7 +87,6 @@ class CommandLine {
       if (error.get_exit_code() == 0) throw;
       throw CLI::ParseError(explained(error.what()), error.get_exit_code());
     }
-    return empty_flag_warnings(*command_, empty_flags_, sources_);
   }
 
  private:
@@ -84,8 +98,7 @@ class CommandLine {
         has_options_ended = true;
         if (is_list_open) prepared_.push_back(*word);
       } else if (!has_options_ended && is_option_word(*word)) {
-        const CLI::Option* const option = take_option(word, words.end());
-        is_list_open = option != nullptr && option->get_allow_extra_args();
+        is_list_open = take_option(word, words.end()).get_allow_extra_args();
       } else {
         take_operand(*word);
       }
@@ -93,27 +106,51 @@ class CommandLine {
   }
 
   // take_option() advances `word` to the option's value, if the value is a separate argument. It
-  // leaves it to CLI11 to report an unknown option or a missing value.
+  // reports an unknown option itself, because CLI11 would read "-hello" as -h and other options.
   using Word = std::vector<std::string>::const_iterator;
-  const CLI::Option* take_option(Word& word, Word end) {
+  const CLI::Option& take_option(Word& word, Word end) {
     const std::size_t equals = word->find('=');
     const std::string name = word->substr(0, equals);
     const CLI::Option* const option = command_->get_option_no_throw(name);
+    if (option == nullptr) throw CLI::ValidationError("Unknown flag " + *word + dashes_advice());
     asks_for_text_ = asks_for_text_ || name == "--help" || name == "-h" || name == "--version";
-    if (option != nullptr) sources_[option] = command_line_source;
-    const bool has_value = equals != std::string::npos || word + 1 != end;
-    if (option == nullptr || option->get_items_expected_max() == 0 || !has_value) {
+    sources_[option] = command_line_source;
+    const bool is_joined = equals != std::string::npos;
+    if (is_joined) refuse_empty(*option, word->substr(equals + 1), command_line_source);
+    if (option->get_items_expected_max() == 0) {
       prepared_.push_back(*word);
-      return option;
+      return *option;
     }
-    const std::string value = equals == std::string::npos ? *++word : word->substr(equals + 1);
+    if (!is_joined && (word + 1 == end || is_known_flag(word[1])))
+      throw CLI::ValidationError(name, "the value is missing");
+    const std::string value = is_joined ? word->substr(equals + 1) : *++word;
+    refuse_empty(*option, value, command_line_source);
     if (name == "--config" && config_) throw CLI::ValidationError(name, "give it once");
     if (name == "--config") config_ = value;
-    if (is_list(*option) && !value.empty() && value.find_first_not_of("[,]") == std::string::npos)
-      throw CLI::ValidationError(name, "the list is empty");  // CLI11 would take the next word
-    if (value.empty()) empty_flags_.push_back(name);
     prepared_.insert(prepared_.end(), {name, for_cli11(*option, value)});
-    return option;
+    return *option;
+  }
+
+  // A flag where a value should be is what an unset, unquoted variable leaves: "--data $D --join".
+  [[nodiscard]] bool is_known_flag(const std::string& word) const {
+    return word.starts_with("--") &&
+           command_->get_option_no_throw(word.substr(0, word.find('='))) != nullptr;
+  }
+
+  [[nodiscard]] int operands_max() const {
+    for (const CLI::Option* const option : command_->get_options())
+      if (option->get_positional()) return option->get_items_expected_max();
+    return 0;
+  }
+
+  [[nodiscard]] std::string dashes_advice() const {
+    return operands_max() == 0 ? ""
+                               : ". If it is a key, a value or a file's name, put -- before it";
+  }
+
+  // "patina put k --help" must not exit with 0, because it has stored nothing.
+  [[noreturn]] void refuse_help_among_words() const {
+    throw CLI::ValidationError("--help and --version take no other arguments" + dashes_advice());
   }
 
   void take_operand(const std::string& word) {
@@ -123,6 +160,8 @@ class CommandLine {
       prepared_.push_back(word);
       return;
     }
+    if (word.empty() && operands_max() <= 1)  // only keys and values may be empty
+      throw CLI::ValidationError("An argument is empty. Give it a value, or leave it out");
     prepared_.push_back(literal_mark + word);
     for (const CLI::Option* const option : command_->get_options())
       if (option->get_positional()) sources_[option] = command_line_source;
@@ -136,14 +175,16 @@ class CommandLine {
     for (CLI::App* const command : app_.get_subcommands([](CLI::App*) { return true; })) {
       for (CLI::Option* const option : command->get_options()) {
         if (command != command_) option->envname("");
+        // The transformation that is added last runs first.
+        if (option->get_type_name().starts_with("UINT"))
+          option->transform(CLI::Validator(make_decimal, ""));
         if (option->get_items_expected_max() > 0) option->transform(without_mark);
-        if (option->get_type_name().starts_with("UINT")) option->check(check_unsigned);
       }
     }
   }
 
   void take_file() {
-    if (!config_ || config_->empty()) return;
+    if (!config_) return;
     std::ifstream file(*config_);
     std::error_code ignored;
     if (!file || std::filesystem::is_directory(*config_, ignored))
@@ -153,12 +194,11 @@ class CommandLine {
             *config_ + ", line " + std::to_string(setting.line));
   }
 
-  // An empty variable counts as one that is not set.
   void take_environment() {
     for (CLI::Option* const option : command_->get_options()) {
       const std::string& variable = option->get_envname();
       const char* const value = variable.empty() ? nullptr : std::getenv(variable.c_str());
-      if (value != nullptr && *value != '\0') offer(*option, {value}, variable);
+      if (value != nullptr) offer(*option, {value}, variable);
     }
   }
 
@@ -167,10 +207,10 @@ class CommandLine {
              const std::string& source) {
     if (!sources_.try_emplace(&option, source).second) return;
     const bool is_flag = option.get_items_expected_max() == 0;
-    for (const std::string& value : values)
+    for (const std::string& value : values) {
+      refuse_empty(option, value, source);
       option.add_result(is_flag ? value : for_cli11(option, value));
-    if (option.count() == 0)
-      throw CLI::ValidationError(option.get_name(), "the list is empty (from " + source + ")");
+    }
   }
 
   // CLI11's error message names the flag, even if the value came from the config file or the
@@ -190,9 +230,8 @@ class CommandLine {
   CLI::App* command_;                  // `app_`, until an argument names a subcommand
   std::vector<std::string> prepared_;  // the arguments to pass to CLI11
   std::optional<std::string> config_;
-  std::vector<std::string> empty_flags_;
-  SettingSources sources_;
-  bool asks_for_text_ = false;  // --help or --version was given
+  std::map<const CLI::Option*, std::string> sources_;  // where each option's value came from
+  bool asks_for_text_ = false;                         // --help or --version was given
 };
 
 }  // namespace
@@ -205,8 +244,8 @@ void add_config(CLI::App& app) {
     place->add_option("--config", help)->type_name("FILE")->configurable(false);
 }
 
-std::vector<std::string> parse_command_line(CLI::App& app, const std::vector<std::string>& words) {
-  return CommandLine(app).parse(words);
+void parse_command_line(CLI::App& app, const std::vector<std::string>& words) {
+  CommandLine(app).parse(words);
 }
 
 }  // namespace patina::app

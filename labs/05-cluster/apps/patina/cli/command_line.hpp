@@ -6,7 +6,7 @@
 //
 // Interface:
 //   add_config(app)                  adds the flag --config. REQUIRES: app has all its commands
-//   parse_command_line(app, words)   as app.parse(); returns warnings for the user. Call it once
+//   parse_command_line(app, words)   as app.parse(). Call it once
 //
 // CLI11 checks and converts the values, and writes the help. But CLI11 gives some input a special
 // meaning, which also varies between its versions: it expands "[a,b]" and "{}", ends a command at
@@ -14,7 +14,7 @@
 // argument itself, and also reads the config file and the environment itself.
 // Invariants: an operand, or the value of an option that takes one value, is stored exactly as the
 // user typed it. The argument "--" ends the options. A flag overrides the file, which overrides the
-// environment.
+// environment. An empty setting is refused, since it usually comes from a script's unset variable.
 // Thread rule: one thread.
 #pragma once
 
@@ -26,6 +26,6 @@
 namespace patina::app {
 
 void add_config(CLI::App& app);
-std::vector<std::string> parse_command_line(CLI::App& app, const std::vector<std::string>& words);
+void parse_command_line(CLI::App& app, const std::vector<std::string>& words);
 
 }  // namespace patina::app

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Reads the file that --config names. The file sets flags in TOML syntax, or in INI syntax, where
-// values have no quotes.
+// Reads the TOML file that --config names. toml++ parses it, and this code maps its keys to flags.
 //
 // Interface:
 //   read_config(app, command, file)   the settings for this command of the app. Throws
@@ -26,7 +25,7 @@
 namespace patina::app {
 
 struct FileSetting {
-  std::string name;  // of the option: "--data", or "file" for an operand
+  std::string name;  // of the flag, such as "--data"
   std::vector<std::string> values;
   std::size_t line = 0;
 };

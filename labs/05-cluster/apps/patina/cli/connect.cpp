@@ -5,7 +5,35 @@
 
 #include "addresses.hpp"
 
+#include <patina/try.hpp>
+
 namespace patina::app {
+
+namespace {
+
+// Sends the password, and checks the cluster's name unless a certificate has proved it. Returns
+// false if the node does not answer.
+Result<bool, CommandFailure> greet_node(resp::Client& client, const ClientOptions& options,
+                                        const access::Guards& guards) {
+  if (guards.password() != nullptr) {
+    const std::optional<resp::Reply> reply = client.run({"AUTH", guards.password()->text()});
+    if (!reply) return false;
+    if (reply->is_error()) return unexpected(failure_of(*reply));
+  }
+  if (options.cluster.empty() || guards.credentials() != nullptr) return true;
+  const std::optional<resp::Reply> info = client.run({"INFO"});
+  if (!info) return false;
+  if (info->is_error()) return unexpected(failure_of(*info));
+  const std::string field = "\npatina_cluster_name:";  // a node of 0.7.0 does not report it
+  if (info->text.find(field) == std::string::npos ||
+      info->text.find(field + options.cluster + "\r") != std::string::npos)
+    return true;
+  return unexpected(CommandFailure{exit_failed, options.server + " is not in the cluster " +
+                                                    options.cluster +
+                                                    ": check --server and --cluster"});
+}
+
+}  // namespace
 
 Result<resp::Client, CommandFailure> connect_to_node(const ClientOptions& options,
                                                      const access::Guards& guards,
@@ -26,10 +54,8 @@ Result<resp::Client, CommandFailure> connect_to_node(const ClientOptions& option
     if (guards.credentials() != nullptr) client.secure(*guards.credentials());
     client.expect_cluster(options.cluster);
     if (client.connect(at.address().to_string(), at.port(), timeout)) {
-      if (guards.password() == nullptr) return client;
-      const std::optional<resp::Reply> reply = client.run({"AUTH", guards.password()->text()});
-      if (reply && reply->is_error()) return unexpected(failure_of(*reply));
-      if (reply) return client;
+      PATINA_TRY(const bool has_answered, greet_node(client, options, guards));
+      if (has_answered) return client;
     }
     if (!client.trouble().empty())
       return fail(exit_failed, options.server + ": " + client.trouble());

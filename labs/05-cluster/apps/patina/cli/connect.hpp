@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// How the program's commands connect to a node: addresses, TLS and the password.
+// How the program's commands connect to a node: addresses, TLS, the password and --cluster.
 //
 // Interface:
 //   connect_to_node(options, guards, timeout)   a client that has authenticated

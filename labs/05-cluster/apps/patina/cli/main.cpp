@@ -26,9 +26,13 @@
 #include <cerrno>
 #include <cstdio>
 #include <cstring>
+#include <filesystem>
 #include <string>
 #include <string_view>
 #include <vector>
+
+#include <fcntl.h>
+#include <unistd.h>
 
 namespace {
 
@@ -49,12 +53,12 @@ const std::vector<OneShot> one_shots = {
     {"put", "sets KEY to VALUE", {"SET"}, "KEY VALUE", 2, 2},
     {"del", "removes KEYs, and says how many were there", {"DEL"}, "KEY [KEY ...]", 1, 100},
     {"scan",
-     "keys and values in order: [FROM [TO [LIMIT]]]",
+     "keys and values in order, all of them or LIMIT: [FROM [TO [LIMIT]]]",
      {"RANGE"},
      "[FROM [TO [LIMIT]]]",
      0,
      3},
-    {"query", "runs SQL next to the data, and prints a table", {"QUERY"}, "STATEMENT", 1, 1000},
+    {"query", "runs SQL next to the data, and prints a table", {"QUERY"}, "\"STATEMENT\"", 1, 1},
     {"split", "splits a region at KEY", {"SPLIT"}, "KEY", 1, 1},
     {"remove", "takes node ID out of the cluster for good, and waits", {"REMOVE"}, "ID", 1, 1},
     {"status", "regions, leaders, log indexes and zones", {"STATUS"}, "", 0, 0},
@@ -93,10 +97,17 @@ void add_top(CLI::App& app, TopOptions& options) {
   top->footer("Example: patina top --pages 8181,8182,8183");
 }
 
+// A folder opens as an empty file, and would pass for a script that has run.
+std::string check_script(const std::string& path) {
+  std::error_code ignored;
+  return std::filesystem::is_directory(path, ignored) ? path + " is a folder" : "";
+}
+
 void add_demo(CLI::App& app, DemoOptions& options) {
   CLI::App* const demo = app.add_subcommand("demo", "Three nodes on this machine, and a prompt");
   demo->add_option("--keep", options.keep, "keep the data in this folder, and find it there again");
-  demo->add_option("--script", options.script, "take the commands from this file, and show them");
+  demo->add_option("--script", options.script, "take the commands from this file, and show them")
+      ->check(check_script);
   demo->add_flag("--zones", options.has_zones, "six nodes in three zones, some ms apart");
   demo->footer("Example: patina demo --keep shop, or: echo 'put a 1' | patina demo");
 }
@@ -106,13 +117,14 @@ void add_kv(CLI::App& app, kv::PromptOptions& options) {
   CLI::App* const verb =
       app.add_subcommand("kv", "Inspect the locks and versions of a stopped node");
   verb->add_option("--db", options.file, "the file rows.db in the node's data folder")->required();
-  verb->add_option("script", options.script, "a file of commands; without one, there is a prompt");
+  verb->add_option("script", options.script, "a file of commands; without one, there is a prompt")
+      ->check(check_script);
   verb->footer("Example: patina kv --db data1/rows.db, and there: lanes");
 }
 
 void add_client_flags(CLI::App& verb, ClientOptions& options) {
   add_guards(verb, options.guards, "a file with the password on its first line");
-  verb.add_option("--cluster", options.cluster, "with TLS: refuse a node of any other cluster")
+  verb.add_option("--cluster", options.cluster, "refuse a node of any other cluster")
       ->envname("PATINA_CLUSTER");
 }
 
@@ -158,6 +170,7 @@ void add_wait(CLI::App& app, WaitOptions& options) {
 void add_one_shot(CLI::App& app, const OneShot& shot, ClientOptions& options,
                   std::vector<std::string>& words) {
   CLI::App* const verb = app.add_subcommand(shot.verb, shot.about);
+  verb->set_help_flag("--help", "print this help");  // without -h, which may be meant as a key
   verb->add_option("--server", options.server, "a node's address for clients")
       ->capture_default_str()
       ->envname("PATINA_SERVER");
@@ -219,8 +232,7 @@ int run_verb(int count, char** arguments) {
     return complain(exit_usage, "there is no command " + std::string(arguments[1]) +
                                     ": patina --help names them");
   try {
-    for (const std::string& warning : parse_command_line(app, {arguments + 1, arguments + count}))
-      std::fprintf(stderr, "warning: %s\n", warning.c_str());
+    parse_command_line(app, {arguments + 1, arguments + count});
   } catch (const CLI::ParseError& error) {
     return app.exit(error) == 0 ? exit_done : exit_usage;
   }
@@ -237,7 +249,7 @@ int run_verb(int count, char** arguments) {
     if (!app.got_subcommand(shot.verb)) continue;
     if (words.size() < shot.words_min || words.size() > shot.words_max)
       return complain(exit_usage, "it is written: patina " + shot.verb + " " + shot.words +
-                                      ". Quotes hold blanks: \"two words\"");
+                                      ". Quotes make one argument of several words");
     std::vector<std::string> command = shot.command;
     command.insert(command.end(), words.begin(), words.end());
     return run_client(client, command);
@@ -245,9 +257,18 @@ int run_verb(int count, char** arguments) {
   return exit_usage;
 }
 
+// A socket or a data file must not get the descriptor of a closed standard stream, or the output
+// would be written into it. Standard output is opened for reading, so that writes still fail.
+void fill_closed_streams() {
+  for (int stream = STDIN_FILENO; stream <= STDERR_FILENO; ++stream)
+    if (::fcntl(stream, F_GETFD) < 0)
+      ::open("/dev/null", stream == STDOUT_FILENO ? O_RDONLY : O_RDWR);
+}
+
 }  // namespace
 
 int main(int count, char** arguments) {
+  fill_closed_streams();
   const int code = run_verb(count, arguments);
   if (code != exit_done || (std::fflush(stdout) == 0 && std::ferror(stdout) == 0)) return code;
   const std::string cause = std::strerror(errno);

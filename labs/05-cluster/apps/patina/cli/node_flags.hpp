@@ -94,9 +94,6 @@ inline void add_node(CLI::App& app, NodeOptions& options) {
       ->envname("PATINA_PEERS");
   node->add_option("--data", options.data, "folder for this node's data, made if need be")
       ->required()
-      ->check([](const std::string& folder) {
-        return folder.empty() ? std::string("it names no folder") : std::string();
-      })
       ->envname("PATINA_DATA");
   node->add_flag("--join", options.joins,
                  "join a running cluster, with an empty folder and an id that it has never had")

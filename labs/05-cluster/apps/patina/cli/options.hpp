@@ -72,7 +72,7 @@ struct TopOptions {
 struct ClientOptions {
   std::string server = "127.0.0.1:6381";
   GuardOptions guards;
-  std::string cluster;  // that the node's certificate has to name; empty: any
+  std::string cluster;  // that the node has to be in; empty: any
 };
 
 struct BackupOptions {  // also of a restore

@@ -26,28 +26,18 @@ using WaitClock = std::chrono::steady_clock;
 struct Readiness {
   std::string obstacle;  // why no node may be stopped yet; empty if one may
   std::string warning;
-  bool has_checked_votes = true;
 };
 using ReadyAnswer = Result<Readiness, CommandFailure>;
 
 ReadyAnswer ask_ready(const ClientOptions& node, const access::Guards& guards,
                       std::chrono::milliseconds timeout) {
   PATINA_TRY(resp::Client client, connect_to_node(node, guards, timeout));
-  Readiness told;
-  std::optional<resp::Reply> reply = client.run({"READY", "EXPLAIN"});
-  if (reply && reply->text.starts_with("ERR wrong number")) {
-    told.has_checked_votes = false;
-    told.warning = node.server + " runs 0.5.0, which does not check that the other nodes can " +
-                   "keep a quorum: name an upgraded node with --server";
-    reply = client.run({"READY"});
-  }
+  const std::optional<resp::Reply> reply = client.run({"READY", "EXPLAIN"});
   if (!reply && !client.trouble().empty())
     return unexpected(CommandFailure{exit_failed, node.server + ": " + client.trouble()});
   if (!reply)
     return unexpected(CommandFailure{exit_unreachable, node.server + " has not answered"});
-  if (reply->text.starts_with("ERR unknown command"))
-    return unexpected(CommandFailure{
-        exit_failed, node.server + " is older than 0.5.0: name an upgraded node with --server"});
+  Readiness told;
   constexpr std::string_view pending = "PENDING ";
   if (reply->text.starts_with(pending))
     told.obstacle = reply->text.substr(pending.size());
@@ -66,8 +56,7 @@ std::chrono::milliseconds time_for_one(WaitClock::time_point end, std::size_t no
   return std::min(left, std::clamp(share, milliseconds(1500), milliseconds(10'000)));
 }
 
-// Sends READY to the nodes in turn, and returns the best answer. Older versions do not check the
-// quorum, so their answer is used only if no newer node answers. If all nodes fail, a temporary
+// Sends READY to the nodes in turn, and returns the first answer. If all nodes fail, a temporary
 // failure (exit_unreachable) is returned in preference to other failures.
 ReadyAnswer ask_any_ready(const WaitOptions& options, const access::Guards& guards,
                           WaitClock::time_point end) {
@@ -78,10 +67,8 @@ ReadyAnswer ask_any_ready(const WaitOptions& options, const access::Guards& guar
     if (i > 0 && timeout.count() <= 0) break;
     node.server = options.servers[i];
     ReadyAnswer answer = ask_ready(node, guards, std::max(timeout, std::chrono::milliseconds(1)));
-    if (answer.has_value() ? answer->has_checked_votes : answer.error().code == exit_usage)
-      return answer;
-    if (!best.has_value() && (answer.has_value() || best.error().code != exit_unreachable))
-      best = std::move(answer);
+    if (answer.has_value() || answer.error().code == exit_usage) return answer;
+    if (best.error().code != exit_unreachable) best = std::move(answer);
   }
   return best;
 }
