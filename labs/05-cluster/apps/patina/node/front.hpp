@@ -196,7 +196,10 @@ class Front {
   Front(const Front&) = delete;
   Front& operator=(const Front&) = delete;
 
-  void guard(const access::Guards& guards, const Log& log) { clients_.guard(guards, log); }
+  void guard(const access::Guards& guards, const Log& log) {
+    clients_.guard(guards, log);
+    site_.guard(guards, log);
+  }
   void admit(const access::ConnectionLimits& limits, std::size_t bytes) {
     clients_.admit(limits.clients);
     clients_.limit_spool_files(limits.spool_files);

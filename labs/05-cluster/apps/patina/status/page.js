@@ -28,6 +28,7 @@ const words = {
   healthy: say('All nodes are reachable.'),
   silent: (nodes) => say('Unreachable: {0}.', nodes),
   degraded: say('Every Raft group still has a quorum.'),
+  troubled: say('The cluster is not fully healthy.'),
   electing: say('An election is in progress.'),
   lost: (lost, all) => say('No quorum in {0} of {1} Raft groups: their requests wait or fail.', lost, all),
   stale: say('This node is unreachable. The data below is stale.'),
@@ -65,10 +66,11 @@ function fill(id, rows) {
 }
 
 // A node remembers a leader that it can no longer reach. The page does not show that one.
-function assess(group, silent) {
+// A region on other nodes has no replicas if none of them has answered.
+function assess(group, silent, isElsewhere) {
   const voters = group.replicas.filter((replica) => !replica.is_learner);
   const reachable = voters.filter((voter) => !silent.includes(voter.node));
-  group.isLost = voters.length > 0 && 2 * reachable.length <= voters.length;
+  group.isLost = voters.length > 0 ? 2 * reachable.length <= voters.length : isElsewhere && silent.length > 0;
   if (group.isLost || silent.includes(group.leader)) group.leader = 0;
 }
 
@@ -106,23 +108,23 @@ function showZones(zones, silent) {
   ]));
 }
 
-function showRegions(node, regions, elsewhere) {
-  find('map').replaceChildren(...regions.filter((region) => !region.is_map).map((region) => {
+function showRegions(node, groups) {
+  const regions = groups.filter((group) => !group.is_map).sort((one, other) => one.position - other.position);
+  find('map').replaceChildren(...regions.map((region) => {
     const tone = region.isLost ? 'bad' : region.leader ? 'good' : 'warn';
     const box = make('li', say('region {0}: {1}', region.region, leaderOf(region)), tone);
     const begin = make('small', region.begin === null ? say('from the first key') : say('from {0}', region.begin));
     box.append(begin);
     return box;
   }));
-  const others = elsewhere.map((region) => [String(region.region), keysOf(region),
-    leaderOf(region), '', '', '', behind(region, null), replicasOf(region)]);
-  fill('regions', regions.map((region) => [
+  fill('regions', [...groups.filter((group) => group.is_map), ...regions].map((region) => [
     region.is_map ? 'PD' : String(region.region), keysOf(region), leaderOf(region),
-    String(region.committed), String(region.applied), String(region.durable), behind(region, node),
-    replicasOf(region),
-  ]).concat(others));
+    String(region.committed ?? ''), String(region.applied ?? ''), String(region.durable ?? ''),
+    behind(region, region.peers ? node : null), replicasOf(region),
+  ]));
 }
 
+const dateText = (ms) => `${new Date(ms).toISOString().slice(0, 19).replace('T', ' ')} UTC`;
 const timeText = (us) => us < 1000 ? `${us} µs` : us < 1e6 ? `${us / 1000} ms` : `${us / 1e6} s`;
 
 const sum = (numbers) => numbers.reduce((all, number) => all + number, 0);
@@ -208,7 +210,7 @@ function showSlow(now) {
     const link = make('a', request.transaction);
     link.href = `/debug/txn/${request.transaction}`;
     return [request.request, request.kind + (request.failed ? say(', failed') : ''), request.about,
-      `${request.ms} ms`, request.transaction === '0' ? '' : link, request.ended.slice(11, 19)];
+      `${request.ms} ms`, request.transaction === '0' ? '' : link, `${request.ended.slice(11, 19)} UTC`];
   }));
   find('none').hidden = slow.length > 0;
 }
@@ -219,34 +221,39 @@ function showState(text, tone) {
   document.querySelector('main').classList.toggle('stale', text === words.stale);
 }
 
-function showHealth(silent, groups) {
+function showHealth({silent, warnings, repairing}, groups) {
+  find('warnings').replaceChildren(...warnings.map((warning) => make('li', warning)));
+  find('warnings').hidden = warnings.length === 0;
   const lost = groups.filter((group) => group.isLost).length;
   const reach = silent.length > 0 ? words.silent(silent.map(nameOf).join(', ')) : words.healthy;
   if (lost > 0) showState(`${words.lost(lost, groups.length)} ${reach}`, 'bad');
   else if (groups.some((group) => !group.leader)) showState(`${reach} ${words.electing}`, 'warn');
   else if (silent.length > 0) showState(`${reach} ${words.degraded}`, 'warn');
+  else if (warnings.length > 0 || repairing > 0) showState(`${reach} ${words.troubled}`, 'warn');
   else showState(reach, 'good');
 }
 
 async function look() {
   try {
-    const [status, regions] = await Promise.all(['/status', '/regions'].map(async (path) => {
+    const [status, regions, obstacle] = await Promise.all(['/status', '/regions', '/health'].map(async (path) => {
       const answer = await fetch(path, {signal: AbortSignal.timeout(5000)});
+      if (path === '/health') return answer.ok ? '' : answer.text();
       if (!answer.ok) throw new Error(`${path}: ${answer.status}`);
       return answer.json();
     }));
+    if (obstacle) status.warnings.unshift(obstacle);
     const at = performance.now();
     document.title = find('name').textContent = words.title(nameOf(status.node));
     const groups = [...regions.regions, ...regions.elsewhere];
-    for (const group of groups) assess(group, status.silent);
-    showHealth(status.silent, groups);
+    for (const group of groups) assess(group, status.silent, regions.elsewhere.includes(group));
+    showHealth(status, groups);
+    find('guarded').hidden = !status.are_keys_hidden;
     showNodes(status, groups);
     const repairs = status.repairing > 0 ? say(' Repairing {0} Raft groups.', status.repairing) : '';
     find('safepoint').textContent = (status.safepoint_ms > 0
-      ? say('Safepoint: {0}. Older versions are collected.', new Date(status.safepoint_ms).toLocaleString())
-      : say('No safepoint yet: every version is kept.')) + repairs
-      + (status.under_replicated > 0 ? say(' Under-replicated regions: {0}.', status.under_replicated) : '');
-    showRegions(status.node, regions.regions, regions.elsewhere);
+      ? say('Safepoint: {0}. Older versions are collected.', dateText(status.safepoint_ms))
+      : say('No safepoint yet: every version is kept.')) + repairs;
+    showRegions(status.node, groups);
     showZones(regions.zones, status.silent);
     showSlow(status);
     if (before) showRates(status, before.status, (at - before.at) / 1000);

@@ -30,19 +30,16 @@ constexpr std::uint64_t rows_at_once = 2000;
 http::Reply reply(std::string_view type, std::string body) {
   return {200, std::string(type), std::move(body)};
 }
-http::Reply lines(const std::string& head, const std::vector<std::string>& findings) {
-  std::string text = head + "\n";
-  for (const std::string& finding : findings) text += finding + "\n";
-  if (findings.size() >= findings_max) text += "and perhaps more\n";
-  return reply(http::Reply().type, std::move(text));
-}
 
 // Each line begins with its time, so text sorts them.
-std::string slow_text(const Measures& measures) {
+std::string slow_text(const Measures& measures, KeyDisplay keys) {
   std::vector<std::string> slow;
-  for (const seeing::RequestBook* const book : {&measures.commands(), &measures.questions()})
-    for (const seeing::Request& request : book->slow())
-      slow.push_back(as_text(line_of(request), request.ended_ms) + "\n");
+  for (seeing::Request command : measures.commands().slow()) {
+    if (keys == KeyDisplay::hidden) command.about.clear();
+    slow.push_back(as_text(line_of(command), command.ended_ms) + "\n");
+  }
+  for (const seeing::Request& question : measures.questions().slow())
+    slow.push_back(as_text(line_of(question), question.ended_ms) + "\n");
   std::sort(slow.rbegin(), slow.rend());
   std::string text;
   for (const std::string& line : slow) text += line;
@@ -50,6 +47,14 @@ std::string slow_text(const Measures& measures) {
 }
 
 }  // namespace
+
+void Site::guard(const access::Guards& guards, const Log& log) {
+  if (guards.password() != nullptr || guards.credentials() != nullptr) private_log_ = &log;
+}
+
+KeyDisplay Site::key_display() const {
+  return private_log_ == nullptr ? KeyDisplay::shown : KeyDisplay::hidden;
+}
 
 Task<http::Reply> Site::answer(http::Request request) {
   static constexpr std::string_view json = "application/json";
@@ -66,18 +71,15 @@ Task<http::Reply> Site::answer(http::Request request) {
   }
   if (path == "/status") {
     const cluster::ReplicaSurvey survey = co_await survey_cluster(node_);
-    co_return reply(
-        json, status_json(node_.status(), survey, node_.silent(), clients_.clients(), measures_));
+    co_return reply(json, status_json(node_.status(), survey, node_.silent(), clients_.clients(),
+                                      measures_, key_display()));
   }
   if (path == "/health") {
     const std::string obstacle = co_await node_.check_health();
     co_return obstacle.empty() ? reply(http::Reply().type, "OK\n") : http::trouble(503, obstacle);
   }
-  if (path == "/regions") {
-    const cluster::NodeStatus status = co_await cluster_status(node_);
-    co_return reply(json, regions_json(status));
-  }
-  if (path == "/slow") co_return reply(http::Reply().type, slow_text(measures_));
+  if (path == "/regions") co_return co_await all_regions();
+  if (path == "/slow") co_return reply(http::Reply().type, slow_text(measures_, key_display()));
   if (path.starts_with(transactions))
     co_return co_await transaction(path.substr(transactions.size()));
   if (path == "/debug/audit") co_return co_await audit();
@@ -85,6 +87,31 @@ Task<http::Reply> Site::answer(http::Request request) {
   co_return http::trouble(404,
                           "Paths: / /health /metrics /status /regions /slow /debug/txn/START_TS "
                           "/debug/audit /debug/profile?seconds=5");
+}
+
+Task<http::Reply> Site::all_regions() {
+  const std::vector<cluster::RegionSeen> placement = co_await ask_placement(node_);
+  cluster::NodeStatus status = placed_status(node_, placement);
+  if (!unplaced_routes(status).empty()) {
+    const cluster::ReplicaSurvey survey = co_await node_.survey(placement);
+    status = surveyed_status(std::move(status), survey);
+  }
+  co_return reply("application/json", regions_json(status, key_display()));
+}
+
+http::Reply Site::findings_reply(const std::string& head,
+                                 const std::vector<std::string>& found) const {
+  std::string text = head + "\n";
+  if (private_log_ == nullptr) {
+    for (const std::string& finding : found) text += finding + "\n";
+  } else if (!found.empty()) {
+    (*private_log_)(head);
+    for (const std::string& finding : found) (*private_log_)(finding);
+    text += "findings: " + std::to_string(found.size()) +
+            ". They name keys, so they were written to this node's log\n";
+  }
+  if (found.size() >= findings_max) text += "and perhaps more\n";
+  return reply(http::Reply().type, std::move(text));
 }
 
 // From the first key to the last, each page in a view of its own.
@@ -111,7 +138,7 @@ Task<http::Reply> Site::transaction(std::string number) {
   const std::string head = "transaction " + to_string(name) + ", begun at " +
                            seeing::time_text(milliseconds_of(name)) +
                            (findings.empty() ? ", has left nothing in the rows of this node" : "");
-  co_return lines(head, findings);
+  co_return findings_reply(head, findings);
 }
 
 Task<http::Reply> Site::audit() {
@@ -126,9 +153,9 @@ Task<http::Reply> Site::audit() {
   };
   std::vector<std::string> rows = co_await look_through(std::move(look));
   std::move(rows.begin(), rows.end(), std::back_inserter(findings));
-  co_return lines(findings.empty() ? "the rows and regions of this node keep their rules"
-                                   : "these break a rule:",
-                  findings);
+  const char* const head = findings.empty() ? "the rows and regions of this node keep their rules"
+                                            : "these break a rule:";
+  co_return findings_reply(head, findings);
 }
 
 Task<http::Reply> Site::profile(http::Query query) {

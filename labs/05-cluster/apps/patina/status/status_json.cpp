@@ -3,6 +3,7 @@
 
 #include "status_json.hpp"
 
+#include "status_text.hpp"
 #include "zone_status.hpp"
 
 #include <server/observability/json.hpp>
@@ -44,13 +45,14 @@ std::string kinds_json(const seeing::RequestBook& book) {
   return json::list(kinds);
 }
 
-std::string slow_json(const seeing::RequestBook& book) {
+std::string slow_json(const seeing::RequestBook& book, KeyDisplay keys) {
   std::vector<std::string> slow;
   for (const seeing::Request& request : book.slow()) {
+    const bool is_hidden = keys == KeyDisplay::hidden && !request.about.empty();
     const auto ms = std::chrono::duration_cast<std::chrono::milliseconds>(request.took);
     slow.push_back(json::object({{"request", json::text(request.id)},
                                  {"kind", json::text(request.kind)},
-                                 {"about", json::text(request.about)},
+                                 {"about", json::text(is_hidden ? hidden_key : request.about)},
                                  {"transaction", json::text(std::to_string(request.transaction))},
                                  {"ms", json::number(ms.count())},
                                  {"failed", json::truth(request.has_failed)},
@@ -68,14 +70,32 @@ std::string replicas_json(const raft::Configuration& members, const cluster::Zon
   return json::list(replicas);
 }
 
-std::string elsewhere_json(const cluster::NodeStatus& status) {
+std::string boundary_json(const std::string& key, KeyDisplay keys) {
+  if (key.empty()) return json::nothing();
+  return json::text(keys == KeyDisplay::hidden ? hidden_key : seeing::shown_key(key));
+}
+
+// How many regions begin before this one. A page cannot sort by the keys as they are shown.
+std::string position_json(const cluster::NodeStatus& status, const cluster::Region& region) {
+  const auto is_before = [&region](const auto& other) {
+    return other.region.keys.begin < region.keys.begin;
+  };
+  const auto is_region_before = [&is_before](const cluster::GroupStatus& other) {
+    return other.group != cluster::map_group && is_before(other);
+  };
+  return json::number(std::ranges::count_if(status.groups, is_region_before) +
+                      std::ranges::count_if(status.elsewhere, is_before));
+}
+
+std::string elsewhere_json(const cluster::NodeStatus& status, KeyDisplay keys) {
   std::vector<std::string> regions;
   for (const cluster::RegionSeen& seen : status.elsewhere) {
     const auto& [begin, end] = seen.region.keys;
     regions.push_back(json::object(
         {{"region", json::number(seen.region.group.value())},
-         {"begin", begin.empty() ? json::nothing() : json::text(seeing::shown_key(begin))},
-         {"end", end ? json::text(seeing::shown_key(*end)) : json::nothing()},
+         {"position", position_json(status, seen.region)},
+         {"begin", boundary_json(begin, keys)},
+         {"end", boundary_json(end.value_or(""), keys)},
          {"leader", json::number(seen.leader.value())},
          {"replicas", replicas_json(seen.members, status.zones)}}));
   }
@@ -108,20 +128,22 @@ std::string lagging_json(const cluster::ReplicaSurvey& survey) {
   return json::list(nodes);
 }
 
-std::string region_json(const cluster::GroupStatus& group, const cluster::Zoning& zones) {
+std::string region_json(const cluster::NodeStatus& status, const cluster::GroupStatus& group,
+                        KeyDisplay keys) {
   std::vector<std::string> peers;
   for (const raft::PeerStatus& peer : group.raft.peers) {
     const std::uint64_t lag = group.raft.last.index - peer.match_index;
     peers.push_back(
         json::object({{"node", json::number(peer.id.value())}, {"lag", json::number(lag)}}));
   }
-  const cluster::KeyRange& keys = group.region.keys;
+  const auto& [begin, end] = group.region.keys;
   const bool is_map = group.group == cluster::map_group;
   return json::object(
       {{"region", json::number(group.group.value())},
        {"is_map", json::truth(is_map)},
-       {"begin", keys.begin.empty() ? json::nothing() : json::text(seeing::shown_key(keys.begin))},
-       {"end", keys.end ? json::text(seeing::shown_key(*keys.end)) : json::nothing()},
+       {"position", position_json(status, group.region)},
+       {"begin", boundary_json(begin, keys)},
+       {"end", boundary_json(end.value_or(""), keys)},
        {"epoch", json::number(group.region.epoch.value())},
        {"leader", json::number(group.raft.leader.value())},
        {"term", json::number(group.raft.term.value())},
@@ -129,19 +151,24 @@ std::string region_json(const cluster::GroupStatus& group, const cluster::Zoning
        {"applied", json::number(group.applied.value())},
        {"durable", json::number(group.durable.value())},
        {"peers", json::list(peers)},
-       {"replicas", replicas_json(group.raft.configuration, zones)}});
+       {"replicas", replicas_json(group.raft.configuration, status.zones)}});
 }
 
 }  // namespace
 
 std::string status_json(const cluster::NodeStatus& status, const cluster::ReplicaSurvey& survey,
                         const std::vector<cluster::NodeId>& silent, std::size_t clients,
-                        const Measures& measures) {
+                        const Measures& measures, KeyDisplay keys) {
   std::vector<std::string> missing;
   for (const cluster::NodeId node : silent) missing.push_back(json::number(node.value()));
+  std::vector<std::string> warnings;
+  for (const std::string& warning : status_warnings(status, silent, survey))
+    warnings.push_back(json::text(warning));
   return json::object({{"node", json::number(status.id.value())},
                        {"version", json::text(PATINA_VERSION)},
                        {"silent", json::list(missing)},
+                       {"warnings", json::list(warnings)},
+                       {"are_keys_hidden", json::truth(keys == KeyDisplay::hidden)},
                        {"clients", json::number(clients)},
                        {"log_segments", json::number(status.log_segments)},
                        {"rows_in_memory", json::number(status.rows_in_memory)},
@@ -156,11 +183,11 @@ std::string status_json(const cluster::NodeStatus& status, const cluster::Replic
                        {"syncs", times_json(measures.syncs())},
                        {"flushes", times_json(measures.flushes())},
                        {"loop_late", times_json(measures.loop_late())},
-                       {"slow_commands", slow_json(measures.commands())},
-                       {"slow_questions", slow_json(measures.questions())}});
+                       {"slow_commands", slow_json(measures.commands(), keys)},
+                       {"slow_questions", slow_json(measures.questions(), KeyDisplay::shown)}});
 }
 
-std::string regions_json(const cluster::NodeStatus& status) {
+std::string regions_json(const cluster::NodeStatus& status, KeyDisplay keys) {
   std::vector<const cluster::GroupStatus*> groups;
   for (const cluster::GroupStatus& group : status.groups) groups.push_back(&group);
   std::sort(groups.begin(), groups.end(), [](const auto* left, const auto* right) {
@@ -171,10 +198,10 @@ std::string regions_json(const cluster::NodeStatus& status) {
   });
   std::vector<std::string> regions;
   for (const cluster::GroupStatus* const group : groups)
-    regions.push_back(region_json(*group, status.zones));
+    regions.push_back(region_json(status, *group, keys));
   return json::object({{"node", json::number(status.id.value())},
                        {"regions", json::list(regions)},
-                       {"elsewhere", elsewhere_json(status)},
+                       {"elsewhere", elsewhere_json(status, keys)},
                        {"zones", zones_json(status)}});
 }
 

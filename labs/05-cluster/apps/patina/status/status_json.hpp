@@ -6,7 +6,8 @@
 //
 //   status_json      the node: its counts, its times, and its last slow requests
 //   regions_json     the map's group and then all regions, by their keys: leader, and how far each
-//                    node is. With zones also the regions on other nodes, and what each zone has
+//                    node is. Also the regions on other nodes, and what each zone has
+//   KeyDisplay       whether keys are shown, or replaced by the text `hidden_key`
 // Thread rule: pure functions.
 #pragma once
 
@@ -21,9 +22,12 @@
 
 namespace patina::app {
 
+enum class KeyDisplay { shown, hidden };
+inline constexpr const char* hidden_key = "(hidden)";
+
 std::string status_json(const cluster::NodeStatus& status, const cluster::ReplicaSurvey& survey,
                         const std::vector<cluster::NodeId>& silent, std::size_t clients,
-                        const Measures& measures);
-std::string regions_json(const cluster::NodeStatus& status);
+                        const Measures& measures, KeyDisplay keys);
+std::string regions_json(const cluster::NodeStatus& status, KeyDisplay keys);
 
 }  // namespace patina::app

@@ -53,23 +53,53 @@ std::string repairing_text(const cluster::NodeStatus& status,
   return text;
 }
 
-std::string warnings_text(const cluster::NodeStatus& status,
-                          const std::vector<cluster::NodeId>& silent,
-                          const cluster::ReplicaSurvey& survey) {
-  std::string text;
-  for (const std::string& warning : survey_warnings(survey, silent)) text += warning + "\n";
-  if (const std::uint64_t count = survey.under_replicated; count > 0)
-    text +=
-        "under-replicated: " + std::to_string(count) + (count == 1 ? " region\n" : " regions\n");
-  if (!status.strangers.empty())
-    text += "on a data folder that is not of this cluster: " + nodes_text(status.strangers) + "\n";
-  if (status.accuser != raft::no_node)
-    text += "not voting: this data folder was once refused, so all other nodes must admit it. " +
-            ("Start " + node_text(status.accuser)) + " on its true folder\n";
+std::string regions_text(const cluster::NodeStatus& status,
+                         const std::vector<cluster::NodeId>& silent) {
+  std::string text = cell("region", 6) + cell("keys", 28) + cell("leader", 8) +
+                     cell("committed", 9) + cell("applied", 9) + cell("flushed", 9) + "replicas\n";
+  for (const cluster::GroupStatus& group : status.groups) {
+    const bool is_map = group.group == cluster::map_group;
+    text += cell(is_map ? "PD" : to_string(group.group), 6);
+    text += cell(is_map ? "(placement driver, TSO)" : keys_text(group.region.keys), 28);
+    text += cell(node_text(group.raft.leader), 8) + cell(raft::to_string(group.raft.commit), 9);
+    text += cell(raft::to_string(group.applied), 9) + cell(raft::to_string(group.durable), 9);
+    text += replicas_text(group.raft.configuration, status.zones) + "\n";
+  }
+  for (const cluster::RegionSeen& seen : status.elsewhere) {
+    // The placement driver remembers the last leader that has reported to it, even a dead one.
+    const bool is_leader_up = std::ranges::count(silent, seen.leader) == 0;
+    const std::string replicas = replicas_text(seen.members, status.zones);
+    text += cell(to_string(seen.region.group), 6) + cell(keys_text(seen.region.keys), 28);
+    text += cell(node_text(is_leader_up ? seen.leader : raft::no_node), 8);
+    text += cell("-", 9) + cell("-", 9) + cell("-", 9);
+    text += (replicas.empty() ? "no replica has answered" : replicas) + "\n";
+  }
   return text;
 }
 
 }  // namespace
+
+std::vector<std::string> status_warnings(const cluster::NodeStatus& status,
+                                         const std::vector<cluster::NodeId>& silent,
+                                         const cluster::ReplicaSurvey& survey) {
+  std::vector<std::string> warnings = survey_warnings(survey, silent);
+  if (const std::uint64_t count = survey.under_replicated; count > 0)
+    warnings.push_back("under-replicated: " + std::to_string(count) +
+                       (count == 1 ? " region" : " regions"));
+  if (!status.strangers.empty())
+    warnings.push_back("on a data folder that is not of this cluster: " +
+                       nodes_text(status.strangers));
+  if (status.accuser != raft::no_node)
+    warnings.push_back(
+        "not voting: this data folder was once refused, so all other nodes must admit it. Start " +
+        node_text(status.accuser) + " on its true folder");
+  if (std::abs(status.clock_ahead_ms) > 1000)
+    warnings.push_back("this node's clock is " +
+                       std::to_string(std::abs(status.clock_ahead_ms) / 1000) + " s " +
+                       (status.clock_ahead_ms > 0 ? "ahead of" : "behind") +
+                       " its monotonic clock: it has jumped. Timestamps do not follow the jump");
+  return warnings;
+}
 
 std::string nodes_text(const std::vector<cluster::NodeId>& nodes) {
   std::string text = nodes.size() == 1 ? "node " : "nodes ";
@@ -130,39 +160,14 @@ std::string status_text(const cluster::NodeStatus& status,
                         const cluster::ReplicaSurvey& survey) {
   std::string text = "seen by node " + raft::to_string(status.id);
   if (!silent.empty()) text += "; " + silent_text(silent);
-  text += "\n" + cell("region", 6) + cell("keys", 28) + cell("leader", 8) + cell("committed", 9) +
-          cell("applied", 9) + cell("flushed", 9) + "replicas\n";
-  for (const cluster::GroupStatus& group : status.groups) {
-    const bool is_map = group.group == cluster::map_group;
-    text += cell(is_map ? "PD" : to_string(group.group), 6);
-    text += cell(is_map ? "(placement driver, TSO)" : keys_text(group.region.keys), 28);
-    text += cell(node_text(group.raft.leader), 8) + cell(raft::to_string(group.raft.commit), 9);
-    text += cell(raft::to_string(group.applied), 9) + cell(raft::to_string(group.durable), 9);
-    text += replicas_text(group.raft.configuration, status.zones) + "\n";
-  }
-  for (const cluster::RegionSeen& seen : status.elsewhere) {
-    text += cell(to_string(seen.region.group), 6) + cell(keys_text(seen.region.keys), 28);
-    text += cell(node_text(seen.leader), 8) + cell("-", 9) + cell("-", 9) + cell("-", 9);
-    text += replicas_text(seen.members, status.zones) + "\n";
-  }
-  const std::vector<cluster::RegionSeen> known = all_groups(status);
-  for (const cluster::Route& route : status.routes) {
-    const auto is_it = [&](const auto& seen) { return seen.region.group == route.region.group; };
-    if (std::any_of(known.begin(), known.end(), is_it)) continue;
-    text += cell(to_string(route.region.group), 6) + cell(keys_text(route.region.keys), 28) +
-            "no replica here: ask another node\n";
-  }
-  if (!status.zones.is_empty()) text += zones_text(status.zones, known, silent);
-  text += "version: " PATINA_VERSION;
-  text += survey.outdated.empty() ? "\n" : "; before 0.5.0: " + nodes_text(survey.outdated) + "\n";
-  text += warnings_text(status, silent, survey);
+  const cluster::NodeStatus whole = surveyed_status(status, survey);
+  text += "\n" + regions_text(whole, silent);
+  if (!status.zones.is_empty()) text += zones_text(status.zones, all_groups(whole), silent);
+  text += "version: " PATINA_VERSION "\n";
+  for (const std::string& warning : status_warnings(status, silent, survey)) text += warning + "\n";
   if (status.repairing > 0) text += repairing_text(status, survey);
   if (status.safepoint != mvcc::Timestamp{})
     text += "safepoint: " + seeing::time_text(milliseconds_of(status.safepoint)) + "\n";
-  if (std::abs(status.clock_ahead_ms) > 1000)
-    text += "this node's clock is " + std::to_string(std::abs(status.clock_ahead_ms) / 1000) +
-            " s " + (status.clock_ahead_ms > 0 ? "ahead of" : "behind") +
-            " its monotonic clock: it has jumped. Timestamps do not follow the jump\n";
   return text;
 }
 
@@ -185,6 +190,7 @@ std::string info_text(const cluster::NodeStatus& status, const InfoCounts& count
     text += "db0:keys=" + std::to_string(counts.keys) + ",expires=0,avg_ttl=0\r\n";
   text += "# Cluster\r\ncluster_enabled:0\r\n";
   text += "patina_cluster_id:" + std::to_string(status.cluster_id) + "\r\n";
+  text += "patina_cluster_name:" + status.cluster_name + "\r\n";
   text += "patina_groups:" + std::to_string(status.groups.size()) + "\r\n";
   text += "patina_leads:" + std::to_string(leads) + "\r\n";
   text += "patina_log_segments:" + std::to_string(status.log_segments) + "\r\n";

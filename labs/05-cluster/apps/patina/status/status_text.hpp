@@ -18,6 +18,11 @@ std::string status_text(const cluster::NodeStatus& status,
                         const std::vector<cluster::NodeId>& silent,
                         const cluster::ReplicaSurvey& survey);
 
+// The problems that both STATUS and the status page show. None of them names a key.
+std::vector<std::string> status_warnings(const cluster::NodeStatus& status,
+                                         const std::vector<cluster::NodeId>& silent,
+                                         const cluster::ReplicaSurvey& survey);
+
 struct InfoCounts {
   std::uint64_t clients = 0, blocked_clients = 0;
   std::uint64_t connections = 0, commands = 0;  // since the node's start

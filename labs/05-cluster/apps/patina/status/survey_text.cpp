@@ -25,6 +25,9 @@ std::string slow_disk_text(cluster::NodeId node, std::uint64_t sync_ms) {
 std::vector<std::string> survey_warnings(const cluster::ReplicaSurvey& survey,
                                          const std::vector<cluster::NodeId>& silent) {
   std::vector<std::string> warnings;
+  if (!survey.outdated.empty())
+    warnings.push_back(nodes_text(survey.outdated) +
+                       " must be upgraded: releases before 0.7.0 are refused");
   for (const auto& [node, sync_ms] : survey.slow_sync_ms)
     warnings.push_back(slow_disk_text(node, sync_ms));
   for (const auto& [node, count] : survey.behind)
@@ -33,7 +36,7 @@ std::vector<std::string> survey_warnings(const cluster::ReplicaSurvey& survey,
   for (const auto& [node, count] : survey.without_vote)
     warnings.push_back(nodes_text({node}) + " does not vote yet in " + raft_groups_text(count));
   for (const cluster::NodeId node : survey.unanswered)
-    if (std::ranges::count(silent, node) == 0)
+    if (std::ranges::count(silent, node) == 0 && std::ranges::count(survey.outdated, node) == 0)
       warnings.push_back(nodes_text({node}) + " has not answered, and may be behind");
   if (survey.leaderless > 0)
     warnings.push_back("no leader is known for " + raft_groups_text(survey.leaderless) +

@@ -33,7 +33,8 @@ std::optional<WatchedNode> watch_one(std::uint16_t page, std::chrono::seconds ti
   if (why) {
     const std::string path = "/debug/profile?as=lines&seconds=" + std::to_string(time.count());
     const auto text = http::get(page, path, time + std::chrono::seconds(10));
-    if (text) node.profile = seeing::read_profile(*text).value_or(seeing::Profile());
+    if (!text) return std::nullopt;  // without its profile, the verdict would blame the disk
+    node.profile = seeing::read_profile(*text).value_or(seeing::Profile());
   } else {
     std::this_thread::sleep_for(time);
   }
@@ -80,11 +81,11 @@ auto led_by(const WatchedNode& node) {
   });
 }
 
-// "18:24:16 request=2-1761 ms=212 ...": the day and the sentence are the same in each line.
+// "18:24:16 UTC request=2-1761 ms=212 ...": the day and the sentence are the same in each line.
 std::string without_sentence(const std::string& line) {
   const std::size_t fields = line.find("  ");
   if (fields == line.npos || fields < 19) return line;
-  return line.substr(11, 8) + line.substr(fields + 1);
+  return line.substr(11, 8) + " UTC" + line.substr(fields + 1);
 }
 
 // As much of a line as a terminal of this width shows; 0: all of it.
@@ -167,6 +168,7 @@ int run_top(const TopOptions& options) {
   const bool is_live = ::isatty(STDOUT_FILENO) != 0 && !options.why;
   const std::chrono::seconds time(options.why ? 5 : 2);
   const std::string advice = options.why ? "" : "To learn why: patina top --why";
+  int code = exit_done;
   do {
     const std::vector<WatchedNode> nodes = watch(options.pages, time, options.why);
     if (nodes.empty())
@@ -175,8 +177,14 @@ int run_top(const TopOptions& options) {
     if (is_live) std::cout << "\x1b[H\x1b[2J";  // the cursor to the corner, and an empty screen
     std::cout << top_text(nodes) << verdict(nodes, advice) << "\n"
               << slow_requests(options.pages, terminal_columns()) << std::flush;
+    code = exit_done;
+    if (nodes.size() < options.pages.size())
+      code = complain(exit_unreachable,
+                      "only " + std::to_string(nodes.size()) + " of " +
+                          std::to_string(options.pages.size()) +
+                          " nodes have answered: start the others, or name other --pages");
   } while (is_live);
-  return exit_done;
+  return code;
 }
 
 }  // namespace patina::app

@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <set>
 
 namespace patina::app {
 
@@ -46,6 +47,27 @@ cluster::NodeStatus placed_status(const cluster::Node& node,
 Task<cluster::ReplicaSurvey> survey_cluster(cluster::Node& node) {
   const std::vector<cluster::RegionSeen> regions = co_await ask_placement(node);
   co_return co_await node.survey(regions);
+}
+
+std::vector<cluster::Route> unplaced_routes(const cluster::NodeStatus& status) {
+  std::set<cluster::GroupId> placed;
+  for (const cluster::RegionSeen& seen : all_groups(status)) placed.insert(seen.region.group);
+  std::vector<cluster::Route> routes = status.routes;
+  std::erase_if(routes, [&](const auto& route) { return placed.contains(route.region.group); });
+  return routes;
+}
+
+cluster::NodeStatus surveyed_status(cluster::NodeStatus status,
+                                    const cluster::ReplicaSurvey& survey) {
+  for (const cluster::Route& route : unplaced_routes(status)) {
+    cluster::RegionSeen& seen = status.elsewhere.emplace_back();
+    seen.region = route.region;
+    const auto reported = survey.placement.find(route.region.group);
+    if (reported == survey.placement.end()) continue;
+    seen.leader = reported->second.leader;
+    seen.members = reported->second.members;
+  }
+  return status;
 }
 
 std::vector<cluster::RegionSeen> all_groups(const cluster::NodeStatus& status) {

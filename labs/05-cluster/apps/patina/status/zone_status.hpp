@@ -13,6 +13,10 @@
 //                                    placement driver
 //   placed_status(node, regions)     the second step: merges them into the node's status
 //   co_await survey_cluster(node)    finds out which replicas in the cluster are behind
+//   unplaced_routes(status)          the regions that are neither here nor in `elsewhere`. The
+//                                    placement driver knows only those whose leaders report to it
+//   surveyed_status(status, survey)  adds these to `elsewhere`, as their replicas have described
+//                                    them. A region has no members if no replica has answered
 //   all_groups(status)               the leader and members of each group, on this node or not
 //   shares_of(zones, groups)         the nodes, replicas and leaders in each zone, by zone name
 //   members_text(members, zones)     "north:1,4 south:2 west:+3"; + marks a learner
@@ -46,6 +50,9 @@ Task<std::vector<cluster::RegionSeen>> ask_placement(cluster::Node& node);
 cluster::NodeStatus placed_status(const cluster::Node& node,
                                   std::vector<cluster::RegionSeen> regions);
 Task<cluster::ReplicaSurvey> survey_cluster(cluster::Node& node);
+std::vector<cluster::Route> unplaced_routes(const cluster::NodeStatus& status);
+cluster::NodeStatus surveyed_status(cluster::NodeStatus status,
+                                    const cluster::ReplicaSurvey& survey);
 std::vector<cluster::RegionSeen> all_groups(const cluster::NodeStatus& status);
 std::map<std::string, ZoneShare> shares_of(const cluster::Zoning& zones,
                                            const std::vector<cluster::RegionSeen>& groups);
