@@ -27,7 +27,6 @@ endfunction()
 
 function(patina_database)
   get_filename_component(patina_SOURCE_DIR "${CMAKE_CURRENT_FUNCTION_LIST_DIR}/../.." ABSOLUTE)
-  set(patina_BINARY_DIR "${CMAKE_CURRENT_BINARY_DIR}/patina-database")
 
   # We avoid find_package, because its targets and variables could clash with those of the user's project.
   find_path(PATINA_SQLITE_HEADERS sqlite3.h)

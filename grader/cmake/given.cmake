@@ -10,8 +10,7 @@
 #                                          reference, `target`_core is the part that a simulation needs (no sockets)
 #   patina_join_rooms(target)              compiles the target's sources of each folder as one unit
 #   patina_optimise_across_units(target)   link-time optimisation, in build/release
-#   patina_given_headers(target kind name) lets `target` include <server/...>, and include headers that have moved by
-#                                          the paths that earlier releases used
+#   patina_given_headers(target kind name) lets `target` include <server/...>
 #
 # Each room compiles as one translation unit (a unity build), so that its templates are instantiated only once. Two
 # files in one room therefore must not use the same name for different things.
@@ -120,16 +119,7 @@ endfunction()
 
 function(patina_given_headers target kind name)
   set(folder "${patina_SOURCE_DIR}/labs/${name}")
-  if(NOT EXISTS "${folder}/server/moved.txt")  # in a handout, the lab's folder may hold only its README
-    return()
+  if(IS_DIRECTORY "${folder}/server/node")  # in a handout, a lab's folders may hold only their READMEs
+    target_include_directories(${target} ${kind} "${folder}")
   endif()
-  target_include_directories(${target} ${kind} "${folder}" "${patina_BINARY_DIR}/moved")
-  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${folder}/server/moved.txt")
-  file(STRINGS "${folder}/server/moved.txt" lines REGEX "^[a-z]")
-  foreach(line ${lines})
-    string(REGEX MATCHALL "[^ ]+" headers "${line}")
-    list(POP_FRONT headers released)
-    list(JOIN headers ">\n#include <" headers)
-    file(CONFIGURE OUTPUT "${patina_BINARY_DIR}/moved/${released}" CONTENT "#include <${headers}>\n")
-  endforeach()
 endfunction()

@@ -163,14 +163,6 @@ target_precompile_headers(cluster_mutant PRIVATE <server/raftstore/replica_set.h
 target_link_options(cluster_mutant PRIVATE ${PATINA_FAST_LINK} LINKER:--allow-multiple-definition)
 set_target_properties(cluster_mutant PROPERTIES EXPORT_COMPILE_COMMANDS OFF)
 
-# Programs that were written against earlier releases, and that must still compile.
-file(GLOB programs CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/grader/tests/released/*.cpp")
-foreach(program ${programs})
-  cmake_path(GET program STEM name)
-  add_executable(${name} EXCLUDE_FROM_ALL "${program}")
-  target_link_libraries(${name} PRIVATE patina_05_solutions_on_solutions_given)
-endforeach()
-
 # This target compiles lab 02's tests only to get clang's -Wthread-safety warnings, for the stage `clang` of ./test.
 if(CMAKE_CXX_COMPILER_ID MATCHES "Clang")
   file(GLOB_RECURSE units "${labs}/02-concurrency/tests/*.cpp" "${CMAKE_SOURCE_DIR}/grader/hidden/02-concurrency/*.cpp")

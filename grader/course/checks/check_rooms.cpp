@@ -30,7 +30,7 @@ constexpr LayerTable grader_layers = {"docs/architecture.md", "", "grader/",
                                       "(grader|labs|solutions|patina|server|testkit)/.*", false};
 constexpr LayerTable server_layers = {
     "docs/database.md", "labs/05-cluster/", "labs/05-cluster/server/",
-    "labs/05-cluster/(server|apps|testkit|patina/(fleet|legacy))/.*", true};
+    "labs/05-cluster/(server|apps|testkit|patina/fleet)/.*", true};
 
 struct Room {
   std::string folder;  // "grader/engine/os/"

@@ -53,9 +53,7 @@ bool is_header_of_lab(const Course& course, const Lab& lab, const std::string& n
       return true;
   const fs::path folder = course.root / "labs" / lab.folder;
   if (is_file_at(folder / "include" / name)) return true;
-  if (name.starts_with("server/") && is_file_at(folder / name)) return true;
-  const fs::path moved = folder / "server/moved.txt";
-  return is_file_at(moved) && has(read_text(moved), "\n" + name + " ");
+  return name.starts_with("server/") && is_file_at(folder / name);
 }
 
 // Is the name short, and free of special characters and of parts such as ".."? Names that end in

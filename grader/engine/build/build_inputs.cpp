@@ -41,8 +41,7 @@ std::string hash_of(const std::string& file) {
 }
 
 bool is_of_cmake(const fs::path& file) {
-  return file.extension() == ".cmake" || file.filename() == "CMakeLists.txt" ||
-         file.filename() == "moved.txt";
+  return file.extension() == ".cmake" || file.filename() == "CMakeLists.txt";
 }
 
 // An editor's own copies come and go.

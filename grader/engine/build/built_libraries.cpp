@@ -24,8 +24,7 @@ BuiltLibraries::BuiltLibraries(const Course& course, const std::vector<WantedTes
   for (const char* part : {"CMakeLists.txt", "grader/cmake", "grader/testkit"})
     sources_ += files.of(course.root / part);
   for (const Lab& lab : course.labs)
-    for (const char* part : {"include", "server/moved.txt"})
-      sources_ += files.of(course.root / "labs" / lab.folder / part);
+    sources_ += files.of(course.root / "labs" / lab.folder / "include");
   if (!files.are_settled()) sources_.clear();
 }
 

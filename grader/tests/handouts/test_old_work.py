@@ -1,31 +1,27 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""Work that was finished on a released version survives an update, and still passes that version's tests.
+"""Work that was finished on a release still compiles, keeps its points if it meets today's contract, and survives an
+update.
 
 The release's reference solutions serve as the learner's work. An update brings HEAD, without uncommitted changes.
-Each version of a solution, an alternate or a file of tests is judged once, with the last release that had it.
+Each version of a solution is judged once, with the last release that had it.
 """
 
 import json
+import os
 import re
 import shutil
 
 import pytest
 from course_files import ROOT, TASKS, commands_of
 from releases import LATEST, RELEASES, commit_of
-from sampling import pick
 
 SEND = "labs/01-ownership/src/patina/send.hpp"
-SHORT_TASKS = ["1a", "1b", "1c", "2a", "3a", "4a", "4b", "5b"]
-# The tests of these projects only call checking code in the testkit. Old work is always built with today's testkit, so
-# these projects are judged with today's tests too.
-PROJECTS = ["3k", "5k"]
 # The reference of 0.1.0 broke its own contracts: it repeated a missed tick (2h), lost an item if a comparison threw
 # (2i), and still counted a removed replica (5h). These tests find those bugs, which 0.2.0 fixed. A released reference
 # must pass all of today's other tests.
 KNOWN_BUGS = {"0.1.0": {"2h.23", "2h.29", "2i.13", "2i.19", "5h.24", "5h.27"}}
-FOLDERS_OF_TESTS = [":(glob)labs/*/tests/[0-9][a-z]/**", ":(glob)grader/hidden/*/[0-9][a-z]/**"]
 FOLLOWING = dict(zip(RELEASES.values(), [*list(RELEASES.values())[1:], "HEAD"]))
 
 
@@ -40,88 +36,27 @@ def code_of(text):
 
 @pytest.fixture
 def replaced(git, release):
-    """Returns a function that lists the release's files in some folders whose code the next release changed or removed.
-    """
-
-    def replaced_in(*folders):
-        following = FOLLOWING[release]
-        listed = git(ROOT, "diff", "--name-status", "--no-renames", "--diff-filter=DM", release, following, *folders)
-        return {file for status, file in map(str.split, listed.splitlines()) if status == "D" or
-                code_of(git(ROOT, "show", f"{release}:{file}")) != code_of(git(ROOT, "show", f"{following}:{file}"))}
-
-    return replaced_in
+    """The release's solution files whose code the next release changed or removed."""
+    following = FOLLOWING[release]
+    listed = git(ROOT, "diff", "--name-status", "--no-renames", "--diff-filter=DM", release, following, "solutions")
+    return {file for status, file in map(str.split, listed.splitlines()) if status == "D" or
+            code_of(git(ROOT, "show", f"{release}:{file}")) != code_of(git(ROOT, "show", f"{following}:{file}"))}
 
 
 def files_of(task, tree):
     return {f"{tree}/{TASKS[task]['lab']}/{file}" for file in TASKS[task]["files"]}
 
 
-def tasks_with(files, tree):
-    return [task for task in TASKS if files_of(task, tree) & files]
-
-
-def renew_project(course, task):
-    """Gives a project task, such as 3k, today's tests and the files that an update would add. Does nothing if the
-    release did not have that task.
-    """
-    lab = TASKS[task]["lab"]
-    tests = f"labs/{lab}/tests/{task}"
-    if not (course / tests).exists():
-        return
-    shutil.rmtree(course / tests)
-    shutil.copytree(ROOT / tests, course / tests)
-    for file in files_of(task, "labs") | files_of(task, "solutions"):
-        if not (course / file).exists():
-            shutil.copy(ROOT / file, course / file)
-    path = f"labs/{lab}/lab.json"
-    manifest, today = (json.loads((folder / path).read_text()) for folder in (course, ROOT))
-    manifest["tests"] = [test for test in manifest["tests"] if test["task"] != task]
-    manifest["tests"] += [test for test in today["tests"] if test["task"] == task]
-    (course / path).write_text(json.dumps(manifest))
-
-
-@pytest.fixture
-def restore(git, run, release, tmp_path):
-    """Replaces a course's tests and manifests, and further folders, by the release's."""
-
-    def restore_in(course, *more):
-        labs = git(ROOT, "ls-tree", "-d", "--name-only", release, "labs/").split()
-        paths = {path.format(lab=lab) for path in ("grader/hidden", "{lab}/tests", "{lab}/lab.json", *more)
-                 for lab in labs}
-        git(ROOT, "archive", "-o", tmp_path / "old.tar", release, *paths)
-        run("rm", "-rf", *paths, cwd=course)
-        run("tar", "-xmf", tmp_path / "old.tar", cwd=course)
-        for task in PROJECTS:
-            renew_project(course, task)
-
-    return restore_in
-
-
-@pytest.fixture
-def old_solutions(copy_course, restore):
-    """Today's course with the release's solutions, alternates and tests."""
-    course = copy_course(ROOT / "build/old-solutions")
-    restore(course, "solutions", "grader/alternates", "{lab}/src")
-    shutil.rmtree(course / "grader/mutants")
-    return course
-
-
-def test_old_solutions_pass_on_todays_given_code(grade, old_solutions):
-    grade("run", *pick(1, SHORT_TASKS), "--tree", "solutions", course=old_solutions)
-
-
-@pytest.mark.full
-def test_old_solutions_in_another_style_pass_on_todays_given_code(grade_at_length, old_solutions, replaced,
-                                                                  record_property):
-    """Only the alternates that changed in the next release are judged. An alternate that is stored as a patch also
-    counts as changed if the solution of its task has changed.
-    """
-    names = {file.split("/")[3] for file in replaced("grader/alternates") if not file.endswith((".json", ".md"))}
-    for task in tasks_with(replaced("solutions"), "solutions"):
-        names |= {patch.parent.name for patch in old_solutions.glob(f"grader/alternates/*/{task}-*/patch.diff")}
-    if names:  # Without a name, `prove` would judge them all.
-        grade_at_length("prove", *sorted(names), course=old_solutions)
-    record_property("alternates", len(names))
+def test_old_solutions_compile_with_todays_given_code(git, run, release, tmp_path):
+    git(ROOT, "archive", "-o", tmp_path / "old.tar", release, "solutions/*/src/*")
+    run("tar", "xf", "old.tar", cwd=tmp_path)
+    old = sorted(tmp_path.glob("solutions/*/src"))
+    headers = [path.relative_to(folder) for folder in old for path in sorted(folder.rglob("*.hpp"))]
+    assert len(headers) > 50
+    # An update adds the files that the release lacked, so today's solutions come after the old ones.
+    folders = [*old, *ROOT.glob("solutions/*/src"), *ROOT.glob("labs/*/include")]
+    run(os.environ.get("CXX", "c++"), "-std=c++20", "-fsyntax-only", *(f"-I{folder}" for folder in folders),
+        "-xc++", "-", input="".join(f"#include <{header}>\n" for header in headers))
 
 
 @pytest.mark.full
@@ -129,7 +64,7 @@ def test_old_solutions_in_another_style_pass_on_todays_given_code(grade_at_lengt
 def test_old_solutions_keep_their_points_on_todays_tests(grade, git, copy_course, version, release, replaced):
     course = copy_course(ROOT / "build/old-solutions")
     released = set(git(ROOT, "ls-tree", "-r", "--name-only", release, "solutions").split())
-    tasks = tasks_with(replaced("solutions"), "solutions")
+    tasks = [task for task in TASKS if files_of(task, "solutions") & replaced]
     for task in tasks:
         for file in files_of(task, "solutions") & released:
             (course / file).write_text(git(ROOT, "show", f"{release}:{file}"))
@@ -181,15 +116,6 @@ class OldClone:
     def solution(self, file):
         return self.read(file.replace("labs/", "solutions/", 1))
 
-    def tasks_with_merged_code(self):
-        merged = {file for file, work in self.work.items() if code_of(self.read(file)) != code_of(work)}
-        return tasks_with(merged, "labs")
-
-    def tests_in(self, file):
-        """The ids of the tests in a file. For a file without a test, such as a shared header, the id of its task."""
-        task = re.search(r"/(\d[a-z])/", file)[1]
-        return [] if task in PROJECTS else re.findall(rf"\[({task}\.h?\d+)\]", self.read(file)) or [task]
-
     def check(self, said):
         for file, old in self.starters.items():
             mine, new = self.read(file), self.git(ROOT, "show", f"HEAD:{file}")
@@ -228,9 +154,7 @@ def test_an_old_clone_by_the_commands_of_the_guide(clone, run):
     assert code_of(clone.read(SEND)) == code_of(clone.work[SEND])
 
 
-@pytest.mark.parametrize("extent", ["files", pytest.param("tests", marks=pytest.mark.full),
-                                    pytest.param("whole", marks=pytest.mark.full)])
-def test_an_old_clone_by_update_alone(clone, release, grade, grade_at_length, restore, replaced, extent):
+def test_an_old_clone_by_update_alone(clone, release, grade):
     messages = "grader/report/messages"  # today's grader needs today's messages
     shutil.copytree(ROOT / messages, clone.folder / messages, dirs_exist_ok=True)
     said = grade("update", course=clone.folder, merged=True).stdout
@@ -238,14 +162,6 @@ def test_an_old_clone_by_update_alone(clone, release, grade, grade_at_length, re
     if release == RELEASES[LATEST]:
         assert "diff -u labs/" not in said, "finished work has a conflict"
         assert [file for file in clone.work if "// To do:" in clone.read(file)] == []
-    if extent == "files":
-        return
-    restore(clone.folder)
-    chosen = set()  # With no name, `run` judges everything.
-    if extent == "tests":
-        chosen = {*clone.tasks_with_merged_code(), *tasks_with(replaced("solutions"), "solutions")}
-        chosen.update(*map(clone.tests_in, replaced(*FOLDERS_OF_TESTS)))
-    grade_at_length("run", *sorted(chosen), "--base", "labs", course=clone.folder)
 
 
 @pytest.mark.full

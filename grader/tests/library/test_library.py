@@ -15,13 +15,11 @@ from pathlib import Path
 
 import pytest
 from course_files import ROOT, commands_of
-from releases import RELEASES
 
 PAGE = (ROOT / "docs/library.md").read_text()
 BLOCKS = re.findall(r"^(?:<!-- ([^\n]*) -->\n)?```(\w*)\n(.*?)^```", PAGE, re.M | re.S)
 EXIT_CODES = {"owner": -signal.SIGABRT, "queue_test": 1}
-MORE_PROGRAMS = {next(ROOT.glob("grader/testkit/**/memory_test.cpp")): "explorer",
-                 **dict.fromkeys(sorted(ROOT.glob("grader/tests/released/*.cpp")), "cluster")}
+MEMORY_TEST = next(ROOT.glob("grader/testkit/**/memory_test.cpp"))
 both_ways = pytest.mark.parametrize("way", ["installed", "fetched"])
 fetched_in_full = pytest.mark.parametrize("way", ["installed", pytest.param("fetched", marks=pytest.mark.full)])
 
@@ -75,9 +73,8 @@ def project(request, way, work, tool):
         for sketch in blocks("sketch", "cpp"):
             (folder / sketch.split()[1]).write_text(sketch)
         text = "".join(blocks(f"one of: {way}", "cmake") + blocks("", "cmake"))
-        for source, library in MORE_PROGRAMS.items():
-            text += f'add_executable({source.stem} "{source}")\n'
-            text += f"target_link_libraries({source.stem} PRIVATE patina::{library})\n"
+        text += f'add_executable(memory_test "{MEMORY_TEST}")\n'
+        text += "target_link_libraries(memory_test PRIVATE patina::explorer)\n"
         (folder / "CMakeLists.txt").write_text(text.replace("https://example.org", work.as_uri()))
         tool("cmake", "-S", folder, "-B", folder / "build")
     return folder
@@ -110,12 +107,6 @@ def test_the_libraries_compile_without_warnings(installation):
 def test_installing_compiles_nothing_of_the_database(installation, work):
     assert not re.search("patina_(mvcc|cluster)", installation)
     assert not list((work / "prefix").rglob("*.diff"))
-
-
-def test_a_project_may_ask_for_any_release(installation, tool, tmp_path):
-    requests = "".join(f"find_package(patina {version} REQUIRED)\n" for version in RELEASES)
-    (tmp_path / "CMakeLists.txt").write_text(f"cmake_minimum_required(VERSION 3.22)\nproject(shop CXX)\n{requests}")
-    tool("cmake", "-S", tmp_path, "-B", tmp_path / "build")
 
 
 @pytest.mark.parametrize("step", [1, -1], ids=["forwards", "backwards"])
@@ -161,10 +152,3 @@ def test_the_queue_fails_until_it_is_fixed(execute, project):
 @pytest.mark.parametrize("way", ["installed"])
 def test_the_explorer_sees_plain_memory(execute):
     execute("memory_test")
-
-
-@pytest.mark.full
-@both_ways
-@pytest.mark.parametrize("program", [source.stem for source, library in MORE_PROGRAMS.items() if library == "cluster"])
-def test_programs_of_earlier_releases_run(execute, program):
-    execute(program)

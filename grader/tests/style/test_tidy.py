@@ -29,7 +29,7 @@ WORK = ROOT / "build/tidy"
 RECORDS = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "patina/tidy"
 PINS = "grader/tests/linters.txt"
 INCLUDES = ["grader/testkit/include", "solutions/*/src", "labs/*/include", "labs/*/apps",
-            "labs/05-cluster", "labs/05-cluster/apps/patina", "build/plain/moved"]
+            "labs/05-cluster", "labs/05-cluster/apps/patina"]
 DEFINES = ['ROOT="."', 'VERSION="0"', 'PROGRAM=""', 'PRELOAD=""', "HAS_OPENSSL", "HAS_LIBEDIT"]
 DEFINES_BY_FOLDER = {"explore": ["EXPLORE"], "compile": ["TWIN"]}
 EXEMPT_LIST = "grader/tests/exempt.txt"
@@ -157,11 +157,9 @@ def test_a_folder_counts_as_changed_if_its_code_is(git, tmp_path):
 
 @pytest.mark.parametrize("extent", ["changed", pytest.param("all_with_cache", marks=pytest.mark.full),
                                     pytest.param("all_without_cache", marks=pytest.mark.full)])
-def test_clang_tidy(run, linter, build, record_property, pytestconfig, extent):
+def test_clang_tidy(run, linter, record_property, pytestconfig, extent):
     tidy = Tidy(run, linter("clang-tidy"), uses_cache=extent != "all_without_cache")
-    if not (ROOT / "build/plain/moved").exists():
-        build("testkit")  # the build writes the forwarding headers that keep old include paths working
-    WORK.mkdir(exist_ok=True)
+    WORK.mkdir(parents=True, exist_ok=True)
     RECORDS.mkdir(parents=True, exist_ok=True)
     folders = {}
     for file in map(Path, NEW_CPP):

@@ -9,12 +9,6 @@ from sampling import git_lines
 RELEASES = {"0.1.0": "1e25337a", "0.2.0": "65f659ff", "0.3.0": "8b667669", "0.4.0": "bbab760e", "0.5.0": "67196f1e",
             "0.6.0": "907f757d", "0.7.0": "a24482d4"}
 LATEST = list(RELEASES)[-1]
-WITH_OWN_TESTS = list(RELEASES)[2:]  # Since 0.3.0, users can write tests on the labs' fixtures.
-
-
-def parameters_of(versions, in_ci):
-    """A pytest parameter for each version. CI runs those in `in_ci`, and ./test --release also runs the others."""
-    return [pytest.param(version, marks=() if version in in_ci else pytest.mark.full) for version in versions]
 
 
 def commit_of(version):

@@ -2,7 +2,7 @@
 // Copyright The Patina Authors
 
 // 5h, hidden: the same rules with other clusters.
-#include <server/pd/fleet.hpp>
+#include <patina/fleet/fleet.hpp>
 #include <testkit/catch.hpp>
 #include <testkit/cluster/fleet_story.hpp>
 

@@ -131,11 +131,6 @@ struct SharingModel {
     hold("clone and upgrade", [&] { return first.clone().downgrade().upgrade(); });
     hold("downgrade", [&] { return first.downgrade(); });
   }
-  // This overload is kept for tests written for version 0.3.0. An empty id means the test's own
-  // rule.
-  static void check_all(const char* rule_of_memory, const char* rule_of_cost) {
-    check_all({"", "", "", rule_of_memory, rule_of_cost});
-  }
   static void check_all(const SharingRules& of_lab) {
     rules = of_lab;
     using M = SharingModel;

@@ -2,7 +2,7 @@
 // Copyright The Patina Authors
 
 // 5h: your code on a cluster of real Raft groups, while a client writes and nodes fail.
-#include <server/pd/fleet.hpp>
+#include <patina/fleet/fleet.hpp>
 #include <testkit/catch.hpp>
 #include <testkit/cluster/fleet_story.hpp>
 

@@ -2,7 +2,7 @@
 // Copyright The Patina Authors
 
 // 5i: many regions in zones, and a cluster of real Raft groups that loses a zone.
-#include <server/pd/fleet.hpp>
+#include <patina/fleet/fleet.hpp>
 #include <testkit/catch.hpp>
 #include <testkit/cluster/fleet_story.hpp>
 #include <testkit/cluster/zoned_scene.hpp>

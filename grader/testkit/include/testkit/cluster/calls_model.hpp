@@ -35,7 +35,6 @@ struct CallsModel : WiredNode {
   std::multiset<Event> must_send;
   std::multiset<Event> may_send;
   const std::uint64_t first_id;
-  bool has_handlers = false;  // both handlers are set
   bool is_closed = false;
   bool takes_questions = false;
   bool takes_messages = false;
@@ -124,19 +123,12 @@ struct CallsModel : WiredNode {
     if (std::exchange(takes_questions, true)) return;
     step("set the handler for questions");
     set_question_handler();
-    has_handlers = takes_messages;
   }
 
   void take_messages() {
     if (std::exchange(takes_messages, true)) return;
     step("set the handler for messages");
     set_message_handler();
-    has_handlers = takes_questions;
-  }
-
-  void begin_serving() {
-    take_messages();
-    take_questions();
   }
 
   // A request is refused if no handler is set, or after close(). If a duplicate arrives while the

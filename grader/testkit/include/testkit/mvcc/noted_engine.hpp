@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// NotedEngine is a MemoryEngine that adds details to a failure report: its rows, with the changes
-// of the last write marked, and its earlier writes and lookups (testkit/notes.hpp).
+// NotedEngine wraps a MemoryEngine, and adds details to a failure report: its rows, with the
+// changes of the last write marked, and its earlier writes and lookups (testkit/notes.hpp).
 //
 // Interface:
 //   view(), write(batch)    as for any Engine; a report shows the engine that was used last
@@ -11,14 +11,12 @@
 #pragma once
 
 #include <patina/storage/engine.hpp>
-#include <patina/storage/memory_engine.hpp>
 
 #include <memory>
 
 namespace testkit {
 
-// Users' tests pass a fixture's engine as a MemoryEngine, so this class must derive from it.
-class NotedEngine final : public patina::storage::MemoryEngine {
+class NotedEngine final : public patina::storage::Engine {
  public:
   using Written = patina::Result<void, patina::storage::EngineError>;
 
@@ -37,8 +35,7 @@ class NotedEngine final : public patina::storage::MemoryEngine {
   struct Contents;
   void show() const;
 
-  // The notes outlive this engine and need its rows. So the rows are kept behind this shared
-  // pointer, and the base class stays empty.
+  // Shared, because the notes outlive this engine and need its rows.
   std::shared_ptr<Contents> contents_;
 };
 

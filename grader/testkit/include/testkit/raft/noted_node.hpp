@@ -20,6 +20,6 @@
 namespace testkit::raft {
 
 std::unique_ptr<patina::raft::Node> with_notes(std::unique_ptr<patina::raft::Node> node,
-                                               const patina::raft::Config& config = {});
+                                               const patina::raft::Config& config);
 
 }  // namespace testkit::raft

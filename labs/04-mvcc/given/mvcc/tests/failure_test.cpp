@@ -6,7 +6,6 @@
 
 #include <patina/mvcc/store.hpp>
 #include <patina/storage/memory_engine.hpp>
-#include <testkit/mvcc/store_world.hpp>
 
 #include <memory>
 #include <string>

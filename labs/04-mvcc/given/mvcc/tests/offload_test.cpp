@@ -6,7 +6,8 @@
 
 #include <patina/async/thread_offload.hpp>
 #include <patina/mvcc/service.hpp>
-#include <testkit/mvcc/store_world.hpp>
+#include <patina/mvcc/store.hpp>
+#include <testkit/mvcc/counted_engine.hpp>
 
 #include <string>
 #include <thread>

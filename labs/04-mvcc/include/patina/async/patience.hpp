@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Patience: pauses between tries, each twice as long as the one before, and an end to them.
+// mvcc::Patience: pauses between tries, each twice as long as the one before, and an end to them.
 //
 //   Patience patience(10s);
 //   while (!try_it())
@@ -81,17 +81,4 @@ std::invoke_result_t<Question&> insist(mvcc::Patience& patience, Question questi
   }
 }
 
-namespace mvcc {
-using patina::insist;  // for argument-dependent lookup
-}
-
 }  // namespace patina
-
-// patina::Patience names this class too, unless the file also includes lab 02's channels. Their
-// Patience then hides this one without a clash, because the fallback is outside namespace patina.
-namespace patina_fallback {
-using patina::mvcc::Patience;
-}
-namespace patina {
-using namespace patina_fallback;
-}

@@ -48,15 +48,13 @@ inline auto fields(Greet& g) { return std::tie(g.folder, g.boots, g.founders, g.
 
 struct Greeting {
   enum class Verdict : std::uint8_t {
-    admitted,      // accepted; the peer has stored this boot on its disk
-    emptied,       // the peer knows the node with another data folder
-    rolled_back,   // the peer has seen a later state of this data folder
-    removed,       // the node was removed from the cluster
-    other_nodes,   // the two were started with different lists of nodes
-    not_a_member,  // like other_nodes, but the peer's cluster is already running
-    // The two nodes have different cluster ids. With Clang, and with GCC 13 or later, the attribute
-    // prevents a warning about a missing case in a switch that was written for version 0.2.0.
-    other_cluster [[maybe_unused]],
+    admitted,       // accepted; the peer has stored this boot on its disk
+    emptied,        // the peer knows the node with another data folder
+    rolled_back,    // the peer has seen a later state of this data folder
+    removed,        // the node was removed from the cluster
+    other_nodes,    // the two were started with different lists of nodes
+    not_a_member,   // like other_nodes, but the peer's cluster is already running
+    other_cluster,  // the two have different cluster ids
   };
   Verdict verdict{};
   std::vector<Witness> witnessed;
