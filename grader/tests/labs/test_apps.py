@@ -77,3 +77,22 @@ def test_words_reach_a_labs_program_as_typed(grade):
     for words in (["[a,b]"], ["{}"], ["++"], ["--", "[a]"]):
         said = grade("play", "04", "kv", "--tree", "solutions", *words, status=2).stderr
         assert f"The script {words[-1]} can't be read" in said
+
+
+@pytest.mark.parametrize("script, said", [
+    ("begin\nput a 0\npt b 200\ncommit\n", "was not committed"), ("begin\nput a 0\n", "was not committed"),
+    ("begin\nput a 0\nquit\n", "was not committed"), ("crowd 3\n", "would overwrite your key client2")])
+def test_kv_does_all_of_a_transaction_or_fails_and_keeps_the_data(grade, tmp_path, script, said):
+    def kv(text, status=0):
+        return grade("play", "04", "kv", f"db={tmp_path}/rows.db", "--tree", "solutions", input=text,
+                     status=status).stdout
+
+    kv("put a 100\nput client2 mine\n")
+    assert said in kv(script, status=1)
+    assert kv("scan\n").splitlines()[-3:] == ["a 100", "client2 mine", "2 keys"]
+
+
+@pytest.mark.parametrize("words", [["db="], ["--", "--db", ""]])
+def test_kv_does_not_take_an_empty_file_name_for_memory(grade, words):
+    said = grade("play", "04", "kv", "--tree", "solutions", *words, input="put a 1\n", status=2).stderr
+    assert "It is written: kv" in said

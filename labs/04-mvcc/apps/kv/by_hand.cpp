@@ -60,13 +60,18 @@ void Console::get_past(const std::string& key, Timestamp at) {
 }
 
 void Console::scan_past(const Range& range, Timestamp at) {
-  const auto answer = answer_to(Scan{range.begin, range.end, at, 256, false, {}});
-  if (!answer) return;
-  for (const Scan::Row& row : answer->rows)
-    print_(patina::shell::quoted(row.key) + " " +
-           (row.blocker ? "is locked" : patina::shell::quoted(row.value)));
-  print_(std::to_string(answer->rows.size()) + (answer->rows.size() == 1 ? " key" : " keys") +
-         (answer->has_more ? ", and there may be more" : ""));
+  std::size_t count = 0;
+  for (Scan page{range.begin, range.end, at, 256, false, {}};;) {
+    const auto answer = answer_to(page);
+    if (!answer) return;
+    for (const Scan::Row& row : answer->rows)
+      print_(patina::shell::quoted(row.key) + " " +
+             (row.blocker ? "is locked" : patina::shell::quoted(row.value)));
+    count += answer->rows.size();
+    if (!answer->has_more || answer->rows.empty()) break;
+    page.begin = answer->rows.back().key + '\0';
+  }
+  print_(std::to_string(count) + (count == 1 ? " key" : " keys"));
 }
 
 void Console::bytes(const Words& words) { print(sorted_bytes(words)); }
@@ -182,6 +187,11 @@ void Console::crowd(const Words& words) {
   constexpr int clients_max = 1000;
   const int clients = words[0].size() < 5 ? std::atoi(words[0].c_str()) : 0;
   if (clients < 1 || clients > clients_max) return fail("A crowd is 1 to 1000 clients.");
+  for (int client = 1; client <= clients; ++client)
+    for (const History::Version& version : history_of(*engine_.view(), crowd_key(client)).versions)
+      if (version.value && *version.value != crowd_value)
+        return fail("The crowd would overwrite your key " + crowd_key(client) +
+                    ". Try it in another file, or without one.");
   const Crowd crowd = run_crowd(executor_, service_, engine_, clients);
   print_(std::to_string(crowd.committed) + " transactions were committed by " +
          std::to_string(crowd.writes) + " writes. On a disk each write ends in one sync.");

@@ -80,10 +80,16 @@ void Console::run(const Command& command, const Words& words) {
   try {
     (this->*command.run)(words);
   } catch (const patina::not_implemented_error& undone) {
-    transaction_.reset();
     fail(std::string("Not yet: ") + undone.what() +
          ". With the reference's code: ./grade play 04 kv --tree solutions");
+    transaction_.reset();
   }
+}
+
+void Console::end_input() {
+  if (!transaction_) return;
+  transaction_.reset();
+  fail("The open transaction was not committed, so none of its changes were made.");
 }
 
 void Console::begin(const Words&) {
@@ -147,8 +153,9 @@ void Console::commit(const Words& words) {
     return start ? commit_locked(*start) : void();
   }
   if (!transaction_) return fail("No transaction is open: `begin` opens one.");
-  tell(executor_.block_on(transaction_->commit()));
+  const TransactionOutcome outcome = executor_.block_on(transaction_->commit());
   transaction_.reset();
+  tell(outcome);
 }
 
 void Console::rollback(const Words&) {
@@ -188,6 +195,7 @@ void Console::tell(const TransactionOutcome& outcome) {
 void Console::fail(const std::string& why) {
   print_(why);
   exit_code_ = 1;
+  if (transaction_) has_broken_transaction_ = true;
 }
 
 }  // namespace kv

@@ -7,6 +7,8 @@
 //   Console(executor, service, engine, print, is_read_only)
 //   run(line)          does it; false if that was the last one
 //   prompt()           says whether a transaction is open
+//   has_broken_transaction()   has a command ever failed while a transaction was open?
+//   end_input()        fails if a transaction is still open, since its writes are dropped
 //   exit_code()        1 if a line made no sense, or was not done
 //
 // Between `begin` and `commit` all commands belong to one transaction. Every other command is one
@@ -40,6 +42,8 @@ class Console {
 
   bool run(const std::string& line);
   std::string prompt() const { return transaction_ ? "patina*> " : "patina> "; }
+  bool has_broken_transaction() const { return has_broken_transaction_; }
+  void end_input();
   int exit_code() const { return exit_code_; }
 
  private:
@@ -93,6 +97,7 @@ class Console {
   Print print_;
   const bool is_read_only_;                 // then no command writes, and none waits for a lock
   std::optional<Transaction> transaction_;  // between begin and commit
+  bool has_broken_transaction_ = false;
   int exit_code_ = 0;
 };
 

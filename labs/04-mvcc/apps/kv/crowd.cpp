@@ -56,7 +56,7 @@ class Shared final : public Service {
 
 Task<bool> put(Service& service, std::string key) {
   const auto body = [&key](Transaction& transaction) -> Task<Result<void, Unreachable>> {
-    transaction.put(key, "here");
+    transaction.put(key, crowd_value);
     co_return Result<void, Unreachable>();
   };
   const auto outcome = co_await transact(service, body);
@@ -83,7 +83,7 @@ Crowd run_crowd(patina::Executor& executor, Service& service, patina::storage::E
   executor.block_on(tell_of_reads(shared));
   std::vector<patina::JoinHandle<bool>> all;
   for (int client = 1; client <= clients; ++client)
-    all.push_back(executor.spawn(put(shared, "client" + std::to_string(client))));
+    all.push_back(executor.spawn(put(shared, crowd_key(client))));
   // While the disk writes, the other clients come.
   for (executor.run_until_stalled(); disk.size() > 0; executor.run_until_stalled()) disk.run_one();
   Crowd crowd;

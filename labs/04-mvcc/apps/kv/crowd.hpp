@@ -5,7 +5,7 @@
 // 4f.)
 //
 // Interface:
-//   run_crowd(executor, service, engine, clients)    each puts a value at a key of its own
+//   run_crowd(executor, service, engine, clients)    each puts crowd_value at its crowd_key()
 //   Crowd                                            what came of it
 //
 // The clients have a Store of their own over the engine, with latches and group commit. Their
@@ -17,7 +17,12 @@
 #include <patina/mvcc/service.hpp>
 #include <patina/storage/engine.hpp>
 
+#include <string>
+
 namespace kv {
+
+inline constexpr const char* crowd_value = "here";
+inline std::string crowd_key(int client) { return "client" + std::to_string(client); }
 
 struct Crowd {
   int committed = 0;

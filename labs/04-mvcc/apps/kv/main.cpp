@@ -15,11 +15,11 @@ std::optional<kv::PromptOptions> read_options(int count, char** words) {
   kv::PromptOptions options;
   for (int i = 1; i < count; ++i) {
     const std::string word = words[i];
-    if (word == "--db" && i + 1 < count)
+    if (word == "--db" && i + 1 < count && *words[i + 1] != '\0')
       options.file = words[++i];
     else if (word.starts_with("db=") && word.size() > 3)
       options.file = word.substr(3);
-    else if (options.script.empty() && !word.starts_with("-"))
+    else if (options.script.empty() && !word.empty() && !word.starts_with("-") && word != "db=")
       options.script = word;
     else
       return std::nullopt;

@@ -51,7 +51,10 @@ int serve(std::istream& in, const PromptOptions& options, storage::Engine& engin
   while (const auto line = lines.read(console.prompt())) {
     if (!options.script.empty()) std::cout << "> " << *line << std::endl;
     if (!console.run(*line)) break;
+    // A script would go on to `commit`, and commit only a part of its transaction.
+    if (!lines.is_terminal() && console.has_broken_transaction()) break;
   }
+  console.end_input();
   return lines.is_terminal() ? 0 : console.exit_code();
 }
 
